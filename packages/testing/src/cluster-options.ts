@@ -14,6 +14,11 @@ export interface ClusterOptions {
   readonly time?: "real" | "virtual" | undefined;
   /** Of a virtual cluster: one seed, one history. */
   readonly seed?: number | undefined;
+  /**
+   * Unsynced bytes reach a disk at this age (Linux: 30,000), so a power cut takes exactly the
+   * younger ones. Default: chance decides which unsynced bytes are lost, which finds more faults.
+   */
+  readonly writeBackMs?: number | undefined;
   readonly logger?: Logger | undefined;
 }
 

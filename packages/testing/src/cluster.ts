@@ -1,5 +1,6 @@
 import { Kafka, type Admin, type NewTopic } from "@naru/client";
 import { silentLogger, toError, type Runtime } from "@naru/runtime";
+import { clientOn, type ClientMachine } from "./client-machine.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { ClusterState } from "./cluster-state.ts";
 import { CLIENTS, type World } from "./machine.ts";
@@ -156,6 +157,11 @@ export class Cluster implements AsyncDisposable {
   /** The world as a program of the application sees it: for Naru's client in virtual time. */
   runtime(name: string): Runtime {
     return this.#parts.world.machine(name).runtime;
+  }
+
+  /** A machine for Naru's client, which the test may kill. Each needs a name of its own. */
+  clientMachine(name: string): ClientMachine {
+    return clientOn(this.#parts.world.machine(name));
   }
 
   /** Lets virtual time pass until your promise has settled. */

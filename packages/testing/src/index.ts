@@ -1,4 +1,5 @@
 export { startCluster } from "./start-cluster.ts";
+export { clientMachine, type ClientMachine } from "./client-machine.ts";
 export type { Cluster, Side } from "./cluster.ts";
 export type { ClusterNode, NodeDisk } from "./cluster-node.ts";
 export type { ClusterOptions } from "./cluster-options.ts";

@@ -10,26 +10,32 @@ import {
 import { SimulatedDisk } from "@naru/runtime/simulated";
 import { CLIENTS, type Machine, type World } from "./machine.ts";
 
+interface Disks {
+  readonly keepsFiles: boolean;
+  readonly writeBackMs?: number | undefined;
+}
+
 /** Machines that share this process, its clock and its loopback interface. */
 export class RealWorld implements World {
   readonly runtime: Runtime;
-  readonly #keepsFiles: boolean;
+  readonly #disks: Disks;
   /** Which machine listens on a port of this process, or connects from it. */
   readonly #ports = new Map<number, string>();
   readonly #blocked = new Set<string>();
   readonly #paused = new Set<string>();
   #waiting: (() => void)[] = [];
 
-  constructor(runtime: Runtime, { keepsFiles }: { readonly keepsFiles: boolean }) {
+  constructor(runtime: Runtime, disks: Disks) {
     this.runtime = runtime;
-    this.#keepsFiles = keepsFiles;
+    this.#disks = disks;
   }
 
   machine(name: string): Machine {
     const { clock, random } = this.runtime;
-    const disk = this.#keepsFiles
+    const { keepsFiles, writeBackMs } = this.#disks;
+    const disk = keepsFiles
       ? undefined
-      : new SimulatedDisk({ clock, random: random.fork(`disk of ${name}`) });
+      : new SimulatedDisk({ clock, random: random.fork(`disk of ${name}`), writeBackMs });
     return new RealMachine(this, name, disk);
   }
 
@@ -87,6 +93,7 @@ class RealMachine implements Machine {
   readonly #world: RealWorld;
   readonly #connections = new Set<Connection>();
   readonly #listeners = new Set<{ close(): Promise<void> }>();
+  readonly #clock: MachineClock;
   #isOn = true;
 
   constructor(world: RealWorld, name: string, disk: SimulatedDisk | undefined) {
@@ -94,8 +101,9 @@ class RealMachine implements Machine {
     this.name = name;
     this.disk = disk;
     const { clock, crypto, disk: files, network, random, workers } = world.runtime;
+    this.#clock = new MachineClock(clock, (callback) => this.#run(callback));
     this.runtime = {
-      clock: new MachineClock(clock, (callback) => this.#run(callback)),
+      clock: this.#clock,
       crypto,
       disk: disk ?? files,
       network: this.#network(network),
@@ -119,6 +127,7 @@ class RealMachine implements Machine {
 
   #off(disk: SimulatedDisk | undefined): Machine {
     this.#isOn = false;
+    this.#clock.release();
     for (const connection of this.#connections) connection.destroy();
     for (const listener of this.#listeners) void listener.close();
     return new RealMachine(this.#world, this.name, disk);
@@ -153,6 +162,7 @@ class RealMachine implements Machine {
         const opening: { connection?: Connection } = {};
         const held = this.#receiver(() => opening.connection, receiver);
         const connection = await network.connect(address, held);
+        if (!this.#isOn) connection.destroy();
         opening.connection = connection;
         this.#world.belongs(connection.localPort, this.name);
         this.#connections.add(connection);
@@ -257,6 +267,7 @@ class HeldReceiver implements Receiver {
 class MachineClock implements Clock {
   readonly #clock: Clock;
   readonly #run: (callback: () => void) => void;
+  readonly #keepers = new Set<Timer>();
 
   constructor(clock: Clock, run: (callback: () => void) => void) {
     this.#clock = clock;
@@ -281,7 +292,19 @@ class MachineClock implements Clock {
   }
 
   keepAlive(): Timer {
-    return this.#clock.keepAlive();
+    const keeper = this.#clock.keepAlive();
+    this.#keepers.add(keeper);
+    return {
+      cancel: () => {
+        this.#keepers.delete(keeper);
+        keeper.cancel();
+      },
+    };
+  }
+
+  /** A killed program no longer keeps the process alive. */
+  release(): void {
+    for (const keeper of this.#keepers) keeper.cancel();
   }
 
   atEndOfTurn(callback: () => void): void {

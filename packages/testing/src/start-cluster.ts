@@ -35,7 +35,7 @@ const MEMORY_FOLDER = "/data";
  * has a port of its own on localhost; their disks are in memory.
  */
 export function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
-  const place = options.time === "virtual" ? virtualPlace(options.seed ?? 1) : realPlace(options);
+  const place = options.time === "virtual" ? virtualPlace(options) : realPlace(options);
   return place.drive(() => start(place, options));
 }
 
@@ -107,18 +107,18 @@ function placed(
   return { runtime: machine.runtime, host, port, insecureListen: isVirtual };
 }
 
-function realPlace({ dataDir }: ClusterOptions): Place {
+function realPlace({ dataDir, writeBackMs }: ClusterOptions): Place {
   const runtime = nodeRuntime();
   return {
-    world: new RealWorld(runtime, { keepsFiles: dataDir !== undefined }),
+    world: new RealWorld(runtime, { keepsFiles: dataDir !== undefined, writeBackMs }),
     drive: (program) => program(),
     time: undefined,
     release: () => runtime.workers.close(),
   };
 }
 
-function virtualPlace(seed: number): Place {
-  const sim = simulatedRuntime({ seed });
+function virtualPlace({ seed = 1, writeBackMs }: ClusterOptions): Place {
+  const sim = simulatedRuntime({ seed, diskWriteBackMs: writeBackMs });
   let isDriven = false;
   return {
     world: new VirtualWorld(sim),

@@ -38,7 +38,7 @@ export class SimulatedDiskFile implements DiskFile {
     for (const chunk of chunks) {
       if (left <= 0) break;
       const part = chunk.byteLength <= left ? chunk : chunk.subarray(0, left);
-      this.#inode.write(this.bytes, part);
+      this.#inode.write(this.bytes, part, this.#core.nowMs());
       this.#core.use(this.#inode, part.byteLength);
       left -= part.byteLength;
     }
@@ -53,7 +53,7 @@ export class SimulatedDiskFile implements DiskFile {
       `${this.#path}: a write inside the file passes its end`,
     );
     this.#enterOrThrow("writeAt");
-    this.#inode.write(position, bytes);
+    this.#inode.write(position, bytes, this.#core.nowMs());
     this.#inode.modifiedMs = this.#core.nowMs();
   }
 
@@ -72,7 +72,7 @@ export class SimulatedDiskFile implements DiskFile {
   truncate(bytes: number): void {
     this.#enterOrThrow("truncate");
     this.#core.use(this.#inode, bytes - this.bytes);
-    this.#inode.truncate(bytes);
+    this.#inode.truncate(bytes, this.#core.nowMs());
     this.#inode.modifiedMs = this.#core.nowMs();
   }
 

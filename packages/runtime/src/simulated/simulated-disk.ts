@@ -14,7 +14,7 @@ import type { Random } from "../random.ts";
 import type { DiskCallKind, DiskCallMatch } from "./disk-faults.ts";
 import { SimulatedDiskCore } from "./simulated-disk-core.ts";
 import { SimulatedDiskFile } from "./simulated-disk-file.ts";
-import { SimulatedFolder } from "./simulated-folder.ts";
+import { SimulatedFolder, writtenBack } from "./simulated-folder.ts";
 import type { SimulatedNode } from "./simulated-folder.ts";
 import { SimulatedInode } from "./simulated-inode.ts";
 import { SimulatedTree } from "./simulated-tree.ts";
@@ -33,6 +33,11 @@ export interface SimulatedDiskOptions {
   readonly capacityBytes?: number;
   /** How long syncs, unlinks and cold reads take: between none and this. */
   readonly latencyMsMax?: number;
+  /**
+   * Unsynced bytes reach the disk at this age, as on Linux after 30 s: a crash keeps the older ones
+   * and takes the younger ones. Without it, chance decides which unsynced bytes a crash keeps.
+   */
+  readonly writeBackMs?: number | undefined;
   /** True for a disk that serves as memory: it keeps nothing that only a crash would need. */
   readonly isVolatile?: boolean;
 }
@@ -103,7 +108,11 @@ export class SimulatedDisk implements Disk {
     assert(this.#options.isVolatile !== true, "a volatile disk cannot crash");
     this.#core.faults.crash();
     this.#core.note("crash", "/");
-    const root = this.#tree.afterCrash(random);
+    const { writeBackMs } = this.#options;
+    const root =
+      writeBackMs === undefined
+        ? this.#tree.afterCrash(random)
+        : writtenBack(this.#tree.root, this.#core.nowMs() - writeBackMs);
     return new SimulatedDisk({ ...this.#options, random: random.fork("after") }, root);
   }
 

@@ -87,6 +87,21 @@ export class UnsyncedNames {
   }
 }
 
+/** The tree after a crash, with its files as written back at `untilMs`. All names are kept. */
+export function writtenBack(folder: SimulatedFolder, untilMs: number): SimulatedFolder {
+  const copy = new SimulatedFolder(folder.modifiedMs);
+  for (const [name, node] of folder.names) {
+    const { modifiedMs } = node;
+    const survivor =
+      node.kind === "folder"
+        ? writtenBack(node, untilMs)
+        : new SimulatedInode({ content: node.writtenBack(untilMs), modifiedMs, isVolatile: false });
+    copy.names.set(name, survivor);
+    copy.durableNames.set(name, survivor);
+  }
+  return copy;
+}
+
 /** Copies what a crash leaves. */
 class Survivors {
   readonly #kept: readonly NameChange[];

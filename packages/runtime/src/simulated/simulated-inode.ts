@@ -9,9 +9,10 @@ const SECTOR_BYTES = 512;
 const BLOCK_BYTES = 4096;
 
 /** A change of a file that a crash may still take. */
-type Change =
-  | { readonly number: number; readonly kind: "write"; position: number; bytes: Uint8Array }
-  | { readonly number: number; readonly kind: "truncate"; length: number };
+type Change = { readonly number: number; readonly atMs: number } & (
+  | { readonly kind: "write"; position: number; bytes: Uint8Array }
+  | { readonly kind: "truncate"; length: number }
+);
 
 /**
  * A file without its name: what programs see, and what a crash would leave.
@@ -44,20 +45,20 @@ export class SimulatedInode {
     return this.#changeCount;
   }
 
-  write(position: number, bytes: Uint8Array): void {
+  write(position: number, bytes: Uint8Array, atMs: number): void {
     this.content.write(position, bytes);
     if (this.#durable === undefined) return;
     this.#changeCount += 1;
     // A copy, also of a Buffer (whose slice is a view): the caller may use its memory again.
     const copy = new Uint8Array(bytes);
-    this.#unsynced.push({ number: this.#changeCount, kind: "write", position, bytes: copy });
+    this.#unsynced.push({ number: this.#changeCount, atMs, kind: "write", position, bytes: copy });
   }
 
-  truncate(length: number): void {
+  truncate(length: number, atMs: number): void {
     this.content.truncate(length);
     if (this.#durable === undefined) return;
     this.#changeCount += 1;
-    this.#unsynced.push({ number: this.#changeCount, kind: "truncate", length });
+    this.#unsynced.push({ number: this.#changeCount, atMs, kind: "truncate", length });
   }
 
   synced(upTo: number): void {
@@ -66,6 +67,13 @@ export class SimulatedInode {
 
   syncFailed(upTo: number): void {
     this.#take(upTo);
+  }
+
+  /** The file after a crash, when the system had written back all changes made before `untilMs`. */
+  writtenBack(untilMs: number): ChunkedBytes {
+    const image = (this.#durable ?? new ChunkedBytes()).copy();
+    for (const change of this.#unsynced) if (change.atMs <= untilMs) apply(image, change);
+    return image;
   }
 
   /** What is left after a crash, by chance. */

@@ -14,6 +14,8 @@ export interface SimulatedRuntimeOptions {
   /** How long syncs, unlinks and cold reads take: between none and this. */
   readonly diskLatencyMsMax?: number;
   readonly diskCapacityBytes?: number;
+  /** The age at which unsynced bytes survive a crash; without it chance decides. */
+  readonly diskWriteBackMs?: number | undefined;
   /** How long bytes travel: between none and this. */
   readonly networkLatencyMsMax?: number;
   /** Sees each event, to find the first one that differs between two runs. */
@@ -57,6 +59,7 @@ export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRun
       clock,
       trace,
       latencyMsMax: diskLatencyMsMax,
+      writeBackMs: options.diskWriteBackMs,
       ...(diskCapacityBytes === undefined ? {} : { capacityBytes: diskCapacityBytes }),
     });
     return new SimulatedNode({ name, clock, network: links, disk, random: ownRandom });
