@@ -43,6 +43,7 @@ function echoApi(isAsync: boolean): Api<string, string> {
     minVersion: 0,
     maxVersion: 3,
     pipelined: true,
+    needs: [],
     decode: (reader) => reader.string("text", false),
     handle: () => (isAsync ? Promise.resolve(answerText) : answerText),
     encode: (writer, text) => writer.string(text, false),

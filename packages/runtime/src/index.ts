@@ -31,4 +31,5 @@ export type {
 export type { Random } from "./random.ts";
 export type { Runtime } from "./runtime.ts";
 export type { TlsOptions } from "./tls-options.ts";
+export type { TlsServer, TlsServerOptions } from "./tls-server.ts";
 export type { Job, Workers } from "./workers.ts";

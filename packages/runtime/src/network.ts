@@ -1,4 +1,5 @@
 import type { TlsOptions } from "./tls-options.ts";
+import type { TlsServer } from "./tls-server.ts";
 
 /** Byte streams between addresses. */
 export interface Network {
@@ -85,6 +86,12 @@ export interface Connection {
   /** Stops and resumes `received`: back-pressure. */
   pause(): void;
   resume(): void;
+  /**
+   * Answers the TLS handshake on an accepted connection that was paused before its first byte.
+   * Resolves to the client's verified certificate (DER), if it has shown one; the connection stays
+   * paused. Rejects with a `NetworkError`. Simulated connections have no TLS.
+   */
+  acceptTls?(server: TlsServer): Promise<Uint8Array | undefined>;
   /** Sends what is queued, then ends. */
   end(): void;
   /** Ends at once; queued bytes are lost. */

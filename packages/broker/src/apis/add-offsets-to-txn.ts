@@ -12,6 +12,7 @@ import {
 import { addPartitions } from "../coordinator/transaction/add-partitions.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { LaterResponse } from "../network/later-response.ts";
+import { onGroup, onTransactionalId } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { askTransaction, fencedInVersion } from "./ask-transaction.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -29,6 +30,7 @@ export function addOffsetsToTxnApi(
     name: "AddOffsetsToTxn",
     minVersion: 0,
     maxVersion: 4,
+    needs: [onTransactionalId("WRITE"), onGroup("READ")],
     decode: decodeAddOffsetsToTxnRequest,
     handle: (request, { apiVersion }) => handleAddOffsetsToTxn(broker, request, apiVersion),
     encode: encodeAddOffsetsToTxnResponse,

@@ -19,7 +19,10 @@ import {
 } from "../coordinator/transaction/add-partitions.ts";
 import type { TopicPartition } from "../coordinator/transaction/partition-set.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
-import type { Api } from "./api.ts";
+import { may, type Caller } from "../security/access.ts";
+import { CLUSTER_NAME } from "../security/acl-codes.ts";
+import { inHandler } from "../security/needs.ts";
+import type { Api, RequestContext } from "./api.ts";
 import { askTransaction, fencedInVersion } from "./ask-transaction.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -39,11 +42,16 @@ export function addPartitionsToTxnApi(
     name: "AddPartitionsToTxn",
     minVersion: 0,
     maxVersion: 5,
+    needs: [
+      inHandler("WRITE", "TRANSACTIONAL_ID"),
+      inHandler("WRITE", "TOPIC"),
+      inHandler("CLUSTER_ACTION", "CLUSTER", "instead, from version 4 on: between brokers"),
+    ],
     decode: decodeAddPartitionsToTxnRequest,
-    handle: (request, { apiVersion }) =>
-      apiVersion >= BETWEEN_BROKERS_SINCE_VERSION
-        ? handleBrokers(broker, request)
-        : handleClient(broker, request, apiVersion),
+    handle: (request, context) =>
+      context.apiVersion >= BETWEEN_BROKERS_SINCE_VERSION
+        ? handleBrokers(broker, request, context)
+        : handleClient(broker, request, context),
     encode: encodeAddPartitionsToTxnResponse,
     failed: (request, error) => ({
       throttleTimeMs: 0,
@@ -61,17 +69,22 @@ function isUnwritable({ resultsByPartition }: TopicResult): boolean {
 interface Asked extends Omit<AddPartitions, "partitions"> {
   readonly topics: readonly Topic[];
   readonly verifyOnly: boolean;
-  readonly isClients: boolean;
+  /** undefined for a broker, which has checked its client itself. */
+  readonly client: Caller | undefined;
 }
 
 async function handleBrokers(
   broker: Broker,
   { transactions }: AddPartitionsToTxnRequest,
+  caller: Caller,
 ): Promise<AddPartitionsToTxnResponseDraft> {
+  if (!may(caller, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME)) {
+    return { throttleTimeMs: 0, errorCode: codeOf("CLUSTER_AUTHORIZATION_FAILED") };
+  }
   const results = transactions.map(async (transaction) => {
     const asked = {
       ...transaction,
-      isClients: false,
+      client: undefined,
       clientTransactionVersion: VERSION_OF_BROKERS,
     };
     const topicResults = await ask(broker, asked);
@@ -88,7 +101,7 @@ async function handleBrokers(
 async function handleClient(
   broker: Broker,
   request: AddPartitionsToTxnRequest,
-  apiVersion: number,
+  context: RequestContext,
 ): Promise<AddPartitionsToTxnResponseDraft> {
   const asked = {
     transactionalId: request.v3AndBelowTransactionalId,
@@ -96,10 +109,10 @@ async function handleClient(
     producerEpoch: request.v3AndBelowProducerEpoch,
     topics: request.v3AndBelowTopics,
     verifyOnly: false,
-    isClients: true,
+    client: context,
     clientTransactionVersion: 0,
   };
-  const hasFenced = apiVersion >= PRODUCER_FENCED_SINCE_VERSION;
+  const hasFenced = context.apiVersion >= PRODUCER_FENCED_SINCE_VERSION;
   const results = await ask(broker, asked, (error) => fencedInVersion(error, hasFenced));
   return { throttleTimeMs: 0, resultsByTopicV3AndBelow: results };
 }
@@ -109,7 +122,10 @@ async function ask(
   asked: Asked,
   told: (error: ErrorName) => ErrorName = (error) => error,
 ): Promise<TopicResult[]> {
-  const { transactionalId, verifyOnly } = asked;
+  const { transactionalId, verifyOnly, client } = asked;
+  if (client !== undefined && !may(client, "WRITE", "TRANSACTIONAL_ID", transactionalId)) {
+    return resultsOf(asked.topics, () => "TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
+  }
   const topics = verifyOnly ? withoutRepetition(asked.topics) : asked.topics;
   const partitions = partitionsIn(topics);
   const refusals = partitions.map((partition) => refusalOf(broker, asked, partition));
@@ -148,11 +164,13 @@ function partitionsIn(topics: readonly Topic[]): TopicPartition[] {
 
 function refusalOf(
   broker: Broker,
-  { isClients }: Pick<Asked, "isClients">,
+  { client }: Pick<Asked, "client">,
   { topic, partition }: TopicPartition,
 ): ErrorName | undefined {
   // Only coordinators write to their topics; a client adds a group's offsets with AddOffsetsToTxn.
-  if (isClients && isInternalTopic(topic)) return "TOPIC_AUTHORIZATION_FAILED";
+  if (client !== undefined && (isInternalTopic(topic) || !may(client, "WRITE", "TOPIC", topic))) {
+    return "TOPIC_AUTHORIZATION_FAILED";
+  }
   const exists = broker.image().topics.byName(topic)?.partitions.has(partition) === true;
   return exists ? undefined : "UNKNOWN_TOPIC_OR_PARTITION";
 }

@@ -8,6 +8,7 @@ import {
   type AlterClientQuotasResponseDraft,
 } from "@naru/protocol/messages/alter-client-quotas";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -22,9 +23,10 @@ export function alterClientQuotasApi(
     minVersion: 0,
     maxVersion: 1,
     gaps: ["Quotas are kept and have no effect yet."],
+    needs: checkedByController(controllerCalls.alterClientQuotas),
     decode: decodeAlterClientQuotasRequest,
-    handle: (request, { principal }) =>
-      broker.controller.request(controllerCalls.alterClientQuotas, request, { principal }),
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.alterClientQuotas, request, context),
     encode: encodeAlterClientQuotasResponse,
     failed: ({ entries }, error, errorMessage) => ({
       throttleTimeMs: 0,

@@ -9,6 +9,7 @@ import {
 } from "@naru/protocol/messages/alter-configs";
 
 import { replaceBrokerConfigs } from "../config/alter-broker-configs.ts";
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import { checkAltered, forwardAltered } from "./altered-resources.ts";
 import type { Api } from "./api.ts";
@@ -29,16 +30,20 @@ export function alterConfigsApi(
     minVersion: 0,
     maxVersion: 2,
     gaps: ["Topics, brokers and groups only: no client metrics."],
+    needs: checkedByController(controllerCalls.alterConfigs),
     decode: decodeAlterConfigsRequest,
-    handle: (request, { principal }) => {
+    handle: (request, context) => {
       const refusals = checkAltered(broker, request.resources, {
+        caller: context,
         broker: (layers, scope, { configs }) => replaceBrokerConfigs(layers, scope, configs),
       });
       return forwardAltered(request.resources, refusals, async (resources) => {
         const forwarded = { ...request, resources };
-        const response = await broker.controller.request(controllerCalls.alterConfigs, forwarded, {
-          principal,
-        });
+        const response = await broker.controller.request(
+          controllerCalls.alterConfigs,
+          forwarded,
+          context,
+        );
         return response.responses;
       });
     },

@@ -8,6 +8,7 @@ import {
   type AlterPartitionReassignmentsResponseDraft,
 } from "@naru/protocol/messages/alter-partition-reassignments";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -21,11 +22,10 @@ export function alterPartitionReassignmentsApi(
     name: "AlterPartitionReassignments",
     minVersion: 0,
     maxVersion: 1,
+    needs: checkedByController(controllerCalls.alterPartitionReassignments),
     decode: decodeAlterPartitionReassignmentsRequest,
-    handle: (request, { principal }) =>
-      broker.controller.request(controllerCalls.alterPartitionReassignments, request, {
-        principal,
-      }),
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.alterPartitionReassignments, request, context),
     encode: encodeAlterPartitionReassignmentsResponse,
     failed: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,

@@ -8,6 +8,7 @@ import {
   type AlterReplicaLogDirsResponseDraft,
 } from "@naru/protocol/messages/alter-replica-log-dirs";
 
+import { onCluster } from "../security/needs.ts";
 import type { ApiBroker, LogDirView } from "./api-broker.ts";
 import type { Api } from "./api.ts";
 
@@ -25,6 +26,7 @@ export function alterReplicaLogDirsApi(
     name: "AlterReplicaLogDirs",
     minVersion: 1,
     maxVersion: 2,
+    needs: [onCluster("ALTER")],
     decode: decodeAlterReplicaLogDirsRequest,
     handle: (request) => {
       const dirs = [...broker.logDirs()];

@@ -7,6 +7,7 @@ import {
   type AlterUserScramCredentialsResponseDraft,
 } from "@naru/protocol/messages/alter-user-scram-credentials";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -21,9 +22,10 @@ export function alterUserScramCredentialsApi(
     minVersion: 0,
     maxVersion: 0,
     gaps: ["Credentials are kept and have no effect yet: nobody can log in."],
+    needs: checkedByController(controllerCalls.alterUserScramCredentials),
     decode: decodeAlterUserScramCredentialsRequest,
-    handle: (request, { principal }) =>
-      broker.controller.request(controllerCalls.alterUserScramCredentials, request, { principal }),
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.alterUserScramCredentials, request, context),
     encode: encodeAlterUserScramCredentialsResponse,
     failed: ({ deletions, upsertions }, error, errorMessage) => ({
       throttleTimeMs: 0,

@@ -4,6 +4,7 @@ import { wrongBrokerName, type BrokerConfigScope } from "../config/alter-broker-
 import type { AlterResult } from "../config/alter-configs.ts";
 import type { BrokerConfigLayers } from "../config/config-layers.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
+import { configRefusal, type Caller } from "../security/access.ts";
 import { refuseResourceType, type ConfigResourceName } from "./config-resources.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -26,6 +27,7 @@ export type AlterBroker<Resource> = (
 
 /** The checks that a broker makes itself, by the type of the resource. */
 export interface OwnResources<Resource> {
+  readonly caller: Caller;
   readonly broker: AlterBroker<Resource>;
   /** Changes the levels of loggers at once. AlterConfigs has no such change. */
   readonly logger?: (resource: Resource) => ApiError;
@@ -66,6 +68,8 @@ function refuse<Resource extends ConfigResourceName>(
   const { resourceType, resourceName } = resource;
   if (resourceType === TOPIC) return resourceName === "" ? topicWithoutName : undefined;
   if (resourceType === GROUP) return undefined;
+  const refusal = configRefusal(own.caller, "ALTER_CONFIGS", resource);
+  if (refusal !== undefined) return refusal;
   if (resourceType === BROKER_LOGGER && own.logger !== undefined) return own.logger(resource);
   if (resourceType !== BROKER)
     return refuseResourceType(resourceType, `Unknown resource type ${resourceType}`);

@@ -21,7 +21,7 @@ export interface ApiBroker {
   readonly logger: RootLogger;
   readonly controller: ControllerChannel;
   /** The partitions that have a replica on this broker. */
-  readonly replicas: Pick<Replicas, "byName" | "byId">;
+  readonly replicas: Pick<Replicas, "byName" | "byId" | "topicNameOf">;
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   /** Writes transaction markers into partitions that this broker leads. */

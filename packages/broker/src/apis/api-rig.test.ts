@@ -14,6 +14,8 @@ import { emptyLayers } from "../config/config-layers.ts";
 import { emptyImage, type MetadataImage } from "../metadata/metadata-image.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
 import { SortedMap } from "../metadata/sorted-map.ts";
+import { fullAccess } from "../security/access.ts";
+import { openGuard } from "../security/guard.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { RootLogger } from "./root-logger.ts";
 import type { AnyApi, RequestContext } from "./api.ts";
@@ -164,6 +166,11 @@ export function testContext(apiVersion: number): RequestContext {
     listenerName: "PLAINTEXT",
     connectionId: "test",
     principal: "User:ANONYMOUS",
+    apiName: "Test",
+    access: fullAccess,
+    guard: openGuard,
+    sizeBytes: 0,
+    throttleMs: 0,
     receivedMs: 0,
     clientSoftware: { name: "unknown", version: "unknown" },
     onSent() {},

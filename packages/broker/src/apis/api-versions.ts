@@ -37,6 +37,7 @@ export function apiVersionsApi(
     name: "ApiVersions",
     minVersion: MIN_VERSION,
     maxVersion: MAX_VERSION,
+    needs: [],
     decode: decodeApiVersionsRequest,
     handle: (request, context) => handleApiVersions(request, context, { broker, apis }),
     encode: encodeApiVersionsResponse,

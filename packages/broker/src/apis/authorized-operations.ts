@@ -1,20 +1,7 @@
-/** The operations of Kafka's ACLs, by their number on the wire. */
-const operations = {
-  READ: 3,
-  WRITE: 4,
-  CREATE: 5,
-  DELETE: 6,
-  ALTER: 7,
-  DESCRIBE: 8,
-  CLUSTER_ACTION: 9,
-  DESCRIBE_CONFIGS: 10,
-  ALTER_CONFIGS: 11,
-  IDEMPOTENT_WRITE: 12,
-} as const;
+import { may, type Access, type Caller } from "../security/access.ts";
+import { aclOperations, CLUSTER_NAME, type AclOperation } from "../security/acl-codes.ts";
 
-type Operation = keyof typeof operations;
-
-const onTopics: readonly Operation[] = [
+const onTopics: readonly AclOperation[] = [
   "READ",
   "WRITE",
   "CREATE",
@@ -24,7 +11,7 @@ const onTopics: readonly Operation[] = [
   "DESCRIBE_CONFIGS",
   "ALTER_CONFIGS",
 ];
-const onCluster: readonly Operation[] = [
+const onCluster: readonly AclOperation[] = [
   "CREATE",
   "CLUSTER_ACTION",
   "DESCRIBE_CONFIGS",
@@ -34,7 +21,7 @@ const onCluster: readonly Operation[] = [
   "DESCRIBE",
 ];
 
-const onGroups: readonly Operation[] = [
+const onGroups: readonly AclOperation[] = [
   "READ",
   "DESCRIBE",
   "DELETE",
@@ -45,15 +32,23 @@ const onGroups: readonly Operation[] = [
 /** The value of the field when the client did not ask for authorized operations. */
 export const OPERATIONS_NOT_ASKED = -2_147_483_648;
 
-/** One bit for each operation that a client may do with a topic. Without ACLs that is every one. */
-export const topicOperations: number = bits(onTopics);
+const supported = { TOPIC: onTopics, GROUP: onGroups, CLUSTER: onCluster } as const;
 
-/** The operations that a client may do with the cluster. */
-export const clusterOperations: number = bits(onCluster);
+/** One bit for each operation that a client may do with a resource (KIP-430). */
+export function authorizedOperations(
+  access: Access,
+  type: keyof typeof supported,
+  name: string,
+): number {
+  return supported[type].reduce(
+    (bits, operation) =>
+      access.allows(operation, type, name) ? bits | (1 << aclOperations[operation]) : bits,
+    0,
+  );
+}
 
-/** The operations that a client may do with a group. */
-export const groupOperations: number = bits(onGroups);
-
-function bits(names: readonly Operation[]): number {
-  return names.reduce((sum, name) => sum | (1 << operations[name]), 0);
+/** The operations on the cluster; none for a client that may not describe it. */
+export function clusterOperations(caller: Caller): number {
+  if (!may(caller, "DESCRIBE", "CLUSTER", CLUSTER_NAME)) return 0;
+  return authorizedOperations(caller.access, "CLUSTER", CLUSTER_NAME);
 }

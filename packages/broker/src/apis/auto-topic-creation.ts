@@ -34,10 +34,8 @@ export class AutoTopicCreation {
     this.#broker = broker;
   }
 
-  /** Begins to create a topic, if the configuration allows it. */
+  /** Begins to create a topic. */
   begin(name: string, context: RequestContext): void {
-    const { autoCreateTopicsEnable } = this.#broker.config();
-    if (!autoCreateTopicsEnable) return;
     // `__share_group_state` is not created: this broker does not serve share groups.
     if (isInternalTopic(name) && !coordinatorTopics.has(name)) return;
     if (this.#underWay.has(name) || this.#underWay.size >= UNDER_WAY_MAX) return;
@@ -53,7 +51,7 @@ export class AutoTopicCreation {
     );
   }
 
-  async #ask(name: string, { principal }: RequestContext): Promise<void> {
+  async #ask(name: string, { principal, clientHost, clientId }: RequestContext): Promise<void> {
     const request = {
       topics: [this.#topic(name)],
       timeoutMs: TIMEOUT_MS,
@@ -61,6 +59,8 @@ export class AutoTopicCreation {
     };
     const response = await this.#broker.controller.request(controllerCalls.createTopics, request, {
       principal,
+      clientHost,
+      clientId,
     });
     const { errorCode = 0, errorMessage = null } = response.topics[0] ?? {};
     const error = errorByCode(errorCode);

@@ -12,8 +12,10 @@ import {
   describeConsumerGroup,
   undescribedConsumerGroup,
 } from "../coordinator/group/consumer/describe-consumer-group.ts";
+import { may, type Caller } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
-import { groupOperations, OPERATIONS_NOT_ASKED } from "./authorized-operations.ts";
+import { OPERATIONS_NOT_ASKED, authorizedOperations } from "./authorized-operations.ts";
 import { isConsumerProtocolServed } from "./consumer-protocol.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -29,16 +31,24 @@ export function consumerGroupDescribeApi(
     name: "ConsumerGroupDescribe",
     minVersion: 0,
     maxVersion: 1,
+    needs: [
+      inHandler("DESCRIBE", "GROUP"),
+      inHandler("DESCRIBE", "TOPIC", "for every topic that members have"),
+    ],
     decode: decodeConsumerGroupDescribeRequest,
-    handle: async ({ groupIds, includeAuthorizedOperations }) => {
+    handle: async ({ groupIds, includeAuthorizedOperations }, context) => {
       if (!isConsumerProtocolServed(broker)) return allWith(groupIds, "UNSUPPORTED_VERSION");
-      const groups = await Promise.all(groupIds.map((groupId) => describeOne(broker, groupId)));
-      const asked = includeAuthorizedOperations ? groupOperations : OPERATIONS_NOT_ASKED;
+      const groups = await Promise.all(
+        groupIds.map((groupId) => describeOne(broker, groupId, context)),
+      );
       return {
         throttleTimeMs: 0,
         groups: groups.map((group) => ({
           ...group,
-          authorizedOperations: group.errorCode === 0 ? asked : OPERATIONS_NOT_ASKED,
+          authorizedOperations:
+            includeAuthorizedOperations && group.errorCode === 0
+              ? authorizedOperations(context.access, "GROUP", group.groupId)
+              : OPERATIONS_NOT_ASKED,
         })),
       };
     },
@@ -47,14 +57,29 @@ export function consumerGroupDescribeApi(
   };
 }
 
-async function describeOne(broker: Broker, groupId: string): Promise<DescribedGroup> {
+async function describeOne(
+  broker: Broker,
+  groupId: string,
+  caller: Caller,
+): Promise<DescribedGroup> {
+  if (!may(caller, "DESCRIBE", "GROUP", groupId)) {
+    return undescribedConsumerGroup(groupId, "GROUP_AUTHORIZATION_FAILED");
+  }
   if (groupId === "") return undescribedConsumerGroup(groupId, "INVALID_GROUP_ID");
   const failed = (error: ErrorName): DescribedGroup => undescribedConsumerGroup(groupId, error);
   const response = await askGroup<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeConsumerGroup(state, groupId)),
     failed,
   });
-  return response ?? failed("UNKNOWN_SERVER_ERROR");
+  if (response === undefined) return failed("UNKNOWN_SERVER_ERROR");
+  const topics = response.members.flatMap(({ assignment, targetAssignment }) => [
+    ...assignment.topicPartitions,
+    ...targetAssignment.topicPartitions,
+  ]);
+  if (topics.every(({ topicName }) => may(caller, "DESCRIBE", "TOPIC", topicName))) return response;
+  const errorMessage =
+    "The group has described topic(s) that the client is not authorized to describe.";
+  return { ...failed("TOPIC_AUTHORIZATION_FAILED"), errorMessage };
 }
 
 function allWith(

@@ -14,6 +14,8 @@ import {
   failedHeartbeat,
 } from "../coordinator/group/requests/consumer-group-heartbeat.ts";
 import type { LaterResponse } from "../network/later-response.ts";
+import { may } from "../security/access.ts";
+import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { isConsumerProtocolServed } from "./consumer-protocol.ts";
 import { askGroup } from "./ask-group.ts";
@@ -35,6 +37,7 @@ export function consumerGroupHeartbeatApi(
     name: "ConsumerGroupHeartbeat",
     minVersion: 0,
     maxVersion: 1,
+    needs: [onGroup("READ"), inHandler("DESCRIBE", "TOPIC", "for every subscribed topic")],
     decode: decodeConsumerGroupHeartbeatRequest,
     handle: (request, context) => handleHeartbeat(broker, request, context),
     encode: encodeConsumerGroupHeartbeatResponse,
@@ -45,9 +48,14 @@ export function consumerGroupHeartbeatApi(
 function handleHeartbeat(
   broker: Broker,
   request: ConsumerGroupHeartbeatRequest,
-  { apiVersion, clientId, clientHost }: RequestContext,
+  caller: RequestContext,
 ): Response | LaterResponse<Response> {
   if (!isConsumerProtocolServed(broker)) return withError("UNSUPPORTED_VERSION");
+  const { apiVersion, clientId, clientHost, access } = caller;
+  const isRefused = (topic: string): boolean => !may(caller, "DESCRIBE", "TOPIC", topic);
+  if (request.subscribedTopicNames?.some(isRefused) === true)
+    return withError("TOPIC_AUTHORIZATION_FAILED");
+  const mayDescribe = (topic: string): boolean => access.allows("DESCRIBE", "TOPIC", topic);
   const { groupConsumerAssignors: assignors } = broker.config();
   const wrong = checkHeartbeat(request, { apiVersion, assignors });
   if (wrong !== undefined) return failedHeartbeat(wrong);
@@ -55,7 +63,7 @@ function handleHeartbeat(
     run: (context, to) =>
       consumerGroupHeartbeat(
         context,
-        { request, clientId: clientId ?? "", clientHost: `/${clientHost}` },
+        { request, clientId: clientId ?? "", clientHost: `/${clientHost}`, mayDescribe },
         to,
       ),
     failed: withError,

@@ -2,7 +2,6 @@ import { errorByCode } from "@naru/protocol";
 import type { CreateTopicsRequestCreatableTopicDraft } from "@naru/protocol/messages/create-topics";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
-import type { RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "logger" | "controller" | "config">;
@@ -48,8 +47,8 @@ export class CoordinatorTopicCreation {
   }
 
   /** Resolves when the topic is served, or could not be created; the log then says why. */
-  create(context: RequestContext): Promise<void> {
-    this.#underWay ??= this.#ask(context)
+  create(): Promise<void> {
+    this.#underWay ??= this.#ask()
       .catch((error: unknown) => this.#refused(String(error)))
       .finally(() => {
         this.#underWay = undefined;
@@ -57,12 +56,11 @@ export class CoordinatorTopicCreation {
     return this.#underWay;
   }
 
-  async #ask({ principal }: RequestContext): Promise<void> {
+  async #ask(): Promise<void> {
     const topic = creatableTopic(this.#topic, this.#broker.config());
     const request = { topics: [topic], timeoutMs: TIMEOUT_MS, validateOnly: false };
-    const response = await this.#broker.controller.request(controllerCalls.createTopics, request, {
-      principal,
-    });
+    // The broker asks in its own name: the client needs no permission to create topics.
+    const response = await this.#broker.controller.request(controllerCalls.createTopics, request);
     const { errorCode = 0, errorMessage = null } = response.topics[0] ?? {};
     const error = errorByCode(errorCode);
     if (error !== "NONE" && error !== "TOPIC_ALREADY_EXISTS") {

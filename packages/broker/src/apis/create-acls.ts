@@ -10,24 +10,28 @@ import {
   type CreateAclsResponseDraft,
 } from "@naru/protocol/messages/create-acls";
 
+import { checkedByController } from "../controller/controller-apis.ts";
+import { controllerCalls } from "../controller/controller-calls.ts";
+import type { ApiBroker } from "./api-broker.ts";
 import type { Api } from "./api.ts";
 
-/** Refuses each ACL, as Apache Kafka does when `authorizer.class.name` is empty. */
-export function createAclsApi(): Api<CreateAclsRequest, CreateAclsResponseDraft> {
+/** Forwards new ACLs to the controller. */
+export function createAclsApi(
+  broker: Pick<ApiBroker, "controller">,
+): Api<CreateAclsRequest, CreateAclsResponseDraft> {
   return {
     key: 30,
     name: "CreateAcls",
     minVersion: 1,
     maxVersion: 3,
-    gaps: ["There is no authorizer: the error is always SECURITY_DISABLED."],
+    needs: checkedByController(controllerCalls.createAcls),
     decode: decodeCreateAclsRequest,
-    handle: ({ creations }) => ({
-      throttleTimeMs: 0,
-      results: creations.map(() => ({
-        errorCode: codeOf("SECURITY_DISABLED"),
-        errorMessage: "No Authorizer is configured.",
-      })),
-    }),
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.createAcls, request, context),
     encode: encodeCreateAclsResponse,
+    failed: ({ creations }, error, errorMessage) => ({
+      throttleTimeMs: 0,
+      results: creations.map(() => ({ errorCode: codeOf(error), errorMessage })),
+    }),
   };
 }

@@ -23,7 +23,8 @@ export function createDelegationTokenApi(): Api<
     name: "CreateDelegationToken",
     minVersion: 1,
     maxVersion: 3,
-    gaps: ["There is no authentication: the error is always DELEGATION_TOKEN_REQUEST_NOT_ALLOWED."],
+    gaps: ["Tokens are not served: the error is always DELEGATION_TOKEN_REQUEST_NOT_ALLOWED."],
+    needs: [],
     decode: decodeCreateDelegationTokenRequest,
     handle: ({ ownerPrincipalType, ownerPrincipalName }, { apiVersion, principal }) => {
       const [requesterType = "", requesterName = ""] = principal.split(":", 2);

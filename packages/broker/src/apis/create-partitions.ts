@@ -9,6 +9,7 @@ import {
   type CreatePartitionsResponseDraft,
 } from "@naru/protocol/messages/create-partitions";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -22,9 +23,10 @@ export function createPartitionsApi(
     name: "CreatePartitions",
     minVersion: 0,
     maxVersion: 3,
+    needs: checkedByController(controllerCalls.createPartitions),
     decode: decodeCreatePartitionsRequest,
-    handle: (request, { principal }) =>
-      broker.controller.request(controllerCalls.createPartitions, request, { principal }),
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.createPartitions, request, context),
     encode: encodeCreatePartitionsResponse,
     failed: (request, error, errorMessage) => ({
       throttleTimeMs: 0,

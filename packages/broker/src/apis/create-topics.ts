@@ -11,6 +11,7 @@ import {
   type CreateTopicsResponseDraft,
 } from "@naru/protocol/messages/create-topics";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -24,9 +25,10 @@ export function createTopicsApi(
     name: "CreateTopics",
     minVersion: 2,
     maxVersion: 7,
+    needs: checkedByController(controllerCalls.createTopics),
     decode: decodeCreateTopicsRequest,
-    handle: (request, { principal }) =>
-      broker.controller.request(controllerCalls.createTopics, request, { principal }),
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.createTopics, request, context),
     encode: encodeCreateTopicsResponse,
     failed: (request, error, errorMessage) => ({
       throttleTimeMs: 0,

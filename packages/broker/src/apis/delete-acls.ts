@@ -10,25 +10,32 @@ import {
   type DeleteAclsResponseDraft,
 } from "@naru/protocol/messages/delete-acls";
 
+import { checkedByController } from "../controller/controller-apis.ts";
+import { controllerCalls } from "../controller/controller-calls.ts";
+import type { ApiBroker } from "./api-broker.ts";
 import type { Api } from "./api.ts";
 
-/** Refuses each filter, as Apache Kafka does when `authorizer.class.name` is empty. */
-export function deleteAclsApi(): Api<DeleteAclsRequest, DeleteAclsResponseDraft> {
+/** Forwards filters of ACLs to remove to the controller. */
+export function deleteAclsApi(
+  broker: Pick<ApiBroker, "controller">,
+): Api<DeleteAclsRequest, DeleteAclsResponseDraft> {
   return {
     key: 31,
     name: "DeleteAcls",
     minVersion: 1,
     maxVersion: 3,
-    gaps: ["There is no authorizer: the error is always SECURITY_DISABLED."],
+    needs: checkedByController(controllerCalls.deleteAcls),
     decode: decodeDeleteAclsRequest,
-    handle: ({ filters }) => ({
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.deleteAcls, request, context),
+    encode: encodeDeleteAclsResponse,
+    failed: ({ filters }, error, errorMessage) => ({
       throttleTimeMs: 0,
       filterResults: filters.map(() => ({
-        errorCode: codeOf("SECURITY_DISABLED"),
-        errorMessage: "No Authorizer is configured.",
+        errorCode: codeOf(error),
+        errorMessage,
         matchingAcls: [],
       })),
     }),
-    encode: encodeDeleteAclsResponse,
   };
 }

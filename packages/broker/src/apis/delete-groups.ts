@@ -8,7 +8,9 @@ import {
   type DeleteGroupsResponseDraft,
 } from "@naru/protocol/messages/delete-groups";
 import { deleteGroup } from "../coordinator/group/requests/delete-group.ts";
-import type { Api } from "./api.ts";
+import { may } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
+import type { Api, RequestContext } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -21,12 +23,13 @@ export function deleteGroupsApi(
     name: "DeleteGroups",
     minVersion: 0,
     maxVersion: 2,
+    needs: [inHandler("DELETE", "GROUP")],
     decode: decodeDeleteGroupsRequest,
-    handle: async ({ groupsNames }) => {
+    handle: async ({ groupsNames }, context) => {
       const results = await Promise.all(
         groupsNames.map(async (groupId) => ({
           groupId,
-          errorCode: codeOf(await deleteOne(broker, groupId)),
+          errorCode: codeOf(await deleteOne(broker, groupId, context)),
         })),
       );
       return { throttleTimeMs: 0, results };
@@ -39,10 +42,18 @@ export function deleteGroupsApi(
   };
 }
 
-async function deleteOne(broker: Pick<ApiBroker, "groups">, groupId: string): Promise<ErrorName> {
+async function deleteOne(
+  broker: Pick<ApiBroker, "groups">,
+  groupId: string,
+  caller: RequestContext,
+): Promise<ErrorName> {
+  if (!may(caller, "DELETE", "GROUP", groupId)) return "GROUP_AUTHORIZATION_FAILED";
   const response = await askGroup<ErrorName>(broker, groupId, {
     run: (context, to) => context.step.reply(to, deleteGroup(context, groupId)),
     failed: (error) => error,
   });
+  if (response === "NONE") {
+    caller.guard.changed(caller, [{ what: "group", name: groupId, before: "Empty", after: null }]);
+  }
   return response ?? "UNKNOWN_SERVER_ERROR";
 }

@@ -9,7 +9,9 @@ import {
   type DeleteRecordsResponseDeleteRecordsPartitionResultDraft as PartitionResponse,
   type DeleteRecordsResponseDraft,
 } from "@naru/protocol/messages/delete-records";
-import type { Api } from "./api.ts";
+import { may } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
+import type { Api, RequestContext } from "./api.ts";
 import { findLeader, isInternalTopic } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -26,19 +28,26 @@ export function deleteRecordsApi(
     name: "DeleteRecords",
     minVersion: 0,
     maxVersion: 2,
+    needs: [inHandler("DELETE", "TOPIC")],
     decode: decodeDeleteRecordsRequest,
-    handle: (request) => ({
+    handle: (request, context) => ({
       throttleTimeMs: 0,
       topics: request.topics.map(({ name, partitions }) => ({
         name,
-        partitions: partitions.map((asked) => deleteFrom(broker, name, asked)),
+        partitions: partitions.map((asked) => deleteFrom(broker, name, asked, context)),
       })),
     }),
     encode: encodeDeleteRecordsResponse,
   };
 }
 
-function deleteFrom(broker: Broker, topic: string, asked: AskedPartition): PartitionResponse {
+function deleteFrom(
+  broker: Broker,
+  topic: string,
+  asked: AskedPartition,
+  caller: RequestContext,
+): PartitionResponse {
+  if (!may(caller, "DELETE", "TOPIC", topic)) return failed(asked, "TOPIC_AUTHORIZATION_FAILED");
   if (isInternalTopic(topic)) return failed(asked, "INVALID_TOPIC_EXCEPTION");
   const found = findLeader(broker, { name: topic }, asked.partitionIndex);
   if (found.partition === undefined) return failed(asked, found.error);
@@ -46,7 +55,14 @@ function deleteFrom(broker: Broker, topic: string, asked: AskedPartition): Parti
   if (!partition.log.config.cleanupDelete) return failed(asked, "POLICY_VIOLATION");
   const offset = asked.offset === UP_TO_HIGH_WATERMARK ? partition.highWatermark : asked.offset;
   if (offset < 0 || offset > partition.highWatermark) return failed(asked, "OFFSET_OUT_OF_RANGE");
+  const before = partition.log.logStartOffset;
   partition.log.raiseLogStartOffset(offset);
+  const change = {
+    name: `${topic}-${partition.index}`,
+    before,
+    after: partition.log.logStartOffset,
+  };
+  caller.guard.changed(caller, [{ what: "log start offset", ...change }]);
   return {
     partitionIndex: asked.partitionIndex,
     lowWatermark: partition.log.logStartOffset,

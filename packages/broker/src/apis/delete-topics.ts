@@ -11,6 +11,7 @@ import {
   type DeleteTopicsResponseDraft,
 } from "@naru/protocol/messages/delete-topics";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { EventualResponse, Api, RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -28,6 +29,7 @@ export function deleteTopicsApi(
     name: "DeleteTopics",
     minVersion: 1,
     maxVersion: 6,
+    needs: checkedByController(controllerCalls.deleteTopics),
     decode: decodeDeleteTopicsRequest,
     handle: (request, context) => handleDeleteTopics(request, context, broker),
     encode: encodeDeleteTopicsResponse,
@@ -44,15 +46,15 @@ export function deleteTopicsApi(
 
 function handleDeleteTopics(
   request: DeleteTopicsRequest,
-  { apiVersion, principal }: RequestContext,
+  context: RequestContext,
   broker: Broker,
 ): EventualResponse<DeleteTopicsResponseDraft> {
   if (!broker.config().deleteTopicEnable) {
     const error =
-      apiVersion < DISABLED_SINCE_VERSION ? "INVALID_REQUEST" : "TOPIC_DELETION_DISABLED";
+      context.apiVersion < DISABLED_SINCE_VERSION ? "INVALID_REQUEST" : "TOPIC_DELETION_DISABLED";
     throw new ProtocolError(error, "Topic deletion is disabled.");
   }
-  return broker.controller.request(controllerCalls.deleteTopics, request, { principal });
+  return broker.controller.request(controllerCalls.deleteTopics, request, context);
 }
 
 function topicsOf(request: DeleteTopicsRequest): { name: string | null; topicId: string }[] {

@@ -2,7 +2,7 @@
 //   v1  patterns of resource names (KIP-290)
 //   v2  flexible versions
 //   v3  the resource type User
-import { codeOf } from "@naru/protocol";
+import { codeOf, type ErrorName } from "@naru/protocol";
 import {
   decodeDescribeAclsRequest,
   encodeDescribeAclsResponse,
@@ -10,23 +10,39 @@ import {
   type DescribeAclsResponseDraft,
 } from "@naru/protocol/messages/describe-acls";
 
+import { groupBy } from "@naru/runtime";
+import { patternKey } from "../metadata/acls-image.ts";
+import { filterAcls } from "../security/acl-filter.ts";
+import { onCluster } from "../security/needs.ts";
+import type { ApiBroker } from "./api-broker.ts";
 import type { Api } from "./api.ts";
 
-/** Answers as Apache Kafka does when `authorizer.class.name` is empty: there are no ACLs. */
-export function describeAclsApi(): Api<DescribeAclsRequest, DescribeAclsResponseDraft> {
+/** Lists the ACLs that match a filter, by resource. */
+export function describeAclsApi(
+  broker: Pick<ApiBroker, "image">,
+): Api<DescribeAclsRequest, DescribeAclsResponseDraft> {
   return {
     key: 29,
     name: "DescribeAcls",
     minVersion: 1,
     maxVersion: 3,
-    gaps: ["There is no authorizer: the error is always SECURITY_DISABLED."],
+    needs: [onCluster("DESCRIBE")],
     decode: decodeDescribeAclsRequest,
-    handle: () => ({
-      throttleTimeMs: 0,
-      errorCode: codeOf("SECURITY_DISABLED"),
-      errorMessage: "No Authorizer is configured on the broker",
-      resources: [],
-    }),
+    handle: (filter, { guard }) => {
+      if (!guard.hasAuthorizer)
+        return failed("SECURITY_DISABLED", "No Authorizer is configured on the broker");
+      const byPattern = groupBy(filterAcls(broker.image().acls, filter), patternKey);
+      const resources = Array.from(byPattern.values(), (acls) => {
+        const { resourceType, resourceName, patternType } = acls[0]!;
+        return { resourceType, resourceName, patternType, acls };
+      });
+      return { throttleTimeMs: 0, errorCode: 0, errorMessage: "", resources };
+    },
     encode: encodeDescribeAclsResponse,
+    failed: (_request, error, message) => failed(error, message),
   };
+}
+
+function failed(error: ErrorName, errorMessage: string | null): DescribeAclsResponseDraft {
+  return { throttleTimeMs: 0, errorCode: codeOf(error), errorMessage, resources: [] };
 }

@@ -10,6 +10,7 @@ import {
 } from "@naru/protocol/messages/describe-client-quotas";
 
 import type { QuotaEntity } from "../metadata/client-quotas-image.ts";
+import { onCluster } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -27,6 +28,7 @@ export function describeClientQuotasApi(
     name: "DescribeClientQuotas",
     minVersion: 0,
     maxVersion: 1,
+    needs: [onCluster("DESCRIBE_CONFIGS")],
     decode: decodeDescribeClientQuotasRequest,
     handle: ({ components, strict }) => {
       checkFilter(components);

@@ -9,6 +9,7 @@ import {
   type DescribeClusterResponseDraft,
 } from "@naru/protocol/messages/describe-cluster";
 
+import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { clusterOperations, OPERATIONS_NOT_ASKED } from "./authorized-operations.ts";
 import { ClusterView } from "./cluster-view.ts";
@@ -28,6 +29,7 @@ export function describeClusterApi(
     name: "DescribeCluster",
     minVersion: 0,
     maxVersion: 2,
+    needs: [inHandler("DESCRIBE", "CLUSTER", "for the authorized operations only")],
     decode: decodeDescribeClusterRequest,
     handle: (request, context) => handleDescribeCluster(request, context, broker),
     encode: encodeDescribeClusterResponse,
@@ -67,7 +69,7 @@ function handleDescribeCluster(
       isFenced: fenced,
     })),
     clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
-      ? clusterOperations
+      ? clusterOperations(context)
       : OPERATIONS_NOT_ASKED,
   };
 }

@@ -22,6 +22,8 @@ import {
   type DescribedConfig,
 } from "../config/describe-configs.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
+import { configRefusal, type Caller } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
 import { MALFORMED_REQUEST } from "./malformed-request.ts";
 import type { Api } from "./api.ts";
 import { describeLoggers } from "./broker-loggers.ts";
@@ -42,10 +44,17 @@ export function describeConfigsApi(
     minVersion: 1,
     maxVersion: 4,
     gaps: ["No client metrics. A broker has one logger, `root`."],
+    needs: [
+      inHandler("DESCRIBE_CONFIGS", "TOPIC"),
+      inHandler("DESCRIBE_CONFIGS", "GROUP"),
+      inHandler("DESCRIBE_CONFIGS", "CLUSTER", "for brokers and loggers"),
+    ],
     decode: decodeDescribeConfigsRequest,
-    handle: (request) => ({
+    handle: (request, context) => ({
       throttleTimeMs: 0,
-      results: request.resources.map((resource) => describeResource(broker, request, resource)),
+      results: request.resources.map((resource) =>
+        describeResource(broker, request, resource, context),
+      ),
     }),
     encode: encodeDescribeConfigsResponse,
     failed: (request, error, message) => ({
@@ -59,8 +68,9 @@ function describeResource(
   broker: Broker,
   request: DescribeConfigsRequest,
   resource: Resource,
+  caller: Caller,
 ): ResourceResponse {
-  const found = configsOf(broker, resource);
+  const found = configRefusal(caller, "DESCRIBE_CONFIGS", resource) ?? configsOf(broker, resource);
   if (!Array.isArray(found)) return refused(resource, found);
   return {
     errorCode: 0,

@@ -21,7 +21,8 @@ export function describeDelegationTokenApi(): Api<
     name: "DescribeDelegationToken",
     minVersion: 1,
     maxVersion: 3,
-    gaps: ["There is no authentication: the error is always DELEGATION_TOKEN_REQUEST_NOT_ALLOWED."],
+    gaps: ["Tokens are not served: the error is always DELEGATION_TOKEN_REQUEST_NOT_ALLOWED."],
+    needs: [],
     decode: decodeDescribeDelegationTokenRequest,
     handle: () => ({
       throttleTimeMs: 0,

@@ -12,8 +12,10 @@ import {
   type DescribeGroupsResponseDraft,
 } from "@naru/protocol/messages/describe-groups";
 import { describeGroup, undescribed } from "../coordinator/group/requests/describe-groups.ts";
-import type { Api } from "./api.ts";
-import { groupOperations, OPERATIONS_NOT_ASKED } from "./authorized-operations.ts";
+import { may } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
+import type { Api, RequestContext } from "./api.ts";
+import { OPERATIONS_NOT_ASKED, authorizedOperations } from "./authorized-operations.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -26,18 +28,19 @@ export function describeGroupsApi(
     name: "DescribeGroups",
     minVersion: 0,
     maxVersion: 6,
+    needs: [inHandler("DESCRIBE", "GROUP")],
     decode: decodeDescribeGroupsRequest,
-    handle: async ({ groups, includeAuthorizedOperations }, { apiVersion }) => {
-      const authorizedOperations = includeAuthorizedOperations
-        ? groupOperations
-        : OPERATIONS_NOT_ASKED;
+    handle: async ({ groups, includeAuthorizedOperations }, context) => {
       const described = await Promise.all(
-        groups.map((groupId) => describeOne(broker, groupId, apiVersion)),
+        groups.map((groupId) => describeOne(broker, groupId, context)),
       );
       return {
         groups: described.map((group) => ({
           ...group,
-          authorizedOperations: group.errorCode === 0 ? authorizedOperations : OPERATIONS_NOT_ASKED,
+          authorizedOperations:
+            includeAuthorizedOperations && group.errorCode === 0
+              ? authorizedOperations(context.access, "GROUP", group.groupId)
+              : OPERATIONS_NOT_ASKED,
         })),
       };
     },
@@ -51,9 +54,11 @@ export function describeGroupsApi(
 async function describeOne(
   broker: Pick<ApiBroker, "groups">,
   groupId: string,
-  apiVersion: number,
+  context: RequestContext,
 ): Promise<DescribedGroup> {
   const failed = (error: ErrorName): DescribedGroup => undescribed(groupId, error);
+  if (!may(context, "DESCRIBE", "GROUP", groupId)) return failed("GROUP_AUTHORIZATION_FAILED");
+  const { apiVersion } = context;
   const response = await askGroup<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeGroup(state, groupId, apiVersion)),
     failed,

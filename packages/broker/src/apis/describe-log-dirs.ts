@@ -13,6 +13,7 @@ import {
   type DescribeLogDirsResponseDraft,
 } from "@naru/protocol/messages/describe-log-dirs";
 
+import { onCluster } from "../security/needs.ts";
 import type { ApiBroker, LogDirView } from "./api-broker.ts";
 import type { Api } from "./api.ts";
 
@@ -25,6 +26,7 @@ export function describeLogDirsApi(
     name: "DescribeLogDirs",
     minVersion: 1,
     maxVersion: 5,
+    needs: [onCluster("DESCRIBE")],
     decode: decodeDescribeLogDirsRequest,
     handle: (request) => {
       const isAsked = askedFor(request);

@@ -8,6 +8,8 @@ import {
   type DescribeProducersResponsePartitionResponseDraft as PartitionResponse,
 } from "@naru/protocol/messages/describe-producers";
 import { invalidTopicName } from "../controller/topic-names.ts";
+import { authorizationErrors, may, type Caller } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { findLeader } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -23,12 +25,13 @@ export function describeProducersApi(
     name: "DescribeProducers",
     minVersion: 0,
     maxVersion: 0,
+    needs: [inHandler("READ", "TOPIC")],
     decode: decodeDescribeProducersRequest,
-    handle: (request) => ({
+    handle: (request, context) => ({
       throttleTimeMs: 0,
       topics: request.topics.map(({ name, partitionIndexes }) => ({
         name,
-        partitions: describeTopic(broker, name, partitionIndexes),
+        partitions: describeTopic(broker, name, partitionIndexes, context),
       })),
     }),
     encode: encodeDescribeProducersResponse,
@@ -42,11 +45,15 @@ function describeTopic(
   broker: Broker,
   topic: string,
   partitionIndexes: readonly number[],
+  caller: Caller,
 ): PartitionResponse[] {
   const invalid = invalidTopicName(topic);
   if (invalid !== undefined) {
     const failure = { error: "INVALID_TOPIC_EXCEPTION", message: invalid } as const;
     return partitionIndexes.map((index) => failed(index, failure));
+  }
+  if (!may(caller, "READ", "TOPIC", topic)) {
+    return partitionIndexes.map((index) => failed(index, authorizationErrors.TOPIC));
   }
   if (broker.image().topics.byName(topic) === undefined) {
     const message = "This server does not host this topic-partition.";

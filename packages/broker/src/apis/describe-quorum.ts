@@ -10,6 +10,7 @@ import {
   type DescribeQuorumResponseDraft,
 } from "@naru/protocol/messages/describe-quorum";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -25,10 +26,15 @@ export function describeQuorumApi(
     name: "DescribeQuorum",
     minVersion: 0,
     maxVersion: 2,
+    needs: checkedByController(controllerCalls.describeQuorum),
     decode: decodeDescribeQuorumRequest,
-    handle: async (request, { apiVersion }) => {
-      const response = await broker.controller.request(controllerCalls.describeQuorum, request);
-      return apiVersion < ENDPOINTS_SINCE_VERSION ? withoutEndpoints(response) : response;
+    handle: async (request, context) => {
+      const response = await broker.controller.request(
+        controllerCalls.describeQuorum,
+        request,
+        context,
+      );
+      return context.apiVersion < ENDPOINTS_SINCE_VERSION ? withoutEndpoints(response) : response;
     },
     encode: encodeDescribeQuorumResponse,
     failed: (_request, error, errorMessage) => ({

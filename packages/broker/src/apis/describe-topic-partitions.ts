@@ -10,14 +10,17 @@ import {
 
 import { invalidTopicName } from "../controller/topic-names.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
+import { may } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { OPERATIONS_NOT_ASKED, topicOperations } from "./authorized-operations.ts";
+import { OPERATIONS_NOT_ASKED, authorizedOperations } from "./authorized-operations.ts";
 import { ClusterView } from "./cluster-view.ts";
 import { isInternalTopic } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "image" | "config">;
 
+type Cursor = NonNullable<DescribeTopicPartitionsResponseDraft["nextCursor"]>;
 type TopicResponse = DescribeTopicPartitionsResponseDraft["topics"][number];
 type PartitionResponse = TopicResponse["partitions"][number];
 
@@ -30,48 +33,61 @@ export function describeTopicPartitionsApi(
     name: "DescribeTopicPartitions",
     minVersion: 0,
     maxVersion: 0,
+    needs: [inHandler("DESCRIBE", "TOPIC")],
     decode: decodeDescribeTopicPartitionsRequest,
     handle: (request, context) => handleDescribeTopicPartitions(request, context, broker),
     encode: encodeDescribeTopicPartitionsResponse,
     failed: (request, error) => ({
       throttleTimeMs: 0,
-      topics: request.topics.map(({ name }) => ({
-        ...emptyTopic(name),
-        errorCode: codeOf(error),
-        topicAuthorizedOperations: OPERATIONS_NOT_ASKED,
-      })),
+      topics: request.topics.map(({ name }) => ({ ...emptyTopic(name), errorCode: codeOf(error) })),
     }),
   };
 }
 
 function handleDescribeTopicPartitions(
   request: DescribeTopicPartitionsRequest,
-  { listenerName }: RequestContext,
+  context: RequestContext,
   broker: Broker,
 ): DescribeTopicPartitionsResponseDraft {
-  const view = new ClusterView(broker.image(), listenerName);
+  const view = new ClusterView(broker.image(), context.listenerName);
   const limit = Math.min(
     broker.config().maxRequestPartitionSizeLimit,
     request.responsePartitionLimit,
   );
   let left = Math.max(limit, 1);
   const topics: TopicResponse[] = [];
-  for (const name of namesOf(request, view)) {
-    if (left === 0) return response(topics, { topicName: name, partitionIndex: 0 });
+  const { access } = context;
+  const names = namesOf(request, view);
+  // A request for all topics leaves refused ones out. Named ones come last, with an error.
+  const refused = (request.topics.length === 0 ? [] : names)
+    .filter((name) => !may(context, "DESCRIBE", "TOPIC", name))
+    .map(refusedTopic);
+  const response = (nextCursor: Cursor | null): DescribeTopicPartitionsResponseDraft => ({
+    throttleTimeMs: 0,
+    topics: [...topics, ...refused],
+    nextCursor,
+  });
+  for (const name of names) {
+    if (!access.allows("DESCRIBE", "TOPIC", name)) continue;
+    if (left === 0) return response({ topicName: name, partitionIndex: 0 });
     const start = name === request.cursor?.topicName ? request.cursor.partitionIndex : 0;
     const { topic, next } = describe(view, name, { start, limit: left });
-    topics.push(topic);
-    if (next !== undefined) return response(topics, { topicName: name, partitionIndex: next });
+    topics.push({
+      ...topic,
+      topicAuthorizedOperations: authorizedOperations(access, "TOPIC", name),
+    });
+    if (next !== undefined) return response({ topicName: name, partitionIndex: next });
     left -= topic.partitions.length;
   }
-  return response(topics, null);
+  return response(null);
 }
 
-function response(
-  topics: TopicResponse[],
-  nextCursor: NonNullable<DescribeTopicPartitionsResponseDraft["nextCursor"]> | null,
-): DescribeTopicPartitionsResponseDraft {
-  return { throttleTimeMs: 0, topics, nextCursor };
+function refusedTopic(name: string): TopicResponse {
+  return {
+    ...emptyTopic(name),
+    isInternal: false,
+    errorCode: codeOf("TOPIC_AUTHORIZATION_FAILED"),
+  };
 }
 
 /** The names that the request asks for, from the cursor on, sorted. */
@@ -144,6 +160,6 @@ function emptyTopic(name: string): TopicResponse {
     topicId: ZERO_UUID,
     isInternal: isInternalTopic(name),
     partitions: [],
-    topicAuthorizedOperations: topicOperations,
+    topicAuthorizedOperations: OPERATIONS_NOT_ASKED,
   };
 }

@@ -11,6 +11,8 @@ import {
   describeTransaction,
   undescribed,
 } from "../coordinator/transaction/describe-transaction.ts";
+import { may, type Caller } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { askTransaction } from "./ask-transaction.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -24,10 +26,16 @@ export function describeTransactionsApi(
     name: "DescribeTransactions",
     minVersion: 0,
     maxVersion: 0,
+    needs: [
+      inHandler("DESCRIBE", "TRANSACTIONAL_ID"),
+      inHandler("DESCRIBE", "TOPIC", "others are left out"),
+    ],
     decode: decodeDescribeTransactionsRequest,
-    handle: async ({ transactionalIds }) => ({
+    handle: async ({ transactionalIds }, context) => ({
       throttleTimeMs: 0,
-      transactionStates: await Promise.all(transactionalIds.map((id) => describeOne(broker, id))),
+      transactionStates: await Promise.all(
+        transactionalIds.map((id) => describeOne(broker, id, context)),
+      ),
     }),
     encode: encodeDescribeTransactionsResponse,
     failed: ({ transactionalIds }, error) => ({
@@ -40,12 +48,20 @@ export function describeTransactionsApi(
 async function describeOne(
   broker: Pick<ApiBroker, "transactions">,
   transactionalId: string,
+  caller: Caller,
 ): Promise<Described> {
   const failed = (error: ErrorName): Described => undescribed(transactionalId, error);
+  if (!may(caller, "DESCRIBE", "TRANSACTIONAL_ID", transactionalId)) {
+    return failed("TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
+  }
   if (transactionalId === "") return failed("INVALID_REQUEST");
   const described = await askTransaction<Described>(broker, transactionalId, {
     run: ({ state, step }, to) => step.reply(to, describeTransaction(state, transactionalId)),
     failed,
   });
-  return described ?? failed("UNKNOWN_SERVER_ERROR");
+  if (described === undefined) return failed("UNKNOWN_SERVER_ERROR");
+  const topics = described.topics.filter(({ topic }) =>
+    caller.access.allows("DESCRIBE", "TOPIC", topic),
+  );
+  return { ...described, topics };
 }

@@ -9,6 +9,7 @@ import {
 } from "@naru/protocol/messages/describe-user-scram-credentials";
 
 import type { ScramCredentialsImage } from "../metadata/scram-credentials-image.ts";
+import { onCluster } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -24,6 +25,7 @@ export function describeUserScramCredentialsApi(
     name: "DescribeUserScramCredentials",
     minVersion: 0,
     maxVersion: 0,
+    needs: [onCluster("DESCRIBE")],
     decode: decodeDescribeUserScramCredentialsRequest,
     handle: ({ users }) => {
       const { scramCredentials } = broker.image();

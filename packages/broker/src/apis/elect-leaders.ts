@@ -9,6 +9,7 @@ import {
   type ElectLeadersResponseDraft,
 } from "@naru/protocol/messages/elect-leaders";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -22,10 +23,17 @@ export function electLeadersApi(
     name: "ElectLeaders",
     minVersion: 0,
     maxVersion: 2,
+    needs: checkedByController(controllerCalls.electLeaders),
     decode: decodeElectLeadersRequest,
-    handle: (request, { principal }) =>
-      broker.controller.request(controllerCalls.electLeaders, request, { principal }),
-    encode: encodeElectLeadersResponse,
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.electLeaders, request, context),
+    // Version 0 has errors of partitions only.
+    encode: (writer, response, version) =>
+      encodeElectLeadersResponse(
+        writer,
+        version === 0 ? { ...response, errorCode: 0 } : response,
+        version,
+      ),
     failed: ({ topicPartitions }, error, errorMessage) => ({
       throttleTimeMs: 0,
       replicaElectionResults: (topicPartitions ?? []).map(({ topic, partitions }) => ({

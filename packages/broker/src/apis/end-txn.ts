@@ -16,6 +16,7 @@ import {
   noIdentity,
   type ProducerIdentity,
 } from "../coordinator/transaction/transaction-metadata.ts";
+import { onTransactionalId } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { askTransaction, fencedInVersion } from "./ask-transaction.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -35,6 +36,7 @@ export function endTxnApi(broker: Broker): Api<EndTxnRequest, EndTxnResponseDraf
     name: "EndTxn",
     minVersion: 0,
     maxVersion: 5,
+    needs: [onTransactionalId("WRITE")],
     decode: decodeEndTxnRequest,
     handle: async (request, context) => response(await end(broker, request, context), context),
     encode: encodeEndTxnResponse,

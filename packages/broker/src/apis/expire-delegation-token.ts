@@ -20,7 +20,8 @@ export function expireDelegationTokenApi(): Api<
     name: "ExpireDelegationToken",
     minVersion: 1,
     maxVersion: 2,
-    gaps: ["There is no authentication: the error is always DELEGATION_TOKEN_REQUEST_NOT_ALLOWED."],
+    gaps: ["Tokens are not served: the error is always DELEGATION_TOKEN_REQUEST_NOT_ALLOWED."],
+    needs: [],
     decode: decodeExpireDelegationTokenRequest,
     handle: () => ({
       throttleTimeMs: 0,

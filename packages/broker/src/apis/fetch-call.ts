@@ -78,6 +78,7 @@ export class FetchCall implements PartitionWaiter {
 
   #read(): FetchRead | Promise<FetchRead> {
     return new FetchRead(this.#broker, {
+      caller: this.#context,
       request: this.#request,
       version: this.#context.apiVersion,
     }).run(this.#plan.partitions);
@@ -166,10 +167,20 @@ export class FetchCall implements PartitionWaiter {
       throttleTimeMs: 0,
       errorCode: 0,
       sessionId: session?.id ?? 0,
-      responses: this.#topicResponses(read),
+      responses: this.#isThrottled(read) ? [] : this.#topicResponses(read),
     };
-    if (read.hasMoved) response.nodeEndpoints = endpointsOf(this.#broker.image());
+    if (read.hasMoved)
+      response.nodeEndpoints = endpointsOf(this.#broker.image(), this.#context.listenerName);
     return response;
+  }
+
+  /** A consumer over its quota gets an empty response, and fetches the same records later. */
+  #isThrottled({ bytes }: FetchRead): boolean {
+    const context = this.#context;
+    const { quotas } = context.guard;
+    if (!quotas.isActive || this.#follower !== undefined) return false;
+    context.throttleMs = quotas.fetched(context, bytes, this.#broker.clock.monotonicMs());
+    return context.throttleMs > 0;
   }
 
   #topicResponses(read: FetchRead): TopicResponse[] {

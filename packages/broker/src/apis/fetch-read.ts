@@ -5,9 +5,11 @@ import type {
 } from "@naru/protocol/messages/fetch";
 import type { ReadResult } from "../log/log.ts";
 import type { Partition } from "../partition/partition.ts";
+import { may, type Caller } from "../security/access.ts";
+import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import type { FetchedPartition } from "./fetch-session.ts";
 import { FIRST_VERSION_WITH_TOPIC_IDS } from "./fetch-plan.ts";
-import { checkLeaderEpoch, findLeader, topicImageOf } from "./find-leader.ts";
+import { checkLeaderEpoch, findLeader, topicImageOf, isTopicRefused } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "clock" | "replicas" | "image" | "fetchMaxBytes">;
@@ -71,13 +73,15 @@ export class FetchRead {
   readonly #broker: Broker;
   readonly #version: number;
   readonly #isCommitted: boolean;
+  readonly #caller: Caller;
   readonly #follower: FetchingFollower | undefined;
   readonly #reads: ReadResult[] = [];
   #bytesLeft: number;
 
-  constructor(broker: Broker, options: { request: FetchRequest; version: number }) {
+  constructor(broker: Broker, options: { request: FetchRequest; version: number; caller: Caller }) {
     this.#broker = broker;
     this.#version = options.version;
+    this.#caller = options.caller;
     this.#follower = followerOf(options.request);
     this.#isCommitted = options.request.isolationLevel === 1 && this.#follower === undefined;
     this.#bytesLeft = Math.min(options.request.maxBytes, broker.fetchMaxBytes());
@@ -108,7 +112,9 @@ export class FetchRead {
       const asked = next.value;
       const response = emptyResponse(asked.index);
       this.responses.push({ asked, response });
-      const partition = this.#find(asked, response);
+      const partition = this.#isRefused(asked)
+        ? this.#refuse(response)
+        : this.#find(asked, response);
       if (partition === undefined || this.#diverges(partition, asked, response)) continue;
       const read = this.#readLog(partition, asked, response);
       if (read instanceof Promise) {
@@ -120,6 +126,19 @@ export class FetchRead {
       this.#take(read, { partition, asked, response });
     }
     return this;
+  }
+
+  /** Asked at each read, so that a request which waits does not outlast its permission. */
+  #isRefused({ topic, topicId }: FetchedPartition): boolean {
+    if (this.#follower !== undefined)
+      return !may(this.#caller, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
+    const named = this.#version < FIRST_VERSION_WITH_TOPIC_IDS ? { name: topic } : { topicId };
+    return isTopicRefused(this.#broker, this.#caller, "READ", named);
+  }
+
+  #refuse(response: PartitionResponse): undefined {
+    response.abortedTransactions = [];
+    return this.#fail(response, "TOPIC_AUTHORIZATION_FAILED");
   }
 
   #find(asked: FetchedPartition, response: PartitionResponse): Partition | undefined {

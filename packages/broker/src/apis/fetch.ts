@@ -14,9 +14,11 @@ import {
   type FetchRequest,
   type FetchResponseDraft,
 } from "@naru/protocol/messages/fetch";
+import { inHandler } from "../security/needs.ts";
 import type { EventualResponse, Api, RequestContext } from "./api.ts";
 import { FetchCall, refusedFetch } from "./fetch-call.ts";
 import { planFetch } from "./fetch-plan.ts";
+import { followerOf } from "./fetch-read.ts";
 import type { FetchSessionCache } from "./fetch-session-cache.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -32,6 +34,11 @@ export function fetchApi(
     name: "Fetch",
     minVersion: 4,
     maxVersion: 18,
+    needs: [
+      inHandler("READ", "TOPIC"),
+      inHandler("CLUSTER_ACTION", "CLUSTER", "instead, for followers"),
+    ],
+    isFromNode: (request) => followerOf(request) !== undefined,
     decode: decodeFetchRequest,
     handle: (request, context) => handleFetch(request, context, { broker, sessions }),
     encode: encodeFetchResponse,
@@ -46,5 +53,8 @@ function handleFetch(
 ): EventualResponse<FetchResponseDraft> {
   const plan = planFetch(request, context.apiVersion, sessions);
   if (typeof plan === "string") return refusedFetch(plan);
+  if (followerOf(request) === undefined) {
+    request.maxBytes = Math.min(request.maxBytes, context.guard.quotas.fetchBytesMax(context));
+  }
   return new FetchCall(broker, { request, context, plan }).start();
 }

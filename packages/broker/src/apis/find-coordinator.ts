@@ -13,6 +13,8 @@ import {
   type FindCoordinatorResponseCoordinatorDraft as Coordinator,
   type FindCoordinatorResponseDraft,
 } from "@naru/protocol/messages/find-coordinator";
+import { authorizationErrors, may } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { ClusterView } from "./cluster-view.ts";
 import { CoordinatorTopicCreation } from "./coordinator-topic-creation.ts";
@@ -33,6 +35,7 @@ const KEYS_SINCE_VERSION = 4;
 /** A kind of coordinator: the topic with its state, and the partition for a key. */
 interface Coordination {
   readonly topic: string;
+  readonly resourceType: "GROUP" | "TRANSACTIONAL_ID";
   readonly creation: CoordinatorTopicCreation;
   partitionFor(key: string): number | undefined;
 }
@@ -49,6 +52,7 @@ export function findCoordinatorApi(
       GROUP,
       {
         topic: offsetsTopic.name,
+        resourceType: "GROUP",
         creation: new CoordinatorTopicCreation(broker, offsetsTopic),
         partitionFor: (key) => broker.groups.shards.partitionFor(key),
       },
@@ -57,6 +61,7 @@ export function findCoordinatorApi(
       TRANSACTION,
       {
         topic: transactionTopic.name,
+        resourceType: "TRANSACTIONAL_ID",
         creation: new CoordinatorTopicCreation(broker, transactionTopic),
         partitionFor: (key) => broker.transactions.shards.partitionFor(key),
       },
@@ -68,6 +73,10 @@ export function findCoordinatorApi(
     minVersion: 0,
     maxVersion: 6,
     gaps: ["Share groups are answered with error 42."],
+    needs: [
+      inHandler("DESCRIBE", "GROUP"),
+      inHandler("DESCRIBE", "TRANSACTIONAL_ID", "instead, for a transaction coordinator"),
+    ],
     decode: decodeFindCoordinatorRequest,
     handle: (request, context) => {
       const kind = byKeyType.get(request.keyType);
@@ -78,7 +87,11 @@ export function findCoordinatorApi(
       }
       const find = (): FindCoordinatorResponseDraft => response(broker, kind, { request, context });
       const isMissing = broker.image().topics.byName(kind.topic) === undefined;
-      return isMissing ? kind.creation.create(context).then(find) : find();
+      const keys =
+        context.apiVersion < KEYS_SINCE_VERSION ? [request.key] : request.coordinatorKeys;
+      const isAllowed = (key: string): boolean =>
+        context.access.allows("DESCRIBE", kind.resourceType, key);
+      return isMissing && keys.some(isAllowed) ? kind.creation.create().then(find) : find();
     },
     encode: encodeFindCoordinatorResponse,
     failed: (request, error, message) => {
@@ -94,7 +107,12 @@ function response(
   call: { readonly request: FindCoordinatorRequest; readonly context: RequestContext },
 ): FindCoordinatorResponseDraft {
   const view = new ClusterView(broker.image(), call.context.listenerName);
-  return inVersion(call.request, call.context, (key) => coordinatorOf(view, kind, key));
+  return inVersion(call.request, call.context, (key) => {
+    if (may(call.context, "DESCRIBE", kind.resourceType, key))
+      return coordinatorOf(view, kind, key);
+    const { error, message } = authorizationErrors[kind.resourceType];
+    return failed(key, error, call.context.apiVersion < KEYS_SINCE_VERSION ? message : "");
+  });
 }
 
 function coordinatorOf(view: ClusterView, kind: Coordination, key: string): Coordinator {

@@ -1,6 +1,8 @@
 import type { ErrorName } from "@naru/protocol";
 import type { TopicImage } from "../metadata/topics-image.ts";
 import type { Partition } from "../partition/partition.ts";
+import { fullAccess, may, type Caller } from "../security/access.ts";
+import type { AclOperation } from "../security/acl-codes.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "replicas" | "image">;
@@ -28,6 +30,23 @@ export function findLeader(broker: Broker, topic: AskedTopic, index: number): Fo
 export function topicImageOf(broker: Broker, topic: AskedTopic): TopicImage | undefined {
   const { topics } = broker.image();
   return "name" in topic ? topics.byName(topic.name) : topics.byId(topic.topicId);
+}
+
+/** Whether a topic is refused, existing or not. An unknown id is not: it has its own error. */
+export function isTopicRefused(
+  broker: Broker,
+  caller: Caller,
+  operation: AclOperation,
+  topic: AskedTopic,
+): boolean {
+  if (caller.access === fullAccess) return false;
+  const name = "name" in topic ? topic.name : nameOfId(broker, topic.topicId);
+  return name !== undefined && !may(caller, operation, "TOPIC", name);
+}
+
+/** The replicas of a new topic serve a moment before the image has it. */
+function nameOfId(broker: Broker, topicId: string): string | undefined {
+  return broker.replicas.topicNameOf(topicId) ?? broker.image().topics.byId(topicId)?.name;
 }
 
 function notHere(broker: Broker, topic: AskedTopic, index: number): ErrorName {

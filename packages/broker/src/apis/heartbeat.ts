@@ -9,6 +9,7 @@ import {
   type HeartbeatResponseDraft,
 } from "@naru/protocol/messages/heartbeat";
 import { heartbeat } from "../coordinator/group/requests/heartbeat.ts";
+import { onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -22,6 +23,7 @@ export function heartbeatApi(
     name: "Heartbeat",
     minVersion: 0,
     maxVersion: 4,
+    needs: [onGroup("READ")],
     decode: decodeHeartbeatRequest,
     handle: (request) =>
       request.groupId === ""

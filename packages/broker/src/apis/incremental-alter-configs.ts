@@ -11,6 +11,7 @@ import {
 
 import { alterBrokerConfigs } from "../config/alter-broker-configs.ts";
 import { alterOperations, type AlterResult, type ConfigChange } from "../config/alter-configs.ts";
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import { checkAltered, forwardAltered, type AlterBroker } from "./altered-resources.ts";
 import { alterLoggers } from "./broker-loggers.ts";
@@ -29,18 +30,24 @@ export function incrementalAlterConfigsApi(
     minVersion: 0,
     maxVersion: 1,
     gaps: ["No client metrics. A broker has one logger, `root`."],
+    needs: checkedByController(controllerCalls.incrementalAlterConfigs),
     decode: decodeIncrementalAlterConfigsRequest,
-    handle: (request, { principal }) => {
+    handle: (request, context) => {
+      const before = broker.logger.kafkaLevel;
       const refusals = checkAltered(broker, request.resources, {
+        caller: context,
         broker: alterBroker,
         logger: (resource) => alterLoggers(broker, resource, request),
       });
+      const after = broker.logger.kafkaLevel;
+      if (after !== before)
+        context.guard.changed(context, [{ what: "logger", name: "root", before, after }]);
       return forwardAltered(request.resources, refusals, async (resources) => {
         const forwarded = { ...request, resources };
         const response = await broker.controller.request(
           controllerCalls.incrementalAlterConfigs,
           forwarded,
-          { principal },
+          context,
         );
         return response.responses;
       });

@@ -16,6 +16,9 @@ import {
   noIdentity,
   type ProducerIdentity,
 } from "../coordinator/transaction/transaction-metadata.ts";
+import { may, type Caller } from "../security/access.ts";
+import { CLUSTER_NAME } from "../security/acl-codes.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { askTransaction, fencedInVersion } from "./ask-transaction.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -33,8 +36,12 @@ export function initProducerIdApi(
     name: "InitProducerId",
     minVersion: 0,
     maxVersion: 5,
+    needs: [
+      inHandler("WRITE", "TRANSACTIONAL_ID"),
+      inHandler("IDEMPOTENT_WRITE", "CLUSTER", "without an id; WRITE on any topic does, too"),
+    ],
     decode: decodeInitProducerIdRequest,
-    handle: async (request, context) => response(await identify(broker, request), context),
+    handle: async (request, context) => response(await identify(broker, request, context), context),
     encode: encodeInitProducerIdResponse,
     failed: (_request, error) => failed(error),
   };
@@ -43,7 +50,27 @@ export function initProducerIdApi(
 /** The value of a producer id or an epoch that is not given. */
 const NONE = -1;
 
-async function identify(broker: Broker, request: InitProducerIdRequest): Promise<ProducerIdentity> {
+function refusalOf(
+  { transactionalId }: InitProducerIdRequest,
+  caller: Caller,
+): ErrorName | undefined {
+  if (transactionalId !== null) {
+    const isAllowed = may(caller, "WRITE", "TRANSACTIONAL_ID", transactionalId);
+    return isAllowed ? undefined : "TRANSACTIONAL_ID_AUTHORIZATION_FAILED";
+  }
+  const isAllowed =
+    caller.access.allowsWritingSomeTopic() ||
+    may(caller, "IDEMPOTENT_WRITE", "CLUSTER", CLUSTER_NAME);
+  return isAllowed ? undefined : "CLUSTER_AUTHORIZATION_FAILED";
+}
+
+async function identify(
+  broker: Broker,
+  request: InitProducerIdRequest,
+  caller: Caller,
+): Promise<ProducerIdentity> {
+  const refusal = refusalOf(request, caller);
+  if (refusal !== undefined) return noIdentity(refusal);
   const { transactionalId, producerId, producerEpoch } = request;
   if ((producerId === NONE) !== (producerEpoch === NONE)) return noIdentity("INVALID_REQUEST");
   if (transactionalId !== null) return identifyTransactional(broker, request, transactionalId);

@@ -16,6 +16,7 @@ import {
 import { failedJoin } from "../coordinator/group/classic/rebalance.ts";
 import { joinGroup } from "../coordinator/group/requests/join-group.ts";
 import type { LaterResponse } from "../network/later-response.ts";
+import { onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -31,6 +32,7 @@ export function joinGroupApi(broker: Broker): Api<JoinGroupRequest, JoinGroupRes
     name: "JoinGroup",
     minVersion: 0,
     maxVersion: 9,
+    needs: [onGroup("READ")],
     decode: decodeJoinGroupRequest,
     handle: (request, context) => handleJoinGroup(broker, request, context),
     encode: (writer, response, version) =>
@@ -42,14 +44,15 @@ export function joinGroupApi(broker: Broker): Api<JoinGroupRequest, JoinGroupRes
 function handleJoinGroup(
   broker: Broker,
   request: JoinGroupRequest,
-  { apiVersion, clientId, clientHost }: RequestContext,
+  { apiVersion, clientId, clientHost, access }: RequestContext,
 ): JoinGroupResponseDraft | LaterResponse<JoinGroupResponseDraft> {
   const error = requestError(broker, request);
   if (error !== undefined) return failedJoin(request.memberId, error);
   return askGroup<JoinGroupResponseDraft>(broker, request.groupId, {
     run: (context, to) => {
       const who = { clientId: clientId ?? "", clientHost: `/${clientHost}` };
-      joinGroup(context, { request, apiVersion, ...who, to });
+      const mayDescribe = (topic: string): boolean => access.allows("DESCRIBE", "TOPIC", topic);
+      joinGroup(context, { request, apiVersion, ...who, mayDescribe, to });
     },
     failed: (failure) => failedJoin(request.memberId, failure),
   });

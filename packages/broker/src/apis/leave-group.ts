@@ -10,6 +10,7 @@ import {
   type LeaveGroupResponseDraft,
 } from "@naru/protocol/messages/leave-group";
 import { leaveGroup } from "../coordinator/group/requests/leave-group.ts";
+import { onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -25,6 +26,7 @@ export function leaveGroupApi(
     name: "LeaveGroup",
     minVersion: 0,
     maxVersion: 5,
+    needs: [onGroup("READ")],
     decode: decodeLeaveGroupRequest,
     handle: ({ groupId, memberId, members }, { apiVersion }) => {
       if (groupId === "") return failed("INVALID_GROUP_ID");

@@ -13,6 +13,8 @@ import {
 import { listGroups } from "../coordinator/group/requests/list-groups.ts";
 import { listedByAll } from "../coordinator/runtime/shards.ts";
 import { LaterResponse } from "../network/later-response.ts";
+import { CLUSTER_NAME } from "../security/acl-codes.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -25,12 +27,19 @@ export function listGroupsApi(
     name: "ListGroups",
     minVersion: 0,
     maxVersion: 5,
+    needs: [
+      inHandler("DESCRIBE", "GROUP", "others are left out"),
+      inHandler("DESCRIBE", "CLUSTER", "instead, for all groups"),
+    ],
     decode: decodeListGroupsRequest,
-    handle: ({ statesFilter, typesFilter }) => {
+    handle: ({ statesFilter, typesFilter }, { access }) => {
+      const seesAll = access.allows("DESCRIBE", "CLUSTER", CLUSTER_NAME);
+      const isSeen = ({ groupId }: ListedGroup): boolean =>
+        seesAll || access.allows("DESCRIBE", "GROUP", groupId);
       const filter = { states: lowerCase(statesFilter), types: lowerCase(typesFilter) };
       const response = new LaterResponse<ListGroupsResponseDraft>();
       broker.groups.shards.runOnAll<ListedGroup[] | ErrorName>({
-        run: ({ state }) => listGroups(state, filter),
+        run: ({ state }) => listGroups(state, filter).filter(isSeen),
         failed: (error) => error,
         done: (shards) => response.resolve(together(shards)),
       });

@@ -17,6 +17,8 @@ import {
   type ListOffsetsResponseListOffsetsPartitionResponseDraft as PartitionResponse,
 } from "@naru/protocol/messages/list-offsets";
 import type { Partition } from "../partition/partition.ts";
+import { may } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { checkLeaderEpoch, findLeader } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -46,6 +48,7 @@ export function listOffsetsApi(broker: Broker): Api<ListOffsetsRequest, ListOffs
     name: "ListOffsets",
     minVersion: 1,
     maxVersion: 11,
+    needs: [inHandler("DESCRIBE", "TOPIC")],
     decode: decodeListOffsetsRequest,
     handle: (request, context) => respondToAll(broker, request, context),
     encode: encodeListOffsetsResponse,
@@ -60,6 +63,11 @@ async function respondToAll(
   const duplicates = duplicatePartitions(request);
   const topics = [];
   for (const { name, partitions } of request.topics) {
+    if (!may(context, "DESCRIBE", "TOPIC", name)) {
+      const refused = partitions.map((asked) => failed(asked, "TOPIC_AUTHORIZATION_FAILED"));
+      topics.push({ name, partitions: refused });
+      continue;
+    }
     const responses: PartitionResponse[] = [];
     for (const asked of partitions) {
       const isDuplicate = duplicates.has(`${name}/${asked.partitionIndex}`);

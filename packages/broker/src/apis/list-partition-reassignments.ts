@@ -7,6 +7,7 @@ import {
   type ListPartitionReassignmentsResponseDraft,
 } from "@naru/protocol/messages/list-partition-reassignments";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -22,9 +23,10 @@ export function listPartitionReassignmentsApi(
     name: "ListPartitionReassignments",
     minVersion: 0,
     maxVersion: 0,
+    needs: checkedByController(controllerCalls.listPartitionReassignments),
     decode: decodeListPartitionReassignmentsRequest,
-    handle: (request) =>
-      broker.controller.request(controllerCalls.listPartitionReassignments, request),
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.listPartitionReassignments, request, context),
     encode: encodeListPartitionReassignmentsResponse,
     failed: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,

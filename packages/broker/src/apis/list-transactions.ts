@@ -17,6 +17,8 @@ import {
 } from "../coordinator/transaction/list-transactions.ts";
 import { isTransactionState } from "../coordinator/transaction/transaction-state.ts";
 import { LaterResponse } from "../network/later-response.ts";
+import type { Caller } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
 import type { EventualResponse, Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -29,8 +31,9 @@ export function listTransactionsApi(
     name: "ListTransactions",
     minVersion: 0,
     maxVersion: 2,
+    needs: [inHandler("DESCRIBE", "TRANSACTIONAL_ID", "others are left out")],
     decode: decodeListTransactionsRequest,
-    handle: (request) => handleListTransactions(broker, request),
+    handle: (request, context) => handleListTransactions(broker, request, context),
     encode: encodeListTransactionsResponse,
     failed: (_request, error) => failed(error),
   };
@@ -39,6 +42,7 @@ export function listTransactionsApi(
 function handleListTransactions(
   broker: Pick<ApiBroker, "transactions">,
   request: ListTransactionsRequest,
+  { access }: Caller,
 ): EventualResponse<ListTransactionsResponseDraft> {
   const pattern = request.transactionalIdPattern ?? "";
   const ids = pattern === "" ? undefined : compilePattern(pattern);
@@ -52,7 +56,10 @@ function handleListTransactions(
   const unknownStateFilters = request.stateFilters.filter((name) => !isTransactionState(name));
   const response = new LaterResponse<ListTransactionsResponseDraft>();
   broker.transactions.shards.runOnAll<ListedTransaction[] | ErrorName>({
-    run: ({ state, step }) => listTransactions(state, filter, step.nowMs),
+    run: ({ state, step }) =>
+      listTransactions(state, filter, step.nowMs).filter(({ transactionalId }) =>
+        access.allows("DESCRIBE", "TRANSACTIONAL_ID", transactionalId),
+      ),
     failed: (error) => error,
     done: (shards) => response.resolve({ ...together(shards), unknownStateFilters }),
   });

@@ -22,11 +22,13 @@ import {
 import { invalidTopicName } from "../controller/topic-names.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
+import { may, mayOnClusterOrTopic } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import {
   clusterOperations,
   OPERATIONS_NOT_ASKED,
-  topicOperations,
+  authorizedOperations,
 } from "./authorized-operations.ts";
 import { AutoTopicCreation } from "./auto-topic-creation.ts";
 import { ClusterView } from "./cluster-view.ts";
@@ -41,6 +43,7 @@ type Broker = Pick<
 const TOPIC_IDS_SINCE_VERSION = 12;
 const LISTENER_NOT_FOUND_SINCE_VERSION = 6;
 const OPERATIONS_SINCE_VERSION = 8;
+const REFUSED = codeOf("TOPIC_AUTHORIZATION_FAILED");
 
 /** Lists the brokers with their addresses, and topics with the leaders of their partitions. */
 export function metadataApi(broker: Broker): Api<MetadataRequest, MetadataResponseDraft> {
@@ -50,6 +53,10 @@ export function metadataApi(broker: Broker): Api<MetadataRequest, MetadataRespon
     name: "Metadata",
     minVersion: 0,
     maxVersion: 13,
+    needs: [
+      inHandler("DESCRIBE", "TOPIC"),
+      inHandler("CREATE", "TOPIC", "or on the cluster, to create a topic by asking for it"),
+    ],
     decode: decodeMetadataRequest,
     handle: (request, context) => handleMetadata(request, context, { broker, autoCreation }),
     encode: encodeMetadataResponse,
@@ -65,9 +72,8 @@ function handleMetadata(
   const version = context.apiVersion;
   checkTopics(request, version);
   const view = new ClusterView(broker.image(), context.listenerName);
-  const responses = new TopicResponses(view, version, (name) => {
-    if (request.allowAutoTopicCreation) autoCreation.begin(name, context);
-  });
+  const creates = request.allowAutoTopicCreation && broker.config().autoCreateTopicsEnable;
+  const responses = new TopicResponses(view, context, creates ? autoCreation : undefined);
   const withOperations = version >= OPERATIONS_SINCE_VERSION;
   return {
     throttleTimeMs: 0,
@@ -81,13 +87,19 @@ function handleMetadata(
     controllerId: view.controllerFor(broker.nodeId),
     topics: responses.of(request).map((topic) =>
       // Like Kafka, unknown names have authorized operations, too, and unknown ids have none.
-      withOperations && request.includeTopicAuthorizedOperations && topic.name !== null
-        ? { ...topic, topicAuthorizedOperations: topicOperations }
+      withOperations &&
+      request.includeTopicAuthorizedOperations &&
+      topic.name !== null &&
+      topic.errorCode !== REFUSED
+        ? {
+            ...topic,
+            topicAuthorizedOperations: authorizedOperations(context.access, "TOPIC", topic.name),
+          }
         : topic,
     ),
     clusterAuthorizedOperations:
       withOperations && request.includeClusterAuthorizedOperations
-        ? clusterOperations
+        ? clusterOperations(context)
         : OPERATIONS_NOT_ASKED,
   };
 }
@@ -111,20 +123,24 @@ function checkTopics(request: MetadataRequest, version: number): void {
 class TopicResponses {
   readonly #view: ClusterView;
   readonly #version: number;
-  /** Called with each valid name that no topic has. */
-  readonly #onUnknown: (name: string) => void;
+  readonly #context: RequestContext;
+  /** undefined when this request creates no topics. */
+  readonly #creation: AutoTopicCreation | undefined;
 
-  constructor(view: ClusterView, version: number, onUnknown: (name: string) => void) {
+  constructor(view: ClusterView, context: RequestContext, creation: AutoTopicCreation | undefined) {
     this.#view = view;
-    this.#version = version;
-    this.#onUnknown = onUnknown;
+    this.#version = context.apiVersion;
+    this.#context = context;
+    this.#creation = creation;
   }
 
   of(request: MetadataRequest): TopicResponse[] {
     const { topics } = request;
     // Version 0 has no null: there the empty list asks for all.
     if (topics === null || (this.#version === 0 && topics.length === 0)) {
-      return [...this.#view.image.topics.all()].map((topic) => this.#known(topic));
+      return [...this.#view.image.topics.all()]
+        .filter(({ name }) => this.#context.access.allows("DESCRIBE", "TOPIC", name))
+        .map((topic) => this.#known(topic));
     }
     // Like Kafka, a request with an id in it is answered by ids alone.
     const ids = new Set(topics.map(({ topicId }) => topicId).filter((id) => id !== ZERO_UUID));
@@ -134,9 +150,11 @@ class TopicResponses {
 
   #byId(id: string): TopicResponse {
     const topic = this.#view.image.topics.byId(id);
-    if (topic !== undefined) return this.#known(topic);
+    if (topic !== undefined && may(this.#context, "DESCRIBE", "TOPIC", topic.name)) {
+      return this.#known(topic);
+    }
     return {
-      errorCode: codeOf("UNKNOWN_TOPIC_ID"),
+      errorCode: topic === undefined ? codeOf("UNKNOWN_TOPIC_ID") : REFUSED,
       name: null,
       topicId: id,
       isInternal: false,
@@ -145,10 +163,14 @@ class TopicResponses {
   }
 
   #byName(name: string): TopicResponse {
+    if (!may(this.#context, "DESCRIBE", "TOPIC", name)) return refused(name);
     const topic = this.#view.image.topics.byName(name);
     if (topic !== undefined) return this.#known(topic);
+    if (this.#creation !== undefined && !mayOnClusterOrTopic(this.#context, "CREATE", name)) {
+      return { ...refused(name), isInternal: isInternalTopic(name) };
+    }
     const isLegal = invalidTopicName(name) === undefined;
-    if (isLegal) this.#onUnknown(name);
+    if (isLegal) this.#creation?.begin(name, this.#context);
     return {
       errorCode: codeOf(isLegal ? "UNKNOWN_TOPIC_OR_PARTITION" : "INVALID_TOPIC_EXCEPTION"),
       name,
@@ -196,6 +218,10 @@ class TopicResponses {
       ? "LISTENER_NOT_FOUND"
       : "LEADER_NOT_AVAILABLE";
   }
+}
+
+function refused(name: string): TopicResponse {
+  return { errorCode: REFUSED, name, topicId: ZERO_UUID, isInternal: false, partitions: [] };
 }
 
 function failed(request: MetadataRequest, error: ErrorName): MetadataResponseDraft {

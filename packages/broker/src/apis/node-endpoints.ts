@@ -8,11 +8,11 @@ export interface NodeEndpointResponse {
   readonly rack: string | null;
 }
 
-/** The addresses of the brokers that are not fenced. */
-export function endpointsOf(image: MetadataImage): NodeEndpointResponse[] {
+/** The addresses of the brokers that are not fenced, on the client's own listener. */
+export function endpointsOf(image: MetadataImage, listenerName: string): NodeEndpointResponse[] {
   const responses: NodeEndpointResponse[] = [];
   for (const broker of image.brokers.values()) {
-    const endpoint = broker.endpoints[0];
+    const endpoint = broker.endpoints.find(({ name }) => name === listenerName);
     if (broker.fenced || endpoint === undefined) continue;
     responses.push({
       nodeId: broker.id,

@@ -17,6 +17,8 @@ import {
 import { commitOffsets, failedCommit } from "../coordinator/group/offsets/commit-offsets.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
 import { LaterResponse } from "../network/later-response.ts";
+import { may } from "../security/access.ts";
+import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -34,6 +36,7 @@ export function offsetCommitApi(
     name: "OffsetCommit",
     minVersion: 2,
     maxVersion: 10,
+    needs: [onGroup("READ"), inHandler("READ", "TOPIC")],
     decode: decodeOffsetCommitRequest,
     handle: (request, context) => handleOffsetCommit(broker, request, context),
     encode: encodeOffsetCommitResponse,
@@ -44,9 +47,10 @@ export function offsetCommitApi(
 function handleOffsetCommit(
   broker: Broker,
   request: OffsetCommitRequest,
-  { apiVersion }: RequestContext,
+  caller: RequestContext,
 ): OffsetCommitResponseDraft | LaterResponse<OffsetCommitResponseDraft> {
-  const plan = planOf(broker, request, apiVersion);
+  const { apiVersion } = caller;
+  const plan = planOf(broker, request, caller);
   if (plan.known.length === 0) return { topics: plan.responses(new Map()) };
   const known = { ...request, topics: plan.known };
   const later = new LaterResponse<OffsetCommitResponseDraft>();
@@ -86,14 +90,17 @@ function codesOf(topics: readonly TopicResponse[]): ErrorCodes {
   return codes;
 }
 
-function planOf(broker: Broker, request: OffsetCommitRequest, apiVersion: number): Plan {
+function planOf(broker: Broker, request: OffsetCommitRequest, caller: RequestContext): Plan {
   const { topics } = broker.image();
-  const isById = apiVersion >= TOPIC_IDS_SINCE_VERSION;
+  const isById = caller.apiVersion >= TOPIC_IDS_SINCE_VERSION;
   const unknown: ErrorName = isById ? "UNKNOWN_TOPIC_ID" : "UNKNOWN_TOPIC_OR_PARTITION";
-  const found = request.topics.map((topic) => ({
-    topic,
-    image: isById ? topics.byId(topic.topicId) : topics.byName(topic.name),
-  }));
+  const found = request.topics.map((topic) => {
+    const image = isById ? topics.byId(topic.topicId) : topics.byName(topic.name);
+    const name = isById ? image?.name : topic.name;
+    return name === undefined || may(caller, "READ", "TOPIC", name)
+      ? { topic, image, error: unknown }
+      : { topic, image: undefined, error: "TOPIC_AUTHORIZATION_FAILED" as const };
+  });
   const exists = (image: TopicImage, index: number): boolean => image.partitions.has(index);
   return {
     known: found.flatMap(({ topic, image }) => {
@@ -103,14 +110,14 @@ function planOf(broker: Broker, request: OffsetCommitRequest, apiVersion: number
       return partitions.length === 0 ? [] : [{ ...topic, name, topicId, partitions }];
     }),
     responses: (codes) =>
-      found.map(({ topic, image }) => ({
+      found.map(({ topic, image, error }) => ({
         name: topic.name,
         topicId: isById ? topic.topicId : ZERO_UUID,
         partitions: topic.partitions.map(({ partitionIndex }) => ({
           partitionIndex,
           errorCode:
             image === undefined
-              ? codeOf(unknown)
+              ? codeOf(error)
               : (codes.get(image.name)?.get(partitionIndex) ??
                 codeOf("UNKNOWN_TOPIC_OR_PARTITION")),
         })),

@@ -1,5 +1,5 @@
 // OffsetDelete, api key 47, version 0 (KIP-496).
-import { codeOf } from "@naru/protocol";
+import { codeOf, type ErrorName } from "@naru/protocol";
 import {
   decodeOffsetDeleteRequest,
   encodeOffsetDeleteResponse,
@@ -7,6 +7,9 @@ import {
   type OffsetDeleteResponseDraft,
 } from "@naru/protocol/messages/offset-delete";
 import { deleteOffsets, failedOffsetDelete } from "../coordinator/group/offsets/delete-offsets.ts";
+import { may } from "../security/access.ts";
+import type { AuditedChange } from "../security/guard.ts";
+import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -20,12 +23,16 @@ export function offsetDeleteApi(
     name: "OffsetDelete",
     minVersion: 0,
     maxVersion: 0,
+    needs: [onGroup("DELETE"), inHandler("READ", "TOPIC")],
     decode: decodeOffsetDeleteRequest,
-    handle: async (request) => {
+    handle: async (request, caller) => {
       const { topics } = broker.image();
       const exists = (name: string, partition: number): boolean =>
         topics.byName(name)?.partitions.has(partition) === true;
-      const known = request.topics.map(({ name, partitions }) => ({
+      const allowed = new Set(
+        request.topics.filter(({ name }) => may(caller, "READ", "TOPIC", name)),
+      );
+      const known = [...allowed].map(({ name, partitions }) => ({
         name,
         partitions: partitions.filter(({ partitionIndex }) => exists(name, partitionIndex)),
       }));
@@ -35,7 +42,15 @@ export function offsetDeleteApi(
         failed: failedOffsetDelete,
       });
       if (response === undefined || response.errorCode !== 0) return response;
-      return { ...response, topics: request.topics.map((topic) => responseOf(topic, response)) };
+      caller.guard.changed(caller, deletedOffsets(request.groupId, response));
+      const results = request.topics.map((topic) =>
+        responseOf(
+          topic,
+          response,
+          allowed.has(topic) ? "UNKNOWN_TOPIC_OR_PARTITION" : "TOPIC_AUTHORIZATION_FAILED",
+        ),
+      );
+      return { ...response, topics: results };
     },
     encode: encodeOffsetDeleteResponse,
     failed: (_request, error) => failedOffsetDelete(error),
@@ -44,14 +59,27 @@ export function offsetDeleteApi(
 
 type TopicResponse = OffsetDeleteResponseDraft["topics"][number];
 
-/** The result of each partition. Partitions that the coordinator did not get do not exist. */
+function* deletedOffsets(
+  groupId: string,
+  { topics }: OffsetDeleteResponseDraft,
+): Generator<AuditedChange> {
+  for (const { name, partitions } of topics) {
+    const before = partitions
+      .filter(({ errorCode }) => errorCode === 0)
+      .map(({ partitionIndex }) => `${name}-${partitionIndex}`);
+    if (before.length > 0) yield { what: "offsets", name: groupId, before, after: null };
+  }
+}
+
+/** The result of each partition. Partitions that the coordinator did not get have `error`. */
 function responseOf(
   { name, partitions }: OffsetDeleteRequest["topics"][number],
   response: OffsetDeleteResponseDraft,
+  error: ErrorName,
 ): TopicResponse {
   const told = response.topics.find((topic) => topic.name === name)?.partitions ?? [];
   const isTold = new Set(told.map(({ partitionIndex }) => partitionIndex));
-  const errorCode = codeOf("UNKNOWN_TOPIC_OR_PARTITION");
+  const errorCode = codeOf(error);
   const unknown = partitions
     .filter(({ partitionIndex }) => !isTold.has(partitionIndex))
     .map(({ partitionIndex }) => ({ partitionIndex, errorCode }));

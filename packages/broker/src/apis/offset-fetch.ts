@@ -17,6 +17,8 @@ import {
   type OffsetFetchResponseOffsetFetchResponseTopicsDraft as TopicResponse,
 } from "@naru/protocol/messages/offset-fetch";
 import { fetchError, fetchOffsets, noOffset } from "../coordinator/group/offsets/fetch-offsets.ts";
+import { may } from "../security/access.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -34,6 +36,7 @@ export function offsetFetchApi(broker: Broker): Api<OffsetFetchRequest, OffsetFe
     name: "OffsetFetch",
     minVersion: 1,
     maxVersion: 10,
+    needs: [inHandler("DESCRIBE", "GROUP"), inHandler("DESCRIBE", "TOPIC")],
     decode: decodeOffsetFetchRequest,
     handle: (request, context) => handleOffsetFetch(broker, request, context),
     encode: (writer, response, version) => encodeOffsetFetchResponse(writer, response, version),
@@ -48,12 +51,13 @@ export function offsetFetchApi(broker: Broker): Api<OffsetFetchRequest, OffsetFe
 async function handleOffsetFetch(
   broker: Broker,
   request: OffsetFetchRequest,
-  { apiVersion }: RequestContext,
+  caller: RequestContext,
 ): Promise<OffsetFetchResponseDraft> {
   const { requireStable } = request;
+  const { apiVersion } = caller;
   if (apiVersion >= GROUPS_SINCE_VERSION) {
     const groups = await Promise.all(
-      request.groups.map((group) => fetchGroup(broker, group, { apiVersion, requireStable })),
+      request.groups.map((group) => fetchGroup(broker, group, { caller, requireStable })),
     );
     return { groups };
   }
@@ -64,11 +68,7 @@ async function handleOffsetFetch(
       partitionIndexes,
     })) ?? null;
   const group = { groupId: request.groupId, memberId: null, memberEpoch: -1, topics };
-  return single(
-    request,
-    await fetchGroup(broker, group, { apiVersion, requireStable }),
-    apiVersion,
-  );
+  return single(request, await fetchGroup(broker, group, { caller, requireStable }), apiVersion);
 }
 
 /**
@@ -93,18 +93,27 @@ function single(
 async function fetchGroup(
   broker: Broker,
   asked: AskedGroup,
-  how: { readonly apiVersion: number; readonly requireStable: boolean },
+  how: { readonly caller: RequestContext; readonly requireStable: boolean },
 ): Promise<GroupResponse> {
   const { groupId } = asked;
-  const { requireStable } = how;
-  const isById = how.apiVersion >= TOPIC_IDS_SINCE_VERSION;
+  const { caller, requireStable } = how;
+  if (!may(caller, "DESCRIBE", "GROUP", groupId))
+    return failedGroup(groupId, "GROUP_AUTHORIZATION_FAILED");
+  const isById = caller.apiVersion >= TOPIC_IDS_SINCE_VERSION;
   const { topics: images } = broker.image();
   const nameOf = (topic: { name: string; topicId: string }): string | undefined =>
     isById ? images.byId(topic.topicId)?.name : topic.name;
+  const failed: TopicResponse[] = [];
   const wanted =
     asked.topics?.flatMap((topic) => {
       const name = nameOf(topic);
-      return name === undefined ? [] : [{ name, partitionIndexes: topic.partitionIndexes }];
+      if (name !== undefined && may(caller, "DESCRIBE", "TOPIC", name)) {
+        return [{ name, partitionIndexes: topic.partitionIndexes }];
+      }
+      failed.push(
+        failedTopic(topic, name === undefined ? "UNKNOWN_TOPIC_ID" : "TOPIC_AUTHORIZATION_FAILED"),
+      );
+      return [];
     }) ?? null;
   const response = await askGroup<GroupResponse>(broker, groupId, {
     run: ({ state, step }, to) => {
@@ -116,19 +125,24 @@ async function fetchGroup(
     failed: (error) => failedGroup(groupId, error),
   });
   const fetched = response ?? failedGroup(groupId, "UNKNOWN_SERVER_ERROR");
-  if (!isById || fetched.errorCode !== 0) return fetched;
-  const withIds = fetched.topics.flatMap((topic): TopicResponse[] => {
+  if (fetched.errorCode !== 0) return fetched;
+  const shown = fetched.topics.flatMap((topic): TopicResponse[] => {
+    if (!caller.access.allows("DESCRIBE", "TOPIC", topic.name ?? "")) return [];
+    if (!isById) return [topic];
     // Offsets of a topic that is gone cannot be named by id.
     const id = images.byName(topic.name ?? "")?.id;
     return id === undefined ? [] : [{ ...topic, topicId: id }];
   });
-  const unknown = (asked.topics ?? []).filter((topic) => nameOf(topic) === undefined);
-  return { ...fetched, topics: [...withIds, ...unknown.map(unknownTopic)] };
+  return { ...fetched, topics: [...shown, ...failed] };
 }
 
-function unknownTopic(topic: { topicId: string; partitionIndexes: number[] }): TopicResponse {
-  const errorCode = codeOf("UNKNOWN_TOPIC_ID");
+function failedTopic(
+  topic: { name: string; topicId: string; partitionIndexes: number[] },
+  error: ErrorName,
+): TopicResponse {
+  const errorCode = codeOf(error);
   return {
+    name: topic.name,
     topicId: topic.topicId,
     partitions: topic.partitionIndexes.map((index) => ({ ...noOffset(index), errorCode })),
   };

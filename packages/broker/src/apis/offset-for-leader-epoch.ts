@@ -10,6 +10,9 @@ import {
   type OffsetForLeaderEpochResponseDraft,
   type OffsetForLeaderEpochResponseEpochEndOffsetDraft as PartitionResponse,
 } from "@naru/protocol/messages/offset-for-leader-epoch";
+import { may } from "../security/access.ts";
+import { CLUSTER_NAME } from "../security/acl-codes.ts";
+import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { checkLeaderEpoch, findLeader } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -25,12 +28,20 @@ export function offsetForLeaderEpochApi(
     name: "OffsetForLeaderEpoch",
     minVersion: 2,
     maxVersion: 4,
+    needs: [
+      inHandler("DESCRIBE", "TOPIC"),
+      inHandler("CLUSTER_ACTION", "CLUSTER", "instead, for all topics"),
+    ],
     decode: decodeOffsetForLeaderEpochRequest,
-    handle: (request) => ({
+    handle: (request, context) => ({
       throttleTimeMs: 0,
       topics: request.topics.map(({ topic, partitions }) => ({
         topic,
-        partitions: partitions.map((asked) => respondToOne(broker, topic, asked)),
+        partitions:
+          context.access.allows("CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME) ||
+          may(context, "DESCRIBE", "TOPIC", topic)
+            ? partitions.map((asked) => respondToOne(broker, topic, asked))
+            : partitions.map((asked) => failed(asked, "TOPIC_AUTHORIZATION_FAILED")),
       })),
     }),
     encode: encodeOffsetForLeaderEpochResponse,

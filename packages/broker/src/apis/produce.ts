@@ -23,6 +23,7 @@ import type { Timer } from "@naru/runtime";
 import type { AppendResult } from "../log/log.ts";
 import { LaterResponse } from "../network/later-response.ts";
 import type { Partition } from "../partition/partition.ts";
+import { inHandler } from "../security/needs.ts";
 import { addWrittenPartitions, type Verification } from "./add-written-partitions.ts";
 import type { EventualResponse, Api, RequestContext } from "./api.ts";
 import { endpointsOf } from "./node-endpoints.ts";
@@ -33,7 +34,13 @@ import {
   transactionOf,
   type ProducedTransaction,
 } from "./produced-transaction.ts";
-import { findLeader, isInternalTopic, topicImageOf, type AskedTopic } from "./find-leader.ts";
+import {
+  findLeader,
+  isInternalTopic,
+  topicImageOf,
+  isTopicRefused,
+  type AskedTopic,
+} from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<
@@ -44,6 +51,7 @@ type Broker = Pick<
 const ACKS_ALL = -1;
 const IDS_SINCE_VERSION = 13;
 const LEADER_SINCE_VERSION = 10;
+const TOPIC_REFUSED: ApiError = { error: "TOPIC_AUTHORIZATION_FAILED", message: null };
 
 /** The errors to which Kafka does not add the log start offset. */
 const withoutLogStart: ReadonlySet<ErrorName> = new Set<ErrorName>([
@@ -66,6 +74,10 @@ export function produceApi(broker: Broker): Api<ProduceRequest, ProduceResponseD
     maxVersion: 13,
     advertisedMinVersion: 0,
     pipelined: true,
+    needs: [
+      inHandler("WRITE", "TRANSACTIONAL_ID", "for transactional batches"),
+      inHandler("WRITE", "TOPIC"),
+    ],
     decode: decodeProduceRequest,
     handle: (request, context) => new ProduceCall(broker, request, context).start(),
     encode: encodeProduceResponse,
@@ -94,15 +106,23 @@ class ProduceCall {
   }
 
   start(): EventualResponse<ProduceResponseDraft> {
-    const transaction = transactionOf(this.#request);
+    const context = this.#context;
+    context.throttleMs = context.guard.quotas.produced(
+      context,
+      context.sizeBytes,
+      context.receivedMs,
+    );
+    const transaction = transactionOf(this.#request, context);
     if (transaction !== undefined) this.#startInTransaction(transaction);
     else {
       for (const topic of this.#request.topicData) {
         const responses = this.#responsesOf(topic);
+        const isRefused = this.#isRefused(topic);
         for (const data of topic.partitionData) {
           const response = emptyResponse(data.index);
           responses.push(response);
-          this.#append(topic, data, response);
+          if (isRefused) this.#fail(response, TOPIC_REFUSED);
+          else this.#append(topic, data, response);
         }
       }
     }
@@ -114,6 +134,10 @@ class ProduceCall {
       this.#timer = this.#broker.clock.schedule(timeoutMs, () => this.#timeIsOver());
     }
     return this.#later;
+  }
+
+  #isRefused(topic: TopicData): boolean {
+    return isTopicRefused(this.#broker, this.#context, "WRITE", this.#asked(topic));
   }
 
   #responsesOf({ name, topicId }: TopicData): PartitionResponse[] {
@@ -130,11 +154,13 @@ class ProduceCall {
     const writes: TransactionalWrite[] = [];
     for (const topic of this.#request.topicData) {
       const responses = this.#responsesOf(topic);
+      const isRefused = !("error" in transaction) && this.#isRefused(topic);
       for (const data of topic.partitionData) {
         const response = emptyResponse(data.index);
         responses.push(response);
         const write = { topic, data, response };
         if ("error" in transaction) this.#fail(response, transaction);
+        else if (isRefused) this.#fail(response, TOPIC_REFUSED);
         else if (!this.#isTransactional(write, writes)) this.#append(topic, data, response);
       }
     }
@@ -300,7 +326,10 @@ class ProduceCall {
       return undefined;
     }
     return this.#hasMoved
-      ? { responses: this.#responses, nodeEndpoints: endpointsOf(this.#broker.image()) }
+      ? {
+          responses: this.#responses,
+          nodeEndpoints: endpointsOf(this.#broker.image(), this.#context.listenerName),
+        }
       : { responses: this.#responses };
   }
 }

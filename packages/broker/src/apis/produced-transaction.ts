@@ -1,5 +1,6 @@
 import { BATCH_HEADER_BYTES, RecordBatch, type ApiError, type ErrorName } from "@naru/protocol";
 import type { ProduceRequest } from "@naru/protocol/messages/produce";
+import { may, type Caller } from "../security/access.ts";
 import type { TransactionSupportedOperation } from "./add-written-partitions.ts";
 
 const MAGIC_AT = 16;
@@ -22,14 +23,16 @@ const NOT_ALLOWED: ApiError = {
  * The transaction of a Produce request; undefined outside a transaction, or why the request is
  * refused.
  */
-export function transactionOf(request: ProduceRequest): ProducedTransaction | ApiError | undefined {
+export function transactionOf(
+  request: ProduceRequest,
+  caller: Caller,
+): ProducedTransaction | ApiError | undefined {
   let found: ProducedTransaction | undefined;
   for (const { partitionData } of request.topicData) {
     for (const { records } of partitionData) {
       if (records === null || !isTransactional(records)) continue;
-      // Kafka checks whether the client may use the transactional id; without one it refuses the
-      // request.
-      if (request.transactionalId === null) return NOT_ALLOWED;
+      // The flag of the batch decides, so that leaving the id out does not avoid the check.
+      if (!mayUse(request, caller)) return NOT_ALLOWED;
       if (!isInTransaction(records)) continue;
       const { producerId, producerEpoch } = RecordBatch.at(records);
       if (found === undefined) found = { producerId, producerEpoch };
@@ -40,6 +43,10 @@ export function transactionOf(request: ProduceRequest): ProducedTransaction | Ap
     }
   }
   return found;
+}
+
+function mayUse({ transactionalId }: ProduceRequest, caller: Caller): boolean {
+  return transactionalId !== null && may(caller, "WRITE", "TRANSACTIONAL_ID", transactionalId);
 }
 
 /** Like Kafka, a batch without a producer id is in no transaction, whatever its header says. */

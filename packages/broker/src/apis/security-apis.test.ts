@@ -10,7 +10,9 @@ import * as tokenDescriptions from "@naru/protocol/messages/describe-delegation-
 import * as tokenExpirations from "@naru/protocol/messages/expire-delegation-token";
 import * as tokenRenewals from "@naru/protocol/messages/renew-delegation-token";
 
-import { call } from "./api-rig.test.ts";
+import { createAcls, deleteAcls } from "../controller/alter-acls.ts";
+import { ControllerRig } from "../controller/controller-rig.test.ts";
+import { call, testBroker } from "./api-rig.test.ts";
 import { createAclsApi } from "./create-acls.ts";
 import { createDelegationTokenApi } from "./create-delegation-token.ts";
 import { deleteAclsApi } from "./delete-acls.ts";
@@ -37,10 +39,15 @@ const acl = {
 };
 
 test("without an authorizer, ACLs can be neither described nor changed", async () => {
+  const view = new ControllerRig().view;
+  const broker = testBroker({
+    CreateAcls: (request) => createAcls(view, request).response,
+    DeleteAcls: (request) => deleteAcls(view, request).response,
+  });
   const disabled = { errorCode: codeOf("SECURITY_DISABLED") };
   for (const version of [1, 2, 3]) {
     const described = await call(
-      describeAclsApi(),
+      describeAclsApi(broker),
       {
         encode: descriptions.encodeDescribeAclsRequest,
         decode: descriptions.decodeDescribeAclsResponse,
@@ -53,13 +60,13 @@ test("without an authorizer, ACLs can be neither described nor changed", async (
     });
     const refusal = { ...disabled, errorMessage: "No Authorizer is configured." };
     const created = await call(
-      createAclsApi(),
+      createAclsApi(broker),
       { encode: creations.encodeCreateAclsRequest, decode: creations.decodeCreateAclsResponse },
       { version, request: { creations: [acl, acl] } },
     );
     assert.deepEqual(created.results, [refusal, refusal]);
     const deleted = await call(
-      deleteAclsApi(),
+      deleteAclsApi(broker),
       { encode: deletions.encodeDeleteAclsRequest, decode: deletions.decodeDeleteAclsResponse },
       { version, request: { filters: [anyAcl] } },
     );

@@ -10,6 +10,7 @@ import {
 } from "@naru/protocol/messages/sync-group";
 import { failedSync } from "../coordinator/group/classic/sync-classic-group.ts";
 import { syncGroup } from "../coordinator/group/requests/sync-group.ts";
+import { onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -25,6 +26,7 @@ export function syncGroupApi(
     name: "SyncGroup",
     minVersion: 0,
     maxVersion: 5,
+    needs: [onGroup("READ")],
     decode: decodeSyncGroupRequest,
     handle: (request, { apiVersion }) => {
       const { groupId, protocolType, protocolName } = request;

@@ -9,6 +9,8 @@ import { alterUserScramCredentialsApi } from "./alter-user-scram-credentials.ts"
 import { describeClientQuotasApi } from "./describe-client-quotas.ts";
 import { describeUserScramCredentialsApi } from "./describe-user-scram-credentials.ts";
 import { electLeadersApi } from "./elect-leaders.ts";
+import { saslAuthenticateApi } from "./sasl-authenticate.ts";
+import { saslHandshakeApi } from "./sasl-handshake.ts";
 import { unregisterBrokerApi } from "./unregister-broker.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { apiVersionsApi } from "./api-versions.ts";
@@ -76,6 +78,8 @@ export function apiTable(broker: ApiBroker, fetchSessions: FetchSessionCache): r
     syncGroupApi(broker),
     describeGroupsApi(broker),
     listGroupsApi(broker),
+    saslHandshakeApi(),
+    saslAuthenticateApi(),
     apiVersionsApi(broker, () => apis),
     createTopicsApi(broker),
     deleteTopicsApi(broker),
@@ -87,9 +91,9 @@ export function apiTable(broker: ApiBroker, fetchSessions: FetchSessionCache): r
     addPartitionsToTxnApi(broker),
     addOffsetsToTxnApi(broker),
     endTxnApi(broker),
-    describeAclsApi(),
-    createAclsApi(),
-    deleteAclsApi(),
+    describeAclsApi(broker),
+    createAclsApi(broker),
+    deleteAclsApi(broker),
     describeConfigsApi(broker),
     alterConfigsApi(broker),
     alterReplicaLogDirsApi(broker),

@@ -18,6 +18,8 @@ import {
 import type { BatchTransaction } from "../coordinator/runtime/coordinator-log.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import { LaterResponse } from "../network/later-response.ts";
+import { may } from "../security/access.ts";
+import { inHandler, onGroup, onTransactionalId } from "../security/needs.ts";
 import {
   addWrittenPartitions,
   type TransactionSupportedOperation,
@@ -46,6 +48,7 @@ export function txnOffsetCommitApi(
     name: "TxnOffsetCommit",
     minVersion: 0,
     maxVersion: 5,
+    needs: [onTransactionalId("WRITE"), onGroup("READ"), inHandler("READ", "TOPIC")],
     decode: decodeTxnOffsetCommitRequest,
     handle: (request, context) => handleTxnOffsetCommit(broker, request, context),
     encode: encodeTxnOffsetCommitResponse,
@@ -56,12 +59,18 @@ export function txnOffsetCommitApi(
 function handleTxnOffsetCommit(
   broker: Broker,
   request: TxnOffsetCommitRequest,
-  { apiVersion }: RequestContext,
+  caller: RequestContext,
 ): EventualResponse<TxnOffsetCommitResponseDraft> {
-  const known = { ...request, topics: knownTopics(broker, request.topics) };
+  const { apiVersion } = caller;
+  const allowed = new Set(request.topics.filter(({ name }) => may(caller, "READ", "TOPIC", name)));
+  const known = { ...request, topics: knownTopics(broker, [...allowed]) };
+  const refused = failedTxnOffsetCommit(
+    { ...request, topics: request.topics.filter((topic) => !allowed.has(topic)) },
+    "TOPIC_AUTHORIZATION_FAILED",
+  );
   const later = new LaterResponse<TxnOffsetCommitResponseDraft>();
   const done = (response: TxnOffsetCommitResponseDraft): void =>
-    later.resolve(forAll(request, response, apiVersion));
+    later.resolve(forAll(request, [...response.topics, ...refused.topics], apiVersion));
   const failed = (error: ErrorName): void => done(failedTxnOffsetCommit(known, error));
   if (known.topics.length === 0) done({ throttleTimeMs: 0, topics: [] });
   else if (request.groupId === "") failed("INVALID_GROUP_ID");
@@ -135,11 +144,11 @@ function knownTopics(broker: Broker, asked: readonly TopicToCommit[]): TopicToCo
  */
 function forAll(
   { topics }: TxnOffsetCommitRequest,
-  response: TxnOffsetCommitResponseDraft,
+  results: TxnOffsetCommitResponseDraft["topics"],
   apiVersion: number,
 ): TxnOffsetCommitResponseDraft {
   const codes = new Map(
-    response.topics.map(({ name, partitions }) => [
+    results.map(({ name, partitions }) => [
       name,
       new Map(partitions.map(({ partitionIndex, errorCode }) => [partitionIndex, errorCode])),
     ]),

@@ -7,6 +7,7 @@ import {
   type UnregisterBrokerResponseDraft,
 } from "@naru/protocol/messages/unregister-broker";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -22,9 +23,10 @@ export function unregisterBrokerApi(
     name: "UnregisterBroker",
     minVersion: 0,
     maxVersion: 0,
+    needs: checkedByController(controllerCalls.unregisterBroker),
     decode: decodeUnregisterBrokerRequest,
-    handle: (request, { principal }) =>
-      broker.controller.request(controllerCalls.unregisterBroker, request, { principal }),
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.unregisterBroker, request, context),
     encode: encodeUnregisterBrokerResponse,
     failed: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,

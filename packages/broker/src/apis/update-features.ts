@@ -9,6 +9,7 @@ import {
   type UpdateFeaturesResponseDraft,
 } from "@naru/protocol/messages/update-features";
 
+import { checkedByController } from "../controller/controller-apis.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -23,9 +24,10 @@ export function updateFeaturesApi(
     minVersion: 0,
     maxVersion: 2,
     gaps: ["kraft.version stays as the folder was formatted."],
+    needs: checkedByController(controllerCalls.updateFeatures),
     decode: decodeUpdateFeaturesRequest,
-    handle: (request, { principal }) =>
-      broker.controller.request(controllerCalls.updateFeatures, request, { principal }),
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.updateFeatures, request, context),
     encode: encodeUpdateFeaturesResponse,
     failed: (_request, error, errorMessage) => ({
       throttleTimeMs: 0,

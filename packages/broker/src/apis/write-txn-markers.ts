@@ -13,6 +13,9 @@ import type { EndMarker } from "../coordinator/runtime/coordinator-log.ts";
 import type { TopicPartition } from "../coordinator/transaction/partition-set.ts";
 import type { MarkerWriter } from "../coordinator/transaction/transaction-coordinator.ts";
 import { LaterResponse } from "../network/later-response.ts";
+import { may } from "../security/access.ts";
+import { CLUSTER_NAME } from "../security/acl-codes.ts";
+import { inHandler } from "../security/needs.ts";
 import type { EventualResponse, Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -28,8 +31,13 @@ export function writeTxnMarkersApi(
     name: "WriteTxnMarkers",
     minVersion: 1,
     maxVersion: 2,
+    needs: [inHandler("CLUSTER_ACTION", "CLUSTER", "or ALTER")],
     decode: decodeWriteTxnMarkersRequest,
-    handle: (request) => {
+    handle: (request, context) => {
+      const isAllowed =
+        context.access.allows("ALTER", "CLUSTER", CLUSTER_NAME) ||
+        may(context, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
+      if (!isAllowed) return failedMarkers(request, "CLUSTER_AUTHORIZATION_FAILED");
       const isNobodys = request.markers.some((one) => one.producerId < 0 || one.producerEpoch < 0);
       return isNobodys
         ? failedMarkers(request, "UNKNOWN_SERVER_ERROR")

@@ -176,7 +176,7 @@ function brokerKeyFacts(name: string): KeyFacts {
  */
 function synonymsOf(key: string, layers: BrokerConfigLayers): DescribedSynonym[] {
   const names = brokerSynonyms(key);
-  const isSensitive = names.some((name) => isSecret(brokerConfigTable.get(name)));
+  const isSensitive = isSecretBrokerKey(key);
   const places: readonly [number, (name: string) => string | null | undefined][] = [
     [configSources.DYNAMIC_BROKER_CONFIG, (name) => layers.broker.get(name)],
     [configSources.DYNAMIC_DEFAULT_BROKER_CONFIG, (name) => layers.clusterDefault.get(name)],
@@ -192,6 +192,11 @@ function synonymsOf(key: string, layers: BrokerConfigLayers): DescribedSynonym[]
   );
   const first = all.findIndex(({ name }) => name === key);
   return first === -1 ? [] : all.slice(first);
+}
+
+/** Whether the value of a broker's key must not be shown. */
+export function isSecretBrokerKey(name: string): boolean {
+  return isSecret(brokerKeyFacts(name).definition);
 }
 
 /** An unknown key counts as sensitive, too. */

@@ -1,6 +1,8 @@
 import type { ApiCall } from "@naru/connection";
 import { codeOf, type ErrorName, ZERO_UUID } from "@naru/protocol";
+import { inHandler, onCluster, type Need } from "../security/needs.ts";
 import { allocateProducerIds } from "./allocate-producer-ids.ts";
+import { createAcls, deleteAcls } from "./alter-acls.ts";
 import { alterClientQuotas } from "./alter-client-quotas.ts";
 import { alterPartition } from "./alter-partition.ts";
 import { alterScramCredentials } from "./alter-scram-credentials.ts";
@@ -19,9 +21,11 @@ import { updateFeatures } from "./update-features.ts";
 
 /** What the controller does with one kind of request. */
 export interface ControllerApi<RequestDraft, Response> {
+  /** The permissions that its sender needs. */
+  readonly needs: readonly Need<RequestDraft>[];
   /** Decides which records are appended, and the response once they are committed. */
   readonly rule: (view: ControllerView, request: RequestDraft) => ControllerStep<Response>;
-  /** The response when the records could not be committed. */
+  /** The response when the whole request is refused, or its records could not be committed. */
   readonly notCommitted: (request: RequestDraft, failure: CommitFailure) => Response;
   /**
    * Whether a client's response waits until its broker has applied the change, so that a client can
@@ -43,15 +47,22 @@ type ApiOf<Call> =
     : never;
 
 const THROTTLE = { throttleTimeMs: 0 } as const;
+const configNeeds = [
+  inHandler("ALTER_CONFIGS", "TOPIC"),
+  inHandler("ALTER_CONFIGS", "GROUP"),
+  inHandler("ALTER_CONFIGS", "CLUSTER", "for brokers and loggers"),
+];
 
 /** Every request that the controller serves: a call without a row does not compile. */
 const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
   registerBroker: {
+    needs: [onCluster("CLUSTER_ACTION")],
     rule: registerBroker,
     notCommitted: (_, { errorCode }) => ({ ...THROTTLE, errorCode, brokerEpoch: -1 }),
     isPublished: false,
   },
   heartbeat: {
+    needs: [onCluster("CLUSTER_ACTION")],
     rule: brokerHeartbeat,
     notCommitted: (_, { errorCode }) => ({
       ...THROTTLE,
@@ -63,11 +74,13 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     isPublished: false,
   },
   unregisterBroker: {
+    needs: [onCluster("ALTER")],
     rule: unregisterBroker,
     notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
     isPublished: true,
   },
   allocateProducerIds: {
+    needs: [onCluster("CLUSTER_ACTION")],
     rule: allocateProducerIds,
     notCommitted: (_, { errorCode }) => ({
       ...THROTTLE,
@@ -78,11 +91,16 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     isPublished: false,
   },
   alterPartition: {
+    needs: [onCluster("CLUSTER_ACTION")],
     rule: alterPartition,
     notCommitted: (_, { errorCode }) => ({ ...THROTTLE, errorCode, topics: [] }),
     isPublished: false,
   },
   createTopics: {
+    needs: [
+      inHandler("CREATE", "TOPIC", "or on the cluster"),
+      inHandler("DESCRIBE_CONFIGS", "TOPIC", "for the configuration in the response"),
+    ],
     rule: createTopics,
     notCommitted: ({ topics }, failure) => ({
       ...THROTTLE,
@@ -99,6 +117,7 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     isPublished: true,
   },
   deleteTopics: {
+    needs: [inHandler("DELETE", "TOPIC", "or on the cluster")],
     rule: deleteTopics,
     notCommitted: ({ topics = [], topicNames = [] }, failure) => ({
       ...THROTTLE,
@@ -110,6 +129,7 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     isPublished: true,
   },
   createPartitions: {
+    needs: [inHandler("ALTER", "TOPIC")],
     rule: createPartitions,
     notCommitted: ({ topics }, failure) => ({
       ...THROTTLE,
@@ -118,16 +138,37 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     isPublished: true,
   },
   alterConfigs: {
+    needs: configNeeds,
     rule: replaceConfigs,
     notCommitted: ({ resources }, failure) => failedResources(resources, failure),
     isPublished: true,
   },
   incrementalAlterConfigs: {
+    needs: configNeeds,
     rule: incrementalAlterConfigs,
     notCommitted: ({ resources }, failure) => failedResources(resources, failure),
     isPublished: true,
   },
+  createAcls: {
+    needs: [onCluster("ALTER")],
+    rule: createAcls,
+    notCommitted: ({ creations }, failure) => ({
+      ...THROTTLE,
+      results: creations.map(() => failure),
+    }),
+    isPublished: true,
+  },
+  deleteAcls: {
+    needs: [onCluster("ALTER")],
+    rule: deleteAcls,
+    notCommitted: ({ filters }, failure) => ({
+      ...THROTTLE,
+      filterResults: filters.map(() => ({ ...failure, matchingAcls: [] })),
+    }),
+    isPublished: true,
+  },
   alterClientQuotas: {
+    needs: [onCluster("ALTER_CONFIGS")],
     rule: alterClientQuotas,
     notCommitted: ({ entries }, failure) => ({
       ...THROTTLE,
@@ -136,6 +177,7 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     isPublished: true,
   },
   alterUserScramCredentials: {
+    needs: [onCluster("ALTER")],
     rule: alterScramCredentials,
     notCommitted: ({ deletions, upsertions }, failure) => ({
       ...THROTTLE,
@@ -144,11 +186,20 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     isPublished: true,
   },
   electLeaders: {
+    needs: [onCluster("ALTER")],
     rule: electLeaders,
-    notCommitted: (_, { errorCode }) => ({ ...THROTTLE, errorCode, replicaElectionResults: [] }),
+    notCommitted: ({ topicPartitions }, failure) => ({
+      ...THROTTLE,
+      errorCode: failure.errorCode,
+      replicaElectionResults: (topicPartitions ?? []).map(({ topic, partitions }) => ({
+        topic,
+        partitionResult: partitions.map((partitionId) => ({ partitionId, ...failure })),
+      })),
+    }),
     isPublished: true,
   },
   alterPartitionReassignments: {
+    needs: [onCluster("ALTER")],
     rule: reassignPartitions,
     notCommitted: ({ allowReplicationFactorChange = true }, failure) => ({
       ...THROTTLE,
@@ -159,16 +210,19 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     isPublished: true,
   },
   updateFeatures: {
+    needs: [onCluster("ALTER")],
     rule: updateFeatures,
     notCommitted: (_, failure) => ({ ...THROTTLE, ...failure, results: [] }),
     isPublished: true,
   },
   describeQuorum: {
+    needs: [onCluster("DESCRIBE")],
     rule: describeQuorum,
     notCommitted: (_, failure) => ({ ...failure, topics: [], nodes: [] }),
     isPublished: false,
   },
   listPartitionReassignments: {
+    needs: [onCluster("DESCRIBE")],
     rule: listPartitionReassignments,
     notCommitted: (_, failure) => ({ ...THROTTLE, ...failure, topics: [] }),
     isPublished: false,
@@ -202,6 +256,15 @@ export function controllerApiOf<RequestDraft, Response>({
   if (found === undefined) throw new Error(`${api.name} is no request for the controller.`);
   // The table ties each call to its row; TypeScript loses that in the map.
   return found as unknown as ControllerApi<RequestDraft, Response>;
+}
+
+/** The needs of a request that a broker forwards unchecked: the controller checks them. */
+export function checkedByController<RequestDraft, Response>(
+  call: ApiCall<RequestDraft, Response>,
+): Need<unknown>[] {
+  return controllerApiOf(call).needs.map(({ operation, resourceType, note }) =>
+    inHandler(operation, resourceType, note),
+  );
 }
 
 /** The response to a request whose records were not written. */

@@ -9,8 +9,10 @@ import * as scram from "@naru/protocol/messages/alter-user-scram-credentials";
 import * as elections from "@naru/protocol/messages/elect-leaders";
 import * as heartbeat from "@naru/protocol/messages/broker-heartbeat";
 import * as registration from "@naru/protocol/messages/broker-registration";
+import * as newAcls from "@naru/protocol/messages/create-acls";
 import * as newPartitions from "@naru/protocol/messages/create-partitions";
 import * as newTopics from "@naru/protocol/messages/create-topics";
+import * as aclDeletion from "@naru/protocol/messages/delete-acls";
 import * as deletion from "@naru/protocol/messages/delete-topics";
 import * as quorum from "@naru/protocol/messages/describe-quorum";
 import * as incremental from "@naru/protocol/messages/incremental-alter-configs";
@@ -72,6 +74,16 @@ export const controllerCalls = {
     apis.IncrementalAlterConfigs,
     incremental.encodeIncrementalAlterConfigsRequest,
     incremental.decodeIncrementalAlterConfigsResponse,
+  ),
+  createAcls: apiCall(
+    apis.CreateAcls,
+    newAcls.encodeCreateAclsRequest,
+    newAcls.decodeCreateAclsResponse,
+  ),
+  deleteAcls: apiCall(
+    apis.DeleteAcls,
+    aclDeletion.encodeDeleteAclsRequest,
+    aclDeletion.decodeDeleteAclsResponse,
   ),
   alterClientQuotas: apiCall(
     apis.AlterClientQuotas,

@@ -5,6 +5,10 @@ import type { MetadataImage } from "../metadata/metadata-image.ts";
 /** The client whose request a broker forwards. */
 export interface RequestOrigin {
   readonly principal: string;
+  readonly clientHost: string;
+  readonly clientId: string | null;
+  /** The version in which the client sent this request; undefined when the broker made it up. */
+  readonly apiVersion?: number;
 }
 
 /** A broker's access to the controller: Kafka's own requests, and the metadata that it commits. */

@@ -29,6 +29,7 @@ import { configResourceTypes } from "../metadata/configs-image.ts";
 import { elrEnabled } from "../metadata/features-image.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
+import { configRefusal } from "../security/access.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { layersOf } from "./controller-step.ts";
 import { invalidTopicName } from "./topic-names.ts";
@@ -97,15 +98,15 @@ function alterAll(
   const keys = changes.map(({ resource }) => `${resource.type}:${resource.name}`);
   const responses = changes.map(({ resource, outcome }, index) => {
     const isRepeated = keys.indexOf(keys[index]!) !== keys.lastIndexOf(keys[index]!);
+    const named = { resourceType: resource.type, resourceName: resource.name };
     const result: AlterResult | ApiError = isRepeated
       ? { error: "INVALID_REQUEST", message: "Each resource must appear at most once." }
-      : outcome(view);
+      : (configRefusal(view.caller, "ALTER_CONFIGS", named) ?? outcome(view));
     if (result.error === undefined) records.push(...configRecords(view, resource, result.updates));
     return {
       errorCode: codeOf(result.error ?? "NONE"),
       errorMessage: result.error === undefined ? null : result.message,
-      resourceType: resource.type,
-      resourceName: resource.name,
+      ...named,
     };
   });
   return { records: validateOnly ? [] : records, response: { throttleTimeMs: 0, responses } };

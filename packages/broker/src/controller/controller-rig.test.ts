@@ -10,8 +10,10 @@ import { emptyImage } from "../metadata/metadata-image.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
 import { MetadataReplay } from "../metadata/metadata-replay.ts";
+import { openGuard } from "../security/guard.ts";
 import { brokerHeartbeat } from "./broker-heartbeat.ts";
 import { BrokerSessions } from "./broker-sessions.ts";
+import { ControllerCaller } from "./controller-caller.ts";
 import type {
   ControllerConfig,
   ControllerStep,
@@ -59,7 +61,8 @@ export class ControllerRig {
     const { image, nextOffset, nowMs, config, sessions } = this;
     const random = this.#random;
     const voter = (): SingleVoter => this.#voter();
-    return { image, nextOffset, nowMs, config, sessions, random, crypto, voter };
+    const caller = new ControllerCaller(openGuard);
+    return { image, nextOffset, nowMs, config, sessions, random, crypto, voter, caller };
   }
 
   #voter(): SingleVoter {

@@ -6,6 +6,7 @@ import { configResourceTypes } from "../metadata/configs-image.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import type { BrokerSessions } from "./broker-sessions.ts";
+import type { ControllerCaller } from "./controller-caller.ts";
 
 /** The settings of the controller that are not in the metadata. */
 export interface ControllerConfig {
@@ -39,6 +40,7 @@ export interface ControllerView {
   readonly random: Random;
   readonly crypto: Crypto;
   readonly voter: () => SingleVoter;
+  readonly caller: ControllerCaller;
 }
 
 /** The quorum of one: this node, which leads it. */

@@ -11,6 +11,7 @@ import type {
 } from "@naru/protocol/messages/create-partitions";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
+import { may } from "../security/access.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { RECORDS_PER_REQUEST_MAX } from "./controller-step.ts";
 import type { Assignment } from "./new-partitions.ts";
@@ -40,21 +41,28 @@ export function createPartitions(
   }
   for (const wanted of request.topics) {
     if (repeated.has(wanted.name)) continue;
-    const topic = view.image.topics.byName(wanted.name);
-    const assignment = topic === undefined ? unknownTopic : assignmentFor(view, topic, wanted);
-    const isTooLarge =
-      !("error" in assignment) && records.length + assignment.length > RECORDS_PER_REQUEST_MAX;
-    if ("error" in assignment || isTooLarge) {
-      result(wanted.name, "error" in assignment ? assignment : tooManyPartitions);
+    if (!may(view.caller, "ALTER", "TOPIC", wanted.name)) {
+      result(wanted.name, { error: "TOPIC_AUTHORIZATION_FAILED", message: null });
       continue;
     }
+    const topic = view.image.topics.byName(wanted.name);
+    const assignment = topic === undefined ? unknownTopic : assignmentFor(view, topic, wanted);
+    if ("error" in assignment) {
+      result(wanted.name, assignment);
+      continue;
+    }
+    const isTooLarge = records.length + assignment.length > RECORDS_PER_REQUEST_MAX;
+    const error = isTooLarge
+      ? tooManyPartitions
+      : view.caller.mutate(assignment.length, view.nowMs);
+    result(wanted.name, error);
+    if (error !== undefined) continue;
     const first = topic!.partitions.size;
     records.push(...newPartitionRecords(view.image, topic!.id, { first, assignment }));
-    result(wanted.name, undefined);
   }
   return {
     records: request.validateOnly ? [] : records,
-    response: { throttleTimeMs: 0, results },
+    response: { throttleTimeMs: view.caller.throttleTimeMs, results },
   };
 }
 

@@ -21,6 +21,7 @@ import { configResourceTypes } from "../metadata/configs-image.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
+import { mayOnClusterOrTopic } from "../security/access.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { RECORDS_PER_REQUEST_MAX, layersOf } from "./controller-step.ts";
 import type { Assignment } from "./new-partitions.ts";
@@ -47,7 +48,10 @@ export function createTopics(
   request: CreateTopicsRequestDraft,
 ): ControllerStep<CreateTopicsResponse> {
   const repeated = repeatedIn(request.topics.map((topic) => topic.name));
-  const single = request.topics.filter((topic) => !repeated.has(topic.name));
+  const { caller } = view;
+  const once = request.topics.filter((topic) => !repeated.has(topic.name));
+  const refused = new Set(once.filter(({ name }) => !mayOnClusterOrTopic(caller, "CREATE", name)));
+  const single = once.filter((topic) => !refused.has(topic));
   const partitions = single.reduce((sum, topic) => sum + partitionCount(view, topic), 0);
   const records: MetadataRecordDraft[] = [];
   const topics: TopicResult[] = [];
@@ -66,13 +70,18 @@ export function createTopics(
   for (const name of repeated) {
     topics.push(failed(name, { error: "INVALID_REQUEST", message: "Duplicate topic name." }));
   }
+  for (const { name } of refused) {
+    topics.push(
+      failed(name, { error: "TOPIC_AUTHORIZATION_FAILED", message: "Authorization failed." }),
+    );
+  }
   if (records.length > RECORDS_PER_REQUEST_MAX) {
     const names = request.topics.map(({ name }) => name);
     return { records: [], response: { throttleTimeMs: 0, topics: names.map(tooManyRecords) } };
   }
   return {
     records: request.validateOnly === true ? [] : records,
-    response: { throttleTimeMs: 0, topics },
+    response: { throttleTimeMs: caller.throttleTimeMs, topics },
   };
 }
 
@@ -184,6 +193,8 @@ function created(
 ): TopicResult {
   const { name } = topic;
   const { assignment, records } = into;
+  const throttled = view.caller.mutate(assignment.length, view.nowMs);
+  if (throttled !== undefined) return failed(name, throttled);
   const topicId = randomUuid(view.random);
   const configs = configsOf(topic);
   records.push(draftRecord("TopicRecord", 0, { name, topicId }));
@@ -194,6 +205,10 @@ function created(
   // Added one by one: push(...records) fails with too many arguments, and there may be 10,000.
   for (const record of newPartitionRecords(view.image, topicId, { first: 0, assignment })) {
     records.push(record);
+  }
+  if (!view.caller.access.allows("DESCRIBE_CONFIGS", "TOPIC", name)) {
+    const topicConfigErrorCode = codeOf("TOPIC_AUTHORIZATION_FAILED");
+    return { ...failed(name, { error: "NONE", message: null }), topicId, topicConfigErrorCode };
   }
   const described = describeTopicConfigs(configs, layersOf(view));
   return {

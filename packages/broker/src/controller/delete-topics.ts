@@ -11,6 +11,7 @@ import type {
 } from "@naru/protocol/messages/delete-topics";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
+import { authorizationErrors, mayOnClusterOrTopic } from "../security/access.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { repeatedIn } from "./repeated.ts";
 
@@ -42,7 +43,8 @@ export function deleteTopics(
     answered.add(key);
     const found = isRepeated ? duplicate(topic) : find(view, topic);
     if ("error" in found) {
-      responses.push({ ...topic, errorCode: codeOf(found.error), errorMessage: found.message });
+      const { error, message, ...shown } = found;
+      responses.push({ ...topic, ...shown, errorCode: codeOf(error), errorMessage: message });
       continue;
     }
     responses.push({ ...found, errorCode: codeOf("NONE"), errorMessage: null });
@@ -51,7 +53,7 @@ export function deleteTopics(
     deleted.add(found.topicId);
     records.push(draftRecord("RemoveTopicRecord", 0, { topicId: found.topicId }));
   }
-  return { records, response: { throttleTimeMs: 0, responses } };
+  return { records, response: { throttleTimeMs: view.caller.throttleTimeMs, responses } };
 }
 
 /** Versions up to 5 have a list of names, later ones a list of either. */
@@ -68,10 +70,33 @@ function duplicate({ name }: Named): ApiError {
   return { error: "INVALID_REQUEST", message: `Duplicate topic ${what}.` };
 }
 
-function find(
-  { image, config }: ControllerView,
-  { name, topicId }: Named,
-): { readonly name: string; readonly topicId: string } | ApiError {
+/** The topic to delete, or the error with what its sender may learn of the topic. */
+type Finding = { readonly name: string; readonly topicId: string } | (ApiError & Partial<Named>);
+
+function find(view: ControllerView, named: Named): Finding {
+  const malformed = requestError(view, named);
+  if (malformed !== undefined) return malformed;
+  const { image, caller, nowMs } = view;
+  const topic =
+    named.name === null ? image.topics.byId(named.topicId) : image.topics.byName(named.name);
+  const name = topic?.name ?? named.name;
+  if (name === null)
+    return { error: "UNKNOWN_TOPIC_ID", message: "This server does not host this topic ID." };
+  const isAllowed = mayOnClusterOrTopic(caller, "DELETE", name);
+  // Without DESCRIBE the sender learns neither the name of an id, nor whether a name exists.
+  if (!isAllowed && !caller.access.allows("DESCRIBE", "TOPIC", name))
+    return authorizationErrors.TOPIC;
+  if (topic === undefined) {
+    return {
+      error: "UNKNOWN_TOPIC_OR_PARTITION",
+      message: "This server does not host this topic-partition.",
+    };
+  }
+  if (!isAllowed) return { ...authorizationErrors.TOPIC, name };
+  return { name, topicId: topic.id, ...caller.mutate(topic.partitions.size, nowMs) };
+}
+
+function requestError({ config }: ControllerView, { name, topicId }: Named): ApiError | undefined {
   if (!config.deleteTopicEnable) {
     return { error: "TOPIC_DELETION_DISABLED", message: "Topic deletion is disabled." };
   }
@@ -82,12 +107,5 @@ function find(
   if (name === null && topicId === ZERO_UUID) {
     return { error: "INVALID_REQUEST", message: "Neither topic name nor id were specified." };
   }
-  const topic = name === null ? image.topics.byId(topicId) : image.topics.byName(name);
-  if (topic !== undefined) return { name: topic.name, topicId: topic.id };
-  return name === null
-    ? { error: "UNKNOWN_TOPIC_ID", message: "This server does not host this topic ID." }
-    : {
-        error: "UNKNOWN_TOPIC_OR_PARTITION",
-        message: "This server does not host this topic-partition.",
-      };
+  return undefined;
 }

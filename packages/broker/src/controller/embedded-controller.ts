@@ -1,5 +1,5 @@
 import type { ApiCall } from "@naru/connection";
-import type { ErrorName } from "@naru/protocol";
+import { codeOf, type ErrorName } from "@naru/protocol";
 import type { Logger, Random, Runtime, Timer } from "@naru/runtime";
 import { isDiskError } from "@naru/runtime";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
@@ -7,11 +7,15 @@ import { deltaFromNothing } from "../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
+import { openGuard, type Guard } from "../security/guard.ts";
+import { unmetNeed } from "../security/needs.ts";
+import { auditedChanges } from "./audited-changes.ts";
 import { fenceEnded, fenceExpired } from "./broker-heartbeat.ts";
 import { BrokerSessions } from "./broker-sessions.ts";
 import { CommitQueue } from "./commit-queue.ts";
 import { commitFailure, controllerApiOf } from "./controller-apis.ts";
-import type { ControllerChannel } from "./controller-channel.ts";
+import { ControllerCaller } from "./controller-caller.ts";
+import type { ControllerChannel, RequestOrigin } from "./controller-channel.ts";
 import type { ControllerLog } from "./controller-log.ts";
 import type { ControllerConfig, ControllerView, SingleVoter } from "./controller-step.ts";
 import { electWhereDue, PeriodicElections, type ElectionIntervals } from "./periodic-elections.ts";
@@ -23,6 +27,8 @@ export interface EmbeddedControllerOptions {
   readonly directoryId: string;
   readonly config: Omit<ControllerConfig, "kraftVersion">;
   readonly elections: ElectionIntervals;
+  /** Checks the requests that have an origin. Default: nobody is checked. */
+  readonly guard?: Guard;
   /** The first records of a cluster, written when the log has no metadata.version yet. */
   readonly bootstrapRecords: readonly MetadataRecordDraft[];
   /** The metadata log has failed: the broker must stop. */
@@ -100,14 +106,30 @@ export class EmbeddedController implements ControllerChannel {
   request<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
     draft: RequestDraft,
+    origin?: RequestOrigin,
   ): Promise<Response> {
     if (this.#isClosed) return Promise.reject(new Error("the controller has been closed."));
-    const { rule, notCommitted } = controllerApiOf(call);
-    const response = this.#commits.commit(rule(this.#view(), draft), (error) =>
+    const { guard = openGuard } = this.#options;
+    const { needs, rule, notCommitted, isPublished } = controllerApiOf(call);
+    const apiName = call.api.name;
+    const view = this.#view(new ControllerCaller(guard, apiName, origin));
+    const refusal = unmetNeed(needs, draft, view.caller);
+    if (refusal !== undefined) {
+      const failure = { errorCode: codeOf(refusal.error), errorMessage: refusal.message ?? "" };
+      return Promise.resolve(notCommitted(draft, failure));
+    }
+    const step = rule(view, draft);
+    const committed = this.#commits.commit(step, (error) =>
       notCommitted(draft, commitFailure(error)),
     );
     this.#armExpiry();
-    return response;
+    if (origin === undefined || !isPublished) return committed;
+    const author = { principal: origin.principal, clientHost: origin.clientHost, apiName };
+    const images = { before: view.image, after: this.#commits.workingImage };
+    return committed.then((response) => {
+      if (response === step.response) guard.changed(author, auditedChanges(step.records, images));
+      return response;
+    });
   }
 
   /** The connection by which a broker sends heartbeats has ended. */
@@ -124,8 +146,9 @@ export class EmbeddedController implements ControllerChannel {
     return this.#commits.commit(fenceEnded(this.#view(), broker), () => false);
   }
 
-  #view(): ControllerView {
+  #view(caller = new ControllerCaller(openGuard)): ControllerView {
     return {
+      caller,
       image: this.#commits.workingImage,
       nextOffset: this.#commits.nextOffset,
       nowMs: this.#options.runtime.clock.monotonicMs(),

@@ -29,7 +29,7 @@ export function* recordsOf(image: MetadataImage): Generator<MetadataRecordDraft>
       unknownTaggedFields: tagsOf(kept, { of: "producer ids" }),
     });
   }
-  yield* kept.acls.values();
+  yield* image.acls.records();
   yield* image.scramCredentials.records();
   yield* kept.delegationTokens.values();
 }

@@ -9,7 +9,6 @@ import { SortedMap } from "./sorted-map.ts";
  */
 export interface KeptRecords {
   readonly controllers: SortedMap<number, MetadataRecord>;
-  readonly acls: SortedMap<string, MetadataRecord>;
   readonly delegationTokens: SortedMap<string, MetadataRecord>;
   /**
    * Tagged fields that a newer Kafka put into records which the image takes apart; see `TagOwner`.
@@ -29,7 +28,6 @@ export type TagOwner =
 
 export const nothingKept: KeptRecords = {
   controllers: SortedMap.empty(),
-  acls: SortedMap.empty(),
   delegationTokens: SortedMap.empty(),
   unknownTags: SortedMap.empty(),
 };
@@ -78,17 +76,6 @@ export function keepController(
   record: MetadataRecordOf<"RegisterControllerRecord">,
 ): KeptRecords {
   return { ...kept, controllers: kept.controllers.set(record.record.controllerId, record) };
-}
-
-export function keepAcl(
-  kept: KeptRecords,
-  record: MetadataRecordOf<"AccessControlEntryRecord">,
-): KeptRecords {
-  return { ...kept, acls: kept.acls.set(record.record.id, record) };
-}
-
-export function forgetAcl(kept: KeptRecords, id: string): KeptRecords {
-  return { ...kept, acls: kept.acls.delete(id) };
 }
 
 export function keepDelegationToken(

@@ -1,3 +1,4 @@
+import { AclsImage } from "./acls-image.ts";
 import type { BrokersImage } from "./brokers-image.ts";
 import { noBrokers } from "./brokers-image.ts";
 import { ClientQuotasImage } from "./client-quotas-image.ts";
@@ -22,6 +23,7 @@ export interface MetadataImage {
   readonly brokers: BrokersImage;
   readonly topics: TopicsImage;
   readonly configs: ConfigsImage;
+  readonly acls: AclsImage;
   readonly clientQuotas: ClientQuotasImage;
   readonly scramCredentials: ScramCredentialsImage;
   /** The first producer id that no broker has been given. */
@@ -36,6 +38,7 @@ export const emptyImage: MetadataImage = {
   brokers: noBrokers,
   topics: TopicsImage.none,
   configs: ConfigsImage.none,
+  acls: AclsImage.none,
   clientQuotas: ClientQuotasImage.none,
   scramCredentials: ScramCredentialsImage.none,
   nextProducerId: 0,

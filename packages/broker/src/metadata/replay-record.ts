@@ -157,11 +157,11 @@ const replayTable: ReplayTable = {
   }),
   AccessControlEntryRecord: (image, record) => ({
     ...image,
-    kept: kept.keepAcl(image.kept, record),
+    acls: image.acls.with(record),
   }),
   RemoveAccessControlEntryRecord: (image, { record }) => ({
     ...image,
-    kept: kept.forgetAcl(image.kept, record.id),
+    acls: image.acls.without(record.id),
   }),
   UserScramCredentialRecord: (image, record) => ({
     ...image,

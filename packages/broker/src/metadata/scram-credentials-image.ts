@@ -9,7 +9,7 @@ export const scramDigests: ReadonlyMap<number, DigestName> = new Map([
 ]);
 
 type ScramRecord = MetadataRecordOf<"UserScramCredentialRecord">;
-type ScramCredential = ScramRecord["record"];
+export type ScramCredential = ScramRecord["record"];
 
 /** The SCRAM credentials of users: the newest record of each user and mechanism. */
 export class ScramCredentialsImage {
@@ -29,11 +29,13 @@ export class ScramCredentialsImage {
     return this.#records.has(credentialId(user, mechanism));
   }
 
+  get(user: string, mechanism: number): ScramCredential | undefined {
+    return this.#records.get(credentialId(user, mechanism))?.record;
+  }
+
   /** An empty list when the user has none. */
   of(user: string): ScramCredential[] {
-    return [...scramDigests.keys()].flatMap(
-      (mechanism) => this.#records.get(credentialId(user, mechanism))?.record ?? [],
-    );
+    return [...scramDigests.keys()].flatMap((mechanism) => this.get(user, mechanism) ?? []);
   }
 
   /** The users that have a credential, in the order of their names. */

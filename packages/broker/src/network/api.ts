@@ -1,5 +1,9 @@
 import type { ErrorName, Reader, Writer } from "@naru/protocol";
+import type { Caller } from "../security/access.ts";
+import type { Guard } from "../security/guard.ts";
+import type { Need } from "../security/needs.ts";
 import type { LaterResponse } from "./later-response.ts";
+import type { Login } from "./login.ts";
 
 /**
  * One API of the broker: its key, the versions it serves, and how a request becomes a response.
@@ -21,6 +25,10 @@ export interface Api<Request, Response> {
   readonly advertisedMinVersion?: number;
   /** What Apache Kafka does in these versions and we do not, in sentences for the documentation. */
   readonly gaps?: readonly string[];
+  /** The permissions that a sender needs, in the order in which they are checked. */
+  readonly needs: readonly Need<Request>[];
+  /** Tells brokers from clients, where both send this API. Brokers have no quota of time. */
+  isFromNode?(request: Request): boolean;
   decode(reader: Reader, version: number): Request;
   handle(request: Request, context: RequestContext): EventualResponse<Response>;
   encode(writer: Writer, response: Response, version: number): void;
@@ -53,7 +61,7 @@ export type EventualResponse<Response> =
 export type AnyApi = Api<any, any>;
 
 /** The request's connection and header, for handlers. One object a request: it may be kept. */
-export interface RequestContext {
+export interface RequestContext extends Caller {
   readonly apiVersion: number;
   readonly correlationId: number;
   /** The client id as the request has it. Apache Kafka treats null and "" as the same client. */
@@ -63,6 +71,13 @@ export interface RequestContext {
   /** `localHost:localPort-remoteHost:remotePort-index`, as Apache Kafka logs it. */
   readonly connectionId: string;
   readonly principal: string;
+  readonly guard: Guard;
+  /** undefined on a PLAINTEXT listener. */
+  readonly login?: Login | undefined;
+  /** The size of the request on the wire. */
+  readonly sizeBytes: number;
+  /** Set by a handler whose client is over a quota: the connection is not read for so long. */
+  throttleMs: number;
   /** Monotonic. */
   readonly receivedMs: number;
   /** What the client said in ApiVersions (KIP-511); kept for the connection. */

@@ -1,8 +1,15 @@
-import { isError } from "@naru/runtime";
+import { isError, type Timer } from "@naru/runtime";
 import type { Writer } from "@naru/protocol";
 import type { Clock, Connection, NetworkError, Receiver } from "@naru/runtime";
 
+import { noAccess, type Access } from "../security/access.ts";
+import { ANONYMOUS, type Guard } from "../security/guard.ts";
 import type { ClientSoftware } from "./api.ts";
+import type { Admission } from "./connection-rates.ts";
+import { refuseFrameSize } from "./frame-refusal.ts";
+import type { ListenerSecurity } from "./listener-security.ts";
+import type { LoginMemory } from "./login-memory.ts";
+import { Login, type LoginOwner } from "./login.ts";
 import { ResponseQueue } from "./response-queue.ts";
 import type { ResponseWriter } from "./response-writer.ts";
 import { FrameAssembler, type FrameSink } from "./frame-assembler.ts";
@@ -11,18 +18,32 @@ import { Outbox } from "./outbox.ts";
 import { ReadingTime } from "./reading-time.ts";
 import type { Requester, RequestDispatch } from "./request-dispatch.ts";
 import type { MemoryOwner, RequestMemory } from "./request-memory.ts";
-import type { ServedRequest } from "./served-request.ts";
+import { ServedRequest, type RequestHead } from "./served-request.ts";
+
+const bareMessageHead: RequestHead = {
+  apiName: "SaslAuthenticate",
+  apiVersion: 0,
+  correlationId: 0,
+  clientId: null,
+  sizeBytes: 0,
+  receivedMs: 0,
+  pipelined: false,
+};
 
 export interface ConnectionName {
   readonly listenerName: string;
   readonly connectionId: string;
+  /** undefined on a PLAINTEXT listener. */
+  readonly security: ListenerSecurity | undefined;
 }
 
 /** The objects that all connections of a server share. */
 export interface SharedByConnections {
   readonly clock: Clock;
   readonly dispatch: RequestDispatch;
+  readonly guard: Guard;
   readonly memory: RequestMemory;
+  readonly loginMemory: LoginMemory;
   readonly writer: ResponseWriter;
   limits: NetworkLimits;
   /** A line for the operator: a client's connection was ended because of what it sent. */
@@ -39,14 +60,16 @@ export interface SharedByConnections {
  *   open ──> ending (no request is taken any longer; what is queued is sent) ──> over
  *     └──────────────────────────────────────────────────────────────────────────^
  *
- * Reading pauses while a frame waits for its turn, while the peer does not read its responses,
- * while the memory for requests is used up, and for good once the connection is ending.
+ * Reading pauses while a frame waits for its turn or for the end of a throttle, while the peer does
+ * not read its responses, while the memory for requests is used up, and for good once the
+ * connection is ending.
  */
-export class ClientConnection implements Receiver, FrameSink, Requester, MemoryOwner {
+export class ClientConnection implements Receiver, FrameSink, Requester, MemoryOwner, LoginOwner {
   readonly clientHost: string;
   readonly listenerName: string;
   readonly connectionId: string;
-  readonly principal = "User:ANONYMOUS";
+  readonly guard: Guard;
+  readonly login: Login | undefined;
   readonly clientSoftware: ClientSoftware = { name: "unknown", version: "unknown" };
   readonly #shared: SharedByConnections;
   readonly #connection: Connection;
@@ -54,6 +77,11 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
   readonly #responses = new ResponseQueue();
   readonly #outbox: Outbox;
   readonly #time: ReadingTime;
+  readonly #anonymousAccess: Access;
+  /** Set while the connection takes no request: until its turn, or the end of a throttle. */
+  #rest: { readonly timer: Timer; readonly untilMs: number } | undefined;
+  /** The size of the last frame, whose content a login keeps while it checks it. */
+  #frameBytes = 0;
   #state: "open" | "ending" | "over" = "open";
   #isPaused = false;
   /** Ending because the server closes, not because of what the client sent. */
@@ -69,6 +97,18 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
     this.#frames = new FrameAssembler(shared.memory, this);
     this.#outbox = new Outbox(connection, shared.writer);
     this.#time = new ReadingTime(shared.clock.monotonicMs());
+    this.guard = shared.guard;
+    this.login = name.security && new Login(this, name.security, shared.clock);
+    this.#anonymousAccess =
+      this.login === undefined ? this.guard.accessOf(ANONYMOUS, this.clientHost) : noAccess;
+  }
+
+  get principal(): string {
+    return this.login?.principal ?? ANONYMOUS;
+  }
+
+  get access(): Access {
+    return this.login?.access ?? this.#anonymousAccess;
   }
 
   // The bytes (Receiver).
@@ -100,8 +140,9 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
 
   // The frames (FrameSink).
 
-  get requestMaxBytes(): number {
-    return this.#shared.limits.requestMaxBytes;
+  frameRefusal(size: number): string | undefined {
+    if (this.login?.access === noAccess) return this.login.frameRefusal(size);
+    return refuseFrameSize(size, this.#shared.limits.requestMaxBytes);
   }
 
   isOver(): boolean {
@@ -109,14 +150,16 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
   }
 
   mayBegin(apiKey: number): boolean {
-    if (this.#isBacklogged()) return false;
+    if (this.#isBacklogged() || this.#rest !== undefined) return false;
     if (this.#responses.count === 0) return true;
     return this.#responses.mayBegin(this.#shared.dispatch.isPipelined(apiKey));
   }
 
   frame(bytes: Uint8Array): void {
+    this.#frameBytes = bytes.length;
     try {
-      this.#shared.dispatch.serve(bytes, this);
+      if (this.login?.expectsBareMessage === true) this.#takeBareMessage(this.login, bytes);
+      else this.#shared.dispatch.serve(bytes, this);
     } catch (error) {
       this.#broken(error);
     }
@@ -148,9 +191,18 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
     if (wasWritten) this.#takeWaiting();
   }
 
+  throttle(delayMs: number): void {
+    if (delayMs > 0) this.#restFor(delayMs, () => this.#takeWaiting());
+  }
+
   closeConnection(reason: string): void {
     if (this.#state !== "open") return;
     this.#shared.warn(`${this.connectionId}: ${reason}. The connection is closed.`);
+    this.endAfterResponse();
+  }
+
+  endAfterResponse(): void {
+    if (this.#state !== "open") return;
     this.#startEnding();
     // Ends after the responses of this turn, so that the client gets all of them.
     const { clock } = this.#shared;
@@ -159,9 +211,22 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
 
   // The server.
 
+  /** Begins to read a connection that was paused when it came: TLS first, if it has any. */
+  start({ delayMs, refusal }: Admission): void {
+    const begin = async (): Promise<void> => {
+      if (this.#state !== "open") return;
+      if (refusal !== undefined) return this.refused(refusal);
+      await this.login?.begin(this.#connection);
+      if (this.#state === "open") this.#connection.resume();
+    };
+    if (delayMs === 0) void begin();
+    else this.#restFor(delayMs, () => void begin());
+  }
+
   /** Answers the requests under way, and accepts no new ones. */
   closeGracefully(): void {
     if (this.#state !== "open") return;
+    if (this.access === noAccess) return this.destroy();
     this.#isGraceful = true;
     this.#startEnding();
     this.#endWhenAnswered();
@@ -219,6 +284,43 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
     this.#time.frameHas(isReading ? this.#frames.leftOverBytes : 0, nowMs);
     if (this.#frames.leftOverBytes === 0) this.#shared.memory.released(this);
     else this.#shared.lookAgainAt(this.#time.nextMs(this.#shared.limits));
+    if (this.access === noAccess) this.#countLoginMemory();
+  }
+
+  #countLoginMemory(): void {
+    const checkedBytes = this.#responses.count > 0 ? this.#frameBytes : 0;
+    const bytes = this.#frames.heldBytes + checkedBytes + this.#outbox.unsentBytes;
+    this.#shared.loginMemory.holds(this, bytes);
+  }
+
+  loggedIn(): void {
+    this.#shared.loginMemory.holds(this, 0);
+  }
+
+  #restFor(delayMs: number, then: () => void): void {
+    const { clock } = this.#shared;
+    const untilMs = clock.monotonicMs() + delayMs;
+    if (this.#state !== "open" || untilMs <= (this.#rest?.untilMs ?? 0)) return;
+    this.#rest?.timer.cancel();
+    const timer = clock.schedule(delayMs, () => {
+      this.#rest = undefined;
+      then();
+    });
+    this.#rest = { timer, untilMs };
+  }
+
+  /** A SASL message without a request around it. A failure has no response: the connection ends. */
+  #takeBareMessage(login: Login, message: Uint8Array): void {
+    const request = new ServedRequest(this, bareMessageHead);
+    this.begin(request);
+    login.authenticate(message).then(
+      (reply) =>
+        this.respond(
+          request,
+          reply?.error === "NONE" ? (writer) => writer.raw(reply.bytes) : undefined,
+        ),
+      (error: unknown) => this.#broken(error),
+    );
   }
 
   /** A response has left or has been taken by the peer: frames that wait may have their turn. */
@@ -263,6 +365,9 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
   #end(): void {
     if (this.#state === "over") return;
     this.#state = "over";
+    this.#rest?.timer.cancel();
+    this.login?.close();
+    this.#shared.loginMemory.holds(this, 0);
     this.#frames.release();
     this.#shared.memory.released(this);
     this.#responses.abandonAll();

@@ -1,13 +1,29 @@
 import type { NetworkLimits } from "./network-limits.ts";
 
-/** How many connections there are, in all and per address. */
+/** Where a connection comes from, and which listener it comes to. */
+export interface ConnectionPlace {
+  readonly clientHost: string;
+  readonly listenerName: string;
+}
+
+/** How many connections there are: in all, per listener and per address. */
 export class ConnectionCounts {
   total = 0;
+  readonly #perListener = new Map<string, number>();
   readonly #perHost = new Map<string, number>();
 
   /** Counts a new connection, or returns the limit that forbids it. */
-  admit(host: string, limits: NetworkLimits): string | undefined {
-    if (this.total >= limits.connectionsMax) {
+  admit(
+    { clientHost: host, listenerName }: ConnectionPlace,
+    limits: NetworkLimits,
+  ): string | undefined {
+    const { connectionsMax = Number.POSITIVE_INFINITY, isProtected } =
+      limits.byListener.get(listenerName) ?? {};
+    const ofListener = this.#perListener.get(listenerName) ?? 0;
+    if (ofListener >= connectionsMax) {
+      return `${ofListener} connections are open on ${listenerName}, its limit is ${connectionsMax} (max.connections)`;
+    }
+    if (this.total >= limits.connectionsMax && isProtected !== true) {
       return `${this.total} connections are open, the limit is ${limits.connectionsMax} (max.connections)`;
     }
     const ofHost = this.#perHost.get(host) ?? 0;
@@ -19,13 +35,15 @@ export class ConnectionCounts {
       return `${ofHost} connections are open from its address, the limit is ${max} (${key})`;
     }
     this.total += 1;
+    this.#perListener.set(listenerName, ofListener + 1);
     this.#perHost.set(host, ofHost + 1);
     return undefined;
   }
 
   /** Counts a connection that has ended. */
-  release(host: string): void {
+  release({ clientHost: host, listenerName }: ConnectionPlace): void {
     this.total -= 1;
+    this.#perListener.set(listenerName, (this.#perListener.get(listenerName) ?? 1) - 1);
     const ofHost = (this.#perHost.get(host) ?? 1) - 1;
     if (ofHost === 0) this.#perHost.delete(host);
     else this.#perHost.set(host, ofHost);

@@ -1,4 +1,3 @@
-import { refuseFrameSize } from "./frame-refusal.ts";
 import type { RequestMemory } from "./request-memory.ts";
 
 const NOTHING = new Uint8Array(0);
@@ -6,7 +5,8 @@ const SMALLEST_BYTES = 1_024;
 
 /** Where the frames go. */
 export interface FrameSink {
-  readonly requestMaxBytes: number;
+  /** Why a frame of this size is refused; undefined when it is accepted. */
+  frameRefusal(size: number): string | undefined;
   /** Whether a request of this API may begin now. If not, its frame waits until `takeLeftOver`. */
   mayBegin(apiKey: number): boolean;
   /** The connection has ended: what follows is dropped. */
@@ -53,6 +53,11 @@ export class FrameAssembler {
   /** Bytes received and not handed on. */
   get leftOverBytes(): number {
     return this.#end - this.#start;
+  }
+
+  /** The size of the connection's own buffer. */
+  get heldBytes(): number {
+    return this.#own.length;
   }
 
   /** Whether the first frame left over is whole, and only waits for its turn. */
@@ -113,7 +118,7 @@ export class FrameAssembler {
     let at = from;
     while (to - at >= 4 && !this.#sink.isOver()) {
       const size = readInt32(bytes, at);
-      const refusal = refuseFrameSize(size, this.#sink.requestMaxBytes);
+      const refusal = this.#sink.frameRefusal(size);
       if (refusal !== undefined) {
         this.#sink.refused(refusal);
         break;

@@ -5,11 +5,15 @@ export const SHORTEST_FRAME_BYTES = 8;
  * Why a frame of this size is refused, for the log; undefined when it is accepted. The size is the
  * first four bytes of a frame, which show when a client speaks another protocol.
  */
-export function refuseFrameSize(size: number, requestMaxBytes: number): string | undefined {
+export function refuseFrameSize(
+  size: number,
+  requestMaxBytes: number,
+  key = "socket.request.max.bytes",
+): string | undefined {
   if (size < 0) return `announced a frame of ${size} bytes, expected 8 or more${looksLike(size)}`;
   if (size > requestMaxBytes) {
     const found = looksLike(size);
-    return `announced a frame of ${size} bytes, the limit is ${requestMaxBytes} (socket.request.max.bytes)${found}`;
+    return `announced a frame of ${size} bytes, the limit is ${requestMaxBytes} (${key})${found}`;
   }
   if (size < SHORTEST_FRAME_BYTES) return `announced a frame of ${size} bytes, expected 8 or more`;
   return undefined;

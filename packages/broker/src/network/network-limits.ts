@@ -4,6 +4,9 @@ export interface NetworkLimits {
   readonly requestMaxBytes: number;
   /** `max.connections` */
   readonly connectionsMax: number;
+  /** `max.connection.creation.rate`, in connections a second. */
+  readonly creationRateMax: number;
+  readonly byListener: ReadonlyMap<string, ListenerLimits>;
   /** `max.connections.per.ip` */
   readonly connectionsPerHostMax: number;
   /** `max.connections.per.ip.overrides` */
@@ -24,10 +27,22 @@ export interface NetworkLimits {
   readonly responseBacklogBytes: number;
 }
 
+/** The limits of one listener, which hold beside those of the node. */
+export interface ListenerLimits {
+  readonly connectionsMax: number | undefined;
+  readonly creationRateMax: number | undefined;
+  /**
+   * The node's limits spare the listener between brokers, so that clients cannot lock those out.
+   */
+  readonly isProtected: boolean;
+}
+
 /** Apache Kafka's defaults, and ours for the two keys that it does not have. */
 export const defaultNetworkLimits: NetworkLimits = {
   requestMaxBytes: 104_857_600,
   connectionsMax: 2_147_483_647,
+  creationRateMax: 2_147_483_647,
+  byListener: new Map(),
   connectionsPerHostMax: 2_147_483_647,
   connectionsPerHostOverrides: new Map(),
   idleMaxMs: 600_000,

@@ -166,6 +166,7 @@ export function echoApi(
     name: `Echo${key}`,
     minVersion: 0,
     maxVersion: 3,
+    needs: [],
     decode: (reader) => reader.string("text", false),
     handle,
     encode: (writer, text) => writer.string(text, false),

@@ -20,7 +20,14 @@ function rig() {
   const outbox = new Outbox(connection, new ResponseWriter(clock));
   const events: string[] = [];
   const response = (name: string): void => {
-    const head = { apiVersion: 0, correlationId: 1, clientId: null, receivedMs: 0 };
+    const head = {
+      apiName: "Test",
+      sizeBytes: 0,
+      apiVersion: 0,
+      correlationId: 1,
+      clientId: null,
+      receivedMs: 0,
+    };
     const request = new ServedRequest({} as RequestOrigin, { ...head, pipelined: false });
     request.onSent(() => events.push(name));
     outbox.add(request, (writer) => writer.int32(7));

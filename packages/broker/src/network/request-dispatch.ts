@@ -1,6 +1,8 @@
-import { isDecodeError, Reader, type Writer } from "@naru/protocol";
+import { isDecodeError, Reader, type Writer, type ApiError } from "@naru/protocol";
 import { AssertionError, type Clock, isAssertionError, type Logger } from "@naru/runtime";
 
+import { CLUSTER_NAME } from "../security/acl-codes.ts";
+import { unmetNeed } from "../security/needs.ts";
 import type { AnyApi } from "./api.ts";
 import { LaterResponse } from "./later-response.ts";
 import { failureOf } from "./handler-failure.ts";
@@ -17,6 +19,8 @@ export interface RequestTable {
 export interface Requester extends RequestOrigin {
   /** Ends the connection at once, with a line in the log. */
   refused(reason: string): void;
+  /** Takes no further request for so long. Forwarded requests leave that to their broker. */
+  throttle?(delayMs: number): void;
   /**
    * Notes that the response to this request comes later. Responses to later requests wait for it.
    */
@@ -51,6 +55,8 @@ export class RequestDispatch {
     this.requestCount += 1;
     const reader = new Reader(frame);
     const start = readRequestStart(reader);
+    const receivedMs = this.#options.clock.monotonicMs();
+    if (requester.login?.admits(start, receivedMs) === false) return;
     const api = this.#options.table.find(start.apiKey);
     if (api === undefined) {
       requester.refused(`sent a request with API key ${start.apiKey}, which is not served here`);
@@ -71,9 +77,15 @@ export class RequestDispatch {
       requester.refused(`sent a request for ${api.name} that is not one: ${finding}`);
       return;
     }
-    const receivedMs = this.#options.clock.monotonicMs();
-    const pipelined = api.pipelined === true;
-    const request = new ServedRequest(requester, { ...start, clientId, receivedMs, pipelined });
+    const request = new ServedRequest(requester, {
+      apiName: api.name,
+      apiVersion: start.apiVersion,
+      correlationId: start.correlationId,
+      sizeBytes: frame.length,
+      clientId,
+      receivedMs,
+      pipelined: api.pipelined === true,
+    });
     this.#handle({ api, start, body, request, requester });
   }
 
@@ -89,7 +101,7 @@ export class RequestDispatch {
     const atZero = { ...start, apiVersion: 0 };
     const receivedMs = this.#options.clock.monotonicMs();
     const head = { ...atZero, clientId: null, receivedMs, pipelined: false };
-    const request = new ServedRequest(requester, head);
+    const request = new ServedRequest(requester, { ...head, apiName: api.name, sizeBytes: 0 });
     this.#respond({ api, start: atZero, body: undefined, request, requester }, response);
   }
 
@@ -97,9 +109,16 @@ export class RequestDispatch {
     const { api, request, requester } = call;
     let handled: unknown;
     try {
-      handled = api.handle(call.body, request);
+      const refusal = unmetNeed(api.needs, call.body, request);
+      handled =
+        refusal === undefined ? api.handle(call.body, request) : this.#failedWith(call, refusal);
     } catch (error) {
       handled = this.#failed(call, error);
+    }
+    if (requester.guard.quotas.isActive) {
+      call.overtimeMs = this.#chargeTime(call, request.receivedMs);
+      // Pipelined requests must not get in before the response that tells of the throttle.
+      requester.throttle?.(request.throttleMs);
     }
     if (handled instanceof LaterResponse) {
       requester.begin(request);
@@ -120,16 +139,33 @@ export class RequestDispatch {
     );
   }
 
-  #respond({ api, start, request, requester }: Call, response: unknown): void {
+  /** Counts the time since `sinceMs` against `request_percentage`; returns the throttle time. */
+  #chargeTime({ api, body, request }: Call, sinceMs: number): number {
+    const { access, guard, login } = request;
+    const isOfNode =
+      api.needs.some(({ operation }) => operation === "CLUSTER_ACTION") &&
+      api.isFromNode?.(body) !== false &&
+      access.allows("CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
+    if (isOfNode || login?.isIn === false) return 0;
+    const nowMs = this.#options.clock.monotonicMs();
+    return guard.quotas.worked(request, nowMs - sinceMs, nowMs);
+  }
+
+  #respond(call: Call, response: unknown): void {
+    const { api, start, request, requester } = call;
     if (response === undefined) {
       requester.respond(request, undefined);
       return;
     }
+    const hasQuotas = requester.guard.quotas.isActive;
+    const sent = hasQuotas ? throttled(call, response as object) : response;
     requester.respond(request, (writer) => {
+      const beganMs = hasQuotas ? this.#options.clock.monotonicMs() : 0;
       writer.int32(start.correlationId);
       // No tagged fields.
       if (headerVersions(start).response === 1) writer.uvarint(0);
-      api.encode(writer, response, start.apiVersion);
+      api.encode(writer, sent, start.apiVersion);
+      if (hasQuotas) this.#chargeTime(call, beganMs);
     });
   }
 
@@ -138,20 +174,36 @@ export class RequestDispatch {
    */
   #failed(call: Call, error: unknown): unknown {
     if (isAssertionError(error)) this.#options.onBug(error);
-    const { api, body, requester } = call;
+    const { api, requester } = call;
     const failure = failureOf(error);
     if (failure.isUnexpected) {
       this.#options.logger.error(
         `${api.name} from ${requester.connectionId}: the handler failed: ${failure.stack}`,
       );
     }
+    return this.#failedWith(call, failure);
+  }
+
+  #failedWith({ api, body, requester }: Call, failure: ApiError): unknown {
     const response = api.failed?.(body, failure.error, failure.message);
     if (response === undefined) requester.closeConnection(`${api.name} could not be answered`);
     return response;
   }
 }
 
+/** The response leaves at once with the throttle time, and the connection rests (KIP-219). */
+function throttled(
+  { request, requester, overtimeMs = 0 }: Call,
+  response: { throttleTimeMs?: number },
+): object {
+  const throttleTimeMs = Math.max(response.throttleTimeMs ?? 0, request.throttleMs, overtimeMs);
+  requester.throttle?.(throttleTimeMs);
+  return throttleTimeMs === 0 ? response : { ...response, throttleTimeMs };
+}
+
 interface Call {
+  /** The throttle time by `request_percentage`. A request without a response is spared it. */
+  overtimeMs?: number;
   readonly api: AnyApi;
   readonly start: RequestStart;
   readonly body: unknown;

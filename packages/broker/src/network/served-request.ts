@@ -1,4 +1,7 @@
+import type { Access } from "../security/access.ts";
+import type { Guard } from "../security/guard.ts";
 import type { ClientSoftware, RequestContext } from "./api.ts";
+import type { Login } from "./login.ts";
 
 /** The part of a connection that its requests know. */
 export interface RequestOrigin {
@@ -6,12 +9,17 @@ export interface RequestOrigin {
   readonly listenerName: string;
   readonly connectionId: string;
   readonly principal: string;
+  readonly access: Access;
+  readonly guard: Guard;
+  readonly login?: Login | undefined;
   readonly clientSoftware: ClientSoftware;
   closeConnection(reason: string): void;
 }
 
 export interface RequestHead {
+  readonly apiName: string;
   readonly apiVersion: number;
+  readonly sizeBytes: number;
   readonly correlationId: number;
   readonly clientId: string | null;
   readonly receivedMs: number;
@@ -21,11 +29,14 @@ export interface RequestHead {
 
 /** One request between its decoding and the moment its response has been sent. */
 export class ServedRequest implements RequestContext {
+  readonly apiName: string;
   readonly apiVersion: number;
+  readonly sizeBytes: number;
   readonly correlationId: number;
   readonly clientId: string | null;
   readonly receivedMs: number;
   pipelined: boolean;
+  throttleMs = 0;
   readonly #origin: RequestOrigin;
   #sent: (() => void)[] | undefined;
   #closed: (() => void)[] | undefined;
@@ -37,7 +48,9 @@ export class ServedRequest implements RequestContext {
 
   constructor(origin: RequestOrigin, head: RequestHead) {
     this.#origin = origin;
+    this.apiName = head.apiName;
     this.apiVersion = head.apiVersion;
+    this.sizeBytes = head.sizeBytes;
     this.correlationId = head.correlationId;
     this.clientId = head.clientId;
     this.receivedMs = head.receivedMs;
@@ -58,6 +71,18 @@ export class ServedRequest implements RequestContext {
 
   get principal(): string {
     return this.#origin.principal;
+  }
+
+  get access(): Access {
+    return this.#origin.access;
+  }
+
+  get guard(): Guard {
+    return this.#origin.guard;
+  }
+
+  get login(): Login | undefined {
+    return this.#origin.login;
   }
 
   get clientSoftware(): ClientSoftware {

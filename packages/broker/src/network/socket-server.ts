@@ -8,6 +8,10 @@ import type {
   Timer,
 } from "@naru/runtime";
 
+import { openGuard, type Guard } from "../security/guard.ts";
+import { ConnectionRates } from "./connection-rates.ts";
+import type { ListenerSecurity } from "./listener-security.ts";
+import { LoginMemory } from "./login-memory.ts";
 import { ResponseWriter } from "./response-writer.ts";
 import { ClientConnection, type SharedByConnections } from "./client-connection.ts";
 import { ConnectionCounts } from "./connection-counts.ts";
@@ -26,12 +30,22 @@ export interface ListenerAddress {
   readonly port: number;
 }
 
+/** The security of a node, as its listeners use it. */
+export interface ServerSecurity extends Guard {
+  /** undefined for a PLAINTEXT listener. */
+  ofListener(name: string): ListenerSecurity | undefined;
+  /** Calls back whenever credentials have changed. */
+  onCredentialsChanged(callback: () => void): void;
+}
+
 export interface SocketServerOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly listeners: readonly ListenerAddress[];
   readonly table: RequestTable;
   readonly limits: NetworkLimits;
+  /** Default: every listener is PLAINTEXT, and nobody is checked. */
+  readonly security?: ServerSecurity;
   /** How many connections of each listener may wait to be accepted. */
   readonly backlog?: number;
   /** Connections are accepted, and what they send stays unread until `open`. */
@@ -55,6 +69,8 @@ export class SocketServer {
   readonly #refusals: RefusalLog;
   readonly #counts = new ConnectionCounts();
   readonly #descriptors: DescriptorBudget;
+  readonly #rates: ConnectionRates;
+  readonly #security: ServerSecurity | undefined;
   readonly #connections = new Set<ClientConnection>();
   readonly #shared: SharedByConnections;
   readonly #onEnded: ((connectionId: string) => void) | undefined;
@@ -63,7 +79,7 @@ export class SocketServer {
   #connectionIndex = 0;
   #isClosing = false;
   /** Accepted before `open`; undefined once it was called. */
-  #held: Connection[] | undefined;
+  #held: (() => void)[] | undefined;
   #timer: { readonly timer: Timer; readonly atMs: number } | undefined;
   #whenEmpty: (() => void) | undefined;
 
@@ -86,7 +102,13 @@ export class SocketServer {
     this.#runtime = runtime;
     this.#refusals = new RefusalLog(runtime.clock, logger);
     this.#descriptors = new DescriptorBudget(runtime.network.descriptorsMax);
+    this.#security = options.security;
+    this.#security?.onCredentialsChanged(() => this.#closeRevoked());
+    const guard = options.security ?? openGuard;
+    this.#rates = new ConnectionRates(guard.quotas);
     this.#shared = {
+      guard,
+      loginMemory: new LoginMemory(),
       clock: runtime.clock,
       dispatch: new RequestDispatch({
         clock: runtime.clock,
@@ -120,7 +142,7 @@ export class SocketServer {
   open(): void {
     const held = this.#held ?? [];
     this.#held = undefined;
-    for (const connection of held) connection.resume();
+    for (const start of held) start();
   }
 
   /** For configurations that change while the broker runs. Connections that exist stay. */
@@ -158,7 +180,7 @@ export class SocketServer {
   }
 
   #accept(connection: Connection, address: ListenerAddress): Receiver {
-    if (this.#isClosing || !this.#admit(connection)) {
+    if (this.#isClosing || !this.#admit(connection, address.name)) {
       connection.destroy();
       return refusedReceiver;
     }
@@ -166,24 +188,38 @@ export class SocketServer {
     const remote = `${connection.remoteHost}:${connection.remotePort}`;
     const client = new ClientConnection(this.#shared, connection, {
       listenerName: address.name,
+      security: this.#security?.ofListener(address.name),
       connectionId: `${local}-${remote}-${this.#connectionIndex++}`,
     });
     this.#connections.add(client);
-    if (this.#held !== undefined) {
+    const nowMs = this.#runtime.clock.monotonicMs();
+    const admission = this.#rates.admit(client, this.#shared.limits, nowMs);
+    const waits = admission.delayMs > 0 || admission.refusal !== undefined;
+    if (this.#held !== undefined || client.login !== undefined || waits) {
       connection.pause();
-      this.#held.push(connection);
+      if (this.#held === undefined) client.start(admission);
+      else this.#held.push(() => client.start(admission));
     }
-    this.#lookAt(client.checkTime(this.#runtime.clock.monotonicMs()));
+    this.#lookAt(client.checkTime(nowMs));
     return client;
   }
 
+  /** Kafka lets such connections go on; an operator who deletes a user expects them to end. */
+  #closeRevoked(): void {
+    for (const connection of this.#connections) {
+      if (connection.login?.isRevoked === true)
+        connection.refused("has a credential that was deleted");
+    }
+  }
+
   /** Counts a connection that is accepted, or logs why it is refused. */
-  #admit(connection: Connection): boolean {
+  #admit(connection: Connection, listenerName: string): boolean {
     const { remoteHost, remotePort, descriptor } = connection;
     const connectionCount = this.#connections.size;
     const shortage = this.#descriptors.refusal({ descriptor, connectionCount });
     if (shortage !== undefined) this.#closeIdlest();
-    const refusal = shortage ?? this.#counts.admit(remoteHost, this.#shared.limits);
+    const refusal =
+      shortage ?? this.#counts.admit({ clientHost: remoteHost, listenerName }, this.#shared.limits);
     if (refusal === undefined) return true;
     this.#refusals.warn(`Connection from ${remoteHost}:${remotePort} is refused: ${refusal}.`);
     return false;
@@ -207,7 +243,7 @@ export class SocketServer {
   #ended(connection: ClientConnection): void {
     this.#onEnded?.(connection.connectionId);
     this.#connections.delete(connection);
-    this.#counts.release(connection.clientHost);
+    this.#counts.release(connection);
     if (this.#connections.size === 0) this.#whenEmpty?.();
   }
 

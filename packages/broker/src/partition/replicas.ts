@@ -13,6 +13,11 @@ export class Replicas {
     return this.#byId.get(topicId)?.get(index);
   }
 
+  /** undefined when this broker has no replica of the topic. */
+  topicNameOf(topicId: string): string | undefined {
+    return this.#byId.get(topicId)?.values().next().value?.topic;
+  }
+
   ofTopic(topic: string): Iterable<Partition> {
     return this.#byName.get(topic)?.values() ?? [];
   }

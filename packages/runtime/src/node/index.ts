@@ -1,7 +1,9 @@
+export { appendToFile } from "./append-to-file.ts";
 export { asyncContext } from "./async-context.ts";
 export type { AsyncContext } from "./async-context.ts";
 export { diagnosticsChannel } from "./diagnostics.ts";
 export type { DiagnosticsChannel } from "./diagnostics.ts";
+export { download } from "./download.ts";
 export { withMemoryDisk } from "./memory-runtime.ts";
 export { nodeLogger, stderrLogger } from "./node-logger.ts";
 export { nodeRuntime } from "./node-runtime.ts";

@@ -1,8 +1,10 @@
 import type * as net from "node:net";
 
 import type { Connection, NetworkError, Receiver } from "../network.ts";
+import type { TlsServer } from "../tls-server.ts";
 import { toNetworkError } from "./network-failure.ts";
 import { descriptorOf } from "./descriptors.ts";
+import type { NodeTlsServer } from "./node-tls-server.ts";
 import { sharedReceiveBuffer } from "./shared-receive-buffer.ts";
 
 /** Pieces below this are copied together: a vector of many small ones costs the kernel more. */
@@ -15,7 +17,8 @@ export class NodeConnection implements Connection {
   readonly remotePort: number;
   readonly localHost: string;
   readonly localPort: number;
-  readonly #socket: net.Socket;
+  /** After `acceptTls` the socket around the first one. */
+  #socket: net.Socket;
   #receiver: Receiver | undefined;
   #error: NetworkError | undefined;
   #isPaused = false;
@@ -85,6 +88,13 @@ export class NodeConnection implements Connection {
     const isSent = error === undefined || error === null;
     if (isSent && this.#socket.writableLength === 0) this.#receiver?.drained();
   };
+
+  async acceptTls(server: TlsServer): Promise<Uint8Array | undefined> {
+    // The end of the TLS socket ends the first one, whose listener tells the receiver.
+    const { socket, certificate } = await (server as NodeTlsServer).accept(this.#socket);
+    this.#socket = socket.pause().on("data", this.arrived);
+    return certificate;
+  }
 
   pause(): void {
     this.#isPaused = true;

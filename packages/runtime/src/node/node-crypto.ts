@@ -1,7 +1,8 @@
-import { createHash, createHmac, pbkdf2, pbkdf2Sync } from "node:crypto";
+import { createHash, createHmac, pbkdf2, pbkdf2Sync, timingSafeEqual } from "node:crypto";
 import { promisify } from "node:util";
 
 import type { Crypto } from "../crypto.ts";
+import { NodeTlsServer } from "./node-tls-server.ts";
 
 const digestBytes = { sha256: 32, sha512: 64 } as const;
 const pbkdf2OnThread = promisify(pbkdf2);
@@ -10,6 +11,8 @@ const pbkdf2OnThread = promisify(pbkdf2);
 export const nodeCrypto: Crypto = {
   hash: (digest, data) => createHash(digest).update(data).digest(),
   hmac: (digest, key, data) => createHmac(digest, key).update(data).digest(),
+  isEqual: (a, b) => a.length === b.length && timingSafeEqual(a, b),
+  tlsServer: (options) => new NodeTlsServer(options),
   pbkdf2: (digest, { password, salt, iterations }) =>
     pbkdf2OnThread(password, salt, iterations, digestBytes[digest], digest),
 };

@@ -1,5 +1,8 @@
 import { apiVersionsApi } from "../api-versions.ts";
 import type { AnyApi } from "../api.ts";
+import { describeAclsApi } from "../describe-acls.ts";
+import { saslAuthenticateApi } from "../sasl-authenticate.ts";
+import { saslHandshakeApi } from "../sasl-handshake.ts";
 import { requestTable } from "../table.ts";
 import type { ApiController } from "./api-controller.ts";
 import { describeControllersApi } from "./describe-controllers.ts";
@@ -18,6 +21,9 @@ export function controllerTable(controller: ApiController): readonly AnyApi[] {
     fetchSnapshotApi(controller),
     envelopeApi(controller, requestTable(forwarded)),
     describeControllersApi(controller),
+    describeAclsApi(controller),
+    saslHandshakeApi(),
+    saslAuthenticateApi(),
     apiVersionsApi(controller, () => apis),
   ];
   return apis;

@@ -6,6 +6,7 @@ import {
   type DescribeClusterRequest,
   type DescribeClusterResponseDraft,
 } from "@naru/protocol/messages/describe-cluster";
+import { onCluster } from "../../security/needs.ts";
 import type { Api } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
 
@@ -33,6 +34,7 @@ export function describeControllersApi({
     name: "DescribeCluster",
     minVersion: 0,
     maxVersion: 2,
+    needs: [onCluster("ALTER")],
     decode: decodeDescribeClusterRequest,
     handle: ({ endpointType }) =>
       endpointType === CONTROLLERS

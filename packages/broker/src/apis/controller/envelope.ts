@@ -9,6 +9,8 @@ import {
 } from "@naru/protocol/messages/envelope";
 import { LaterResponse } from "../../network/later-response.ts";
 import { RequestDispatch, type RequestTable } from "../../network/request-dispatch.ts";
+import { addressText } from "../../security/addresses.ts";
+import { onCluster } from "../../security/needs.ts";
 import type { Api, EventualResponse, RequestContext } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
 
@@ -28,6 +30,7 @@ export function envelopeApi(
     name: "Envelope",
     minVersion: 0,
     maxVersion: 0,
+    needs: [onCluster("CLUSTER_ACTION")],
     decode: decodeEnvelopeRequest,
     handle: (request, context) => handleEnvelope(request, context, dispatch),
     encode: encodeEnvelopeResponse,
@@ -47,10 +50,13 @@ function handleEnvelope(
   const principal = principalOf(request.requestPrincipal);
   if (principal === undefined) return refused("PRINCIPAL_DESERIALIZATION_FAILURE");
   const later = new LaterResponse<EnvelopeResponseDraft>();
-  const { listenerName, connectionId, clientSoftware } = context;
+  const { listenerName, connectionId, clientSoftware, guard } = context;
+  const clientHost = addressText(request.clientHostAddress);
   // The frame around it is used again once this returns.
   dispatch.serve(new Uint8Array(request.requestData), {
-    clientHost: Array.from(request.clientHostAddress).join("."),
+    clientHost,
+    guard,
+    access: guard.accessOf(principal, clientHost),
     listenerName,
     connectionId,
     clientSoftware,

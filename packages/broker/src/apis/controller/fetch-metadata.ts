@@ -12,6 +12,7 @@ import {
 } from "@naru/protocol/messages/fetch";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import { LaterResponse } from "../../network/later-response.ts";
+import { onCluster } from "../../security/needs.ts";
 import type { Api, EventualResponse, RequestContext } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
 
@@ -25,6 +26,7 @@ export function fetchMetadataApi(controller: ApiController): Api<FetchRequest, F
     name: "Fetch",
     minVersion: 12,
     maxVersion: 18,
+    needs: [onCluster("CLUSTER_ACTION")],
     decode: decodeFetchRequest,
     handle: (request, context) => handleFetch(request, context, controller),
     encode: encodeFetchResponse,

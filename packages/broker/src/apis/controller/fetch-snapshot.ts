@@ -6,6 +6,7 @@ import {
   type FetchSnapshotRequest,
   type FetchSnapshotResponseDraft,
 } from "@naru/protocol/messages/fetch-snapshot";
+import { onCluster } from "../../security/needs.ts";
 import type { Api } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
 
@@ -19,6 +20,7 @@ export function fetchSnapshotApi(
     name: "FetchSnapshot",
     minVersion: 0,
     maxVersion: 1,
+    needs: [onCluster("CLUSTER_ACTION")],
     decode: decodeFetchSnapshotRequest,
     handle: (request) => handleFetchSnapshot(request, controller),
     encode: encodeFetchSnapshotResponse,

@@ -8,8 +8,10 @@ import * as moves from "@naru/protocol/messages/alter-partition-reassignments";
 import * as scram from "@naru/protocol/messages/alter-user-scram-credentials";
 import * as heartbeat from "@naru/protocol/messages/broker-heartbeat";
 import * as registration from "@naru/protocol/messages/broker-registration";
+import * as newAcls from "@naru/protocol/messages/create-acls";
 import * as newPartitions from "@naru/protocol/messages/create-partitions";
 import * as newTopics from "@naru/protocol/messages/create-topics";
+import * as aclDeletion from "@naru/protocol/messages/delete-acls";
 import * as deletion from "@naru/protocol/messages/delete-topics";
 import * as quorum from "@naru/protocol/messages/describe-quorum";
 import * as elections from "@naru/protocol/messages/elect-leaders";
@@ -84,6 +86,14 @@ export function forwardedApis(controller: Controller): readonly AnyApi[] {
       decode: incremental.decodeIncrementalAlterConfigsRequest,
       encode: incremental.encodeIncrementalAlterConfigsResponse,
     }),
+    serve(controller, calls.createAcls, {
+      decode: newAcls.decodeCreateAclsRequest,
+      encode: newAcls.encodeCreateAclsResponse,
+    }),
+    serve(controller, calls.deleteAcls, {
+      decode: aclDeletion.decodeDeleteAclsRequest,
+      encode: aclDeletion.encodeDeleteAclsResponse,
+    }),
     serve(controller, calls.alterClientQuotas, {
       decode: quotas.decodeAlterClientQuotasRequest,
       encode: quotas.encodeAlterClientQuotasResponse,
@@ -131,8 +141,9 @@ function serve<Request, Response>(
     name: api.name,
     minVersion: api.minVersion,
     maxVersion: api.maxStableVersion,
+    needs: controllerApiOf(call).needs,
     ...codecs,
-    handle: (request, { principal }) => controller.request(call, request, { principal }),
+    handle: (request, context) => controller.request(call, request, context),
     failed: (request, error, errorMessage) =>
       controllerApiOf(call).notCommitted(request, {
         errorCode: codeOf(error),

@@ -1,6 +1,7 @@
 import { EMPTY_BYTES } from "@naru/protocol";
 import type { JoinGroupRequest, JoinGroupResponseDraft } from "@naru/protocol/messages/join-group";
 import type { ReplyTo } from "../../runtime/step.ts";
+import type { TopicFilter } from "../consumer/pattern-search.ts";
 import type { ClassicMember } from "./classic-member.ts";
 
 /** The first version in which a new member gets its id first, and then joins with it (KIP-394). */
@@ -12,6 +13,8 @@ export interface JoinCall {
   readonly apiVersion: number;
   readonly clientId: string;
   readonly clientHost: string;
+  /** The topics that the regular expressions of a consumer group may find. Default: all. */
+  readonly mayDescribe?: TopicFilter;
   readonly to: ReplyTo<JoinGroupResponseDraft>;
 }
 

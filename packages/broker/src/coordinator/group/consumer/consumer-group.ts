@@ -3,7 +3,7 @@ import type { PartitionsByTopic } from "./assignor.ts";
 import { isReconciled, patternOf, type ConsumerMember } from "./consumer-member.ts";
 import { Counts } from "./counts.ts";
 import { PartitionEpochs } from "./partition-epochs.ts";
-import type { PatternSearch, ResolvedPattern } from "./pattern-search.ts";
+import type { PatternSearch, ResolvedPattern, TopicFilter } from "./pattern-search.ts";
 
 export type ConsumerGroupState = "Empty" | "Assigning" | "Reconciling" | "Stable";
 
@@ -62,6 +62,8 @@ export class ConsumerGroup {
   isResolving = false;
   /** The search that resolves the patterns, while it runs. */
   search: PatternSearch | undefined;
+  /** The topics that the member may describe whose heartbeat began the search. */
+  searchFilter: TopicFilter | undefined;
   readonly #topicNames = new Counts();
   #subscribedTopics: ReadonlySet<string> | undefined;
   /** The epochs at the last check. */

@@ -13,6 +13,7 @@ import { armConsumerSession, armRevocation } from "./consumer-sessions.ts";
 import { findMember } from "./find-member.ts";
 import { refreshGroupEpoch } from "./group-epoch.ts";
 import { partitionsToResponse, samePartitions } from "./owned-partitions.ts";
+import type { TopicFilter } from "./pattern-search.ts";
 import { reconcile } from "./reconcile.ts";
 import { replaceStaticMember, type FoundMember } from "./replace-static-member.ts";
 import { resolvePatternsSoon } from "./resolve-patterns.ts";
@@ -24,6 +25,8 @@ export interface ConsumerHeartbeatCall {
   readonly request: ConsumerGroupHeartbeatRequest;
   readonly clientId: string;
   readonly clientHost: string;
+  /** The topics that a regular expression may find for this client. Default: all. */
+  readonly mayDescribe?: TopicFilter;
 }
 
 /** A heartbeat that has passed all checks. */
@@ -71,7 +74,11 @@ export function consumerHeartbeat(
   replaceStaticMember(context.step, group, found);
   const last = group.lastResolved;
   const change = writeSubscription(context.step, group, { before: found.member, updated });
-  resolvePatternsSoon(context, group, { isNew: change.isNewPattern, last });
+  resolvePatternsSoon(context, group, {
+    isNew: change.isNewPattern,
+    last,
+    mayDescribe: call.mayDescribe,
+  });
   const { isResolved: hasChanged } = change;
   if (hasChanged || group.isMetadataStale) refreshGroupEpoch(context, group, { hasChanged });
   updateTarget(context, group);

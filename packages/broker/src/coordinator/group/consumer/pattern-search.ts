@@ -1,6 +1,8 @@
 import { compilePattern, type NamePattern } from "../../name-pattern.ts";
 import type { TopicsView } from "../topics-view.ts";
 
+export type TopicFilter = (topic: string) => boolean;
+
 /** The topics that a regular expression matches. */
 export interface ResolvedPattern {
   /** Sorted. */
@@ -23,6 +25,7 @@ const CHARACTERS_AT_LEAST = 20;
 export class PatternSearch {
   readonly #startMs: number;
   readonly #version: number;
+  readonly #filter: TopicFilter;
   readonly #names: Iterator<string>;
   /** Patterns that are not compiled yet, the next one last. */
   readonly #unread: string[];
@@ -35,7 +38,13 @@ export class PatternSearch {
   /** What matching one name costs. */
   #characters = 0;
 
-  constructor(patterns: Iterable<string>, topics: TopicsView, nowMs: number) {
+  constructor(
+    patterns: Iterable<string>,
+    topics: TopicsView,
+    nowMs: number,
+    filter: TopicFilter = () => true,
+  ) {
+    this.#filter = filter;
     this.#startMs = nowMs;
     this.#version = topics.version;
     this.#names = topics.names()[Symbol.iterator]();
@@ -55,7 +64,7 @@ export class PatternSearch {
       const { done, value: name } = this.#names.next();
       if (done === true) return true;
       for (const { compiled, topics } of this.#found) {
-        if (compiled?.matches(name) === true) topics.push(name);
+        if (compiled?.matches(name) === true && this.#filter(name)) topics.push(name);
       }
     }
     return false;

@@ -3,7 +3,7 @@ import { timerKeys } from "../group-timer.ts";
 import { patternRecord } from "./consumer-group-records.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import { refreshGroupEpoch } from "./group-epoch.ts";
-import { PatternSearch, type ResolvedPattern } from "./pattern-search.ts";
+import { PatternSearch, type ResolvedPattern, type TopicFilter } from "./pattern-search.ts";
 
 /**
  * The shortest time between two searches, so that members that join together share one. (Kafka's
@@ -19,8 +19,13 @@ const RESOLVE_INTERVAL_MS = 10_000;
 export function resolvePatternsSoon(
   context: GroupContext,
   group: ConsumerGroup,
-  { isNew, last }: { isNew: boolean; last: ResolvedPattern | undefined },
+  heartbeat: {
+    isNew: boolean;
+    last: ResolvedPattern | undefined;
+    mayDescribe: TopicFilter | undefined;
+  },
 ): void {
+  const { isNew, last } = heartbeat;
   const { config, topics } = context.state;
   const { step } = context;
   const { groupId, patterns, resolvedPatterns } = group;
@@ -34,6 +39,7 @@ export function resolvePatternsSoon(
     sinceMs > config.consumerRegexRefreshIntervalMs;
   if (!isDue) return;
   group.isResolving = true;
+  group.searchFilter = heartbeat.mayDescribe;
   armSearch(step, groupId);
 }
 
@@ -45,7 +51,8 @@ export function resolvePatterns(context: GroupContext, group: ConsumerGroup): vo
   const { state, step } = context;
   const { groupId, resolvedPatterns } = group;
   const search =
-    group.search ?? new PatternSearch(group.patterns.names(), state.topics, step.nowMs);
+    group.search ??
+    new PatternSearch(group.patterns.names(), state.topics, step.nowMs, group.searchFilter);
   if (!search.runTurn()) {
     group.search = search;
     return armSearch(step, groupId);

@@ -68,7 +68,7 @@ function join(
   const tooLarge = recordSizeError(step, group, { before: found.member, updated });
   if (tooLarge !== undefined) return tooLarge;
   // All checks have passed: records are written from here on only.
-  const member = applyJoin(context, group, { found, updated, subscription });
+  const member = applyJoin(context, group, { call, found, updated, subscription });
   return {
     errorCode: codeOf("NONE"),
     memberId,
@@ -148,13 +148,14 @@ function applyJoin(
   context: GroupContext,
   group: ConsumerGroup,
   join: {
+    readonly call: JoinCall;
     readonly found: FoundMember;
     readonly updated: ConsumerMember;
     readonly subscription: ConsumerProtocolSubscription;
   },
 ): ConsumerMember {
   const { state, step } = context;
-  const { found, updated, subscription } = join;
+  const { call, found, updated, subscription } = join;
   const { groupId, groupEpoch: generationId } = group;
   const { memberId, instanceId } = updated;
   // A classic member may replace the last static member of the consumer protocol.
@@ -164,7 +165,11 @@ function applyJoin(
   replaceStaticMember(step, group, found);
   const lastResolved = group.lastResolved;
   const change = writeSubscription(step, group, { before: found.member, updated });
-  resolvePatternsSoon(context, group, { isNew: change.isNewPattern, last: lastResolved });
+  resolvePatternsSoon(context, group, {
+    isNew: change.isNewPattern,
+    last: lastResolved,
+    mayDescribe: call.mayDescribe,
+  });
   const { hasChanged } = change;
   if (hasChanged || group.isMetadataStale) refreshGroupEpoch(context, group, { hasChanged });
   const reported = partitionsById(subscription.ownedPartitions, state.topics);

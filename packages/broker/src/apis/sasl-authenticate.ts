@@ -1,0 +1,42 @@
+// SaslAuthenticate, api key 36, versions 0-2 (KIP-152).
+//   v1  the life of the session (KIP-368)
+//   v2  flexible versions
+import { codeOf } from "@naru/protocol";
+import {
+  decodeSaslAuthenticateRequest,
+  encodeSaslAuthenticateResponse,
+  type SaslAuthenticateRequest,
+  type SaslAuthenticateResponseDraft,
+} from "@naru/protocol/messages/sasl-authenticate";
+import type { SaslReply } from "../network/login.ts";
+import type { Api } from "./api.ts";
+
+const notExpected: SaslReply = {
+  error: "ILLEGAL_SASL_STATE",
+  message: "SaslAuthenticate request received after successful authentication",
+  bytes: new Uint8Array(0),
+  sessionMs: 0,
+};
+
+/** Carries one message of a login. */
+export function saslAuthenticateApi(): Api<SaslAuthenticateRequest, SaslAuthenticateResponseDraft> {
+  return {
+    key: 36,
+    name: "SaslAuthenticate",
+    minVersion: 0,
+    maxVersion: 2,
+    needs: [],
+    decode: decodeSaslAuthenticateRequest,
+    handle: async ({ authBytes }, { login }) => {
+      const { error, message, bytes, sessionMs } =
+        (await login?.authenticate(authBytes)) ?? notExpected;
+      return {
+        errorCode: codeOf(error),
+        errorMessage: message,
+        authBytes: bytes,
+        sessionLifetimeMs: sessionMs,
+      };
+    },
+    encode: encodeSaslAuthenticateResponse,
+  };
+}

@@ -1,0 +1,104 @@
+/** CreateAcls and DeleteAcls (KIP-140), as the controller decides them. */
+import { codeOf, randomUuid, type ApiError } from "@naru/protocol";
+import type {
+  CreateAclsRequestDraft,
+  CreateAclsResponse,
+} from "@naru/protocol/messages/create-acls";
+import type {
+  DeleteAclsRequestDraft,
+  DeleteAclsResponse,
+} from "@naru/protocol/messages/delete-acls";
+import type { MetadataRecordDraft } from "@naru/protocol/messages/metadata-records";
+import { patternKey, type Acl } from "../metadata/acls-image.ts";
+import { draftRecord } from "../metadata/metadata-record.ts";
+import { CLUSTER_NAME, namedAcl, patternTypes, resourceTypes } from "../security/acl-codes.ts";
+import { filterAcls } from "../security/acl-filter.ts";
+import {
+  RECORDS_PER_REQUEST_MAX,
+  type ControllerStep,
+  type ControllerView,
+} from "./controller-step.ts";
+
+const disabled: ApiError = { error: "SECURITY_DISABLED", message: "No Authorizer is configured." };
+const tooMany: ApiError = {
+  error: "INVALID_REQUEST",
+  message: `One request can change at most ${RECORDS_PER_REQUEST_MAX} ACLs. Ask for fewer at once.`,
+};
+
+/** Adds ACLs. One that exists already succeeds, and is not written again. */
+export function createAcls(
+  { image, random, caller }: ControllerView,
+  { creations }: CreateAclsRequestDraft,
+): ControllerStep<CreateAclsResponse> {
+  const acls = creations.map(({ resourcePatternType = patternTypes.LITERAL, ...rest }) => ({
+    ...rest,
+    patternType: resourcePatternType,
+  }));
+  const ofAll = caller.hasAuthorizer ? requestError(acls) : disabled;
+  const records: MetadataRecordDraft[] = [];
+  const entriesByPattern = new Map<string, Set<string>>();
+  const results = acls.map((acl) => {
+    const error = ofAll ?? aclError(acl);
+    if (error !== undefined) return resultOf(error);
+    const entries =
+      entriesByPattern.get(patternKey(acl)) ?? new Set(Array.from(image.acls.of(acl), entryKey));
+    if (!entries.has(entryKey(acl))) {
+      records.push(draftRecord("AccessControlEntryRecord", 0, { ...acl, id: randomUuid(random) }));
+    }
+    entriesByPattern.set(patternKey(acl), entries.add(entryKey(acl)));
+    return { errorCode: 0, errorMessage: "" };
+  });
+  return { records, response: { throttleTimeMs: 0, results } };
+}
+
+/** Removes the ACLs that match filters, and returns them. */
+export function deleteAcls(
+  { image, caller }: ControllerView,
+  { filters }: DeleteAclsRequestDraft,
+): ControllerStep<DeleteAclsResponse> {
+  const ids: string[] = [];
+  const done = { errorCode: 0, errorMessage: null };
+  const filterResults = filters.map((filter) => {
+    if (!caller.hasAuthorizer) return { ...resultOf(disabled), matchingAcls: [] };
+    const found = filterAcls(image.acls, filter);
+    if (ids.length + found.length > RECORDS_PER_REQUEST_MAX)
+      return { ...resultOf(tooMany), matchingAcls: [] };
+    ids.push(...found.map(({ id }) => id));
+    return { ...done, matchingAcls: found.map((acl) => ({ ...acl, ...done })) };
+  });
+  const records = Array.from(new Set(ids), (id) =>
+    draftRecord("RemoveAccessControlEntryRecord", 0, { id }),
+  );
+  return { records, response: { throttleTimeMs: 0, filterResults } };
+}
+
+function requestError(acls: readonly Acl[]): ApiError | undefined {
+  if (acls.length > RECORDS_PER_REQUEST_MAX) return tooMany;
+  // Kafka fails the whole request when one ACL has ANY, MATCH or an unknown number.
+  const isFilter = (acl: Acl): boolean => Object.values(namedAcl(acl)).includes(undefined);
+  return acls.some(isFilter) ? { error: "UNKNOWN_SERVER_ERROR", message: null } : undefined;
+}
+
+function aclError({ resourceType, resourceName, principal }: Acl): ApiError | undefined {
+  const invalid = (message: string): ApiError => ({ error: "INVALID_REQUEST", message });
+  if (resourceType === resourceTypes.CLUSTER && resourceName !== CLUSTER_NAME) {
+    return invalid(`The only valid name for the CLUSTER resource is ${CLUSTER_NAME}`);
+  }
+  if (resourceName === "") return invalid("Invalid empty resource name");
+  if (principal.includes(":")) return undefined;
+  return invalid(
+    `Could not parse principal from \`${principal}\` ` +
+      "(no colon is present separating the principal type from the principal name)",
+  );
+}
+
+function entryKey({ principal, host, operation, permissionType }: Acl): string {
+  return JSON.stringify([principal, host, operation, permissionType]);
+}
+
+function resultOf({ error, message }: ApiError): {
+  errorCode: number;
+  errorMessage: string | null;
+} {
+  return { errorCode: codeOf(error), errorMessage: message };
+}

@@ -1,0 +1,50 @@
+import type { ApiError } from "@naru/protocol";
+import { fullAccess, type Access, type Caller } from "../security/access.ts";
+import type { ClientQuotas } from "../security/client-quotas.ts";
+import type { Guard } from "../security/guard.ts";
+import type { RequestOrigin } from "./controller-channel.ts";
+
+/** The first version of each API that knows THROTTLING_QUOTA_EXCEEDED (KIP-599). */
+const strictSince: Readonly<Record<string, number>> = {
+  CreateTopics: 6,
+  DeleteTopics: 5,
+  CreatePartitions: 3,
+};
+
+/** The sender of one request to the controller: its permissions, and its mutation quota. */
+export class ControllerCaller implements Caller {
+  readonly access: Access;
+  readonly apiName: string;
+  readonly hasAuthorizer: boolean;
+  /** For the response: how long the sender's mutation quota stays overdrawn. */
+  throttleTimeMs = 0;
+  readonly #quotas: ClientQuotas;
+  readonly #origin: RequestOrigin | undefined;
+
+  /** Without an origin the sender is this very node, which may do everything. */
+  constructor(guard: Guard, apiName = "", origin?: RequestOrigin) {
+    this.access =
+      origin === undefined ? fullAccess : guard.accessOf(origin.principal, origin.clientHost);
+    this.apiName = apiName;
+    this.hasAuthorizer = guard.hasAuthorizer;
+    this.#quotas = guard.quotas;
+    this.#origin = origin;
+  }
+
+  /** Counts partitions to create or delete, or refuses them. Old clients are only delayed. */
+  mutate(partitionCount: number, nowMs: number): ApiError | undefined {
+    const origin = this.#origin;
+    if (origin === undefined) return undefined;
+    if ((origin.apiVersion ?? 0) < (strictSince[this.apiName] ?? 0)) {
+      this.throttleTimeMs = this.#quotas.mutated(origin, partitionCount, nowMs);
+      return undefined;
+    }
+    this.throttleTimeMs = this.#quotas.mutated(origin, 0, nowMs);
+    if (this.throttleTimeMs > 0) {
+      const message = "The throttling quota has been exceeded.";
+      return { error: "THROTTLING_QUOTA_EXCEEDED", message };
+    }
+    this.#quotas.mutated(origin, partitionCount, nowMs);
+    return undefined;
+  }
+}

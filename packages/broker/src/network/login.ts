@@ -1,0 +1,260 @@
+/**
+ * Who is on a connection, as a state machine.
+ *
+ *   new ── ApiVersions ──► greeted ── SaslHandshake ──► exchanging ── SaslAuthenticate ──► in
+ *    │└──────────────── SaslHandshake ───────────────────►│  ▲                             │
+ *    └── TLS handshake, on a listener without SASL ──► in  │  └── SaslHandshake (KIP-368) ──┘
+ *                                                          └──► over
+ *
+ * Invariants:
+ *   only the state `in` admits requests other than those on the arrows
+ *   `access` is `noAccess` until the first login, and the principal never changes after it
+ */
+import { apiByKey, apis, type ApiError, type ErrorName } from "@naru/protocol";
+import { messageOf, type Clock, type Connection, type Timer } from "@naru/runtime";
+import { noAccess } from "../security/access.ts";
+import { ANONYMOUS, type Guard } from "../security/guard.ts";
+import {
+  utf8,
+  type Identity,
+  type SaslExchange,
+  type SaslFailure,
+} from "../security/sasl/sasl-exchange.ts";
+import { refuseFrameSize, SHORTEST_FRAME_BYTES } from "./frame-refusal.ts";
+import type { ListenerSecurity, LoginReport } from "./listener-security.ts";
+import type { RequestStart } from "./request-header.ts";
+
+/** The connection, as its login sees it. */
+export interface LoginOwner {
+  readonly clientHost: string;
+  readonly listenerName: string;
+  readonly guard: Guard;
+  /** Ends the connection once the response of this turn is sent. */
+  endAfterResponse(): void;
+  destroy(): void;
+  loggedIn(): void;
+}
+
+/** The answer to one SASL message. */
+export interface SaslReply extends ApiError {
+  readonly bytes: Uint8Array;
+  /** 0 for a session without an end. */
+  readonly sessionMs: number;
+}
+
+const HANDSHAKE = apis.SaslHandshake.key;
+const AUTHENTICATE = apis.SaslAuthenticate.key;
+/** Kafka's shortest time between two re-authentications. */
+const RENEWAL_INTERVAL_MS = 1_000;
+
+export class Login {
+  principal = ANONYMOUS;
+  access = noAccess;
+  /** After SaslHandshake 0 the messages of SASL come as frames without a request header. */
+  expectsBareMessage = false;
+  readonly #owner: LoginOwner;
+  readonly #security: ListenerSecurity;
+  readonly #clock: Clock;
+  #state: "new" | "greeted" | "exchanging" | "in" | "over" = "new";
+  #mechanism: string | undefined;
+  #exchange: SaslExchange | undefined;
+  #identity: Identity | undefined;
+  #deadline: Timer | undefined;
+  #sessionEndsMs = Number.POSITIVE_INFINITY;
+  #renewedMs = Number.NEGATIVE_INFINITY;
+  #hasReportedFailure = false;
+
+  constructor(owner: LoginOwner, security: ListenerSecurity, clock: Clock) {
+    this.#owner = owner;
+    this.#security = security;
+    this.#clock = clock;
+  }
+
+  get isIn(): boolean {
+    return this.#state === "in";
+  }
+
+  /** Whether the credential of this login was deleted. */
+  get isRevoked(): boolean {
+    return this.#identity?.isRevoked?.() === true;
+  }
+
+  /** Starts the time for the login, and resolves when TLS, if any, has succeeded or failed. */
+  async begin(connection: Connection): Promise<void> {
+    const { tls, mechanisms } = this.#security;
+    this.#armDeadline();
+    if (tls === undefined) return;
+    try {
+      if (connection.acceptTls === undefined) throw new Error("this network has no TLS");
+      const certificate = await connection.acceptTls(tls.server);
+      if (mechanisms !== undefined) return;
+      this.#mechanism = "SSL";
+      this.#letIn({ user: certificate === undefined ? "ANONYMOUS" : tls.userOf(certificate) });
+    } catch (error) {
+      // A health check that only connects is no failed login.
+      const isGone = (error as { code?: unknown }).code === "ECONNRESET";
+      if (!isGone) this.#report({ message: "SSL handshake failed", reason: messageOf(error) });
+      this.#owner.destroy();
+    }
+  }
+
+  /** Called when the connection has ended. */
+  close(): void {
+    this.#state = "over";
+    this.#deadline?.cancel();
+  }
+
+  /** Why a frame of this size is refused before the login; undefined when it is accepted. */
+  frameRefusal(size: number): string | undefined {
+    if (this.expectsBareMessage && size >= 0 && size < SHORTEST_FRAME_BYTES) return undefined;
+    return refuseFrameSize(size, this.#security.loginFrameMaxBytes, "sasl.server.max.receive.size");
+  }
+
+  /** Whether a request may be decoded and served now. If not, the connection is closed. */
+  admits({ apiKey, apiVersion }: RequestStart, nowMs: number): boolean {
+    if (this.#state === "in" && (nowMs < this.#sessionEndsMs || apiKey === HANDSHAKE)) return true;
+    if (this.#isNext(apiKey)) {
+      // A client that asks in too new a version asks again.
+      const isGreeting =
+        apiKey === apis.ApiVersions.key && apiVersion <= apis.ApiVersions.maxStableVersion;
+      if (isGreeting) this.#state = "greeted";
+      return true;
+    }
+    this.#report(this.isIn ? sessionExpired : unexpectedRequest(apiKey));
+    this.#owner.destroy();
+    return false;
+  }
+
+  /** SaslHandshake: chooses the mechanism of the first login, or begins a re-authentication. */
+  handshake(name: string, apiVersion: number): { error: ErrorName; mechanisms: string[] } {
+    const offered = this.#security.mechanisms;
+    if (offered === undefined || (this.isIn && !this.#beginsRenewal())) {
+      return { error: "ILLEGAL_SASL_STATE", mechanisms: [] };
+    }
+    const mechanisms = [...offered.keys()];
+    this.#exchange = (this.#mechanism ?? name) === name ? offered.get(name)?.exchange : undefined;
+    if (this.#exchange === undefined) {
+      const reason = `expected ${this.#mechanism ?? mechanisms.join(", ")}`;
+      this.#report({ message: `Unsupported SASL mechanism ${name}`, reason });
+      this.#state = "over";
+      this.#owner.endAfterResponse();
+      return { error: "UNSUPPORTED_SASL_MECHANISM", mechanisms };
+    }
+    this.#state = "exchanging";
+    this.#mechanism = name;
+    this.expectsBareMessage = apiVersion === 0;
+    return { error: "NONE", mechanisms };
+  }
+
+  /** SaslAuthenticate: takes one message; undefined when no exchange is under way. */
+  async authenticate(message: Uint8Array): Promise<SaslReply | undefined> {
+    const exchange = this.#exchange;
+    if (exchange === undefined) return undefined;
+    this.#exchange = undefined;
+    const step = await exchange(new TextDecoder().decode(message));
+    if (step.kind === "failure") return this.#fail(step);
+    if (step.kind === "challenge") {
+      this.#exchange = step.next;
+      return replyOf(step.reply);
+    }
+    const { user, expiresAtMs = Number.POSITIVE_INFINITY } = step.identity;
+    const before = this.#identity?.user ?? user;
+    if (before !== user) {
+      const message = `Cannot change principals during re-authentication from User.${before}: User.${user}`;
+      return this.#fail({ kind: "failure", message, reason: "another user", user });
+    }
+    const { sessionMaxMs } = this.#security.mechanisms!.get(this.#mechanism!)!;
+    const sessionMs = Math.max(1, Math.min(sessionMaxMs, expiresAtMs - this.#clock.nowMs()));
+    this.#sessionEndsMs = this.#clock.monotonicMs() + sessionMs;
+    this.#letIn(step.identity);
+    return { ...replyOf(step.reply), sessionMs: Number.isSafeInteger(sessionMs) ? sessionMs : 0 };
+  }
+
+  #isNext(apiKey: number): boolean {
+    if (this.#state === "exchanging") return apiKey === AUTHENTICATE;
+    if (this.#state === "greeted") return apiKey === HANDSHAKE;
+    return this.#state === "new" && (apiKey === HANDSHAKE || apiKey === apis.ApiVersions.key);
+  }
+
+  #beginsRenewal(): boolean {
+    const nowMs = this.#clock.monotonicMs();
+    const isTooSoon = nowMs - this.#renewedMs < RENEWAL_INTERVAL_MS;
+    if (isTooSoon || this.#sessionEndsMs === Number.POSITIVE_INFINITY) return false;
+    this.#renewedMs = nowMs;
+    this.#armDeadline();
+    return true;
+  }
+
+  #letIn(identity: Identity): void {
+    if (this.#state === "over") return;
+    const { guard, clientHost, listenerName } = this.#owner;
+    this.#state = "in";
+    this.#deadline?.cancel();
+    this.#identity = identity;
+    this.expectsBareMessage = false;
+    this.principal = `User:${identity.user}`;
+    this.access = guard.accessOf(this.principal, clientHost);
+    this.#owner.loggedIn();
+    this.#security.report({
+      clientHost,
+      listenerName,
+      mechanism: this.#mechanism,
+      user: identity.user,
+    });
+  }
+
+  async #fail({ challenge, ...failure }: SaslFailure): Promise<SaslReply> {
+    const during = this.#identity === undefined ? "authentication" : "re-authentication";
+    const message =
+      failure.message ??
+      `Authentication failed during ${during} due to invalid credentials ` +
+        `with SASL mechanism ${this.#mechanism}`;
+    this.#report({ message, reason: failure.reason }, failure.user);
+    if (challenge !== undefined) {
+      this.#exchange = () => failure;
+      return replyOf(challenge);
+    }
+    this.#state = "over";
+    await this.#clock.after(this.#security.failureDelayMs);
+    this.#owner.endAfterResponse();
+    return { ...replyOf(""), error: "SASL_AUTHENTICATION_FAILED", message };
+  }
+
+  #armDeadline(): void {
+    const { loginTimeoutMs } = this.#security;
+    this.#deadline = this.#clock.schedule(loginTimeoutMs, () => {
+      const reason = `no login within ${loginTimeoutMs} ms (naru.login.timeout.ms)`;
+      this.#report({ message: "Authentication timed out", reason });
+      this.#owner.destroy();
+    });
+  }
+
+  #report(failure: LoginFailure, user = this.#identity?.user): void {
+    if (this.#hasReportedFailure) return;
+    this.#hasReportedFailure = true;
+    const { clientHost, listenerName } = this.#owner;
+    this.#security.report({ clientHost, listenerName, mechanism: this.#mechanism, user, failure });
+  }
+}
+
+type LoginFailure = NonNullable<LoginReport["failure"]>;
+
+const sessionExpired: LoginFailure = {
+  message: "Session expired",
+  reason: "the client has not logged in again in time (connections.max.reauth.ms, or its token)",
+};
+
+function unexpectedRequest(apiKey: number): LoginFailure {
+  const name =
+    apiByKey(apiKey)
+      ?.name.replaceAll(/\B[A-Z]/g, "_$&")
+      .toUpperCase() ?? apiKey;
+  return {
+    message: `Unexpected Kafka request of type ${name} during SASL handshake.`,
+    reason: "the client has not logged in; see its security.protocol",
+  };
+}
+
+function replyOf(text: string): SaslReply {
+  return { error: "NONE", message: "", bytes: utf8(text), sessionMs: 0 };
+}

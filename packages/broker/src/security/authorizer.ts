@@ -1,0 +1,137 @@
+import { AclsImage, type Acl } from "../metadata/acls-image.ts";
+import { fullAccess, type Access } from "./access.ts";
+import { aclOperations, resourceTypes, type AclOperation, type ResourceType } from "./acl-codes.ts";
+import {
+  aclsNaming,
+  decidingAcl,
+  hasWritableTopic,
+  isDeny,
+  type AclFinding,
+  type Action,
+  type Requestor,
+} from "./acl-decision.ts";
+import { javaAddress } from "./addresses.ts";
+
+export interface AuthorizerOptions {
+  /** `super.users` */
+  readonly superUsers: ReadonlySet<string>;
+  /** `allow.everyone.if.no.acl.found` */
+  readonly allowsWithoutAcl: boolean;
+  readonly onRefusal: (refusal: Refusal) => void;
+}
+
+/** An action that was refused, and the ACL that denied it, if one did. */
+export interface Refusal extends Requestor, Action {
+  readonly apiName: string;
+  readonly deniedBy: Acl | undefined;
+}
+
+/** The most decisions that are remembered, of all principals together: some megabytes. */
+const DECISIONS_MAX = 100_000;
+/** Decisions on longer names are not remembered. No topic has a longer one. */
+const NAME_LENGTH_MAX = 249;
+const ACCESSES_MAX = 10_000;
+
+/** Kafka's StandardAuthorizer: gives each principal its access, by the ACLs of the cluster. */
+export class Authorizer {
+  readonly #shared: SharedDecisions;
+  readonly #accesses = new Map<string, Access>();
+
+  constructor(options: AuthorizerOptions) {
+    this.#shared = new SharedDecisions(options);
+  }
+
+  /** Decides by these ACLs from now on, also for accesses that were given out before. */
+  follow(acls: AclsImage): void {
+    if (acls === this.#shared.acls) return;
+    this.#shared.acls = acls;
+    this.#shared.forgetAll();
+  }
+
+  accessOf(principal: string, address: string): Access {
+    if (this.#shared.options.superUsers.has(principal)) return fullAccess;
+    const key = `${address} ${principal}`;
+    let access = this.#accesses.get(key);
+    if (access === undefined) {
+      if (this.#accesses.size >= ACCESSES_MAX) this.#accesses.clear();
+      access = new AclAccess(this.#shared, { principal, host: javaAddress(address) });
+      this.#accesses.set(key, access);
+    }
+    return access;
+  }
+}
+
+/** The ACLs that all accesses decide by, and the bound on what they remember together. */
+class SharedDecisions {
+  readonly options: AuthorizerOptions;
+  acls = AclsImage.none;
+  readonly #remembering = new Set<AclAccess>();
+  #count = 0;
+
+  constructor(options: AuthorizerOptions) {
+    this.options = options;
+  }
+
+  /** Makes room for one more decision of an access. */
+  reserve(access: AclAccess): void {
+    if (this.#count >= DECISIONS_MAX) this.forgetAll();
+    this.#count += 1;
+    this.#remembering.add(access);
+  }
+
+  forgetAll(): void {
+    for (const access of this.#remembering) access.forget();
+    this.#remembering.clear();
+    this.#count = 0;
+  }
+}
+
+class AclAccess implements Access {
+  readonly #shared: SharedDecisions;
+  readonly #who: Requestor;
+  /** Decisions by resource name, in a slot for each type of resource and operation. */
+  #decisions: (Map<string, boolean> | undefined)[] = [];
+  #writesSomeTopic: boolean | undefined;
+
+  constructor(shared: SharedDecisions, who: Requestor) {
+    this.#shared = shared;
+    this.#who = who;
+  }
+
+  allows(operation: AclOperation, resourceType: ResourceType, resourceName: string): boolean {
+    const slot = resourceTypes[resourceType] * 16 + aclOperations[operation];
+    const known = this.#decisions[slot]?.get(resourceName);
+    if (known !== undefined) return known;
+    const finding = this.#find({ operation, resourceType, resourceName });
+    const isAllowed =
+      typeof finding === "object"
+        ? !isDeny(finding)
+        : finding === "no-acl-found" && this.#shared.options.allowsWithoutAcl;
+    if (resourceName.length <= NAME_LENGTH_MAX) {
+      this.#shared.reserve(this);
+      (this.#decisions[slot] ??= new Map()).set(resourceName, isAllowed);
+    }
+    return isAllowed;
+  }
+
+  allowsWritingSomeTopic(): boolean {
+    // Kafka asks for a topic of this name first, which lets allow.everyone.if.no.acl.found count.
+    if (this.allows("WRITE", "TOPIC", "hardcode")) return true;
+    return (this.#writesSomeTopic ??= hasWritableTopic(this.#shared.acls, this.#who));
+  }
+
+  refused(action: Action, apiName: string): void {
+    const finding = this.#find(action);
+    const deniedBy = typeof finding === "object" ? finding : undefined;
+    this.#shared.options.onRefusal({ ...this.#who, ...action, apiName, deniedBy });
+  }
+
+  forget(): void {
+    this.#decisions = [];
+    this.#writesSomeTopic = undefined;
+  }
+
+  #find(action: Action): AclFinding {
+    return decidingAcl(aclsNaming(this.#shared.acls, action), this.#who, action.operation);
+  }
+}

@@ -1,0 +1,53 @@
+import { RE2JS } from "re2js";
+
+/** The user's name for the name of a certificate; undefined when no rule matches. */
+export type PrincipalMapping = (distinguishedName: string) => string | undefined;
+
+const RULE = /\s*(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,\s*|$)/gy;
+
+/**
+ * Reads `ssl.principal.mapping.rules` (KIP-371): `RULE:pattern/replacement/[LU]` and `DEFAULT`, by
+ * commas. Patterns have RE2's syntax and take linear time. Throws when a rule cannot be read.
+ */
+export function principalMapping(text: string): PrincipalMapping {
+  const found = [...text.matchAll(RULE)];
+  const rest = text.slice(found.reduce((length, [rule]) => length + rule.length, 0));
+  if (rest !== "" || found.length === 0) {
+    throw new SyntaxError(`found '${rest}', expected RULE:pattern/replacement/[LU] or DEFAULT`);
+  }
+  const rules = found.map(([, pattern, replacement = "", letterCase]): PrincipalMapping => {
+    if (pattern === undefined) return (name) => name;
+    const compiled = RE2JS.compile(pattern);
+    return (name) => {
+      if (!compiled.testExact(name)) return undefined;
+      const user = replaceAll(name, compiled, replacement);
+      if (letterCase === "") return user;
+      return letterCase === "L" ? user.toLowerCase() : user.toUpperCase();
+    };
+  });
+  return (name) => rules.reduce<string | undefined>((user, rule) => user ?? rule(name), undefined);
+}
+
+/**
+ * Java's `replaceAll`, except that `$7` stays as it is where there is no such group, as in Kafka.
+ */
+function replaceAll(name: string, pattern: RE2JS, replacement: string): string {
+  const matcher = pattern.matcher(name);
+  const expand = (whole: string, escaped?: string, group?: string, digits = ""): string => {
+    if (group !== undefined) return matcher.group(group) ?? "";
+    for (let length = digits.length; length > 0; length -= 1) {
+      const index = Number(digits.slice(0, length));
+      if (index <= pattern.groupCount()) return (matcher.group(index) ?? "") + digits.slice(length);
+    }
+    return escaped ?? whole;
+  };
+  let result = "";
+  let end = 0;
+  while (matcher.find()) {
+    result +=
+      name.slice(end, matcher.start()) +
+      replacement.replaceAll(/\\(.)|\$\{(\w+)\}|\$(\d+)/g, expand);
+    end = matcher.end();
+  }
+  return result + name.slice(end);
+}

@@ -1,0 +1,59 @@
+import type { Crypto, DigestName } from "@naru/runtime";
+import {
+  scramDigests,
+  type ScramCredential,
+  type ScramCredentialsImage,
+} from "../../metadata/scram-credentials-image.ts";
+import { utf8 } from "./sasl-exchange.ts";
+
+export type ScramKeys = Pick<ScramCredential, "salt" | "iterations" | "storedKey" | "serverKey">;
+
+/** What a client sees of a credential besides its salt's bytes. Java's tools make salts of text. */
+interface Shape {
+  readonly iterations: number;
+  readonly saltBytes: number;
+  readonly isText: boolean;
+}
+
+const TEXT_SALT = "0123456789abcdefghijklmnopqrstuvwxyz";
+const usualShape: Shape = { iterations: 4_096, saltBytes: 25, isText: true };
+const shapesByImage = new WeakMap<ScramCredentialsImage, readonly Shape[]>();
+
+/**
+ * A credential for an unknown user, which no password fits. It is the same at each login and has
+ * the shape of a real one, so the server's first message does not tell who exists.
+ */
+export function decoyCredential(
+  server: {
+    readonly mechanism: number;
+    readonly crypto: Crypto;
+    readonly credentials: () => ScramCredentialsImage;
+    readonly decoyKey: () => Uint8Array;
+  },
+  user: string,
+): ScramKeys {
+  const { crypto, mechanism } = server;
+  const derive = (digest: DigestName, use: string): Uint8Array =>
+    crypto.hmac(digest, server.decoyKey(), utf8(`${use} ${mechanism} ${user}`));
+  const key = derive(scramDigests.get(mechanism)!, "key");
+  const shapes = shapesOf(server.credentials());
+  const { iterations, saltBytes, isText } = shapes[key[0]! % shapes.length] ?? usualShape;
+  const bytes = derive("sha512", "salt").subarray(0, saltBytes);
+  const salt = isText ? bytes.map((byte) => TEXT_SALT.charCodeAt(byte % TEXT_SALT.length)) : bytes;
+  return { salt, iterations, storedKey: key, serverKey: key };
+}
+
+/** Each shape once and sorted, so that one more user of a known shape changes no decoy. */
+function shapesOf(credentials: ScramCredentialsImage): readonly Shape[] {
+  const known = shapesByImage.get(credentials);
+  if (known !== undefined) return known;
+  const found = new Map<string, Shape>();
+  for (const { record } of credentials.records()) {
+    const isText = record.salt.every((byte) => TEXT_SALT.includes(String.fromCharCode(byte)));
+    const shape = { iterations: record.iterations, saltBytes: record.salt.length, isText };
+    found.set(JSON.stringify(shape), shape);
+  }
+  const shapes = [...found.keys()].toSorted().map((key) => found.get(key)!);
+  shapesByImage.set(credentials, shapes);
+  return shapes;
+}

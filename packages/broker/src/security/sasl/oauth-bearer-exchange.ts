@@ -1,0 +1,34 @@
+import {
+  otherAuthorizationId,
+  type Identity,
+  type SaslExchange,
+  type SaslStep,
+} from "./sasl-exchange.ts";
+
+/** Resolves to the identity in a valid token, or to the reason why it is not valid. */
+export type VerifyToken = (token: string) => Promise<Identity | string>;
+
+const INVALID_TOKEN = '{"status":"invalid_token"}';
+
+/** OAUTHBEARER (RFC 7628): `n,[a=USER], ^A auth=Bearer TOKEN ^A ^A`. Extensions are not used. */
+export function oauthBearerExchange(verify: VerifyToken): SaslExchange {
+  return (message) => {
+    const [header = "", ...pairs] = message.split("\u0001", 100);
+    const start = /^n,(?:a=([^,]*))?,$/.exec(header);
+    const auth = pairs.find((pair) => pair.startsWith("auth=")) ?? "";
+    const token = /^auth=bearer +([\w~+/.-]+=*)$/i.exec(auth)?.[1];
+    if (start === null || token === undefined)
+      return { kind: "failure", reason: "a malformed message" };
+    return verify(token).then((found) => stepOf(found, start[1] ?? ""));
+  };
+}
+
+function stepOf(found: Identity | string, authorizationId: string): SaslStep {
+  if (typeof found === "string") {
+    return { kind: "failure", challenge: INVALID_TOKEN, message: INVALID_TOKEN, reason: found };
+  }
+  const isOther = authorizationId !== "" && authorizationId !== found.user;
+  return isOther
+    ? otherAuthorizationId(found.user)
+    : { kind: "success", reply: "", identity: found };
+}

@@ -1,0 +1,41 @@
+import type { Crypto } from "@naru/runtime";
+import {
+  otherAuthorizationId,
+  utf8,
+  type SaslExchange,
+  type SaslFailure,
+} from "./sasl-exchange.ts";
+
+/** PLAIN (RFC 4616): `authorization id NUL user NUL password`, against passwords by user. */
+export function plainExchange(
+  passwords: ReadonlyMap<string, string>,
+  crypto: Crypto,
+): SaslExchange {
+  // Digests are compared, so that the time does not tell a password's length.
+  const digestOf = (password: string): Uint8Array => crypto.hash("sha256", utf8(password));
+  const digests = new Map(Array.from(passwords, ([user, password]) => [user, digestOf(password)]));
+  const ofNobody = digestOf("");
+  return (message) => {
+    const tokens = message.split("\0", 4);
+    if (tokens.length !== 3)
+      return malformed(`Invalid SASL/PLAIN response: expected 3 tokens, got ${tokens.length}`);
+    const [authorizationId, user, password] = tokens as [string, string, string];
+    if (user === "") return malformed("Authentication failed: username not specified");
+    if (password === "") return malformed("Authentication failed: password not specified");
+    if (!crypto.isEqual(digestOf(password), digests.get(user) ?? ofNobody)) {
+      const reason = digests.has(user) ? "wrong password" : "unknown user";
+      return {
+        kind: "failure",
+        message: "Authentication failed: Invalid username or password",
+        reason,
+        user,
+      };
+    }
+    if (authorizationId !== "" && authorizationId !== user) return otherAuthorizationId(user);
+    return { kind: "success", reply: "", identity: { user } };
+  };
+}
+
+function malformed(message: string): SaslFailure {
+  return { kind: "failure", message, reason: "a malformed message" };
+}

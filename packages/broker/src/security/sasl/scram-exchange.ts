@@ -1,0 +1,99 @@
+/**
+ * The server's side of SCRAM (RFC 5802), without channel binding.
+ *
+ *   client  n,[a=USER],n=USER,r=NONCE
+ *   server  r=NONCE+MORE,s=SALT,i=ITERATIONS
+ *   client  c=biws,r=NONCE+MORE,p=PROOF
+ *   server  v=SIGNATURE
+ *
+ * An unknown user goes through the same steps with a decoy, and fails where a wrong password does.
+ */
+import type { Crypto, Random } from "@naru/runtime";
+import {
+  scramDigests,
+  type ScramCredentialsImage,
+} from "../../metadata/scram-credentials-image.ts";
+import { decoyCredential, type ScramKeys } from "./decoy-credential.ts";
+import {
+  otherAuthorizationId,
+  utf8,
+  type SaslExchange,
+  type SaslFailure,
+  type SaslStep,
+} from "./sasl-exchange.ts";
+
+export interface ScramServer {
+  /** 1 for SHA-256, 2 for SHA-512. */
+  readonly mechanism: number;
+  readonly crypto: Crypto;
+  readonly random: Pick<Random, "bytes">;
+  readonly credentials: () => ScramCredentialsImage;
+  /** A secret of this node, from which the salts of unknown users are made. */
+  readonly decoyKey: () => Uint8Array;
+}
+
+/** What the first two messages have settled. */
+interface Begun {
+  readonly user: string;
+  readonly header: string;
+  readonly nonces: readonly string[];
+  readonly credential: ScramKeys;
+  /** The beginning of the text that both sides sign. */
+  readonly talk: string;
+}
+
+const CLIENT_FIRST = /^(n,(?:a=([^,]+))?,)(n=([^,]+),r=([\x21-\x2b\x2d-\x7e]+)(?:,.*)?)$/s;
+const CLIENT_FINAL = /^(c=([^,]+),r=([^,]+)(?:,.*)?),p=([^,]+)$/s;
+/** The first message is kept until the second one comes. */
+const MESSAGE_LENGTH_MAX = 4_096;
+const NONCE_BYTES = 24;
+const malformed: SaslFailure = { kind: "failure", reason: "a malformed message" };
+
+/** Takes the client's first message. */
+export function scramExchange(server: ScramServer): SaslExchange {
+  return (message) => {
+    const first = message.length > MESSAGE_LENGTH_MAX ? null : CLIENT_FIRST.exec(message);
+    if (first === null) return malformed;
+    const [, header = "", authorizationId, bare, name = "", clientNonce] = first;
+    if (/=(?!2C|3D)/.test(name)) return malformed;
+    const user = name.replaceAll("=2C", ",").replaceAll("=3D", "=");
+    if ((authorizationId ?? name) !== name) return otherAuthorizationId(user);
+    if (message.includes(",tokenauth=true"))
+      return { kind: "failure", reason: "delegation tokens are not served", user };
+    // Made for known users, too, so that both take the same time.
+    const decoy = decoyCredential(server, user);
+    const credential = server.credentials().get(user, server.mechanism) ?? decoy;
+    const nonce =
+      clientNonce + Buffer.from(server.random.bytes(new Uint8Array(NONCE_BYTES))).toString("hex");
+    const reply = `r=${nonce},s=${base64(credential.salt)},i=${credential.iterations}`;
+    // librdkafka before 2.6.1 puts its own nonce before the whole one. Ours is in both, whole.
+    const nonces = [nonce, clientNonce + nonce];
+    const begun = { user, header, nonces, credential, talk: `${bare},${reply}` };
+    return { kind: "challenge", reply, next: (last) => finish(server, begun, last) };
+  };
+}
+
+function finish(server: ScramServer, begun: Begun, message: string): SaslStep {
+  const { crypto, mechanism } = server;
+  const { user, credential } = begun;
+  const failure = (reason: string): SaslFailure => ({ kind: "failure", reason, user });
+  const last = message.length > MESSAGE_LENGTH_MAX ? null : CLIENT_FINAL.exec(message);
+  if (last === null) return malformed;
+  const [, withoutProof, binding, nonce = "", proof = ""] = last;
+  if (!begun.nonces.includes(nonce)) return failure("the nonce of another login");
+  if (binding !== base64(utf8(begun.header))) return malformed;
+  const digest = scramDigests.get(mechanism)!;
+  const talk = utf8(`${begun.talk},${withoutProof}`);
+  const signature = crypto.hmac(digest, credential.storedKey, talk);
+  const clientKey = Buffer.from(proof, "base64").map((byte, at) => byte ^ (signature[at] ?? 0));
+  const isProven = crypto.isEqual(crypto.hash(digest, clientKey), credential.storedKey);
+  const isRevoked = (): boolean => !server.credentials().has(user, mechanism);
+  if (isRevoked()) return failure("unknown user");
+  if (!isProven) return failure("wrong password");
+  const reply = `v=${base64(crypto.hmac(digest, credential.serverKey, talk))}`;
+  return { kind: "success", reply, identity: { user, isRevoked } };
+}
+
+function base64(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString("base64");
+}

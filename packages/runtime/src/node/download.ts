@@ -1,0 +1,45 @@
+import { createReadStream } from "node:fs";
+import { messageOf, toError } from "../is-error.ts";
+
+export interface DownloadOptions {
+  readonly maxBytes: number;
+  /** For the whole of it, the body included. */
+  readonly timeoutMs: number;
+  /** Makes it a POST of this form. */
+  readonly form?: { readonly fields: Record<string, string>; readonly authorization: string };
+}
+
+/** Reads a small text from a `file:`, `http:` or `https:` address. It follows no redirect. */
+export async function download(url: string, options: DownloadOptions): Promise<string> {
+  const signal = AbortSignal.timeout(options.timeoutMs);
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of await open(new URL(url), options.form, signal)) {
+    bytes += chunk.length;
+    if (bytes > options.maxBytes) throw new Error(`found more than ${options.maxBytes} bytes`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString();
+}
+
+async function open(
+  url: URL,
+  form: DownloadOptions["form"],
+  signal: AbortSignal,
+): Promise<AsyncIterable<Uint8Array>> {
+  if (url.protocol === "file:") return createReadStream(url, { signal });
+  const post = form && {
+    method: "POST",
+    headers: { authorization: form.authorization },
+    body: new URLSearchParams(form.fields),
+  };
+  const { status, body } = await fetch(url, { signal, redirect: "manual", ...post }).catch(
+    (cause: unknown) => {
+      // The reason stands in the cause; the error itself only says "fetch failed".
+      throw new Error(messageOf(toError(cause).cause ?? cause), { cause });
+    },
+  );
+  if (status === 200 && body !== null) return body;
+  await body?.cancel();
+  throw new Error(`found HTTP status ${status}, expected 200`);
+}
