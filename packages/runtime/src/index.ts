@@ -30,6 +30,7 @@ export type {
 } from "./network.ts";
 export type { Random } from "./random.ts";
 export type { Runtime } from "./runtime.ts";
+export { scheduleExpiry } from "./schedule-expiry.ts";
 export type { TlsOptions } from "./tls-options.ts";
 export type { TlsServer, TlsServerOptions } from "./tls-server.ts";
 export type { Job, Workers } from "./workers.ts";

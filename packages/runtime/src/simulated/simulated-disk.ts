@@ -214,6 +214,19 @@ export class SimulatedDisk implements Disk {
     return node.content.toBytes();
   }
 
+  /** For checkers: the synced bytes of files in a folder, by name. No fault touches it. */
+  syncedFiles(folder: string, names: RegExp): Uint8Array[] {
+    const node = this.#tree.find(folder);
+    if (node?.kind !== "folder") return [];
+    return [...node.names.keys()]
+      .filter((name) => names.test(name))
+      .toSorted()
+      .flatMap((name) => {
+        const file = node.names.get(name);
+        return file?.kind === "file" ? [file.syncedContent.toBytes()] : [];
+      });
+  }
+
   lock(path: string): DiskLock {
     this.#enter("lock", path);
     if (this.#tree.find(path) === undefined) this.open(path, { mode: "any" });

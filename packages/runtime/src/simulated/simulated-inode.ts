@@ -65,6 +65,11 @@ export class SimulatedInode {
     for (const change of this.#take(upTo)) apply(this.#durable!, change);
   }
 
+  /** The bytes that no crash takes. */
+  get syncedContent(): ChunkedBytes {
+    return this.#durable ?? this.content;
+  }
+
   syncFailed(upTo: number): void {
     this.#take(upTo);
   }

@@ -36,6 +36,11 @@ export class SimulatedNetwork {
   readonly #listeners = new Map<string, { readonly port: number; readonly accept: Accept }>();
   readonly #connections = new Set<SimulatedConnection>();
   readonly #blocked = new Set<string>();
+  /** Machines whose program is paused: connections are accepted, and nothing is read. */
+  readonly #paused = new Set<string>();
+  readonly #unplugged = new Set<string>();
+  /** Attempts at a connection that wait for a link. */
+  readonly #attempts = new Set<() => void>();
   #nextPort = FIRST_FREE_PORT;
 
   constructor(options: SimulatedNetworkOptions) {
@@ -72,7 +77,21 @@ export class SimulatedNetwork {
   heal(): void {
     this.#options.trace?.note("net heal");
     this.#blocked.clear();
-    for (const connection of this.#connections) connection.unblocked();
+    this.#carry();
+  }
+
+  /** Nothing is read on this machine until `resume`. */
+  pause(host: string): void {
+    this.#paused.add(host);
+  }
+
+  resume(host: string): void {
+    if (this.#paused.delete(host)) this.#carry();
+  }
+
+  /** A machine without power neither resets nor refuses, until a program on it uses the network. */
+  unplug(host: string): void {
+    this.#unplugged.add(host);
   }
 
   /** Resets the connections between two machines, those of one machine to itself included. */
@@ -84,6 +103,7 @@ export class SimulatedNetwork {
 
   /** The machine is off: its listeners and connections are gone. */
   crash(host: string): void {
+    this.resume(host);
     for (const key of this.#listeners.keys()) {
       if (key.startsWith(`${host}:`)) this.#listeners.delete(key);
     }
@@ -92,7 +112,14 @@ export class SimulatedNetwork {
     }
   }
 
+  #carry(): void {
+    for (const connection of this.#connections) connection.unblocked();
+    for (const attempt of this.#attempts) this.#travel(attempt);
+    this.#attempts.clear();
+  }
+
   async #listen(host: string, address: ListenAddress, accept: Accept): Promise<Listener> {
+    if (this.#unplugged.delete(host)) this.#carry();
     const port = address.port === 0 ? this.#freePort() : address.port;
     const key = `${host}:${port}`;
     if (this.#listeners.has(key)) {
@@ -112,6 +139,7 @@ export class SimulatedNetwork {
 
   #connect(from: string, address: ConnectAddress, receiver: Receiver): Promise<Connection> {
     const { clock } = this.#options;
+    if (this.#unplugged.delete(from)) this.#carry();
     const to = ownNames.has(address.host) ? from : address.host;
     const there: Address = { host: to, port: address.port };
     const { signal } = address;
@@ -145,7 +173,7 @@ export class SimulatedNetwork {
       const arrive = (): void => {
         if (!isWaiting) return;
         if (this.#isBlocked(from, to) || this.#isBlocked(to, from)) {
-          this.#travel(arrive, 1);
+          this.#attempts.add(arrive);
           return;
         }
         isWaiting = false;
@@ -158,9 +186,9 @@ export class SimulatedNetwork {
         const [ours, theirs] = this.#pair({ host: from, port: this.#freePort() }, there);
         ours.start(receiver);
         theirs.start(listener.accept(theirs));
-        this.#travel(() => resolve(ours), 0);
+        this.#travel(() => resolve(ours));
       };
-      this.#travel(arrive, 0);
+      this.#travel(arrive);
     });
   }
 
@@ -179,20 +207,21 @@ export class SimulatedNetwork {
       latencyMsMax: this.#options.latencyMsMax,
       local,
       remote,
-      isBlocked: () => this.#isBlocked(local.host, remote.host),
+      isBlocked: () => this.#isBlocked(local.host, remote.host) || this.#paused.has(remote.host),
       forget: (closed) => this.#connections.delete(closed),
     });
     this.#connections.add(connection);
     return connection;
   }
 
-  #travel(arrive: () => void, msMin: number): void {
+  #travel(arrive: () => void): void {
     const { clock, random, latencyMsMax } = this.#options;
-    clock.schedule(msMin + random.next() * latencyMsMax, arrive);
+    clock.schedule(random.next() * latencyMsMax, arrive);
   }
 
   #isBlocked(from: string, to: string): boolean {
-    return this.#blocked.has(link(from, to));
+    if (this.#unplugged.has(from) || this.#unplugged.has(to)) return true;
+    return this.#blocked.size > 0 && this.#blocked.has(link(from, to));
   }
 
   #freePort(): number {

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from "../clock.ts";
+import type { Clock } from "../clock.ts";
 import type { Crypto } from "../crypto.ts";
 import type { Network } from "../network.ts";
 import type { Random } from "../random.ts";
@@ -6,6 +6,7 @@ import type { Runtime } from "../runtime.ts";
 import { singleThreadedCrypto } from "../node/node-crypto.ts";
 import type { Workers } from "../workers.ts";
 import { CrashError } from "./disk-faults.ts";
+import { MachineClock } from "./machine-clock.ts";
 import type { SimulatedDisk } from "./simulated-disk.ts";
 import type { SimulatedNetwork } from "./simulated-network.ts";
 import { SimulatedWorkers } from "./simulated-workers.ts";
@@ -21,23 +22,21 @@ export interface SimulatedNodeParts {
 /** One machine of a simulation: the world as the programs on it see it. */
 export class SimulatedNode implements Runtime {
   readonly name: string;
-  readonly clock: Clock;
+  readonly clock: MachineClock;
   readonly crypto: Crypto = singleThreadedCrypto;
   readonly disk: SimulatedDisk;
   readonly network: Network;
   readonly random: Random;
   readonly workers: Workers;
   readonly #parts: SimulatedNodeParts;
-  #isOn = true;
 
   constructor(parts: SimulatedNodeParts) {
     this.#parts = parts;
     this.name = parts.name;
     this.disk = parts.disk;
     this.random = parts.random;
-    const isOn = (): boolean => this.#isOn;
-    this.clock = new NodeClockView(parts.clock, isOn);
-    this.network = networkWhile(isOn, parts);
+    this.clock = new MachineClock(parts.clock);
+    this.network = networkWhile(() => this.clock.isOn, parts);
     this.workers = new SimulatedWorkers({
       clock: this.clock,
       random: parts.random.fork("workers"),
@@ -52,60 +51,33 @@ export class SimulatedNode implements Runtime {
     return this.#off(() => this.disk.crash());
   }
 
+  /** As `crash`, and its peers hear nothing until it runs again. */
+  losePower(): SimulatedNode {
+    this.#parts.network.unplug(this.name);
+    return this.crash();
+  }
+
+  /** As SIGSTOP: no timer fires and nothing is read, while connections are still accepted. */
+  pause(): void {
+    this.clock.pause();
+    this.#parts.network.pause(this.name);
+  }
+
+  resume(): void {
+    this.#parts.network.resume(this.name);
+    this.clock.resume();
+  }
+
   /** Ends the programs on it, as `kill -9`: the disk keeps all that was written. */
   kill(): SimulatedNode {
     return this.#off(() => this.disk.kill());
   }
 
   #off(disk: () => SimulatedDisk): SimulatedNode {
-    this.#isOn = false;
+    this.clock.turnOff();
     this.#parts.network.crash(this.name);
     const random = this.random.fork("after a crash");
     return new SimulatedNode({ ...this.#parts, disk: disk(), random });
-  }
-}
-
-/** The common clock; what a machine that is off had scheduled does not happen. */
-class NodeClockView implements Clock {
-  readonly #clock: Clock;
-  readonly #isOn: () => boolean;
-
-  constructor(clock: Clock, isOn: () => boolean) {
-    this.#clock = clock;
-    this.#isOn = isOn;
-  }
-
-  nowMs(): number {
-    return this.#clock.nowMs();
-  }
-
-  monotonicMs(): number {
-    return this.#clock.monotonicMs();
-  }
-
-  schedule(delayMs: number, callback: () => void): Timer {
-    return this.#clock.schedule(delayMs, this.#whileOn(callback));
-  }
-
-  after(delayMs: number, signal?: AbortSignal): Promise<void> {
-    // On a machine that is off, promises never settle, because no program runs on it.
-    return this.#clock
-      .after(delayMs, signal)
-      .then(() => (this.#isOn() ? undefined : new Promise<never>(() => {})));
-  }
-
-  keepAlive(): Timer {
-    return this.#clock.keepAlive();
-  }
-
-  atEndOfTurn(callback: () => void): void {
-    this.#clock.atEndOfTurn(this.#whileOn(callback));
-  }
-
-  #whileOn(callback: () => void): () => void {
-    return () => {
-      if (this.#isOn()) callback();
-    };
   }
 }
 

@@ -52,8 +52,12 @@ export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRun
     trace,
     ...(networkLatencyMsMax === undefined ? {} : { latencyMsMax: networkLatencyMsMax }),
   });
+  const counts = new Map<string, number>();
   const node = (name: string): SimulatedNode => {
-    const ownRandom = random.fork(`node ${name}`);
+    // A machine that replaces another of its name must not draw the same ids.
+    const count = counts.get(name) ?? 0;
+    counts.set(name, count + 1);
+    const ownRandom = random.fork(`node ${name}${"'".repeat(count)}`);
     const disk = new SimulatedDisk({
       random: ownRandom.fork("disk"),
       clock,

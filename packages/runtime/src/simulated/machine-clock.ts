@@ -1,0 +1,104 @@
+import type { Clock, Timer } from "../clock.ts";
+
+/** How long the first turn after a pause lasts: what has waited in the sockets is read in it. */
+const FIRST_TURN_MS = 1;
+
+/** A clock as one machine has it. Nothing is due while it is paused, or after it was turned off. */
+export class MachineClock implements Clock {
+  readonly #clock: Clock;
+  #state: "running" | "paused" | "waking" | "off" = "running";
+  readonly #heldTimers: (() => void)[] = [];
+  readonly #heldEnds: (() => void)[] = [];
+  readonly #keepers = new Set<Timer>();
+  #wallOffsetMs = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  get isOn(): boolean {
+    return this.#state !== "off";
+  }
+
+  get isPaused(): boolean {
+    return this.#state === "paused";
+  }
+
+  turnOff(): void {
+    this.#state = "off";
+    for (const keeper of this.#keepers) keeper.cancel();
+  }
+
+  pause(): void {
+    if (this.isOn) this.#state = "paused";
+  }
+
+  /** As in Node after SIGCONT: timers fire first, then sockets are read, then the turn ends. */
+  resume(): void {
+    if (this.#state !== "paused") return;
+    this.#state = "waking";
+    for (const fire of this.#heldTimers.splice(0)) fire();
+    this.#clock.schedule(FIRST_TURN_MS, () => {
+      if (this.#state !== "waking") return;
+      this.#state = "running";
+      for (const callback of this.#heldEnds.splice(0)) this.atEndOfTurn(callback);
+    });
+  }
+
+  /** Moves the wall clock of this machine alone. */
+  jumpWall(byMs: number): void {
+    this.#wallOffsetMs += byMs;
+  }
+
+  nowMs(): number {
+    return this.#clock.nowMs() + this.#wallOffsetMs;
+  }
+
+  monotonicMs(): number {
+    return this.#clock.monotonicMs();
+  }
+
+  schedule(delayMs: number, callback: () => void): Timer {
+    let isCancelled = false;
+    const fire = (): void => {
+      if (!isCancelled) callback();
+    };
+    const timer = this.#clock.schedule(delayMs, () => this.#due(fire));
+    return {
+      cancel() {
+        isCancelled = true;
+        timer.cancel();
+      },
+    };
+  }
+
+  /** Never resolves on a machine that is off, because no program runs on it. */
+  after(delayMs: number, signal?: AbortSignal): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#clock.after(delayMs, signal).then(() => this.#due(resolve), reject);
+    });
+  }
+
+  keepAlive(): Timer {
+    const keeper = this.#clock.keepAlive();
+    this.#keepers.add(keeper);
+    return {
+      cancel: () => {
+        this.#keepers.delete(keeper);
+        keeper.cancel();
+      },
+    };
+  }
+
+  atEndOfTurn(callback: () => void): void {
+    this.#clock.atEndOfTurn(() => {
+      if (this.#state === "running") callback();
+      else if (this.isOn) this.#heldEnds.push(callback);
+    });
+  }
+
+  #due(fire: () => void): void {
+    if (this.#state === "paused") this.#heldTimers.push(fire);
+    else if (this.isOn) fire();
+  }
+}
