@@ -9,5 +9,5 @@ export {
   metadataVersions,
 } from "./metadata/feature-levels.ts";
 export { startController } from "./server/start-controller.ts";
-export type { Controller } from "./server/start-controller.ts";
+export type { Controller, ControllerOptions } from "./server/start-controller.ts";
 export { startBroker } from "./server/start-broker.ts";

@@ -60,6 +60,11 @@ export class FetchSession {
     else this.#epoch = this.#epoch === EPOCH_MAX ? 1 : this.#epoch + 1;
   }
 
+  /** The next request is a full one, and has the broker close this session for a new one. */
+  renew(): void {
+    this.#epoch = 0;
+  }
+
   /** Nobody knows what the broker remembers: begin anew. */
   reset(): void {
     this.#epoch = 0;

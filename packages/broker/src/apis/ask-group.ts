@@ -1,4 +1,3 @@
-import type { ErrorName } from "@naru/protocol";
 import type { GroupRequest } from "../coordinator/group/group-coordinator.ts";
 import { LaterResponse } from "../network/later-response.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -10,11 +9,7 @@ import type { ApiBroker } from "./api-broker.ts";
 export function askGroup<Response>(
   { groups }: Pick<ApiBroker, "groups">,
   groupId: string,
-  request: {
-    readonly run: GroupRequest<Response>["run"];
-    readonly failed: (error: ErrorName) => Response;
-    readonly onlyWrites?: boolean;
-  },
+  request: Omit<GroupRequest<Response>, "done">,
 ): LaterResponse<Response> {
   const later = new LaterResponse<Response>();
   groups.shards.run(groupId, { ...request, done: (response) => later.resolve(response) });

@@ -9,7 +9,7 @@ import { isInternalTopic } from "./find-leader.ts";
 import { transactionTopic } from "./transaction-topic-creation.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "logger" | "controller" | "config">;
+type Broker = Pick<ApiBroker, "logger" | "controller" | "config" | "configLayers">;
 
 /** The most topics that are created at a time. A client that asks for more must ask again. */
 const UNDER_WAY_MAX = 1_000;
@@ -74,7 +74,12 @@ export class AutoTopicCreation {
     const config = this.#broker.config();
     const coordinatorTopic = coordinatorTopics.get(name);
     if (coordinatorTopic !== undefined) return creatableTopic(coordinatorTopic, config);
-    const { numPartitions, defaultReplicationFactor: replicationFactor } = config;
+    // As in Kafka, the controller's values count unless this broker's own settings have some.
+    const { fixed } = this.#broker.configLayers();
+    const numPartitions = fixed.has("num.partitions") ? config.numPartitions : -1;
+    const replicationFactor = fixed.has("default.replication.factor")
+      ? config.defaultReplicationFactor
+      : -1;
     return { name, numPartitions, replicationFactor, assignments: [], configs: [] };
   }
 }

@@ -18,6 +18,7 @@ import { may } from "../security/access.ts";
 import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { isConsumerProtocolServed } from "./consumer-protocol.ts";
+import { isAboutMembers } from "../coordinator/group/group-step.ts";
 import { askGroup } from "./ask-group.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -66,6 +67,7 @@ function handleHeartbeat(
         { request, clientId: clientId ?? "", clientHost: `/${clientHost}`, mayDescribe },
         to,
       ),
+    dependsOn: (record) => isAboutMembers(record, request.groupId),
     failed: withError,
   });
 }

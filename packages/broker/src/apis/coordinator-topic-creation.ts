@@ -13,6 +13,8 @@ export interface CoordinatorTopic {
   readonly name: string;
   /** What clients cannot use without the topic, for the message in the log. */
   readonly uses: string;
+  /** The key of its replication factor, for the same message. */
+  readonly replicasKey: string;
   numPartitions(config: BrokerConfig): number;
   replicationFactor(config: BrokerConfig): number;
   configs(config: BrokerConfig): Readonly<Record<string, string>>;
@@ -40,6 +42,7 @@ export class CoordinatorTopicCreation {
   readonly #broker: Broker;
   readonly #topic: CoordinatorTopic;
   #underWay: Promise<void> | undefined;
+  #lastRefusal = "";
 
   constructor(broker: Broker, topic: CoordinatorTopic) {
     this.#broker = broker;
@@ -64,11 +67,17 @@ export class CoordinatorTopicCreation {
     const { errorCode = 0, errorMessage = null } = response.topics[0] ?? {};
     const error = errorByCode(errorCode);
     if (error !== "NONE" && error !== "TOPIC_ALREADY_EXISTS") {
-      this.#refused(`${error}: ${errorMessage ?? ""}`);
+      const advice = ` Start more brokers, or lower ${this.#topic.replicasKey}.`;
+      this.#refused(
+        `${error}: ${errorMessage ?? ""}${error === "INVALID_REPLICATION_FACTOR" ? advice : ""}`,
+      );
     }
   }
 
   #refused(why: string): void {
+    // Clients ask ten times a second.
+    if (why === this.#lastRefusal) return;
+    this.#lastRefusal = why;
     const { name, uses } = this.#topic;
     this.#broker.logger.error(
       `${name} could not be created: ${why} Clients cannot use ${uses} until it is; ` +

@@ -8,6 +8,7 @@ import {
   type HeartbeatRequest,
   type HeartbeatResponseDraft,
 } from "@naru/protocol/messages/heartbeat";
+import { isAboutMembers } from "../coordinator/group/group-step.ts";
 import { heartbeat } from "../coordinator/group/requests/heartbeat.ts";
 import { onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
@@ -30,6 +31,7 @@ export function heartbeatApi(
         ? failed("INVALID_GROUP_ID")
         : askGroup<HeartbeatResponseDraft>(broker, request.groupId, {
             run: (context, to) => heartbeat(context, { request, to }),
+            dependsOn: (record) => isAboutMembers(record, request.groupId),
             // While the coordinator loads the group, a heartbeat succeeds: sessions begin after the
             // load.
             failed: (error) => failed(error === "COORDINATOR_LOAD_IN_PROGRESS" ? "NONE" : error),

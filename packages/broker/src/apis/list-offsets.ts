@@ -1,6 +1,7 @@
 // ListOffsets, api key 2, versions 1-11.
 //   v2   isolation level
 //   v4   leader epochs, asked and answered
+//   v5   OFFSET_NOT_AVAILABLE from a new leader, so that ends never go back (KIP-207)
 //   v6   flexible versions
 //   v7   offset of the largest timestamp (-3, KIP-734)
 //   v8   earliest local offset (-4, KIP-405)
@@ -39,6 +40,7 @@ const SINCE: ReadonlyMap<number, number> = new Map([
   [EARLIEST_PENDING_UPLOAD, 11],
 ]);
 const LEADER_EPOCH_SINCE_VERSION = 4;
+const OFFSET_NOT_AVAILABLE_SINCE_VERSION = 5;
 const CONSUMER_REPLICA_ID = -1;
 
 /** Finds offsets: the ends of a partition, or the first record at or after a time. */
@@ -106,8 +108,10 @@ async function respondToOne(broker: Broker, question: Question): Promise<Partiti
     request.replicaId === CONSUMER_REPLICA_ID
       ? partition.endFor(request.isolationLevel === 1 ? "read_committed" : "read_uncommitted")
       : partition.log.logEndOffset;
+  const endError = endErrorOf(partition, question);
   try {
     const { timestamp, offset, leaderEpoch } = await findOffset(partition, asked.timestamp, end);
+    if (endError !== "NONE" && dependsOnEnd(asked, offset)) return failed(asked, endError);
     const response = { partitionIndex: asked.partitionIndex, errorCode: 0, timestamp, offset };
     return version >= LEADER_EPOCH_SINCE_VERSION ? { ...response, leaderEpoch } : response;
   } catch (error) {
@@ -115,6 +119,24 @@ async function respondToOne(broker: Broker, question: Question): Promise<Partiti
     broker.logger.warn(`ListOffsets of ${name}-${asked.partitionIndex} failed: ${String(error)}`);
     return failed(asked, partition.errorOf(error));
   }
+}
+
+/**
+ * Until its high watermark reaches the start of its epoch, the leader before may have shown more.
+ */
+function endErrorOf(
+  { highWatermark, inSync }: Partition,
+  { request, version }: Question,
+): ErrorName {
+  if (request.replicaId !== CONSUMER_REPLICA_ID || highWatermark >= inSync.epochStartOffset)
+    return "NONE";
+  return version >= OFFSET_NOT_AVAILABLE_SINCE_VERSION
+    ? "OFFSET_NOT_AVAILABLE"
+    : "LEADER_NOT_AVAILABLE";
+}
+
+function dependsOnEnd({ timestamp }: AskedPartition, foundOffset: number): boolean {
+  return timestamp === LATEST || foundOffset < 0;
 }
 
 interface FoundOffset {

@@ -128,7 +128,7 @@ test("an unknown topic is created once, and its client told that it is unknown",
     assert.equal(response.topics[0]?.errorCode, 3);
   }
   assert.equal(broker.asked.length, 1);
-  assert.match(broker.asked[0]!, /"name":"new","numPartitions":3,"replicationFactor":1/);
+  assert.match(broker.asked[0]!, /"name":"new","numPartitions":3,"replicationFactor":-1/);
 
   created({ topics: [{ errorCode: 0, errorMessage: null }] });
   for (let turns = 0; turns < 5; turns += 1) await Promise.resolve();

@@ -37,7 +37,7 @@ import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<
   ApiBroker,
-  "nodeId" | "clusterId" | "logger" | "controller" | "image" | "config"
+  "nodeId" | "clusterId" | "logger" | "controller" | "image" | "config" | "configLayers"
 >;
 
 const TOPIC_IDS_SINCE_VERSION = 12;

@@ -8,6 +8,7 @@ const PRODUCER = "producer";
 export const offsetsTopic: CoordinatorTopic = {
   name: OFFSETS_TOPIC,
   uses: "groups",
+  replicasKey: "offsets.topic.replication.factor",
   numPartitions: (config) => config.offsetsTopicNumPartitions,
   replicationFactor: (config) => config.offsetsTopicReplicationFactor,
   configs: (config) => ({

@@ -5,6 +5,7 @@ import type { CoordinatorTopic } from "./coordinator-topic-creation.ts";
 export const transactionTopic: CoordinatorTopic = {
   name: TRANSACTION_TOPIC,
   uses: "transactions",
+  replicasKey: "transaction.state.log.replication.factor",
   numPartitions: (config) => config.transactionStateLogNumPartitions,
   replicationFactor: (config) => config.transactionStateLogReplicationFactor,
   configs: (config) => ({

@@ -21,8 +21,10 @@ export interface BrokerListeners {
   readonly listeners: readonly Endpoint[];
   /** What Metadata tells clients. Without advertised.listeners the same as `listeners`. */
   readonly advertised: readonly Endpoint[];
-  /** Named by controller.listener.names; not opened. */
+  /** Named by controller.listener.names; opened for brokers. */
   readonly controllerListeners: readonly Endpoint[];
+  /** The first of them, as brokers are told of it. */
+  readonly advertisedController: Endpoint | undefined;
   readonly interBrokerListenerName: string;
 }
 
@@ -65,20 +67,39 @@ export function resolveListeners(
   const isController = (endpoint: Endpoint): boolean =>
     controllerNames.includes(endpoint.listenerName);
   const listeners = all.filter((endpoint) => !isController(endpoint));
-  const advertised = config.advertisedListeners
-    ? readEndpoints("advertised.listeners", config.advertisedListeners, reader).filter(
-        (endpoint) => !isController(endpoint),
-      )
-    : listeners;
+  const told = config.advertisedListeners
+    ? readEndpoints("advertised.listeners", config.advertisedListeners, reader)
+    : all;
+  const advertised = told.filter((endpoint) => !isController(endpoint));
+  const controllerListeners = all.filter(isController);
+  const [first] = controllerListeners;
+  checkRoles(config.processRoles, { listeners, controllerListeners }, problems);
   // A controller alone has no clients.
   const isBroker = config.processRoles.includes("broker");
   if (isBroker) checkAdvertised(listeners, advertised, problems);
   return {
     listeners,
     advertised,
-    controllerListeners: all.filter(isController),
+    controllerListeners,
+    advertisedController: told.find((each) => each.listenerName === first?.listenerName) ?? first,
     interBrokerListenerName: isBroker ? interBrokerName(config, advertised, problems) : "",
   };
+}
+
+/** As in Kafka, a process has no listener for a role that it lacks. */
+function checkRoles(
+  roles: readonly string[],
+  { listeners, controllerListeners }: Pick<BrokerListeners, "listeners" | "controllerListeners">,
+  problems: ListenerProblem[],
+): void {
+  const byRole = { broker: listeners, controller: controllerListeners };
+  for (const [role, [listener]] of Object.entries(byRole)) {
+    if (listener === undefined || roles.includes(role)) continue;
+    const problem =
+      `listeners: found ${listener.listenerName}, which is for a ${role} (controller.listener.names), ` +
+      `and process.roles is ${roles.join()}. Take it out.`;
+    problems.push({ key: "listeners", problem });
+  }
 }
 
 function readProtocolMap(text: string, problems: ListenerProblem[]): Map<string, SecurityProtocol> {

@@ -29,7 +29,7 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
   const notes = findings.flatMap(({ note }) => note ?? []);
 
   const given = new Map([...byKey.values()].map(({ key, value }) => [key, value.trim()]));
-  const layers = { ...emptyLayers, fixed: withNodeId(given) };
+  const layers = { ...emptyLayers, fixed: withRoleDefaults(withNodeId(given)) };
   const config = resolveBrokerConfig(layers);
   const sourceOf = (keys: readonly string[]): string =>
     keys.map((key) => byKey.get(key)?.source).find((source) => source !== undefined) ?? "default";
@@ -49,13 +49,24 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
   const listeners = resolveListeners(config, { mapIsSet, problems: listenerProblems });
   for (const { key, problem } of listenerProblems) blame([key], problem);
   if (problems.length > 0) throw new ConfigError(problems);
-  return { config, listeners, layers, notes: [...notes, ...combinedNotes(config, listeners)] };
+  return { config, listeners, layers, notes: [...notes, ...combinedNotes(config)] };
 }
 
 /** node.id and broker.id name the same number, and both are described with it, as in Kafka. */
 function withNodeId(given: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const nodeId = given.get("node.id") ?? given.get("broker.id") ?? brokerConfigs["node.id"].default;
   return new Map([...given, ["node.id", nodeId], ["broker.id", nodeId]]);
+}
+
+/** A broker whose controllers are elsewhere has Kafka's defaults, where a lone node has 1. */
+function withRoleDefaults(given: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  if (given.get("process.roles") !== "broker") return given;
+  return new Map([
+    ["offsets.topic.replication.factor", "3"],
+    ["transaction.state.log.replication.factor", "3"],
+    ["transaction.state.log.min.isr", "2"],
+    ...given,
+  ]);
 }
 
 /** Checks one setting by itself. */
@@ -96,11 +107,8 @@ function clashes(fixed: ReadonlyMap<string, string>): { keys: string[]; problem:
   return found;
 }
 
-function combinedNotes(config: BrokerConfig, listeners: BrokerListeners): string[] {
-  const notes = listeners.controllerListeners.map(
-    ({ listenerName, port }) =>
-      `listener ${listenerName} (port ${port}) is not opened: broker and controller share one process.`,
-  );
+function combinedNotes(config: BrokerConfig): string[] {
+  const notes: string[] = [];
   const { brokerHeartbeatIntervalMs: heartbeatMs, brokerSessionTimeoutMs: sessionMs } = config;
   if (heartbeatMs > sessionMs / 2) {
     notes.push(

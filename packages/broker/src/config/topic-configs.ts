@@ -216,7 +216,7 @@ export const topicConfigs = {
     brokerKey: "unclean.leader.election.enable",
     doc:
       "Whether a replica that is not in sync may lead when none is left that is. " +
-      "Asked when a broker comes back; with one broker this is a folder of a larger cluster.",
+      "It may be switched on after the failure, too.",
   },
   "delete.retention.ms": {
     type: "long",

@@ -6,6 +6,7 @@ import { createAcls, deleteAcls } from "./alter-acls.ts";
 import { alterClientQuotas } from "./alter-client-quotas.ts";
 import { alterPartition } from "./alter-partition.ts";
 import { alterScramCredentials } from "./alter-scram-credentials.ts";
+import { assignReplicasToDirs } from "./assign-replicas-to-dirs.ts";
 import { brokerHeartbeat, unregisterBroker } from "./broker-heartbeat.ts";
 import { controllerCalls } from "./controller-calls.ts";
 import { incrementalAlterConfigs, replaceConfigs } from "./controller-configs.ts";
@@ -94,6 +95,11 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     needs: [onCluster("CLUSTER_ACTION")],
     rule: alterPartition,
     notCommitted: (_, { errorCode }) => ({ ...THROTTLE, errorCode, topics: [] }),
+    isPublished: false,
+  },
+  assignReplicasToDirs: {
+    rule: assignReplicasToDirs,
+    notCommitted: (_, { errorCode }) => ({ ...THROTTLE, errorCode, directories: [] }),
     isPublished: false,
   },
   createTopics: {

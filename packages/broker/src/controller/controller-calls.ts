@@ -6,6 +6,7 @@ import * as configs from "@naru/protocol/messages/alter-configs";
 import * as partition from "@naru/protocol/messages/alter-partition";
 import * as moves from "@naru/protocol/messages/alter-partition-reassignments";
 import * as scram from "@naru/protocol/messages/alter-user-scram-credentials";
+import * as directories from "@naru/protocol/messages/assign-replicas-to-dirs";
 import * as elections from "@naru/protocol/messages/elect-leaders";
 import * as heartbeat from "@naru/protocol/messages/broker-heartbeat";
 import * as registration from "@naru/protocol/messages/broker-registration";
@@ -49,6 +50,11 @@ export const controllerCalls = {
     apis.AlterPartition,
     partition.encodeAlterPartitionRequest,
     partition.decodeAlterPartitionResponse,
+  ),
+  assignReplicasToDirs: apiCall(
+    apis.AssignReplicasToDirs,
+    directories.encodeAssignReplicasToDirsRequest,
+    directories.decodeAssignReplicasToDirsResponse,
   ),
   createTopics: apiCall(
     apis.CreateTopics,

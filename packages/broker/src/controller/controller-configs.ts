@@ -141,8 +141,27 @@ function alterResource(
   // The layers of the named broker, which need not be the controller's own.
   const layers = { ...layersOf(view), broker: image.configs.of(type, name) };
   const result = alter.broker(layers, name === "" ? "clusterDefault" : "broker");
-  if (result.error !== undefined || name === "" || image.brokers.has(Number(name))) return result;
+  if (result.error !== undefined) return result;
+  const refusal = minIsrRefusal(view, name, result.updates);
+  if (refusal !== undefined) return refusal;
+  if (name === "" || image.brokers.has(Number(name))) return result;
   return { error: "BROKER_ID_NOT_REGISTERED", message: `No broker with id ${name} found.` };
+}
+
+/** With ELR on, controller and leaders must agree on one min.insync.replicas (KIP-966). */
+function minIsrRefusal(
+  { image }: ControllerView,
+  broker: string,
+  updates: readonly { readonly name: string; readonly value: string | null }[],
+): ApiError | undefined {
+  const update = updates.find(({ name }) => name === "min.insync.replicas");
+  if (update === undefined || !elrEnabled(image.features)) return undefined;
+  if (broker === "" && update.value !== null) return undefined;
+  const message =
+    broker === ""
+      ? "Cluster-level min.insync.replicas cannot be removed while ELR is enabled."
+      : "Broker-level min.insync.replicas cannot be altered while ELR is enabled.";
+  return { error: "INVALID_CONFIG", message };
 }
 
 function configRecords(

@@ -1,7 +1,8 @@
 import type { ApiCall } from "@naru/connection";
 import { codeOf, type ErrorName } from "@naru/protocol";
 import type { Logger, Random, Runtime, Timer } from "@naru/runtime";
-import { isDiskError } from "@naru/runtime";
+import { isDiskError, scheduleExpiry } from "@naru/runtime";
+import { ELIGIBLE_LEADER_REPLICAS } from "../metadata/feature-levels.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import { deltaFromNothing } from "../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
@@ -19,6 +20,7 @@ import type { ControllerChannel, RequestOrigin } from "./controller-channel.ts";
 import type { ControllerLog } from "./controller-log.ts";
 import type { ControllerConfig, ControllerView, SingleVoter } from "./controller-step.ts";
 import { electWhereDue, PeriodicElections, type ElectionIntervals } from "./periodic-elections.ts";
+import { minIsrRecords } from "./update-features.ts";
 
 export interface EmbeddedControllerOptions {
   readonly runtime: Runtime;
@@ -37,6 +39,7 @@ export interface EmbeddedControllerOptions {
 
 /** The time between checks whether a snapshot is due. */
 const SNAPSHOT_CHECK_MS = 60_000;
+const FULL_DISK_RETRY_MS = 1_000;
 
 /**
  * The controller inside the broker's own process: the shell around the operations, which are pure.
@@ -178,9 +181,17 @@ export class EmbeddedController implements ControllerChannel {
 
   /** Kafka writes these records as a transaction. Here one batch holds them all. */
   async #bootstrap(): Promise<void> {
+    const { bootstrapRecords } = this.#options;
+    const hasElr = bootstrapRecords.some(
+      ({ type, record }) =>
+        type === "FeatureLevelRecord" &&
+        record.name === ELIGIBLE_LEADER_REPLICAS &&
+        record.featureLevel > 0,
+    );
     const records = [
       draftRecord("BeginTransactionRecord", 0, { name: "Bootstrap records" }),
-      ...this.#options.bootstrapRecords,
+      ...bootstrapRecords,
+      ...(hasElr ? minIsrRecords(this.#view()) : []),
       draftRecord("EndTransactionRecord", 0, {}),
     ];
     const outcome = await this.#commits.commit<ErrorName>({ records, response: "NONE" }, (e) => e);
@@ -190,14 +201,14 @@ export class EmbeddedController implements ControllerChannel {
   }
 
   /** One timer for all sessions, due when the first of them may expire. */
-  #armExpiry(): void {
+  #armExpiry(delayMsMin = 0): void {
     if (this.#expiryTimer !== undefined || this.#isClosed) return;
     const { clock } = this.#options.runtime;
     const atMs = this.#sessions.nextExpiryMs(this.#commits.workingImage);
     if (atMs === undefined) return;
     // A session has not expired yet in its last millisecond.
-    const delayMs = Math.max(0, atMs - clock.monotonicMs()) + 1;
-    this.#expiryTimer = clock.schedule(delayMs, () => {
+    const delayMs = Math.max(delayMsMin, atMs - clock.monotonicMs()) + 1;
+    this.#expiryTimer = scheduleExpiry(clock, delayMs, () => {
       this.#expiryTimer = undefined;
       if (!this.#isClosed) this.#fenceExpired();
     });
@@ -213,7 +224,8 @@ export class EmbeddedController implements ControllerChannel {
       );
     }
     this.#commits
-      .commit(step, () => undefined)
+      // A full disk takes the fencing back, so the session is due again.
+      .commit<unknown>(step, () => this.#armExpiry(FULL_DISK_RETRY_MS))
       .catch(() => {
         // The failure of the log has been reported already.
       });

@@ -164,7 +164,7 @@ function recordsFor(view: ControllerView, update: FeatureUpdate): MetadataRecord
  * With ELR on there is one min.insync.replicas for the cluster, written down, or eligibility would
  * depend on which controller's settings file is looked at. Values of single brokers go.
  */
-function minIsrRecords(view: ControllerView): MetadataRecordDraft[] {
+export function minIsrRecords(view: ControllerView): MetadataRecordDraft[] {
   const { configs } = view.image;
   const key = "min.insync.replicas";
   const resourceType = configResourceTypes.BROKER;

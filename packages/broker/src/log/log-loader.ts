@@ -7,6 +7,7 @@
  *                  first bad one and all behind it are cut off
  *   either         producers come from the newest good snapshot and the log behind it
  */
+import type { Workers } from "@naru/runtime";
 import type { BufferPool } from "./buffer-pool.ts";
 import { CorruptLogError } from "./corrupt-log-error.ts";
 import type { EpochCheckpoint } from "./epoch-checkpoint.ts";
@@ -24,6 +25,7 @@ import type { SegmentContext, SegmentFiles } from "./segment.ts";
 export interface LoadOptions {
   readonly context: SegmentContext;
   readonly pool: BufferPool;
+  readonly recoveryWorkers?: Workers | undefined;
   readonly cleanShutdown: boolean;
   readonly recoveryPoint: number;
   readonly logStartOffset: number;
@@ -162,7 +164,7 @@ class LogLoader {
         const nextBaseOffset =
           this.#found[index + 1]?.segment.baseOffset ?? Number.POSITIVE_INFINITY;
         const limits = { startOffset, nextBaseOffset, recoveryPoint };
-        const verified = await verifySegment(segment, state, limits);
+        const verified = await verifySegment(segment, state, limits, this.#options.recoveryWorkers);
         endOffset = verified.endOffset;
         this.#segmentsVerified += 1;
         this.#bytesVerified += verified.bytesVerified;

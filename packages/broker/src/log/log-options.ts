@@ -1,4 +1,4 @@
-import type { DiskError, Logger, Runtime } from "@naru/runtime";
+import type { DiskError, Logger, Runtime, Workers } from "@naru/runtime";
 
 import type { HotTail } from "./hot-tail.ts";
 import type { LogConfig } from "./log-config.ts";
@@ -23,6 +23,8 @@ export interface LogOptions {
   readonly cleanedOffset?: number | undefined;
   /** Whether the folder was closed cleanly, so that what is there can be trusted. */
   readonly cleanShutdown: boolean;
+  /** Threads that verify large segments. They read the files of the machine themselves. */
+  readonly recoveryWorkers?: Workers | undefined;
   readonly tail: HotTail;
   readonly openSegments: OpenSegments;
   readonly turn: WriteTurn;

@@ -8,14 +8,19 @@ import {
   batchLengthBytes,
   computeBatchCrc,
 } from "@naru/protocol";
+import type { Workers } from "@naru/runtime";
 
 import type { BufferPool } from "./buffer-pool.ts";
 import { CorruptLogError } from "./corrupt-log-error.ts";
 import type { LeaderEpochCache } from "./leader-epoch-cache.ts";
 import type { ProducerState } from "./producer-state.ts";
 import { isOldMessage } from "./old-message.ts";
-import { scanBatches } from "./segment-scan.ts";
+import { scanBatches, type BatchVisitor } from "./segment-scan.ts";
 import type { Segment } from "./segment.ts";
+import { headBytesOf, verifyBatchesJob } from "./verify-batches.job.ts";
+
+/** A smaller segment is verified sooner than a thread has started. */
+const THREAD_BYTES_MIN = 8_388_608;
 
 /** The state that is rebuilt from the batches of a log. */
 export interface Replayed {
@@ -56,14 +61,14 @@ export async function verifySegment(
   segment: Segment,
   state: Replayed,
   limits: { startOffset: number; nextBaseOffset: number; recoveryPoint: number },
+  workers?: Workers,
 ): Promise<VerifiedSegment> {
   let endOffset = limits.startOffset;
   let problem: string | undefined;
   segment.startIndexes();
   segment.transactionIndex.clear();
   const fileBytes = segment.file.bytes;
-  const range = { from: 0, to: fileBytes, pool: state.pool };
-  const end = await scanBatches(segment, range, (bytes, position, filePosition) => {
+  const take: BatchVisitor = (bytes, position, filePosition) => {
     problem = problemWith(segment, { bytes, position }, { endOffset, ...limits });
     if (problem !== undefined) return true;
     segment.note(bytes, position, filePosition);
@@ -72,7 +77,18 @@ export async function verifySegment(
     if (aborted !== undefined) segment.transactionIndex.append(aborted);
     endOffset = batch.nextOffset;
     return false;
-  });
+  };
+  const usesThread = workers !== undefined && fileBytes >= THREAD_BYTES_MIN;
+  const from = usesThread ? await takeFromThread(workers, segment.path, take) : 0;
+  // A thread stops at damage without naming it. That is done here.
+  const end = await scanBatches(
+    segment,
+    { from, to: fileBytes, pool: state.pool },
+    (bytes, position, filePosition) => {
+      problem = crcProblem(bytes, position);
+      return problem !== undefined || take(bytes, position, filePosition);
+    },
+  );
   const bytesTruncated = fileBytes - end.position;
   if (end.found !== "end") {
     const found = problem ?? describeFrame(end.found);
@@ -84,6 +100,18 @@ export async function verifySegment(
   }
   segment.sizeBytes = end.position;
   return { endOffset, bytesVerified: end.position, bytesTruncated };
+}
+
+/** Hands over the heads of the batches that a thread has verified; returns where they end. */
+async function takeFromThread(workers: Workers, path: string, take: BatchVisitor): Promise<number> {
+  for (let from = 0; ;) {
+    const heads = await workers.run(verifyBatchesJob, { path, from });
+    if (heads.length === 0) return from;
+    for (let at = 0; at < heads.length; at += headBytesOf(RecordBatch.at(heads, at))) {
+      if (take(heads, at, from)) return from;
+      from += batchLengthBytes(heads, at);
+    }
+  }
 }
 
 /** Applies one batch; returns the entry for the transaction index when it ended one by abort. */
@@ -117,8 +145,12 @@ function problemWith(
   }
   if (!segment.holdsRelative(lastOffset))
     return `has offset ${lastOffset}, too far from the segment's`;
-  const computed = computeBatchCrc(at.bytes, at.position);
-  const found = batchCrc(at.bytes, at.position);
+  return undefined;
+}
+
+function crcProblem(bytes: Uint8Array, position: number): string | undefined {
+  const computed = computeBatchCrc(bytes, position);
+  const found = batchCrc(bytes, position);
   if (found !== computed) return `has CRC ${hex(found)}, expected ${hex(computed)}`;
   return undefined;
 }

@@ -37,7 +37,7 @@ export type BatchVisitor = (bytes: Uint8Array, position: number, filePosition: n
  * thing that is not a whole batch; the CRC is the visitor's business.
  */
 export async function scanBatches(
-  segment: { readonly file: DiskFile },
+  segment: { readonly file: Pick<DiskFile, "readCold"> },
   options: ScanOptions,
   visit: BatchVisitor,
 ): Promise<ScanEnd> {

@@ -20,14 +20,25 @@ export const TRANSACTION_VERSION = "transaction.version";
 export const METADATA_VERSION_MIN = 25;
 export const METADATA_VERSION_MAX = 30;
 
+export interface FeatureLevel {
+  readonly name: string;
+  readonly level: number;
+}
+
 /**
  * The levels of new folders: those that every Apache Kafka 4.x opens. With transaction.version 2
  * every transaction ends in a new epoch (KIP-890): nothing delayed can decide a later one.
  */
-export const featuresOfNewFolders: readonly { readonly name: string; readonly level: number }[] = [
+export const featuresOfNewFolders: readonly FeatureLevel[] = [
   { name: METADATA_VERSION, level: 25 },
   { name: GROUP_VERSION, level: 1 },
   { name: TRANSACTION_VERSION, level: 2 },
+];
+
+/** A controller of its own begins its cluster with ELR on (KIP-966), as Kafka does since 4.1. */
+export const featuresOfNewControllers: readonly FeatureLevel[] = [
+  ...featuresOfNewFolders,
+  { name: ELIGIBLE_LEADER_REPLICAS, level: 1 },
 ];
 
 export interface FeatureRange {

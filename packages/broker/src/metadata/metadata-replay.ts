@@ -46,11 +46,6 @@ export class MetadataReplay {
     return delta;
   }
 
-  /** Aborts an open transaction, which nobody can end any more. */
-  abandonTransaction(): void {
-    if (this.#transaction !== undefined) this.#abort();
-  }
-
   #record(record: MetadataRecord): void {
     switch (record.type) {
       case "BeginTransactionRecord":

@@ -5,6 +5,8 @@ import type { AppendClaim, AppendResult } from "../log/log.ts";
 export interface AppendRequest extends AppendClaim {
   readonly bytes: Uint8Array;
   readonly requiredAcks: number;
+  /** With too few replicas in sync it is appended and waits for them, instead of being refused. */
+  readonly awaitsReplicas?: boolean;
   readonly origin: "client" | "coordinator";
   /** The version of the Produce request: old ones may not carry zstd. */
   readonly produceVersion?: number | undefined;

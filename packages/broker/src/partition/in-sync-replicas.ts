@@ -37,6 +37,16 @@ export interface WantedReplica {
   readonly brokerEpoch: number;
 }
 
+/** What followers are judged by. */
+interface LeaderView {
+  readonly nowMs: number;
+  readonly highWatermark: number;
+  readonly leaderEndOffset: number;
+  readonly lagTimeMaxMs: number;
+  readonly own: WantedReplica;
+  broker(id: number): ReplicaBroker | undefined;
+}
+
 interface Follower {
   /** -1 until it has fetched in this leader epoch. */
   endOffset: number;
@@ -46,6 +56,10 @@ interface Follower {
   fetchedMs: number;
   /** The leader's end at its last fetch. */
   leaderEndOffset: number;
+  /** Its last fetch began where the leader had ended at the one before. */
+  keepsUp: boolean;
+  /** Outside the ISR, and waited for: else, under steady load, it never reaches the watermark. */
+  isAwaited: boolean;
 }
 
 export class InSyncReplicas {
@@ -64,6 +78,11 @@ export class InSyncReplicas {
   /** Whether the leader is alone: then nothing below depends on others. */
   get isAlone(): boolean {
     return this.#followers.size === 0;
+  }
+
+  /** The end of the log when this leader was elected. */
+  get epochStartOffset(): number {
+    return this.#epochStartOffset;
   }
 
   get isChanging(): boolean {
@@ -88,7 +107,14 @@ export class InSyncReplicas {
       if (this.#followers.has(id)) continue;
       // It has a whole lag time to show itself.
       const caughtUpMs = isr.includes(id) ? (epoch?.nowMs ?? 0) : 0;
-      const nothing = { endOffset: -1, brokerEpoch: -1, fetchedMs: 0, leaderEndOffset: 0 };
+      const nothing = {
+        endOffset: -1,
+        brokerEpoch: -1,
+        fetchedMs: 0,
+        leaderEndOffset: 0,
+        keepsUp: false,
+        isAwaited: false,
+      };
       this.#followers.set(id, { ...nothing, caughtUpMs });
     }
   }
@@ -111,6 +137,7 @@ export class InSyncReplicas {
     const follower = this.#followers.get(fetch.replicaId);
     if (follower === undefined) return;
     const { offset, brokerEpoch, nowMs } = fetch;
+    follower.keepsUp = brokerEpoch === follower.brokerEpoch && offset >= follower.leaderEndOffset;
     if (offset >= leaderEndOffset) follower.caughtUpMs = Math.max(follower.caughtUpMs, nowMs);
     else if (offset >= follower.leaderEndOffset) {
       // It has what the leader had at its last fetch: it was caught up then.
@@ -127,21 +154,15 @@ export class InSyncReplicas {
     if (this.#followers.size === 0) return ownEndOffset;
     if (!this.isEnough) return undefined;
     let lowest = ownEndOffset;
-    for (const [id, { endOffset }] of this.#followers) {
-      if (this.#counts(id)) lowest = Math.min(lowest, endOffset);
+    for (const [id, { endOffset, isAwaited }] of this.#followers) {
+      if (isAwaited || this.#counts(id)) lowest = Math.min(lowest, endOffset);
     }
     return lowest < 0 ? undefined : lowest;
   }
 
   /** The ISR that the controller should write down; undefined when it is right, or asked for. */
-  change(at: {
-    readonly nowMs: number;
-    readonly highWatermark: number;
-    readonly leaderEndOffset: number;
-    readonly lagTimeMaxMs: number;
-    readonly own: WantedReplica;
-    broker(id: number): ReplicaBroker | undefined;
-  }): readonly WantedReplica[] | undefined {
+  change(at: LeaderView): readonly WantedReplica[] | undefined {
+    this.#noteAwaited(at);
     if (this.#wanted !== undefined) return undefined;
     const wanted: WantedReplica[] = [at.own];
     for (const [id, follower] of this.#followers) {
@@ -168,13 +189,17 @@ export class InSyncReplicas {
     this.#wanted = undefined;
   }
 
-  #mayJoin(
-    { endOffset, brokerEpoch }: Follower,
-    broker: ReplicaBroker | undefined,
-    highWatermark: number,
-  ): boolean {
-    const hasAll = endOffset >= Math.max(highWatermark, this.#epochStartOffset);
-    return hasAll && broker?.isActive === true && brokerEpoch === broker.epoch;
+  #noteAwaited(at: LeaderView): void {
+    for (const [id, follower] of this.#followers) {
+      const isRecent = follower.keepsUp && at.nowMs - follower.caughtUpMs <= at.lagTimeMaxMs;
+      follower.isAwaited =
+        isRecent && !this.#committed.includes(id) && isPresent(follower, at.broker(id));
+    }
+  }
+
+  #mayJoin(follower: Follower, broker: ReplicaBroker | undefined, highWatermark: number): boolean {
+    const hasAll = follower.endOffset >= Math.max(highWatermark, this.#epochStartOffset);
+    return hasAll && isPresent(follower, broker);
   }
 
   #counts(id: number): boolean {
@@ -183,4 +208,9 @@ export class InSyncReplicas {
       (this.#wanted?.some(({ brokerId }) => brokerId === id) ?? false)
     );
   }
+}
+
+/** Whether the follower's last fetch came from the present life of an active broker. */
+function isPresent({ brokerEpoch }: Follower, broker: ReplicaBroker | undefined): boolean {
+  return broker?.isActive === true && brokerEpoch === broker.epoch;
 }

@@ -116,6 +116,8 @@ export class Partition {
   become(image: PartitionImage, minInsyncReplicas: number): void {
     if (image.partitionEpoch < this.partitionEpoch) return;
     const { leaderEpoch } = image;
+    // AlterPartition's answer may have come first, and the next change may be under way already.
+    const isKnown = image.partitionEpoch === this.partitionEpoch && this.inSync.isChanging;
     const isNewEpoch = leaderEpoch > this.leaderEpoch;
     assert(
       isNewEpoch || leaderEpoch === this.leaderEpoch,
@@ -132,7 +134,7 @@ export class Partition {
       // Like Kafka, also an epoch without records is noted, because followers ask for its end.
       if (isNewEpoch) this.log.assignEpochStart(this.leaderEpoch, startOffset);
       const epoch = isNewEpoch ? { startOffset, nowMs: this.#clock.monotonicMs() } : undefined;
-      this.inSync.take(image, epoch);
+      if (isNewEpoch || !isKnown) this.inSync.take(image, epoch);
       this.#syncIfNeeded();
       this.#advance();
     } else if (!this.#isLastHolder) {
@@ -163,6 +165,11 @@ export class Partition {
     this.#advance();
   }
 
+  /** The high watermark may wait for other followers than before. */
+  followersJudged(): void {
+    this.#advance();
+  }
+
   /** The controller did not change the ISR. */
   isrRefused(): void {
     this.inSync.refused();
@@ -175,7 +182,7 @@ export class Partition {
    */
   append(request: AppendRequest): void {
     assert(this.isLeader, `${this.topic}-${this.index} appends only where it leads`);
-    if (request.requiredAcks === -1 && !this.inSync.isEnough) {
+    if (request.requiredAcks === -1 && !this.inSync.isEnough && request.awaitsReplicas !== true) {
       const error = "NOT_ENOUGH_REPLICAS";
       request.done(error, refusedAppend({ error }, this.log.logStartOffset));
       return;
@@ -220,9 +227,7 @@ export class Partition {
         if (error !== "NONE") resolve(error);
       });
       if (outcome !== "NONE") return outcome;
-      if (this.#flush === "disk") {
-        await new Promise<void>((resolve) => this.log.syncSoon(() => resolve()));
-      }
+      if (!this.isAllCounted) await this.log.sync();
     }
     this.log.updateHighWatermark(leader.highWatermark);
     if (leader.logStartOffset > this.log.logStartOffset) {
@@ -372,6 +377,12 @@ export class Partition {
   /** With followers, only what is synced counts, unless the page cache is enough. */
   get #countsSynced(): boolean {
     return this.#flush === "disk" && this.isLeader && !this.inSync.isAlone;
+  }
+
+  /** Whether a follower may tell its leader that it has its whole log. */
+  get isAllCounted(): boolean {
+    const { syncedEndOffset, writtenEndOffset, logEndOffset } = this.log;
+    return (this.#flush === "disk" ? syncedEndOffset : writtenEndOffset) >= logEndOffset;
   }
 
   /** How far this replica has everything, by what counts here. */

@@ -55,5 +55,7 @@ export function afterOutOfRange(
   // The leader's log is shorter: it was elected without having everything.
   if (leader.endOffset < log.logEndOffset) return { kind: "truncate", offset: leader.endOffset };
   // The leader has deleted what comes next.
-  return { kind: "restart", offset: Math.max(leader.startOffset, 0) };
+  if (leader.startOffset > log.logEndOffset) return { kind: "restart", offset: leader.startOffset };
+  // The leader has the offset by now: all records stay.
+  return { kind: "truncate", offset: log.logEndOffset };
 }

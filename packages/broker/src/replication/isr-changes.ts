@@ -1,6 +1,6 @@
 import { codeOf, errorByCode } from "@naru/protocol";
 import type { AlterPartitionResponsePartitionData as Answer } from "@naru/protocol/messages/alter-partition";
-import { messageOf, type Clock, type Logger, type Timer } from "@naru/runtime";
+import { messageOf, scheduleExpiry, type Clock, type Logger, type Timer } from "@naru/runtime";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 import { isActive, type BrokersImage } from "../metadata/brokers-image.ts";
@@ -58,6 +58,13 @@ export class IsrChanges {
     this.#changed.add(partition);
   }
 
+  /** Looks at all partitions that this broker leads. */
+  lookAtAll(): void {
+    for (const partition of this.#options.partitions()) {
+      if (partition.isLeader && !partition.inSync.isAlone) this.mayGrow(partition);
+    }
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
@@ -65,11 +72,9 @@ export class IsrChanges {
 
   /** As in Kafka, who lags is looked for twice in the time that a replica may lag. */
   #lookLater(): void {
-    const { clock, config, partitions } = this.#options;
-    this.#timer = clock.schedule(config().replicaLagTimeMaxMs / 2, () => {
-      for (const partition of partitions()) {
-        if (partition.isLeader && !partition.inSync.isAlone) this.mayGrow(partition);
-      }
+    const { clock, config } = this.#options;
+    this.#timer = scheduleExpiry(clock, config().replicaLagTimeMaxMs / 2, () => {
+      this.lookAtAll();
       if (!this.#isClosed) this.#lookLater();
     });
   }
@@ -77,11 +82,13 @@ export class IsrChanges {
   async #ask(): Promise<void> {
     if (this.#isAsking) return;
     this.#isAsking = true;
-    while (this.#changed.size > 0 && !this.#isClosed) {
+    let unanswered: readonly Asked[] = [];
+    while (this.#changed.size + unanswered.length > 0 && !this.#isClosed) {
       const changed = [...this.#changed];
       this.#changed.clear();
       const asked = changed.flatMap((partition) => this.#changeOf(partition) ?? []);
-      if (asked.length > 0) await this.#send(asked);
+      asked.push(...unanswered.filter(isOpen));
+      unanswered = asked.length === 0 ? [] : await this.#send(asked);
     }
     this.#isAsking = false;
   }
@@ -101,13 +108,18 @@ export class IsrChanges {
         return broker && { epoch: broker.epoch, isActive: isActive(image, id) };
       },
     });
+    if (wanted !== undefined) partition.inSync.asked(wanted);
+    partition.followersJudged();
     if (wanted === undefined) return undefined;
-    partition.inSync.asked(wanted);
     const { leaderEpoch, partitionEpoch } = partition;
     return { partition, wanted, leaderEpoch, partitionEpoch };
   }
 
-  async #send(asked: readonly Asked[]): Promise<void> {
+  /**
+   * Returns the changes that must be sent again. Without an answer the controller may have let a
+   * replica in, and may elect it: the high watermark goes on waiting for that replica.
+   */
+  async #send(asked: readonly Asked[]): Promise<readonly Asked[]> {
     const { clock, controller, logger, identity } = this.#options;
     try {
       const response = await controller.request(controllerCalls.alterPartition, {
@@ -128,20 +140,23 @@ export class IsrChanges {
       for (const [index, { partitions }] of response.topics.entries()) {
         this.#answered(asked[index]!, partitions[0]!);
       }
+      return [];
     } catch (error) {
       logger.debug(`The controller was not told who is in sync. ${messageOf(error)}`);
-      for (const { partition } of asked) {
-        partition.inSync.refused();
-        this.#changed.add(partition);
-      }
-      await clock.after(RETRY_MS);
+      if (!this.#isClosed) await clock.after(RETRY_MS);
+      return asked;
     }
   }
 
-  #answered({ partition, leaderEpoch }: Asked, answer: Answer): void {
-    if (partition.leaderEpoch !== leaderEpoch) return;
+  #answered(asked: Asked, answer: Answer): void {
+    if (!isOpen(asked)) return;
     const error = errorByCode(answer.errorCode);
-    if (error === "NONE") partition.isrChanged(answer);
-    else if (!metadataFollows.has(error)) partition.isrRefused();
+    if (error === "NONE") asked.partition.isrChanged(answer);
+    else if (!metadataFollows.has(error)) asked.partition.isrRefused();
   }
+}
+
+/** Whether no newer metadata has settled the change. */
+function isOpen({ partition, partitionEpoch }: Asked): boolean {
+  return partition.isLeader && partition.partitionEpoch === partitionEpoch;
 }

@@ -10,7 +10,7 @@ import {
   decodeListOffsetsResponse,
   encodeListOffsetsRequest,
 } from "@naru/protocol/messages/list-offsets";
-import { messageOf, type Logger, type Runtime } from "@naru/runtime";
+import { messageOf, type Logger, type Runtime, type Timer } from "@naru/runtime";
 import type { Partition } from "../partition/partition.ts";
 import { afterFetch, afterOutOfRange } from "./follower-rules.ts";
 
@@ -27,6 +27,10 @@ const listOffsetsCall = apiCall(
 );
 const LATEST = -1;
 const EARLIEST = -2;
+/** The first rest of a partition after an error. It doubles, up to `replica.fetch.backoff.ms`. */
+const BACKOFF_MS_MIN = 2;
+/** How long a new partition waits for a Fetch that is under way without it. */
+const INTERRUPT_MS = 2;
 
 /** Kafka's keys for followers. */
 export interface FetcherConfig {
@@ -54,8 +58,11 @@ export interface FetcherOptions {
 interface Followed {
   readonly partition: Partition;
   retryAtMs: number;
+  backoffMs: number;
+  /** No Fetch has asked for it in this leader epoch. */
+  isNew: boolean;
   /** An append or a truncation that is under way. */
-  working: Promise<void> | undefined;
+  working: Promise<unknown> | undefined;
   isGone: boolean;
 }
 
@@ -65,6 +72,9 @@ export class ReplicaFetcher {
   readonly #followed = new Map<string, Followed>();
   readonly #session = new FetchSession();
   #connection: BrokerConnection | undefined;
+  #line = new AbortController();
+  /** A Fetch that the leader may hold back until it has records. */
+  #longPoll: { interrupt?: Timer } | undefined;
   #wake: () => void = () => {};
   #isRunning = false;
   #isClosed = false;
@@ -74,12 +84,29 @@ export class ReplicaFetcher {
     this.#options = options;
   }
 
+  get partitionCount(): number {
+    return this.#followed.size;
+  }
+
   follow(partition: Partition): void {
     const key = keyOf(partition.topicId, partition.index);
     if (this.#followed.has(key) || this.#isClosed) return;
-    const followed = { partition, retryAtMs: 0, working: undefined, isGone: false };
+    const followed = {
+      partition,
+      retryAtMs: 0,
+      backoffMs: 0,
+      isNew: true,
+      working: undefined,
+      isGone: false,
+    };
     this.#followed.set(key, followed);
     this.#wake();
+    // Until this partition is fetched its new leader acknowledges nothing. Kafka waits here.
+    if (this.#longPoll !== undefined) {
+      this.#longPoll.interrupt ??= this.#options.runtime.clock.schedule(INTERRUPT_MS, () =>
+        this.#hangUp(),
+      );
+    }
     if (this.#isRunning) return;
     this.#isRunning = true;
     void this.#run();
@@ -92,48 +119,68 @@ export class ReplicaFetcher {
     if (followed === undefined) return;
     followed.isGone = true;
     this.#followed.delete(key);
-    await followed.working;
+    if (this.#followed.size === 0) this.#hangUp();
+    // A failure is reported where the work began.
+    await followed.working?.catch(() => {});
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    this.#connection?.close();
     this.#wake();
-    for (const { working } of this.#followed.values()) await working;
+    await Promise.all(
+      [...this.#followed.values()].map(({ partition }) => this.unfollow(partition)),
+    );
+  }
+
+  /** Ends the connection, or the attempt at one. The next Fetch opens another. */
+  #hangUp(): void {
+    this.#line.abort();
+    this.#line = new AbortController();
+    this.#connection?.close();
+    this.#connection = undefined;
+    this.#session.renew();
   }
 
   async #run(): Promise<void> {
     const { runtime, logger, leaderId, config } = this.#options;
-    const { clock } = runtime;
     while (!this.#isClosed) {
+      const { signal } = this.#line;
       try {
-        const ready = this.#ready();
-        if (ready.length === 0) await this.#untilReady();
-        else await this.#fetch((this.#connection ??= await this.#connect()), ready);
-        this.#isFailing = false;
+        await this.#step(signal);
       } catch (error) {
-        if (this.#isClosed) return;
+        const wasMeant = signal.aborted;
+        this.#hangUp();
+        if (wasMeant) continue;
         // One line for a leader that is away, not one a second.
         if (!this.#isFailing) {
           logger.warn(`replication: broker ${leaderId} cannot be read. ${messageOf(error)}`);
         }
         this.#isFailing = true;
-        this.#connection?.close();
-        this.#connection = undefined;
-        this.#session.reset();
-        await this.#rest(config().replicaFetchBackoffMs, clock);
+        await this.#rest(config().replicaFetchBackoffMs, runtime.clock);
       }
     }
   }
 
-  async #connect(): Promise<BrokerConnection> {
+  async #step(signal: AbortSignal): Promise<void> {
+    const ready = this.#ready();
+    // A Fetch says that everything before its offset counts. A former leader may have more.
+    const uncounted = ready.filter(({ partition }) => !partition.isAllCounted);
+    if (ready.length === 0) await this.#untilReady();
+    else if (uncounted.length > 0)
+      await Promise.all(uncounted.map(({ partition }) => partition.log.sync()));
+    else if (this.#connection === undefined) this.#connection = await this.#connect(signal);
+    else await this.#fetch(this.#connection, ready);
+    signal.throwIfAborted();
+  }
+
+  async #connect(signal: AbortSignal): Promise<BrokerConnection> {
     const { runtime, nodeId, leaderId, address, config } = this.#options;
     const place = address();
     if (place === undefined) throw new Error(`broker ${leaderId} is not registered.`);
     const timeoutMs = config().replicaSocketTimeoutMs;
     const options = { connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
     const clientId = `broker-${nodeId}-fetcher`;
-    return openConnection(place, { runtime, clientId, ...options });
+    return openConnection(place, { runtime, clientId, ...options }, signal);
   }
 
   #ready(): Followed[] {
@@ -162,34 +209,51 @@ export class ReplicaFetcher {
 
   async #fetch(connection: BrokerConnection, ready: readonly Followed[]): Promise<void> {
     const config = this.#options.config();
-    const response = await connection.request(fetchCall, {
+    const maxWaitMs = this.#waitMs(ready);
+    for (const followed of ready) followed.isNew = false;
+    if (maxWaitMs > 0) this.#longPoll = {};
+    const request = connection.request(fetchCall, {
       replicaState: { replicaId: this.#options.nodeId, replicaEpoch: this.#options.brokerEpoch() },
-      maxWaitMs: config.replicaFetchWaitMaxMs,
+      maxWaitMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,
       ...this.#session.next(ready.map((each) => askFor(each.partition, config))),
     });
+    const response = await request.finally(() => {
+      this.#longPoll?.interrupt?.cancel();
+      this.#longPoll = undefined;
+    });
+    this.#isFailing = false;
     if (response.errorCode !== 0) {
       this.#session.reset();
       return;
     }
     this.#session.answered(response);
-    const epochs = new Map(ready.map(({ partition }) => [partition, partition.leaderEpoch]));
     const working: Promise<void>[] = [];
     for (const { topicId, partitions } of response.responses) {
       for (const answer of partitions) {
         const followed = this.#followed.get(keyOf(topicId, answer.partitionIndex));
-        // The metadata may have changed since: then this belongs to an earlier leader epoch.
-        if (followed === undefined) continue;
-        if (epochs.get(followed.partition) !== followed.partition.leaderEpoch) continue;
-        followed.working = this.#take(followed, answer, connection);
-        working.push(followed.working);
+        // One that is new since the request is in another leader epoch than this answer.
+        if (followed?.isNew === false) working.push(this.#take(followed, answer, connection));
       }
     }
     // All of them end before the next fetch, also when one has failed: a log is cut off once.
     const ends = await Promise.allSettled(working);
     const failed = ends.find((each) => each.status === "rejected");
     if (failed !== undefined) throw failed.reason;
+  }
+
+  /** No wait with a new partition, so that this Fetch is not interrupted; none beyond a retry. */
+  #waitMs(ready: readonly Followed[]): number {
+    if (ready.some(({ isNew }) => isNew)) return 0;
+    const { runtime, config } = this.#options;
+    const nowMs = runtime.clock.monotonicMs();
+    let waitMs = config().replicaFetchWaitMaxMs;
+    if (ready.length === this.#followed.size) return waitMs;
+    for (const { retryAtMs } of this.#followed.values()) {
+      if (retryAtMs > nowMs) waitMs = Math.min(waitMs, Math.ceil(retryAtMs - nowMs));
+    }
+    return waitMs;
   }
 
   async #take(
@@ -205,9 +269,12 @@ export class ReplicaFetcher {
     const step = afterFetch(log, { error, diverging });
     if (step.kind === "append") {
       const records = ofEpoch(answer.records ?? NOTHING, partition.leaderEpoch);
-      const outcome = await partition.appendAsFollower(records, { highWatermark, logStartOffset });
-      if (outcome !== "NONE") this.#backOff(followed, `it could not be appended: ${outcome}`);
-    } else if (step.kind === "truncate") await this.#truncate(partition, step.offset);
+      const appending = partition.appendAsFollower(records, { highWatermark, logStartOffset });
+      const outcome = await (followed.working = appending);
+      if (outcome === "NONE") followed.backoffMs = 0;
+      else this.#backOff(followed, `it could not be appended: ${outcome}`);
+    } else if (step.kind === "truncate")
+      await (followed.working = this.#truncate(partition, step.offset));
     else if (step.kind === "find-start") await this.#findStart(followed, connection);
     else this.#backOff(followed, undefined);
   }
@@ -238,11 +305,17 @@ export class ReplicaFetcher {
     }
     const [endOffset, startOffset] = ends as [number, number];
     const next = afterOutOfRange(partition.log, { startOffset, endOffset });
-    if (next.kind === "truncate") {
-      await this.#truncate(partition, next.offset);
-      return;
-    }
-    await partition.log.truncateFullyAndStartAt(next.offset);
+    if (followed.isGone) return;
+    followed.working =
+      next.kind === "truncate"
+        ? this.#truncate(partition, next.offset)
+        : this.#restart(partition, next.offset);
+    await followed.working;
+    this.#backOff(followed, undefined);
+  }
+
+  async #restart({ log }: Partition, offset: number): Promise<void> {
+    await log.truncateFullyAndStartAt(offset);
     await this.#options.onTruncated();
   }
 
@@ -265,7 +338,10 @@ export class ReplicaFetcher {
     const { runtime, logger, config } = this.#options;
     const { topic, index } = followed.partition;
     if (problem !== undefined) logger.error(`${topic}-${index}: ${problem}. It is tried again.`);
-    followed.retryAtMs = runtime.clock.monotonicMs() + config().replicaFetchBackoffMs;
+    const doubledMs =
+      problem === undefined ? Math.max(2 * followed.backoffMs, BACKOFF_MS_MIN) : Infinity;
+    followed.backoffMs = Math.min(doubledMs, config().replicaFetchBackoffMs);
+    followed.retryAtMs = runtime.clock.monotonicMs() + followed.backoffMs;
   }
 }
 

@@ -19,13 +19,16 @@ export class ReplicaFetchers {
   readonly #options: FetchersOptions;
   readonly #fetchers = new Map<string, ReplicaFetcher>();
   readonly #following = new Map<Partition, ReplicaFetcher>();
+  #count: number;
 
   constructor(options: FetchersOptions) {
     this.#options = options;
+    this.#count = options.config().numReplicaFetchers;
   }
 
   /** Copies this partition from its leader, until `release`. */
   follow(partition: Partition): void {
+    if (this.#following.has(partition)) return;
     const fetcher = this.#fetcherOf(partition);
     this.#following.set(partition, fetcher);
     fetcher.follow(partition);
@@ -39,13 +42,33 @@ export class ReplicaFetchers {
     await fetcher.unfollow(partition);
   }
 
+  /** Divides the partitions anew when `num.replica.fetchers` has changed. */
+  async resize(): Promise<void> {
+    const count = this.#options.config().numReplicaFetchers;
+    if (count === this.#count) return;
+    this.#count = count;
+    const partitions = [...this.#following.keys()];
+    for (const partition of partitions) await this.release(partition);
+    for (const partition of partitions) this.follow(partition);
+  }
+
   async close(): Promise<void> {
     await Promise.all(Array.from(this.#fetchers.values(), (each) => each.close()));
   }
 
-  #fetcherOf({ leaderId, index }: Partition): ReplicaFetcher {
-    const { addressOf, config } = this.#options;
-    const key = `${leaderId} ${index % config().numReplicaFetchers}`;
+  /** The leader's fetcher with the fewest partitions. */
+  #fetcherOf({ leaderId }: Partition): ReplicaFetcher {
+    const fetchers = Array.from({ length: this.#count }, (_, index) =>
+      this.#fetcherAt(leaderId, index),
+    );
+    return fetchers.reduce((one, other) =>
+      other.partitionCount < one.partitionCount ? other : one,
+    );
+  }
+
+  #fetcherAt(leaderId: number, index: number): ReplicaFetcher {
+    const { addressOf } = this.#options;
+    const key = `${leaderId} ${index}`;
     let fetcher = this.#fetchers.get(key);
     if (fetcher === undefined) {
       const address = (): BrokerAddress | undefined => addressOf(leaderId);

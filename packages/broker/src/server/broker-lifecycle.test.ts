@@ -73,6 +73,8 @@ function lifecycleOf(): {
     },
     heartbeatIntervalMs: HEARTBEAT_MS,
     registrationTimeoutMs: 60_000,
+    hasControlledShutdown: true,
+    onReplaced: (error) => lines.push(error.message),
     appliedOffset: () => 17,
   });
   return { clock, script, lifecycle, lines };

@@ -1,5 +1,5 @@
-import type { Clock, Logger, Timer } from "@naru/runtime";
-import { errorByCode, errors } from "@naru/protocol";
+import { deferred, messageOf, type Clock, type Logger, type Timer } from "@naru/runtime";
+import { errorByCode, errors, ProtocolError, type ErrorName } from "@naru/protocol";
 import type { BrokerHeartbeatResponse } from "@naru/protocol/messages/broker-heartbeat";
 import type {
   BrokerRegistrationRequestDraft,
@@ -8,6 +8,7 @@ import type {
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
+import { misplacedReplicas } from "./misplaced-replicas.ts";
 
 /** How often to ask while something is awaited: Kafka's constant. */
 const IMPATIENT_MS = 10;
@@ -24,6 +25,10 @@ export interface LifecycleOptions {
   readonly identity: Omit<BrokerRegistrationRequestDraft, "listeners">;
   readonly heartbeatIntervalMs: number;
   readonly registrationTimeoutMs: number;
+  /** `controlled.shutdown.enable` */
+  readonly hasControlledShutdown: boolean;
+  /** Another process has registered under this id: this one must stop. */
+  onReplaced(error: Error): void;
   /** The last metadata offset that this broker has applied. */
   appliedOffset(): number;
 }
@@ -43,6 +48,9 @@ export class BrokerLifecycle {
   #wantsShutDown = false;
   #timer: Timer | undefined;
   #isStopped = false;
+  readonly #stopped = deferred<undefined>();
+  /** The problem that was logged last. It is not logged again while it lasts. */
+  #problem: string | undefined;
 
   constructor(options: LifecycleOptions) {
     this.#options = options;
@@ -67,14 +75,48 @@ export class BrokerLifecycle {
     this.#beatLater();
   }
 
+  /** Resolves when the metadata has this registration, and so no leadership of an earlier life. */
+  async untilInMetadata(): Promise<void> {
+    const { controller, identity } = this.#options;
+    const { promise, resolve } = deferred<void>();
+    const unsubscribe = controller.subscribe(({ image }) => {
+      if ((image.brokers.get(identity.brokerId)?.epoch ?? -1) >= this.#brokerEpoch) resolve();
+    });
+    await Promise.race([promise, this.#stopped.promise]);
+    unsubscribe();
+  }
+
+  /**
+   * Tells the controller that this broker's replicas are on a new disk. Until then none may lead.
+   */
+  async assignReplicas(directoryId: string): Promise<void> {
+    const { clock, controller, identity, heartbeatIntervalMs } = this.#options;
+    for (const topics of misplacedReplicas(controller.image, identity.brokerId)) {
+      const request = { ...this.identity, directories: [{ id: directoryId, topics }] };
+      while (!this.#isStopped) {
+        const outcome = await controller
+          .request(controllerCalls.assignReplicasToDirs, request)
+          .then(({ errorCode }) => errorByCode(errorCode), messageOf);
+        if (outcome === "NONE") break;
+        this.#warn(`The controller has not noted the new data folder yet: ${outcome}`);
+        await clock.after(heartbeatIntervalMs);
+      }
+    }
+  }
+
   /**
    * Called after each change of the metadata. A broker that was unregistered while it serves
    * (UnregisterBroker) registers again at once.
    */
   published({ brokers, image }: Pick<MetadataDelta, "brokers" | "image">): void {
     const { logger, identity } = this.#options;
-    const isGone = brokers.includes(identity.brokerId) && !image.brokers.has(identity.brokerId);
-    if (!isGone || this.#wantsFence || this.#isStopped) return;
+    if (!brokers.includes(identity.brokerId) || this.#wantsFence || this.#isStopped) return;
+    const registered = image.brokers.get(identity.brokerId);
+    if (registered?.incarnationId === identity.incarnationId) return;
+    if (registered !== undefined) {
+      const message = `another process has registered as broker ${identity.brokerId} while this one was fenced.`;
+      return this.#options.onReplaced(new ProtocolError("STALE_BROKER_EPOCH", message));
+    }
     logger.warn("This broker was unregistered while it serves. It registers again.");
     this.#takePlace()
       .then(() => this.unfence())
@@ -105,13 +147,10 @@ export class BrokerLifecycle {
         this.#brokerEpoch = response.brokerEpoch;
         return;
       }
-      const mayPass = error === "DUPLICATE_BROKER_REGISTRATION";
-      if (!mayPass || clock.monotonicMs() >= deadlineMs) {
-        throw new Error(
-          `broker ${identity.brokerId}: the controller refused its registration with ` +
-            `${error}, expected NONE. ${errors[error].description}`,
-        );
-      }
+      const mayPass = error === "DUPLICATE_BROKER_REGISTRATION" || error === "KAFKA_STORAGE_ERROR";
+      const refusal = refusalOf(identity.brokerId, error);
+      if (!mayPass || this.#isStopped || clock.monotonicMs() >= deadlineMs) throw refusal;
+      this.#warn(`${refusal.message} It is tried again.`);
       await clock.after(heartbeatIntervalMs);
     }
   }
@@ -124,10 +163,14 @@ export class BrokerLifecycle {
 
   /** Makes the controlled shutdown: other brokers become leaders, and this one is fenced. */
   async controlledShutdown(): Promise<void> {
+    const { clock, logger, hasControlledShutdown } = this.#options;
+    if (!hasControlledShutdown) return;
     this.#wantsShutDown = true;
-    const { clock, logger } = this.#options;
-    const deadlineMs = clock.monotonicMs() + CONTROLLED_SHUTDOWN_MAX_MS;
-    const left = await this.#beatUntil((response) => response.shouldShutDown, deadlineMs);
+    const timer = clock.schedule(CONTROLLED_SHUTDOWN_MAX_MS, () => this.stop());
+    const leaving = this.#beatUntil((response) => response.shouldShutDown);
+    // A heartbeat to a silent controller would take longer.
+    const left = await Promise.race([leaving, this.#stopped.promise]);
+    timer.cancel();
     if (left === undefined) {
       logger.warn("The controlled shutdown did not end in time. The broker stops without it.");
     }
@@ -135,16 +178,16 @@ export class BrokerLifecycle {
 
   stop(): void {
     this.#isStopped = true;
+    this.#stopped.resolve(undefined);
     this.#timer?.cancel();
   }
 
-  /** The response that was waited for; undefined when the time is over or the broker stops. */
+  /** The response that was waited for; undefined when the broker stops. */
   async #beatUntil(
     isDone: (response: BrokerHeartbeatResponse) => boolean,
-    deadlineMs = Number.POSITIVE_INFINITY,
   ): Promise<BrokerHeartbeatResponse | undefined> {
     const { clock } = this.#options;
-    for (let beats = 1; !this.#isStopped && clock.monotonicMs() < deadlineMs; beats += 1) {
+    for (let beats = 1; !this.#isStopped; beats += 1) {
       const response = await this.#beat();
       if (response !== undefined && isDone(response)) return response;
       // The first heartbeat changes the state, and the second one, sent at once, returns it.
@@ -161,7 +204,7 @@ export class BrokerLifecycle {
   }
 
   async #beat(): Promise<BrokerHeartbeatResponse | undefined> {
-    const { controller, logger, identity } = this.#options;
+    const { controller, identity } = this.#options;
     try {
       const response = await controller.request(controllerCalls.heartbeat, {
         brokerId: identity.brokerId,
@@ -171,11 +214,30 @@ export class BrokerLifecycle {
         wantShutDown: this.#wantsShutDown,
       });
       const error = errorByCode(response.errorCode);
-      if (error === "NONE") return response;
-      logger.warn(`The controller answered a heartbeat with ${error}, expected NONE.`);
+      if (error === "NONE") {
+        this.#problem = undefined;
+        return response;
+      }
+      this.#warn(`The controller answered a heartbeat with ${error}, expected NONE.`);
     } catch (error) {
-      logger.warn(`A heartbeat did not reach the controller: ${String(error)}`);
+      this.#warn(`A heartbeat did not reach the controller: ${messageOf(error)}`);
     }
     return undefined;
   }
+
+  #warn(problem: string): void {
+    if (problem !== this.#problem && !this.#isStopped) this.#options.logger.warn(problem);
+    this.#problem = problem;
+  }
+}
+
+function refusalOf(brokerId: number, error: ErrorName): ProtocolError {
+  const reason =
+    error === "DUPLICATE_BROKER_REGISTRATION"
+      ? "Another process with this node id has a session. If it still runs, stop it or choose another --node-id."
+      : errors[error].description;
+  return new ProtocolError(
+    error,
+    `broker ${brokerId}: the controller refused its registration with ${error}. ${reason}`,
+  );
 }

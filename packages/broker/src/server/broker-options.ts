@@ -26,14 +26,37 @@ export interface BrokerOptions {
 
 /** All settings together, checked; throws a ConfigError that names everything that is wrong. */
 export function readBrokerOptions(options: BrokerOptions): ParsedBrokerConfig {
-  const parsed = parseBrokerConfig(entriesOf(options));
-  const open = parsed.listeners.listeners.filter(({ host }) => !isLoopbackHost(host));
+  return readOptions(options, { name: "PLAINTEXT", port: 0 });
+}
+
+/** The same for a process that is a controller only. */
+export function readControllerOptions(options: BrokerOptions): ParsedBrokerConfig {
+  const config = { ...options.config, "process.roles": "controller" };
+  return readOptions({ ...options, config }, { name: "CONTROLLER", port: 9093 });
+}
+
+/** Whether Kafka's keys among the options say where the data is. */
+export function namesFolder({ config = {}, configEntries = [] }: BrokerOptions): boolean {
+  const isFolder = (key: string): boolean => key === "log.dirs" || key === "log.dir";
+  return Object.keys(config).some(isFolder) || configEntries.some(({ key }) => isFolder(key));
+}
+
+/** The listener that `host` and `port` stand for. */
+interface DefaultListener {
+  readonly name: string;
+  readonly port: number;
+}
+
+function readOptions(options: BrokerOptions, listener: DefaultListener): ParsedBrokerConfig {
+  const parsed = parseBrokerConfig(entriesOf(options, listener));
+  const { listeners, controllerListeners } = parsed.listeners;
+  const open = [...listeners, ...controllerListeners].filter(({ host }) => !isLoopbackHost(host));
   if (open.length > 0 && options.insecureListen !== true) throw refusedListeners(open);
   return parsed;
 }
 
 /** In order of precedence: a later entry overrides an earlier one with the same key. */
-function entriesOf(options: BrokerOptions): ConfigEntry[] {
+function entriesOf(options: BrokerOptions, listener: DefaultListener): ConfigEntry[] {
   const { configEntries = [], config = {}, dataDir, port, host } = options;
   const entries: ConfigEntry[] = [...configEntries];
   for (const [key, value] of Object.entries(config)) {
@@ -43,13 +66,14 @@ function entriesOf(options: BrokerOptions): ConfigEntry[] {
   const saysWhere = port !== undefined || host !== undefined;
   if (saysWhere || !entries.some(({ key }) => key === "listeners")) {
     const source = port === undefined ? "host" : "port";
-    entries.push({ key: "listeners", value: listenerAt(host ?? "127.0.0.1", port ?? 0), source });
+    const value = `${listener.name}://${addressOf(host ?? "127.0.0.1", port ?? listener.port)}`;
+    entries.push({ key: "listeners", value, source });
   }
   return entries;
 }
 
-function listenerAt(host: string, port: number): string {
-  return `PLAINTEXT://${host.includes(":") ? `[${host}]` : host}:${port}`;
+function addressOf(host: string, port: number): string {
+  return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
 function refusedListeners(open: readonly Endpoint[]): ConfigError {

@@ -10,6 +10,8 @@ export interface Broker extends AsyncDisposable {
   readonly endpoints: readonly ListenerAddress[];
   /** The addresses that clients learn from the broker: `advertised.listeners`. */
   readonly advertisedListeners: readonly ListenerAddress[];
+  /** Where other brokers reach its controller; undefined without a CONTROLLER listener. */
+  readonly controllerEndpoint: ListenerAddress | undefined;
   readonly clusterId: string;
   readonly nodeId: number;
   /** undefined when everything is kept in memory. */

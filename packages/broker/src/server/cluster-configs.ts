@@ -50,6 +50,18 @@ export class ClusterConfigs {
     this.#consumerGroups = new WeakMap();
   }
 
+  /** A line for the log when the cluster's min.insync.replicas wins over this broker's own. */
+  describeOverruled(): string | undefined {
+    const key = "min.insync.replicas";
+    const [own, cluster] = [this.#fixed.get(key), this.#layers.clusterDefault.get(key)];
+    if (own === undefined || cluster === undefined || own === cluster) return undefined;
+    return (
+      `${key}=${own} has no effect: the cluster has one value for all brokers, ${cluster}. To change it: ` +
+      "kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type brokers " +
+      `--entity-default --add-config ${key}=${own}`
+    );
+  }
+
   overridesOf(topic: string): ConfigTexts {
     return textsOf(this.#image, configResourceTypes.TOPIC, topic);
   }

@@ -1,5 +1,6 @@
-import { isErrorNamed, type Logger, type NetworkError, type Runtime } from "@naru/runtime";
+import type { Logger, Runtime } from "@naru/runtime";
 import type { EmbeddedController } from "../controller/embedded-controller.ts";
+import { probePort } from "./probe-port.ts";
 
 export interface EndedBrokersOptions {
   readonly runtime: Runtime;
@@ -7,8 +8,8 @@ export interface EndedBrokersOptions {
   readonly controller: Pick<EmbeddedController, "image" | "lostConnection" | "fenceEnded">;
 }
 
-/** How long a broker's port has to refuse or to take a connection. */
-const PROBE_MS = 1_000;
+/** The rests between probes: the system closes the sockets of a killed process one by one. */
+const PROBE_AGAIN_MS = [10, 100, 1_000];
 
 /**
  * Notices that a broker's process has ended before its session has: the connection of its
@@ -19,6 +20,7 @@ const PROBE_MS = 1_000;
 export class EndedBrokers {
   readonly #options: EndedBrokersOptions;
   readonly #connections = new Map<string, number>();
+  readonly #stop = new AbortController();
 
   constructor(options: EndedBrokersOptions) {
     this.#options = options;
@@ -43,42 +45,29 @@ export class EndedBrokers {
     // It may have another one by now.
     if (brokerId === undefined || [...this.#connections.values()].includes(brokerId)) return;
     this.#options.controller.lostConnection(brokerId);
-    void this.#look(brokerId);
+    // It rejects after `close`, and after a failure of the metadata log, which was reported.
+    this.#look(brokerId).catch(() => {});
+  }
+
+  close(): void {
+    this.#stop.abort();
+    this.#connections.clear();
   }
 
   async #look(brokerId: number): Promise<void> {
-    const { controller, logger } = this.#options;
+    const { controller, logger, runtime } = this.#options;
     const broker = controller.image.brokers.get(brokerId);
-    if (broker === undefined || broker.fenced) return;
-    const [endpoint] = broker.endpoints;
-    if (endpoint === undefined || !(await this.#isRefused(endpoint))) return;
-    try {
-      const isNews = await controller.fenceEnded({ brokerId, brokerEpoch: broker.epoch });
-      if (!isNews) return;
-      logger.warn(
-        `Broker ${brokerId} has ended: its connection is gone, and ${endpoint.host}:${endpoint.port} ` +
-          `refuses new ones. It is fenced (naru.fence.on.lost.connection).`,
-      );
-    } catch {
-      // The metadata log has failed, and that was reported.
+    const endpoint = broker?.endpoints[0];
+    if (broker === undefined || broker.fenced || endpoint === undefined) return;
+    const rests = [...PROBE_AGAIN_MS];
+    while ((await probePort(runtime.network, endpoint)) !== "refused") {
+      if (rests.length === 0) return;
+      await runtime.clock.after(rests.shift()!, this.#stop.signal);
     }
-  }
-
-  async #isRefused({
-    host,
-    port,
-  }: {
-    readonly host: string;
-    readonly port: number;
-  }): Promise<boolean> {
-    const nobody = { receiveInto: () => undefined, received() {}, drained() {}, closed() {} };
-    try {
-      const { network } = this.#options.runtime;
-      const connection = await network.connect({ host, port, timeoutMs: PROBE_MS }, nobody);
-      connection.destroy();
-      return false;
-    } catch (error) {
-      return isErrorNamed(error, "NetworkError") && (error as NetworkError).code === "ECONNREFUSED";
-    }
+    if (!(await controller.fenceEnded({ brokerId, brokerEpoch: broker.epoch }))) return;
+    logger.warn(
+      `Broker ${brokerId} has ended: its connection is gone, and ${endpoint.host}:${endpoint.port} ` +
+        `refuses new ones. It is fenced (naru.fence.on.lost.connection).`,
+    );
   }
 }

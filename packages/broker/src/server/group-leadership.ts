@@ -42,9 +42,10 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
   });
   const { shards } = coordinator;
   const loadBytes = (): number => configs.broker.offsetsLoadBufferSize;
+  const commitTimeoutMs = (): number => configs.broker.offsetsCommitTimeoutMs;
   publisher.onPublished((delta) => {
     topics.follow(delta);
-    followLeadership(delta, { shards, replicas, clock, loadBytes });
+    followLeadership(delta, { shards, replicas, clock, loadBytes, commitTimeoutMs });
     const { deleted } = delta.topics;
     if (deleted.length > 0) coordinator.topicsDeleted(new Set(deleted.map(({ name }) => name)));
     coordinator.topicsChanged(changedTopics(delta));

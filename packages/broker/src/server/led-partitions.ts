@@ -2,27 +2,27 @@ import type { Clock } from "@naru/runtime";
 import type { Shards } from "../coordinator/runtime/shards.ts";
 import { changedPartitions, type MetadataDelta } from "../metadata/metadata-delta.ts";
 import type { Replicas } from "../partition/replicas.ts";
-import { PartitionCoordinatorLog } from "./partition-coordinator-log.ts";
+import {
+  PartitionCoordinatorLog,
+  type CoordinatorLogSettings,
+} from "./partition-coordinator-log.ts";
 
-export interface LeadershipOptions {
+export interface LeadershipOptions extends CoordinatorLogSettings {
   readonly shards: Pick<Shards<never, never, never>, "topic" | "elected" | "resigned" | "close">;
   readonly replicas: Replicas;
   readonly clock: Clock;
-  /** How much of a partition is read at a time while its shard loads. */
-  loadBytes(): number;
 }
 
 /** Loads and unloads a coordinator's shards as this broker gains and loses their partitions. */
 export function followLeadership(delta: MetadataDelta, options: LeadershipOptions): void {
-  const { shards, replicas, clock } = options;
-  const loadBytes = (): number => options.loadBytes();
+  const { shards, replicas } = options;
   if (delta.topics.deleted.some(({ name }) => name === shards.topic)) shards.close();
   for (const { topic, partition: index } of changedPartitions(delta)) {
     if (topic.name !== shards.topic) continue;
     const partition = replicas.byId(topic.id, index);
     if (partition?.isLeader === true) {
       const { leaderEpoch } = partition;
-      const log = new PartitionCoordinatorLog({ partition, clock, loadBytes });
+      const log = new PartitionCoordinatorLog({ ...options, partition });
       shards.elected({ partition: index, leaderEpoch }, log);
     } else {
       shards.resigned(index);

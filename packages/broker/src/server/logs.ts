@@ -1,5 +1,5 @@
 import { DiskError, isDiskError } from "@naru/runtime";
-import type { Disk, Logger, Runtime, Timer } from "@naru/runtime";
+import type { Disk, Logger, Runtime, Timer, Workers } from "@naru/runtime";
 import { readOffsetCheckpoint, writeOffsetCheckpoint } from "../log/checkpoint-file.ts";
 import type { PartitionOffset } from "../log/checkpoint-file.ts";
 import type { HotTail } from "../log/hot-tail.ts";
@@ -29,6 +29,8 @@ export interface LogsOptions {
   readonly tail: HotTail;
   readonly turn: WriteTurn;
   readonly decompressedBatchBytesMax: number;
+  /** `num.recovery.threads.per.data.dir` */
+  readonly recoveryThreads: number;
   onDiskFailure(error: DiskError): void;
 }
 
@@ -57,9 +59,14 @@ export class Logs {
   /** Of deleted logs: the files go a while later. */
   readonly #removals = new Set<Timer>();
   readonly #written = new Map<CheckpointName, string>();
+  /** Only while logs are recovered after an unclean stop. */
+  #recoveryWorkers: Workers | undefined;
 
   constructor(options: LogsOptions) {
     this.#options = options;
+    const { runtime, folder, recoveryThreads } = options;
+    const recovers = !folder.isNew && folder.cleanShutdown === undefined;
+    if (recovers) this.#recoveryWorkers = runtime.workers.threads(recoveryThreads);
     this.#checkpoints = {
       [RECOVERY_POINTS]: this.#readCheckpoint(RECOVERY_POINTS),
       [LOG_STARTS]: this.#readCheckpoint(LOG_STARTS),
@@ -99,6 +106,18 @@ export class Logs {
     await this.#forget((key) => !kept.has(key));
   }
 
+  /** How many calls of `open` should be under way at a time. */
+  get opensAtOnce(): number {
+    return this.#recoveryWorkers === undefined ? 1 : this.#options.recoveryThreads;
+  }
+
+  /** Ends the threads of the recovery. Call it when the logs that the folder had are open. */
+  async endRecovery(): Promise<void> {
+    const workers = this.#recoveryWorkers;
+    this.#recoveryWorkers = undefined;
+    await workers?.close();
+  }
+
   /** One line for the log about the recovery of all logs; undefined after a clean stop. */
   describeRecovery(): string | undefined {
     const { folder } = this.#options;
@@ -122,6 +141,8 @@ export class Logs {
       logStartOffset: this.#checkpoints[LOG_STARTS].get(key)?.offset ?? 0,
       cleanedOffset: this.#checkpoints[CLEANED_OFFSETS].get(key)?.offset,
       cleanShutdown: folder.cleanShutdown !== undefined,
+      // A thread cannot read a disk in memory.
+      recoveryWorkers: runtime.disk.outlivesProcess === true ? this.#recoveryWorkers : undefined,
       tail,
       openSegments: this.#openSegments,
       turn,
@@ -207,6 +228,7 @@ export class Logs {
    * not verify them.
    */
   async close(options: { clean: boolean }): Promise<void> {
+    await this.endRecovery();
     for (const { log } of this.#open.values()) await log.close(options);
     for (const timer of this.#removals) timer.cancel();
     this.#removals.clear();

@@ -50,6 +50,7 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
     folder,
     tail: new HotTail(1_048_576),
     turn: new WriteTurn(sim.clock),
+    recoveryThreads: 2,
     decompressedBatchBytesMax: 1_048_576,
     onDiskFailure: onFailure,
   });
@@ -61,7 +62,7 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
     logs,
     configs,
     acksAllFlush: "disk",
-    fetchers: { follow: () => {}, release: async () => {} },
+    fetchers: { resize: async () => {}, follow: () => {}, release: async () => {} },
     onCaughtUp: () => {},
     logger: silentLogger,
     onFailure,

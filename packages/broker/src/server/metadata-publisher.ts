@@ -21,7 +21,7 @@ export interface PublisherOptions {
   readonly configs: ClusterConfigs;
   readonly acksAllFlush: AcksAllFlush;
   /** Copies the partitions that other brokers lead. */
-  readonly fetchers: Pick<ReplicaFetchers, "follow" | "release">;
+  readonly fetchers: Pick<ReplicaFetchers, "follow" | "release" | "resize">;
   /** A follower that is not in sync has fetched from this broker. */
   readonly onCaughtUp: (partition: Partition) => void;
   readonly logger: Logger;
@@ -108,13 +108,22 @@ export class MetadataPublisher {
   async #takeOver(delta: MetadataDelta): Promise<void> {
     this.#options.configs.take(delta.image.configs);
     await this.#deleteLogs(delta);
-    for (const change of changedPartitions(delta)) {
-      if (this.#isClosed) return;
-      await this.#takePartition(change);
-    }
+    await this.#takePartitions(delta);
+    await this.#options.fetchers.resize();
     await this.#options.logs.forgetDeleted();
     this.#applyConfigs(delta);
     this.#show(delta);
+  }
+
+  /** At the start as many logs are recovered at a time as there are threads for it. */
+  async #takePartitions(delta: MetadataDelta): Promise<void> {
+    const changes = [...changedPartitions(delta)].values();
+    const lanes = Array.from({ length: this.#options.logs.opensAtOnce }, async () => {
+      for (const change of changes) if (!this.#isClosed) await this.#takePartition(change);
+    });
+    // No log is still being opened when a failure closes them all.
+    await Promise.allSettled(lanes);
+    await Promise.all(lanes);
   }
 
   async #deleteLogs(delta: MetadataDelta): Promise<void> {

@@ -1,5 +1,7 @@
 import { parseConnectionOverrides, type BrokerConfig } from "../config/broker-config.ts";
+import type { Endpoint } from "../config/listeners.ts";
 import { defaultNetworkLimits, type NetworkLimits } from "../network/network-limits.ts";
+import type { ListenerAddress } from "../network/socket-server.ts";
 
 /** What clients may take of the broker, by its configuration. */
 export function networkLimitsOf(config: BrokerConfig): NetworkLimits {
@@ -15,4 +17,9 @@ export function networkLimitsOf(config: BrokerConfig): NetworkLimits {
     // 0 is no limit, too, as in Kafka.
     requestBytesInFlightMax: config.queuedMaxRequestBytes > 0 ? config.queuedMaxRequestBytes : -1,
   };
+}
+
+/** Java, and so Kafka, takes 0.0.0.0 for all addresses, those of IPv6 included. */
+export function listenerAddressOf({ listenerName, host, port }: Endpoint): ListenerAddress {
+  return { name: listenerName, host: host === "0.0.0.0" ? "" : host, port };
 }

@@ -4,97 +4,136 @@ import { EmbeddedController } from "../controller/embedded-controller.ts";
 import type { ElectionIntervals } from "../controller/periodic-elections.ts";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
+import { featuresOfNewControllers } from "../metadata/feature-levels.ts";
+import { openControllerListener, type ControllerListener } from "./controller-listener.ts";
 import { readBootstrapRecords } from "./data-folder/bootstrap-checkpoint.ts";
 import { DataFolder } from "./data-folder/data-folder.ts";
+import type { VoterEndpoint } from "./data-folder/format-folder.ts";
 import { MetadataLog } from "./metadata-log/metadata-log.ts";
+import { metadataLogConfigOf } from "./metadata-log/metadata-snapshots.ts";
 import { nameUnserved } from "./name-unserved.ts";
+import { listenerAddressOf } from "./network-settings.ts";
 
 /** A data folder that this process holds, and the way from it to the cluster's metadata. */
 export interface OpenedData {
   readonly folder: DataFolder;
   readonly controller: ControllerChannel;
   readonly kraftVersion: () => number;
+  /** Where other brokers reach the controller in this process, if they can. */
+  readonly controllerEndpoint?: VoterEndpoint | undefined;
   /** Waits for requests to the controller that are under way. */
   close(): Promise<void>;
   /** After a failure: closes at once. */
-  abandon(): void;
+  abandon(): Promise<void>;
 }
 
-/** The same with the controller in this process, over a metadata log of its own. */
-export interface ControllerData extends OpenedData {
-  readonly metadataLog: MetadataLog;
-  readonly controller: EmbeddedController;
-}
-
-/**
- * Locks the folder, formats a new one, replays its metadata log, and starts the controller as its
- * leader.
- */
-export async function openData(options: {
+interface OpenDataOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
   onFailure(error: unknown): void;
-}): Promise<ControllerData> {
-  const { runtime, logger, settings } = options;
-  const { config, listeners, layers } = settings;
-  const { nodeId } = config;
-  const path = config.logDirs[0]!.replace(/(?<=.)\/+$/, "");
-  const [controllerListener] = listeners.controllerListeners;
-  const voterEndpoint = controllerListener && {
-    name: controllerListener.listenerName,
-    host: controllerListener.host === "" ? "localhost" : controllerListener.host,
-    port: controllerListener.port,
-  };
-  const folder = await DataFolder.open({
-    runtime,
-    logger,
-    path,
-    nodeId,
-    ...(voterEndpoint === undefined ? {} : { voterEndpoint }),
-  });
+}
+
+/** The data folder, without a slash at its end. */
+export function dataPathOf({ logDirs }: BrokerConfig): string {
+  return logDirs[0]!.replace(/(?<=.)\/+$/, "");
+}
+
+/**
+ * Locks the folder, formats a new one, replays its metadata log, starts the controller as its
+ * leader, and opens the controller's listener if there is one.
+ */
+export async function openData(options: OpenDataOptions): Promise<OpenedData> {
+  const { runtime, logger } = options;
+  const { config } = options.settings;
+  const voterEndpoint = await voterEndpointOf(options);
+  const node = { runtime, logger, path: dataPathOf(config), nodeId: config.nodeId, voterEndpoint };
+  const features = config.processRoles.includes("broker") ? undefined : featuresOfNewControllers;
+  const folder = await DataFolder.open({ ...node, features });
+  const { clusterId, directoryId } = folder;
   let metadataLog: MetadataLog | undefined;
+  let controller: EmbeddedController | undefined;
+  let listener: ControllerListener | undefined;
+  const close = async (): Promise<void> => {
+    await listener?.close();
+    await controller?.close();
+    metadataLog?.close();
+  };
+  const abandon = async (): Promise<void> => {
+    await listener?.close();
+    void controller?.close();
+    metadataLog?.close();
+  };
   try {
     metadataLog = await MetadataLog.open({
-      runtime,
-      logger,
-      path,
-      nodeId,
-      directoryId: folder.directoryId,
-      config: {
-        segmentBytes: config.metadataLogSegmentBytes,
-        segmentMs: config.metadataLogSegmentMs,
-        maxRecordBytesBetweenSnapshots: config.metadataLogMaxRecordBytesBetweenSnapshots,
-        maxSnapshotIntervalMs: config.metadataLogMaxSnapshotIntervalMs,
-        retentionBytes: config.metadataMaxRetentionBytes,
-        retentionMs: config.metadataMaxRetentionMs,
-      },
+      ...node,
+      directoryId,
+      config: metadataLogConfigOf(config),
     });
-    const controller = await EmbeddedController.start({
-      runtime,
-      logger,
-      log: metadataLog,
-      directoryId: folder.directoryId,
-      bootstrapRecords: readBootstrapRecords(runtime.disk, path),
-      onFailure: (error) => options.onFailure(error),
-      config: {
-        nodeId,
-        clusterId: folder.clusterId,
-        sessionTimeoutMs: config.brokerSessionTimeoutMs,
-        deleteTopicEnable: config.deleteTopicEnable,
-        defaultPartitions: config.numPartitions,
-        defaultReplicationFactor: config.defaultReplicationFactor,
-        fixedConfigs: layers.fixed,
-      },
-      elections: electionIntervals(config),
-    });
-    controller.subscribe((delta) => nameUnserved(delta, logger));
-    return controllerData({ folder, metadataLog, controller });
+    controller = await startEmbedded(options, folder, metadataLog);
+    if (voterEndpoint !== undefined) {
+      listener = await openControllerListener({
+        ...options,
+        clusterId,
+        controller,
+        metadataLog,
+        voterEndpoint,
+      });
+    }
   } catch (error) {
-    metadataLog?.close();
+    await abandon();
     folder.release();
     throw error;
   }
+  const { kraftVersion } = metadataLog.quorum;
+  const controllerEndpoint = listener?.endpoint;
+  return {
+    folder,
+    controller,
+    controllerEndpoint,
+    kraftVersion: () => kraftVersion,
+    close,
+    abandon,
+  };
+}
+
+async function voterEndpointOf({
+  runtime,
+  settings,
+}: OpenDataOptions): Promise<VoterEndpoint | undefined> {
+  const { advertisedController } = settings.listeners;
+  if (advertisedController === undefined) return undefined;
+  const { name, host, port } = listenerAddressOf(advertisedController);
+  return { name, host: host === "" ? await runtime.network.canonicalHostName() : host, port };
+}
+
+async function startEmbedded(
+  options: OpenDataOptions,
+  folder: DataFolder,
+  log: MetadataLog,
+): Promise<EmbeddedController> {
+  const { runtime, logger } = options;
+  const { config, layers } = options.settings;
+  const controller = await EmbeddedController.start({
+    runtime,
+    logger,
+    log,
+    directoryId: folder.directoryId,
+    bootstrapRecords: readBootstrapRecords(runtime.disk, folder.path),
+    onFailure: (error) => options.onFailure(error),
+    config: {
+      nodeId: config.nodeId,
+      clusterId: folder.clusterId,
+      sessionTimeoutMs: config.brokerSessionTimeoutMs,
+      deleteTopicEnable: config.deleteTopicEnable,
+      defaultPartitions: config.numPartitions,
+      defaultReplicationFactor: config.defaultReplicationFactor,
+      fixedConfigs: layers.fixed,
+    },
+    elections: electionIntervals(config),
+  });
+  controller.subscribe((delta) => nameUnserved(delta, logger));
+  return controller;
 }
 
 function electionIntervals(config: BrokerConfig): ElectionIntervals {
@@ -102,20 +141,5 @@ function electionIntervals(config: BrokerConfig): ElectionIntervals {
   return {
     balanceMs: config.autoLeaderRebalanceEnable ? balanceMs : undefined,
     uncleanMs: config.uncleanLeaderElectionIntervalMs,
-  };
-}
-
-function controllerData(
-  parts: Pick<ControllerData, "folder" | "metadataLog" | "controller">,
-): ControllerData {
-  const { metadataLog, controller } = parts;
-  return {
-    ...parts,
-    kraftVersion: () => metadataLog.quorum.kraftVersion,
-    close: async () => {
-      await controller.close();
-      metadataLog.close();
-    },
-    abandon: () => metadataLog.close(),
   };
 }

@@ -1,6 +1,7 @@
 import { openConnection, type ApiCall, type BrokerConnection } from "@naru/connection";
 import type { BrokerAddress } from "@naru/connection";
 import type { Runtime } from "@naru/runtime";
+import { KeptConnection } from "./kept-connection.ts";
 
 export interface OtherBrokersOptions {
   readonly runtime: Runtime;
@@ -13,7 +14,7 @@ export interface OtherBrokersOptions {
 /** What this broker asks other brokers for its coordinators: one connection to each. */
 export class OtherBrokers {
   readonly #options: OtherBrokersOptions;
-  readonly #connections = new Map<number, Promise<BrokerConnection>>();
+  readonly #connections = new Map<number, KeptConnection>();
   #isClosed = false;
 
   constructor(options: OtherBrokersOptions) {
@@ -25,34 +26,35 @@ export class OtherBrokers {
     call: ApiCall<RequestDraft, Response>,
     draft: RequestDraft,
   ): Promise<Response> {
-    const connection = await this.#connectionTo(nodeId);
+    const kept =
+      this.#connections.get(nodeId) ??
+      new KeptConnection((signal) => this.#connect(nodeId, signal));
+    this.#connections.set(nodeId, kept);
+    const connection = await kept.get();
     return connection.request(call, draft);
+  }
+
+  /** Fails what waits for a broker that was fenced, so that it goes to the new leaders at once. */
+  forget(nodeId: number): void {
+    this.#connections.get(nodeId)?.close();
+    this.#connections.delete(nodeId);
   }
 
   close(): void {
     this.#isClosed = true;
-    for (const opening of this.#connections.values()) {
-      opening.then(
-        (connection) => connection.close(),
-        () => {},
-      );
-    }
-    this.#connections.clear();
+    for (const nodeId of this.#connections.keys()) this.forget(nodeId);
   }
 
-  async #connectionTo(nodeId: number): Promise<BrokerConnection> {
-    const known = await this.#connections.get(nodeId)?.catch(() => undefined);
-    if (known?.isOpen === true) return known;
+  async #connect(nodeId: number, signal: AbortSignal): Promise<BrokerConnection> {
     const address = this.#options.addressOf(nodeId);
     if (address === undefined || this.#isClosed) throw new Error(`broker ${nodeId} is away.`);
     const { runtime, nodeId: own, timeoutMs } = this.#options;
-    const opening = openConnection(address, {
+    const options = {
       runtime,
       clientId: `broker-${own}-coordinators`,
       connectTimeoutMs: timeoutMs(),
       requestTimeoutMs: timeoutMs(),
-    });
-    this.#connections.set(nodeId, opening);
-    return opening;
+    };
+    return openConnection(address, options, signal);
   }
 }

@@ -14,16 +14,23 @@ const ACKS_ALL = -1;
 
 const ownRecords = { origin: "coordinator" } as const;
 
+export interface CoordinatorLogSettings {
+  /** How much of a partition is read at a time while its shard loads. */
+  readonly loadBytes: () => number;
+  /** `offsets.commit.timeout.ms`, for groups. */
+  readonly commitTimeoutMs?: () => number;
+}
+
 /** A partition of a coordinator's topic, as its shard needs it. */
 export class PartitionCoordinatorLog implements CoordinatorLog {
   readonly #partition: Partition;
   readonly #clock: Clock;
-  readonly #loadBytes: () => number;
+  readonly #settings: CoordinatorLogSettings;
 
-  constructor(options: { partition: Partition; clock: Clock; loadBytes: () => number }) {
+  constructor(options: { partition: Partition; clock: Clock } & CoordinatorLogSettings) {
     this.#partition = options.partition;
     this.#clock = options.clock;
-    this.#loadBytes = options.loadBytes;
+    this.#settings = options;
   }
 
   get batchBytesMax(): number {
@@ -33,6 +40,10 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
 
   get isWritable(): boolean {
     return this.#partition.inSync.isEnough;
+  }
+
+  get commitTimeoutMs(): number | undefined {
+    return this.#partition.inSync.isAlone ? undefined : this.#settings.commitTimeoutMs?.();
   }
 
   load(listener: LoadListener): () => void {
@@ -72,6 +83,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     partition.append({
       bytes,
       requiredAcks: ACKS_ALL,
+      awaitsReplicas: this.#settings.commitTimeoutMs !== undefined,
       ...(write === undefined ? ownRecords : claimOf(write)),
       done: (outcome) => done(outcome),
     });
@@ -94,7 +106,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
       const read = await this.#partition.read({
         startOffset: offset,
         maxOffset: range.to,
-        maxBytes: this.#loadBytes(),
+        maxBytes: this.#settings.loadBytes(),
         minOneBatch: true,
       });
       try {

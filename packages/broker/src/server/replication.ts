@@ -2,6 +2,7 @@ import type { BrokerAddress } from "@naru/connection";
 import type { Logger, Runtime } from "@naru/runtime";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
+import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import { OtherBrokers } from "./other-brokers.ts";
@@ -71,4 +72,13 @@ export async function closeReplication({
   isrChanges.close();
   others.close();
   await fetchers.close();
+}
+
+/** Nothing waits for a broker that was fenced. */
+export function followBrokers(
+  { isrChanges, others }: Replication,
+  { brokers, image }: MetadataDelta,
+): void {
+  for (const id of brokers) if (image.brokers.get(id)?.fenced !== false) others.forget(id);
+  if (brokers.length > 0) isrChanges.lookAtAll();
 }

@@ -65,6 +65,10 @@ export class RunningBroker implements Broker {
     return this.#parts.advertised;
   }
 
+  get controllerEndpoint(): ListenerAddress | undefined {
+    return this.#parts.data.controllerEndpoint;
+  }
+
   get clusterId(): string {
     return this.#parts.data.folder.clusterId;
   }
@@ -166,7 +170,7 @@ export class RunningBroker implements Broker {
     await logs.close({ clean: false }).catch((error: unknown) => {
       logger.warn(`A log could not be closed: ${String(error)}`);
     });
-    data.abandon();
+    await data.abandon();
     await this.#release();
   }
 

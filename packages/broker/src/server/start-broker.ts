@@ -10,24 +10,26 @@ import { WriteTurn } from "../log/write-turn.ts";
 import { isBrokerAlone } from "../config/config-checks.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { servedFeatures } from "../metadata/feature-levels.ts";
+import { elrEnabled } from "../metadata/features-image.ts";
 import { SocketServer, type ListenerAddress } from "../network/socket-server.ts";
 import { Replicas } from "../partition/replicas.ts";
 import { advertisedListeners } from "./advertised-listeners.ts";
 import { BrokerLifecycle } from "./broker-lifecycle.ts";
-import { readBrokerOptions, type BrokerOptions } from "./broker-options.ts";
+import { namesFolder, readBrokerOptions, type BrokerOptions } from "./broker-options.ts";
 import { BrokerServices } from "./broker-services.ts";
 import type { Broker } from "./broker.ts";
 import { ClusterConfigs } from "./cluster-configs.ts";
 import { closeCoordinators, coordinatorsOf } from "./coordinators.ts";
+import { beginIncarnation } from "./data-folder/synced-incarnations.ts";
 import { Housekeeping } from "./housekeeping.ts";
 import { Logs } from "./logs.ts";
 import { MetadataPublisher } from "./metadata-publisher.ts";
-import { networkLimitsOf } from "./network-settings.ts";
+import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
 import { joinCluster } from "./remote-controller/join-cluster.ts";
 import { openData, type OpenedData } from "./opened-data.ts";
 import { ProducerIds } from "./producer-ids.ts";
 import { publishedController } from "./published-controller.ts";
-import { closeReplication, replicationOf, type Replication } from "./replication.ts";
+import { closeReplication, followBrokers, replicationOf, type Replication } from "./replication.ts";
 import { RunningBroker } from "./running-broker.ts";
 
 const MEMORY_FOLDER = "/naru-in-memory";
@@ -107,7 +109,7 @@ class BrokerStart {
     this.#undo.push(() => closeReplication(replication));
     this.#undo.push(() => publisher.close());
     this.#stopWaiting.push(() => void publisher.close());
-    const lifecycle = this.#lifecycle(data, { publisher });
+    const lifecycle = await this.#lifecycle(data, { publisher });
     this.#identity = () => lifecycle.identity;
     const producerIds = new ProducerIds(data.controller, () => lifecycle.identity);
     const { others } = replication;
@@ -115,11 +117,6 @@ class BrokerStart {
     const local = { runtime, logger, replicas, publisher, configs, others, nodeId };
     const coordinators = coordinatorsOf({ ...local, producerIds });
     this.#undo.push(() => closeCoordinators(coordinators));
-    await logs.tidy(data.controller.image.topics);
-    this.#undo.push(data.controller.subscribe((delta) => publisher.take(delta)));
-    await publisher.whenPublished(data.controller.image.offset);
-    this.#throwIfFailed();
-    this.#tellRecovery(logs);
     const controller = publishedController(data.controller, publisher);
     const services = new BrokerServices({
       nodeId,
@@ -141,6 +138,9 @@ class BrokerStart {
     this.#undo.push(() => server.close(0));
     publisher.onPublished(() => server.updateLimits(networkLimitsOf(configs.broker)));
     const advertised = await this.#takePlace(lifecycle, server);
+    await this.#openLogs(data, { logs, publisher, configs });
+    await lifecycle.assignReplicas(data.folder.directoryId);
+    await lifecycle.unfence();
     await publisher.whenPublished(data.controller.image.offset);
     this.#throwIfFailed();
     publisher.onPublished((delta) => lifecycle.published(delta));
@@ -183,7 +183,7 @@ class BrokerStart {
     return data;
   }
 
-  /** Registers the broker, and resolves to how clients reach it once it may lead. */
+  /** Registers the broker, and resolves to how clients reach it. */
   async #takePlace(
     lifecycle: BrokerLifecycle,
     server: SocketServer,
@@ -193,8 +193,31 @@ class BrokerStart {
     const advertised = await advertisedListeners(listeners, server.endpoints, network);
     await lifecycle.register(advertised);
     this.#undo.push(() => lifecycle.stop());
-    await lifecycle.unfence();
+    await lifecycle.untilInMetadata();
+    this.#throwIfFailed();
     return advertised;
+  }
+
+  /**
+   * Comes after the registration. Before it the metadata may name this broker as a leader, and it
+   * would append in the epoch of its earlier life, at offsets that its followers have already.
+   */
+  async #openLogs(
+    { controller }: OpenedData,
+    {
+      logs,
+      publisher,
+      configs,
+    }: { logs: Logs; publisher: MetadataPublisher; configs: ClusterConfigs },
+  ): Promise<void> {
+    await logs.tidy(controller.image.topics);
+    this.#undo.push(controller.subscribe((delta) => publisher.take(delta)));
+    await publisher.whenPublished(controller.image.offset);
+    await logs.endRecovery();
+    this.#throwIfFailed();
+    for (const line of [logs.describeRecovery(), configs.describeOverruled()]) {
+      if (line !== undefined) this.#logger.warn(line);
+    }
   }
 
   async undo(): Promise<void> {
@@ -229,6 +252,7 @@ class BrokerStart {
       tail: new HotTail(config.naruHotTailBytes),
       turn: new WriteTurn(this.#runtime.clock),
       decompressedBatchBytesMax: config.naruDecompressedBatchMaxBytes,
+      recoveryThreads: configs.broker.numRecoveryThreadsPerDataDir,
       onDiskFailure: onFailure,
     });
     const replicas = new Replicas();
@@ -256,12 +280,25 @@ class BrokerStart {
       logger: this.#logger,
       onFailure,
     });
+    publisher.onPublished((delta) => followBrokers(replication, delta));
     return { configs, logs, replicas, publisher, replication };
   }
 
-  #lifecycle(data: OpenedData, { publisher }: { publisher: MetadataPublisher }): BrokerLifecycle {
+  async #lifecycle(
+    data: OpenedData,
+    { publisher }: { publisher: MetadataPublisher },
+  ): Promise<BrokerLifecycle> {
     const { config } = this.#settings;
     const { folder } = data;
+    const { brokers, features } = data.controller.image;
+    const incarnationId = randomUuid(this.#runtime.random);
+    // A lone node without ELR saves the syncs: its controller does not ask how it has stopped.
+    const mayBeAsked = isBrokerAlone(config) || elrEnabled(features);
+    const previousBrokerEpoch = await beginIncarnation(this.#runtime.disk, folder, {
+      incarnationId,
+      isSynced: mayBeAsked && config.naruAcksAllFlush === "disk",
+      registered: brokers.get(folder.nodeId),
+    });
     return new BrokerLifecycle({
       clock: this.#runtime.clock,
       logger: this.#logger,
@@ -269,7 +306,7 @@ class BrokerStart {
       identity: {
         brokerId: folder.nodeId,
         clusterId: folder.clusterId,
-        incarnationId: randomUuid(this.#runtime.random),
+        incarnationId,
         features: [...servedFeatures].map(([name, { min, max }]) => ({
           name,
           minSupportedVersion: min,
@@ -277,10 +314,12 @@ class BrokerStart {
         })),
         rack: config.brokerRack,
         logDirs: [folder.directoryId],
-        previousBrokerEpoch: folder.cleanShutdown?.brokerEpoch ?? -1,
+        previousBrokerEpoch,
       },
       heartbeatIntervalMs: config.brokerHeartbeatIntervalMs,
       registrationTimeoutMs: config.initialBrokerRegistrationTimeoutMs,
+      hasControlledShutdown: config.controlledShutdownEnable,
+      onReplaced: (error) => this.#fail(error),
       appliedOffset: () => publisher.image.offset,
     });
   }
@@ -296,23 +335,13 @@ class BrokerStart {
     return SocketServer.listen({
       runtime,
       logger,
-      listeners: this.#settings.listeners.listeners.map(({ listenerName, host, port }) => ({
-        name: listenerName,
-        // Java, and so Kafka, takes 0.0.0.0 for all addresses, those of IPv6 included.
-        host: host === "0.0.0.0" ? "" : host,
-        port,
-      })),
+      listeners: this.#settings.listeners.listeners.map(listenerAddressOf),
       table: requestTable(apis),
       limits: networkLimitsOf(services.config()),
       backlog: services.config().socketListenBacklogSize,
       isHeld: true,
       onBug: (error) => this.#fail(error),
     });
-  }
-
-  #tellRecovery(logs: Logs): void {
-    const recovery = logs.describeRecovery();
-    if (recovery !== undefined) this.#logger.warn(recovery);
   }
 
   #fail(error: unknown): void {
@@ -324,9 +353,4 @@ class BrokerStart {
   #throwIfFailed(): void {
     if (this.#failure !== undefined) throw this.#failure;
   }
-}
-
-function namesFolder({ config = {}, configEntries = [] }: BrokerOptions): boolean {
-  const isFolder = (key: string): boolean => key === "log.dirs" || key === "log.dir";
-  return Object.keys(config).some(isFolder) || configEntries.some(({ key }) => isFolder(key));
 }

@@ -1,12 +1,17 @@
-import { silentLogger } from "@naru/runtime";
+import { deferred, silentLogger } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
-import { controllerTable } from "../apis/controller/controller-table.ts";
-import { requestTable } from "../apis/table.ts";
-import { SocketServer } from "../network/socket-server.ts";
-import { readBrokerOptions, type BrokerOptions } from "./broker-options.ts";
-import { EndedBrokers } from "./ended-brokers.ts";
-import { networkLimitsOf } from "./network-settings.ts";
-import { openData } from "./opened-data.ts";
+import { namesFolder, readControllerOptions, type BrokerOptions } from "./broker-options.ts";
+import { restoreController } from "./metadata-log/restore-controller.ts";
+import { dataPathOf, openData } from "./opened-data.ts";
+
+/** How to start a controller inside this process. Its port is 9093 unless another is given. */
+export interface ControllerOptions extends BrokerOptions {
+  /**
+   * Data folders of the cluster's brokers, after the controller's own was lost. `dataDir` must be
+   * empty, and is made from their copy of the metadata log that reaches furthest.
+   */
+  readonly restoreFrom?: readonly string[];
+}
 
 /** A controller that runs in a process of its own, for brokers elsewhere. */
 export interface Controller extends AsyncDisposable {
@@ -20,71 +25,45 @@ export interface Controller extends AsyncDisposable {
 }
 
 const MEMORY_FOLDER = "/naru-controller";
-const LISTENER = "CONTROLLER";
 
 /** Kafka's `process.roles=controller`: it decides for the cluster, and holds no partitions. */
-export async function startController(options: BrokerOptions): Promise<Controller> {
-  const { host = "127.0.0.1", port = 9093, ...rest } = options;
-  const { dataDir, logger = silentLogger } = rest;
-  const settings = readBrokerOptions({
-    ...rest,
-    dataDir: dataDir ?? MEMORY_FOLDER,
-    config: {
-      "process.roles": "controller",
-      "controller.listener.names": LISTENER,
-      listeners: `${LISTENER}://${host}:${port}`,
-      ...options.config,
-    },
-  });
+export async function startController(options: ControllerOptions): Promise<Controller> {
+  const { logger = silentLogger, restoreFrom = [] } = options;
+  const isInMemory = options.memory ?? (options.dataDir === undefined && !namesFolder(options));
+  const settings = readControllerOptions(
+    isInMemory ? { ...options, dataDir: MEMORY_FOLDER } : options,
+  );
+  for (const note of settings.notes) logger.warn(note);
   const given = options.runtime ?? nodeRuntime();
-  const runtime = dataDir === undefined ? withMemoryDisk(given) : given;
-  const { promise: closed, resolve, reject } = Promise.withResolvers<void>();
-  closed.catch(() => {});
-  const data = await openData({ runtime, logger, settings, onFailure: reject });
-  const { controller, folder, metadataLog } = data;
-  const release = async (): Promise<void> => {
-    await data.close();
-    folder.release();
-    if (options.runtime === undefined) await runtime.workers.close();
-  };
-  const { nodeId, clusterId } = folder;
-  const ends = new EndedBrokers({ runtime, logger, controller });
-  if (settings.config.naruFenceOnLostConnection) ends.begin();
-  const table = controllerTable({
-    heardOf: (brokerId, connectionId) => ends.heardOf(brokerId, connectionId),
-    nodeId,
-    clusterId,
-    clock: runtime.clock,
-    logger,
-    controller,
-    metadataLog,
-    endpoint: { host, port },
-    image: () => controller.image,
-    kraftVersion: data.kraftVersion,
-  });
-  let server: SocketServer;
-  try {
-    server = await SocketServer.listen({
-      runtime,
+  const runtime = isInMemory ? withMemoryDisk(given) : given;
+  if (restoreFrom.length > 0) {
+    await restoreController({
+      disk: runtime.disk,
       logger,
-      listeners: [{ name: LISTENER, host, port }],
-      table: requestTable(table),
-      limits: networkLimitsOf(settings.config),
-      onEnded: (connectionId) => {
-        if (settings.config.naruFenceOnLostConnection) ends.connectionEnded(connectionId);
-      },
-      onBug: reject,
+      path: dataPathOf(settings.config),
+      from: restoreFrom,
     });
-  } catch (error) {
-    await release();
-    throw error;
   }
-  let closing: Promise<void> | undefined;
-  const close = async (): Promise<void> => {
-    await server.close(0);
-    await release();
-    resolve();
+  const stopped = deferred<void>();
+  // A failure during the start is thrown by the start.
+  stopped.promise.catch(() => {});
+  const data = await openData({ runtime, logger, settings, onFailure: stopped.reject });
+  const run = async (): Promise<void> => {
+    try {
+      await stopped.promise;
+    } finally {
+      await data.close();
+      data.folder.release();
+      if (options.runtime === undefined) await runtime.workers.close();
+    }
   };
-  const end = (): Promise<void> => (closing ??= close());
-  return { nodeId, clusterId, host, port, closed, close: end, [Symbol.asyncDispose]: end };
+  const closed = run();
+  const ended = closed.catch(() => {});
+  const close = (): Promise<void> => {
+    stopped.resolve();
+    return ended;
+  };
+  const { nodeId, clusterId } = data.folder;
+  const { host, port } = data.controllerEndpoint!;
+  return { nodeId, clusterId, host, port, closed, close, [Symbol.asyncDispose]: close };
 }

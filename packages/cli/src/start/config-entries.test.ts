@@ -12,6 +12,7 @@ function entries(options: Partial<StartOptions>, text = file): Promise<string[]>
     memory: false,
     brokers: undefined,
     role: undefined,
+    restoreFrom: [],
     controllers: undefined,
     nodeId: undefined,
     config: "file",

@@ -5,13 +5,24 @@ import { nodeLogger } from "@naru/runtime/node";
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
+import { namesFolder } from "./config-entries.ts";
 import type { StartOptions } from "./start-options.ts";
 import { untilStopped } from "./until-stopped.ts";
 
 const DEFAULT_DATA_DIR = "naru-controller";
-const DEFAULT_PORT = 9093;
 /** Out of the way of brokers, whose ids begin with 1. */
 const DEFAULT_NODE_ID = "100";
+
+/** Said at the start of every controller that brokers can join. */
+export const WITHOUT_CONTROLLER =
+  "While the controller is away, reading and writing go on, but no leader is elected, no topic is " +
+  "made, no broker joins and no in-sync set changes.";
+
+/** Whether --role or `process.roles` asks for a controller alone. */
+export function isController(options: StartOptions, entries: readonly ConfigEntry[]): boolean {
+  const roles = options.role ?? entries.findLast(({ key }) => key === "process.roles")?.value;
+  return roles?.trim() === "controller";
+}
 
 /** What --node-id and --controllers stand for, in Kafka's keys. */
 export function clusterEntries(options: StartOptions): ConfigEntry[] {
@@ -33,9 +44,12 @@ export async function controller(
   entries: readonly ConfigEntry[],
   { services, io }: { readonly services: Services; readonly io: Io },
 ): Promise<number> {
+  const keepsFolder = options.memory || namesFolder(entries);
+  const dataDir = options.dataDir ?? (keepsFolder ? undefined : DEFAULT_DATA_DIR);
   const running = await startController({
-    ...(options.memory ? {} : { dataDir: resolve(options.dataDir ?? DEFAULT_DATA_DIR) }),
-    port: options.port ?? DEFAULT_PORT,
+    ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
+    ...(options.port === undefined ? {} : { port: options.port }),
+    restoreFrom: options.restoreFrom.map((folder) => resolve(folder)),
     configEntries: [
       { key: "node.id", value: DEFAULT_NODE_ID, source: "the default of a controller" },
       ...entries,
@@ -43,10 +57,12 @@ export async function controller(
     insecureListen: options.insecureListen,
     logger: nodeLogger(options.logLevel, (line) => process.stderr.write(line)),
   });
-  const { nodeId, port } = running;
-  io.out(`Naru ${version}: the controller, node ${nodeId}, listens on localhost:${port}.`);
+  const { nodeId, host, port } = running;
+  const address = `${host === "127.0.0.1" ? "localhost" : host}:${port}`;
+  io.out(`Naru ${version}: the controller, node ${nodeId}, listens on ${address}.`);
+  io.out(WITHOUT_CONTROLLER);
   io.out("Start brokers in other terminals, each with an id, a port and a folder of its own:");
-  const at = `start --controllers localhost:${port}`;
+  const at = `start --controllers ${address}`;
   io.out(`  ${services.commandName} ${at} --node-id 1 --port 9092 --data-dir ./broker-1`);
   return untilStopped(running, services, io);
 }

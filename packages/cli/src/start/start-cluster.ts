@@ -2,6 +2,8 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
+import { configEntries } from "./config-entries.ts";
+import { WITHOUT_CONTROLLER } from "./controller.ts";
 import type { StartOptions } from "./start-options.ts";
 
 const DEFAULT_DATA_DIR = "naru-cluster";
@@ -12,6 +14,8 @@ interface Member {
   readonly words: readonly string[];
   readonly port: number;
   readonly child: ChildProcess;
+  /** Resolves to false when the process has ended before it served. */
+  readonly hasStarted: Promise<boolean>;
 }
 
 /** `start --brokers N`: a controller and brokers, a process each; all end with this one. */
@@ -21,48 +25,69 @@ export async function startCluster(
   io: Io,
 ): Promise<number> {
   const { brokers = 1, port: first = DEFAULT_PORT, dataDir = DEFAULT_DATA_DIR } = options;
-  const controllerPort = first + 1;
-  const shared = [
-    ...options.set.flatMap((setting) => ["--set", setting]),
+  if (brokers < 1 || first === 0) {
+    io.err(
+      "--brokers needs a number from 1 on, and a --port other than 0: brokers keep their ports.",
+    );
+    return 1;
+  }
+  const shared = await sharedWords(options, services);
+  const begin = (name: string, port: number, own: readonly string[]): Member => {
+    const place = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
+    const words = ["start", ...own, "--port", String(port), ...place, ...shared];
+    const child = startProcess(name, words, io);
+    return { name, words, port, child, hasStarted: hasStarted(child) };
+  };
+  const controller = begin("controller", first + 1, ["--role", "controller", "--node-id", "100"]);
+  if (!(await controller.hasStarted)) return 1;
+  const at = ["--controllers", `localhost:${controller.port}`];
+  const members = Array.from({ length: brokers }, (_, index) =>
+    begin(`broker-${index + 1}`, first + 2 * index, [...at, "--node-id", String(index + 1)]),
+  );
+  const isUp = (await Promise.all(members.map((member) => member.hasStarted))).every(Boolean);
+  if (isUp) await serve([controller, ...members], services, io);
+  io.err("Stopping: brokers first, then the controller. A second signal ends all at once.");
+  await Promise.all(members.map(({ child }) => end(child)));
+  await end(controller.child);
+  return isUp ? 0 : 1;
+}
+
+/**
+ * The words of every process. The user's own keys, of the file too, win over those that fit the
+ * size.
+ */
+async function sharedWords(options: StartOptions, { readText }: Services): Promise<string[]> {
+  const own = await configEntries(options, readText);
+  const sized = replicaSettings(options.brokers ?? 1).filter((setting) =>
+    own.every(({ key }) => !setting.startsWith(`${key}=`)),
+  );
+  return [
+    ...(options.config === undefined ? [] : ["--config", options.config]),
+    ...[...sized, ...options.set].flatMap((setting) => ["--set", setting]),
     ...(options.insecureListen ? ["--insecure-listen"] : []),
     "--log-level",
     options.logLevel,
   ];
-  const sized = replicaSettings(brokers).flatMap((setting) => ["--set", setting]);
-  const begin = (name: string, port: number, own: readonly string[]): Member => {
-    const place = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
-    // What the user sets comes last, and wins.
-    const words = ["start", ...own, "--port", String(port), ...place, ...sized, ...shared];
-    return { name, words, port, child: startProcess(name, words, io) };
-  };
-  const controller = begin("controller", controllerPort, ["--role", "controller"]);
-  const members = [controller];
-  const isDeciding = hasStarted(controller.child);
-  await isDeciding;
-  const at = ["--controllers", `localhost:${controllerPort}`];
-  for (let id = 1; id <= brokers; id += 1) {
-    const port = id === 1 ? first : first + 2 * id - 2;
-    members.push(begin(`broker-${id}`, port, [...at, "--node-id", String(id)]));
-  }
-  let isStopping = false;
-  for (const member of members) {
-    void once(member.child, "exit").then(([code, signal]) => {
-      if (isStopping) return;
-      io.err(`${member.name} has ended (${signal ?? `exit code ${code}`}). To start it again:`);
-      io.err(`  ${services.commandName} ${member.words.join(" ")}`);
+}
+
+/** Until a signal comes, says of each process that ends how it is started again. */
+async function serve(members: readonly Member[], services: Services, io: Io): Promise<void> {
+  const { stop, commandName, runtime } = services;
+  for (const { name, words, child } of members) {
+    child.once("exit", (code, signal) => {
+      if (stop.aborted) return;
+      io.err(`${name} has ended (${signal ?? `exit code ${code}`}). To start it again:`);
+      io.err(`  ${commandName} ${words.map(forShell).join(" ")}`);
     });
   }
-  const isUp = await Promise.all([
-    isDeciding,
-    ...members.slice(1).map((member) => hasStarted(member.child)),
-  ]);
-  if (isUp.every(Boolean)) greet(members, services, io);
-  if (!services.stop.aborted) await once(services.stop, "abort");
-  isStopping = true;
-  io.err("Stopping: brokers first, then the controller. A second signal ends all at once.");
-  await Promise.all(members.slice(1).map(({ child }) => end(child)));
-  await end(controller.child);
-  return 0;
+  greet(members, services, io);
+  const keeper = runtime.clock.keepAlive();
+  if (!stop.aborted) await once(stop, "abort");
+  keeper.cancel();
+}
+
+function forShell(word: string): string {
+  return /^[\w./:=,@-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }
 
 /** Three replicas of which two must be in sync; below three brokers one on each. */
@@ -87,6 +112,9 @@ function startProcess(name: string, words: readonly string[], io: Io): ChildProc
     stdio: ["ignore", "pipe", "pipe", "ipc"],
     detached: true,
   });
+  // After a second signal.
+  const kill = (): void => void child.kill("SIGKILL");
+  process.setMaxListeners(process.getMaxListeners() + 1).once("exit", kill);
   child.stderr?.setEncoding("utf8").on("data", (text: string) => {
     for (const line of text.trimEnd().split("\n")) io.err(`${name}: ${line}`);
   });
@@ -94,7 +122,7 @@ function startProcess(name: string, words: readonly string[], io: Io): ChildProc
 }
 
 async function hasStarted(child: ChildProcess): Promise<boolean> {
-  const ended = once(child, "exit").then(() => false);
+  const ended = once(child, "close").then(() => false);
   const greeted = once(child.stdout!, "data").then(() => true);
   const isUp = await Promise.race([ended, greeted]);
   child.stdout?.resume();
@@ -113,6 +141,7 @@ function greet(members: readonly Member[], { commandName }: Services, io: Io): v
     io.out(`${name.padEnd(10)}  localhost:${port}  process ${child.pid}`);
   }
   const brokers = members.slice(1).map(({ port }) => `localhost:${port}`);
+  io.out(WITHOUT_CONTROLLER);
   io.out("Try in another terminal, and end any broker with kill -9 meanwhile:");
   const at = `--bootstrap-server ${brokers.join()}`;
   io.out(`  ${commandName} topic create greetings --partitions 3 ${at}`);

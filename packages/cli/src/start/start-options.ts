@@ -35,6 +35,12 @@ export const startDeclaration = {
       doc: "Start a controller alone, for brokers elsewhere: on localhost:9093, as node 100.",
     },
     {
+      name: "restore-from",
+      kind: "list",
+      value: "DIR",
+      doc: "With --role controller, after its folder was lost: a broker's folder. Repeat it for every broker.",
+    },
+    {
       name: "controllers",
       kind: "text",
       value: "HOST:PORT",

@@ -95,6 +95,7 @@ test("a signal that comes during the start stops the broker once it is complete"
     memory: true,
     brokers: undefined,
     role: undefined,
+    restoreFrom: [],
     controllers: undefined,
     nodeId: undefined,
     config: undefined,

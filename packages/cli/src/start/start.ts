@@ -6,18 +6,25 @@ import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
 import { configEntries, namesFolder, namesListeners } from "./config-entries.ts";
-import { clusterEntries, controller } from "./controller.ts";
+import { clusterEntries, controller, isController, WITHOUT_CONTROLLER } from "./controller.ts";
 import { startCluster } from "./start-cluster.ts";
 import { untilStopped } from "./until-stopped.ts";
 import type { StartOptions } from "./start-options.ts";
 
 const DEFAULT_DATA_DIR = "naru-data";
 const DEFAULT_PORT = 9092;
+const clashes = [
+  ["--memory", "--data-dir"],
+  ["--brokers", "--role"],
+  ["--brokers", "--node-id"],
+  ["--role", "--controllers"],
+] as const;
 
 /** `start`: runs until it is told to stop, or until its disk fails. */
 export async function start(options: StartOptions, services: Services, io: Io): Promise<number> {
-  if (options.memory && options.dataDir !== undefined) {
-    io.err("--memory and --data-dir: found both, expected one. Leave one of them out.");
+  const clash = clashOf(options);
+  if (clash !== undefined) {
+    io.err(clash);
     return 1;
   }
   if (options.brokers !== undefined) return startCluster(options, services, io);
@@ -25,7 +32,7 @@ export async function start(options: StartOptions, services: Services, io: Io): 
     ...(await configEntries(options, services.readText)),
     ...clusterEntries(options),
   ];
-  if (options.role === "controller") return controller(options, entries, { services, io });
+  if (isController(options, entries)) return controller(options, entries, { services, io });
   const keepsFolder = options.memory || namesFolder(entries);
   const dataDir = options.dataDir ?? (keepsFolder ? undefined : DEFAULT_DATA_DIR);
   const stopLater = (): void => {
@@ -43,6 +50,25 @@ export async function start(options: StartOptions, services: Services, io: Io): 
   services.stop.removeEventListener("abort", stopLater);
   greet(broker, services, io);
   return untilStopped(broker, services, io);
+}
+
+/** The refusal of flags that do not go together. */
+function clashOf(options: StartOptions): string | undefined {
+  const isGiven = {
+    "--memory": options.memory,
+    "--data-dir": options.dataDir !== undefined,
+    "--brokers": options.brokers !== undefined,
+    "--role": options.role !== undefined,
+    "--node-id": options.nodeId !== undefined,
+    "--controllers": options.controllers !== undefined,
+  };
+  const clash = clashes.find((flags) => flags.every((flag) => isGiven[flag]));
+  if (clash !== undefined)
+    return `${clash.join(" and ")}: found both, expected one. Leave one of them out.`;
+  if (options.restoreFrom.length > 0 && !isGiven["--role"]) {
+    return "--restore-from makes the folder of a controller. Add --role controller.";
+  }
+  return undefined;
 }
 
 function placeOf(
@@ -65,6 +91,13 @@ function greet(broker: Broker, { commandName }: Services, io: Io): void {
     io.out(`Clients are told to connect to ${advertised} (advertised.listeners).`);
   }
   io.out(`Its data is ${where}.`);
+  if (broker.controllerEndpoint !== undefined) {
+    io.out(
+      `More brokers join with --controllers ${addressText(broker.controllerEndpoint)}. Topics that ` +
+        "exist, __consumer_offsets too, stay on this node alone until they are moved.",
+    );
+    io.out(`The controller stops with this node. ${WITHOUT_CONTROLLER}`);
+  }
   io.out("Try in another terminal:");
   io.out(`  ${commandName} topic create greetings --partitions 3${there}`);
   io.out(`  echo hello | ${commandName} produce greetings${there}`);

@@ -6,6 +6,7 @@ import * as configs from "@naru/protocol/messages/alter-configs";
 import * as partition from "@naru/protocol/messages/alter-partition";
 import * as moves from "@naru/protocol/messages/alter-partition-reassignments";
 import * as scram from "@naru/protocol/messages/alter-user-scram-credentials";
+import * as directories from "@naru/protocol/messages/assign-replicas-to-dirs";
 import * as heartbeat from "@naru/protocol/messages/broker-heartbeat";
 import * as registration from "@naru/protocol/messages/broker-registration";
 import * as newAcls from "@naru/protocol/messages/create-acls";
@@ -55,6 +56,10 @@ export function brokersOwnApis(
     serve(controller, calls.alterPartition, {
       decode: partition.decodeAlterPartitionRequest,
       encode: partition.encodeAlterPartitionResponse,
+    }),
+    serve(controller, calls.assignReplicasToDirs, {
+      decode: directories.decodeAssignReplicasToDirsRequest,
+      encode: directories.encodeAssignReplicasToDirsResponse,
     }),
     serve(controller, calls.allocateProducerIds, {
       decode: producerIds.decodeAllocateProducerIdsRequest,

@@ -190,8 +190,8 @@ export const groupConfigs = {
     default: "5000",
     valid: { kind: "range", min: 1 },
     importance: "high",
-    state: "does-not-apply",
-    doc: "How long an offset commit waits for its replicas. Here it waits for the disk, which has no limit.",
+    state: "has-effect",
+    doc: "How long a request of a group waits for the replicas. Its records are not taken back then.",
   },
   "offsets.load.buffer.size": {
     type: "int",
@@ -238,7 +238,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Replicas of the offsets topic, when it is made. Kafka's default is 3; decision 0010 says why not here.",
+    doc: "Replicas of the offsets topic, when it is made. With `process.roles=broker` the default is Kafka's, 3.",
   },
   "offsets.topic.segment.bytes": {
     type: "int",

@@ -45,8 +45,8 @@ export const identityConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "The listeners that belong to the controller. A process that is only a controller opens them; " +
-      "with broker and controller in one they are read and not opened yet.",
+      "The listeners that belong to the controller. Brokers reach it there; " +
+      "a single node grows into a cluster by naming one in `listeners`.",
   },
   "controller.quorum.voters": {
     type: "list",
@@ -156,8 +156,8 @@ export const identityConfigs = {
     type: "boolean",
     default: "true",
     importance: "medium",
-    state: "does-not-apply",
-    doc: "Whether leadership moves away before a stop. There is no other broker to move it to.",
+    state: "has-effect",
+    doc: "Whether other brokers take over the leaderships of this one before it stops.",
   },
   "initial.broker.registration.timeout.ms": {
     type: "int",

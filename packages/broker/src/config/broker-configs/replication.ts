@@ -49,7 +49,7 @@ export const replicationConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long a follower rests after an error.",
+    doc: "How long a follower rests after an error. While it waits for metadata it begins with less.",
   },
   "replica.lag.time.max.ms": {
     type: "long",

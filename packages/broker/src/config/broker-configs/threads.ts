@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** The thread pools of Kafka, none of which exist here. */
+/** The thread pools of Kafka, most of which do not exist here. */
 export const threadConfigs = {
   "num.network.threads": {
     type: "int",
@@ -38,11 +38,9 @@ export const threadConfigs = {
     default: "2",
     valid: { kind: "range", min: 1 },
     importance: "high",
-    state: "does-not-apply",
+    state: "has-effect",
     dynamic: "cluster-wide",
-    doc:
-      "Threads that check logs at start-up. " +
-      "Recovery scans run off the event loop without a number to choose.",
+    doc: "Threads that verify logs at the start after an unclean stop, a log each.",
   },
   "num.replica.alter.log.dirs.threads": {
     type: "int",

@@ -132,6 +132,6 @@ export const topicCreationConfigs = {
     dynamic: "cluster-wide",
     doc:
       "Whether a replica that is not in sync may lead when none is left that is. " +
-      "Asked when a broker comes back; with one broker this is a folder of a larger cluster.",
+      "It may be switched on after the failure, too.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

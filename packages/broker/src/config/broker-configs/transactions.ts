@@ -71,7 +71,7 @@ export const transactionConfigs = {
     state: "has-effect",
     doc:
       "In-sync replicas that the transaction topic asks for, when it is made. " +
-      "Kafka's default is 2; decision 0010 says why not here.",
+      "With `process.roles=broker` the default is Kafka's, 2.",
   },
   "transaction.state.log.num.partitions": {
     type: "int",
@@ -89,7 +89,7 @@ export const transactionConfigs = {
     state: "has-effect",
     doc:
       "Replicas of the transaction topic, when it is made. " +
-      "Kafka's default is 3; decision 0010 says why not here.",
+      "With `process.roles=broker` the default is Kafka's, 3.",
   },
   "transaction.state.log.segment.bytes": {
     type: "int",

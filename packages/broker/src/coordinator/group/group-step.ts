@@ -15,3 +15,9 @@ export interface GroupContext {
   /** Takes the records, timers and replies of the operation. */
   readonly step: GroupStep;
 }
+
+/** Whether a record is about the members of a group. Heartbeats depend on no others. */
+export function isAboutMembers({ type, key }: GroupRecord, groupId: string): boolean {
+  if (type === "OffsetCommit" || type === "LegacyOffsetCommit") return false;
+  return ("group" in key ? key.group : key.groupId) === groupId;
+}

@@ -51,6 +51,11 @@ export interface CoordinatorLog {
   /** Whether enough replicas are in sync for an append. */
   readonly isWritable: boolean;
   /**
+   * How long a response waits for followers. Where this is set, an append with too few of them in
+   * sync is not refused, and waits until they are back.
+   */
+  readonly commitTimeoutMs?: number | undefined;
+  /**
    * Appends one batch. `done` is called once, when the batch is durable or was refused, in the
    * order of the appends.
    */

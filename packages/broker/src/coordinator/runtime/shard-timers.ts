@@ -1,4 +1,4 @@
-import type { Clock, Timer as ClockTimer } from "@naru/runtime";
+import { scheduleExpiry, type Clock, type Timer as ClockTimer } from "@naru/runtime";
 import type { TimerRequest } from "./step.ts";
 
 /** The timers of a shard by key. Each calls back with its event when it is due. */
@@ -16,7 +16,7 @@ export class ShardTimers<Timer> {
     this.#armed.get(key)?.cancel();
     this.#armed.delete(key);
     if (event === undefined) return;
-    const timer = this.#clock.schedule(delayMs, () => {
+    const timer = scheduleExpiry(this.#clock, delayMs, () => {
       this.#armed.delete(key);
       this.#expired(event);
     });

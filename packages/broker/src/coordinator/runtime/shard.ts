@@ -4,7 +4,7 @@ import {
   type BatchOptions,
   type ErrorName,
 } from "@naru/protocol";
-import { assert, isError, type Clock, type Logger } from "@naru/runtime";
+import { assert, isError, type Clock, type Logger, type Timer as ClockTimer } from "@naru/runtime";
 import type {
   EndMarker,
   BatchTransaction,
@@ -48,9 +48,14 @@ export interface ShardRequest<State, Rec, Timer, Response, Effect = never> {
   readonly transaction?: BatchTransaction | undefined;
   /**
    * The operation is nothing but its records. Without enough replicas in sync it is refused before
-   * it runs: a refused append would cost the whole shard its state.
+   * it runs.
    */
   readonly onlyWrites?: boolean;
+  /**
+   * The records that the response speaks of; left out for all. When the operation writes nothing,
+   * it waits for no others: heartbeats go on while commits wait for replicas.
+   */
+  readonly dependsOn?: ((record: Rec) => boolean) | undefined;
 }
 
 export interface ShardOptions<State, Rec, Timer, Effect = never> {
@@ -81,7 +86,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
    * Batches that are not durable yet, oldest first, with the replies and effects that wait for
    * each.
    */
-  #appends: Append<Effect>[] = [];
+  #appends: Append<Rec, Effect>[] = [];
   #state: ShardState = "unloaded";
   #machine: CoordinatorMachine<State, Rec, Timer, Effect>;
   #endLoad: (() => void) | undefined;
@@ -154,7 +159,11 @@ export class Shard<State, Rec, Timer, Effect = never> {
     });
     this.#open.add(open);
     const { state } = this.#machine;
-    this.#step((step) => request.run({ state, step }, open as ReplyTo<Response>), write);
+    this.#step(
+      (step) => request.run({ state, step }, open as ReplyTo<Response>),
+      write,
+      request.dependsOn,
+    );
   }
 
   /**
@@ -164,6 +173,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     const write: TransactionalWrite = { kind: "marker", marker };
     const error = this.#requestError(write);
     if (error !== "NONE") return done(error);
+    if (!this.#options.log.isWritable) return done("COORDINATOR_NOT_AVAILABLE");
     const { producerId, producerEpoch, coordinatorEpoch, outcome } = marker;
     this.#machine.replayTransactionEnd(producerId, outcome);
     const open = new OpenRequest({
@@ -190,7 +200,11 @@ export class Shard<State, Rec, Timer, Effect = never> {
     if (this.#state === "active") this.#step((step) => this.#machine.expired(timer, step));
   }
 
-  #step(operation: (step: Step<Rec, Timer, Effect>) => void, write?: RecordsWrite): void {
+  #step(
+    operation: (step: Step<Rec, Timer, Effect>) => void,
+    write?: RecordsWrite,
+    dependsOn?: (record: Rec) => boolean,
+  ): void {
     const { clock, log, logger, name } = this.#options;
     const machine = this.#machine;
     const producerId = write?.transaction.producerId;
@@ -212,7 +226,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     for (const note of step.notes) logger.info(`${name}: ${note}`);
     for (const timer of step.timers) this.#timers.set(timer);
     if (step.records.length > 0) this.#append(step, write);
-    else this.#send(step);
+    else this.#send(step, dependsOn);
   }
 
   /**
@@ -226,14 +240,30 @@ export class Shard<State, Rec, Timer, Effect = never> {
     this.#fail("UNKNOWN_SERVER_ERROR");
   }
 
-  /** Replies at once, or when the newest batch is durable. */
-  #send({ replies, effects }: Outgoing<Effect>): void {
-    const last = this.#appends.at(-1);
+  /** Replies at once, or when the newest batch that it depends on is durable. */
+  #send({ replies, effects }: Outgoing<Effect>, dependsOn?: (record: Rec) => boolean): void {
+    const last = this.#appends.findLast(
+      ({ records }) => dependsOn === undefined || records?.some(dependsOn),
+    );
     if (last === undefined) {
       this.#deliver({ replies, effects });
     } else {
       last.replies.push(...replies);
       last.effects.push(...effects);
+      this.#limitWait(replies);
+    }
+  }
+
+  /** The request fails when the replicas take too long. Its records stay, and may count later. */
+  #limitWait(replies: readonly Reply[]): void {
+    const { clock, log } = this.#options;
+    const { commitTimeoutMs } = log;
+    if (commitTimeoutMs === undefined) return;
+    for (const { to } of replies) {
+      const open = to as unknown as OpenRequest;
+      open.timeout ??= clock.schedule(commitTimeoutMs, () => {
+        if (this.#open.delete(open)) open.fail("COORDINATOR_NOT_AVAILABLE");
+      });
     }
   }
 
@@ -275,10 +305,11 @@ export class Shard<State, Rec, Timer, Effect = never> {
 
   #appendBatch(
     batch: Uint8Array,
-    { replies, effects }: Pick<Append<Effect>, "replies" | "effects">,
+    { records, replies, effects }: Omit<Append<Rec, Effect>, "outcome">,
     write: TransactionalWrite | undefined,
   ): void {
-    const append: Append<Effect> = { replies, effects, outcome: undefined };
+    const append: Append<Rec, Effect> = { records, replies, effects, outcome: undefined };
+    this.#limitWait(replies);
     this.#appends.push(append);
     if (batch.length > this.#options.log.batchBytesMax) {
       this.#appended(append, "RECORD_LIST_TOO_LARGE");
@@ -287,7 +318,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     this.#options.log.append(batch, (outcome) => this.#appended(append, outcome), write);
   }
 
-  #appended(append: Append<Effect>, outcome: ErrorName): void {
+  #appended(append: Append<Rec, Effect>, outcome: ErrorName): void {
     append.outcome = outcome;
     if (outcome !== "NONE" && this.#state === "active") {
       const { name, logger } = this.#options;
@@ -359,7 +390,8 @@ interface Outgoing<Effect> {
   readonly effects: readonly Effect[];
 }
 
-interface Append<Effect> extends Outgoing<Effect> {
+interface Append<Rec, Effect> extends Outgoing<Effect> {
+  readonly records?: readonly Rec[] | undefined;
   readonly replies: Reply[];
   readonly effects: Effect[];
   outcome: ErrorName | undefined;
@@ -367,6 +399,7 @@ interface Append<Effect> extends Outgoing<Effect> {
 
 /** The object behind a `ReplyTo`. */
 class OpenRequest {
+  timeout: ClockTimer | undefined;
   readonly #request: { failed(error: ErrorName): unknown; done(response: unknown): void };
 
   constructor(request: { failed(error: ErrorName): unknown; done(response: unknown): void }) {
@@ -374,11 +407,12 @@ class OpenRequest {
   }
 
   respond(response: unknown): void {
+    this.timeout?.cancel();
     this.#request.done(response);
   }
 
   fail(error: ErrorName): void {
-    this.#request.done(this.#request.failed(error));
+    this.respond(this.#request.failed(error));
   }
 }
 

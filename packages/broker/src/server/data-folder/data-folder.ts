@@ -5,7 +5,7 @@ import { CLEAN_SHUTDOWN, formatCleanShutdown, parseCleanShutdown } from "./clean
 import type { CleanShutdown } from "./clean-shutdown.ts";
 import { DataFolderError } from "./data-folder-error.ts";
 import { formatFolder, stockVoterEndpoint } from "./format-folder.ts";
-import type { VoterEndpoint } from "./format-folder.ts";
+import type { NewFolder, VoterEndpoint } from "./format-folder.ts";
 import type { MetaProperties } from "./meta-properties.ts";
 import { META_PROPERTIES, formatMetaProperties, parseMetaProperties } from "./meta-properties.ts";
 import type { PartitionFolder } from "./partition-folders.ts";
@@ -27,7 +27,13 @@ export interface DataFolderOptions {
   /** Expected in the folder when given; a new one gets it, or a random one. */
   readonly clusterId?: string;
   /** Of a new folder. Kafka's stock settings when left out; null: its controllers are elsewhere. */
-  readonly voterEndpoint?: VoterEndpoint | null;
+  readonly voterEndpoint?: VoterEndpoint | null | undefined;
+  /** Of a cluster that begins in a new folder. */
+  readonly features?: NewFolder["features"];
+  /**
+   * Runs before anything is written, and refuses the folder by rejecting. A new one has no `meta`.
+   */
+  readonly approve?: (meta: MetaProperties | undefined) => Promise<void>;
 }
 
 /** A found log with the topic it says it belongs to. */
@@ -79,13 +85,16 @@ export class DataFolder {
    */
   static async open(options: DataFolderOptions): Promise<DataFolder> {
     const { disk } = options.runtime;
-    if (disk.stat(options.path) === undefined) {
+    const isMissing = disk.stat(options.path) === undefined;
+    if (isMissing) {
+      await options.approve?.(undefined);
       disk.makeFolder(options.path);
       await disk.syncFolder(parentOf(options.path));
     }
     const lock = disk.lock(`${options.path}/${LOCK}`);
     try {
       const existing = readMeta(options);
+      if (!isMissing) await options.approve?.(existing);
       const meta = existing ?? (await format(options));
       const known = await withDirectoryId(options, meta);
       const cleanShutdown = await takeCleanShutdown(options);
@@ -198,8 +207,8 @@ async function format(options: DataFolderOptions): Promise<MetaProperties> {
   const { runtime, path, nodeId } = options;
   const directoryId = randomUuid(runtime.random);
   const meta = { clusterId: options.clusterId ?? randomUuid(runtime.random), nodeId, directoryId };
-  const { voterEndpoint = stockVoterEndpoint } = options;
-  await formatFolder(runtime, { ...meta, path, voterEndpoint });
+  const { voterEndpoint = stockVoterEndpoint, features } = options;
+  await formatFolder(runtime, { ...meta, path, voterEndpoint, features });
   return meta;
 }
 

@@ -2,7 +2,8 @@ import type { Runtime } from "@naru/runtime";
 import type { MetadataRecordDraft } from "@naru/protocol/messages/metadata-records";
 import { ONE_UUID } from "@naru/protocol";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import { featuresOfNewFolders } from "../../metadata/feature-levels.ts";
+import { claimFolder } from "../../log/partition-metadata.ts";
+import { featuresOfNewFolders, type FeatureLevel } from "../../metadata/feature-levels.ts";
 import { draftRecord } from "../../metadata/metadata-record.ts";
 import type { SnapshotDraft } from "../metadata-log/snapshot-file.ts";
 import { encodeSnapshot, snapshotName } from "../metadata-log/snapshot-file.ts";
@@ -22,6 +23,8 @@ export interface NewFolder {
    * a broker whose controllers are elsewhere.
    */
   readonly voterEndpoint: VoterEndpoint | null;
+  /** Of the cluster that begins here. Default: `featuresOfNewFolders`. */
+  readonly features?: readonly FeatureLevel[] | undefined;
 }
 
 export interface VoterEndpoint {
@@ -38,8 +41,8 @@ export const stockVoterEndpoint: VoterEndpoint = {
 };
 
 /** The first records of a new cluster, which `bootstrap.checkpoint` holds for its first leader. */
-export function bootstrapRecords(): MetadataRecordDraft[] {
-  return featuresOfNewFolders.map(({ name, level }) =>
+export function bootstrapRecords(features = featuresOfNewFolders): MetadataRecordDraft[] {
+  return features.map(({ name, level }) =>
     draftRecord("FeatureLevelRecord", 0, { name, featureLevel: level }),
   );
 }
@@ -60,7 +63,7 @@ export async function formatFolder(runtime: Runtime, folder: NewFolder): Promise
 /** The metadata log of a cluster that begins with this node as its only voter. */
 async function formatMetadata(
   runtime: Runtime,
-  { path, nodeId, directoryId }: NewFolder,
+  { path, nodeId, directoryId, features }: NewFolder,
   voterEndpoint: VoterEndpoint,
 ): Promise<void> {
   const { disk } = runtime;
@@ -70,7 +73,11 @@ async function formatMetadata(
   const replace = (name: string, draft: SnapshotDraft, at = path): Promise<void> =>
     replaceFile(disk, `${at}/${name}`, Buffer.concat([...encodeSnapshot(draft)]));
   const first = { epoch: 0, timestampMs, lastContainedLogTimestamp: 0 };
-  await replace(BOOTSTRAP_CHECKPOINT, { ...first, quorum: undefined, records: bootstrapRecords() });
+  await replace(BOOTSTRAP_CHECKPOINT, {
+    ...first,
+    quorum: undefined,
+    records: bootstrapRecords(features),
+  });
   const voters = [
     {
       voterId: nodeId,
@@ -86,6 +93,5 @@ async function formatMetadata(
     { ...first, lastContainedLogTimestamp: timestampMs, quorum, records: [] },
     metadata,
   );
-  const topic = `version: 0\ntopic_id: ${ONE_UUID}`;
-  await replaceFile(disk, `${metadata}/partition.metadata`, Buffer.from(topic));
+  await claimFolder(disk, metadata, ONE_UUID);
 }

@@ -1,28 +1,25 @@
-import type { Disk, DiskFile, Logger, Runtime } from "@naru/runtime";
-import { assert, DiskError, isDiskError } from "@naru/runtime";
-import { BATCH_HEADER_BYTES, RecordBatch } from "@naru/protocol";
+import type { Logger, Runtime } from "@naru/runtime";
+import { assert, DiskError } from "@naru/runtime";
 import type {
   MetadataRead,
   MetadataSource,
   SnapshotId,
 } from "../../apis/controller/api-controller.ts";
 import { METADATA_BATCH_BYTES_MAX } from "../../controller/controller-log.ts";
-import { formatCheckpoint, replaceFile } from "../../log/checkpoint-file.ts";
+import { replaceFile } from "../../log/checkpoint-file.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
+import type { VoterEndpoint } from "../data-folder/format-folder.ts";
 import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
 import { kraftVersion, kraftVoters, leaderChange } from "./control-records.ts";
 import { checkOnlyDirectory } from "./directories-of-folder.ts";
 import type { BatchPlace } from "./metadata-batch.ts";
 import { encodeControlBatch, encodeMetadataBatch } from "./metadata-batch.ts";
+import { MetadataFiles, type AppendOutcome } from "./metadata-files.ts";
 import { MetadataReads } from "./metadata-reads.ts";
-import { newSegment } from "./metadata-segments.ts";
-import type { LogEnd } from "./metadata-segments.ts";
 import type { MetadataLogConfig } from "./metadata-snapshots.ts";
-import { MetadataSnapshots } from "./metadata-snapshots.ts";
 import type { FoundQuorum } from "./quorum-of-folder.ts";
-import { checkOnlyVoter } from "./quorum-of-folder.ts";
-import { QUORUM_STATE, formatQuorumState, parseQuorumState } from "./quorum-state.ts";
-import type { QuorumState } from "./quorum-state.ts";
+import { checkOnlyVoter, withEndpoint } from "./quorum-of-folder.ts";
+import { QUORUM_STATE, formatQuorumState, readQuorumState } from "./quorum-state.ts";
 import type { Quorum } from "./snapshot-file.ts";
 import type { StoredMetadata } from "./stored-metadata.ts";
 import { readStoredMetadata } from "./stored-metadata.ts";
@@ -35,10 +32,9 @@ export interface MetadataLogOptions {
   readonly nodeId: number;
   readonly directoryId: string;
   readonly config: MetadataLogConfig;
+  /** Where brokers reach this node; left out when it has no controller listener. */
+  readonly voterEndpoint?: VoterEndpoint | undefined;
 }
-
-/** "disk-full": nothing was written, and it may be tried again. */
-export type AppendOutcome = "committed" | "disk-full";
 
 /**
  * `__cluster_metadata-0` of a node that is its quorum's only voter: what is synced is committed.
@@ -49,18 +45,12 @@ export type AppendOutcome = "committed" | "disk-full";
 export class MetadataLog implements MetadataSource {
   readonly #options: MetadataLogOptions;
   readonly #folder: string;
-  readonly #snapshots: MetadataSnapshots;
+  readonly #files: MetadataFiles;
   readonly #reads: MetadataReads;
-  readonly #epochs: { epoch: number; startOffset: number }[];
-  readonly #quorumState: QuorumState | undefined;
   /** As it was when the log was opened. */
   readonly image: MetadataImage;
   #quorum: FoundQuorum;
-  #end: LogEnd;
   #epoch: number;
-  #active: DiskFile | undefined;
-  #isWriting = false;
-  #isRolled = false;
 
   /** Reads and replays all of it; a folder that another quorum owns is refused. */
   static async open(options: MetadataLogOptions): Promise<MetadataLog> {
@@ -76,21 +66,19 @@ export class MetadataLog implements MetadataSource {
     this.#options = options;
     this.#folder = folder;
     this.image = stored.image;
-    this.#quorum = stored.quorum;
-    this.#end = stored.end;
-    this.#epochs = [...stored.epochs];
-    this.#quorumState = readQuorumState(runtime.disk, folder);
-    checkOnlyVoter(stored.quorum, this.#quorumState, { path, id: nodeId, directoryId });
+    this.#quorum = withEndpoint(stored.quorum, options.voterEndpoint);
+    const state = readQuorumState(runtime.disk, folder);
+    checkOnlyVoter(stored.quorum, state, { path, id: nodeId, directoryId });
     checkOnlyDirectory(stored.image, { path, id: nodeId, directoryId });
-    this.#epoch = Math.max(stored.end.epoch, this.#quorumState?.leaderEpoch ?? 0);
-    this.#snapshots = new MetadataSnapshots({ ...options, folder }, stored);
+    this.#epoch = Math.max(stored.end.epoch, state?.leaderEpoch ?? 0);
+    this.#files = new MetadataFiles({ ...options, folder }, stored);
     this.#reads = new MetadataReads({
       disk: runtime.disk,
       folder,
-      segments: () => this.#snapshots.segments,
-      snapshots: () => this.#snapshots.ids,
-      epochs: () => this.#epochs,
-      endOffset: () => this.#end.offset,
+      segments: () => this.#files.snapshots.segments,
+      snapshots: () => this.#files.snapshots.ids,
+      epochs: () => this.#files.epochs,
+      endOffset: () => this.endOffset,
     });
   }
 
@@ -101,7 +89,7 @@ export class MetadataLog implements MetadataSource {
 
   /** Where the next record lands. */
   get endOffset(): number {
-    return this.#end.offset;
+    return this.#files.end.offset;
   }
 
   get quorum(): Quorum {
@@ -121,13 +109,7 @@ export class MetadataLog implements MetadataSource {
       kraftVersion: this.#quorum.kraftVersion,
     });
     await replaceFile(runtime.disk, `${this.#folder}/${QUORUM_STATE}`, Buffer.from(line));
-    this.#epochs.push({ epoch: this.#epoch, startOffset: this.#end.offset });
-    const epochs = this.#epochs.map(({ epoch, startOffset }) => [epoch, startOffset]);
-    await replaceFile(
-      runtime.disk,
-      `${this.#folder}/leader-epoch-checkpoint`,
-      Buffer.from(formatCheckpoint(epochs)),
-    );
+    await this.#files.beginEpoch(this.#epoch);
     const records = [leaderChange(id)];
     const { kraftVersion: level, voters, isInLog } = this.#quorum;
     if (level >= 1 && voters !== undefined && !isInLog) {
@@ -153,11 +135,8 @@ export class MetadataLog implements MetadataSource {
   }
 
   /** Writes a snapshot of a committed image when one is due; old segments and snapshots then go. */
-  async snapshotWhenDue(image: MetadataImage): Promise<void> {
-    if (!this.#snapshots.isDue(image)) return;
-    const rolls = await this.#snapshots.write(image, this.#quorum, this.#end);
-    // The log does not roll while a batch is being written, but after the next snapshot.
-    if (rolls && !this.#isWriting) this.#roll();
+  snapshotWhenDue(image: MetadataImage): Promise<void> {
+    return this.#files.snapshotWhenDue(image, this.#quorum);
   }
 
   read(from: { readonly offset: number; readonly epoch: number }, maxBytes: number): MetadataRead {
@@ -177,82 +156,20 @@ export class MetadataLog implements MetadataSource {
   }
 
   close(): void {
-    this.#active?.close();
-    this.#active = undefined;
+    this.#files.close();
   }
 
   async #write(count: number, encode: (at: BatchPlace) => Uint8Array): Promise<AppendOutcome> {
-    this.#isWriting = true;
-    try {
-      return await this.#writeBatch(count, encode);
-    } finally {
-      this.#isWriting = false;
-    }
-  }
-
-  async #writeBatch(count: number, encode: (at: BatchPlace) => Uint8Array): Promise<AppendOutcome> {
+    const { epoch, endOffset: baseOffset } = this;
     const timestampMs = this.#options.runtime.clock.nowMs();
-    const bytes = encode({ baseOffset: this.#end.offset, epoch: this.#epoch, timestampMs });
+    const bytes = encode({ baseOffset, epoch, timestampMs });
     assert(bytes.length <= METADATA_BATCH_BYTES_MAX, "a batch is one that Kafka's reader takes");
-    const file = await this.#activeFor(bytes.length, timestampMs);
-    const before = file.bytes;
-    try {
-      file.append([bytes]);
-    } catch (error) {
-      if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-      file.truncate(before);
-      return "disk-full";
-    }
-    await file.sync();
-    this.#snapshots.wrote(bytes.length);
-    const { offset } = this.#end;
-    this.#end = { offset: offset + count, epoch: this.#epoch, timestampMs };
-    this.#reads.appended(offset, bytes);
-    return "committed";
+    const outcome = await this.#files.append(bytes, {
+      offset: baseOffset + count,
+      epoch,
+      timestampMs,
+    });
+    if (outcome === "committed") this.#reads.appended(baseOffset, bytes);
+    return outcome;
   }
-
-  /** The newest segment, or a new one when it is full or old, or the log has been rolled. */
-  async #activeFor(bytes: number, nowMs: number): Promise<DiskFile> {
-    const { runtime, config } = this.#options;
-    const open = this.#active;
-    if (open !== undefined) {
-      const isOld = nowMs - (firstTimestampMs(open) ?? nowMs) > config.segmentMs;
-      if (!isOld && open.bytes + bytes <= config.segmentBytes) return open;
-      this.#roll();
-    }
-    const { segments } = this.#snapshots;
-    let segment = segments.at(-1);
-    const goesOn = !this.#isRolled || segment?.baseOffset === this.#end.offset;
-    if (segment === undefined || !goesOn) {
-      segment = newSegment(this.#folder, this.#end.offset);
-      segments.push(segment);
-    }
-    this.#active = runtime.disk.open(segment.path, { mode: "any" });
-    this.#isRolled = false;
-    await runtime.disk.syncFolder(this.#folder);
-    return this.#active;
-  }
-
-  /** The next batch begins a segment. */
-  #roll(): void {
-    this.#active?.close();
-    this.#active = undefined;
-    this.#isRolled = true;
-  }
-}
-
-/** When the first batch of a segment was made: the age of a segment counts from it. */
-function firstTimestampMs(file: DiskFile): number | undefined {
-  const header = new Uint8Array(BATCH_HEADER_BYTES);
-  if (file.readAt(header, 0) < header.length) return undefined;
-  return RecordBatch.at(header).baseTimestamp;
-}
-
-/** A quorum-state is one short line. */
-const QUORUM_STATE_BYTES_MAX = 65_536;
-
-function readQuorumState(disk: Disk, folder: string): QuorumState | undefined {
-  const path = `${folder}/${QUORUM_STATE}`;
-  if (disk.stat(path) === undefined) return undefined;
-  return parseQuorumState(new TextDecoder().decode(disk.readWhole(path, QUORUM_STATE_BYTES_MAX)));
 }

@@ -1,4 +1,5 @@
 import type { Logger, Runtime } from "@naru/runtime";
+import type { BrokerConfig } from "../../config/broker-config.ts";
 import { recordsOf } from "../../metadata/image-records.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import type { LogEnd, MetadataSegment } from "./metadata-segments.ts";
@@ -23,6 +24,17 @@ export interface MetadataLogConfig {
   readonly retentionMs: number;
 }
 
+export function metadataLogConfigOf(config: BrokerConfig): MetadataLogConfig {
+  return {
+    segmentBytes: config.metadataLogSegmentBytes,
+    segmentMs: config.metadataLogSegmentMs,
+    maxRecordBytesBetweenSnapshots: config.metadataLogMaxRecordBytesBetweenSnapshots,
+    maxSnapshotIntervalMs: config.metadataLogMaxSnapshotIntervalMs,
+    retentionBytes: config.metadataMaxRetentionBytes,
+    retentionMs: config.metadataMaxRetentionMs,
+  };
+}
+
 export const defaultMetadataLogConfig: MetadataLogConfig = {
   segmentBytes: 1_073_741_824,
   segmentMs: 604_800_000,
@@ -32,7 +44,7 @@ export const defaultMetadataLogConfig: MetadataLogConfig = {
   retentionMs: 604_800_000,
 };
 
-interface SnapshotsOptions {
+export interface SnapshotsOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly folder: string;

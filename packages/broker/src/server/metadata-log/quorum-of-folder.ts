@@ -1,4 +1,5 @@
 import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import type { VoterEndpoint } from "../data-folder/format-folder.ts";
 import { readKraftVersion, readKraftVoters } from "./control-records.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import type { QuorumState } from "./quorum-state.ts";
@@ -33,6 +34,21 @@ export function quorumAfter(
   return after;
 }
 
+/** The quorum with its only voter at a new address. Kafka's brokers look for the leader there. */
+export function withEndpoint(
+  quorum: FoundQuorum,
+  endpoint: VoterEndpoint | undefined,
+): FoundQuorum {
+  const voter = quorum.voters?.[0];
+  if (voter === undefined || endpoint === undefined) return quorum;
+  const isKnown = voter.endpoints.some(
+    ({ name, host, port }) =>
+      name === endpoint.name && host === endpoint.host && port === endpoint.port,
+  );
+  if (isKnown) return quorum;
+  return { ...quorum, voters: [{ ...voter, endpoints: [endpoint] }], isInLog: false };
+}
+
 /**
  * Refuses a folder whose metadata quorum has other voters than this node. A voter is known by its
  * id and by the directory.id of its folder: with another one Kafka would wait for a leader for
@@ -48,7 +64,7 @@ export function checkOnlyVoter(
     throw new DataFolderError(
       "WRONG_OWNER",
       `${node.path}: found a metadata quorum of the voters ${ids.join(", ")}, expected node ` +
-        `${node.id} alone. Naru does not join a quorum of several controllers yet.`,
+        `${node.id} alone. A broker of those controllers starts with --controllers HOST:PORT.`,
     );
   }
   const directoryId = quorum.voters?.[0]?.voterDirectoryId;

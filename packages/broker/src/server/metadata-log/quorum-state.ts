@@ -10,10 +10,12 @@
  * Without it the epoch of the newest batch counts.
  */
 import { ZERO_UUID } from "@naru/protocol";
+import type { Disk } from "@naru/runtime";
 
 export const QUORUM_STATE = "quorum-state";
 
 export interface QuorumState {
+  readonly leaderId: number;
   readonly leaderEpoch: number;
   /** Only in files of kraft.version 0. */
   readonly voterIds: readonly number[] | undefined;
@@ -40,15 +42,25 @@ export function formatQuorumState(state: {
   );
 }
 
-/** undefined when the text is no such line. */
-export function parseQuorumState(text: string): QuorumState | undefined {
+/** A quorum-state is one short line. */
+const QUORUM_STATE_BYTES_MAX = 65_536;
+
+/** undefined when `folder` has no such file, or its text is no such line. */
+export function readQuorumState(disk: Disk, folder: string): QuorumState | undefined {
+  const path = `${folder}/${QUORUM_STATE}`;
+  if (disk.stat(path) === undefined) return undefined;
+  return parseQuorumState(new TextDecoder().decode(disk.readWhole(path, QUORUM_STATE_BYTES_MAX)));
+}
+
+function parseQuorumState(text: string): QuorumState | undefined {
   let fields: unknown;
   try {
     fields = JSON.parse(text);
   } catch {
     return undefined;
   }
-  const { leaderEpoch, currentVoters } = (fields ?? {}) as {
+  const { leaderId, leaderEpoch, currentVoters } = (fields ?? {}) as {
+    leaderId?: unknown;
     leaderEpoch?: unknown;
     currentVoters?: readonly { voterId?: unknown }[];
   };
@@ -56,5 +68,5 @@ export function parseQuorumState(text: string): QuorumState | undefined {
   const voterIds = Array.isArray(currentVoters)
     ? currentVoters.map((voter) => Number(voter.voterId))
     : undefined;
-  return { leaderEpoch: leaderEpoch as number, voterIds };
+  return { leaderId: Number(leaderId), leaderEpoch: leaderEpoch as number, voterIds };
 }

@@ -1,4 +1,4 @@
-import type { Disk, DiskEntry, Logger } from "@naru/runtime";
+import { silentLogger, type Disk, type DiskEntry, type Logger } from "@naru/runtime";
 import { peekMetadataRecord } from "@naru/protocol";
 import type { MetadataRecord } from "@naru/protocol/messages/metadata-records";
 import {
@@ -25,6 +25,8 @@ import { parseSnapshotName, readSnapshot, snapshotName } from "./snapshot-file.t
 /** The contents of `__cluster_metadata-0`. */
 export interface StoredMetadata {
   readonly image: MetadataImage;
+  /** Goes on from `end`, which may lie inside a transaction that `image` leaves out. */
+  readonly replay: MetadataReplay;
   readonly quorum: FoundQuorum;
   readonly end: LogEnd;
   /** Oldest first, without segments that a newer snapshot replaces. */
@@ -38,6 +40,11 @@ export interface StoredMetadata {
 
 /** A snapshot must fit in memory once, as its records do again in the image. */
 const SNAPSHOT_BYTES_MAX = 1_073_741_824;
+
+/** The contents of a folder that does not exist yet. */
+export function noStoredMetadata(): StoredMetadata {
+  return { ...new StoredMetadataReader("", silentLogger).result(), segments: [], snapshots: [] };
+}
 
 /** Reads all of it: every batch is checked, a torn tail is cut off, leftovers are removed. */
 export async function readStoredMetadata(
@@ -181,10 +188,10 @@ class StoredMetadataReader {
   result(): Omit<StoredMetadata, "segments" | "snapshots"> {
     if (this.#replay.inTransaction) {
       this.#logger.info(`${this.#folder}: the log ends inside a transaction, which is left out.`);
-      this.#replay.abandonTransaction();
     }
     return {
       image: this.#replay.image,
+      replay: this.#replay,
       quorum: this.#quorum,
       end: this.end,
       epochs: this.#epochs,

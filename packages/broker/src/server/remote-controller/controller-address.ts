@@ -43,14 +43,17 @@ export class ControllerAddress {
     const timeouts = { connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
     try {
       const options = { runtime, clientId: `broker-${nodeId}`, ...timeouts };
-      const connection = await openConnection(address, options, signal);
-      if (this.#isAway) this.#options.logger.info("The controller can be reached again.");
-      this.#isAway = false;
-      return connection;
+      return await openConnection(address, options, signal);
     } catch (error) {
       this.#leader = undefined;
       throw error;
     }
+  }
+
+  /** The controller is followed. Says so when it was away. */
+  answers(): void {
+    if (this.#isAway) this.#options.logger.info("The controller can be reached again.");
+    this.#isAway = false;
   }
 
   /** Says so once, and rests. */

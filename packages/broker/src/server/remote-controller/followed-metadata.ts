@@ -1,15 +1,17 @@
 import { apiCall, type BrokerConnection } from "@naru/connection";
-import { apis, errorByCode, ONE_UUID, ProtocolError } from "@naru/protocol";
+import { apis, errorByCode, ONE_UUID, ProtocolError, ZERO_UUID } from "@naru/protocol";
 import {
   decodeFetchResponse,
   encodeFetchRequest,
   type FetchResponse,
+  type FetchResponsePartitionData as PartitionAnswer,
 } from "@naru/protocol/messages/fetch";
 import {
   decodeFetchSnapshotResponse,
   encodeFetchSnapshotRequest,
 } from "@naru/protocol/messages/fetch-snapshot";
 import { decodeMetadataRecord } from "@naru/protocol/messages/metadata-records";
+import { deferred, isDiskError, type Deferred, type Logger } from "@naru/runtime";
 import type { SnapshotId } from "../../apis/controller/api-controller.ts";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import {
@@ -20,9 +22,11 @@ import {
 import { emptyImage, type MetadataImage } from "../../metadata/metadata-image.ts";
 import { MetadataReplay } from "../../metadata/metadata-replay.ts";
 import { readMetadataBatch, type MetadataBatch } from "../metadata-log/metadata-batch.ts";
+import type { LogEnd } from "../metadata-log/metadata-segments.ts";
 import { noQuorum, quorumAfter, type FoundQuorum } from "../metadata-log/quorum-of-folder.ts";
 import { readSnapshot } from "../metadata-log/snapshot-file.ts";
 import type { ControllerAddress } from "./controller-address.ts";
+import type { CopiedBatch, MetadataCopy } from "./metadata-copy.ts";
 
 const fetchCall = apiCall(
   { ...apis.Fetch, minVersion: 17 },
@@ -37,11 +41,13 @@ const snapshotCall = apiCall(
 /** Kafka's constants for an observer of the quorum. */
 const WAIT_MS = 500;
 const BYTES_MAX = 8_388_608;
+const BEGINNING: LogEnd = { offset: 0, epoch: 0, timestampMs: 0 };
 
 export interface FollowedMetadataOptions {
   readonly address: ControllerAddress;
   readonly nodeId: number;
-  readonly directoryId: string;
+  readonly logger: Logger;
+  readonly copy: MetadataCopy;
   readonly clusterId: string;
   /** The metadata cannot be read: the broker must stop. */
   readonly onFailure: (error: unknown) => void;
@@ -49,7 +55,11 @@ export interface FollowedMetadataOptions {
 
 /**
  * The cluster's metadata as a broker reads it from the quorum's leader: an observer of
- * `__cluster_metadata-0`. Only what is committed is applied.
+ * `__cluster_metadata-0`. Only what is committed is applied, after it was added to the copy.
+ *
+ * The first fetch on a connection asks for the last applied batch again. A controller without that
+ * batch runs on an old backup of its folder. It is not followed, since it would give leader epochs
+ * a second time, and then an offset could get two values.
  */
 export class FollowedMetadata {
   readonly #options: FollowedMetadataOptions;
@@ -57,19 +67,40 @@ export class FollowedMetadata {
   readonly #stop = new AbortController();
   #replay = new MetadataReplay(emptyImage);
   #quorum: FoundQuorum = noQuorum;
-  /** Where the next record of the log is. */
-  #endOffset = 0;
-  #lastEpoch = -1;
+  #directoryId: string = ZERO_UUID;
   #leaderEpoch = 0;
   /** Fetched and not committed yet. */
-  #open: MetadataBatch[] = [];
-  /** Up to here all is applied. */
-  #appliedEnd = 0;
+  #open: (CopiedBatch & { readonly batch: MetadataBatch })[] = [];
+  #applied = BEGINNING;
+  /** Whether the controller on this connection has shown that it has all that is applied. */
+  #isChecked = false;
+  #check: Deferred<void> | undefined;
+  #hasToldOutdated = false;
   #waiting: { readonly endOffset: number; readonly resolve: () => void }[] = [];
 
   constructor(options: FollowedMetadataOptions) {
     this.#options = options;
+  }
+
+  /** Reads the copy, and follows the controller from its end. */
+  async start(): Promise<void> {
+    const { replay, quorum, end } = await this.#options.copy.read();
+    this.#replay = replay;
+    this.#quorum = quorum;
+    this.#applied = end;
     void this.#run();
+  }
+
+  /** The data folder is open: the copy is written from now on. */
+  keepIn(folder: { readonly directoryId: string }): Promise<void> {
+    this.#directoryId = folder.directoryId;
+    return this.#options.copy.open();
+  }
+
+  /** Resolves when a controller is followed; rejects when the next attempt at that fails. */
+  async checked(): Promise<void> {
+    this.#stop.signal.throwIfAborted();
+    if (!this.#isChecked) await (this.#check ??= deferred()).promise;
   }
 
   get image(): MetadataImage {
@@ -88,44 +119,62 @@ export class FollowedMetadata {
 
   /** Resolves when everything before this offset is applied, or nothing is any more. */
   async applied(endOffset: number): Promise<void> {
-    if (this.#appliedEnd >= endOffset || this.#stop.signal.aborted) return;
+    if (this.#applied.offset >= endOffset || this.#stop.signal.aborted) return;
     await new Promise<void>((resolve) => {
       this.#waiting.push({ endOffset, resolve });
     });
   }
 
-  close(): void {
+  close(): Promise<void> {
     this.#stop.abort();
+    this.#uncheck(this.#stop.signal.reason);
     for (const { resolve } of this.#waiting.splice(0)) resolve();
+    return this.#options.copy.close();
   }
 
   async #run(): Promise<void> {
     const { address, onFailure } = this.#options;
     const { signal } = this.#stop;
     while (!signal.aborted) {
-      let connection: BrokerConnection | undefined;
-      const end = (): void => connection?.close();
       try {
-        connection = await address.connect(signal);
-        signal.addEventListener("abort", end, { once: true });
-        while (!signal.aborted) await this.#fetch(connection);
+        await this.#follow(await address.connect(signal));
       } catch (error) {
         if (signal.aborted) return;
-        if (error instanceof CorruptLog) {
+        if (error instanceof CorruptLog || isDiskError(error)) {
+          this.#stop.abort(error);
           onFailure(error);
-          return;
+          return this.close();
         }
+        this.#uncheck(error);
         address.lost();
         await address.away(error);
-      } finally {
-        signal.removeEventListener("abort", end);
-        connection?.close();
       }
     }
   }
 
+  async #follow(connection: BrokerConnection): Promise<void> {
+    const { signal } = this.#stop;
+    const end = (): void => connection.close();
+    signal.addEventListener("abort", end, { once: true });
+    this.#open = [];
+    this.#leaderEpoch = this.#applied.epoch;
+    try {
+      while (!signal.aborted) await this.#fetch(connection);
+    } finally {
+      signal.removeEventListener("abort", end);
+      end();
+    }
+  }
+
+  #uncheck(error: unknown): void {
+    this.#isChecked = false;
+    this.#check?.reject(error);
+    this.#check = undefined;
+  }
+
   async #fetch(connection: BrokerConnection): Promise<void> {
-    const { nodeId, directoryId, clusterId } = this.#options;
+    const { nodeId, clusterId } = this.#options;
+    const { offset, epoch } = this.#open.at(-1)?.end ?? this.#applied;
     const response = await connection.request(fetchCall, {
       clusterId,
       replicaState: { replicaId: nodeId, replicaEpoch: -1 },
@@ -140,12 +189,12 @@ export class FollowedMetadata {
             {
               partition: 0,
               currentLeaderEpoch: this.#leaderEpoch,
-              fetchOffset: this.#endOffset,
-              lastFetchedEpoch: this.#lastEpoch,
+              fetchOffset: this.#isChecked ? offset : Math.max(0, offset - 1),
+              lastFetchedEpoch: epoch,
               logStartOffset: -1,
               partitionMaxBytes: 0,
-              replicaDirectoryId: directoryId,
-              highWatermark: this.#appliedEnd,
+              replicaDirectoryId: this.#directoryId,
+              highWatermark: this.#applied.offset,
             },
           ],
         },
@@ -158,58 +207,102 @@ export class FollowedMetadata {
   async #take(response: FetchResponse, connection: BrokerConnection): Promise<void> {
     const answer = response.responses[0]?.partitions[0];
     if (answer === undefined) throw refused(-1);
-    const { currentLeader, divergingEpoch, snapshotId } = answer;
-    const isNewEpoch = currentLeader.leaderEpoch > this.#leaderEpoch;
-    if (isNewEpoch) this.#leaderEpoch = currentLeader.leaderEpoch;
-    if (answer.errorCode !== 0) {
-      const leader = response.nodeEndpoints.find(({ nodeId }) => nodeId === currentLeader.leaderId);
-      if (leader !== undefined) this.#options.address.found(leader);
-      // With the leader's own epoch the same controller answers at once.
-      if (isNewEpoch && errorByCode(answer.errorCode) === "FENCED_LEADER_EPOCH") return;
-      throw refused(answer.errorCode);
-    }
-    if (divergingEpoch.epoch >= 0) this.#cutOff(divergingEpoch.endOffset);
-    else if (snapshotId.epoch >= 0) await this.#loadSnapshot(snapshotId, connection);
-    else if (answer.records !== null) this.#append(answer.records);
-    this.#commitTo(answer.highWatermark);
+    if (answer.errorCode !== 0) return this.#redirect(answer, response);
+    const { divergingEpoch, snapshotId, records } = answer;
+    if (divergingEpoch.epoch >= 0) return this.#diverged();
+    if (snapshotId.endOffset > this.#applied.offset)
+      await this.#loadSnapshot(snapshotId, connection);
+    else if (records !== null && !this.#append(records)) return this.#diverged();
+    await this.#commitTo(answer.highWatermark);
+    this.#isChecked = true;
+    this.#hasToldOutdated = false;
+    this.#check?.resolve();
+    this.#check = undefined;
+    this.#options.address.answers();
   }
 
-  #append(records: Uint8Array): void {
+  #redirect({ errorCode, currentLeader }: PartitionAnswer, { nodeEndpoints }: FetchResponse): void {
+    const { leaderId, leaderEpoch } = currentLeader;
+    if (leaderEpoch >= 0 && leaderEpoch < this.#applied.epoch && this.#hasOneVoter)
+      throw this.#outdated();
+    const leader = nodeEndpoints.find(({ nodeId }) => nodeId === leaderId);
+    if (leader !== undefined) this.#options.address.found(leader);
+    const isNewEpoch = leaderEpoch > this.#leaderEpoch;
+    if (!isNewEpoch || errorByCode(errorCode) !== "FENCED_LEADER_EPOCH") throw refused(errorCode);
+    // With the leader's own epoch the same controller answers at once.
+    this.#leaderEpoch = leaderEpoch;
+  }
+
+  get #hasOneVoter(): boolean {
+    return this.#quorum.voters?.length === 1;
+  }
+
+  /** False when the records begin with another batch than the last one that was applied. */
+  #append(records: Uint8Array): boolean {
+    // The frame is used again.
+    const bytes = new Uint8Array(records);
     for (let at = 0; ;) {
-      const batch = readMetadataBatch(records, at);
+      const batch = readMetadataBatch(bytes, at);
       // A response may end inside a batch.
-      if (batch === "end" || batch === "truncated") return;
+      if (batch === "end" || batch === "truncated") return true;
       if (typeof batch === "string") throw new CorruptLog(`the controller has sent ${batch}.`);
-      this.#open.push(batch);
-      this.#endOffset = batch.nextOffset;
-      this.#lastEpoch = batch.epoch;
+      const end = { offset: batch.nextOffset, epoch: batch.epoch, timestampMs: batch.timestampMs };
+      if (batch.baseOffset >= this.#applied.offset) {
+        this.#open.push({ batch, end, bytes: bytes.subarray(at, at + batch.bytes) });
+      } else if (!isSameEnd(end, this.#applied)) return false;
       at += batch.bytes;
     }
   }
 
-  #commitTo(highWatermark: number): void {
-    const committed = this.#open.filter(({ nextOffset }) => nextOffset <= highWatermark);
+  async #commitTo(highWatermark: number): Promise<void> {
+    const { copy } = this.#options;
+    const committed = this.#open.filter(({ end }) => end.offset <= highWatermark);
     if (committed.length === 0) return;
     this.#open = this.#open.slice(committed.length);
-    for (const batch of committed) {
+    await copy.append(committed);
+    for (const { batch, end } of committed) {
+      const delta = this.#replayBatch(this.#replay, batch, end);
+      if (delta !== undefined) this.#tell(delta);
+      this.#reached(end);
+    }
+    await copy.snapshotWhenDue(this.image, this.#quorum);
+  }
+
+  #replayBatch(
+    replay: MetadataReplay,
+    batch: MetadataBatch,
+    end: LogEnd,
+  ): MetadataDelta | undefined {
+    try {
       this.#quorum = quorumAfter(this.#quorum, batch, { isInLog: true });
-      if (batch.controlTypes === undefined) {
-        const records = batch.values.map((value) => decodeMetadataRecord(value));
-        const at = { lastOffset: batch.nextOffset - 1, epoch: batch.epoch };
-        const delta = this.#replay.batch(records, at);
-        if (delta !== undefined) this.#tell(delta);
-      }
-      this.#reached(batch.nextOffset);
+      const values = batch.controlTypes === undefined ? batch.values : [];
+      const records = values.map((value) => decodeMetadataRecord(value));
+      return replay.batch(records, { lastOffset: end.offset - 1, epoch: end.epoch });
+    } catch (cause) {
+      const found = `the controller's metadata before offset ${end.offset} cannot be read`;
+      throw new CorruptLog(`${found}: ${String(cause)}`, { cause });
     }
   }
 
-  /** What was not committed is taken back. What was cannot be: then all is read anew. */
-  #cutOff(endOffset: number): void {
-    this.#open = this.#open.filter(({ nextOffset }) => nextOffset <= endOffset);
-    const isCommitted = endOffset < this.#appliedEnd;
-    this.#endOffset = isCommitted ? 0 : (this.#open.at(-1)?.nextOffset ?? this.#appliedEnd);
-    this.#lastEpoch = isCommitted ? -1 : (this.#open.at(-1)?.epoch ?? this.image.epoch);
-    if (isCommitted) this.#replaceBy(new MetadataReplay(emptyImage), 0);
+  /** The controller's log does not have the last fetched batch. */
+  async #diverged(): Promise<void> {
+    if (this.#open.splice(0).length > 0) return;
+    if (this.#hasOneVoter || this.#listeners.size > 0) throw this.#outdated();
+    // The copy that a Java broker has left may end with batches that its quorum never committed.
+    await this.#options.copy.restart("empty");
+    this.#replay = new MetadataReplay(emptyImage);
+    this.#applied = BEGINNING;
+  }
+
+  #outdated(): Error {
+    const { offset, epoch } = this.#applied;
+    const message =
+      `The controller lacks metadata that this broker has applied (offset ${offset - 1}, epoch ` +
+      `${epoch}), and is not followed: its folder is an old one. Make a new one from the brokers' ` +
+      "folders: naru start --role controller --restore-from DIR.";
+    if (!this.#hasToldOutdated) this.#options.logger.error(message);
+    this.#hasToldOutdated = true;
+    return new Error(message);
   }
 
   async #loadSnapshot(id: SnapshotId, connection: BrokerConnection): Promise<void> {
@@ -237,43 +330,40 @@ export class FollowedMetadata {
       size = part.size;
       if (part.unalignedRecords.length === 0) break;
     }
-    const batches = readSnapshot(Buffer.concat(parts));
+    const bytes = Buffer.concat(parts);
+    const batches = readSnapshot(bytes);
     if (typeof batches === "string") throw new CorruptLog(`the controller's snapshot: ${batches}.`);
     const replay = new MetadataReplay(emptyImage);
-    for (const batch of batches) {
-      this.#quorum = quorumAfter(this.#quorum, batch, { isInLog: true });
-      if (batch.controlTypes !== undefined) continue;
-      const records = batch.values.map((value) => decodeMetadataRecord(value));
-      replay.batch(records, { lastOffset: id.endOffset - 1, epoch: id.epoch });
-    }
-    this.#endOffset = id.endOffset;
-    this.#lastEpoch = id.epoch;
-    this.#open = [];
-    this.#replaceBy(replay, id.endOffset);
-  }
-
-  #replaceBy(replay: MetadataReplay, appliedEnd: number): void {
+    const end = { offset: id.endOffset, epoch: id.epoch, timestampMs: 0 };
+    for (const batch of batches) this.#replayBatch(replay, batch, end);
+    await this.#options.copy.restart({ id, bytes });
     const delta = deltaBetween(this.image, replay.image);
     this.#replay = replay;
-    this.#appliedEnd = 0;
-    if (appliedEnd > 0) this.#tell(delta);
-    this.#reached(appliedEnd);
+    this.#open = [];
+    this.#tell(delta);
+    this.#reached(end);
   }
 
   #tell(delta: MetadataDelta): void {
     for (const listener of this.#listeners) listener(delta);
   }
 
-  #reached(endOffset: number): void {
-    this.#appliedEnd = endOffset;
-    const due = this.#waiting.filter((each) => each.endOffset <= endOffset);
+  #reached(end: LogEnd): void {
+    this.#applied = end;
+    const due = this.#waiting.filter((each) => each.endOffset <= end.offset);
     if (due.length === 0) return;
-    this.#waiting = this.#waiting.filter((each) => each.endOffset > endOffset);
+    this.#waiting = this.#waiting.filter((each) => each.endOffset > end.offset);
     for (const { resolve } of due) resolve();
   }
 }
 
-/** What no retry mends. */
+/** The end of a snapshot has no timestamp. */
+function isSameEnd(found: LogEnd, { offset, epoch, timestampMs }: LogEnd): boolean {
+  const isSameTime = timestampMs === 0 || found.timestampMs === timestampMs;
+  return found.offset === offset && found.epoch === epoch && isSameTime;
+}
+
+/** Metadata that cannot be read, however often it is fetched. */
 class CorruptLog extends Error {
   override readonly name = "CorruptLog";
 }

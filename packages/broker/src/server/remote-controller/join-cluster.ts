@@ -1,19 +1,22 @@
-import { apiCall, type BrokerAddress, type BrokerConnection } from "@naru/connection";
-import { apis } from "@naru/protocol";
+import { apiCall, type BrokerAddress } from "@naru/connection";
+import { apis, TimeoutError } from "@naru/protocol";
 import {
   decodeDescribeClusterResponse,
   encodeDescribeClusterRequest,
 } from "@naru/protocol/messages/describe-cluster";
-import type { Logger, Runtime } from "@naru/runtime";
+import { messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
 import { controllerCalls } from "../../controller/controller-calls.ts";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import { DataFolder } from "../data-folder/data-folder.ts";
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import type { MetaProperties } from "../data-folder/meta-properties.ts";
 import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
-import type { OpenedData } from "../opened-data.ts";
+import { metadataLogConfigOf } from "../metadata-log/metadata-snapshots.ts";
+import { dataPathOf, type OpenedData } from "../opened-data.ts";
+import { checkFeatures, checkNodeId } from "./check-cluster.ts";
 import { ControllerAddress } from "./controller-address.ts";
 import { FollowedMetadata } from "./followed-metadata.ts";
+import { MetadataCopy } from "./metadata-copy.ts";
 import { RemoteController } from "./remote-controller.ts";
 
 const describeClusterCall = apiCall(
@@ -26,7 +29,7 @@ const CONTROLLERS = 2;
 /**
  * Opens the folder of a broker whose controllers are elsewhere, and reads the cluster's metadata. A
  * new folder gets the cluster id from the controllers. They are waited for, since after a power cut
- * all start together.
+ * all start together. A folder that cannot join is refused before anything is written to it.
  */
 export async function joinCluster(options: {
   readonly runtime: Runtime;
@@ -37,8 +40,7 @@ export async function joinCluster(options: {
   const { runtime, logger, settings } = options;
   const { config } = settings;
   const { nodeId, controllerQuorumBootstrapServers: servers } = config;
-  const path = config.logDirs[0]!.replace(/(?<=.)\/+$/, "");
-  if (runtime.disk.stat(`${path}/${METADATA_FOLDER}`) !== undefined) throw ownController(path);
+  const path = dataPathOf(config);
   const address = new ControllerAddress({
     runtime,
     logger,
@@ -46,65 +48,92 @@ export async function joinCluster(options: {
     bootstrap: servers.map(addressOf),
     timeoutMs: config.controllerSocketTimeoutMs,
   });
-  const deadlineMs = runtime.clock.monotonicMs() + config.initialBrokerRegistrationTimeoutMs;
-  const found = await untilFound(address, { clock: runtime.clock, deadlineMs });
-  const { clusterId, endOffset } = found;
-  const folder = await DataFolder.open({
-    runtime,
-    logger,
-    path,
-    nodeId,
-    clusterId,
-    voterEndpoint: null,
+  const patiently = patience(address, runtime, config.initialBrokerRegistrationTimeoutMs);
+  const { clusterId, endOffset } = await patiently(() => describeCluster(address));
+  const node = { runtime, logger, nodeId, clusterId };
+  const copy = new MetadataCopy({
+    ...node,
+    folder: `${path}/${METADATA_FOLDER}`,
+    config: metadataLogConfigOf(config),
   });
-  const { directoryId } = folder;
-  const metadata = new FollowedMetadata({
-    address,
-    nodeId,
-    directoryId,
-    clusterId,
-    onFailure: (error) => options.onFailure(error),
-  });
-  // Logs that the metadata does not have are set aside: it must be whole before anyone looks.
-  await metadata.applied(endOffset);
+  const failed = new AbortController();
+  const onFailure = (error: unknown): void => {
+    failed.abort(error);
+    options.onFailure(error);
+  };
+  const metadata = new FollowedMetadata({ ...node, address, copy, onFailure });
+  const approve = async (meta: MetaProperties | undefined): Promise<void> => {
+    await metadata.start();
+    await patiently(() => metadata.checked(), failed.signal);
+    await metadata.applied(endOffset);
+    failed.signal.throwIfAborted();
+    checkFeatures(metadata.image);
+    await checkNodeId(metadata.image, {
+      network: runtime.network,
+      nodeId,
+      directoryId: meta?.directoryId,
+    });
+  };
+  let folder: DataFolder | undefined;
+  try {
+    folder = await DataFolder.open({ ...node, path, voterEndpoint: null, approve });
+    await metadata.keepIn(folder);
+  } catch (error) {
+    await metadata.close();
+    folder?.release();
+    throw error;
+  }
   const controller = new RemoteController(address, metadata);
-  return {
-    folder,
-    controller,
-    kraftVersion: () => metadata.kraftVersion,
-    close: async () => {
-      metadata.close();
-      await controller.close();
-    },
-    abandon: () => metadata.close(),
+  const close = (): Promise<void> => {
+    controller.close();
+    return metadata.close();
+  };
+  return { folder, controller, kraftVersion: () => metadata.kraftVersion, close, abandon: close };
+}
+
+/** Returns a function that repeats attempts at the controller until `timeoutMs` from now. */
+function patience(
+  address: ControllerAddress,
+  { clock }: Runtime,
+  timeoutMs: number,
+): <Result>(attempt: () => Promise<Result>, signal?: AbortSignal) => Promise<Result> {
+  const deadlineMs = clock.monotonicMs() + timeoutMs;
+  return async (attempt, signal) => {
+    for (;;) {
+      try {
+        return await attempt();
+      } catch (cause) {
+        signal?.throwIfAborted();
+        if (clock.monotonicMs() >= deadlineMs) {
+          throw new TimeoutError(
+            `No controller could be joined within ${timeoutMs} ms ` +
+              `(initial.broker.registration.timeout.ms). ${messageOf(cause)}`,
+            { cause },
+          );
+        }
+        await address.away(cause);
+      }
+    }
   };
 }
 
 /** Which cluster the controllers are of, and how far its metadata goes. */
-async function untilFound(
+async function describeCluster(
   address: ControllerAddress,
-  { clock, deadlineMs }: { readonly clock: Runtime["clock"]; readonly deadlineMs: number },
 ): Promise<{ readonly clusterId: string; readonly endOffset: number }> {
-  for (;;) {
-    let connection: BrokerConnection | undefined;
-    try {
-      connection = await address.connect();
-      const cluster = await connection.request(describeClusterCall, {
-        includeClusterAuthorizedOperations: false,
-        endpointType: CONTROLLERS,
-      });
-      const partitions = [{ partitionIndex: 0 }];
-      const quorum = await connection.request(controllerCalls.describeQuorum, {
-        topics: [{ topicName: CLUSTER_METADATA_TOPIC, partitions }],
-      });
-      const endOffset = quorum.topics[0]?.partitions[0]?.highWatermark ?? 0;
-      return { clusterId: cluster.clusterId, endOffset };
-    } catch (error) {
-      if (clock.monotonicMs() >= deadlineMs) throw error;
-      await address.away(error);
-    } finally {
-      connection?.close();
-    }
+  const connection = await address.connect();
+  try {
+    const { clusterId } = await connection.request(describeClusterCall, {
+      includeClusterAuthorizedOperations: false,
+      endpointType: CONTROLLERS,
+    });
+    const partitions = [{ partitionIndex: 0 }];
+    const quorum = await connection.request(controllerCalls.describeQuorum, {
+      topics: [{ topicName: CLUSTER_METADATA_TOPIC, partitions }],
+    });
+    return { clusterId, endOffset: quorum.topics[0]?.partitions[0]?.highWatermark ?? 0 };
+  } finally {
+    connection.close();
   }
 }
 
@@ -112,12 +141,4 @@ function addressOf(server: string): BrokerAddress {
   const colon = server.lastIndexOf(":");
   const host = server.slice(0, colon).replace(/^\[(.*)\]$/, "$1");
   return { host, port: Number(server.slice(colon + 1)) };
-}
-
-function ownController(path: string): DataFolderError {
-  return new DataFolderError(
-    "WRONG_OWNER",
-    `${path}: found ${METADATA_FOLDER}, so this folder has a controller of its own, expected a ` +
-      "broker's folder, whose controllers are elsewhere. Start it without --controllers, or choose another.",
-  );
 }

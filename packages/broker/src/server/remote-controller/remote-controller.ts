@@ -20,6 +20,7 @@ import type { ControllerChannel, RequestOrigin } from "../../controller/controll
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import type { MetadataDelta } from "../../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
+import { KeptConnection } from "../kept-connection.ts";
 import type { ControllerAddress } from "./controller-address.ts";
 import type { FollowedMetadata } from "./followed-metadata.ts";
 
@@ -33,13 +34,16 @@ const CLIENT_HOST = Uint8Array.of(127, 0, 0, 1);
  * Envelope, and is answered when this broker's metadata has the change.
  */
 export class RemoteController implements ControllerChannel {
-  readonly #address: ControllerAddress;
   readonly #metadata: FollowedMetadata;
-  #connection: Promise<BrokerConnection> | undefined;
+  readonly #connection: KeptConnection;
 
   constructor(address: ControllerAddress, metadata: FollowedMetadata) {
-    this.#address = address;
     this.#metadata = metadata;
+    this.#connection = new KeptConnection(async (signal) => {
+      // A controller that is not followed must not decide anything for this broker either.
+      await metadata.checked();
+      return address.connect(signal);
+    });
   }
 
   get image(): MetadataImage {
@@ -55,16 +59,15 @@ export class RemoteController implements ControllerChannel {
     draft: RequestDraft,
     origin?: RequestOrigin,
   ): Promise<Response> {
-    const connection = await this.#connected();
+    const connection = await this.#connection.get();
     if (origin === undefined) return connection.request(call, draft);
     const response = await forward(connection, call, draft, origin);
     if (controllerApiOf(call).isPublished) await this.#untilApplied(connection);
     return response;
   }
 
-  async close(): Promise<void> {
-    const connection = await this.#connection?.catch(() => undefined);
-    connection?.close();
+  close(): void {
+    this.#connection.close();
   }
 
   /** The answer names no offset: what was committed by now includes what it speaks of. */
@@ -74,13 +77,6 @@ export class RemoteController implements ControllerChannel {
       topics: [{ topicName: CLUSTER_METADATA_TOPIC, partitions }],
     });
     await this.#metadata.applied(topics[0]?.partitions[0]?.highWatermark ?? 0);
-  }
-
-  async #connected(): Promise<BrokerConnection> {
-    const open = await this.#connection?.catch(() => undefined);
-    if (open?.isOpen === true) return open;
-    this.#connection = this.#address.connect();
-    return this.#connection;
   }
 }
 

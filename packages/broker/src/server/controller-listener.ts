@@ -1,0 +1,69 @@
+import type { Logger, Runtime } from "@naru/runtime";
+import { controllerTable } from "../apis/controller/controller-table.ts";
+import { requestTable } from "../apis/table.ts";
+import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
+import type { EmbeddedController } from "../controller/embedded-controller.ts";
+import { SocketServer } from "../network/socket-server.ts";
+import type { VoterEndpoint } from "./data-folder/format-folder.ts";
+import { EndedBrokers } from "./ended-brokers.ts";
+import type { MetadataLog } from "./metadata-log/metadata-log.ts";
+import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
+
+export interface ControllerListenerOptions {
+  readonly runtime: Runtime;
+  readonly logger: Logger;
+  readonly settings: ParsedBrokerConfig;
+  readonly clusterId: string;
+  readonly controller: EmbeddedController;
+  readonly metadataLog: MetadataLog;
+  /** As configured: port 0 stands for the one that the system gives. */
+  readonly voterEndpoint: VoterEndpoint;
+  onFailure(error: unknown): void;
+}
+
+/** The open listeners of a controller, alone or inside a broker. */
+export interface ControllerListener {
+  /** Where brokers reach it. */
+  readonly endpoint: VoterEndpoint;
+  close(): Promise<void>;
+}
+
+/** Opens the listeners of `controller.listener.names`, for controller requests only. */
+export async function openControllerListener(
+  options: ControllerListenerOptions,
+): Promise<ControllerListener> {
+  const { runtime, logger, settings, clusterId, controller, metadataLog } = options;
+  const { config, listeners } = settings;
+  const endpoint = { ...options.voterEndpoint };
+  const ends = config.naruFenceOnLostConnection ? new EndedBrokers(options) : undefined;
+  ends?.begin();
+  const table = controllerTable({
+    heardOf: (brokerId, connectionId) => ends?.heardOf(brokerId, connectionId),
+    nodeId: config.nodeId,
+    clusterId,
+    clock: runtime.clock,
+    logger,
+    controller,
+    metadataLog,
+    endpoint,
+    image: () => controller.image,
+    kraftVersion: () => metadataLog.quorum.kraftVersion,
+  });
+  const server = await SocketServer.listen({
+    runtime,
+    logger,
+    listeners: listeners.controllerListeners.map(listenerAddressOf),
+    table: requestTable(table),
+    limits: networkLimitsOf(config),
+    onEnded: (connectionId) => ends?.connectionEnded(connectionId),
+    onBug: (error) => options.onFailure(error),
+  });
+  endpoint.port ||= server.endpoints[0]!.port;
+  return {
+    endpoint,
+    close: () => {
+      ends?.close();
+      return server.close(0);
+    },
+  };
+}

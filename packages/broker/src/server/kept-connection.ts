@@ -1,0 +1,36 @@
+import type { BrokerConnection } from "@naru/connection";
+
+/** One connection for many callers. It is opened when needed, and again after it has ended. */
+export class KeptConnection {
+  readonly #connect: (signal: AbortSignal) => Promise<BrokerConnection>;
+  readonly #stop = new AbortController();
+  #connection: BrokerConnection | undefined;
+  #opening: Promise<BrokerConnection> | undefined;
+
+  constructor(connect: (signal: AbortSignal) => Promise<BrokerConnection>) {
+    this.#connect = connect;
+  }
+
+  /** Callers that come during an attempt share its outcome. */
+  async get(): Promise<BrokerConnection> {
+    this.#stop.signal.throwIfAborted();
+    if (this.#connection?.isOpen === true) return this.#connection;
+    this.#opening ??= this.#open().finally(() => {
+      this.#opening = undefined;
+    });
+    return this.#opening;
+  }
+
+  /** Fails the requests that are under way, and all later ones. */
+  close(): void {
+    this.#stop.abort();
+    this.#connection?.close();
+  }
+
+  async #open(): Promise<BrokerConnection> {
+    const { signal } = this.#stop;
+    this.#connection = await this.#connect(signal);
+    if (signal.aborted) this.#connection.close();
+    return this.#connection;
+  }
+}

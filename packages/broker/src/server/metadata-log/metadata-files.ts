@@ -1,0 +1,122 @@
+import { BATCH_HEADER_BYTES, RecordBatch } from "@naru/protocol";
+import { isDiskError, type DiskFile } from "@naru/runtime";
+import { formatCheckpoint, replaceFile } from "../../log/checkpoint-file.ts";
+import type { MetadataImage } from "../../metadata/metadata-image.ts";
+import { newSegment, type LogEnd } from "./metadata-segments.ts";
+import { MetadataSnapshots, type SnapshotsOptions } from "./metadata-snapshots.ts";
+import type { Quorum } from "./snapshot-file.ts";
+import type { StoredMetadata } from "./stored-metadata.ts";
+
+/** "disk-full": nothing was written, and it may be tried again. */
+export type AppendOutcome = "committed" | "disk-full";
+
+/** Writes the files of `__cluster_metadata-0`, for a controller's log and for a broker's copy. */
+export class MetadataFiles {
+  readonly snapshots: MetadataSnapshots;
+  /** Where each epoch begins, oldest first. */
+  readonly epochs: { readonly epoch: number; readonly startOffset: number }[];
+  readonly #options: SnapshotsOptions;
+  #end: LogEnd;
+  #active: DiskFile | undefined;
+  #isWriting = false;
+  #isRolled = false;
+
+  constructor(options: SnapshotsOptions, stored: StoredMetadata) {
+    this.#options = options;
+    this.snapshots = new MetadataSnapshots(options, stored);
+    this.epochs = [...stored.epochs];
+    this.#end = stored.end;
+  }
+
+  /** The end of the synced batches. */
+  get end(): LogEnd {
+    return this.#end;
+  }
+
+  /** Notes in `leader-epoch-checkpoint` that the next batch begins an epoch. */
+  async beginEpoch(epoch: number): Promise<void> {
+    const { runtime, folder } = this.#options;
+    const entry = { epoch, startOffset: this.#end.offset };
+    const text = formatCheckpoint(
+      [...this.epochs, entry].map((each) => [each.epoch, each.startOffset]),
+    );
+    await replaceFile(runtime.disk, `${folder}/leader-epoch-checkpoint`, Buffer.from(text));
+    this.epochs.push(entry);
+  }
+
+  /** Appends whole batches that reach to `end`, and syncs them. One call at a time. */
+  async append(bytes: Uint8Array, end: LogEnd): Promise<AppendOutcome> {
+    this.#isWriting = true;
+    try {
+      const file = await this.#activeFor(bytes.length, end.timestampMs);
+      if (!appendWhole(file, bytes)) return "disk-full";
+      await file.sync();
+      this.snapshots.wrote(bytes.length);
+      this.#end = end;
+      return "committed";
+    } finally {
+      this.#isWriting = false;
+    }
+  }
+
+  /** Writes a snapshot of a committed image when one is due; old segments and snapshots then go. */
+  async snapshotWhenDue(image: MetadataImage, quorum: Quorum): Promise<void> {
+    if (!this.snapshots.isDue(image)) return;
+    const rolls = await this.snapshots.write(image, quorum, this.#end);
+    // The log does not roll while a batch is being written, but after the next snapshot.
+    if (rolls && !this.#isWriting) this.#roll();
+  }
+
+  close(): void {
+    this.#active?.close();
+    this.#active = undefined;
+  }
+
+  /** The newest segment, or a new one when it is full or old, or the log has been rolled. */
+  async #activeFor(bytes: number, nowMs: number): Promise<DiskFile> {
+    const { runtime, config, folder } = this.#options;
+    const open = this.#active;
+    if (open !== undefined) {
+      const isOld = nowMs - (firstTimestampMs(open) ?? nowMs) > config.segmentMs;
+      if (!isOld && open.bytes + bytes <= config.segmentBytes) return open;
+      this.#roll();
+    }
+    const { segments } = this.snapshots;
+    let segment = segments.at(-1);
+    const goesOn = !this.#isRolled || segment?.baseOffset === this.#end.offset;
+    if (segment === undefined || !goesOn) {
+      segment = newSegment(folder, this.#end.offset);
+      segments.push(segment);
+    }
+    this.#active = runtime.disk.open(segment.path, { mode: "any" });
+    this.#isRolled = false;
+    await runtime.disk.syncFolder(folder);
+    return this.#active;
+  }
+
+  /** The next batch begins a segment. */
+  #roll(): void {
+    this.close();
+    this.#isRolled = true;
+  }
+}
+
+/** When the first batch of a segment was made: the age of a segment counts from it. */
+function firstTimestampMs(file: DiskFile): number | undefined {
+  const header = new Uint8Array(BATCH_HEADER_BYTES);
+  if (file.readAt(header, 0) < header.length) return undefined;
+  return RecordBatch.at(header).baseTimestamp;
+}
+
+/** False when the disk is full; the file is then as it was. */
+function appendWhole(file: DiskFile, bytes: Uint8Array): boolean {
+  const before = file.bytes;
+  try {
+    file.append([bytes]);
+    return true;
+  } catch (error) {
+    if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
+    file.truncate(before);
+    return false;
+  }
+}

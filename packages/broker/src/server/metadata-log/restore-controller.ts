@@ -1,0 +1,114 @@
+import type { Disk, Logger } from "@naru/runtime";
+import { replaceFile } from "../../log/checkpoint-file.ts";
+import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import {
+  formatMetaProperties,
+  META_PROPERTIES,
+  parseMetaProperties,
+  type MetaProperties,
+} from "../data-folder/meta-properties.ts";
+import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { readStoredMetadata, type StoredMetadata } from "./stored-metadata.ts";
+
+/** The largest segment that `metadata.log.segment.bytes`, an int, allows. */
+const FILE_BYTES_MAX = 0x7fff_ffff;
+const COPIED_FILES = /\.log$|\.checkpoint$|^partition\.metadata$/;
+
+export interface RestoreOptions {
+  readonly disk: Disk;
+  readonly logger: Logger;
+  /** The controller's new data folder. */
+  readonly path: string;
+  /** Data folders of brokers, which may be running. They are only read. */
+  readonly from: readonly string[];
+}
+
+interface Candidate extends StoredMetadata {
+  readonly source: string;
+  readonly folder: string;
+  readonly meta: MetaProperties;
+}
+
+/**
+ * Makes the folder of a lost controller again, from the brokers' copy of the metadata log that
+ * reaches furthest. It gets the node id and the directory id that the log names for its voter.
+ */
+export async function restoreController(options: RestoreOptions): Promise<void> {
+  const { disk, logger, path, from } = options;
+  if (disk.stat(path) !== undefined && disk.list(path).some(({ name }) => name !== "lost+found")) {
+    const advice = "Choose a new one, or leave out --restore-from if it is restored already.";
+    throw new DataFolderError(
+      "WRONG_OWNER",
+      `${path}: found files, expected an empty folder. ${advice}`,
+    );
+  }
+  const scratch = `${path}/restoring`;
+  disk.makeFolder(scratch);
+  let meta: MetaProperties;
+  try {
+    const candidates: Candidate[] = [];
+    for (const source of from) {
+      candidates.push(
+        await candidateOf(options, { source, folder: `${scratch}/${candidates.length}` }),
+      );
+    }
+    const best = candidates.reduce((one, other) =>
+      other.end.offset > one.end.offset ? other : one,
+    );
+    meta = identityOf(best, candidates);
+    disk.rename(best.folder, `${path}/${METADATA_FOLDER}`);
+    logger.warn(describe(best, candidates));
+  } finally {
+    await disk.removeFolder(scratch);
+  }
+  await disk.syncFolder(path);
+  await replaceFile(disk, `${path}/${META_PROPERTIES}`, Buffer.from(formatMetaProperties(meta)));
+  await disk.syncFolder(path.slice(0, path.lastIndexOf("/")) || "/");
+}
+
+/** The files are copied first, because reading them cuts off a torn tail. */
+async function candidateOf(
+  { disk, logger }: RestoreOptions,
+  { source, folder }: Pick<Candidate, "source" | "folder">,
+): Promise<Candidate> {
+  const [metaPath, copy] = [`${source}/${META_PROPERTIES}`, `${source}/${METADATA_FOLDER}`];
+  if (disk.stat(metaPath) === undefined || disk.stat(copy) === undefined) {
+    throw new DataFolderError(
+      "NOT_A_DATA_FOLDER",
+      `${source}: expected a broker's folder, with ${META_PROPERTIES} and ${METADATA_FOLDER}.`,
+    );
+  }
+  const meta = parseMetaProperties(
+    new TextDecoder().decode(disk.readWhole(metaPath, FILE_BYTES_MAX)),
+    metaPath,
+  );
+  disk.makeFolder(folder);
+  for (const { name } of disk.list(copy).filter((entry) => COPIED_FILES.test(entry.name))) {
+    await replaceFile(disk, `${folder}/${name}`, disk.readWhole(`${copy}/${name}`, FILE_BYTES_MAX));
+  }
+  return { ...(await readStoredMetadata(disk, folder, logger)), source, folder, meta };
+}
+
+function identityOf(best: Candidate, candidates: readonly Candidate[]): MetaProperties {
+  const { clusterId } = best.meta;
+  const foreign = candidates.find(({ meta }) => meta.clusterId !== clusterId);
+  if (foreign !== undefined) {
+    const found = `${foreign.source} and ${best.source} belong to different clusters`;
+    throw new DataFolderError("WRONG_OWNER", `${found}. Name the folders of one.`);
+  }
+  const [voter, ...more] = best.quorum.voters ?? [];
+  if (voter === undefined || more.length > 0) {
+    const found = `${best.source}: found a quorum of Apache Kafka's controllers, expected one voter`;
+    throw new DataFolderError("WRONG_OWNER", `${found}. There a new controller joins the others.`);
+  }
+  return { clusterId, nodeId: voter.voterId, directoryId: voter.voterDirectoryId };
+}
+
+function describe({ source, end, image }: Candidate, candidates: readonly Candidate[]): string {
+  const done = `The controller is restored from ${source}, up to offset ${end.offset - 1}.`;
+  const unseen = [...image.brokers.keys()].filter((id) =>
+    candidates.every(({ meta }) => meta.nodeId !== id),
+  );
+  if (unseen.length === 0) return done;
+  return `${done} Not compared: broker ${unseen.join(", ")}. One that has more will not follow it.`;
+}

@@ -1,0 +1,166 @@
+/**
+ * A broker's copy of `__cluster_metadata-0`, in the controller's own format. A start reads only
+ * what is new since, and a lost controller is made again from the copy that reaches furthest.
+ *
+ * Only committed batches are added, so it is never truncated. They wait in memory until the data
+ * folder is open, and while the disk is full: the broker must still learn that a topic was deleted.
+ */
+import { ONE_UUID } from "@naru/protocol";
+import { DiskError, groupBy, isDiskError, isErrorNamed, messageOf } from "@naru/runtime";
+import { replaceFile } from "../../log/checkpoint-file.ts";
+import { claimFolder } from "../../log/partition-metadata.ts";
+import type { MetadataImage } from "../../metadata/metadata-image.ts";
+import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import { MetadataFiles } from "../metadata-log/metadata-files.ts";
+import type { LogEnd } from "../metadata-log/metadata-segments.ts";
+import type { SnapshotsOptions } from "../metadata-log/metadata-snapshots.ts";
+import { readQuorumState } from "../metadata-log/quorum-state.ts";
+import { snapshotName, type Quorum, type SnapshotId } from "../metadata-log/snapshot-file.ts";
+import {
+  noStoredMetadata,
+  readStoredMetadata,
+  type StoredMetadata,
+} from "../metadata-log/stored-metadata.ts";
+
+/** Beyond this many bytes in memory, a full disk stops the broker. */
+const WAITING_BYTES_MAX = 134_217_728;
+
+export interface MetadataCopyOptions extends SnapshotsOptions {
+  readonly nodeId: number;
+}
+
+/** A batch as the controller has sent it. */
+export interface CopiedBatch {
+  readonly bytes: Uint8Array;
+  readonly end: LogEnd;
+}
+
+interface CopiedSnapshot {
+  readonly id: SnapshotId;
+  readonly bytes: Uint8Array;
+}
+
+export class MetadataCopy {
+  readonly #options: MetadataCopyOptions;
+  #files: MetadataFiles;
+  /** Replaces the files before the next batch is written. */
+  #restart: CopiedSnapshot | "empty" | undefined;
+  #waiting: CopiedBatch[] = [];
+  #writing: Promise<void> = Promise.resolve();
+  #isOpen = false;
+
+  constructor(options: MetadataCopyOptions) {
+    this.#options = options;
+    this.#files = new MetadataFiles(options, noStoredMetadata());
+  }
+
+  /** Reads the files. A controller's own log is refused; a damaged copy is begun again. */
+  async read(): Promise<StoredMetadata> {
+    const { runtime, logger, folder, nodeId } = this.#options;
+    if (runtime.disk.stat(folder) === undefined) return noStoredMetadata();
+    const state = readQuorumState(runtime.disk, folder);
+    if (state?.leaderId === nodeId) throw ownController(folder);
+    const stored = await readStoredMetadata(runtime.disk, folder, logger).catch((error: unknown) =>
+      this.#afterDamage(error),
+    );
+    const voterIds = stored.quorum.voters?.map(({ voterId }) => voterId) ?? state?.voterIds ?? [];
+    if (state !== undefined && voterIds.includes(nodeId)) throw ownController(folder);
+    this.#files = new MetadataFiles(this.#options, stored);
+    // The snapshot at offset 0 of a formatted folder is no part of the controller's log.
+    return stored.end.offset === 0 ? noStoredMetadata() : stored;
+  }
+
+  /** Writes from now on, beginning with what has waited. */
+  open(): Promise<void> {
+    this.#isOpen = true;
+    return this.append([]);
+  }
+
+  /** Resolves when the batches are synced, or must wait. */
+  append(batches: readonly CopiedBatch[]): Promise<void> {
+    return this.#inTurn(async () => {
+      this.#waiting = this.#waiting.concat(batches);
+      if (this.#isOpen) await this.#write();
+    });
+  }
+
+  /** Begins the copy again, with a snapshot of the controller's or at offset 0. */
+  restart(from: CopiedSnapshot | "empty"): Promise<void> {
+    return this.#inTurn(async () => {
+      this.#restart = from;
+      this.#waiting = [];
+      if (this.#isOpen) await this.#write();
+    });
+  }
+
+  snapshotWhenDue(image: MetadataImage, quorum: Quorum): Promise<void> {
+    return this.#inTurn(async () => {
+      const isWritten = this.#restart === undefined && this.#waiting.length === 0;
+      if (this.#isOpen && isWritten) await this.#files.snapshotWhenDue(image, quorum);
+    });
+  }
+
+  /** Resolves when nothing is written any more. */
+  async close(): Promise<void> {
+    this.#isOpen = false;
+    // A failure has gone to the caller that wrote.
+    await this.#writing.catch(() => {});
+    this.#files.close();
+  }
+
+  #afterDamage(error: unknown): StoredMetadata {
+    const isDamage =
+      isErrorNamed(error, "DataFolderError") && (error as DataFolderError).code === "DAMAGED";
+    if (!isDamage) throw error;
+    const { logger, folder } = this.#options;
+    logger.warn(`${folder} is damaged. It is copied from the controller again.`);
+    logger.info(messageOf(error));
+    this.#restart = "empty";
+    return noStoredMetadata();
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    this.#writing = this.#writing.then(work).catch((error: unknown) => {
+      const waitingBytes = this.#waiting.reduce((sum, { bytes }) => sum + bytes.length, 0);
+      const isFull = isDiskError(error) && error.code === "ENOSPC";
+      if (!isFull || waitingBytes > WAITING_BYTES_MAX) throw error;
+    });
+    return this.#writing;
+  }
+
+  async #write(): Promise<void> {
+    const { folder } = this.#options;
+    if (this.#restart !== undefined || this.#files.end.offset === 0) {
+      await this.#beginFolder(this.#restart ?? "empty");
+    }
+    for (const [epoch, batches] of groupBy(this.#waiting, ({ end }) => end.epoch)) {
+      if (epoch !== this.#files.epochs.at(-1)?.epoch) await this.#files.beginEpoch(epoch);
+      const bytes = Buffer.concat(batches.map((batch) => batch.bytes));
+      if ((await this.#files.append(bytes, batches.at(-1)!.end)) === "disk-full") {
+        throw new DiskError(`${folder}: the disk is full.`, { code: "ENOSPC", path: folder });
+      }
+      this.#waiting.splice(0, batches.length);
+    }
+  }
+
+  async #beginFolder(from: CopiedSnapshot | "empty"): Promise<void> {
+    const { runtime, logger, folder } = this.#options;
+    const { disk } = runtime;
+    this.#files.close();
+    if (disk.stat(folder) !== undefined) await disk.removeFolder(folder);
+    disk.makeFolder(folder);
+    await disk.syncFolder(folder.slice(0, folder.lastIndexOf("/")));
+    await claimFolder(disk, folder, ONE_UUID);
+    if (from !== "empty") await replaceFile(disk, `${folder}/${snapshotName(from.id)}`, from.bytes);
+    this.#files = new MetadataFiles(this.#options, await readStoredMetadata(disk, folder, logger));
+    this.#restart = undefined;
+  }
+}
+
+function ownController(folder: string): DataFolderError {
+  return new DataFolderError(
+    "WRONG_OWNER",
+    `${folder}: found the log of a controller, expected a broker's copy. ` +
+      "Start this folder without --controllers, or choose another.",
+  );
+}
