@@ -1,13 +1,12 @@
 import type { Broker, Controller } from "@naru/broker";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
-import type { Machine, World } from "./machine.ts";
+import type { Machine } from "./machine.ts";
 
 type Program = Broker | Controller;
 
 export interface ClusterNodeOptions {
   readonly id: number;
   readonly port: number;
-  readonly world: World;
   readonly machine: Machine;
   readonly start: (machine: Machine) => Promise<Program>;
   /** Lets time pass in a virtual cluster. */
@@ -23,6 +22,8 @@ export class ClusterNode {
   #machine: Machine;
   #program: Program | undefined;
   #endFaults: (() => void)[] = [];
+  #isPaused = false;
+  #hasFailingDisk = false;
   /** Why it ended, when no fault of the test was the reason. */
   failure: unknown;
 
@@ -35,6 +36,10 @@ export class ClusterNode {
 
   get isRunning(): boolean {
     return this.#program !== undefined;
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
   }
 
   /** Starts it again, on the port and with the disk that it had. */
@@ -51,7 +56,7 @@ export class ClusterNode {
     program.closed.catch((error: unknown) => {
       if (this.#program !== program) return;
       this.#program = undefined;
-      this.failure = error;
+      if (this.#endFaults.length === 0) this.failure = error;
       this.#note(`ended: ${String(error)}`);
     });
   }
@@ -65,7 +70,10 @@ export class ClusterNode {
     const program = this.#program;
     this.#program = undefined;
     this.#note("stopped");
-    await program?.close();
+    this.resume();
+    await program?.close().catch((error: unknown) => {
+      if (this.#endFaults.length === 0) this.failure = error;
+    });
   }
 
   /** As `kill -9`: nobody is told, and the disk keeps what was written. */
@@ -81,12 +89,15 @@ export class ClusterNode {
   /** Holds it as SIGSTOP does: it looks alive and does nothing. */
   pause(): void {
     this.#note("paused");
-    this.#options.world.pause(this.#machine.name);
+    this.#isPaused = true;
+    this.#machine.pause();
   }
 
   resume(): void {
+    if (!this.#isPaused) return;
     this.#note("resumed");
-    this.#options.world.resume(this.#machine.name);
+    this.#isPaused = false;
+    this.#machine.resume();
   }
 
   /** Faults of its disk, until `heal`. */
@@ -97,11 +108,17 @@ export class ClusterNode {
         this.#fault("its disk is full", (disk) =>
           disk.failAt(({ kind }) => kind === "append" || kind === "writeAt", "ENOSPC"),
         ),
-      fail: () => this.#fault("its disk fails", (disk) => disk.failAt(() => true, "EIO")),
+      fail: () => {
+        this.#fault("its disk fails", (disk) => disk.failAt(() => true, "EIO"));
+        this.#hasFailingDisk = true;
+      },
     };
   }
 
+  /** Ends its faults. A program on a failed disk is killed, since it may be about to stop. */
   heal(): void {
+    if (this.#hasFailingDisk) this.#ended("got a working disk", this.#machine.kill());
+    this.resume();
     for (const end of this.#endFaults.splice(0)) end();
   }
 
@@ -119,6 +136,8 @@ export class ClusterNode {
     this.#program = undefined;
     this.#machine = machine;
     this.#endFaults = [];
+    this.#isPaused = false;
+    this.#hasFailingDisk = false;
   }
 
   #note(event: string): void {

@@ -1,12 +1,16 @@
-import { Kafka, type Admin, type NewTopic } from "@naru/client";
-import { silentLogger, toError, type Runtime } from "@naru/runtime";
+import type { NewTopic } from "@naru/client";
+import { toError, type Runtime } from "@naru/runtime";
 import { clientOn, type ClientMachine } from "./client-machine.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { ClusterState } from "./cluster-state.ts";
-import { CLIENTS, type World } from "./machine.ts";
+import { CLIENTS, OBSERVER, type World } from "./machine.ts";
+import { Observer } from "./observer.ts";
 
-/** Vitest gives a test up after 5 s: what a cluster waits for is said before. */
-const UNTIL_TIMEOUT_MS = 4_000;
+/**
+ * Vitest gives a test up after 5 s: what a cluster waits for is said before. Virtual time has
+ * Kafka's own time-outs.
+ */
+const UNTIL_TIMEOUT_MS = { real: 4_000, virtual: 60_000 };
 const LOOK_AGAIN_MS = 20;
 
 /** One side of `disconnect`: a broker's node id, the controller, or the application's clients. */
@@ -20,6 +24,7 @@ export interface ClusterParts {
   readonly drive: <Result>(program: () => Promise<Result>) => Promise<Result>;
   /** What happened so far, with its time. */
   readonly timeline: readonly string[];
+  readonly note: (event: string) => void;
   /** Ends what the cluster has of the process. */
   readonly release: () => Promise<void>;
   readonly time: VirtualTime | undefined;
@@ -37,38 +42,35 @@ export class Cluster implements AsyncDisposable {
   /** It decides who leads. It has a node of its own, so that no broker's death takes it along. */
   readonly controller: ClusterNode;
   readonly #parts: ClusterParts;
-  readonly #kafka: Kafka;
-  readonly #admin: Admin;
+  readonly #observer: Observer;
+  /** Sides that are cut off from the controller. */
+  readonly #cutOff = new Set<Side>();
   #closing: Promise<void> | undefined;
 
   constructor(parts: ClusterParts) {
     this.#parts = parts;
     this.brokers = parts.brokers;
     this.controller = parts.controller;
-    this.#kafka = new Kafka({
-      bootstrapServers: this.#addresses,
-      runtime: parts.world.machine("observer").runtime,
-      logger: silentLogger,
-      retryBackoffMs: 10,
-      reconnectBackoffMs: 10,
-      requestTimeoutMs: 2_000,
+    this.#observer = new Observer(parts.world.machine(OBSERVER).runtime, () => {
+      const awake = this.brokers.filter(({ isRunning, isPaused }) => isRunning && !isPaused);
+      const informed = awake.filter(({ id }) => !this.#cutOff.has(id));
+      return this.#addressesOf([informed, awake].find(({ length }) => length > 0) ?? this.brokers);
     });
-    this.#admin = this.#kafka.admin();
   }
 
   get bootstrapServers(): string {
-    return this.#addresses.join(",");
+    return this.#addressesOf(this.brokers).join(",");
   }
 
   /** What KafkaJS takes: `new Kafka(cluster.clientSettings())`. */
   clientSettings(): { brokers: string[] } {
-    return { brokers: this.#addresses };
+    return { brokers: this.#addressesOf(this.brokers) };
   }
 
   /** Resolves when the topic has leaders. */
   createTopic(name: string, options: Omit<NewTopic, "name"> = {}): Promise<void> {
     return this.#drive(async () => {
-      await this.#admin.createTopic({ name, ...options });
+      await this.#observer.kafka.admin().createTopic({ name, ...options });
     });
   }
 
@@ -78,7 +80,7 @@ export class Cluster implements AsyncDisposable {
     await this.until((state) => {
       const found = state.topic(topic).partitions.find((each) => each.partition === partition);
       leader = found?.leader;
-      return leader !== undefined;
+      return this.brokers.some(({ id, isRunning }) => id === leader && isRunning);
     });
     return this.brokers.find(({ id }) => id === leader)!;
   }
@@ -86,7 +88,7 @@ export class Cluster implements AsyncDisposable {
   /** The values of a topic as text, by partition and offset. */
   values(topic: string): Promise<string[]> {
     return this.#drive(async () => {
-      const consumer = this.#kafka.consumer({
+      const consumer = this.#observer.kafka.consumer({
         topics: [topic],
         autoOffsetReset: "earliest",
         isolationLevel: "read_committed",
@@ -101,18 +103,20 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Resolves when the cluster is as the condition wants it. Rejects after `timeoutMs` (4,000) with
-   * the cluster as it is, and all that happened to it.
+   * Resolves when the cluster is as the condition wants it. Rejects after `timeoutMs` (4,000; in
+   * virtual time 60,000) with the cluster as it is, and all that happened to it.
    */
   until(
     condition: (state: ClusterState) => boolean,
-    { timeoutMs = UNTIL_TIMEOUT_MS }: { readonly timeoutMs?: number } = {},
+    {
+      timeoutMs = UNTIL_TIMEOUT_MS[this.#parts.time === undefined ? "real" : "virtual"],
+    }: { readonly timeoutMs?: number } = {},
   ): Promise<void> {
     return this.#drive(async () => {
       const { clock } = this.#parts.world.runtime;
       const deadlineMs = clock.monotonicMs() + timeoutMs;
       for (;;) {
-        const state = await this.#state().catch((error: unknown) => toError(error));
+        const state = await this.#observer.state().catch((error: unknown) => toError(error));
         if (state instanceof ClusterState && condition(state)) return;
         if (clock.monotonicMs() >= deadlineMs) throw this.#notMet(timeoutMs, state);
         await clock.after(LOOK_AGAIN_MS);
@@ -126,7 +130,10 @@ export class Cluster implements AsyncDisposable {
     other: readonly Side[],
     { oneWay = false }: { readonly oneWay?: boolean } = {},
   ): void {
-    const { world } = this.#parts;
+    const { world, note } = this.#parts;
+    note(`${one.join()} cut off from ${other.join()}${oneWay ? ", one way" : ""}`);
+    if (one.includes("controller")) for (const side of other) this.#cutOff.add(side);
+    if (other.includes("controller")) for (const side of one) this.#cutOff.add(side);
     for (const from of one.map(machineOf)) {
       for (const to of other.map(machineOf)) {
         world.block(from, to);
@@ -137,13 +144,9 @@ export class Cluster implements AsyncDisposable {
 
   /** Ends every fault, and starts who is down. */
   heal(): Promise<void> {
-    const { world } = this.#parts;
-    world.heal();
+    this.#parts.note("healed");
+    this.#endFaults();
     return this.#drive(async () => {
-      for (const node of [this.controller, ...this.brokers]) {
-        node.heal();
-        node.resume();
-      }
       await this.controller.begin();
       await Promise.all(this.brokers.map((each) => each.begin()));
     });
@@ -189,29 +192,27 @@ export class Cluster implements AsyncDisposable {
     return this.close();
   }
 
-  async #close(): Promise<void> {
-    const nodes = [...this.brokers, this.controller];
-    const failed = nodes.find(({ failure }) => failure !== undefined);
+  #endFaults(): void {
+    this.#cutOff.clear();
     this.#parts.world.heal();
-    await this.#kafka.close({ timeoutMs: 1_000 });
-    await Promise.all(this.brokers.map((each) => each.end()));
+    for (const node of [this.controller, ...this.brokers]) node.heal();
+  }
+
+  async #close(): Promise<void> {
+    this.#endFaults();
+    await this.#observer.close();
+    // Without a controller a clean stop would wait ten seconds for it.
+    await Promise.all(
+      this.brokers.map((each) => (this.controller.isRunning ? each.end() : each.kill())),
+    );
     await this.controller.end();
     await this.#parts.release();
+    const failed = [...this.brokers, this.controller].find(({ failure }) => failure !== undefined);
     if (failed !== undefined) {
       throw new Error(`node ${failed.id} has ended by itself. ${this.#story}`, {
         cause: failed.failure,
       });
     }
-  }
-
-  async #state(): Promise<ClusterState> {
-    const topics = await this.#admin.listTopics({ listInternal: true });
-    const names = topics.map(({ name }) => name);
-    const [descriptions, cluster] = await Promise.all([
-      names.length === 0 ? [] : this.#admin.describeTopics(names),
-      this.#admin.describeCluster(),
-    ]);
-    return new ClusterState(descriptions, cluster);
   }
 
   #notMet(timeoutMs: number, state: ClusterState | Error): Error {
@@ -225,8 +226,8 @@ export class Cluster implements AsyncDisposable {
     return `What happened:\n${this.#parts.timeline.join("\n")}`;
   }
 
-  get #addresses(): string[] {
-    return this.brokers.map((node) => `${this.#parts.hostOf(node)}:${node.port}`);
+  #addressesOf(brokers: readonly ClusterNode[]): string[] {
+    return brokers.map((node) => `${this.#parts.hostOf(node)}:${node.port}`);
   }
 
   get #virtual(): VirtualTime {

@@ -1,34 +1,49 @@
-import { isErrorNamed, type Network } from "@naru/runtime";
+import { isErrorNamed, type Listener, type Network, type Runtime } from "@naru/runtime";
 
 /**
  * Below the range from which systems take ports for outgoing connections: a broker that starts
  * again must find its port free.
  */
 const FIRST = 20_000;
-const LAST = 32_000;
-let next = FIRST;
+const PAIRS = 6_000;
 
-/** Ports that nobody listens on, and that no other cluster of this process has been given. */
-export async function freePorts(network: Network, count: number): Promise<number[]> {
-  const ports: number[] = [];
-  while (ports.length < count) {
-    const port = next;
-    next = next === LAST ? FIRST : next + 1;
-    if (await isFree(network, port)) ports.push(port);
-  }
-  return ports;
+export interface FreePorts {
+  readonly ports: readonly number[];
+  release(): Promise<void>;
 }
 
-async function isFree(network: Network, port: number): Promise<boolean> {
+/**
+ * Ports that nobody listens on. Each is claimed by listening on the one after it, so that no
+ * cluster of another test process takes it while its broker is down.
+ */
+export async function freePorts({ network, random }: Runtime, count: number): Promise<FreePorts> {
+  const claims: Listener[] = [];
+  const release = async (): Promise<void> => {
+    await Promise.all(claims.map((claim) => claim.close()));
+  };
+  const start = random.integer(PAIRS);
+  for (let index = 0; index < PAIRS; index += 1) {
+    const port = FIRST + 2 * ((start + index) % PAIRS);
+    const claim = await listen(network, port + 1);
+    if (claim === undefined) continue;
+    const trial = await listen(network, port);
+    await (trial ?? claim).close();
+    if (trial !== undefined) claims.push(claim);
+    if (claims.length === count) return { ports: claims.map((each) => each.port - 1), release };
+  }
+  await release();
+  throw new Error(`found ${claims.length} free ports from ${FIRST} on, expected ${count}.`);
+}
+
+/** undefined when the port is taken. */
+async function listen(network: Network, port: number): Promise<Listener | undefined> {
   try {
-    const listener = await network.listen({ host: "127.0.0.1", port }, (connection) => {
+    return await network.listen({ host: "127.0.0.1", port }, (connection) => {
       connection.destroy();
       return { receiveInto: () => undefined, received() {}, drained() {}, closed() {} };
     });
-    await listener.close();
-    return true;
   } catch (error) {
-    if (isErrorNamed(error, "NetworkError")) return false;
+    if (isErrorNamed(error, "NetworkError")) return undefined;
     throw error;
   }
 }

@@ -11,19 +11,26 @@ export interface Machine {
   kill(): Machine;
   /** The same, and what was not synced is gone. */
   losePower(): Machine;
+  /** Nothing happens on it until `resume`, as after SIGSTOP. */
+  pause(): void;
+  resume(): void;
 }
 
 /** What all machines have in common. */
 export interface World {
   readonly runtime: Runtime;
   machine(name: string): Machine;
-  /** Holds back what goes from one machine to another, until `heal`. */
+  /** Holds back what goes from one side to another, until `heal`. */
   block(from: string, to: string): void;
   heal(): void;
-  /** Nothing happens on the machine until `resume`, as after SIGSTOP. */
-  pause(name: string): void;
-  resume(name: string): void;
 }
 
-/** Programs that run on no machine of the cluster: an application's own client. */
+/** The side of the application's clients, whichever machine they run on. */
 export const CLIENTS = "clients";
+/** The machine from which the cluster's own methods ask. No cut reaches it. */
+export const OBSERVER = "observer";
+
+/** The name by which `block` knows a machine. */
+export function sideOf(machine: string): string {
+  return machine === OBSERVER || /^(controller|broker-\d+)$/.test(machine) ? machine : CLIENTS;
+}

@@ -22,6 +22,8 @@ interface Place {
   readonly world: World;
   readonly drive: Drive;
   readonly time: VirtualTime | undefined;
+  /** Of the brokers, then of the controller; none in a simulated world. */
+  readonly ports: readonly number[];
   readonly release: () => Promise<void>;
 }
 
@@ -34,16 +36,15 @@ const MEMORY_FOLDER = "/data";
  * Starts brokers and a controller inside this process, and resolves when clients may produce. Each
  * has a port of its own on localhost; their disks are in memory.
  */
-export function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
-  const place = options.time === "virtual" ? virtualPlace(options) : realPlace(options);
+export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
+  const place = options.time === "virtual" ? virtualPlace(options) : await realPlace(options);
   return place.drive(() => start(place, options));
 }
 
 async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
-  const { world, drive, time, release } = place;
+  const { world, drive, time, ports } = place;
   const { brokers: count = BROKERS, racks = [], dataDir, logger = silentLogger } = options;
   const isVirtual = time !== undefined;
-  const ports = isVirtual ? [] : await freePorts(world.runtime.network, count + 1);
   const beganMs = world.runtime.clock.monotonicMs();
   const timeline: string[] = [];
   const note = (event: string): void => {
@@ -65,7 +66,6 @@ async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
     new ClusterNode({
       id,
       port,
-      world,
       drive,
       note,
       machine: world.machine(name),
@@ -93,10 +93,22 @@ async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
       }),
     );
   });
-  await controller.begin();
-  await Promise.all(brokers.map((each) => each.begin()));
   const hostOf = ({ id }: ClusterNode): string => (isVirtual ? `broker-${id}` : "127.0.0.1");
-  return new Cluster({ world, brokers, controller, hostOf, drive, timeline, release, time });
+  return begin(new Cluster({ ...place, brokers, controller, hostOf, timeline, note }));
+}
+
+/** A start that fails leaves nothing behind. */
+async function begin(cluster: Cluster): Promise<Cluster> {
+  try {
+    await cluster.controller.begin();
+    const starts = cluster.brokers.map((each) => each.begin());
+    await Promise.allSettled(starts);
+    await Promise.all(starts);
+    return cluster;
+  } catch (error) {
+    await cluster.close();
+    throw error;
+  }
 }
 
 function placed(
@@ -107,13 +119,22 @@ function placed(
   return { runtime: machine.runtime, host, port, insecureListen: isVirtual };
 }
 
-function realPlace({ dataDir, writeBackMs }: ClusterOptions): Place {
+async function realPlace({
+  brokers = BROKERS,
+  dataDir,
+  writeBackMs,
+}: ClusterOptions): Promise<Place> {
   const runtime = nodeRuntime();
+  const free = await freePorts(runtime, brokers + 1);
   return {
     world: new RealWorld(runtime, { keepsFiles: dataDir !== undefined, writeBackMs }),
     drive: (program) => program(),
     time: undefined,
-    release: () => runtime.workers.close(),
+    ports: free.ports,
+    release: async () => {
+      await free.release();
+      await runtime.workers.close();
+    },
   };
 }
 
@@ -133,9 +154,10 @@ function virtualPlace({ seed = 1, writeBackMs }: ClusterOptions): Place {
       }
     },
     time: {
-      advance: (byMs) => sim.clock.advance(byMs),
+      advance: (byMs) => (isDriven ? sim.clock.after(byMs) : sim.clock.advance(byMs)),
       jump: (byMs) => sim.clock.jumpWall(byMs),
     },
+    ports: [],
     release: async () => {},
   };
 }

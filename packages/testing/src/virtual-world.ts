@@ -1,13 +1,13 @@
 import type { Runtime } from "@naru/runtime";
 import type { SimulatedDisk, SimulatedNode, SimulatedRuntime } from "@naru/runtime/simulated";
-import type { Machine, World } from "./machine.ts";
+import { sideOf, type Machine, type World } from "./machine.ts";
 
 /** Machines of a simulated world, where time passes only when everything waits. */
 export class VirtualWorld implements World {
   readonly runtime: Runtime;
   readonly #sim: SimulatedRuntime;
   readonly #names = new Set<string>();
-  readonly #paused = new Set<string>();
+  readonly #blocked = new Set<string>();
 
   constructor(sim: SimulatedRuntime) {
     this.runtime = sim;
@@ -16,34 +16,26 @@ export class VirtualWorld implements World {
 
   machine(name: string): Machine {
     this.#names.add(name);
+    this.#blockLinks();
     return new VirtualMachine(this.#sim.node(name));
   }
 
   block(from: string, to: string): void {
-    this.#sim.links.block(from, to);
+    this.#blocked.add(`${from} ${to}`);
+    this.#blockLinks();
   }
 
   heal(): void {
+    this.#blocked.clear();
     this.#sim.links.heal();
-    for (const name of this.#paused) this.#hold(name);
   }
 
-  pause(name: string): void {
-    this.#paused.add(name);
-    this.#hold(name);
-  }
-
-  resume(name: string): void {
-    this.#paused.delete(name);
-    this.heal();
-  }
-
-  /** Nobody hears it and it hears nobody: what its peers can tell of a stopped process. */
-  #hold(name: string): void {
-    for (const other of this.#names) {
-      if (other === name) continue;
-      this.block(name, other);
-      this.block(other, name);
+  #blockLinks(): void {
+    if (this.#blocked.size === 0) return;
+    for (const from of this.#names) {
+      for (const to of this.#names) {
+        if (this.#blocked.has(`${sideOf(from)} ${sideOf(to)}`)) this.#sim.links.block(from, to);
+      }
     }
   }
 }
@@ -72,6 +64,14 @@ class VirtualMachine implements Machine {
   }
 
   losePower(): Machine {
-    return new VirtualMachine(this.#node.crash());
+    return new VirtualMachine(this.#node.losePower());
+  }
+
+  pause(): void {
+    this.#node.pause();
+  }
+
+  resume(): void {
+    this.#node.resume();
   }
 }

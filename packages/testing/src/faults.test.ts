@@ -1,0 +1,47 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { withShop } from "./shop-rig.test.ts";
+
+test("a broker whose disk the test has broken stops, heals, and is no failure at the close", () =>
+  withShop({}, async ({ cluster, order, untilInSync }) => {
+    const follower = cluster.brokers[1]!;
+    follower.disk.fail();
+    await order("book");
+    assert.equal(follower.isRunning, false);
+    await cluster.heal();
+    await untilInSync(3);
+  }));
+
+test("a cut from the clients holds for a client's machine, and a resume does not end it", () =>
+  withShop({}, async ({ cluster, order }) => {
+    cluster.disconnect([1, 2, 3], ["clients"]);
+    cluster.controller.pause();
+    cluster.controller.resume();
+    const ordering = order("book");
+    await cluster.advance(5_000);
+    assert.deepEqual(await cluster.values("orders"), []);
+    await cluster.heal();
+    await ordering;
+  }));
+
+test("the state comes from brokers that hear the controller", () =>
+  withShop({}, async ({ cluster, untilLedBy }) => {
+    cluster.disconnect([1], ["controller"]);
+    await untilLedBy(2);
+    for (let look = 0; look < 20; look += 1)
+      assert.equal((await cluster.leader("orders", 0)).id, 2);
+    await assert.rejects(
+      cluster.until(() => false, { timeoutMs: 100 }),
+      /orders-0: leader 2.*1 cut off from controller/s,
+    );
+  }));
+
+test("a controller that was paused for longer than a session fences nobody", () =>
+  withShop({}, async ({ cluster, kafka }) => {
+    cluster.controller.pause();
+    await cluster.advance(20_000);
+    cluster.controller.resume();
+    await cluster.advance(5_000);
+    const [end] = await kafka.admin().listOffsets([{ topic: "orders", partition: 0 }]);
+    assert.equal(end?.leaderEpoch, 0);
+  }));

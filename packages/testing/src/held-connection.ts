@@ -1,0 +1,96 @@
+import type { Connection, NetworkError, Receiver } from "@naru/runtime";
+import { intercept } from "./intercept.ts";
+
+interface Holding {
+  readonly isOn: () => boolean;
+  readonly isHeld: () => boolean;
+  readonly onceHealed: (callback: () => void) => void;
+  readonly ended: () => void;
+}
+
+/** Hands bytes on, or keeps them while the link or the machine is held. */
+export class HeldReceiver implements Receiver {
+  readonly #receiver: Receiver;
+  readonly #holding: Holding;
+  readonly #held: (() => void)[] = [];
+
+  constructor(receiver: Receiver, holding: Holding) {
+    this.#receiver = receiver;
+    this.#holding = holding;
+  }
+
+  receiveInto(): Uint8Array | undefined {
+    // What may be held must not lie where the receiver expects it.
+    return undefined;
+  }
+
+  received(bytes: Uint8Array): void {
+    if (!this.#isHeld()) this.#deliver(bytes);
+    else {
+      const copy = new Uint8Array(bytes);
+      this.#hold(() => this.#deliver(copy));
+    }
+  }
+
+  drained(): void {
+    if (this.#holding.isOn()) this.#receiver.drained();
+  }
+
+  closed(error: NetworkError | undefined): void {
+    const end = (): void => {
+      this.#holding.ended();
+      if (this.#holding.isOn()) this.#receiver.closed(error);
+    };
+    if (this.#isHeld()) this.#hold(end);
+    else end();
+  }
+
+  #isHeld(): boolean {
+    return this.#held.length > 0 || (this.#holding.isOn() && this.#holding.isHeld());
+  }
+
+  #hold(event: () => void): void {
+    if (this.#held.length === 0) this.#holding.onceHealed(() => this.#goOn());
+    this.#held.push(event);
+  }
+
+  #goOn(): void {
+    if (this.#holding.isHeld()) {
+      this.#holding.onceHealed(() => this.#goOn());
+      return;
+    }
+    for (const event of this.#held.splice(0)) event();
+  }
+
+  #deliver(bytes: Uint8Array): void {
+    for (let at = 0; at < bytes.length && this.#holding.isOn();) {
+      const place = this.#receiver.receiveInto();
+      if (place === undefined) {
+        this.#receiver.received(bytes.subarray(at));
+        return;
+      }
+      const part = bytes.subarray(at, at + place.length);
+      place.set(part);
+      this.#receiver.received(place.subarray(0, part.length));
+      at += part.length;
+    }
+  }
+}
+
+/** Keeps what is written while the link is cut, for a peer whose receiver is not ours to hold. */
+export function withHeldWrites(
+  connection: Connection,
+  { isHeld, onceHealed }: Pick<Holding, "isHeld" | "onceHealed">,
+): Connection {
+  const held: Uint8Array[] = [];
+  const goOn = (): void => {
+    if (isHeld()) onceHealed(goOn);
+    else connection.write(held.splice(0));
+  };
+  return intercept(connection, (method, call, [chunks]) => {
+    if (method !== "write" || (held.length === 0 && !isHeld())) return call();
+    if (held.length === 0) onceHealed(goOn);
+    held.push(Buffer.concat(chunks as Uint8Array[]));
+    return true;
+  });
+}

@@ -1,0 +1,14 @@
+/** The same object, with `around` in the place of each method. `call` runs the real one. */
+export function intercept<Target extends object>(
+  target: Target,
+  around: (method: keyof Target, call: () => unknown, parameters: readonly unknown[]) => unknown,
+): Target {
+  return new Proxy(target, {
+    get(_, name) {
+      const member: unknown = Reflect.get(target, name);
+      if (typeof member !== "function") return member;
+      return (...parameters: unknown[]) =>
+        around(name as keyof Target, () => member.apply(target, parameters), parameters);
+    },
+  });
+}

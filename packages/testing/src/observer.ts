@@ -1,0 +1,63 @@
+import { Kafka } from "@naru/client";
+import { NetworkError, silentLogger, type ConnectAddress, type Runtime } from "@naru/runtime";
+import { ClusterState } from "./cluster-state.ts";
+import { intercept } from "./intercept.ts";
+
+/** How long one look at the cluster may take. */
+const LOOK_TIMEOUT_MS = 1_000;
+
+/** The client of the cluster's own methods. It keeps away from brokers that would tell old news. */
+export class Observer {
+  readonly #runtime: Runtime;
+  readonly #informed: () => readonly string[];
+  /** By the brokers that each may reach. */
+  readonly #clients = new Map<string, Kafka>();
+
+  /** `informed` gives the addresses of the brokers that follow the controller now. */
+  constructor(runtime: Runtime, informed: () => readonly string[]) {
+    this.#runtime = runtime;
+    this.#informed = informed;
+  }
+
+  get kafka(): Kafka {
+    const addresses = this.#informed();
+    const kafka = this.#clients.get(addresses.join()) ?? this.#clientOf(addresses);
+    this.#clients.set(addresses.join(), kafka);
+    return kafka;
+  }
+
+  async state(): Promise<ClusterState> {
+    const admin = this.kafka.admin();
+    const limit = { timeoutMs: LOOK_TIMEOUT_MS };
+    const topics = await admin.listTopics({ listInternal: true, ...limit });
+    const names = topics.map(({ name }) => name);
+    const [descriptions, cluster] = await Promise.all([
+      names.length === 0 ? [] : admin.describeTopics(names, limit),
+      admin.describeCluster(limit),
+    ]);
+    return new ClusterState(descriptions, cluster);
+  }
+
+  async close(): Promise<void> {
+    for (const kafka of this.#clients.values()) await kafka.close({ timeoutMs: 0 });
+  }
+
+  #clientOf(addresses: readonly string[]): Kafka {
+    const { clock, crypto, disk, random, workers } = this.#runtime;
+    const network = intercept(this.#runtime.network, (method, call, [address]) => {
+      if (method !== "connect") return call();
+      const { host, port } = address as ConnectAddress;
+      if (addresses.includes(`${host}:${port}`)) return call();
+      const message = `${host}:${port} is down, paused or cut off from the controller.`;
+      return Promise.reject(new NetworkError(message, { code: "ECONNREFUSED" }));
+    });
+    return new Kafka({
+      bootstrapServers: addresses,
+      runtime: { clock, crypto, disk, network, random, workers },
+      logger: silentLogger,
+      retryBackoffMs: 10,
+      reconnectBackoffMs: 10,
+      requestTimeoutMs: 2_000,
+    });
+  }
+}
