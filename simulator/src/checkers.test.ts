@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import {
+  brokenTransactions,
+  fallingWatermarks,
+  nonmonotonicPolls,
+  takenBack,
   disorder,
   duplicates,
   groupSkips,
@@ -55,4 +59,37 @@ describe("the checkers", () => {
   test("find a record that a group has passed over", () => {
     assert.match(groupSkips([read("a", 0)], log)[0] ?? "", /nobody worked on 'b'/);
   });
+});
+
+const reads = (...offsets: number[]) =>
+  offsets.map((offset) => ({ partition: 0, offset, value: `v${offset}` }));
+const anomalies = (findings: string[]): string => findings.map((line) => line.split(":")[0]).join();
+
+test("a record that was read and is gone is found", () => {
+  assert.equal(anomalies(takenBack(reads(0), reads(0, 1))), "");
+  assert.equal(anomalies(takenBack(reads(0, 1), reads(0))), "taken back");
+});
+
+test("polls that go back or skip are found", () => {
+  assert.equal(anomalies(nonmonotonicPolls(reads(0, 1, 2))), "");
+  assert.equal(anomalies(nonmonotonicPolls(reads(0, 1, 1, 3))), "nonmonotonic poll,poll skip");
+});
+
+test("a watermark may be lower only in an earlier leader epoch", () => {
+  const first = { partition: 0, leaderEpoch: 2, offset: 9 };
+  const found = [1, 2, 3].map(
+    (leaderEpoch) => fallingWatermarks([first, { ...first, leaderEpoch, offset: 8 }]).length,
+  );
+  assert.deepEqual(found, [0, 1, 1]);
+});
+
+test("a transaction is read whole or not at all, as its outcome says", () => {
+  const outcomes = ["committed", "aborted", "fenced", "unknown"] as const;
+  const all = outcomes.map((outcome) => ({ values: ["v0", "v1"], outcome }));
+  assert.equal(anomalies(brokenTransactions(all, [])), "lost transaction");
+  assert.equal(anomalies(brokenTransactions(all, reads(0, 1))), "aborted read,fencing");
+  assert.equal(
+    anomalies(brokenTransactions(all, reads(0))),
+    "lost transaction,aborted read,fencing,torn transaction",
+  );
 });

@@ -80,3 +80,77 @@ export function groupSkips(worked: readonly Read[], log: readonly Read[]): Findi
     done.has(value) ? [] : [`group skip: nobody worked on '${value}' at ${partition}-${offset}.`],
   );
 }
+
+/** A record that anybody has read stays in the log. */
+export function takenBack(reads: readonly Read[], log: readonly Read[]): Findings {
+  const kept = new Set(log.map(({ partition, offset }) => `${partition}-${offset}`));
+  return reads.flatMap(({ partition, offset, value }) =>
+    kept.has(`${partition}-${offset}`)
+      ? []
+      : [`taken back: '${value}' was read at ${partition}-${offset}.`],
+  );
+}
+
+/** One consumer without a group reads each offset of a log without gaps once, in order. */
+export function nonmonotonicPolls(polls: readonly Read[]): Findings {
+  const next = new Map<number, number>();
+  return polls.flatMap(({ partition, offset }) => {
+    const expected = next.get(partition) ?? 0;
+    next.set(partition, offset + 1);
+    if (offset === expected) return [];
+    const anomaly = offset < expected ? "nonmonotonic poll" : "poll skip";
+    return [`${anomaly}: found ${partition}-${offset}, expected offset ${expected}.`];
+  });
+}
+
+/** The end of a partition, as the leader of an epoch has told it. */
+export interface Watermark {
+  readonly partition: number;
+  readonly leaderEpoch: number;
+  readonly offset: number;
+}
+
+/** Ends only grow. A deposed leader that does not know it yet may still tell its old one. */
+export function fallingWatermarks(watermarks: readonly Watermark[]): Findings {
+  const last = new Map<number, Watermark>();
+  return watermarks.flatMap((mark) => {
+    const before = last.get(mark.partition) ?? mark;
+    if (mark.leaderEpoch < before.leaderEpoch) return [];
+    last.set(mark.partition, mark);
+    if (mark.offset >= before.offset) return [];
+    return [
+      `falling watermark: partition ${mark.partition} ended at ${before.offset}, then at ${mark.offset}.`,
+    ];
+  });
+}
+
+export interface Transacted {
+  readonly values: readonly string[];
+  /** "fenced": a newer producer of its id had begun before it tried to commit. */
+  readonly outcome: "committed" | "aborted" | "fenced" | "unknown";
+}
+
+/** A reader with read_committed gets all of a committed transaction, and nothing of another. */
+export function brokenTransactions(
+  transactions: readonly Transacted[],
+  reads: readonly Read[],
+): Findings {
+  const seen = new Set(reads.map(({ value }) => value));
+  return transactions.flatMap(({ values, outcome }) => {
+    const { length } = values.filter((value) => seen.has(value));
+    const allowed = {
+      committed: [values.length],
+      aborted: [0],
+      fenced: [0],
+      unknown: [0, values.length],
+    };
+    if (allowed[outcome].includes(length)) return [];
+    const anomaly = {
+      committed: "lost transaction",
+      aborted: "aborted read",
+      fenced: "fencing",
+      unknown: "torn transaction",
+    };
+    return [`${anomaly[outcome]}: ${length} of ${values.join()} were read.`];
+  });
+}

@@ -9,6 +9,7 @@ const SEEDS = 20;
 test("no promise is broken, whatever befalls a cluster", async () => {
   const seeds = [...mended, ...Array.from({ length: SEEDS }, (_, index) => 1_000 + index)];
   for (const seed of seeds) {
-    assert.deepEqual(await clusterLife({ seed }), [], `npm run simulate -- --seed ${seed}`);
+    const { findings } = await clusterLife({ seed });
+    assert.deepEqual(findings, [], `npm run simulate -- --seed ${seed}`);
   }
 });

@@ -1,36 +1,41 @@
 // Whole clusters under random faults, a seed each:
 //
-//   npm run simulate -- --seeds 300          new seeds, one after the other
-//   npm run simulate -- --seed 17            one again, with what happened in it
+//   npm run simulate -- --seeds 300          new seeds; --from N names the first
+//   npm run simulate -- --seconds 180        as many new seeds as fit into that time
+//   npm run simulate -- --seed 17            one again, with its faults; --verbose adds the logs
 import { parseArgs } from "node:util";
 import { clusterLife } from "./cluster-life.ts";
 
 const { values } = parseArgs({
   options: {
-    seeds: { type: "string", default: "10" },
+    seeds: { type: "string" },
+    seconds: { type: "string" },
+    from: { type: "string" },
     seed: { type: "string" },
     verbose: { type: "boolean", default: false },
   },
 });
-const only = values.seed === undefined ? undefined : Number(values.seed);
-const first = only ?? Math.floor(Date.now() / 1_000) * 1_000;
-const count = only === undefined ? Number(values.seeds) : 1;
-const logger = values.verbose
-  ? { error: console.log, warn: console.log, info: console.log, debug: () => {} }
-  : undefined;
+const isOne = values.seed !== undefined;
+const first = Number(values.seed ?? values.from ?? Math.floor(Date.now() / 1_000) * 1_000);
+const countMax = isOne ? 1 : Number(values.seeds ?? (values.seconds === undefined ? 10 : Infinity));
+const endMs = performance.now() + Number(values.seconds ?? Infinity) * 1_000;
+const { log } = console;
+const logger = values.verbose ? { error: log, warn: log, info: log, debug: () => {} } : undefined;
 
-let failed = 0;
-for (let seed = first; seed < first + count; seed += 1) {
-  const story: string[] = [];
-  const tell = (line: string): void =>
-    void (only === undefined ? story.push(line) : console.log(line));
-  const findings = await clusterLife({ seed, tell, ...(logger && { logger }) }).catch(
-    (error: unknown) => [String(error instanceof Error ? error.stack : error)],
-  );
+let [count, failed, hours] = [0, 0, 0];
+for (; count < countMax && performance.now() < endMs; count += 1) {
+  const seed = first + count;
+  const { findings, livedMs } = await clusterLife({
+    seed,
+    ...(isOne && { tell: log }),
+    ...(logger && { logger }),
+  });
+  hours += livedMs / 3_600_000;
   if (findings.length === 0) continue;
   failed += 1;
-  console.log(`seed ${seed}:\n  ${findings.slice(0, 10).join("\n  ")}`);
-  console.log(`What happened:\n  ${story.join("\n  ")}`);
+  log(`npm run simulate -- --seed ${seed}\n  ${findings.slice(0, 5).join("\n  ")}`);
 }
-console.log(`${count} seeds, ${failed} with broken promises.`);
-process.exit(failed === 0 ? 0 : 1);
+log(
+  `${count} seeds from ${first}, ${hours.toFixed(1)} cluster-hours, ${failed} with broken promises.`,
+);
+process.exit(failed === 0 && count > 0 ? 0 : 1);

@@ -1,111 +1,144 @@
 import type { Random } from "@naru/runtime";
 import { BROKERS, CONTROLLER, type SimulatedCluster } from "./simulated-cluster.ts";
+import { CLIENTS, type Stage } from "./workloads/workload.ts";
 
-/** Something that goes wrong, and how it ends. */
-interface Fault {
-  readonly name: string;
-  begin(cluster: SimulatedCluster, random: Random): string | Promise<string>;
+/** What a fault works with. */
+interface Harm {
+  readonly cluster: SimulatedCluster;
+  readonly random: Random;
+  /** The brokers in an order of chance. */
+  readonly brokers: readonly [string, string, string];
+  /** The first of them, or the controller. */
+  readonly node: string;
+  /** Resolves right after the next acknowledgement, or after some seconds without one. */
+  readonly acknowledgement: () => Promise<void>;
+  /** Takes what ends the fault, beside healing the links and starting who is down. */
+  readonly undo: (end: () => void) => void;
 }
 
-const CLIENTS = ["writer", "reader", "copier"];
-
-const faults: readonly Fault[] = [
-  { name: "kill", begin: (cluster, random) => down(cluster, random, "kill") },
-  { name: "power cut", begin: (cluster, random) => down(cluster, random, "losePower") },
-  {
-    name: "power cut of all",
-    begin: (cluster) => {
-      for (const name of [...BROKERS, CONTROLLER]) cluster.losePower(name);
-      return "all machines";
-    },
-  },
-  {
-    name: "controller killed",
-    begin: (cluster) => {
-      cluster.kill(CONTROLLER);
-      return CONTROLLER;
-    },
-  },
-  {
-    name: "network cut",
-    begin: ({ sim }, random) => {
-      const one = pick(random, BROKERS);
-      const others = [...BROKERS, CONTROLLER, ...CLIENTS].filter((name) => name !== one);
-      sim.links.partition([one], others);
-      return one;
-    },
-  },
-  {
-    // What it acknowledges alone is lost.
-    name: "cut off from the other brokers, then a power cut",
-    begin: async (cluster, random) => {
-      const { sim } = cluster;
-      const one = pick(random, BROKERS);
-      sim.links.partition(
-        [one],
-        BROKERS.filter((name) => name !== one),
-      );
-      await sim.clock.after(random.integer(5_000));
-      cluster.losePower(one);
-      return one;
-    },
-  },
-  {
-    name: "one way cut",
-    begin: ({ sim }, random) => {
-      const from = pick(random, BROKERS);
-      const to = pick(
-        random,
-        [...BROKERS, CONTROLLER].filter((name) => name !== from),
-      );
-      sim.links.block(from, to);
-      return `${from} to ${to}`;
-    },
-  },
-  {
-    name: "connections reset",
-    begin: ({ sim }, random) => {
-      const [one, other] = [pick(random, BROKERS), pick(random, [...BROKERS, ...CLIENTS])];
-      sim.links.cut(other, one);
-      return `${one} and ${other}`;
-    },
-  },
-];
-
+const NODES = [CONTROLLER, ...BROKERS];
 const PAUSE_MS_MAX = 6_000;
-/** Longer than a session: a broker that hangs for a while is fenced, and one that hiccups not. */
-const FAULT_MS_MAX = 15_000;
+/** Some faults outlast a broker's session (9 s), and a few the lag of a replica (30 s). */
+const FAULT_MS_MAX = [1_000, 15_000, 15_000, 50_000];
+const JUMP_MS_MAX = 7_200_000;
 
-/** Does harm until it is told to stop, one fault after another, and heals all in the end. */
+const faults: Readonly<Record<string, (harm: Harm) => void | Promise<void>>> = {
+  kill: ({ cluster, node }) => cluster.kill(node),
+  "power cut": ({ cluster, node }) => cluster.losePower(node),
+  "power cut of all": async ({ cluster, acknowledgement }) => {
+    await acknowledgement();
+    for (const name of NODES) cluster.losePower(name);
+  },
+  "clean stop": ({ cluster, node, undo }) => {
+    // A failed stop is among the cluster's failures. One that takes too long ends with a kill.
+    cluster.stop(node).catch(() => {});
+    undo(() => cluster.kill(node));
+  },
+  pause: ({ cluster, node, undo }) => {
+    const machine = cluster.machine(node);
+    machine.pause();
+    undo(() => machine.resume());
+  },
+  "network cut": ({ cluster, node }) => {
+    cluster.sim.links.partition(
+      [node],
+      [...NODES, ...CLIENTS].filter((name) => name !== node),
+    );
+  },
+  "cut off from all but clients": ({ cluster, brokers: [one, ...others] }) => {
+    cluster.sim.links.partition([one], [...others, CONTROLLER]);
+  },
+  "cut off from the other brokers, then a power cut": async ({
+    cluster,
+    random,
+    brokers: [one, ...others],
+  }) => {
+    cluster.sim.links.partition([one], others);
+    await cluster.sim.clock.after(random.integer(5_000));
+    cluster.losePower(one);
+  },
+  "one way cut from": ({ cluster, node, brokers }) => cluster.sim.links.block(node, brokers[1]),
+  "one way cut to": ({ cluster, node, brokers }) => cluster.sim.links.block(brokers[1], node),
+  "connections reset": ({ cluster, node }) => {
+    for (const other of [...NODES, ...CLIENTS]) cluster.sim.links.cut(other, node);
+  },
+  "slow disk": ({ cluster, random, node, undo }) =>
+    undo(cluster.disk(node).slowBy(random.integer(3_000))),
+  "full disk": ({ cluster, node, undo }) =>
+    undo(cluster.disk(node).failAt(({ kind }) => kind === "append", "ENOSPC")),
+  "clock jump": ({ cluster, random, node, undo }) => {
+    const { clock } = cluster.machine(node);
+    const byMs = random.integer(2 * JUMP_MS_MAX) - JUMP_MS_MAX;
+    clock.jumpWall(byMs);
+    undo(() => clock.jumpWall(-byMs));
+  },
+  // The one that comes back lacks a record whose high watermark the new leader does not know.
+  "two killed in turn, the first comes back": async ({
+    cluster,
+    brokers: [one, other],
+    acknowledgement,
+    undo,
+  }) => {
+    cluster.kill(one);
+    await acknowledgement();
+    cluster.kill(other);
+    undo(cluster.disk(one).slowBy(200));
+    start(cluster, one);
+  },
+  "disk replaced": ({ cluster, brokers: [one] }) => {
+    cluster.replaceDisk(one);
+    start(cluster, one);
+  },
+};
+
+/** Does harm for a time, one or two faults at a time, and heals all in the end. */
 export async function nemesis(
-  cluster: SimulatedCluster,
-  { isOver, tell }: { readonly isOver: () => boolean; readonly tell: (line: string) => void },
+  { cluster, tell }: Stage,
+  { forMs, acknowledgement }: { readonly forMs: number } & Pick<Harm, "acknowledgement">,
 ): Promise<void> {
-  const { clock } = cluster.sim;
+  const { clock, links } = cluster.sim;
   const random = cluster.sim.random.fork("nemesis");
-  while (!isOver()) {
+  const names = new Set(Object.keys(faults));
+  const ends: (() => void)[] = [];
+  const tools = {
+    cluster,
+    random,
+    acknowledgement: () => Promise.race([acknowledgement(), clock.after(PAUSE_MS_MAX)]),
+    undo: (end: () => void) => ends.push(end),
+  };
+  const endMs = clock.monotonicMs() + forMs;
+  while (clock.monotonicMs() < endMs) {
     await clock.after(random.integer(PAUSE_MS_MAX));
-    const fault = pick(random, faults);
-    const where = await fault.begin(cluster, random);
-    tell(`${Math.round(clock.monotonicMs())} ms: ${fault.name}, ${where}`);
-    await clock.after(random.integer(FAULT_MS_MAX));
-    cluster.sim.links.heal();
-    // Not all at once, as people or a supervisor would start them.
-    for (const name of [CONTROLLER, ...BROKERS]) {
-      if (cluster.isUp(name)) continue;
-      await clock.after(random.integer(1_000));
-      void cluster
-        .start(name)
-        .catch((error: unknown) => tell(`${name} did not start: ${String(error)}`));
+    for (let count = 1 + random.integer(2); count > 0; count -= 1) {
+      const name = pick(random, [...names]);
+      // Two replicas in sync survive the loss of one disk.
+      if (name === "disk replaced") names.delete(name);
+      const brokers = shuffledBrokers(random);
+      const node = random.integer(NODES.length) === 0 ? CONTROLLER : brokers[0];
+      tell(`${name}: ${node} (${brokers.join()})`);
+      await faults[name]!({ ...tools, brokers, node });
+      await clock.after(random.integer(pick(random, FAULT_MS_MAX)));
     }
+    links.heal();
+    for (const end of ends.splice(0)) end();
+    // Not all at once, as people or a supervisor would start them.
+    for (const name of NODES.filter((each) => !cluster.isUp(each))) {
+      await clock.after(random.integer(1_000));
+      start(cluster, name);
+    }
+    tell("healed");
   }
-  tell(`${Math.round(clock.monotonicMs())} ms: healed`);
 }
 
-function down(cluster: SimulatedCluster, random: Random, how: "kill" | "losePower"): string {
-  const name = pick(random, BROKERS);
-  cluster[how](name);
-  return name;
+export function shuffledBrokers(random: Random): [string, string, string] {
+  const left: string[] = [...BROKERS];
+  const take = (): string => left.splice(random.integer(left.length), 1)[0]!;
+  return [take(), take(), take()];
+}
+
+/** A failed start is among the cluster's failures. */
+function start(cluster: SimulatedCluster, name: string): void {
+  cluster.start(name).catch(() => {});
 }
 
 function pick<Item>(random: Random, items: readonly Item[]): Item {

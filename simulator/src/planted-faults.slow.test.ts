@@ -1,51 +1,107 @@
-// A run that finds nothing says something only if it would have found it: each fault is planted
-// into the broker, and must be found.
+// Goal: a run without findings means something.
+// Method: each fault is planted into the broker by replacing a method, and seeds run until the
+// checker that it is meant for speaks up.
 import assert from "node:assert/strict";
-import { describe, test } from "node:test";
+import { describe, test, type TestContext } from "node:test";
+import { EmbeddedController } from "../../packages/broker/src/controller/embedded-controller.ts";
 import { InSyncReplicas } from "../../packages/broker/src/partition/in-sync-replicas.ts";
+import { Partition } from "../../packages/broker/src/partition/partition.ts";
+import { ReplicaFetchers } from "../../packages/broker/src/replication/replica-fetchers.ts";
 import { clusterLife } from "./cluster-life.ts";
 
 const SEEDS = 300;
+const LOSS = /unsafe replica|lost write|inconsistent offset|taken back/;
 
-/** Puts a method in place of another, and runs seeds until a promise is broken. */
-async function found<Class extends { prototype: object }, Name extends keyof Class["prototype"]>(
-  of: Class,
-  name: Name,
-  planted: Class["prototype"][Name],
-): Promise<string[]> {
-  const { prototype } = of as { prototype: Class["prototype"] };
-  const descriptor = Object.getOwnPropertyDescriptor(prototype, name)!;
-  Object.defineProperty(
-    prototype,
-    name,
-    descriptor.get === undefined
-      ? { ...descriptor, value: planted }
-      : { ...descriptor, get: planted as () => unknown },
-  );
-  try {
-    return await firstFindings((seed) => clusterLife({ seed }));
-  } finally {
-    Object.defineProperty(prototype, name, descriptor);
+async function assertFound(context: TestContext, expected: RegExp): Promise<void> {
+  for (let seed = 1; seed <= SEEDS; seed += 1) {
+    const { findings } = await clusterLife({ seed });
+    const finding = findings.find((each) => expected.test(each));
+    if (finding !== undefined) return context.diagnostic(`seed ${seed}: ${finding}`);
   }
+  assert.fail(`${SEEDS} seeds did not find it.`);
 }
 
-async function firstFindings(life: (seed: number) => Promise<string[]>): Promise<string[]> {
-  for (let seed = 1; seed <= SEEDS; seed += 1) {
-    const findings = await life(seed).catch((error: unknown) => [String(error)]);
-    if (findings.length > 0) return [`seed ${seed}`, ...findings];
-  }
-  return [];
+/** Replaces a method or a getter until the end of the test. `fault` gets the right one, bound. */
+function plant<Target extends object, Name extends keyof Target>(
+  context: TestContext,
+  [prototype, name]: readonly [Target, Name],
+  fault: (target: Target, right: Target[Name]) => Target[Name],
+): void {
+  const descriptor = Object.getOwnPropertyDescriptor(prototype, name)!;
+  const original = Object.defineProperty({}, name, descriptor);
+  Object.defineProperty(prototype, name, {
+    get(this: Target) {
+      const right: unknown = Reflect.get(original, name, this);
+      return fault(this, (typeof right === "function" ? right.bind(this) : right) as Target[Name]);
+    },
+  });
+  context.after(() => Object.defineProperty(prototype, name, descriptor));
 }
 
 describe("a planted fault is found", () => {
-  test("a leader that acknowledges before its followers have the records", async () => {
-    const findings = await found(InSyncReplicas, "highWatermark", (own: number) => own);
-    assert.match(findings.join("\n"), /lost write|inconsistent|replicas differ/);
+  test("a leader acknowledges before its followers have the records", async (context) => {
+    plant(context, [InSyncReplicas.prototype, "highWatermark"], () => (own) => own);
+    await assertFound(context, LOSS);
   });
 
-  test("replicas that count what is not synced", async () => {
-    const config = { "naru.acks.all.flush": "page-cache" };
-    const findings = await firstFindings((seed) => clusterLife({ seed, config }));
-    assert.match(findings.join("\n"), /lost write|inconsistent|replicas differ/);
+  test("a follower truncates to its high watermark", async (context) => {
+    plant(context, [ReplicaFetchers.prototype, "release"], (_, release) => async (partition) => {
+      await release(partition);
+      if (partition.isFollower) await partition.log.truncateTo(partition.highWatermark);
+    });
+    await assertFound(context, LOSS);
+  });
+
+  test("a follower counts what is not synced", async (context) => {
+    plant(context, [Partition.prototype, "isAllCounted"], ({ log }, isAllCounted) => {
+      if (!isAllCounted) log.syncSoon(() => {});
+      return true;
+    });
+    await assertFound(context, LOSS);
+  });
+
+  test("a leader counts what is not synced", async (context) => {
+    plant(context, [Partition.prototype, "countedEndOffset"], ({ log }) => log.writtenEndOffset);
+    await assertFound(context, LOSS);
+  });
+
+  test("a replica is let in by the offset of its earlier life", async (context) => {
+    const reached = new WeakMap<InSyncReplicas, number[]>();
+    plant(context, [InSyncReplicas.prototype, "fetched"], (replicas, fetched) => (fetch, end) => {
+      const offsets = reached.get(replicas) ?? [];
+      reached.set(replicas, offsets);
+      // Only a life with a new disk begins at 0 again.
+      const offset = fetch.offset === 0 ? (offsets[fetch.replicaId] ?? 0) : fetch.offset;
+      offsets[fetch.replicaId] = offset;
+      fetched({ ...fetch, offset }, end);
+    });
+    await assertFound(context, LOSS);
+  });
+
+  test("a replica is let in before it has reached the start of the leader's epoch", async (context) => {
+    plant(context, [InSyncReplicas.prototype, "take"], (_, take) => (image, epoch) => {
+      take(image, epoch && { ...epoch, startOffset: 0 });
+    });
+    await assertFound(context, LOSS);
+  });
+
+  test("a coordinator answers before the high watermark", async (context) => {
+    plant(context, [Partition.prototype, "append"], ({ topic }, append) => (request) => {
+      append(topic === "__consumer_offsets" ? { ...request, requiredAcks: 1 } : request);
+    });
+    await assertFound(context, /lost commit|eos copy/);
+  });
+
+  test("a broker that lost power loses its place in the ELR", async (context) => {
+    plant(
+      context,
+      [EmbeddedController.prototype, "request"],
+      (_, request) => (call, draft) =>
+        request(
+          call,
+          call.api.name === "BrokerRegistration" ? { ...draft, previousBrokerEpoch: -1 } : draft,
+        ),
+    );
+    await assertFound(context, /unavailable/);
   });
 });

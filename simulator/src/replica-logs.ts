@@ -2,15 +2,24 @@ import { batchesIn } from "@naru/protocol";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 import type { Findings } from "./checkers.ts";
 import { BROKERS, type SimulatedCluster } from "./simulated-cluster.ts";
+import { PARTITIONS } from "./workloads/workload.ts";
 
-/** After a clean stop with all in sync, every replica has the same batches, byte for byte. */
-export function differingReplicas(
+/** Replicas in sync have the same batches, byte for byte. */
+export async function differingReplicas(
   cluster: SimulatedCluster,
-  topic: string,
-  partitions: number,
-): Findings {
+  topics: readonly string[],
+): Promise<Findings> {
+  const compare = (): Findings => topics.flatMap((topic) => differences(cluster, topic));
+  const before = compare();
+  if (before.length === 0) return [];
+  // A coordinator may just have written: such a difference passes.
+  await cluster.sim.clock.after(5_000);
+  return compare().filter((finding) => before.includes(finding));
+}
+
+function differences(cluster: SimulatedCluster, topic: string): Findings {
   const findings: Findings = [];
-  for (let partition = 0; partition < partitions; partition += 1) {
+  for (const partition of PARTITIONS) {
     const folder = `/data/${topic}-${partition}`;
     const [first, ...others] = BROKERS.map((name) => batchesOf(cluster.disk(name), folder));
     for (const [index, other] of others.entries()) {
@@ -18,7 +27,7 @@ export function differingReplicas(
       if (at === -1 && first!.length === other.length) continue;
       findings.push(
         `replicas differ: ${topic}-${partition} on ${BROKERS[0]} and ${BROKERS[index + 1]}, ` +
-          `${first!.length} and ${other.length} batches, first at batch ${at}.`,
+          `first at batch ${at === -1 ? first!.length : at}.`,
       );
     }
   }

@@ -1,6 +1,6 @@
 import { startBroker, startController, type Broker, type Controller } from "@naru/broker";
 import { Kafka, type KafkaOptions } from "@naru/client";
-import { silentLogger, type Logger } from "@naru/runtime";
+import { silentLogger, type Logger, type LogLevel } from "@naru/runtime";
 import {
   simulatedRuntime,
   type SimulatedDisk,
@@ -14,6 +14,8 @@ type Config = Readonly<Record<string, string | number | boolean>>;
 export const BROKERS = ["b1", "b2", "b3"] as const;
 export const CONTROLLER = "controller";
 
+const IN_SYNC_MS_MAX = 300_000;
+
 const BROKER_CONFIG: Config = {
   "process.roles": "broker",
   "controller.quorum.bootstrap.servers": `${CONTROLLER}:9093`,
@@ -25,6 +27,10 @@ const BROKER_CONFIG: Config = {
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": 1_000,
   "group.initial.rebalance.delay.ms": 0,
   "log.retention.ms": -1,
+  "log.cleaner.dedupe.buffer.size": 1_048_576,
+  // Clocks jump, and a controller may be away for long.
+  "log.message.timestamp.after.max.ms": "9223372036854775807",
+  "initial.broker.registration.timeout.ms": 600_000,
 };
 
 /** Three brokers and a controller in a world of their own, each on a machine that may fail. */
@@ -91,40 +97,53 @@ export class SimulatedCluster {
 
   /** What was not synced is gone, and nobody is told. */
   losePower(name: string): void {
-    this.#ended(name, this.#machine(name).crash());
+    this.#ended(name, this.machine(name).losePower());
   }
 
   /** As `kill -9`: the disk keeps what was written. */
   kill(name: string): void {
-    this.#ended(name, this.#machine(name).kill());
+    this.#ended(name, this.machine(name).kill());
+  }
+
+  /** The program is killed, and its machine gets an empty disk. */
+  replaceDisk(name: string): void {
+    this.kill(name);
+    this.#machines.delete(name);
+  }
+
+  /** A clean stop. */
+  async stop(name: string): Promise<void> {
+    const running = this.#running.get(name);
+    await (await running)?.close();
+    if (this.#running.get(name) === running) this.#running.delete(name);
   }
 
   disk(name: string): SimulatedDisk {
-    return this.#machine(name).disk;
+    return this.machine(name).disk;
   }
 
   kafka(machine: string, options: KafkaOptions = {}): Kafka {
     const bootstrapServers = BROKERS.map((name) => `${name}:9092`);
-    const runtime = this.#machine(machine);
-    return new Kafka({ bootstrapServers, runtime, logger: this.#logger, ...options });
+    const runtime = this.machine(machine);
+    return new Kafka({ bootstrapServers, runtime, logger: this.#loggerOf(machine), ...options });
   }
 
   /** Resolves when every replica of the topics is in sync. */
   async inSync(kafka: Kafka, topics: readonly string[]): Promise<void> {
+    const deadlineMs = this.sim.clock.monotonicMs() + IN_SYNC_MS_MAX;
     for (;;) {
       const described = await kafka.admin().describeTopics(topics);
       const partitions = described.flatMap((topic) => topic.partitions);
       if (partitions.every(({ isr, replicas }) => isr.length === replicas.length)) return;
-      await this.sim.clock.after(100);
+      if (this.sim.clock.monotonicMs() > deadlineMs) {
+        throw new Error(`not in sync: ${JSON.stringify(partitions)}`);
+      }
+      await this.sim.clock.after(500);
     }
   }
 
   async close(): Promise<void> {
-    for (const name of [...BROKERS, CONTROLLER]) {
-      const program = await this.#running.get(name);
-      this.#running.delete(name);
-      await program?.close();
-    }
+    for (const name of [...BROKERS, CONTROLLER]) await this.stop(name);
   }
 
   #startController(): Promise<Controller> {
@@ -147,11 +166,25 @@ export class SimulatedCluster {
   }
 
   #placed(host: string, port: number): Parameters<typeof startBroker>[0] & object {
-    const runtime = this.#machine(host);
-    return { runtime, dataDir: "/data", host, port, insecureListen: true, logger: this.#logger };
+    const runtime = this.machine(host);
+    return {
+      runtime,
+      dataDir: "/data",
+      host,
+      port,
+      insecureListen: true,
+      logger: this.#loggerOf(host),
+    };
   }
 
-  #machine(name: string): SimulatedNode {
+  #loggerOf(name: string): Logger {
+    const at = (level: LogLevel) => (line: string) =>
+      this.#logger[level](`${Math.round(this.sim.clock.monotonicMs())} ms: ${name}: ${line}`);
+    return { error: at("error"), warn: at("warn"), info: at("info"), debug: at("debug") };
+  }
+
+  /** The machine as it is now; a kill or a power cut puts another in its place. */
+  machine(name: string): SimulatedNode {
     const known = this.#machines.get(name);
     if (known !== undefined) return known;
     const machine = this.sim.node(name);

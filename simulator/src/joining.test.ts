@@ -1,0 +1,127 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startBroker, startController, type Broker, type BrokerOptions } from "@naru/broker";
+import { silentLogger } from "@naru/runtime";
+import { CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
+
+/** Starts a broker on a machine, as one does by hand. */
+function join(
+  cluster: SimulatedCluster,
+  host: string,
+  { config, ...more }: BrokerOptions = {},
+): Promise<Broker> {
+  return startBroker({
+    runtime: cluster.machine(host),
+    host,
+    port: 9092,
+    dataDir: "/data",
+    insecureListen: true,
+    config: {
+      "process.roles": "broker",
+      "controller.quorum.bootstrap.servers": `${CONTROLLER}:9093`,
+      ...config,
+    },
+    ...more,
+  });
+}
+
+function story(name: string, tell: (cluster: SimulatedCluster) => Promise<void>): void {
+  test(name, () => {
+    const cluster = new SimulatedCluster(1);
+    return cluster.run(() => tell(cluster));
+  });
+}
+
+story("a single node grows by naming a CONTROLLER listener", async (cluster) => {
+  const node = { runtime: cluster.machine("b1"), dataDir: "/data", insecureListen: true };
+  const alone = await startBroker({ ...node, host: "b1", port: 9092 });
+  const kafka = cluster.kafka("app");
+  await kafka.admin().createTopic({ name: "old" });
+  await alone.close();
+  const grown = await startBroker({
+    ...node,
+    config: { listeners: "PLAINTEXT://b1:9092,CONTROLLER://b1:0" },
+  });
+  const controllers = `b1:${grown.controllerEndpoint?.port}`;
+  await join(cluster, "b2", {
+    config: { "node.id": 2, "controller.quorum.bootstrap.servers": controllers },
+  });
+  await kafka.admin().createTopic({ name: "new", replicasAssignments: [[2, 1]] });
+  await kafka.producer().send({ topic: "new", value: "on both" });
+  const topics = await kafka.admin().describeTopics(["old", "new"]);
+  assert.deepEqual(
+    topics.map(({ partitions }) => partitions[0]?.isr),
+    [[1], [2, 1]],
+  );
+});
+
+story(
+  "a controller's listener for other machines needs insecureListen",
+  async ({ sim: runtime }) => {
+    const listeners = "PLAINTEXT://localhost:9092,CONTROLLER://:9093";
+    await assert.rejects(
+      startBroker({ runtime, config: { listeners } }),
+      /CONTROLLER.*--insecure-listen/,
+    );
+    await assert.rejects(startController({ runtime, host: "0.0.0.0" }), /--insecure-listen/);
+  },
+);
+
+story("a node id that is alive elsewhere is refused, and no folder is made", async (cluster) => {
+  await cluster.startAll();
+  await assert.rejects(join(cluster, "b4"), /Broker 1 is running at b1:9092.*--node-id/);
+  assert.equal(cluster.disk("b4").stat("/data"), undefined);
+});
+
+story("a folder of another cluster is refused, and stays as it is", async (cluster) => {
+  await cluster.startAll();
+  await cluster.close();
+  cluster.replaceDisk(CONTROLLER);
+  await cluster.start(CONTROLLER);
+  const files = (): unknown =>
+    cluster
+      .disk("b1")
+      .list("/data")
+      .filter(({ name }) => name !== ".lock");
+  const before = files();
+  await assert.rejects(join(cluster, "b1"), /belongs to another cluster/);
+  assert.deepEqual(files(), before);
+});
+
+story("a broker whose id was taken while it was cut off stops", async (cluster) => {
+  await cluster.start(CONTROLLER);
+  const first = await join(cluster, "b1");
+  cluster.sim.links.partition(["b1"], [CONTROLLER, "b4"]);
+  await join(cluster, "b4");
+  cluster.sim.links.heal();
+  await assert.rejects(first.closed, /another process has registered as broker 1/);
+});
+
+story("a controller that does not answer is waited for, with one line", async (cluster) => {
+  const lines: string[] = [];
+  const logger = { ...silentLogger, warn: (line: string) => lines.push(line) };
+  await assert.rejects(join(cluster, "b1", { logger }), /60000 ms \(initial.broker.registration/);
+  assert.match(lines.join("\n"), /^No controller answers at controller:9093.*$/);
+});
+
+story(
+  "a broker by hand names the keys that keep it from doing what its settings say",
+  async (cluster) => {
+    const lines: string[] = [];
+    const note = (line: string): void => void lines.push(line);
+    await cluster.start(CONTROLLER);
+    await join(cluster, "b1", {
+      logger: { ...silentLogger, warn: note, error: note },
+      config: { "min.insync.replicas": 3 },
+    });
+    await assert.rejects(
+      cluster.kafka("app").admin().listConsumerGroupOffsets("g", { timeoutMs: 5_000 }),
+    );
+    assert.equal(lines.length, 2);
+    assert.match(lines[0]!, /--entity-default --add-config min.insync.replicas=3/);
+    assert.match(
+      lines[1]!,
+      /__consumer_offsets .* factor of 3 .* offsets.topic.replication.factor/,
+    );
+  },
+);

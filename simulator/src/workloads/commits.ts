@@ -1,0 +1,37 @@
+import type { Kafka } from "@naru/client";
+import type { Findings } from "../checkers.ts";
+import { patient, type Stage, type Workload } from "./workload.ts";
+
+const TOPIC = "marked";
+
+/** Each commit is for a group of its own, so that no later one can hide its loss. */
+export class Commits implements Workload {
+  readonly topics = [{ name: TOPIC, numPartitions: 1 }];
+  readonly #stage: Stage;
+  readonly #acknowledged: { readonly groupId: string }[] = [];
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+  }
+
+  async run(): Promise<void> {
+    const { cluster, calm } = this.#stage;
+    const { clock, random } = cluster.sim;
+    await using kafka = cluster.kafka("copier", patient);
+    while (!calm.aborted) {
+      const groupId = `mark-${this.#acknowledged.length}`;
+      await kafka
+        .admin()
+        .alterConsumerGroupOffsets(groupId, [{ topic: TOPIC, partition: 0, offset: 0 }]);
+      this.#acknowledged.push({ groupId });
+      await clock.after(random.integer(3_000));
+    }
+  }
+
+  async check(kafka: Kafka): Promise<Findings> {
+    const offsets = await kafka.admin().listConsumerGroupOffsets(this.#acknowledged);
+    return this.#acknowledged.flatMap(({ groupId }, index) =>
+      offsets[index]?.length === 1 ? [] : [`lost commit: group ${groupId} has no offset.`],
+    );
+  }
+}

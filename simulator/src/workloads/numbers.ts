@@ -1,0 +1,198 @@
+import type { Kafka } from "@naru/client";
+import { deferred } from "@naru/runtime";
+import {
+  disorder,
+  duplicates,
+  fallingWatermarks,
+  groupSkips,
+  inconsistentOffsets,
+  lostWrites,
+  nonmonotonicPolls,
+  takenBack,
+  type Findings,
+  type Read,
+  type Sent,
+  type Watermark,
+} from "../checkers.ts";
+import { ElectableReplicas } from "../electable-replicas.ts";
+import {
+  follow,
+  PARTITIONS,
+  PATIENCE_MS,
+  patient,
+  readAll,
+  type Stage,
+  type Workload,
+} from "./workload.ts";
+
+const TOPIC = "numbers";
+const COPIES = "copies";
+
+/**
+ * An idempotent producer writes numbers. A consumer follows them, a group works on them, and a
+ * copier's transactions must copy each once.
+ */
+export class Numbers implements Workload {
+  readonly topics = [{ name: TOPIC, configs: { "segment.ms": "30000" } }, { name: COPIES }];
+  readonly #stage: Stage;
+  readonly #replicas: ElectableReplicas;
+  readonly #sent: Sent[] = [];
+  readonly #polled: Read[] = [];
+  readonly #worked: Read[] = [];
+  readonly #watermarks: Watermark[] = [];
+  #acknowledgement = deferred<void>();
+  #isWritten = false;
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+    this.#replicas = new ElectableReplicas(stage.cluster, TOPIC);
+  }
+
+  /** Resolves with the next acknowledgement: followers do not know its high watermark yet. */
+  get acknowledgement(): Promise<void> {
+    return this.#acknowledgement.promise;
+  }
+
+  run(): Promise<unknown> {
+    const following = follow(this.#stage, TOPIC, (read) => {
+      this.#polled.push(read);
+      this.#replicas.promised(read);
+    });
+    const watching = this.#replicas.watch(this.#stage.calm);
+    return Promise.all([
+      this.#write(),
+      following,
+      watching,
+      this.#askEnds(),
+      this.#work(),
+      this.#copy(),
+    ]);
+  }
+
+  /** The promises about the log alone, which hold whichever replica leads. */
+  async checkLog(kafka: Kafka): Promise<Findings> {
+    const log = await readAll(kafka, TOPIC);
+    const reads = [...this.#polled, ...this.#worked];
+    return [
+      ...lostWrites(this.#sent, log),
+      ...duplicates(log),
+      ...disorder(this.#sent, log),
+      ...inconsistentOffsets([...reads, ...log]),
+      ...takenBack(reads, log),
+      ...groupSkips(this.#worked, log),
+    ];
+  }
+
+  async check(kafka: Kafka): Promise<Findings> {
+    const [numbers, copies] = [await readAll(kafka, TOPIC), await readAll(kafka, COPIES)];
+    const text = (reads: readonly Read[]): string => reads.map(({ value }) => value).join();
+    return [
+      ...(await this.checkLog(kafka)),
+      ...nonmonotonicPolls(this.#polled),
+      ...fallingWatermarks(this.#watermarks),
+      ...(text(numbers) === text(copies)
+        ? []
+        : [`eos copy: ${numbers.length} records, ${copies.length} copies.`]),
+    ];
+  }
+
+  async #write(): Promise<void> {
+    const { cluster, calm, tell } = this.#stage;
+    const { clock, random } = cluster.sim;
+    await using kafka = cluster.kafka("writer", patient);
+    const producer = kafka.producer({ deliveryTimeoutMs: PATIENCE_MS, maxBlockMs: PATIENCE_MS });
+    const sends: Promise<void>[] = [];
+    // The last record is sent after the faults, and tells the readers that they may end.
+    for (let number = 0; !this.#isWritten; number += 1) {
+      if (random.integer(3) === 0) await clock.after(random.integer(3_000));
+      this.#isWritten = calm.aborted;
+      const record = { partition: random.integer(PARTITIONS.length), value: `n${number}` };
+      this.#sent.push({ ...record, producer: "writer", offset: undefined });
+      const sending = producer.send({ topic: TOPIC, ...record }).then(
+        ({ offset }) => this.#acknowledged(number, { ...record, offset }),
+        (error: unknown) => tell(`${record.value} was not acknowledged: ${String(error)}`),
+      );
+      sends.push(sending);
+    }
+    await Promise.all(sends);
+  }
+
+  #acknowledged(number: number, record: Read): void {
+    this.#sent[number] = { ...record, producer: "writer" };
+    this.#replicas.promised(record);
+    this.#acknowledgement.resolve();
+    this.#acknowledgement = deferred();
+  }
+
+  async #askEnds(): Promise<void> {
+    const { cluster, calm } = this.#stage;
+    await using kafka = cluster.kafka("reader", patient);
+    const asked = PARTITIONS.map((partition) => ({
+      topic: TOPIC,
+      partition,
+      spec: "latest" as const,
+    }));
+    while (!calm.aborted) {
+      for (const { partition, offset, leaderEpoch = -1 } of await kafka
+        .admin()
+        .listOffsets(asked)) {
+        this.#watermarks.push({ partition, offset, leaderEpoch });
+      }
+      await cluster.sim.clock.after(1_000);
+    }
+  }
+
+  /** A group whose members come and go. */
+  async #work(): Promise<void> {
+    const { cluster, calm, over } = this.#stage;
+    const { clock, random } = cluster.sim;
+    const done = new Set<string>();
+    while (!this.#isAll(done.size)) {
+      const kafka = cluster.kafka("reader", patient);
+      const consumer = kafka.consumer({
+        groupId: "workers",
+        groupProtocol: random.integer(2) === 0 ? "classic" : "consumer",
+        topics: [TOPIC],
+        autoOffsetReset: "earliest",
+        autoCommitIntervalMs: 500,
+      });
+      const stop = (): void => consumer.stop();
+      // In the end one member stays: each that comes or goes gives silent ones another session.
+      if (calm.aborted) over.addEventListener("abort", stop);
+      else clock.schedule(random.integer(60_000), stop);
+      for await (const { partition, offset, value } of consumer) {
+        this.#worked.push({ partition, offset, value: String(value) });
+        if (this.#isAll(done.add(String(value)).size)) break;
+      }
+      await kafka.close({ timeoutMs: 5_000 });
+    }
+  }
+
+  async #copy(): Promise<void> {
+    const { cluster, over } = this.#stage;
+    const kafka = cluster.kafka("copier", patient);
+    const consumer = kafka.consumer({
+      groupId: "copier",
+      topics: [TOPIC],
+      enableAutoCommit: false,
+      autoOffsetReset: "earliest",
+    });
+    const producer = kafka.producer({ transactionalId: "copier", maxBlockMs: PATIENCE_MS });
+    over.addEventListener("abort", () => consumer.stop());
+    let copied = 0;
+    for await (const batch of consumer.batches()) {
+      const records = batch.records.map(({ partition, value }) => ({
+        topic: COPIES,
+        partition,
+        value,
+      }));
+      if (await producer.transaction(batch, (tx) => tx.send(records))) copied += records.length;
+      if (this.#isAll(copied)) break;
+    }
+    await kafka.close({ timeoutMs: 5_000 });
+  }
+
+  #isAll(count: number): boolean {
+    return this.#stage.over.aborted || (this.#isWritten && count >= this.#sent.length);
+  }
+}
