@@ -98,6 +98,7 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     isPublished: false,
   },
   assignReplicasToDirs: {
+    needs: [onCluster("CLUSTER_ACTION")],
     rule: assignReplicasToDirs,
     notCommitted: (_, { errorCode }) => ({ ...THROTTLE, errorCode, directories: [] }),
     isPublished: false,
