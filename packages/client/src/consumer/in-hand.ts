@@ -5,33 +5,34 @@ import type { AssignedPartition } from "./assigned-partition.ts";
  * asked for. Partitions that are being given back wait for that.
  */
 export class InHand {
-  readonly #partitions = new Set<AssignedPartition>();
+  /** A record, a batch and a poll are each of one partition. */
+  #partition: AssignedPartition | undefined;
   #waiting: (() => void)[] = [];
 
   get isEmpty(): boolean {
-    return this.#partitions.size === 0;
+    return this.#partition === undefined;
   }
 
   add(partition: AssignedPartition): void {
-    this.#partitions.add(partition);
+    this.#partition = partition;
   }
 
   /** The user asked for more: all that was handed out is done. */
   finish(): void {
-    if (this.#partitions.size === 0) return;
-    for (const partition of this.#partitions) partition.done = partition.position;
+    if (this.#partition === undefined) return;
+    this.#partition.done = this.#partition.position;
     this.#clear();
   }
 
   /** The user left the loop: what was in hand comes again, but for what was committed by hand. */
   giveBack(): void {
-    for (const partition of this.#partitions) partition.rewind();
+    this.#partition?.rewind();
     this.#clear();
   }
 
   /** Resolves when nothing of these partitions is in hand any more. */
   async released(partitions: readonly AssignedPartition[]): Promise<void> {
-    while (partitions.some((partition) => this.#partitions.has(partition))) {
+    while (partitions.some((partition) => partition === this.#partition)) {
       await new Promise<void>((resolve) => {
         this.#waiting.push(resolve);
       });
@@ -39,7 +40,7 @@ export class InHand {
   }
 
   #clear(): void {
-    this.#partitions.clear();
+    this.#partition = undefined;
     const waiting = this.#waiting;
     if (waiting.length === 0) return;
     this.#waiting = [];

@@ -3,7 +3,7 @@ import type { SendMessage } from "../diagnostics.ts";
 import { recordHeaders, type HeadersInit } from "../records/headers.ts";
 import type { ProducerRecord } from "../records/producer-record.ts";
 import type { Payload } from "../records/payload.ts";
-import type { Serde } from "../serdes/serde.ts";
+import type { Serde, SerdeContext } from "../serdes/serde.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { OutgoingRecord, SendCall } from "./producer-batch.ts";
 
@@ -44,7 +44,7 @@ export function topicNameOf({ topic }: ProducerRecord<string | Topic>): string {
 /** A record as it goes into a batch. Throws where a part of it is of a wrong type. */
 export function outgoingRecord(
   given: ProducerRecord<string | Topic>,
-  { call, index, nowMs, headers: added = [] }: SendContext,
+  { call, index, nowMs, headers: added }: SendContext,
 ): OutgoingRecord | PendingRecord {
   const { topic } = given;
   const timestamp = whole(given, "timestamp") ?? nowMs;
@@ -60,39 +60,51 @@ export function outgoingRecord(
     const value = checked(topic, "value", given.value);
     return { timestamp, key, value, headers, call, index, partition, isPlaced: false };
   }
-  const record = { timestamp, headers, call, index, partition, isPlaced: false };
-  return serialized(topic, given, record);
+  const shown = recordHeaders(headers ?? []);
+  const key = serialized(topic.key, given.key, { topic: topic.name, isKey: true, headers: shown });
+  const value = serialized(topic.value, given.value, {
+    topic: topic.name,
+    isKey: false,
+    headers: shown,
+  });
+  const record = {
+    timestamp,
+    key: null,
+    value: null,
+    headers,
+    call,
+    index,
+    partition,
+    isPlaced: false,
+  };
+  if (key instanceof Promise || value instanceof Promise) {
+    const ready = Promise.all([key, value]).then((parts) => fill(record, topic.name, ...parts));
+    return { record, ready };
+  }
+  fill(record, topic.name, key, value);
+  return record;
 }
 
 function serialized(
-  topic: Topic,
-  given: ProducerRecord<string | Topic>,
-  record: Omit<OutgoingRecord, "key" | "value">,
-): OutgoingRecord | PendingRecord {
-  const headers = recordHeaders(record.headers ?? []);
-  const parts = (["key", "value"] as const).map((part) => {
-    const plain: unknown = given[part];
-    if (plain === null || plain === undefined) return null;
-    const serde: Serde<unknown, unknown> = topic[part];
-    const payload = serde.serialize(plain, { topic: topic.name, isKey: part === "key", headers });
-    // When the value's serde throws at once, nobody waits for the key any more.
-    if (payload instanceof Promise) payload.catch(() => {});
-    return payload;
-  });
-  const [key, value] = parts;
-  if (!(key instanceof Promise) && !(value instanceof Promise)) {
-    return {
-      ...record,
-      key: checked(topic.name, "key", key),
-      value: checked(topic.name, "value", value),
-    };
-  }
-  const pending = { ...record, key: null as Payload | null, value: null as Payload | null };
-  const ready = Promise.all([key, value]).then(([later, laterValue]) => {
-    pending.key = checked(topic.name, "key", later);
-    pending.value = checked(topic.name, "value", laterValue);
-  });
-  return { record: pending, ready };
+  serde: Serde<unknown, unknown>,
+  plain: unknown,
+  context: SerdeContext,
+): unknown {
+  if (plain === null || plain === undefined) return null;
+  const payload = serde.serialize(plain, context);
+  // When the value's serde throws at once, nobody waits for the key any more.
+  if (payload instanceof Promise) payload.catch(() => {});
+  return payload;
+}
+
+function fill(
+  record: Record<"key" | "value", Payload | null>,
+  topic: string,
+  key: unknown,
+  value: unknown,
+): void {
+  record.key = checked(topic, "key", key);
+  record.value = checked(topic, "value", value);
 }
 
 function checked(topic: string, part: string, payload: unknown): Payload | null {
@@ -115,7 +127,7 @@ function whole(
   given: ProducerRecord<string | Topic>,
   part: "partition" | "timestamp",
 ): number | undefined {
-  const number = given[part] ?? undefined;
+  const number = (part === "partition" ? given.partition : given.timestamp) ?? undefined;
   if (number === undefined || Number.isSafeInteger(number)) return number;
   throw new TypeError(
     `topic ${topicNameOf(given)}: the ${part} is ${String(number)} of type ${typeof number}, expected a whole number.`,
@@ -125,10 +137,10 @@ function whole(
 /** The record's own headers, and those of tracers. */
 function headersOf(
   given: ProducerRecord<string | Topic>,
-  added: SendMessage["headers"],
+  added: SendContext["headers"],
 ): HeaderToWrite[] | undefined {
   const own = given.headers === undefined ? undefined : headersToWrite(given.headers);
-  return added.length === 0 ? own : [...(own ?? []), ...headersToWrite(added)];
+  return added === undefined ? own : [...(own ?? []), ...headersToWrite(added)];
 }
 
 function headersToWrite(headers: HeadersInit): HeaderToWrite[] {

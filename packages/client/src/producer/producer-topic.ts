@@ -20,7 +20,7 @@ export interface ProducerTopicOptions {
 export class ProducerTopic implements PartitionerTopic {
   readonly name: string;
   readonly book: ReportBook;
-  /** When a record was last sent to it, on the monotonic clock. */
+  /** When the batch of its last record was begun, on the monotonic clock. */
   usedMs: number;
   available: readonly number[] = [];
   readonly #options: ProducerTopicOptions;
@@ -73,7 +73,6 @@ export class ProducerTopic implements PartitionerTopic {
   /** So many bytes have gone where the partitioner said. */
   produced(bytes: number): void {
     this.#partitioner.produced?.(bytes);
-    this.usedMs = this.#options.clock.monotonicMs();
   }
 
   beginsBatch(partition: number, record: OutgoingRecord): boolean {

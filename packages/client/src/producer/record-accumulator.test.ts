@@ -3,6 +3,8 @@ import { test } from "node:test";
 import type { OutgoingRecord } from "./producer-batch.ts";
 import { RecordAccumulator } from "./record-accumulator.ts";
 
+const clock = { monotonicMs: () => 0 };
+
 test("a batch that is split keeps its buffer from others while a socket may still read it", () => {
   const accumulator = new RecordAccumulator({
     batchSize: 1_000,
@@ -21,13 +23,13 @@ test("a batch that is split keeps its buffer from others while a socket may stil
     isPlaced: false,
   });
   const queue = accumulator.queue("t", 0);
-  accumulator.append(queue, record("a"), 0);
-  accumulator.append(queue, record("b"), 0);
+  accumulator.append(queue, record("a"), clock);
+  accumulator.append(queue, record("b"), clock);
   const batch = accumulator.take(queue)!;
   const bytes = batch.bytes(false);
   const sent = bytes.slice();
   batch.isUnanswered = true;
   accumulator.split(queue, batch);
-  accumulator.append(accumulator.queue("t", 1), record("something else"), 0);
+  accumulator.append(accumulator.queue("t", 1), record("something else"), clock);
   assert.deepEqual(bytes, sent);
 });

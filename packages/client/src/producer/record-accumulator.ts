@@ -1,4 +1,5 @@
 import type { BatchOptions, CompressionType, RecordBatchBuilder } from "@naru/protocol";
+import type { Clock } from "@naru/runtime";
 import { BatchMemory } from "./batch-memory.ts";
 import { CompressionRatio } from "./compression-ratio.ts";
 import { PartitionSequences } from "./partition-sequences.ts";
@@ -14,7 +15,7 @@ export interface AccumulatorOptions {
 
 /**
  * The records that wait to be sent, in batches by partition, within one budget of memory. It sends
- * nothing and knows no clock: the sender says what time it is, and takes what is ready.
+ * nothing and sets no timer: the sender takes what is ready.
  */
 export class RecordAccumulator {
   readonly #options: AccumulatorOptions;
@@ -72,7 +73,11 @@ export class RecordAccumulator {
    * Puts a record into its partition's last batch, or into a new one. Returns the batch, or
    * undefined when there is no memory for a new one.
    */
-  append(queue: PartitionQueue, record: OutgoingRecord, nowMs: number): ProducerBatch | undefined {
+  append(
+    queue: PartitionQueue,
+    record: OutgoingRecord,
+    clock: Pick<Clock, "monotonicMs">,
+  ): ProducerBatch | undefined {
     const last = queue.batches.at(-1);
     if (last !== undefined && last.closedBy === undefined) {
       if (last.tryAppend(record, this.#limitBytes())) return last;
@@ -84,7 +89,10 @@ export class RecordAccumulator {
       this.#memory.giveBack(builder);
       return undefined;
     }
-    const batch = new ProducerBatch(queue, builder, { createdMs: nowMs, reservedBytes });
+    const batch = new ProducerBatch(queue, builder, {
+      createdMs: clock.monotonicMs(),
+      reservedBytes,
+    });
     batch.tryAppend(record, Number.POSITIVE_INFINITY);
     queue.batches.push(batch);
     this.#incomplete.add(batch);

@@ -16,7 +16,7 @@ import type { ProducerSettings } from "./producer-options.ts";
 import type { ProducerTopic } from "./producer-topic.ts";
 import type { ProducerTopics } from "./producer-topics.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
-import { recordBytes } from "./record-bytes.ts";
+import { recordBytes, recordBytesAtMost } from "./record-bytes.ts";
 import { sendAllOf, type RecordSource } from "./send-all.ts";
 import { ManySend, SingleSend } from "./send-calls.ts";
 import type { AnyRecords, SendOptions } from "./send-records.ts";
@@ -89,7 +89,7 @@ export class RecordIntake {
   ): Promise<SentRecords> {
     const nowMs = this.#clock.nowMs();
     return new Promise((resolve, reject) => {
-      const timestamps = Float64Array.from(given, ({ timestamp }) => timestamp ?? nowMs);
+      const timestamps = given.map(({ timestamp }) => timestamp ?? nowMs);
       const call = new ManySend(timestamps, resolve, reject);
       if (given.length === 0) resolve(call);
       for (let index = 0; index < given.length; index += 1) {
@@ -155,7 +155,7 @@ export class RecordIntake {
     const queue = topic.queueFor(record);
     const last = queue.batches.at(-1);
     const lastBytes = last?.sizeBytes ?? 0;
-    const batch = this.#options.accumulator.append(queue, record, this.#clock.monotonicMs());
+    const batch = this.#options.accumulator.append(queue, record, this.#clock);
     if (batch === undefined) {
       // Others must go before there is room.
       this.#options.accumulator.isRoomWanted = true;
@@ -164,6 +164,7 @@ export class RecordIntake {
     }
     if (record.isPlaced) topic.produced(batch.sizeBytes - (batch === last ? lastBytes : 0));
     topic.book.appended(batch);
+    topic.usedMs = batch.createdMs;
     // For every other record of a batch the sender is woken already.
     if (batch.count === 1 || this.#options.accumulator.isFull(queue)) this.#options.wake();
     return true;
@@ -171,6 +172,7 @@ export class RecordIntake {
 
   #checkSize(topic: string, record: OutgoingRecord): void {
     const { maxRequestSize, bufferMemory } = this.#options.settings;
+    if (recordBytesAtMost(record) <= Math.min(maxRequestSize, bufferMemory)) return;
     const bytes = recordBytes(record);
     if (bytes <= maxRequestSize && bytes <= bufferMemory) return;
     const [most, key] =

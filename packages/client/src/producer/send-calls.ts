@@ -33,22 +33,23 @@ export class SingleSend implements SendCall {
 /** A `send` of many records: one promise, which settles when all of them have. */
 export class ManySend implements SendCall, SentRecords {
   readonly length: number;
-  readonly #places: TopicPartition[] = [];
-  readonly #offsets: Float64Array;
-  readonly #timestamps: Float64Array;
+  readonly #places: (TopicPartition | undefined)[];
+  readonly #offsets: number[];
+  readonly #timestamps: number[];
   readonly #failures = new Map<number, Error>();
   readonly #resolve: (sent: SentRecords) => void;
   readonly #reject: (error: Error) => void;
   #openCount: number;
 
   constructor(
-    timestamps: Float64Array,
+    timestamps: number[],
     resolve: (sent: SentRecords) => void,
     reject: (error: Error) => void,
   ) {
     this.length = timestamps.length;
     this.#timestamps = timestamps;
-    this.#offsets = new Float64Array(timestamps.length);
+    this.#offsets = timestamps.map(() => -1);
+    this.#places = timestamps.map(() => undefined);
     this.#openCount = timestamps.length;
     this.#resolve = resolve;
     this.#reject = reject;

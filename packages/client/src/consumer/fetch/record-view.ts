@@ -132,8 +132,8 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
   }
 
   #copy(part: "key" | "value"): Buffer | null {
-    const [at, length] =
-      part === "key" ? [this.#keyAt, this.#keyLength] : [this.#valueAt, this.#valueLength];
+    const at = part === "key" ? this.#keyAt : this.#valueAt;
+    const length = part === "key" ? this.#keyLength : this.#valueLength;
     if (length < 0) return null;
     const copy = Buffer.allocUnsafe(length);
     this.#source.bytes.copy(copy, 0, at, at + length);
