@@ -1,8 +1,8 @@
-import * as path from "node:path";
 import { output } from "../../../conformance/src/runner/processes.ts";
 import { apacheKafka, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { clientNames, type ClientFigures, type ClientName } from "../load/clients/client-load.ts";
+import { compiled } from "../load/compiled.ts";
 import { consumerPerfTest } from "../load/consumer-perf-test.ts";
 import { producerPerfTest } from "../load/producer-perf-test.ts";
 import { withTopic } from "../load/topics.ts";
@@ -11,7 +11,6 @@ import type { Question } from "../question.ts";
 
 const PARTITIONS = 6;
 const LIMIT_MS = 180_000;
-const program = path.join(import.meta.dirname, "../load/clients/run.ts");
 
 interface Case {
   readonly kind: string;
@@ -29,20 +28,20 @@ const cases: readonly Case[] = [
   {
     kind: "single",
     name: "produce, 1 record a call, 1,000 outstanding",
-    records: 1_000_000,
-    fewer: { kafkajs: 60_000, platformatic: 60_000 },
+    records: 300_000,
+    fewer: { kafkajs: 10_000, platformatic: 10_000 },
   },
   {
     kind: "hundred",
     name: "produce, 100 records a call, 8 outstanding",
-    records: 2_000_000,
-    fewer: { kafkajs: 1_000_000 },
+    records: 1_500_000,
+    fewer: { kafkajs: 200_000, platformatic: 400_000, "kafka-ts": 600_000 },
   },
-  { kind: "awaited", name: "produce, each send awaited", records: 5_000, fewer: {} },
+  { kind: "awaited", name: "produce, each send awaited", records: 2_000, fewer: {} },
   {
     kind: "live",
     name: "from send to the consumer's code, 200 records a second",
-    records: 1_000,
+    records: 500,
     fewer: {},
   },
   {
@@ -67,11 +66,12 @@ export const clientsQuestion: Question = {
   async ask(report, { rounds }) {
     const contestants = await present(report, [apacheKafka, naruInPageCache]);
     report.line("A CPU-second here is one of the client's process.");
-    const running = await startAll(contestants);
+    const running = await startAll(contestants, { "group.initial.rebalance.delay.ms": "0" });
+    const program = await compiled("clients");
     const spreads = new Spreads();
     for (const { contestant, broker } of running) {
       for (const each of cases) {
-        await inTurns(broker, each, { rounds, spreads, of: contestant.name });
+        await inTurns(broker, each, { rounds, spreads, of: contestant.name, program });
         report.line(`\n${each.name}; ${contestant.name}`);
         const columns = ["records/s", "CPU-s/million", "MB", "p50 ms", "p99 ms"];
         report.table([
@@ -92,7 +92,12 @@ export const clientsQuestion: Question = {
 async function inTurns(
   broker: MeasuredBroker,
   each: Case,
-  to: { readonly rounds: number; readonly spreads: Spreads; readonly of: string },
+  to: {
+    readonly rounds: number;
+    readonly spreads: Spreads;
+    readonly of: string;
+    readonly program: string;
+  },
 ): Promise<void> {
   const topic = "measured";
   await withTopic(broker, { topic, partitions: PARTITIONS }, async () => {
@@ -113,7 +118,7 @@ async function inTurns(
       for (const name of round % 2 === 0 ? clients : clients.toReversed()) {
         const records = each.fewer[name] ?? each.records;
         const words = [name, each.kind, broker.bootstrap, topic, String(records)];
-        const node = ["--conditions=@naru/source", program, ...words];
+        const node = [to.program, ...words];
         const text = await output(process.execPath, node, { limitMs: LIMIT_MS });
         const figures = JSON.parse(text.trimEnd().split("\n").at(-1)!) as ClientFigures;
         const add = (column: string, value: number | undefined): void => {

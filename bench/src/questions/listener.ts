@@ -1,10 +1,8 @@
-import * as path from "node:path";
 import { Kafka } from "@naru/client";
-import { build } from "esbuild";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
 import { output } from "../../../conformance/src/runner/processes.ts";
 import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
+import { compiled } from "../load/compiled.ts";
 import type { ListenerFigures, ListenerKind } from "../load/listeners/listener-load.ts";
 import { producerPerfTest } from "../load/producer-perf-test.ts";
 import { withTopic } from "../load/topics.ts";
@@ -37,7 +35,7 @@ export const listenerQuestion: Question = {
     if (running === undefined) return;
     const { broker } = running;
     const spreads = new Spreads();
-    const measuring = { broker, rounds, spreads, program: await compiled() };
+    const measuring = { broker, rounds, spreads, program: await compiled("listeners") };
     await measureCalls(measuring);
     report.line(`\nA handler that does nothing, ${RECORDS.toLocaleString("en")} records of 100 B`);
     const columns = ["records/CPU-s", "records/s", "MB"];
@@ -100,22 +98,4 @@ async function run(
   const words = [program, kind, broker.bootstrap, topic, String(count)];
   const text = await output(process.execPath, words, { limitMs: LIMIT_MS });
   return JSON.parse(text.trimEnd().split("\n").at(-1)!) as ListenerFigures;
-}
-
-/** As listeners run at their users': loading sources costs memory of its own. */
-async function compiled(): Promise<string> {
-  const outfile = path.join(newFolder("bench-listener"), "run.mjs");
-  await build({
-    entryPoints: [path.join(import.meta.dirname, "../load/listeners/run.ts")],
-    outfile,
-    bundle: true,
-    platform: "node",
-    format: "esm",
-    conditions: ["@naru/source"],
-    // KafkaJS is CommonJS, and asks for Node's modules by `require`.
-    banner: {
-      js: 'import { createRequire as r } from "node:module"; const require = r(import.meta.url);',
-    },
-  });
-  return outfile;
 }

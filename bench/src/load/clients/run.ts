@@ -1,7 +1,7 @@
 // One client and one case in a process of its own; prints ClientFigures as JSON.
 //   node --conditions=@naru/source bench/src/load/clients/run.ts CLIENT CASE BOOTSTRAP TOPIC COUNT
 import { percentile } from "../../measure/spread.ts";
-import type { ClientFigures, MeasuredClient, OpenClient, Take } from "./client-load.ts";
+import type { ClientFigures, ClientName, MeasuredClient, OpenClient, Take } from "./client-load.ts";
 
 const OUTSTANDING_SINGLE = 1_000;
 const OUTSTANDING_CALLS = 8;
@@ -16,24 +16,34 @@ const keys = Array.from({ length: KEY_COUNT }, (_, index) => `k${String(index).p
 
 const isProducing = ["single", "hundred", "awaited"].includes(kind);
 
-const { open } = (await import(`./${name}.ts`)) as { open: OpenClient };
+const modules: Record<ClientName, () => Promise<{ open: OpenClient }>> = {
+  naru: () => import("./naru.ts"),
+  kafkajs: () => import("./kafkajs.ts"),
+  "kafka-ts": () => import("./kafka-ts.ts"),
+  platformatic: () => import("./platformatic.ts"),
+};
+const { open } = await modules[name as ClientName]();
 const client = await open(bootstrap, topic);
 const figures = await measure(client);
 console.log(JSON.stringify(figures));
-await client.close();
+// A group of one needs no goodbye, which takes some clients seconds.
+if (isProducing) await client.close();
 process.exit(0);
 
 async function measure(measured: MeasuredClient): Promise<ClientFigures> {
   const latencies: number[] = [];
   // Connections and compiled code are there before the clock runs.
-  if (isProducing) await produce(measured, Math.min(count, 20_000), latencies);
+  if (isProducing) await produce(measured, Math.min(count / 2, 20_000), latencies);
   latencies.length = 0;
-  const cpu = process.cpuUsage();
-  const startMs = performance.now();
+  let [cpu, startMs] = [process.cpuUsage(), performance.now()];
+  // Reading counts from the first record on, as in Java's tool: joining the group is left out.
+  const onFirst = (): void => {
+    [cpu, startMs] = [process.cpuUsage(), performance.now()];
+  };
   if (kind === "live") await live(measured, latencies);
   else if (isProducing) await produce(measured, count, latencies);
-  else if (kind === "each") await measured.consumeEach?.(counting());
-  else await measured.consume(counting());
+  else if (kind === "each") await measured.consumeEach?.(counting(onFirst));
+  else await measured.consume(counting(onFirst));
   const seconds = (performance.now() - startMs) / 1_000;
   const { user, system } = process.cpuUsage(cpu);
   return {
@@ -73,10 +83,11 @@ async function produce(
 }
 
 /** Looks at each value, as a program would. */
-function counting(): Take {
+function counting(onFirst: () => void): Take {
   let read = 0;
   let bytes = 0;
   return (seen) => {
+    if (read === 0) onFirst();
     bytes += seen?.length ?? 0;
     read += 1;
     return read >= count && bytes > 0;
