@@ -5,22 +5,29 @@
  * the same suites show that they ask for nothing that Kafka does not do. Exit code 1 when a check
  * fails or nothing ran.
  */
+import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { makeFolders } from "./golden/make-folders.ts";
 import { kafkaTarget } from "./kafka/server.ts";
 import { clients } from "./members/clients.ts";
 import { naruTarget } from "./naru/broker.ts";
 import { removeAllFolders } from "./runner/folders.ts";
+import { runInJobs, serveAsJob } from "./runner/jobs.ts";
 import { endAllProcesses } from "./runner/processes.ts";
 import { runSuite, type Tally } from "./runner/runner.ts";
+import type { Suite } from "./runner/suite.ts";
 import type { Target } from "./runner/target.ts";
 import { suites } from "./suites/all.ts";
+
+/** A job with its Java processes takes up to 3 GB. */
+const JOB_COUNT_MAX = 4;
 
 const USAGE = `Usage: npm run conformance -- [options]
 
   --target naru|apache-kafka  the broker that is tested (naru)
   --suite NAME                only this suite; may be given again
   --all                       the long form of the suites that have one
+  --jobs N                    suites at once (one a core, up to ${JOB_COUNT_MAX}; with --suite 1)
   --list                      names the suites
   --prepare                   brings what the suites need, and says what cannot be had
   --make-golden               makes the folders of conformance/golden anew
@@ -38,6 +45,8 @@ function parsed() {
       target: { type: "string", default: "naru" },
       suite: { type: "string", multiple: true, default: [] },
       all: { type: "boolean", default: false },
+      jobs: { type: "string" },
+      job: { type: "boolean", default: false },
       list: { type: "boolean", default: false },
       prepare: { type: "boolean", default: false },
       "make-golden": { type: "boolean", default: false },
@@ -61,7 +70,7 @@ async function main(): Promise<number> {
     await makeFolders();
     return 0;
   }
-  if (values.prepare) return prepare();
+  if (values.prepare) return prepare(suites);
   if (values.list) {
     for (const suite of suites) console.log(`${suite.name.padEnd(24)} ${suite.about}`);
     return 0;
@@ -74,12 +83,20 @@ async function main(): Promise<number> {
     console.error(`conformance: '${found}' is not known, expected ${known}.`);
     return 2;
   }
-  return runSuites(target, values.suite, { isLong: values.all });
+  if (!values.job) return runSuites(target, values);
+  await serveAsJob((name) =>
+    runSuite(
+      suites.find((suite) => suite.name === name)!,
+      target,
+      { isLong: values.all },
+    ),
+  );
+  return 0;
 }
 
 /** Downloads and builds, before the time of a suite is measured. What is missing is no failure. */
-async function prepare(): Promise<number> {
-  const needs = [...suites.flatMap((suite) => suite.needs), ...clients.map(({ need }) => need)];
+async function prepare(chosen: readonly Suite[]): Promise<number> {
+  const needs = [...chosen.flatMap((suite) => suite.needs), ...clients.map(({ need }) => need)];
   const missing = await Promise.all([...new Set(needs)].map((need) => need.missing()));
   for (const reason of new Set(missing)) {
     if (reason !== undefined) console.log(`conformance: ${reason}: what needs it will be skipped.`);
@@ -87,22 +104,36 @@ async function prepare(): Promise<number> {
   return 0;
 }
 
-async function runSuites(
-  target: Target,
-  names: readonly string[],
-  { isLong }: { isLong: boolean },
-): Promise<number> {
+async function runSuites(target: Target, values: ReturnType<typeof parsed>): Promise<number> {
   const startMs = performance.now();
-  const tally: Tally = { passed: 0, failed: 0, skipped: 0, failures: [] };
-  for (const suite of suites) {
-    if (names.length > 0 && !names.includes(suite.name)) continue;
-    if (!suite.targets.includes(target.name)) continue;
-    await runSuite(suite, target, { tally, isLong });
+  const isAll = values.suite.length === 0;
+  const chosen = suites.filter(
+    ({ name, targets: known }) =>
+      (isAll || values.suite.includes(name)) && known.includes(target.name),
+  );
+  const jobCount = Number(
+    values.jobs ?? (isAll ? Math.min(availableParallelism(), JOB_COUNT_MAX) : 1),
+  );
+  if (!Number.isInteger(jobCount) || jobCount < 1) {
+    console.error(`conformance: --jobs is '${values.jobs}', expected a whole number from 1.`);
+    return 2;
+  }
+  const tallies: Tally[] = [];
+  if (jobCount === 1) {
+    for (const suite of chosen) tallies.push(await runSuite(suite, target, { isLong: values.all }));
+  } else {
+    // Two jobs must not bring the same thing at the same time.
+    await prepare(chosen);
+    const program = [import.meta.filename, ...process.argv.slice(2), "--job"] as const;
+    tallies.push(...(await runInJobs(chosen, { jobCount, program })));
   }
   console.log(`\nconformance took ${Math.round((performance.now() - startMs) / 1000)} s.`);
-  for (const failure of tally.failures) console.log(`failed: ${failure}`);
-  console.log(`${tally.passed} passed, ${tally.failed} failed, ${tally.skipped} skipped`);
-  return tally.failed === 0 && tally.passed > 0 ? 0 : 1;
+  for (const failure of tallies.flatMap(({ failures }) => failures))
+    console.log(`failed: ${failure}`);
+  const sum = (of: "passed" | "failed" | "skipped"): number =>
+    tallies.reduce((all, tally) => all + tally[of], 0);
+  console.log(`${sum("passed")} passed, ${sum("failed")} failed, ${sum("skipped")} skipped`);
+  return sum("failed") === 0 && sum("passed") > 0 ? 0 : 1;
 }
 
 function cleanUp(): void {

@@ -2,6 +2,8 @@ import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
 import { bringJars } from "../runner/jars.ts";
+import { freePort } from "../runner/ports.ts";
+import { run } from "../runner/processes.ts";
 
 const here = path.join(import.meta.dirname, "..", "..", "apache-kafka");
 const pom = path.join(here, "pom.xml");
@@ -37,6 +39,10 @@ export function librariesFolder(version = kafkaVersion): string {
   return path.join(cacheFolder, version, "libs");
 }
 
+/** It lies among the jars, and is removed with them. */
+const classArchive = path.join(librariesFolder(), "classes.jsa");
+const ARCHIVE_LIMIT_MS = 180_000;
+
 const responses = new Map<string, Promise<string | undefined>>();
 
 /** Brings a version's jars once; undefined when they are there, else the reason why not. */
@@ -46,11 +52,34 @@ export function apacheKafkaMissing(version = kafkaVersion): Promise<string | und
   return response;
 }
 
-function install(version: string): Promise<string | undefined> {
+async function install(version: string): Promise<string | undefined> {
   const libraries = librariesFolder(version);
   // The logger of 3.x: the pom names that of 4.x, and there can be one.
   const options = [`-Dkafka.version=${version}`, "-DexcludeArtifactIds=slf4j-reload4j"];
-  return bringJars({ name: `Apache Kafka ${version}`, pom, libraries, options });
+  const missing = await bringJars({ name: `Apache Kafka ${version}`, pom, libraries, options });
+  if (missing === undefined && version === kafkaVersion) await archiveClasses();
+  return missing;
+}
+
+/**
+ * Has Java keep Kafka's usual classes parsed and verified (class data sharing): conformance starts
+ * hundreds of Java processes. Without the archive they run all the same.
+ */
+async function archiveClasses(): Promise<void> {
+  if (fs.existsSync(classArchive)) return;
+  const folder = fs.mkdtempSync(`${classArchive}-`);
+  const [list, archive] = [path.join(folder, "classes.txt"), path.join(folder, "classes.jsa")];
+  const ports = [await freePort(), await freePort()].map(String);
+  const program = javaWords([path.join(here, "UsualClasses.java"), folder, ...ports]);
+  const limit = { limitMs: ARCHIVE_LIMIT_MS };
+  await run("java", [`-XX:DumpLoadedClassList=${list}`, ...program], limit);
+  const dump = [
+    "-Xshare:dump",
+    `-XX:SharedClassListFile=${list}`,
+    `-XX:SharedArchiveFile=${archive}`,
+  ];
+  if ((await run("java", javaWords(dump), limit)).code === 0) fs.renameSync(archive, classArchive);
+  fs.rmSync(folder, { recursive: true });
 }
 
 /** The words after `java` that run a class (or a source file) of, or on, Apache Kafka. */
@@ -63,18 +92,21 @@ export function javaWords(
     version?: string | undefined;
   } = {},
 ): string[] {
+  const isArchived =
+    (options.version ?? kafkaVersion) === kafkaVersion && fs.existsSync(classArchive);
   return [
     ...(options.heap ?? "-Xmx512M").split(" "),
     "-XX:+UseSerialGC",
     "-XX:TieredStopAtLevel=1",
-    "-Xshare:auto",
+    // Java warns on standard output of an archive that another Java has made.
+    ...(isArchived ? [`-XX:SharedArchiveFile=${classArchive}`, "-Xlog:disable"] : []),
     "-Djava.awt.headless=true",
     `-Dkafka.log.level=${options.logLevel ?? "WARN"}`,
     `-Dlog4j2.configurationFile=${loggingFile}`,
     "-cp",
     [
-      ...(options.classes === undefined ? [] : [options.classes]),
       path.join(librariesFolder(options.version), "*"),
+      ...(options.classes === undefined ? [] : [options.classes]),
     ].join(":"),
     ...main,
   ];

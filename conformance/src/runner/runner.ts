@@ -20,14 +20,15 @@ const CHECK_LIMIT_MS = 60_000;
 export async function runSuite(
   suite: Suite,
   target: Target,
-  { tally, isLong }: { tally: Tally; isLong: boolean },
-): Promise<void> {
+  { isLong }: { isLong: boolean },
+): Promise<Tally> {
+  const tally: Tally = { passed: 0, failed: 0, skipped: 0, failures: [] };
   console.log(`\n${suite.name} (${target.name}): ${suite.about}`);
   for (const need of suite.needs) {
     const missing = await need.missing();
     if (missing !== undefined) {
       skip(tally, suite.name, missing);
-      return;
+      return tally;
     }
   }
   const startMs = performance.now();
@@ -52,6 +53,7 @@ export async function runSuite(
     removeFolder(folder);
   }
   console.log(`  ${suite.name}: ${secondsSince(startMs)} s`);
+  return tally;
 }
 
 class SuiteRun {

@@ -26,6 +26,8 @@ export interface Suite {
   /** What it can be held against: Apache Kafka itself tells failures of the suite from ours. */
   readonly targets: readonly TargetName[];
   readonly needs: readonly Need[];
+  /** It writes or reads `dist` of the packages: no two such suites run at the same time. */
+  readonly buildsPackages?: boolean;
   /** How long all of it may take. */
   readonly limitMs?: number;
   /** How long one check may take. */

@@ -42,6 +42,7 @@ export const nestjs: Suite = {
   name: "nestjs",
   about: "an application of NestJS 11 (CommonJS, Jest) and 12 (ECMAScript modules)",
   targets: bothTargets,
+  buildsPackages: true,
   needs: [testRunners],
   limitMs: 900_000,
   checkLimitMs: 600_000,

@@ -24,6 +24,7 @@ export const packedClient: Suite = {
   name: "packed-client",
   about: "the packed client, installed by npm 10, 11 and 12, on Node 20.19, 22, 24 and 26",
   targets: bothTargets,
+  buildsPackages: true,
   needs: [nodeVersions],
   limitMs: 1_800_000,
   checkLimitMs: 600_000,

@@ -29,6 +29,7 @@ export const packedPackages: Suite = {
   name: "packed-packages",
   about: "publint, are-the-types-wrong and TypeScript 5.9 on the packed packages",
   targets: ["naru"],
+  buildsPackages: true,
   needs: [testRunners],
   limitMs: 900_000,
   checkLimitMs: 600_000,

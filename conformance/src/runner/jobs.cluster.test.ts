@@ -1,0 +1,29 @@
+import assert from "node:assert/strict";
+import * as path from "node:path";
+import { after, test } from "node:test";
+import { removeAllFolders } from "./folders.ts";
+import { runInJobs } from "./jobs.ts";
+
+const program = [path.join(import.meta.dirname, "testdata/job.ts")] as const;
+after(removeAllFolders);
+
+test("suites that build the packages run in one job, and others beside them", async () => {
+  const suites = [
+    { name: "a", buildsPackages: true },
+    { name: "b", buildsPackages: true },
+    { name: "c" },
+  ];
+  const tallies = await runInJobs(suites, { jobCount: 2, program });
+  const jobs = new Map(tallies.map(({ failures: [name, pid] }) => [name, pid]));
+  assert.equal(jobs.size, 3);
+  assert.equal(jobs.get("a"), jobs.get("b"));
+  assert.notEqual(jobs.get("a"), jobs.get("c"));
+});
+
+test("a suite that ends its process has failed, and the next one runs", async () => {
+  const tallies = await runInJobs([{ name: "crash" }, { name: "next" }], { jobCount: 1, program });
+  assert.deepEqual(
+    tallies.map(({ failures }) => failures[0]),
+    ["crash: its process ended with 3", "next"],
+  );
+});

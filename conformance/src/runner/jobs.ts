@@ -1,0 +1,83 @@
+/**
+ * Suites beside each other. A job is a process that runs one suite after the other, as it is told;
+ * what a suite prints is shown in one piece when it has ended.
+ */
+import { type ChildProcess, fork } from "node:child_process";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { newFolder } from "./folders.ts";
+import type { Tally } from "./runner.ts";
+import type { Suite } from "./suite.ts";
+
+interface JobsOptions {
+  readonly jobCount: number;
+  /** The file and arguments of a program that calls `serveAsJob`. */
+  readonly program: readonly [file: string, ...words: string[]];
+}
+
+/** Runs the suites, and returns the tally of each. */
+export async function runInJobs(
+  suites: readonly Pick<Suite, "name" | "buildsPackages">[],
+  { jobCount, program }: JobsOptions,
+): Promise<Tally[]> {
+  const building = suites.filter(({ buildsPackages }) => buildsPackages === true);
+  const others = suites.filter((suite) => !building.includes(suite));
+  const tallies: Tally[] = [];
+  const work = async (own: typeof building): Promise<void> => {
+    let job: Job | undefined;
+    for (;;) {
+      const suite = own.shift() ?? others.shift();
+      if (suite === undefined) break;
+      if (job?.isRunning !== true) job = new Job(program);
+      tallies.push(await job.run(suite.name));
+    }
+    job?.end();
+  };
+  await Promise.all(
+    Array.from({ length: jobCount }, (_, index) => work(index === 0 ? building : [])),
+  );
+  return tallies;
+}
+
+/** The job's side: runs what it is told. Resolves when nothing more will come. */
+export function serveAsJob(run: (name: string) => Promise<Tally>): Promise<void> {
+  process.on("message", (name: string) => void run(name).then((tally) => process.send?.(tally)));
+  return new Promise((resolve) => {
+    process.once("disconnect", resolve);
+  });
+}
+
+class Job {
+  isRunning = true;
+  readonly #outputFile = path.join(newFolder("job"), "output.txt");
+  readonly #child: ChildProcess;
+
+  constructor([file, ...words]: JobsOptions["program"]) {
+    const output = fs.openSync(this.#outputFile, "a");
+    this.#child = fork(file, words, { stdio: ["ignore", output, output, "ipc"] });
+    this.#child.once("exit", () => (this.isRunning = false));
+    fs.closeSync(output);
+  }
+
+  async run(name: string): Promise<Tally> {
+    const { promise, resolve } = Promise.withResolvers<Tally>();
+    const onExit = (code: number | null, signal: string | null): void => {
+      const failures = [`${name}: its process ended with ${code ?? signal}`];
+      resolve({ passed: 0, failed: 1, skipped: 0, failures });
+    };
+    // A process that cannot be told any more is about to exit.
+    this.#child
+      .once("message", resolve)
+      .once("exit", onExit)
+      .send(name, () => {});
+    const tally = await promise;
+    this.#child.off("exit", onExit);
+    process.stdout.write(fs.readFileSync(this.#outputFile));
+    fs.truncateSync(this.#outputFile);
+    return tally;
+  }
+
+  end(): void {
+    if (this.#child.connected) this.#child.disconnect();
+  }
+}
