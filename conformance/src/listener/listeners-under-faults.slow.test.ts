@@ -1,10 +1,11 @@
 import { describe, test } from "node:test";
+import { seedsOfTest } from "../runner/seed.ts";
 import { provePromises } from "./listeners-under-faults.ts";
 
-const SEED_COUNT = 50;
+const seeds = seedsOfTest({ first: 1_000, count: 50 });
 
 describe("listeners keep their promises under faults", () => {
-  for (let seed = 1_000; seed < 1_000 + SEED_COUNT; seed += 1) {
+  for (const seed of seeds) {
     test(`seed ${seed}`, async () => {
       await provePromises(seed);
     });

@@ -11,3 +11,10 @@ for (const batch of [false, true]) {
     assert.ok(powerLosses > 0 && processCount > 2);
   });
 }
+
+test("copies that are made without transactions are found to be doubled", async () => {
+  await assert.rejects(
+    copyByListeners(1, { level: 2, batch: false, transactional: false }),
+    /expected each number once/,
+  );
+});

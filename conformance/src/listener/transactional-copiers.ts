@@ -12,11 +12,16 @@ const GROUP = "copiers";
 const TRANSACTION_TIMEOUT_MS_MAX = 10_000;
 const numbers = Array.from({ length: RECORDS }, (_, number) => number);
 
-/** Two processes copy numbers; handlers fail now and then. Each number is there once, in order. */
-export async function copyByListeners(
-  seed: number,
-  how: { readonly level: 1 | 2; readonly batch: boolean },
-): Promise<FaultyWorld> {
+interface Copying {
+  /** transaction.version */
+  readonly level: 1 | 2;
+  readonly batch: boolean;
+  /** false plants a fault, which the check must find. */
+  readonly transactional?: boolean;
+}
+
+/** Two processes copy numbers; handlers fail, hang and send late. Each is there once, in order. */
+export async function copyByListeners(seed: number, how: Copying): Promise<FaultyWorld> {
   const { level } = how;
   const world = new FaultyWorld({ seed, level, pauseMsMax: 1_000, lifeMsMax: 10_000 });
   const { kafka } = world;
@@ -28,7 +33,7 @@ export async function copyByListeners(
       await kafka.producer().send(numbers.map((number) => recordOf("numbers", number)));
     },
     work: () => {
-      const run = (client: Kafka): Promise<boolean> => copy(client, world, how.batch);
+      const run = (client: Kafka): Promise<boolean> => copy(client, world, how);
       return Promise.all([world.repeat(run), world.repeat(run)]);
     },
     check: () => checkCopies(kafka),
@@ -43,13 +48,13 @@ function recordOf(
   return { topic, partition: number % PARTITIONS, value: String(number) };
 }
 
-async function copy(kafka: Kafka, world: FaultyWorld, isBatch: boolean): Promise<boolean> {
+async function copy(kafka: Kafka, world: FaultyWorld, how: Copying): Promise<boolean> {
   const listeners = new KafkaListeners(kafka);
   const template = new KafkaTemplate(kafka);
   const { chance } = world;
   const options = {
     groupId: GROUP,
-    transactional: true,
+    transactional: how.transactional ?? true,
     concurrency: 2,
     handlerTimeoutMs: 1_000,
     consumer: {
@@ -60,11 +65,13 @@ async function copy(kafka: Kafka, world: FaultyWorld, isBatch: boolean): Promise
     },
   } as const;
   const send = async (message: string): Promise<void> => {
+    // The handler outlives its time limit, and sends when its transaction is over.
+    if (chance.next() < 0.01) await kafka.runtime.clock.after(1_000 + chance.integer(1_000));
     const sent = template.send(recordOf("copies", Number(message)));
     if (chance.next() < 0.1) throw new Error("on purpose");
     if (chance.next() < 0.5) await sent;
   };
-  if (isBatch) {
+  if (how.batch) {
     listeners.listen("numbers", { ...options, batch: true }, async (messages) => {
       for (const message of messages) await send(message);
     });
@@ -97,6 +104,7 @@ async function checkCopies(kafka: Kafka): Promise<void> {
     assert.deepEqual(
       found,
       numbers.filter((number) => number % PARTITIONS === partition),
+      `copies-${partition} has ${found.join(" ")}, expected each number once and in order`,
     );
   }
 }

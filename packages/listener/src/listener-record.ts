@@ -24,6 +24,8 @@ export class HandledRecord implements ConsumerRecord<string, unknown, unknown>, 
   readonly #record: RawRecord;
   readonly #topic: Topic | undefined;
   readonly #delivery: Delivery;
+  #key: { readonly is: unknown } | undefined;
+  #value: { readonly is: unknown } | undefined;
 
   constructor(delivery: Delivery, record: RawRecord, topic: Topic | undefined) {
     this.attempt = delivery.attempt;
@@ -74,11 +76,17 @@ export class HandledRecord implements ConsumerRecord<string, unknown, unknown>, 
   }
 
   get key(): unknown {
-    return this.#decoded("key");
+    return (this.#key ??= { is: this.#decoded("key") }).is;
   }
 
   get value(): unknown {
-    return this.#decoded("value");
+    return (this.#value ??= { is: this.#decoded("value") }).is;
+  }
+
+  /** Decodes the value, and a key with an asynchronous serde. Rejects with what a serde throws. */
+  async decode(): Promise<void> {
+    if (this.#topic?.key.async === true) this.#key = { is: await this.key };
+    this.#value = { is: await this.value };
   }
 
   get signal(): AbortSignal {

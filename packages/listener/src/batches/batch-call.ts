@@ -30,7 +30,8 @@ export class BatchCall {
     for (const raw of recordsOf(delivery)) {
       const record = new HandledRecord(delivery, raw, topic);
       try {
-        messages.push(topic === undefined ? (raw.value?.toString() ?? "") : await record.value);
+        if (topic !== undefined) await record.decode();
+        messages.push(topic === undefined ? (raw.value?.toString() ?? "") : record.value);
         records.push(record);
       } catch (error) {
         refusals.push({ offset: raw.offset, thrown: refused(raw, error) });

@@ -33,13 +33,12 @@ export class HandlerCall {
   }
 
   async #decodeAndCall(handled: HandledRecord): Promise<unknown> {
-    let message: unknown;
     try {
-      message = await handled.value;
+      await handled.decode();
     } catch (error) {
       throw refused(handled, error);
     }
-    return this.#handler(message, handled);
+    return this.#handler(handled.value, handled);
   }
 }
 

@@ -119,5 +119,6 @@ function isOfTopic(error: (Error & { readonly code?: unknown }) | undefined): bo
 
 const TOPIC_ERRORS: ReadonlySet<unknown> = new Set([
   "UNKNOWN_TOPIC_OR_PARTITION",
+  "UNKNOWN_TOPIC_ID",
   "TOPIC_AUTHORIZATION_FAILED",
 ]);
