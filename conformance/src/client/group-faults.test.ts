@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { seedsOfTest } from "../runner/seed.ts";
 import { GroupUnderFaults } from "./group-faults.ts";
 
 // Goal: a group loses no record, and commits none that was not done, whatever fails.
@@ -12,7 +13,11 @@ const kinds = {
 
 for (const [kind, options] of Object.entries(kinds)) {
   test(`a group loses nothing under faults, with ${kind}`, async () => {
-    const { members } = await new GroupUnderFaults(1, options).run();
-    assert.ok(members > 1);
+    let memberCountMax = 0;
+    for (const seed of seedsOfTest({ first: 1, count: 1 })) {
+      const { members } = await new GroupUnderFaults(seed, options).run();
+      memberCountMax = Math.max(memberCountMax, members);
+    }
+    assert.ok(memberCountMax > 1);
   });
 }

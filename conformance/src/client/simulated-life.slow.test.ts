@@ -1,10 +1,11 @@
 import { describe, test } from "node:test";
+import { seedsOfTest } from "../runner/seed.ts";
 import { simulatedLife } from "./simulated-life.ts";
 
-const SEED_COUNT = 30;
+const seeds = seedsOfTest({ first: 100, count: 30 });
 
 describe("clients of a broker in trouble lose no record, double none, and keep the order", () => {
-  for (let seed = 100; seed < 100 + SEED_COUNT; seed += 1) {
+  for (const seed of seeds) {
     test(`seed ${seed}`, () => simulatedLife(seed));
   }
 });

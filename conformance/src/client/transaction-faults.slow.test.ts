@@ -1,12 +1,13 @@
 import { test } from "node:test";
+import { seedsOfTest } from "../runner/seed.ts";
 import { copyUnderFaults, writeUnderFaults } from "./transaction-faults.ts";
 
-const SEEDS = 25;
+const seeds = seedsOfTest({ first: 1, count: 25 });
 
 for (const level of [1, 2] as const) {
   for (const run of [writeUnderFaults, copyUnderFaults]) {
-    test(`${run.name}, with transaction.version ${level} and ${SEEDS} seeds`, async () => {
-      for (let seed = 1; seed <= SEEDS; seed += 1) {
+    test(`${run.name}, with transaction.version ${level} and ${seeds.length} seeds`, async () => {
+      for (const seed of seeds) {
         await run(seed, level).catch((error: unknown) => {
           throw new Error(`seed ${seed}`, { cause: error });
         });

@@ -9,8 +9,8 @@ import { isRetriable } from "./retry.ts";
 export class PartialFailureError extends NaruError {
   override readonly name = "PartialFailureError";
   readonly failures: ReadonlyMap<number, Error>;
-  readonly abortable: boolean;
-  readonly fatal: boolean;
+  override readonly abortable: boolean;
+  override readonly fatal: boolean;
 
   /** `what` says what did not happen, as in "records were not sent". */
   constructor(what: string, count: number, failures: ReadonlyMap<number, Error>) {

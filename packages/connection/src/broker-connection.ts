@@ -121,7 +121,7 @@ export class BrokerConnection implements Receiver {
     } catch (error) {
       signal?.throwIfAborted();
       const expected = "no connection, expected a Kafka broker there.";
-      throw brokenBy(error, `${connection.#name}: ${expected} ${messageOf(error)}`);
+      throw brokenBy(error, connection.#name, `${expected} ${messageOf(error)}`);
     }
     return connection;
   }
@@ -231,7 +231,7 @@ export class BrokerConnection implements Receiver {
     try {
       this.#frames.add(bytes);
     } catch (error) {
-      this.#fail(brokenBy(error, `${this.#name}: ${messageOf(error)}`));
+      this.#fail(brokenBy(error, this.#name, messageOf(error)));
     }
   }
 
@@ -246,7 +246,7 @@ export class BrokerConnection implements Receiver {
 
   closed(error: NetworkError | undefined): void {
     const why = error === undefined ? this.#whyEnded() : error.message;
-    this.#fail(brokenBy(error, `${this.#name}: ${why}`));
+    this.#fail(brokenBy(error, this.#name, why));
   }
 
   /** Kafka closes the connection of a client that should have logged in, without a response. */
@@ -267,6 +267,7 @@ export class BrokerConnection implements Receiver {
     if (isProtocolError(error)) {
       return new ProtocolError(error.code, `${this.#name}: ${error.message}`, {
         cause: error.cause,
+        broker: this.#name,
       });
     }
     return toError(error);
@@ -335,6 +336,7 @@ export class BrokerConnection implements Receiver {
     this.#fail(
       new TimeoutError(
         `${this.#name}: ${waiting.name} was not answered within ${timeoutMs} ms. The connection is given up.`,
+        { broker: this.#name },
       ),
     );
   }
@@ -359,12 +361,13 @@ export class BrokerConnection implements Receiver {
       "UNSUPPORTED_VERSION",
       `${this.#name}: ${name} is spoken here in versions ${minVersion}-${maxStableVersion}, and the ` +
         `broker ${found}. Nothing was sent.`,
+      { broker: this.#name },
     );
   }
 }
 
 /** A failed TLS handshake is an error of its own, because a retry would not help. */
-function brokenBy(cause: unknown, message: string): ConnectionError | TlsError {
+function brokenBy(cause: unknown, broker: string, what: string): ConnectionError | TlsError {
   const isTls = isError(cause) && "code" in cause && cause.code === "TLS";
-  return isTls ? new TlsError(message, { cause }) : new ConnectionError(message, { cause });
+  return new (isTls ? TlsError : ConnectionError)(`${broker}: ${what}`, { cause, broker });
 }

@@ -5,8 +5,16 @@
 import { isErrorNamed } from "@naru/runtime";
 import { errors, type ErrorName } from "./errors.ts";
 
+/** Where an error happened, as far as that applies. An error takes the rest from its cause. */
+export interface ErrorPlace {
+  readonly topic?: string | undefined;
+  readonly partition?: number | undefined;
+  /** `host:port` */
+  readonly broker?: string | undefined;
+}
+
 /** The fields of every error of Naru, beside its message. */
-export interface NaruErrorOptions {
+export interface NaruErrorOptions extends ErrorPlace {
   /** The error that led to this one. */
   readonly cause?: unknown;
   /** What an operator can do about it. */
@@ -24,13 +32,25 @@ export abstract class NaruError extends Error {
   readonly code: string;
   /** Whether the same call may succeed later. */
   readonly retriable: boolean;
+  /** The transaction must be aborted; the producer lives on. */
+  readonly abortable: boolean = false;
+  /** The producer or consumer cannot be used any more. */
+  readonly fatal: boolean = false;
   readonly hint: string | undefined;
+  declare readonly topic?: string;
+  declare readonly partition?: number;
+  /** `host:port` of the broker that refused, or could not be reached. */
+  declare readonly broker?: string;
 
   protected constructor(message: string, traits: NaruErrorTraits, options: NaruErrorOptions = {}) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
     this.code = traits.code;
     this.retriable = traits.retriable;
     this.hint = options.hint;
+    for (const key of ["topic", "partition", "broker"] as const) {
+      const value = options[key] ?? (options.cause as ErrorPlace | undefined)?.[key];
+      if (value !== undefined) Object.assign(this, { [key]: value });
+    }
   }
 }
 
@@ -46,8 +66,8 @@ export interface ProtocolErrorOptions extends NaruErrorOptions {
 export class ProtocolError extends NaruError {
   override readonly name = "ProtocolError";
   declare readonly code: ErrorName;
-  readonly abortable: boolean;
-  readonly fatal: boolean;
+  override readonly abortable: boolean;
+  override readonly fatal: boolean;
 
   constructor(code: ErrorName, message?: string | null, options: ProtocolErrorOptions = {}) {
     super(

@@ -199,6 +199,7 @@ export class Cluster {
       throw new ProtocolError(
         error === "NONE" ? "LEADER_NOT_AVAILABLE" : error,
         `topic ${name}: it is not ready, the broker answered ${error}.`,
+        { topic: name },
       );
     };
     const isAwaited = options.allowAutoTopicCreation === true;

@@ -1,4 +1,4 @@
-import type { ErrorName } from "@naru/protocol";
+import type { ErrorName, ErrorPlace } from "@naru/protocol";
 import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluster-view.ts";
 
 /**
@@ -58,6 +58,19 @@ export class Metadata {
   leaderOf(topic: string, partition: number): number | undefined {
     const leaderId = this.partition(topic, partition)?.leaderId ?? -1;
     return leaderId < 0 ? undefined : leaderId;
+  }
+
+  /** For an error: a partition, and the broker that was asked, by default its leader. */
+  placeOf(
+    { topic, partition }: { readonly topic: string; readonly partition: number },
+    nodeId = this.leaderOf(topic, partition) ?? -1,
+  ): ErrorPlace {
+    const node = this.brokers.get(nodeId);
+    return {
+      topic,
+      partition,
+      broker: node === undefined ? undefined : `${node.host}:${node.port}`,
+    };
   }
 
   /** Takes over what a response says. */

@@ -18,6 +18,8 @@ const BUFFERED_COUNT_MAX = 2;
 export class AssignedPartition implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
+  /** The id of the topic that the offsets belong to; undefined before the first fetch. */
+  topicId: string | undefined;
   /** -1 until a committed offset, a reset or a seek has said where to begin. */
   position = -1;
   done = -1;
@@ -112,6 +114,17 @@ export class AssignedPartition implements TopicPartition {
     this.done = done;
   }
 
+  /** The topic was deleted and made anew: all of it is unread, and its commits are gone. */
+  beginAnew(topicId: string): void {
+    this.topicId = topicId;
+    this.seek(0);
+    this.committed = -1;
+    this.highWatermark = -1;
+    this.lastStableOffset = -1;
+    this.stopOffset = Number.POSITIVE_INFINITY;
+    this.nearest = undefined;
+  }
+
   /** What was handed out before this offset is done. */
   doneUpTo(offset: number): void {
     this.done = Math.max(this.done, Math.min(offset, this.position));
@@ -136,8 +149,11 @@ export class AssignedPartition implements TopicPartition {
     this.#bufferedBytes += chunk.sizeBytes;
   }
 
-  /** The next record; undefined when none is here, or none may be handed out. */
-  next(): RecordView | undefined {
+  /**
+   * The next record; undefined when none is here, or none may be handed out. With "this fetch" it
+   * is undefined at the end of each fetch, too, where other partitions have their turn.
+   */
+  next(of: "this fetch" | "any fetch"): RecordView | undefined {
     if (!this.isReadable) return undefined;
     for (let chunk = this.#buffered[0]; chunk !== undefined; chunk = this.#buffered[0]) {
       const isDone = this.done === this.position;
@@ -162,6 +178,7 @@ export class AssignedPartition implements TopicPartition {
       }
       this.#buffered.shift();
       this.#bufferedBytes -= chunk.sizeBytes;
+      if (of === "this fetch") break;
     }
     return undefined;
   }

@@ -18,7 +18,7 @@ export class Assignment {
   readonly #partitions = new Map<string, AssignedPartition>();
   /** Names of partitions that were here and are gone. */
   readonly #moved = new Set<string>();
-  /** The partition that records came from last: it is read on until its buffer is empty. */
+  /** The partition that records came from last: it is read on to the end of one fetch. */
   #current: AssignedPartition | undefined;
 
   get partitions(): Iterable<AssignedPartition> {
@@ -71,7 +71,7 @@ export class Assignment {
   }
 
   #next(): RecordView | undefined {
-    const record = this.#current?.next();
+    const record = this.#current?.next("this fetch");
     if (record !== undefined) {
       this.inHand.add(this.#current!);
       return record;
@@ -87,8 +87,11 @@ export class Assignment {
     const records = [first];
     try {
       while (records.length < countMax) {
-        const record = partition.next();
-        if (record === undefined) break;
+        const record = partition.next("this fetch");
+        if (record === undefined) {
+          this.#current = undefined;
+          break;
+        }
         this.takenCount += 1;
         records.push(record);
       }
@@ -100,7 +103,7 @@ export class Assignment {
 
   #nextOfOthers(): RecordView | undefined {
     for (const partition of this.#partitions.values()) {
-      const record = partition.next();
+      const record = partition.next("any fetch");
       if (record === undefined) continue;
       this.#current = partition;
       // It goes to the end, so that a busy partition starves no other.

@@ -28,6 +28,11 @@ export interface ConsumerOptions<T extends string | Topic = string> extends Cons
 
 /** The subscription that a choice of topics comes to. */
 export function subscriptionOf(topics: Topics<string | Topic>): Subscription {
+  if (typeof topics !== "object" || "name" in topics) {
+    throw new TypeError(
+      'topics is a single topic, expected a list such as ["orders"], or a RegExp.',
+    );
+  }
   if (topics instanceof RegExp) return { kind: "regexp", pattern: topics };
   if ("pattern" in topics) return { kind: "pattern", pattern: topics.pattern };
   const names = topics.map((topic) => (typeof topic === "string" ? topic : topic.name));

@@ -1,3 +1,4 @@
+import { abortable, type CallOptions } from "../abortable.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicView } from "../cluster/cluster-view.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
@@ -9,6 +10,7 @@ import { serdesOf, subscriptionOf, type ConsumerOptions, type Topics } from "./c
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
 import { consumerSettings, type ConsumerSettings } from "./consumer-settings.ts";
 import type { RecordView } from "./fetch/record-view.ts";
+import { firstOffsetOf, lastOffsetOf, type Place } from "./place.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import type { GroupMetadata, OffsetToCommit } from "./group/group-member.ts";
 import { LoopEnds } from "./loop-ends.ts";
@@ -25,15 +27,6 @@ export interface LoopOptions {
   readonly until?: "end" | undefined;
   readonly signal?: AbortSignal | undefined;
 }
-
-interface CallOptions {
-  readonly signal?: AbortSignal | undefined;
-}
-
-/** Where to go on: a record or batch that was read, or an offset. */
-export type Place =
-  | (TopicPartition & { readonly offset: number })
-  | (TopicPartition & { readonly records: readonly { readonly offset: number }[] });
 
 /** Where reading of a partition begins. */
 export interface StartingPosition extends PartitionOffset {
@@ -54,6 +47,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   readonly #queries: OffsetQueries;
   readonly #cluster: Cluster;
   #serdes: ReadonlyMap<string, Topic>;
+  #topics: Topics<string | Topic> = [];
   #isStopped = false;
   #isLooping = false;
 
@@ -78,11 +72,17 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   subscribe(topics: Topics<string | Topic>): void {
     this.#serdes = serdesOf(topics);
     this.#membership.subscribe(subscriptionOf(topics));
+    this.#topics = topics;
+  }
+
+  /** The topics or the pattern that were subscribed to last; without any, an empty list. */
+  subscription(): Topics<string | Topic> {
+    return this.#topics;
   }
 
   /** Reads these partitions, whatever a group says; offsets are still committed for `groupId`. */
-  assign(partitions: readonly TopicPartition[]): Promise<void> {
-    return this.#membership.assign(partitions);
+  assign(partitions: readonly TopicPartition[], options: CallOptions = {}): Promise<void> {
+    return abortable(options, () => this.#membership.assign(partitions));
   }
 
   /**
@@ -90,6 +90,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    * over. A loop that awaits this waits for itself: end it by `break` first.
    */
   unsubscribe(): Promise<void> {
+    this.#topics = [];
     this.#giveBackPoll();
     return this.#membership.unsubscribe();
   }
@@ -134,12 +135,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       options.signal?.throwIfAborted();
       const taken = reading.nextBatch();
       if (taken !== undefined) {
-        try {
-          if (this.#isAsync) for (const record of taken.records) await record.decode();
-        } catch (error) {
-          reading.assignment.inHand.giveBack();
-          throw error;
-        }
+        if (this.#isAsync) for (const record of taken.records) await record.decode();
         return taken.records as unknown as readonly R[];
       }
       reading.check();
@@ -178,7 +174,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     }
     const partition = this.#unlessMoved(place);
     if (partition === undefined) throw movedBeforeCommit(place);
-    partition.done = Math.max(partition.done, offsetOf(place) + 1);
+    partition.done = Math.max(partition.done, lastOffsetOf(place) + 1);
     await this.#membership.commits.commitDone([partition], options);
   }
 
@@ -187,19 +183,22 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    * does nothing when the partition has moved to another member meanwhile.
    */
   seek(place: Place): void {
-    const partition = this.#unlessMoved(place);
-    partition?.seek("records" in place ? (place.records[0]?.offset ?? 0) : place.offset);
+    const offset = firstOffsetOf(place);
+    this.#unlessMoved(place)?.seek(offset);
     this.#membership.reading.changed();
   }
 
   /** Goes on at the first record that is there; of all partitions unless some are named. */
-  async seekToBeginning(partitions?: readonly TopicPartition[]): Promise<void> {
-    this.#seekAll(await this.#queries.beginningOffsets(partitions ?? this.assignment()));
+  async seekToBeginning(
+    partitions?: readonly TopicPartition[],
+    options?: CallOptions,
+  ): Promise<void> {
+    this.#seekAll(await this.#queries.beginningOffsets(partitions ?? this.assignment(), options));
   }
 
   /** Goes on at the end; of all partitions unless some are named. */
-  async seekToEnd(partitions?: readonly TopicPartition[]): Promise<void> {
-    this.#seekAll(await this.#queries.endOffsets(partitions ?? this.assignment()));
+  async seekToEnd(partitions?: readonly TopicPartition[], options?: CallOptions): Promise<void> {
+    this.#seekAll(await this.#queries.endOffsets(partitions ?? this.assignment(), options));
   }
 
   /** Hands out nothing of these until `resume`. They stay this member's. */
@@ -252,8 +251,11 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   }
 
   /** What the group has committed of these partitions. */
-  committed(partitions: readonly TopicPartition[]): Promise<readonly OffsetToCommit[]> {
-    return this.#membership.committed(partitions);
+  committed(
+    partitions: readonly TopicPartition[],
+    options: CallOptions = {},
+  ): Promise<readonly OffsetToCommit[]> {
+    return abortable(options, () => this.#membership.committed(partitions));
   }
 
   beginningOffsets(
@@ -279,12 +281,12 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return this.#queries.offsetsForTimes(times, options);
   }
 
-  partitionsFor(topic: string): Promise<TopicView["partitions"]> {
-    return this.#queries.partitionsFor(topic);
+  partitionsFor(topic: string, options: CallOptions = {}): Promise<TopicView["partitions"]> {
+    return abortable(options, () => this.#queries.partitionsFor(topic));
   }
 
-  listTopics(): Promise<TopicView[]> {
-    return this.#queries.listTopics();
+  listTopics(options: CallOptions = {}): Promise<TopicView[]> {
+    return abortable(options, () => this.#queries.listTopics());
   }
 
   /** What this consumer has done so far, under the names of Java's consumer metrics. */
@@ -417,10 +419,6 @@ function batchOf(
     highWatermark: partition.highWatermark,
     [Symbol.iterator]: () => records[Symbol.iterator](),
   };
-}
-
-function offsetOf(place: Place): number {
-  return "records" in place ? (place.records.at(-1)?.offset ?? -1) : place.offset;
 }
 
 function nameOf({ topic, partition }: TopicPartition): TopicPartition {

@@ -4,6 +4,7 @@ import {
   decodeListOffsetsResponse,
   encodeListOffsetsRequest,
 } from "@naru/protocol/messages/list-offsets";
+import { groupBy } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
@@ -69,11 +70,10 @@ async function askLeaders(
   queries: readonly OffsetQuery[],
   isCommittedOnly: boolean,
 ): Promise<Outcome> {
-  const byLeader = new Map<number, OffsetQuery[]>();
-  for (const query of queries) {
-    const leaderId = cluster.metadata.leaderOf(query.topic, query.partition) ?? -1;
-    byLeader.set(leaderId, [...(byLeader.get(leaderId) ?? []), query]);
-  }
+  const byLeader = groupBy(
+    queries,
+    ({ topic, partition }) => cluster.metadata.leaderOf(topic, partition) ?? -1,
+  );
   const outcomes = await Promise.all(
     Array.from(byLeader, async ([leaderId, asked]): Promise<Outcome> => {
       if (leaderId === -1) return { found: [], open: asked, error: noLeader(cluster, asked[0]!) };
@@ -134,6 +134,7 @@ async function askLeader(
     failure ??= new ProtocolError(
       error,
       `${query.topic}-${query.partition}: the broker answered ListOffsets with ${error}.`,
+      cluster.metadata.placeOf(query, leaderId),
     );
   }
   return { found, open, error: failure };
@@ -144,5 +145,6 @@ function noLeader(cluster: Cluster, { topic, partition }: OffsetQuery): Protocol
   return new ProtocolError(
     error,
     `${topic}-${partition}: no broker is known to lead it, ${error}.`,
+    { topic, partition },
   );
 }

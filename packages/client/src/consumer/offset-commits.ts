@@ -1,5 +1,6 @@
 import { ProtocolError } from "@naru/protocol";
 import { toError, type Timer } from "@naru/runtime";
+import { abortable } from "../abortable.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { diagnostics } from "../diagnostics.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
@@ -55,15 +56,19 @@ export class OffsetCommits {
     } = {},
   ): Promise<void> {
     if (offsets.length === 0) return Promise.resolve();
+    const readIds = new Map<string, string>();
+    for (const { topic, topicId } of this.#options.partitions()) {
+      if (topicId !== undefined) readIds.set(topic, topicId);
+    }
     const commit = this.#last.then(() => {
       const moved = options.of?.find(({ isGone }) => isGone);
       if (moved !== undefined) throw movedBeforeCommit(moved);
-      const deleted = offsets.find(({ topic }) => this.#isDeleted(topic));
+      const deleted = offsets.find(({ topic }) => this.#isDeleted(topic, readIds.get(topic)));
       if (deleted !== undefined) throw deletedBeforeCommit(deleted);
       return this.#commit(offsets, options);
     });
     this.#last = commit.catch(() => {});
-    return commit;
+    return abortable(options, () => commit);
   }
 
   async #commit(
@@ -123,12 +128,14 @@ export class OffsetCommits {
   }
 
   #ofTopics(partitions: Iterable<AssignedPartition>): AssignedPartition[] {
-    return [...partitions].filter(({ topic }) => !this.#isDeleted(topic));
+    return [...partitions].filter(({ topic, topicId }) => !this.#isDeleted(topic, topicId));
   }
 
-  /** The coordinator refuses commits for such a topic until their time is over. */
-  #isDeleted(topic: string): boolean {
-    return this.#options.cluster.metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION";
+  /** Whether the topic that was read is gone; another of its name may have come since. */
+  #isDeleted(topic: string, readId: string | undefined): boolean {
+    const { metadata } = this.#options.cluster;
+    if (metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION") return true;
+    return readId !== undefined && (metadata.topic(topic)?.topicId ?? readId) !== readId;
   }
 
   #arm(): void {
@@ -154,6 +161,7 @@ function deletedBeforeCommit({ topic, partition }: TopicPartition): ProtocolErro
   return new ProtocolError(
     "UNKNOWN_TOPIC_OR_PARTITION",
     `${topic}-${partition}: the topic was deleted, and nothing was committed.`,
+    { topic, partition },
   );
 }
 
@@ -163,5 +171,6 @@ export function movedBeforeCommit({ topic, partition }: TopicPartition): Protoco
     "ILLEGAL_GENERATION",
     `${topic}-${partition}: it has moved to another member, and nothing was committed. ` +
       `Its records come again there, from the last commit.`,
+    { topic, partition },
   );
 }

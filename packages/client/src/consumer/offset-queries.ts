@@ -1,12 +1,15 @@
+import { abortable, type CallOptions } from "../abortable.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicView } from "../cluster/cluster-view.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import type { TopicPartition } from "./topic-partition.ts";
-import { EARLIEST, LATEST, offsetsFor, type OffsetAndTimestamp } from "./list-offsets.ts";
-
-interface QueryOptions {
-  readonly signal?: AbortSignal | undefined;
-}
+import {
+  EARLIEST,
+  LATEST,
+  offsetsFor,
+  type OffsetAndTimestamp,
+  type OffsetQuery,
+} from "./list-offsets.ts";
 
 /** An offset of a partition. */
 export interface PartitionOffset extends TopicPartition {
@@ -29,23 +32,23 @@ export class OffsetQueries {
 
   beginningOffsets(
     partitions: readonly TopicPartition[],
-    options: QueryOptions = {},
+    options: CallOptions = {},
   ): Promise<PartitionOffset[]> {
     return this.#at(EARLIEST, partitions, options);
   }
 
   endOffsets(
     partitions: readonly TopicPartition[],
-    options: QueryOptions = {},
+    options: CallOptions = {},
   ): Promise<PartitionOffset[]> {
     return this.#at(LATEST, partitions, options);
   }
 
   async offsetsForTimes(
     times: readonly (TopicPartition & { readonly timestamp: number })[],
-    options: QueryOptions = {},
+    options: CallOptions = {},
   ): Promise<OffsetAndTimestamp[]> {
-    const found = await offsetsFor(this.#cluster, times, this.#lookup(options));
+    const found = await this.#lookUp(times, options);
     return found.filter(({ offset }) => offset >= 0);
   }
 
@@ -60,18 +63,19 @@ export class OffsetQueries {
   async #at(
     timestamp: number,
     partitions: readonly TopicPartition[],
-    options: QueryOptions,
+    options: CallOptions,
   ): Promise<PartitionOffset[]> {
     const queries = partitions.map(({ topic, partition }) => ({ topic, partition, timestamp }));
-    const found = await offsetsFor(this.#cluster, queries, this.#lookup(options));
+    const found = await this.#lookUp(queries, options);
     return found.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
   }
 
-  #lookup({ signal }: QueryOptions): Parameters<typeof offsetsFor>[2] {
-    return {
+  #lookUp(queries: readonly OffsetQuery[], { signal }: CallOptions): Promise<OffsetAndTimestamp[]> {
+    const options = {
       isCommittedOnly: this.#settings.isolationLevel === "read_committed",
       timeoutMs: this.#settings.defaultApiTimeoutMs,
       signal,
     };
+    return abortable(options, () => offsetsFor(this.#cluster, queries, options));
   }
 }

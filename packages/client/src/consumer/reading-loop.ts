@@ -76,11 +76,11 @@ export class ReadingLoop<Taken> implements AsyncIterableIterator<Taken> {
           return { value: taken, done: false };
         }
         source.check();
-        await source.wait(this.#signal);
+        // `take` passes over markers and aborted records, and may have reached the end by that.
+        const isOverNow = source.isOver();
+        await (isOverNow === false ? source.wait(this.#signal) : isOverNow);
       }
     } catch (error) {
-      // Nobody has seen what could not be prepared: it comes again.
-      source.assignment.inHand.giveBack();
       this.#end();
       throw error;
     }

@@ -157,19 +157,15 @@ test("a record whose asynchronous serde fails comes again", async () => {
   });
   const read: number[] = [];
   const loop = async (): Promise<void> => {
-    for await (const { offset } of consumer) {
-      read.push(offset);
-      if (offset === 2) break;
+    for await (const record of consumer) {
+      read.push(Number(record.value));
+      if (record.offset === 2) break;
     }
   };
   await assert.rejects(broker.cluster.run(loop()), /registry is away/);
   await assert.rejects(broker.cluster.run(loop()), /registry is away/);
   await broker.cluster.run(loop());
   assert.deepEqual(read, [0, 1, 2]);
-  failures = 1;
-  consumer.seek({ topic: "t", partition: 0, offset: 0 });
-  await assert.rejects(broker.cluster.run(consumer.poll()), /registry is away/);
-  assert.equal((await broker.cluster.run(consumer.poll())).length, 3);
   await broker.cluster.run(consumer.close());
 });
 

@@ -1,6 +1,7 @@
 import { toError, type Timer } from "@naru/runtime";
 import { ClosedError } from "@naru/protocol";
 import type { Cluster } from "../cluster/cluster.ts";
+import type { MetadataFollower } from "../cluster/metadata-updates.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { Assignment, type PartitionRecords } from "./assignment.ts";
@@ -22,7 +23,7 @@ export interface ReadingOptions {
 }
 
 /** Reads the assigned partitions: positions, fetches, and records as they are asked for. */
-export class Reading {
+export class Reading implements MetadataFollower {
   readonly assignment = new Assignment();
   readonly #options: ReadingOptions;
   readonly #fetcher: Fetcher;
@@ -45,6 +46,26 @@ export class Reading {
       onError,
       onOutOfRange: (partition) => this.#positions.outOfRange(partition),
     });
+    options.cluster.updates.follow(this);
+  }
+
+  /** The topics that are read, also those of `assign`, which no subscription names. */
+  get followedTopics(): Iterable<string> {
+    return Array.from(this.assignment.partitions, ({ topic }) => topic);
+  }
+
+  /** Begins anew where a topic has another id: the old offset would skip its first records. */
+  metadataChanged(): void {
+    const { metadata, logger } = this.#options.cluster;
+    for (const partition of this.assignment.partitions) {
+      const topicId = metadata.topic(partition.topic)?.topicId;
+      if (topicId === undefined || topicId === (partition.topicId ?? topicId)) continue;
+      logger.warn(
+        `${partition.name}: its topic was deleted and made anew. It is read from offset 0.`,
+      );
+      partition.beginAnew(topicId);
+      this.changed();
+    }
   }
 
   /** Reads these from now on, from where the group or `auto.offset.reset` says. */
@@ -143,6 +164,7 @@ export class Reading {
 
   close(): void {
     this.isClosed = true;
+    this.#options.cluster.updates.unfollow(this);
     this.#fetcher.close();
     this.changed();
   }

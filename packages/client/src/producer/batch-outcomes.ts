@@ -1,5 +1,5 @@
 import { messageOf, toError } from "@naru/runtime";
-import { apis, codeOf, errorByCode, TimeoutError } from "@naru/protocol";
+import { apis, codeOf, errorByCode, TimeoutError, type ErrorPlace } from "@naru/protocol";
 import type {
   ProduceRequestDraft,
   ProduceResponse,
@@ -178,7 +178,7 @@ export class BatchOutcomes {
         this.#retry(batch);
         return;
       case "retry":
-        this.#lastError = produceError(batch, said);
+        this.#lastError = produceError(this.#placeOf(batch), said);
         this.#retry(batch);
         return;
       case "failed":
@@ -188,7 +188,7 @@ export class BatchOutcomes {
 
   /** A batch whose attempts are used up may still be written; one that was refused is not. */
   #refused(batch: ProducerBatch, said: PartitionResponse, isDefinite: boolean): void {
-    const error = produceError(batch, said);
+    const error = produceError(this.#placeOf(batch), said);
     if (!isDefinite) {
       this.#giveUp(batch, error);
       return;
@@ -199,7 +199,7 @@ export class BatchOutcomes {
       this.#options.identity.batchFailed(error);
     }
     this.#options.counts.failed(batch);
-    this.#done(batch, () => batch.fail(error, recordErrorOf(batch, said)));
+    this.#done(batch, () => batch.fail(error, recordErrorOf(this.#placeOf(batch), said)));
     this.#tell(batch, -1, error);
   }
 
@@ -267,6 +267,10 @@ export class BatchOutcomes {
     batch.queue.inFlightCount -= 1;
   }
 
+  #placeOf({ queue, sentTo }: ProducerBatch): ErrorPlace {
+    return this.#options.cluster.metadata.placeOf(queue, sentTo);
+  }
+
   #tooLate(batch: ProducerBatch): TimeoutError {
     const { topic, partition } = batch.queue;
     const { deliveryTimeoutMs } = this.#options.settings;
@@ -276,7 +280,7 @@ export class BatchOutcomes {
       `${topic}-${partition}: ${batch.count} records were not delivered within ` +
         `${deliveryTimeoutMs} ms (delivery.timeout.ms), in ${batch.attempts} attempts. ` +
         `They are given up.${last}`,
-      { cause: this.#lastError },
+      { ...this.#placeOf(batch), cause: this.#lastError },
     );
   }
 }

@@ -1,5 +1,5 @@
 import { apiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError } from "@naru/protocol";
+import { apis, errorByCode, ProtocolError, type ErrorPlace } from "@naru/protocol";
 import {
   decodeProduceResponse,
   encodeProduceRequest,
@@ -68,28 +68,28 @@ export function responseFor(
 
 /** What the broker said against a batch, in its own words where it gave some. */
 export function produceError(
-  { queue }: ProducerBatch,
+  place: ErrorPlace,
   { errorCode, errorMessage }: PartitionResponse,
 ): ProtocolError {
   const error = errorByCode(errorCode);
   const said = errorMessage ?? `the broker answered Produce with ${error}.`;
-  return new ProtocolError(error, `${queue.topic}-${queue.partition}: ${said}`);
+  return new ProtocolError(error, `${place.topic}-${place.partition}: ${said}`, place);
 }
 
 /** The error of one record, where the broker named the records at fault (KIP-467). */
 export function recordErrorOf(
-  { queue }: ProducerBatch,
+  place: ErrorPlace,
   { errorCode, recordErrors }: PartitionResponse,
 ): (index: number) => Error | undefined {
   if (recordErrors.length === 0) return () => undefined;
   const said = new Map(
     recordErrors.map((record) => [record.batchIndex, record.batchIndexErrorMessage]),
   );
-  const name = `${queue.topic}-${queue.partition}`;
+  const name = `${place.topic}-${place.partition}`;
   return (index) => {
     const message = said.has(index)
       ? `${name}: ${said.get(index) ?? "the broker found this record at fault."}`
       : `${name}: not written, because another record of its batch was at fault.`;
-    return new ProtocolError(errorByCode(errorCode), message);
+    return new ProtocolError(errorByCode(errorCode), message, place);
   };
 }

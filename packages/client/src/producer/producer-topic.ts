@@ -65,6 +65,7 @@ export class ProducerTopic implements PartitionerTopic {
       throw new ProtocolError(
         "UNKNOWN_TOPIC_OR_PARTITION",
         `topic ${this.name}: there is no partition ${partition}, expected 0 to ${this.numPartitions - 1}.`,
+        { topic: this.name, partition },
       );
     }
     return (this.#queues[partition] ??= this.#options.accumulator.queue(this.name, partition));

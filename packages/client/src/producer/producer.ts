@@ -1,5 +1,7 @@
 import { deferred, type Clock } from "@naru/runtime";
 import { ClosedError } from "@naru/protocol";
+import { abortable, type CallOptions } from "../abortable.ts";
+import type { TopicView } from "../cluster/cluster-view.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { MetadataFollower } from "../cluster/metadata-updates.ts";
 import type { Topic } from "../serdes/topic.ts";
@@ -103,9 +105,7 @@ export class Producer implements MetadataFollower {
   /** Sends a record, or an array of them with one promise for all. */
   readonly send = ((given: AnyRecords, options?: SendOptions) => {
     if (this.#transactions === undefined) return this.#intake.send(given, options);
-    return Promise.reject(
-      new TypeError("this producer has a transactionalId: use `send` of a transaction."),
-    );
+    return Promise.reject(outsideTransaction());
   }) as SendRecords;
 
   /**
@@ -142,7 +142,15 @@ export class Producer implements MetadataFollower {
     source: RecordSource<T>,
     { signal }: { readonly signal?: AbortSignal | undefined } = {},
   ): Promise<number> {
+    if (this.#transactions !== undefined) return Promise.reject(outsideTransaction());
     return this.#intake.sendAll(source, signal);
+  }
+
+  /** The partitions of a topic with their leaders and replicas. The broker may create the topic. */
+  async partitionsFor(topic: string, options: CallOptions = {}): Promise<TopicView["partitions"]> {
+    const ask = (): Promise<TopicView> =>
+      this.#cluster.topic(topic, { allowAutoTopicCreation: true });
+    return (await abortable(options, ask)).partitions;
   }
 
   /**
@@ -160,7 +168,11 @@ export class Producer implements MetadataFollower {
   }
 
   /** Sends what waits at once; resolves when all sent before is delivered or has failed. */
-  async flush(): Promise<void> {
+  flush(options: CallOptions = {}): Promise<void> {
+    return abortable(options, () => this.#flush());
+  }
+
+  async #flush(): Promise<void> {
     this.#accumulator.flushCount += 1;
     this.#sender.wake();
     try {
@@ -233,4 +245,8 @@ export class Producer implements MetadataFollower {
     for (const batch of this.#accumulator.incomplete) batch.fail(error);
     this.#isLate.resolve();
   }
+}
+
+function outsideTransaction(): TypeError {
+  return new TypeError("this producer has a transactionalId: use `send` of a transaction.");
 }

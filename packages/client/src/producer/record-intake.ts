@@ -109,9 +109,10 @@ export class RecordIntake {
       const topic = topicNameOf(given);
       context = announce(given, plain, this.#clock);
       if (this.isClosed) throw new ClosedError("the producer is closed: nothing can be sent.");
-      const outgoing = outgoingRecord(given, context);
+      let outgoing = outgoingRecord(given, context);
+      if (given.partition !== undefined) outgoing = this.#withPartitionKnown(topic, outgoing);
       if ("ready" in outgoing) {
-        const one = this.#waitForSerde(topic, outgoing);
+        const one = this.#waitUntilReady(topic, outgoing);
         waiting?.push(one);
       } else if (this.waiting.has(topic) || !this.#accept(topic, outgoing)) {
         const one = this.waiting.add(topic, outgoing);
@@ -123,7 +124,21 @@ export class RecordIntake {
     }
   }
 
-  #waitForSerde(topic: string, { record, ready }: PendingRecord): WaitingRecord {
+  /** A topic may have grown: a record for an unknown partition waits for new metadata. */
+  #withPartitionKnown(
+    topic: string,
+    outgoing: OutgoingRecord | PendingRecord,
+  ): OutgoingRecord | PendingRecord {
+    const { metadata, updates } = this.#options.cluster;
+    const record = "ready" in outgoing ? outgoing.record : outgoing;
+    const count =
+      this.#options.topics.known(topic)?.numPartitions ?? metadata.topic(topic)?.partitions.length;
+    if (count === undefined || record.partition < count) return outgoing;
+    const ready = "ready" in outgoing ? outgoing.ready : Promise.resolve();
+    return { record, ready: ready.then(() => updates.update([topic])) };
+  }
+
+  #waitUntilReady(topic: string, { record, ready }: PendingRecord): WaitingRecord {
     const waiting = this.waiting.add(topic, record);
     waiting.isReady = false;
     ready.then(
@@ -182,6 +197,7 @@ export class RecordIntake {
     throw new ProtocolError(
       "MESSAGE_TOO_LARGE",
       `topic ${topic}: a record may take ${bytes} bytes, expected at most ${most} (${key}).`,
+      { topic },
     );
   }
 

@@ -166,6 +166,11 @@ export class Sender {
           this.#mayLeave(queue, now.identity),
       );
     }
+    // Batches that stood behind those that left have a time of their own.
+    for (const queue of queues) {
+      const readyAtMs = queue.batches.length === 0 ? 0 : this.#readyAtMs(queue, leaderId);
+      if (readyAtMs > now.nowMs) this.#wakeAt(readyAtMs);
+    }
   }
 
   /** The open connection to a leader; undefined while it is being opened. */

@@ -15,8 +15,8 @@ const situations = {
  */
 export class TransactionError extends NaruError {
   override readonly name = "TransactionError";
-  readonly abortable: boolean;
-  readonly fatal: boolean;
+  override readonly abortable: boolean;
+  override readonly fatal: boolean;
 
   constructor(situation: keyof typeof situations, cause: Error) {
     const code = "code" in cause ? String(cause.code) : "UNKNOWN";

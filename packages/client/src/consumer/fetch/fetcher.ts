@@ -90,18 +90,18 @@ export class Fetcher {
     return `${this.#options.lane}-at-once`;
   }
 
-  /** Whether there is so much to read that more has to wait; whoever reads wakes this again. */
-  get #isFull(): boolean {
+  /** What is left of `fetch.max.bytes`. Without room nothing is fetched until somebody reads. */
+  get #roomBytes(): number {
     let readableBytes = 0;
     for (const partition of this.#options.partitions()) {
       // What is paused or being given back must not hold up the others.
       if (partition.isReadable) readableBytes += partition.bufferedBytes;
     }
-    return readableBytes >= this.#options.settings.fetchMaxBytes;
+    return this.#options.settings.fetchMaxBytes - readableBytes;
   }
 
   #run(): void {
-    if (this.#isFull) return;
+    if (this.#roomBytes <= 0) return;
     const nowMs = this.#clock.monotonicMs();
     const ready = new Map<number, AssignedPartition[]>();
     let nextMs = Number.POSITIVE_INFINITY;
@@ -152,7 +152,7 @@ export class Fetcher {
       this.#hasMore(partition) ? nowMs : partition.fetchedMs + this.#lookMs;
     const due = partitions.filter((partition) => dueMs(partition) <= nowMs);
     if (due.length > 0 && !source.isInHurry) void this.#fetchAtOnce(nodeId, due, source);
-    return Math.min(...partitions.filter((each) => !due.includes(each)).map(dueMs));
+    return Math.min(...partitions.map(dueMs).filter((atMs) => atMs > nowMs));
   }
 
   /** How often a partition is asked for that the waiting fetch does not have. */
@@ -234,10 +234,10 @@ export class Fetcher {
   }
 
   #take(response: FetchResponse, sent: ReadonlyMap<AssignedPartition, number>): void {
-    const { metadata } = this.#options.cluster;
+    const names = new Map(Array.from(sent.keys(), ({ topicId, topic }) => [topicId, topic]));
     const byName = new Map(Array.from(sent.keys(), (partition) => [partition.name, partition]));
     for (const { topic, topicId, partitions } of response.responses) {
-      const name = topic === "" ? metadata.nameOf(topicId) : topic;
+      const name = topic === "" ? names.get(topicId) : topic;
       for (const data of partitions) {
         const partition = byName.get(`${name}-${data.partitionIndex}`);
         // Whoever seeks meanwhile wants nothing of this.
@@ -297,9 +297,10 @@ export class Fetcher {
     const { topic, fetchOffset, fetchEpoch } = partition;
     const view = cluster.metadata.topic(topic);
     const leaderEpoch = view?.partitions[partition.partition]?.leaderEpoch ?? -1;
+    partition.topicId ??= view?.topicId;
     return {
       topic,
-      topicId: view?.topicId ?? "",
+      topicId: partition.topicId ?? "",
       draft: {
         partition: partition.partition,
         currentLeaderEpoch: leaderEpoch,
@@ -311,15 +312,13 @@ export class Fetcher {
   }
 
   #request(part: Pick<FetchRequestDraft, "topics">, maxWaitMs: number): FetchRequestDraft {
-    const { settings, partitions } = this.#options;
-    let bufferedBytes = 0;
-    for (const partition of partitions()) bufferedBytes += partition.bufferedBytes;
+    const { settings } = this.#options;
     return {
       ...part,
       maxWaitMs,
       minBytes: maxWaitMs === 0 ? 0 : settings.fetchMinBytes,
       // A broker gives one batch in any case, so that nobody is stuck.
-      maxBytes: Math.max(1, settings.fetchMaxBytes - bufferedBytes),
+      maxBytes: this.#roomBytes,
       isolationLevel: settings.isolationLevel === "read_committed" ? 1 : 0,
       rackId: settings.clientRack,
     };

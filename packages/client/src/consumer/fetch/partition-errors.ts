@@ -32,7 +32,9 @@ export class PartitionErrors {
     }
     if (!isRetriable(error) && error !== "OFFSET_OUT_OF_RANGE") {
       const text = `${partition.name}: the broker answered Fetch with ${error}.`;
-      onError(ofPartition(new ProtocolError(error, text), partition));
+      onError(
+        ofPartition(new ProtocolError(error, text, cluster.metadata.placeOf(partition)), partition),
+      );
       return;
     }
     // Whatever went wrong, the leader may be another now.

@@ -19,6 +19,15 @@ export interface RecordSource {
 /** Nothing was decoded yet. */
 const UNREAD = Symbol("unread");
 
+/** Stands in place of a key or value that an asynchronous serde has refused. */
+class Refused {
+  readonly error: unknown;
+
+  constructor(error: unknown) {
+    this.error = error;
+  }
+}
+
 /**
  * A record where it lies in a batch. Key, value and headers are made when they are first asked for,
  * as copies: what a user keeps never changes, and holds no whole response in memory.
@@ -67,11 +76,13 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
 
   get key(): unknown {
     if (this.#key === UNREAD) this.#key = this.#decode("key");
+    else if (this.#key instanceof Refused) throw this.#key.error;
     return this.#key;
   }
 
   get value(): unknown {
     if (this.#value === UNREAD) this.#value = this.#decode("value");
+    else if (this.#value instanceof Refused) throw this.#value.error;
     return this.#value;
   }
 
@@ -92,13 +103,18 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
     return { key: this.#copy("key"), value: this.#copy("value") };
   }
 
-  /** Decodes what an asynchronous serde must before the record is handed out. */
+  /** Runs asynchronous serdes. Their errors are thrown when the key or value is read. */
   async decode(): Promise<void> {
     const { serdes } = this.#source;
     for (const part of ["key", "value"] as const) {
       const serde: Serde<unknown> | undefined = serdes?.[part];
       if (serde?.async !== true) continue;
-      const decoded: unknown = await this.#decode(part);
+      let decoded: unknown;
+      try {
+        decoded = await this.#decode(part);
+      } catch (error) {
+        decoded = new Refused(error);
+      }
       if (part === "key") this.#key = decoded;
       else this.#value = decoded;
     }

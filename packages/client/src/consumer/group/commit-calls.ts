@@ -8,15 +8,24 @@ import {
 import { groupBy } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
+import type { TopicPartition } from "../topic-partition.ts";
 import type { GroupCoordinator } from "./group-coordinator.ts";
 import type { GroupMetadata, OffsetToCommit } from "./group-member.ts";
 
-// Version 10 has topic ids in place of names, and no way to name a topic that is gone.
+// Version 10 has topic ids in place of names: an offset cannot land in a topic that was made anew.
 const commitCall = apiCall(
+  apis.OffsetCommit,
+  encodeOffsetCommitRequest,
+  decodeOffsetCommitResponse,
+);
+const commitByNameCall = apiCall(
   { ...apis.OffsetCommit, maxStableVersion: 9 },
   encodeOffsetCommitRequest,
   decodeOffsetCommitResponse,
 );
+
+/** The ids that topics had when their commit began, by name. */
+type TopicIds = ReadonlyMap<string, string | undefined>;
 
 export interface CommitCallsOptions {
   readonly cluster: Cluster;
@@ -46,9 +55,10 @@ export class CommitCalls {
     const { cluster, settings } = this.#options;
     const { clock } = cluster.runtime;
     const deadlineMs = clock.monotonicMs() + settings.defaultApiTimeoutMs;
+    const topicIds = new Map(offsets.map(({ topic }) => [topic, this.#idOf(topic)]));
     for (;;) {
       const leftMs = deadlineMs - clock.monotonicMs();
-      const refusal = await this.#commitOnce(offsets, { ...options, timeoutMs: leftMs });
+      const refusal = await this.#commitOnce(offsets, { ...options, timeoutMs: leftMs, topicIds });
       if (refusal === undefined) return;
       if (clock.monotonicMs() + settings.retryBackoffMs >= deadlineMs) {
         const text = `offsets were not committed within ${settings.defaultApiTimeoutMs} ms.`;
@@ -62,8 +72,9 @@ export class CommitCalls {
   /** Returns an error that will pass; throws any other. */
   async #commitOnce(
     offsets: readonly OffsetToCommit[],
-    options: CommitOptions & { readonly timeoutMs: number },
+    options: CommitOptions & { readonly timeoutMs: number; readonly topicIds: TopicIds },
   ): Promise<ProtocolError | undefined> {
+    const { signal, timeoutMs, topicIds } = options;
     const member = options.member();
     const { groupId, memberId, generationId, groupInstanceId } = member;
     const topics = groupBy(offsets, ({ topic }) => topic);
@@ -74,6 +85,7 @@ export class CommitCalls {
       groupInstanceId,
       topics: Array.from(topics, ([name, partitions]) => ({
         name,
+        topicId: topicIds.get(name),
         partitions: partitions.map(({ partition, offset, leaderEpoch, metadata }) => ({
           partitionIndex: partition,
           committedOffset: offset,
@@ -82,30 +94,46 @@ export class CommitCalls {
         })),
       })),
     };
-    const { signal, timeoutMs } = options;
-    const response = await this.#options.coordinator.askFor(commitCall, request, {
+    const call = [...topicIds.values()].includes(undefined) ? commitByNameCall : commitCall;
+    const response = await this.#options.coordinator.askFor(call, request, {
       signal,
       timeoutMs,
-      errorsOf: (said) => outcomesOf(said).map(({ errorCode }) => errorCode),
+      errorsOf: (said) =>
+        outcomesOf(said, topicIds)
+          .map(({ errorCode }) => errorCode)
+          .filter((code) => errorByCode(code) !== "UNKNOWN_TOPIC_ID"),
     });
-    const failed = outcomesOf(response).find(({ errorCode }) => errorCode !== 0);
+    const failed = outcomesOf(response, topicIds).find(({ errorCode }) => errorCode !== 0);
     if (failed === undefined) return undefined;
     const error = errorByCode(failed.errorCode);
     const refusal = new ProtocolError(
       error,
-      `group ${groupId}: the offset of ${failed.name} was not committed, the coordinator answered ${error}.`,
+      `group ${groupId}: the offset of ${failed.topic}-${failed.partition} was not committed, the coordinator answered ${error}.`,
+      failed,
     );
+    if (error === "UNKNOWN_TOPIC_ID") {
+      // The topic is gone, or so new that the coordinator has not heard of it.
+      await this.#options.cluster.updates.update([failed.topic]);
+      if (this.#idOf(failed.topic) === topicIds.get(failed.topic)) return refusal;
+    }
     if (options.mayPass(error, member) && options.owns()) return refusal;
     throw refusal;
   }
+
+  #idOf(topic: string): string | undefined {
+    return this.#options.cluster.metadata.topic(topic)?.topicId;
+  }
 }
 
-function outcomesOf({
-  topics,
-}: OffsetCommitResponse): { readonly name: string; readonly errorCode: number }[] {
-  return topics.flatMap(({ name, partitions }) =>
+function outcomesOf(
+  { topics }: OffsetCommitResponse,
+  topicIds: TopicIds,
+): (TopicPartition & { readonly errorCode: number })[] {
+  const names = new Map(Array.from(topicIds, ([name, topicId]) => [topicId, name]));
+  return topics.flatMap(({ name, topicId, partitions }) =>
     partitions.map(({ partitionIndex, errorCode }) => ({
-      name: `${name}-${partitionIndex}`,
+      topic: name === "" ? (names.get(topicId) ?? topicId) : name,
+      partition: partitionIndex,
       errorCode,
     })),
   );

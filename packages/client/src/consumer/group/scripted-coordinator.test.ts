@@ -95,6 +95,8 @@ export class ScriptedCoordinator {
     );
     this.#answerMembers();
     this.#answerHeartbeats();
+    // Topics are named, as before Kafka 4.2.
+    cluster.versions.set(apis.OffsetCommit.key, { min: 2, max: 9 });
     cluster.on(
       apis.OffsetCommit,
       script(decodeOffsetCommitRequest, encodeOffsetCommitResponse, ({ topics }) => {

@@ -128,7 +128,9 @@ export class TopicWatch implements MetadataFollower {
     if (error === undefined || isRetriable(error) || this.#refused.has(name)) return;
     this.#refused.add(name);
     this.#options.onError(
-      new ProtocolError(error, `topic ${name}: the broker answered ${error}. It is not read.`),
+      new ProtocolError(error, `topic ${name}: the broker answered ${error}. It is not read.`, {
+        topic: name,
+      }),
     );
   }
 

@@ -59,6 +59,7 @@ export const LEAVE_FOR_A_WHILE_EPOCH = -2;
 interface Told {
   readonly subscription: string;
   readonly owned: string;
+  readonly takenCount: number;
 }
 
 export class CoordinatedRules {
@@ -77,6 +78,8 @@ export class CoordinatedRules {
   #target: ConsumerGroupHeartbeatResponse["assignment"] = null;
   /** The target has been handed over, but for topics whose names are not known yet. */
   #isTakenOver = false;
+  /** Assignments that were taken over. */
+  #takenCount = 0;
   #told: Told | undefined;
   #isStarted = false;
   #isLost = false;
@@ -97,9 +100,9 @@ export class CoordinatedRules {
 
   /** Whether a heartbeat is wanted now: there is something to say, or to hear. */
   get hasNews(): boolean {
-    const { subscription, owned } = this.#picture();
+    const picture = this.#picture();
     if (!this.needsHeartbeats) return false;
-    return this.#told?.subscription !== subscription || this.#told.owned !== owned;
+    return this.#told?.subscription !== picture.subscription || !this.#isOwnedTold(picture);
   }
 
   /** A fenced member is silent until its owner knows that the partitions are lost. */
@@ -168,6 +171,7 @@ export class CoordinatedRules {
     if (kind === "assign") {
       this.#owned.add(partitions);
       this.#isTakenOver = true;
+      this.#takenCount += 1;
       return;
     }
     this.#owned.remove(partitions);
@@ -193,7 +197,7 @@ export class CoordinatedRules {
         instanceId,
         ...(this.#told === undefined ? { rackId, rebalanceTimeoutMs, serverAssignor } : {}),
         ...(picture.subscription === this.#told?.subscription ? {} : subscribed),
-        ...(picture.owned === this.#told?.owned ? {} : { topicPartitions: this.#byTopic() }),
+        ...(this.#isOwnedTold(picture) ? {} : { topicPartitions: this.#byTopic() }),
       },
     };
   }
@@ -280,7 +284,16 @@ export class CoordinatedRules {
     return {
       subscription: JSON.stringify(this.#subscription),
       owned: isBusy ? (this.#told?.owned ?? owned) : owned,
+      takenCount: this.#takenCount,
     };
+  }
+
+  /**
+   * Each assignment is acknowledged, also one that changes nothing here. Partitions of a deleted
+   * topic may be given back before the coordinator asks for them, and it waits to hear of that.
+   */
+  #isOwnedTold({ owned, takenCount }: Told): boolean {
+    return this.#told?.owned === owned && this.#told.takenCount === takenCount;
   }
 
   #byTopic(): { topicId: string; partitions: number[] }[] {

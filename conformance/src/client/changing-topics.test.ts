@@ -1,0 +1,85 @@
+// Goal: clients follow a topic whose leader dies, that grows, or that is deleted and made anew.
+// Method: brokers and clients in one simulated world; another client makes the change.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Kafka, type Consumer } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { startCluster } from "@naru/testing";
+import { besideBroker, BROKER, clientOn } from "./simulated-cluster.ts";
+
+const first = { topic: "t", partition: 0 };
+const readers = {
+  "that was assigned its partition": {},
+  "without a group": { topics: ["t"] },
+  "of a classic group": { topics: ["t"], groupId: "g" },
+  "of the consumer protocol": { topics: ["t"], groupId: "g", groupProtocol: "consumer" },
+  "of a pattern": { topics: { pattern: "t" }, groupId: "g", groupProtocol: "consumer" },
+} as const;
+
+for (const [kind, options] of Object.entries(readers)) {
+  const open = async (kafka: Kafka): Promise<Consumer> => {
+    const consumer = kafka.consumer({ ...options, autoOffsetReset: "earliest" });
+    if (!("topics" in options)) await consumer.assign([first]);
+    return consumer;
+  };
+
+  test(`a consumer ${kind} finds the next leader when its leader stays dead`, async () => {
+    const cluster = await startCluster({ time: "virtual", seed: 1 });
+    await cluster.createTopic("t", { numPartitions: 1 });
+    const { bootstrapServers } = cluster;
+    const on = (name: string): Kafka =>
+      new Kafka({ bootstrapServers, runtime: cluster.runtime(name), logger: silentLogger });
+    const leader = await cluster.leader("t", 0);
+    await cluster.run(async () => {
+      const producer = on("writer").producer();
+      const consumer = await open(on("reader"));
+      await producer.send({ topic: "t", value: "before" });
+      assert.deepEqual(await nextValues(consumer), ["before"]);
+      await leader.kill();
+      await producer.send({ topic: "t", value: "after" });
+      assert.deepEqual(await nextValues(consumer), ["after"]);
+    });
+    await cluster.close();
+  });
+
+  for (const isAway of [true, false]) {
+    const when = isAway ? "while it was cut off" : "while it waits for records";
+    test(`a consumer ${kind} reads all of a topic that was made anew ${when}`, async () => {
+      await besideBroker(1, async (sim, kafka) => {
+        const producer = kafka.producer();
+        const consumer = await open(clientOn(sim.node("reader")));
+        await producer.send(["a", "b"].map((value) => ({ topic: "t", value })));
+        assert.deepEqual(await nextValues(consumer), ["a", "b"]);
+        const next = nextValues(consumer);
+        if (isAway) sim.links.partition(["reader"], [BROKER]);
+        await kafka.admin().deleteTopic("t");
+        await kafka.admin().createTopic({ name: "t", numPartitions: 1 });
+        await producer.send(["x", "y", "z"].map((value) => ({ topic: "t", value })));
+        // A commit of the old topic's offset is due meanwhile.
+        await sim.clock.after(6_000);
+        sim.links.heal();
+        assert.deepEqual(await next, ["x", "y", "z"]);
+        assert.deepEqual(await nextValues(consumer), []);
+      });
+    });
+  }
+}
+
+test("a producer asks the cluster before it refuses a partition that it does not know", async () => {
+  await besideBroker(1, async (sim, kafka) => {
+    const producer = clientOn(sim.node("writer")).producer();
+    await producer.send({ ...first, value: "a" });
+    await kafka.admin().createPartitions([{ name: "t", totalCount: 2 }]);
+    assert.equal((await producer.send({ topic: "t", partition: 1, value: "b" })).partition, 1);
+    assert.equal((await producer.partitionsFor("t")).length, 2);
+    await assert.rejects(producer.send({ topic: "t", partition: 2, value: "c" }), {
+      code: "UNKNOWN_TOPIC_OR_PARTITION",
+      topic: "t",
+      partition: 2,
+    });
+  });
+});
+
+async function nextValues(consumer: Consumer): Promise<string[]> {
+  return (await consumer.poll({ timeoutMs: 20_000 })).map(({ value }) => String(value));
+}

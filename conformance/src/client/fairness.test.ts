@@ -1,0 +1,120 @@
+// Goal: no partition, record or broker keeps a client from what it could do meanwhile.
+// Method: Naru's broker and a client in one simulated world, in virtual time.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { topic, type Serde } from "@naru/client";
+import { besideBroker, BROKER } from "./simulated-cluster.ts";
+
+const earliest = { topics: ["t"], autoOffsetReset: "earliest" } as const;
+const value = Buffer.alloc(1_000);
+
+test("partitions with a backlog take turns in a slow loop", async () => {
+  await besideBroker(2, async (sim, kafka) => {
+    const records = Array.from({ length: 200 }, (_, n) => ({
+      topic: "t",
+      partition: n % 2,
+      value,
+    }));
+    await kafka.producer({ batchSize: 0 }).send(records);
+    const read: number[] = [];
+    for await (const record of kafka.consumer({ ...earliest, maxPartitionFetchBytes: 5_500 })) {
+      if (read.push(record.partition) === 30) break;
+      await sim.clock.after(100);
+    }
+    assert.match(read.join(""), /^((0{5}1{5})+|(1{5}0{5})+)$/);
+  });
+});
+
+test("records of a paused partition take no room from the fetches of others", async () => {
+  await besideBroker(2, async (sim, kafka) => {
+    const producer = kafka.producer({ batchSize: 0 });
+    const fill = (partition: number): Promise<unknown> =>
+      producer.send(Array.from({ length: 100 }, () => ({ topic: "t", partition, value })));
+    await fill(0);
+    const consumer = kafka.consumer({ ...earliest, fetchMaxBytes: 50_000, maxPollRecords: 1 });
+    await consumer.poll();
+    consumer.pause({ topic: "t", partition: 1 });
+    await sim.clock.after(1_000);
+    consumer.pause({ topic: "t", partition: 0 });
+    await fill(1);
+    consumer.resume({ topic: "t", partition: 1 });
+    const before = consumer.metrics()["fetch-total"];
+    for await (const { offset } of consumer) if (offset === 99) break;
+    assert.ok(consumer.metrics()["fetch-total"] - before < 10);
+  });
+});
+
+test("a loop up to the end does not wait behind the marker of a transaction", async () => {
+  await besideBroker(1, async (sim, kafka) => {
+    await kafka
+      .producer({ transactionalId: "x" })
+      .transaction((tx) => tx.send({ topic: "t", value }));
+    await sim.clock.after(1_000);
+    const beganMs = sim.clock.monotonicMs();
+    const consumer = kafka.consumer({ ...earliest, fetchMaxWaitMs: 20_000 });
+    for await (const { offset } of consumer.records({ until: "end" })) assert.equal(offset, 0);
+    assert.ok(sim.clock.monotonicMs() - beganMs < 1_000);
+  });
+});
+
+test("a value that an asynchronous serde refuses throws where it is read, and the loop goes on", async () => {
+  await besideBroker(1, async (_, kafka) => {
+    await kafka.producer().send(["1", "{", "3"].map((text) => ({ topic: "t", value: text })));
+    const json: Serde<unknown> = {
+      async: true,
+      serialize: (plain) => JSON.stringify(plain),
+      deserialize: async (bytes): Promise<unknown> => JSON.parse(String(bytes)),
+    };
+    const consumer = kafka.consumer({ ...earliest, topics: [topic("t", { value: json })] });
+    const [one, bad, three] = await consumer.poll();
+    assert.throws(() => bad?.value, SyntaxError);
+    assert.deepEqual([one?.value, String(bad?.raw.value), three?.value], [1, "{", 3]);
+  });
+});
+
+test("a batch behind a full one leaves after its linger time, though no response has come", async () => {
+  await besideBroker(1, async (sim, kafka) => {
+    const producer = kafka.producer({ batchSize: 1_500 });
+    await producer.send({ topic: "t", value });
+    await sim.clock.after(1_000);
+    sim.links.partition(["client"], [BROKER]);
+    const sent = producer.send([
+      { topic: "t", value },
+      { topic: "t", value },
+    ]);
+    await sim.clock.after(10);
+    assert.equal(producer.metrics()["request-total"], 3);
+    sim.links.heal();
+    await sent;
+  });
+});
+
+test("a signal ends each call at once that waits for a silent broker", async () => {
+  await besideBroker(1, async (sim, kafka) => {
+    const places = [{ topic: "t", partition: 0 }];
+    const [producer, consumer] = [kafka.producer(), kafka.consumer({ ...earliest, groupId: "g" })];
+    await producer.send({ topic: "t", value });
+    await consumer.poll({ timeoutMs: 10_000 });
+    sim.links.partition(["client"], [BROKER]);
+    const sent = producer.send({ topic: "t", value });
+    const stop = new AbortController();
+    const { signal } = stop;
+    const calls = Promise.allSettled([
+      producer.flush({ signal }),
+      producer.partitionsFor("t", { signal }),
+      consumer.commit(undefined, { signal }),
+      consumer.committed(places, { signal }),
+      consumer.endOffsets(places, { signal }),
+      consumer.seekToBeginning(places, { signal }),
+      consumer.partitionsFor("t", { signal }),
+      consumer.listTopics({ signal }),
+    ]);
+    await sim.clock.after(10);
+    const [reason, abortedMs] = [new Error("enough"), sim.clock.monotonicMs()];
+    stop.abort(reason);
+    for (const call of await calls) assert.deepEqual(call, { status: "rejected", reason });
+    assert.equal(sim.clock.monotonicMs(), abortedMs);
+    sim.links.heal();
+    await sent;
+  });
+});

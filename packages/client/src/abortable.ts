@@ -1,0 +1,21 @@
+import { deferred } from "@naru/runtime";
+
+/** What every call takes that waits. */
+export interface CallOptions {
+  /** Ends the waiting: the call rejects with the signal's reason. What was sent stays sent. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Runs `work` and waits for it until the signal aborts. The work itself goes on. */
+export async function abortable<T>({ signal }: CallOptions, work: () => Promise<T>): Promise<T> {
+  if (signal === undefined) return work();
+  signal.throwIfAborted();
+  const aborted = deferred<never>();
+  const onAbort = (): void => aborted.reject(signal.reason as Error);
+  signal.addEventListener("abort", onAbort);
+  try {
+    return await Promise.race([work(), aborted.promise]);
+  } finally {
+    signal.removeEventListener("abort", onAbort);
+  }
+}
