@@ -18,16 +18,21 @@ import { NodeConnection } from "./node-connection.ts";
 import { toNetworkError } from "./network-failure.ts";
 import { OnRead } from "./on-read.ts";
 import { clearTimeout, setTimeout } from "./real-time.ts";
-import { openSocket } from "./open-socket.ts";
+import { openSocket, openSocketBy, type SocketFactory } from "./open-socket.ts";
 
 /** TCP sockets, without Nagle's delay, with keep-alive, as Kafka sets them. */
 export class NodeNetwork implements Network {
   readonly #acceptSocket: AcceptSocket;
+  readonly #socketFactory: SocketFactory | undefined;
 
   /**
    * `receiveBy` "data" reads with an allocation per chunk, for a Node whose private parts changed.
    */
-  constructor(options: { receiveBy: "onread" | "data" }) {
+  constructor(options: {
+    receiveBy: "onread" | "data";
+    socketFactory?: SocketFactory | undefined;
+  }) {
+    this.#socketFactory = options.socketFactory;
     this.#acceptSocket = options.receiveBy === "onread" ? acceptOnRead : acceptByData;
   }
 
@@ -67,7 +72,9 @@ export class NodeNetwork implements Network {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
       const onread = new OnRead();
-      const { socket, readyEvent } = openSocket(address, onread);
+      const factory = this.#socketFactory;
+      const { socket, readyEvent } =
+        factory === undefined ? openSocket(address, onread) : openSocketBy(factory, address);
       const settled = (): void => {
         clearTimeout(timeout);
         signal?.removeEventListener("abort", onAbort);
@@ -92,7 +99,8 @@ export class NodeNetwork implements Network {
       socket.once("error", onError);
       socket.once(readyEvent, () => {
         settled();
-        const connection = new NodeConnection(socket);
+        const connection =
+          factory === undefined ? new NodeConnection(socket) : acceptByData(socket);
         onread.connection = connection;
         connection.start(receiver);
         resolve(connection);

@@ -5,12 +5,15 @@ import { NodeDisk } from "./node-disk.ts";
 import { NodeNetwork } from "./node-network.ts";
 import { NodeRandom } from "./node-random.ts";
 import { NodeWorkers } from "./node-workers.ts";
+import type { SocketFactory } from "./open-socket.ts";
 
 export interface NodeRuntimeOptions {
   /** Threads for work off the event loop; they start when there is work. */
   readonly workerThreadCountMax?: number;
   /** How sockets are read: see `NodeNetwork`. */
   readonly receiveBy?: "onread" | "data";
+  /** Makes the sockets of outgoing connections, their TLS included. */
+  readonly socketFactory?: SocketFactory | undefined;
 }
 
 /** The real outside world. */
@@ -19,7 +22,10 @@ export function nodeRuntime(options: NodeRuntimeOptions = {}): Runtime {
     clock: new NodeClock(),
     crypto: nodeCrypto,
     disk: new NodeDisk(),
-    network: new NodeNetwork({ receiveBy: options.receiveBy ?? "onread" }),
+    network: new NodeNetwork({
+      receiveBy: options.receiveBy ?? "onread",
+      socketFactory: options.socketFactory,
+    }),
     random: new NodeRandom(),
     // One: the event loop needs the other core of a small machine.
     workers: new NodeWorkers(options.workerThreadCountMax ?? 1),

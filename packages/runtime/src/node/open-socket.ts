@@ -9,7 +9,22 @@ import type { OnRead } from "./on-read.ts";
 /** A socket on its way, and the event after which its owner may use it. */
 export interface OpeningSocket {
   readonly socket: net.Socket;
-  readonly readyEvent: "connect" | "secureConnect";
+  readonly readyEvent: string;
+}
+
+/** Makes a socket, through a proxy for example, and calls `onConnect` when bytes can be sent. */
+export type SocketFactory = (address: ConnectAddress, onConnect: () => void) => net.Socket;
+
+/** Begins to connect with a socket of the caller's. A timeout that was set on it ends it. */
+export function openSocketBy(factory: SocketFactory, address: ConnectAddress): OpeningSocket {
+  const readyEvent = "naru:ready";
+  let socket: net.Socket | undefined = undefined;
+  // The factory may call back before it has returned.
+  socket = factory(address, () => queueMicrotask(() => socket?.emit(readyEvent)));
+  socket.once("timeout", () =>
+    socket.destroy(Object.assign(new Error("the socket timed out"), { code: "ETIMEDOUT" })),
+  );
+  return { socket, readyEvent };
 }
 
 /** Begins to connect; throws a `NetworkError` when a certificate or key cannot be read. */
