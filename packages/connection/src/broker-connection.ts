@@ -13,13 +13,15 @@ import {
   TimeoutError,
   TlsError,
   Writer,
+  type ApiDefinition,
 } from "@naru/protocol";
 import { encodeRequestHeader } from "@naru/protocol/messages/request-header";
 import { decodeResponseHeader } from "@naru/protocol/messages/response-header";
 import { chooseVersion, type ApiCall, type BrokerVersions } from "./api-call.ts";
 import { FrameCollector } from "./frame-collector.ts";
+import { RequestQueue, type RequestWatch, type SentRequest } from "./request-queue.ts";
 import { logIn, type Ask } from "./sasl/log-in.ts";
-import type { SaslOptions } from "./sasl/sasl-options.ts";
+import type { CustomLogin, SaslOptions } from "./sasl/sasl-options.ts";
 
 export interface BrokerAddress {
   readonly host: string;
@@ -35,7 +37,14 @@ export interface ConnectionOptions {
   /** Encrypts the connection: `security.protocol` SSL or SASL_SSL. */
   readonly tls?: TlsOptions | undefined;
   /** Logs in, and again before the session ends: `security.protocol` SASL_PLAINTEXT or SASL_SSL. */
-  readonly sasl?: SaslOptions | undefined;
+  readonly sasl?: SaslOptions | CustomLogin | undefined;
+  /** How long a whole login may take. Default: only each of its requests has a limit. */
+  readonly loginTimeoutMs?: number | undefined;
+  /** How long before its end a session is renewed. Default: after 85 to 95 % of its life. */
+  readonly renewLoginBeforeMs?: number | undefined;
+  /** Requests beyond this number wait until earlier ones are answered. Default: no limit. */
+  readonly maxInFlightRequests?: number | undefined;
+  readonly watch?: RequestWatch | undefined;
 }
 
 interface RequestOptions {
@@ -45,6 +54,8 @@ interface RequestOptions {
   readonly isUnanswered?: boolean;
   /** Whether the request is a part of the login, for which all other requests wait. */
   readonly isLogin?: boolean;
+  /** When a request that has passed the queue was made, in milliseconds since 1970. */
+  readonly queuedAtMs?: number;
 }
 
 /** A session is renewed after 85 to 95 % of its life, as by Java's client (KIP-368). */
@@ -65,6 +76,8 @@ const requests = diagnosticsChannel<RequestMessage>("naru:connection:request");
 interface Waiting {
   readonly name: string;
   readonly headerVersion: 0 | 1;
+  /** Kept only for a watch. */
+  readonly sent: SentRequest | undefined;
   timer: Timer;
   /** Of a request without a response: the operating system has it. */
   readonly onSent: (() => void) | undefined;
@@ -85,6 +98,7 @@ export class BrokerConnection implements Receiver {
   readonly #options: ConnectionOptions;
   readonly #frames = new FrameCollector((frame) => this.#onResponse(frame));
   readonly #waiting = new Map<number, Waiting>();
+  readonly #queue: RequestQueue | undefined;
   #connection: Connection | undefined;
   #correlationId = 0;
   /** Requests that wait for the end of a login; undefined when none is under way. */
@@ -103,6 +117,11 @@ export class BrokerConnection implements Receiver {
   private constructor(address: BrokerAddress, options: ConnectionOptions) {
     this.address = address;
     this.#options = options;
+    const { maxInFlightRequests, watch } = options;
+    if (maxInFlightRequests === undefined) return;
+    this.#queue = new RequestQueue(maxInFlightRequests, (count) =>
+      watch?.queueChanged(this.#name, count),
+    );
   }
 
   /** Connects; rejects with a ConnectionError, or with the reason of a signal that aborts first. */
@@ -141,6 +160,17 @@ export class BrokerConnection implements Receiver {
     request: RequestDraft,
     options: RequestOptions = {},
   ): Promise<Response> {
+    if (this.#queue === undefined || options.isLogin === true)
+      return this.#send(call, request, options);
+    const queuedAtMs = this.#options.runtime.clock.nowMs();
+    return this.#queue.run(() => this.#send(call, request, { ...options, queuedAtMs }));
+  }
+
+  #send<RequestDraft, Response>(
+    call: ApiCall<RequestDraft, Response>,
+    request: RequestDraft,
+    options: RequestOptions,
+  ): Promise<Response> {
     if (this.#renewAtMs < this.#options.runtime.clock.monotonicMs())
       void this.logIn().catch(() => {});
     const version = options.version ?? chooseVersion(call.api, this.versions);
@@ -161,6 +191,7 @@ export class BrokerConnection implements Receiver {
       const timeoutMs = options.timeoutMs ?? this.#options.requestTimeoutMs;
       this.#waiting.set(correlationId, {
         name: call.api.name,
+        sent: this.#sentRequest(call.api, version, correlationId, options),
         headerVersion: responseHeaderVersion(call.api, version),
         timer: this.#options.runtime.clock.schedule(timeoutMs, () =>
           this.#late(correlationId, timeoutMs),
@@ -184,26 +215,56 @@ export class BrokerConnection implements Receiver {
    * end.
    */
   async logIn(): Promise<void> {
-    const { sasl, runtime } = this.#options;
+    const { sasl, runtime, loginTimeoutMs, renewLoginBeforeMs = Infinity } = this.#options;
     if (sasl === undefined) return;
     this.#renewAtMs = Number.POSITIVE_INFINITY;
     const held: Uint8Array[][] = [];
     this.#held = held;
     const beganMs = runtime.clock.monotonicMs();
+    const late = (): void =>
+      this.#fail(
+        new TimeoutError(`${this.#name}: the login did not end within ${loginTimeoutMs} ms.`),
+      );
+    const timer =
+      loginTimeoutMs === undefined ? undefined : runtime.clock.schedule(loginTimeoutMs, late);
     try {
       const sessionMs = await new Promise<number>((resolve, reject) => {
         this.#endLogin = reject;
         const ask: Ask = (call, request) => this.request(call, request, { isLogin: true });
-        logIn(sasl, runtime, ask).then(resolve, reject);
+        logIn(sasl, runtime, ask, this.address).then(resolve, reject);
       });
       const life = RENEWAL.earliest + runtime.random.next() * RENEWAL.spread;
-      if (sessionMs > 0) this.#renewAtMs = beganMs + sessionMs * life;
+      const usedMs =
+        renewLoginBeforeMs >= sessionMs ? sessionMs * life : sessionMs - renewLoginBeforeMs;
+      if (sessionMs > 0) this.#renewAtMs = beganMs + usedMs;
     } catch (error) {
       this.#fail(this.#named(error));
       throw this.#error;
+    } finally {
+      timer?.cancel();
     }
     this.#held = undefined;
     for (const chunks of held) this.#connection?.write(chunks);
+  }
+
+  #sentRequest(
+    { key: apiKey, name: apiName }: ApiDefinition,
+    apiVersion: number,
+    correlationId: number,
+    { queuedAtMs }: RequestOptions,
+  ): SentRequest | undefined {
+    if (this.#options.watch === undefined) return undefined;
+    const sentAtMs = this.#options.runtime.clock.nowMs();
+    const createdAtMs = queuedAtMs ?? sentAtMs;
+    return {
+      broker: this.#name,
+      apiKey,
+      apiName,
+      apiVersion,
+      correlationId,
+      createdAtMs,
+      sentAtMs,
+    };
   }
 
   /** Tells tracers that listen how long a request took, and whether it failed. */
@@ -236,11 +297,12 @@ export class BrokerConnection implements Receiver {
   }
 
   drained(): void {
-    for (const [correlationId, { onSent, timer }] of this.#waiting) {
+    for (const [correlationId, { onSent, timer, sent }] of this.#waiting) {
       if (onSent === undefined) continue;
       this.#waiting.delete(correlationId);
       timer.cancel();
       onSent();
+      if (sent !== undefined) this.#options.watch?.answered(sent, 0);
     }
   }
 
@@ -314,6 +376,7 @@ export class BrokerConnection implements Receiver {
     } catch (error) {
       waiting.fail(toError(error));
     }
+    if (waiting.sent !== undefined) this.#options.watch?.answered(waiting.sent, frame.length);
   }
 
   #heedThrottle(response: unknown): void {
@@ -333,12 +396,13 @@ export class BrokerConnection implements Receiver {
       waiting.timer = clock.schedule(restMs, () => this.#late(correlationId, timeoutMs));
       return;
     }
-    this.#fail(
-      new TimeoutError(
-        `${this.#name}: ${waiting.name} was not answered within ${timeoutMs} ms. The connection is given up.`,
-        { broker: this.#name },
-      ),
+    const error = new TimeoutError(
+      `${this.#name}: ${waiting.name} was not answered within ${timeoutMs} ms. The connection is given up.`,
+      { broker: this.#name },
     );
+    const { sent: request } = waiting;
+    this.#fail(request === undefined ? error : Object.assign(error, { request }));
+    if (request !== undefined) this.#options.watch?.timedOut(request);
   }
 
   #fail(error: Error): void {

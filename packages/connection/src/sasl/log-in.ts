@@ -12,7 +12,7 @@ import { apiCall, type ApiCall } from "../api-call.ts";
 import { loginError, type Exchange } from "./exchange.ts";
 import { oauthBearerLogin } from "./oauth-bearer.ts";
 import { plainLogin } from "./plain.ts";
-import type { SaslOptions } from "./sasl-options.ts";
+import type { CustomLogin, SaslOptions } from "./sasl-options.ts";
 import { scramLogin } from "./scram.ts";
 
 const handshakeCall = apiCall(
@@ -33,12 +33,17 @@ export type Ask = <Draft, Response>(
 ) => Promise<Response>;
 
 /** Logs in; resolves to the milliseconds that the session lasts, 0 for one without an end. */
-export async function logIn(sasl: SaslOptions, runtime: Runtime, ask: Ask): Promise<number> {
-  const problem = problemOf(sasl);
+export async function logIn(
+  sasl: SaslOptions | CustomLogin,
+  runtime: Runtime,
+  ask: Ask,
+  broker: { readonly host: string; readonly port: number },
+): Promise<number> {
+  const problem = "converse" in sasl ? undefined : problemOf(sasl);
   if (problem !== undefined) throw loginError(problem);
   await shakeHands(sasl.mechanism, ask);
   let sessionMs = 0;
-  await converse(sasl, runtime, async (authBytes) => {
+  const exchange: Exchange = async (authBytes) => {
     const response = await ask(authenticateCall, { authBytes });
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
@@ -47,7 +52,8 @@ export async function logIn(sasl: SaslOptions, runtime: Runtime, ask: Ask): Prom
     }
     sessionMs = response.sessionLifetimeMs;
     return response.authBytes;
-  });
+  };
+  await ("converse" in sasl ? sasl.converse(exchange, broker) : converse(sasl, runtime, exchange));
   return sessionMs;
 }
 

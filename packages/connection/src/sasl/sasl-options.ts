@@ -1,4 +1,5 @@
 import type { Runtime } from "@naru/runtime";
+import type { Exchange } from "./exchange.ts";
 
 /** The credentials of a client, by Kafka's `sasl.mechanism`. */
 export type SaslOptions = PasswordLogin | TokenLogin;
@@ -20,4 +21,15 @@ export interface TokenLogin {
 export interface OAuthToken {
   readonly value: string;
   readonly extensions?: Readonly<Record<string, string>> | undefined;
+}
+
+/** A mechanism that the caller speaks itself. */
+export interface CustomLogin {
+  /** Its name in SaslHandshake. */
+  readonly mechanism: string;
+  /** Called after the handshake, for each connection and each renewal. A rejection fails it. */
+  converse(
+    exchange: Exchange,
+    broker: { readonly host: string; readonly port: number },
+  ): Promise<void>;
 }

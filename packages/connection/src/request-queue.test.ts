@@ -1,0 +1,60 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { apis } from "@naru/protocol";
+import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { apiCall } from "./api-call.ts";
+import type { ConnectionOptions } from "./broker-connection.ts";
+import { openConnection } from "./open-connection.ts";
+import { ScriptedListener } from "./scripted-listener.test.ts";
+
+const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
+
+async function open(given: Partial<ConnectionOptions>) {
+  const sim = simulatedRuntime({ seed: 7 });
+  const listener = await ScriptedListener.start(sim);
+  listener.judge = () => ({ sessionLifetimeMs: 60_000 });
+  const options = { runtime: sim, clientId: "c", connectTimeoutMs: 1_000, requestTimeoutMs: 9_000 };
+  const connection = await sim.run(
+    openConnection({ host: "broker", port: 9092 }, { ...options, ...given }),
+  );
+  return { sim, listener, ask: () => connection.request(metadataCall, { topics: [] }) };
+}
+
+test("requests beyond maxInFlightRequests wait in their order, and the watch is told", async () => {
+  const told: string[] = [];
+  const { sim, ask } = await open({
+    maxInFlightRequests: 1,
+    watch: {
+      answered: ({ apiName, correlationId }) => told.push(`${apiName} ${correlationId}`),
+      timedOut: () => told.push("timed out"),
+      queueChanged: (_, count) => told.push(`queue ${count}`),
+    },
+  });
+  await sim.run(Promise.all([ask(), ask(), ask()]));
+  assert.equal(
+    told.join(", "),
+    "ApiVersions 0, queue 1, queue 2, Metadata 1, queue 1, Metadata 2, queue 0, Metadata 3",
+  );
+});
+
+test("a custom login is renewed renewLoginBeforeMs before its end, also past a full queue", async () => {
+  const { sim, listener, ask } = await open({
+    maxInFlightRequests: 1,
+    renewLoginBeforeMs: 40_000,
+    sasl: {
+      mechanism: "OWN",
+      converse: async (exchange, { host }) => void (await exchange(Buffer.from(host))),
+    },
+  });
+  const logins = (): number => listener.asked.filter((each) => each.endsWith('"broker"')).length;
+  await sim.run(sim.clock.after(19_000).then(ask));
+  assert.equal(logins(), 1);
+  await sim.run(sim.clock.after(2_000).then(ask));
+  assert.equal(logins(), 2);
+});
+
+test("a login that hangs fails after loginTimeoutMs", async () => {
+  const sasl = { mechanism: "OWN", converse: () => new Promise<void>(() => {}) };
+  await assert.rejects(open({ sasl, loginTimeoutMs: 500 }), /did not end within 500 ms/);
+});

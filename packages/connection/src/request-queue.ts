@@ -1,0 +1,60 @@
+import { Fifo } from "@naru/runtime";
+
+/** A request as it left. Times are milliseconds since 1970. */
+export interface SentRequest {
+  /** host:port */
+  readonly broker: string;
+  readonly apiKey: number;
+  readonly apiName: string;
+  readonly apiVersion: number;
+  readonly correlationId: number;
+  readonly createdAtMs: number;
+  /** Later than `createdAtMs` when it waited behind `maxInFlightRequests`. */
+  readonly sentAtMs: number;
+}
+
+/** Is told of the requests of one client. Its methods must not throw. */
+export interface RequestWatch {
+  /** `responseBytes` is 0 for a Produce with acks=0. */
+  answered(request: SentRequest, responseBytes: number): void;
+  timedOut(request: SentRequest): void;
+  /** The number of requests that wait behind `maxInFlightRequests` has changed. */
+  queueChanged(broker: string, queuedCount: number): void;
+}
+
+/** Limits the requests in flight on one connection. The others wait in their order. */
+export class RequestQueue {
+  readonly #queued = new Fifo<() => void>();
+  readonly #onChange: (queuedCount: number) => void;
+  #freeCount: number;
+
+  constructor(inFlightMax: number, onChange: (queuedCount: number) => void) {
+    this.#freeCount = inFlightMax;
+    this.#onChange = onChange;
+  }
+
+  async run<Response>(send: () => Promise<Response>): Promise<Response> {
+    if (this.#freeCount > 0) this.#freeCount -= 1;
+    else {
+      await new Promise<void>((resolve) => {
+        this.#queued.push(resolve);
+        this.#onChange(this.#queued.size);
+      });
+    }
+    try {
+      return await send();
+    } finally {
+      this.#passOn();
+    }
+  }
+
+  #passOn(): void {
+    const next = this.#queued.shift();
+    if (next === undefined) {
+      this.#freeCount += 1;
+      return;
+    }
+    next();
+    this.#onChange(this.#queued.size);
+  }
+}
