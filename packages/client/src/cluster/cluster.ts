@@ -3,7 +3,7 @@ import {
   type ApiCall,
   type BrokerAddress,
   type BrokerConnection,
-  type SaslOptions,
+  type ConnectionOptions,
 } from "@naru/connection";
 import {
   isErrorNamed,
@@ -28,7 +28,10 @@ import {
 import { Metadata } from "./metadata.ts";
 import { MetadataUpdates } from "./metadata-updates.ts";
 
-export interface ClusterOptions {
+export interface ClusterOptions extends Pick<
+  ConnectionOptions,
+  "sasl" | "loginTimeoutMs" | "renewLoginBeforeMs" | "maxInFlightRequests" | "watch"
+> {
   readonly runtime: Runtime;
   /** `host:port` of one broker or several, by comma or as a list: any of them will do. */
   readonly bootstrapServers: string | readonly string[];
@@ -45,8 +48,8 @@ export interface ClusterOptions {
   readonly retry?: RetryPolicy;
   /** Encrypts every connection. */
   readonly tls?: TlsOptions | undefined;
-  /** Logs in on every connection. */
-  readonly sasl?: SaslOptions | undefined;
+  /** Asked for new bootstrap servers whenever no broker has answered. */
+  readonly rebootstrap?: (() => Promise<readonly string[]>) | undefined;
 }
 
 /** Kafka's defaults; its keys are in the table of client configurations. */
@@ -88,7 +91,8 @@ export class Cluster {
   readonly coordinators: Coordinators = new Coordinators(this);
   /** Producers and consumers that are closed with their `Kafka`, unless they were before. */
   readonly clients = new Set<Closable>();
-  readonly #bootstrap: readonly BrokerAddress[];
+  #bootstrap: readonly BrokerAddress[];
+  readonly #rebootstrap: ClusterOptions["rebootstrap"];
   readonly #isOfControllers: boolean;
   readonly #connections: Connections;
   /** Brokers that were reached and did not answer in time, as `host:port`. */
@@ -101,6 +105,7 @@ export class Cluster {
     this.retry = retry;
     this.requestTimeoutMs = options.requestTimeoutMs ?? defaults.requestTimeoutMs;
     this.#bootstrap = parseBootstrapServers(options.bootstrapServers);
+    this.#rebootstrap = options.rebootstrap;
     this.#isOfControllers = options.endpoints === "controllers";
     this.#connections = new Connections({ ...defaults, ...options });
     this.updates = new MetadataUpdates({
@@ -141,6 +146,9 @@ export class Cluster {
         else if (!isConnectionError(error)) throw error;
         last = error;
       }
+    }
+    if (this.#rebootstrap !== undefined) {
+      this.#bootstrap = parseBootstrapServers(await this.#rebootstrap());
     }
     // It says more: somebody is there.
     if (isErrorNamed(last, "TimeoutError")) throw last;

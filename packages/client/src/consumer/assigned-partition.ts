@@ -149,6 +149,18 @@ export class AssignedPartition implements TopicPartition {
     this.#bufferedBytes += chunk.sizeBytes;
   }
 
+  /** The oldest fetch that is here, for a reader of whole fetches in place of `next`. */
+  get firstChunk(): FetchedChunk | undefined {
+    return this.#buffered[0];
+  }
+
+  /** The first chunk was read up to its end, which is `offset`. */
+  chunkDone(offset: number): void {
+    this.#bufferedBytes -= this.#buffered.shift()?.sizeBytes ?? 0;
+    this.position = offset;
+    this.done = offset;
+  }
+
   /**
    * The next record; undefined when none is here, or none may be handed out. With "this fetch" it
    * is undefined at the end of each fetch, too, where other partitions have their turn.

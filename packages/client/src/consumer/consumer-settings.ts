@@ -2,7 +2,7 @@ import { readOptions, type ConfigCheck, type ConfigValues } from "@naru/config";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
 import { consumerConfigs } from "../options/consumer-configs.ts";
 import { assignorNamed, assignorNames } from "./group/assignors/assignors.ts";
-import type { PartitionAssignor } from "./group/assignors/partition-assignor.ts";
+import type { OpaqueAssignor, PartitionAssignor } from "./group/assignors/partition-assignor.ts";
 import { parseOffsetReset, type OffsetReset } from "./offset-reset.ts";
 
 type Values = ConfigValues<typeof consumerConfigs>;
@@ -44,7 +44,11 @@ export interface ConsumerSettings extends Omit<
   readonly autoOffsetReset: OffsetReset;
   readonly outOfRange: "reset" | "nearest";
   /** Those of the classic protocol, best first. */
-  readonly assignors: readonly PartitionAssignor[];
+  readonly assignors: readonly (PartitionAssignor | OpaqueAssignor)[];
+  /** Topics that are reset to their earliest offset, whatever `autoOffsetReset` says. */
+  readonly earliestTopics?: ReadonlySet<string>;
+  /** false: a partition is fetched again only when all of its last fetch was read. */
+  readonly fetchesAhead?: boolean;
 }
 
 /** Fills in the defaults; throws a ConfigError that names every wrong option. */

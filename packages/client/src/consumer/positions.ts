@@ -138,7 +138,11 @@ export class Positions {
     const isCommittedOnly = settings.isolationLevel === "read_committed";
     const before = new Map(partitions.map((partition) => [partition, partition.position]));
     const look = async (at: number, asked: readonly AssignedPartition[]): Promise<void> => {
-      const queries = asked.map(({ topic, partition }) => ({ topic, partition, timestamp: at }));
+      const queries = asked.map(({ topic, partition }) => ({
+        topic,
+        partition,
+        timestamp: settings.earliestTopics?.has(topic) === true ? EARLIEST : at,
+      }));
       for (const found of await offsetsFor(cluster, queries, { isCommittedOnly, timeoutMs })) {
         const partition = asked.find(
           (each) => each.topic === found.topic && each.partition === found.partition,

@@ -7,7 +7,7 @@ import type { AssignedPartition } from "./assigned-partition.ts";
 import { Assignment, type PartitionRecords } from "./assignment.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
-import { Fetcher } from "./fetch/fetcher.ts";
+import { Fetcher, type FetchWatch } from "./fetch/fetcher.ts";
 import type { RecordView } from "./fetch/record-view.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import { Positions, type PositionsOptions } from "./positions.ts";
@@ -19,6 +19,7 @@ export interface ReadingOptions {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly committed: PositionsOptions["committed"];
+  readonly watch?: FetchWatch;
   readonly serdesOf: (topic: string) => Topic | undefined;
 }
 

@@ -39,6 +39,8 @@ export class BatchOutcomes {
   /** Partitions with batches that were given up while they may be written. */
   readonly #unresolved = new Set<PartitionQueue>();
   #lastError: unknown;
+  /** No batch gets another attempt. */
+  hasGivenUp = false;
 
   constructor(options: BatchOutcomesOptions) {
     this.#options = options;
@@ -118,6 +120,21 @@ export class BatchOutcomes {
     this.#options.trouble.failed(error);
   }
 
+  /** Counts an attempt for the batches of a partition whose leader is missing or unreachable. */
+  notSent(queue: PartitionQueue, leaderId: number, error: unknown): void {
+    for (const batch of queue.batches.slice()) {
+      batch.closedBy ??= "idle";
+      batch.sentTo = leaderId;
+      if (isRetriable(error) && this.#mayRetry(batch)) this.#backOff(batch);
+      else this.failOne(batch, toError(error));
+    }
+  }
+
+  /** Fails one batch, if it still waits. */
+  failOne(batch: ProducerBatch, error: Error): void {
+    if (this.#options.accumulator.remove(batch)) this.#giveUp(batch, error);
+  }
+
   /** Fails what waits: the producer has ended, or its transaction has failed. */
   failWaiting(error: Error): void {
     const { accumulator } = this.#options;
@@ -165,6 +182,7 @@ export class BatchOutcomes {
     }
     switch (outcome) {
       case "written":
+        queue.logStartOffset = said.logStartOffset;
         queue.sequences.acknowledged(batch);
         this.#options.counts.delivered(batch);
         this.#done(batch, () => batch.complete(said.baseOffset, said.logAppendTimeMs));
@@ -204,21 +222,28 @@ export class BatchOutcomes {
   }
 
   #mayRetry(batch: ProducerBatch): boolean {
+    if (this.hasGivenUp) return false;
     const { cluster, settings } = this.#options;
     const ageMs = cluster.runtime.clock.monotonicMs() - batch.createdMs;
     return ageMs < settings.deliveryTimeoutMs && batch.attempts < settings.retries;
   }
 
   #retry(batch: ProducerBatch): void {
-    const { accumulator, settings, cluster } = this.#options;
+    this.#backOff(batch);
+    this.#options.accumulator.putBack(batch.queue, batch);
+  }
+
+  #backOff(batch: ProducerBatch): void {
+    const { settings, cluster } = this.#options;
     const { retryBackoffMs, retryBackoffMaxMs } = settings;
     const ceilingMs = Math.min(retryBackoffMaxMs, retryBackoffMs * 2 ** batch.attempts);
     batch.attempts += 1;
     this.#options.counts.retried(batch);
     // Within a fifth: producers that failed together must not come back together.
-    const waitMs = ceilingMs * (0.8 + 0.4 * cluster.runtime.random.next());
+    const waitMs =
+      settings.backoffMsAfter?.(batch.attempts - 1) ??
+      ceilingMs * (0.8 + 0.4 * cluster.runtime.random.next());
     batch.retryAtMs = cluster.runtime.clock.monotonicMs() + waitMs;
-    accumulator.putBack(batch.queue, batch);
   }
 
   /** Ends a batch of which nobody knows whether it is written. */

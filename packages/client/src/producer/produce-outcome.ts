@@ -23,6 +23,13 @@ export interface ProduceVerdict {
   readonly isTransactional: boolean;
 }
 
+const FAULTS_OF_RECORDS: ReadonlySet<ErrorName> = new Set([
+  "MESSAGE_TOO_LARGE",
+  "RECORD_LIST_TOO_LARGE",
+  "INVALID_RECORD",
+  "INVALID_TIMESTAMP",
+]);
+
 export function outcomeOf(
   batch: ProducerBatch,
   sequences: PartitionSequences,
@@ -30,7 +37,10 @@ export function outcomeOf(
 ): ProduceOutcome {
   const { error, mayRetry } = verdict;
   if (error === "NONE" || error === "DUPLICATE_SEQUENCE_NUMBER") return "written";
-  if (error === "MESSAGE_TOO_LARGE" && batch.count > 1) return "split";
+  // Writes that only share a batch must not share the fault of one of them.
+  const mayBeOfPart =
+    batch.terms === undefined ? error === "MESSAGE_TOO_LARGE" : FAULTS_OF_RECORDS.has(error);
+  if (mayBeOfPart && batch.splitIndex > 0) return "split";
   if (!mayRetry) return "failed";
   if (error === "UNKNOWN_PRODUCER_ID") return ofForgottenProducer(batch, verdict);
   if (error === "OUT_OF_ORDER_SEQUENCE_NUMBER") return ofGap(batch, sequences, verdict);

@@ -2,6 +2,7 @@ import {
   RecordBatch,
   readRecords,
   type BatchOptions,
+  type CompressionType,
   type RecordBatchBuilder,
   type RecordToWrite,
 } from "@naru/protocol";
@@ -13,6 +14,16 @@ export interface SendCall {
   /** `logAppendTimeMs` is -1 unless the topic has log append time; `offset`, when nobody told. */
   delivered(index: number, where: TopicPartition, offset: number, logAppendTimeMs: number): void;
   failed(index: number, error: Error): void;
+}
+
+/** How a write of a `PartitionProducer` travels, in place of the producer's settings. */
+export interface WriteTerms {
+  readonly acks: -1 | 0 | 1;
+  /** How long the leader waits for its followers. */
+  readonly timeoutMs: number;
+  readonly compression: CompressionType;
+  /** Used in place of the built-in codec. */
+  readonly compress?: ((records: Uint8Array) => Promise<Uint8Array>) | undefined;
 }
 
 /** A record on its way into a batch. */
@@ -39,6 +50,8 @@ export interface PartitionQueue extends TopicPartition {
   readonly sequences: PartitionSequences;
   /** Batches that wait for a response. */
   inFlightCount: number;
+  /** As the last response with a written batch told it. */
+  logStartOffset?: number;
 }
 
 /** What a batch says that nobody numbers. */
@@ -48,6 +61,9 @@ const NO_IDENTITY: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
 export class ProducerBatch implements NumberedBatch {
   readonly queue: PartitionQueue;
   readonly createdMs: number;
+  readonly terms: WriteTerms | undefined;
+  /** How far `terms.compress` is. A batch leaves when it is "done". */
+  compressing: "due" | "running" | "done";
   /** What was taken from `buffer.memory`, given back when the batch is done. */
   reservedBytes: number;
   closedBy: ClosedBy | undefined;
@@ -76,8 +92,14 @@ export class ProducerBatch implements NumberedBatch {
   constructor(
     queue: PartitionQueue,
     builder: RecordBatchBuilder,
-    { createdMs, reservedBytes }: { createdMs: number; reservedBytes: number },
+    {
+      createdMs,
+      reservedBytes,
+      terms,
+    }: { createdMs: number; reservedBytes: number; terms?: WriteTerms | undefined },
   ) {
+    this.terms = terms;
+    this.compressing = terms?.compress === undefined ? "done" : "due";
     this.queue = queue;
     this.#builder = builder;
     this.createdMs = createdMs;
@@ -116,6 +138,23 @@ export class ProducerBatch implements NumberedBatch {
     this.#calls.push(record.call);
     this.#indexes.push(record.index);
     return true;
+  }
+
+  /** Adds the records of one write, however large the batch becomes. */
+  appendAll(records: readonly RecordToWrite[], call: SendCall): void {
+    for (let index = 0; index < records.length; index += 1) {
+      this.#builder.append(records[index]!);
+      this.#calls.push(call);
+      this.#indexes.push(index);
+    }
+  }
+
+  /** The first record of its second half; 0 when it cannot be split. A write is never split. */
+  get splitIndex(): number {
+    const middle = this.count >> 1;
+    if (this.terms === undefined) return middle;
+    const after = this.#indexes.indexOf(0, middle);
+    return after === -1 ? this.#indexes.lastIndexOf(0) : after;
   }
 
   /** What goes out: built once, and changed only where its number has changed since. */
@@ -158,10 +197,12 @@ export class ProducerBatch implements NumberedBatch {
 
   /** The batch as two, for a broker that found it too large. */
   split(builders: () => RecordBatchBuilder, options: BatchOptions): ProducerBatch[] {
-    const records = readRecords(RecordBatch.at(this.bytes(false)));
-    const middle = records.length >> 1;
+    this.#builder.setCompression("none");
+    const records = readRecords(RecordBatch.at(this.#builder.buildView()));
+    const { splitIndex: middle, terms } = this;
     const part = (from: number, to: number, reservedBytes: number): ProducerBatch => {
-      const batch = new ProducerBatch(this.queue, builders().begin(options), {
+      const batch = new ProducerBatch(this.queue, builders().begin(terms ?? options), {
+        terms,
         createdMs: this.createdMs,
         reservedBytes,
       });

@@ -22,6 +22,10 @@ export interface ProducerSettings extends Omit<Values, "acks" | "lingerMs" | "pa
   /** undefined unless it was set: then a batch waits only while a request is on its way. */
   readonly lingerMs: number | undefined;
   readonly compressionLevel: number | undefined;
+  /** The wait after a failed attempt (the first is 0), in place of `retry.backoff.ms`. */
+  readonly backoffMsAfter?: (attempt: number) => number;
+  /** Whether a leader that is missing or unreachable uses up `retries`. In Java it does not. */
+  readonly countsUnreachable?: boolean;
 }
 
 /** Requests to one broker for which it remembers what it has written. */

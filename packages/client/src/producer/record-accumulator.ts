@@ -3,7 +3,12 @@ import type { Clock } from "@naru/runtime";
 import { BatchMemory } from "./batch-memory.ts";
 import { CompressionRatio } from "./compression-ratio.ts";
 import { PartitionSequences } from "./partition-sequences.ts";
-import { ProducerBatch, type OutgoingRecord, type PartitionQueue } from "./producer-batch.ts";
+import {
+  ProducerBatch,
+  type OutgoingRecord,
+  type PartitionQueue,
+  type WriteTerms,
+} from "./producer-batch.ts";
 
 export interface AccumulatorOptions {
   /** Bytes at which a batch is full, after compression as far as can be told. */
@@ -94,6 +99,26 @@ export class RecordAccumulator {
       reservedBytes,
     });
     batch.tryAppend(record, Number.POSITIVE_INFINITY);
+    return this.#enqueue(batch);
+  }
+
+  /** The batch for a write on these terms: the last one unless it is full. Reserves no memory. */
+  batchFor(
+    queue: PartitionQueue,
+    terms: WriteTerms,
+    clock: Pick<Clock, "monotonicMs">,
+  ): ProducerBatch {
+    const last = queue.batches.at(-1);
+    if (last !== undefined && last.closedBy === undefined) {
+      if (last.terms === terms && last.sizeBytes < this.#options.batchSize) return last;
+      last.closedBy = "full";
+    }
+    const options = { createdMs: clock.monotonicMs(), reservedBytes: 0, terms };
+    return this.#enqueue(new ProducerBatch(queue, this.#memory.take().begin(terms), options));
+  }
+
+  #enqueue(batch: ProducerBatch): ProducerBatch {
+    const { queue } = batch;
     queue.batches.push(batch);
     this.#incomplete.add(batch);
     this.waiting.add(queue);
@@ -156,6 +181,16 @@ export class RecordAccumulator {
     if (!this.#incomplete.delete(batch)) return;
     this.#memory.release(batch.reservedBytes);
     if (!batch.isUnanswered) this.#memory.giveBack(batch.builder);
+  }
+
+  /** Removes one batch that waits; false when it does not wait. */
+  remove(batch: ProducerBatch): boolean {
+    const { batches } = batch.queue;
+    const at = batches.indexOf(batch);
+    if (at === -1) return false;
+    batches.splice(at, 1);
+    if (batches.length === 0) this.waiting.delete(batch.queue);
+    return true;
   }
 
   /** Removes batches that wait and are over, from the first one of each partition. */

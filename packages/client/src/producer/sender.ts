@@ -1,7 +1,7 @@
 import { apiCall, BrokerConnection } from "@naru/connection";
-import { apis } from "@naru/protocol";
+import { apis, ProtocolError } from "@naru/protocol";
 import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
-import type { Clock, Timer } from "@naru/runtime";
+import { toError, type Clock, type Timer } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import { Trouble } from "../trouble.ts";
 import { BatchOutcomes } from "./batch-outcomes.ts";
@@ -48,6 +48,7 @@ export class Sender {
   readonly #connecting = new Set<number>();
   #isWoken = false;
   #isStopped = false;
+  #hasSentUnanswered = false;
   #timer: Timer | undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
 
@@ -74,13 +75,19 @@ export class Sender {
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#timer?.cancel();
-    const { cluster, settings, lane } = this.#options;
-    if (settings.acks !== 0) return;
+    const { cluster, lane } = this.#options;
+    if (!this.#hasSentUnanswered) return;
     const asked = Array.from(this.#inFlight.keys(), (leaderId) =>
       // Whoever wants no response hears of no failure either.
       cluster.requestNode(leaderId, metadataCall, { topics: [] }, { lane }).catch(() => undefined),
     );
     await Promise.all(asked);
+  }
+
+  /** Fails the batches that wait, and retries none of those in flight. */
+  giveUp(error: Error): void {
+    this.#outcomes.hasGivenUp = true;
+    this.#outcomes.failWaiting(error);
   }
 
   get #clock(): Clock {
@@ -117,6 +124,7 @@ export class Sender {
         this.#wakeAt(readyAtMs);
       } else if (leaderId === -1) {
         isLeaderMissing = true;
+        this.#notSent([queue], leaderId);
       } else {
         const queues = ready.get(leaderId);
         if (queues === undefined) ready.set(leaderId, [queue]);
@@ -137,9 +145,38 @@ export class Sender {
     return this.#inFlightTo(leaderId) === 0 ? 0 : first.createdMs + BUSY_LINGER_MS;
   }
 
-  /** Whether the numbers of the partition's batches let the first one go. */
+  /** The leader of these partitions cannot be reached, or, without an error, is not known. */
+  #notSent(queues: readonly PartitionQueue[], leaderId: number, error?: unknown): void {
+    const { settings, cluster } = this.#options;
+    if (settings.countsUnreachable !== true) return;
+    for (const queue of queues) {
+      const code = cluster.metadata.errorOf(queue.topic) ?? "LEADER_NOT_AVAILABLE";
+      this.#outcomes.notSent(queue, leaderId, error ?? new ProtocolError(code));
+    }
+  }
+
+  /** Runs the caller's own codec over a batch, which takes no more records then. */
+  async #compress(batch: ProducerBatch): Promise<void> {
+    const { compression, compress } = batch.terms!;
+    batch.compressing = "running";
+    batch.closedBy ??= this.#closingReason();
+    try {
+      // A copy: the builder is used again when the batch is given up meanwhile.
+      const records = await compress!(batch.builder.recordsBytes.slice());
+      if (!batch.isSettled) batch.builder.setCompression(compression, records);
+      batch.compressing = "done";
+    } catch (error) {
+      this.#outcomes.failOne(batch, toError(error));
+    }
+    this.wake();
+  }
+
+  /** Whether its codec and the numbers of the partition's batches let the first one go. */
   #mayLeave(queue: PartitionQueue, identity: ProducerIdentity | "none"): boolean {
-    if (identity !== "none") return queue.sequences.mayLeave(queue.batches[0]!, identity);
+    const first = queue.batches[0]!;
+    if (first.compressing === "due") void this.#compress(first);
+    if (first.compressing !== "done") return false;
+    if (identity !== "none") return queue.sequences.mayLeave(first, identity);
     // Without numbers, order holds only when one batch is on its way at a time.
     const isOrdered = this.#options.settings.maxInFlightRequestsPerConnection === 1;
     return !isOrdered || queue.inFlightCount === 0;
@@ -150,7 +187,7 @@ export class Sender {
     queues: readonly PartitionQueue[],
     now: { readonly nowMs: number; readonly identity: ProducerIdentity | "none" },
   ): void {
-    const connection = this.#connection(leaderId);
+    const connection = this.#connection(leaderId, queues);
     const { maxInFlightRequestsPerConnection } = this.#options.settings;
     const isTaking =
       connection !== undefined && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection;
@@ -174,7 +211,7 @@ export class Sender {
   }
 
   /** The open connection to a leader; undefined while it is being opened. */
-  #connection(leaderId: number): BrokerConnection | undefined {
+  #connection(leaderId: number, queues: readonly PartitionQueue[]): BrokerConnection | undefined {
     const { cluster, lane } = this.#options;
     if (this.#connecting.has(leaderId)) return undefined;
     const connection = cluster.connection(leaderId, lane);
@@ -188,6 +225,7 @@ export class Sender {
       (error: unknown) => {
         this.#connecting.delete(leaderId);
         this.#outcomes.unreachable(error);
+        this.#notSent(queues, leaderId, error);
         // The leader may be another by now; if not, the connection rests before the next attempt.
         void cluster.updates.update().then(() => this.wake());
       },
@@ -202,6 +240,7 @@ export class Sender {
     let bytes = 0;
     for (const queue of queues) {
       const first = queue.batches[0]!;
+      if (batches.length > 0 && first.terms !== batches[0]!.terms) continue;
       bytes += accumulator.requestBytes(first);
       if (batches.length > 0 && bytes > settings.maxRequestSize) break;
       first.closedBy ??= this.#closingReason();
@@ -229,16 +268,19 @@ export class Sender {
     batches: readonly ProducerBatch[],
   ): Promise<void> {
     const { cluster, settings, accumulator, identity } = this.#options;
-    const { acks, requestTimeoutMs: timeoutMs, transactionalId } = settings;
+    const { requestTimeoutMs: timeoutMs, transactionalId } = settings;
+    const { terms } = batches[0]!;
+    const { acks } = terms ?? settings;
     this.#inFlight.set(leaderId, this.#inFlightTo(leaderId) + 1);
     this.#outcomes.sent(batches, leaderId);
     this.#options.counts.requested(batches);
     const sentMs = this.#clock.monotonicMs();
     try {
-      const options = { acks, timeoutMs, transactionalId };
+      const options = { acks, timeoutMs: terms?.timeoutMs ?? timeoutMs, transactionalId };
       const request = produceRequest(batches, cluster.metadata, options);
       for (const batch of batches) accumulator.built(batch);
       const isUnanswered = acks === 0;
+      this.#hasSentUnanswered ||= isUnanswered;
       const call = identity.addsPartitions ? olderProduceCall : produceCall;
       const response = await connection.request(call, request, { timeoutMs, isUnanswered });
       this.#trouble.worked();

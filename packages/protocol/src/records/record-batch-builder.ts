@@ -68,6 +68,7 @@ export class RecordBatchBuilder {
   /** The same memory, for text. */
   #buffer: FastBuffer;
   #compressed = new Uint8Array(0);
+  #precompressed: Uint8Array | undefined;
   #at = header.BATCH_HEADER_BYTES;
   #options: BatchOptions = {};
   #count = 0;
@@ -84,6 +85,7 @@ export class RecordBatchBuilder {
   /** Starts a batch and forgets the one before. */
   begin(options: BatchOptions = {}): this {
     this.#options = options;
+    this.#precompressed = undefined;
     this.#at = header.BATCH_HEADER_BYTES;
     this.#count = 0;
     this.#baseOffset = options.baseOffset ?? 0;
@@ -163,6 +165,17 @@ export class RecordBatchBuilder {
     return true;
   }
 
+  /** The records so far, uncompressed: a view of the builder's buffer. */
+  get recordsBytes(): Uint8Array {
+    return this.#bytes.subarray(header.BATCH_HEADER_BYTES, this.#at);
+  }
+
+  /** Changes the codec before `build`. `records` are `recordsBytes`, if compressed already. */
+  setCompression(compression: CompressionType, records?: Uint8Array): void {
+    this.#options = { ...this.#options, compression };
+    this.#precompressed = records;
+  }
+
   /** The batch, in bytes of its own. */
   build(): Uint8Array {
     return this.buildView().slice();
@@ -196,8 +209,8 @@ export class RecordBatchBuilder {
   #place(): Uint8Array {
     const type = this.#options.compression ?? "none";
     if (type === "none") return this.#bytes.subarray(0, this.#at);
-    const records = this.#bytes.subarray(header.BATCH_HEADER_BYTES, this.#at);
-    const compressed = compress(type, records, this.#options.compressionLevel);
+    const compressed =
+      this.#precompressed ?? compress(type, this.recordsBytes, this.#options.compressionLevel);
     const end = header.BATCH_HEADER_BYTES + compressed.length;
     if (this.#compressed.length < end)
       this.#compressed = new Uint8Array(Math.max(end, INITIAL_BYTES));

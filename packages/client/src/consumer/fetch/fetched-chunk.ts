@@ -99,8 +99,14 @@ export class FetchedChunk {
     }
   }
 
-  /** Opens the next batch whose records are for users. */
   #open(): OpenBatch | undefined {
+    const batch = this.nextBatch();
+    if (batch !== undefined) this.#batch = new OpenBatch(this.#where, batch, this.#options.serdes);
+    return this.#batch;
+  }
+
+  /** The next batch whose records are for users, checked and unopened; in place of `next`. */
+  nextBatch(): RecordBatch | undefined {
     for (;;) {
       const frame = batchFrameAt(this.#bytes, this.#at);
       if (frame === "truncated") return undefined;
@@ -110,10 +116,7 @@ export class FetchedChunk {
       if (this.#options.checkCrcs && !batch.crcIsValid) {
         throw this.#damaged(`has CRC ${hex(batch.crc)}, expected ${hex(batch.computeCrc())}`);
       }
-      if (batch.lastOffset >= this.#options.fetchOffset && !this.#isPassedOver(batch)) {
-        this.#batch = new OpenBatch(this.#where, batch, this.#options.serdes);
-        return this.#batch;
-      }
+      if (batch.lastOffset >= this.#options.fetchOffset && !this.#isPassedOver(batch)) return batch;
       this.nextOffset = Math.max(this.nextOffset, batch.nextOffset);
     }
   }

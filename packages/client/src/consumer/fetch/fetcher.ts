@@ -19,7 +19,15 @@ import { FetchSession, singleRequest, type FetchedFrom } from "@naru/connection"
 import { FetchedChunk } from "./fetched-chunk.ts";
 import { PartitionErrors } from "./partition-errors.ts";
 
+/** Is told of each fetch. */
+export interface FetchWatch {
+  started(nodeId: number): void;
+  /** It was answered, or has failed. */
+  ended(nodeId: number, durationMs: number): void;
+}
+
 export interface FetcherOptions {
+  readonly watch?: FetchWatch;
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   /** What is read now. */
@@ -107,7 +115,7 @@ export class Fetcher {
     let nextMs = Number.POSITIVE_INFINITY;
     let isLeaderMissing = false;
     for (const partition of this.#options.partitions()) {
-      if (!partition.isFetchable) continue;
+      if (!this.#isFetchable(partition)) continue;
       if (partition.retryAtMs > nowMs) {
         nextMs = Math.min(nextMs, partition.retryAtMs);
         continue;
@@ -128,6 +136,22 @@ export class Fetcher {
     }
   }
 
+  #isFetchable({ isFetchable, bufferedBytes }: AssignedPartition): boolean {
+    return isFetchable && (bufferedBytes === 0 || this.#options.settings.fetchesAhead !== false);
+  }
+
+  /**
+   * Whether a fetch may wait at this broker now. Without `fetchesAhead` it would lack the
+   * partitions that are being read, which are the most likely to get more records.
+   */
+  #mayWait(nodeId: number, source: Source, nowMs: number): boolean {
+    if (source.isWaiting) return false;
+    if (this.#options.settings.fetchesAhead !== false) return true;
+    const isBeingRead = (each: AssignedPartition): boolean =>
+      each.isReadable && each.bufferedBytes > 0 && this.#sourceOf(each, nowMs) === nodeId;
+    return !source.isInHurry && ![...this.#options.partitions()].some(isBeingRead);
+  }
+
   /** The nearest replica where the leader named one, else the leader; -1 while there is none. */
   #sourceOf({ topic, partition, nearest }: AssignedPartition, nowMs: number): number {
     const { metadata } = this.#options.cluster;
@@ -144,7 +168,7 @@ export class Fetcher {
       isInHurry: false,
     };
     this.#sources.set(nodeId, source);
-    if (!source.isWaiting) {
+    if (this.#mayWait(nodeId, source, nowMs)) {
       void this.#fetch(nodeId, partitions, source);
       return Number.POSITIVE_INFINITY;
     }
@@ -157,7 +181,8 @@ export class Fetcher {
 
   /** How often a partition is asked for that the waiting fetch does not have. */
   get #lookMs(): number {
-    const { fetchMaxWaitMs } = this.#options.settings;
+    const { fetchMaxWaitMs, fetchMinBytes, fetchesAhead } = this.#options.settings;
+    if (fetchesAhead === false) return fetchMinBytes > 1 ? fetchMaxWaitMs : QUICK_LOOK_MS;
     return fetchMaxWaitMs > LOOK_MS ? LOOK_MS : Number.POSITIVE_INFINITY;
   }
 
@@ -213,6 +238,7 @@ export class Fetcher {
     for (const partition of partitions) partition.isInFlight = true;
     let response: FetchResponse | undefined;
     const askedMs = this.#clock.monotonicMs();
+    this.#options.watch?.started(nodeId);
     try {
       const timeoutMs = cluster.requestTimeoutMs + request.maxWaitMs;
       response = await cluster.requestNode(nodeId, fetchCall, request, { lane, timeoutMs });
@@ -226,6 +252,7 @@ export class Fetcher {
       partition.isInFlight = false;
       partition.fetchedMs = nowMs;
     }
+    this.#options.watch?.ended(nodeId, nowMs - askedMs);
     if (response === undefined || this.#isClosed) return undefined;
     cluster.metadata.learnBrokers(response.nodeEndpoints);
     const sent = new Map(partitions.map((partition, index) => [partition, offsets[index]!]));
@@ -327,6 +354,8 @@ export class Fetcher {
 
 /** A fetch that waits for longer must not hide news of partitions that came after it. */
 const LOOK_MS = 500;
+/** Without `fetchesAhead` no fetch waits while a slow reader has one partition in hand. */
+const QUICK_LOOK_MS = 100;
 
 /** The broker has forgotten the session, or never had it: the next request is a full one. */
 const SESSION_ERRORS: ReadonlySet<ErrorName> = new Set([

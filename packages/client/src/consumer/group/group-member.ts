@@ -1,3 +1,4 @@
+import type { ErrorName } from "@naru/protocol";
 import type { TopicPartition } from "../topic-partition.ts";
 
 /** What a consumer reads. */
@@ -41,6 +42,14 @@ export interface PartitionOwner {
    * no partitions any more.
    */
   membershipFailed(error: Error): void;
+  /** JoinGroup is sent. This call and those below may come during one of those above. */
+  joining?(): void;
+  /** JoinGroup was answered with a generation. */
+  joined?(group: { readonly leader: string; readonly protocolName: string | null }): void;
+  /** The coordinator answered the heartbeat that left at `sentMs`, on the monotonic clock. */
+  heartbeatAnswered?(error: ErrorName, sentMs: number): void;
+  /** A heartbeat did not reach the coordinator. The member goes on trying. */
+  heartbeatFailed?(error: Error): void;
 }
 
 export interface LeaveOptions {

@@ -44,6 +44,18 @@ export interface PartitionAssignor {
   assign(group: GroupToAssign): GroupAssignment;
 }
 
+/** An assignor that writes and reads subscriptions itself: they need not have Java's format. */
+export interface OpaqueAssignor {
+  readonly name: string;
+  readonly isCooperative?: false;
+  /** This member's entry in JoinGroup. */
+  protocol(): { readonly name: string; readonly metadata: Uint8Array };
+  /** Called on the leader, with fresh metadata of its own topics. Gives the list of SyncGroup. */
+  assignBytes(
+    members: readonly { readonly memberId: string; readonly metadata: Uint8Array }[],
+  ): Promise<{ memberId: string; assignment: Uint8Array }[]>;
+}
+
 /** Java's order of members: static ones by their instance ids, then the others by member id. */
 export function compareMembers(
   a: Pick<SubscribedMember, "memberId" | "groupInstanceId">,

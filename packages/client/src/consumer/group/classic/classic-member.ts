@@ -10,6 +10,7 @@ import {
   decodeSyncGroupResponse,
   encodeSyncGroupRequest,
 } from "@naru/protocol/messages/sync-group";
+import { toError } from "@naru/runtime";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../../consumer-settings.ts";
 import { compareText } from "../assignors/partition-assignor.ts";
@@ -172,6 +173,7 @@ export class ClassicMember implements GroupMember {
     const { memberId, joinReason, lastAssignment, owned, topics } = this.#rules;
     this.#heartbeats.stop();
     this.#rules.joining();
+    this.#options.owner.joining?.();
     const subscription = {
       topics: topics.toSorted(compareText),
       ownedPartitions: owned,
@@ -179,6 +181,7 @@ export class ClassicMember implements GroupMember {
       rackId: settings.clientRack === "" ? null : settings.clientRack,
     };
     const protocols = settings.assignors.map((assignor) => {
+      if ("assignBytes" in assignor) return assignor.protocol();
       const userData = assignor.userData?.(lastAssignment) ?? null;
       return { name: assignor.name, metadata: subscriptionBytes({ ...subscription, userData }) };
     });
@@ -203,6 +206,7 @@ export class ClassicMember implements GroupMember {
     }
     this.#joined = response;
     this.#rules.joined(response);
+    this.#options.owner.joined?.(response);
     this.#heartbeats.start(settings.heartbeatIntervalMs);
   }
 
@@ -234,13 +238,17 @@ export class ClassicMember implements GroupMember {
     const { memberId, generationId, needsHeartbeats } = this.#rules;
     if (!needsHeartbeats) return;
     const request = { groupId, generationId, memberId, groupInstanceId };
+    const { cluster, owner } = this.#options;
+    const sentMs = cluster.runtime.clock.monotonicMs();
     try {
       const response = await this.#coordinator.ask(heartbeatCall, request, { timeoutMs });
       const error = errorByCode(response.errorCode);
       if (error !== "NONE") this.#rules.heartbeatRefused(error, generationId);
-    } catch {
+      owner.heartbeatAnswered?.(error, sentMs);
+    } catch (error) {
       // The coordinator cannot be reached. Whether the group went on without this member is heard
       // when it can.
+      owner.heartbeatFailed?.(toError(error));
     }
     this.#loop.wake();
   }

@@ -3,6 +3,7 @@ import { toError } from "@naru/runtime";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import type {
   GroupAssignment,
+  OpaqueAssignor,
   PartitionAssignor,
   SubscribedMember,
 } from "../assignors/partition-assignor.ts";
@@ -11,7 +12,7 @@ import { assignmentBytes, readSubscription } from "./membership-bytes.ts";
 
 export interface GroupLeaderOptions {
   readonly cluster: Cluster;
-  readonly assignors: readonly PartitionAssignor[];
+  readonly assignors: readonly (PartitionAssignor | OpaqueAssignor)[];
   readonly watch: TopicWatch;
 }
 
@@ -42,14 +43,18 @@ export class GroupLeader {
     protocolName,
     skipAssignment,
   }: JoinGroupResponse): Promise<{ memberId: string; assignment: Uint8Array }[]> {
-    const members = joined.map(readSubscription);
-    const names = [...new Set(members.flatMap(({ topics }) => topics))];
+    const assignor = this.#options.assignors.find(({ name }) => name === protocolName)!;
+    const isOpaque = "assignBytes" in assignor;
+    const members = isOpaque ? [] : joined.map(readSubscription);
+    const names = isOpaque
+      ? this.#options.watch.names
+      : [...new Set(members.flatMap(({ topics }) => topics))];
     await this.#look(names);
     this.#divided = { names, picture: "" };
     this.#divided = { names, picture: this.#picture() };
     // A static leader that came back: the coordinator still has the assignment (KIP-814).
     if (skipAssignment) return [];
-    const assignor = this.#options.assignors.find(({ name }) => name === protocolName)!;
+    if (isOpaque) return assignor.assignBytes(joined);
     const assignment = assignor.assign({ members, topics: this.#racks(names) });
     if (assignor.isCooperative === true) checkCooperation(assignor.name, members, assignment);
     return members.map(({ memberId }) => ({

@@ -180,6 +180,8 @@ export class CoordinatedMember implements GroupMember {
   async #beat(): Promise<void> {
     if (!this.#rules.needsHeartbeats) return;
     const { request, picture } = this.#rules.heartbeat();
+    const { cluster, owner } = this.#options;
+    const sentMs = cluster.runtime.clock.monotonicMs();
     try {
       const response = await this.#coordinator.ask(heartbeatCall, request, {
         timeoutMs: HEARTBEAT_TIMEOUT_MS,
@@ -187,9 +189,10 @@ export class CoordinatedMember implements GroupMember {
       // The member has left meanwhile.
       if (!this.#rules.needsHeartbeats) return;
       const error = errorByCode(response.errorCode);
+      owner.heartbeatAnswered?.(error, sentMs);
       if (error === "NONE") {
         this.#place.worked();
-        this.#rules.answered(response, picture, this.#options.cluster.runtime.clock.monotonicMs());
+        this.#rules.answered(response, picture, cluster.runtime.clock.monotonicMs());
         const { isAwaitingAssignment } = this.#rules;
         const intervalMs = response.heartbeatIntervalMs;
         this.#heartbeats.start(
@@ -200,6 +203,7 @@ export class CoordinatedMember implements GroupMember {
     } catch (error) {
       if (isRetriable(error) || !this.#rules.needsHeartbeats) this.#rules.unanswered();
       else this.#rules.failed(toError(error));
+      owner.heartbeatFailed?.(toError(error));
     }
     this.#changed();
   }

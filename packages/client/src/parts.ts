@@ -1,0 +1,42 @@
+/**
+ * The parts of producer and consumer, for a package of ours that gives them another interface. They
+ * may change with any version.
+ */
+export { describeConsumerGroup } from "./admin/groups/describe-consumer-group.ts";
+export { Cluster } from "./cluster/cluster.ts";
+export type { ClusterOptions } from "./cluster/cluster.ts";
+export type { TopicView } from "./cluster/cluster-view.ts";
+export type { AssignedPartition } from "./consumer/assigned-partition.ts";
+export { consumerSettings } from "./consumer/consumer-settings.ts";
+export type { ConsumerSettings } from "./consumer/consumer-settings.ts";
+export type { FetchedChunk } from "./consumer/fetch/fetched-chunk.ts";
+export type { FetchWatch } from "./consumer/fetch/fetcher.ts";
+export { assignorNamed } from "./consumer/group/assignors/assignors.ts";
+export type {
+  OpaqueAssignor,
+  PartitionAssignor,
+} from "./consumer/group/assignors/partition-assignor.ts";
+export {
+  assignmentBytes,
+  readSubscription,
+  subscriptionBytes,
+} from "./consumer/group/classic/membership-bytes.ts";
+export { fetchCommitted } from "./consumer/group/committed-offsets.ts";
+export type {
+  GroupMember,
+  GroupMetadata,
+  OffsetToCommit,
+  PartitionOwner,
+} from "./consumer/group/group-member.ts";
+export { memberFor } from "./consumer/group/member-for.ts";
+export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";
+export { Reading } from "./consumer/reading.ts";
+export { keyHash } from "./producer/key-hash.ts";
+export { PartitionProducer } from "./producer/partition-producer.ts";
+export type {
+  PartitionProducerOptions,
+  WriteOutcome,
+  Written,
+} from "./producer/partition-producer.ts";
+export type { WriteTerms } from "./producer/producer-batch.ts";
+export { isRetriable } from "./retry.ts";

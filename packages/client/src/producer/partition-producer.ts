@@ -1,0 +1,152 @@
+import type { RecordToWrite } from "@naru/protocol";
+import { deferred } from "@naru/runtime";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { MetadataFollower } from "../cluster/metadata-updates.ts";
+import type { TopicPartition } from "../consumer/topic-partition.ts";
+import { TransactionalIdentity } from "../transactions/transactional-identity.ts";
+import { LeaderAvailability } from "./leader-availability.ts";
+import type { PartitionQueue, SendCall, WriteTerms } from "./producer-batch.ts";
+import { IdempotentIdentity, noIdentity, type IdentitySource } from "./producer-identity.ts";
+import { ProducerCounts } from "./producer-metrics.ts";
+import { producerSettings, type ProducerSettings } from "./producer-options.ts";
+import { RecordAccumulator } from "./record-accumulator.ts";
+import { Sender } from "./sender.ts";
+
+/** Settings in place of Kafka's defaults. They are taken as they are, unchecked. */
+export type PartitionProducerOptions = Partial<ProducerSettings>;
+
+/** The place of a write in its log. Numbers that the broker did not tell are -1. */
+export interface Written extends TopicPartition {
+  readonly baseOffset: number;
+  readonly logAppendTimeMs: number;
+  readonly logStartOffset: number;
+}
+
+/** Is called once for each write. */
+export interface WriteOutcome {
+  written(written: Written): void;
+  failed(error: Error): void;
+}
+
+/** Gives each producer connections of its own. */
+let producerCount = 0;
+
+/**
+ * A producer for callers that choose partitions themselves. The records of one write stay in one
+ * batch, so they are appended together or not at all. Writes on the same terms share batches. It
+ * has no `buffer.memory`: callers limit their writes by awaiting them.
+ */
+export class PartitionProducer implements MetadataFollower {
+  /** Begins and ends transactions; undefined without a `transactionalId`. */
+  readonly transactions: TransactionalIdentity | undefined;
+  readonly #cluster: Cluster;
+  readonly #identity: IdentitySource;
+  readonly #accumulator: RecordAccumulator;
+  readonly #sender: Sender;
+  readonly #lane: string;
+  readonly #queues = new Map<string, PartitionQueue[]>();
+  readonly #identified = deferred<void>();
+
+  constructor(cluster: Cluster, options: PartitionProducerOptions) {
+    const settings = { ...producerSettings({}), ...options };
+    const { transactionalId, enableIdempotence } = settings;
+    const onChange = (): void => {
+      this.#identified.resolve();
+      this.#sender.wake();
+    };
+    producerCount += 1;
+    this.#lane = `partition-producer-${producerCount}`;
+    this.#cluster = cluster;
+    if (transactionalId !== null) {
+      this.transactions = new TransactionalIdentity({
+        ...settings,
+        transactionalId,
+        cluster,
+        onChange,
+      });
+    }
+    this.#identity =
+      this.transactions ??
+      (enableIdempotence ? new IdempotentIdentity(cluster, onChange) : noIdentity);
+    this.#accumulator = new RecordAccumulator({ ...settings, batch: {} });
+    this.#sender = new Sender({
+      cluster,
+      settings,
+      accumulator: this.#accumulator,
+      counts: new ProducerCounts(),
+      leaders: new LeaderAvailability(0),
+      identity: this.#identity,
+      lane: this.#lane,
+      onRoom: () => {},
+      onFirstSend: () => {},
+    });
+    cluster.updates.follow(this);
+  }
+
+  get followedTopics(): Iterable<string> {
+    return this.#queues.keys();
+  }
+
+  metadataChanged(): void {
+    this.#sender.wake();
+  }
+
+  /** Asks for the id of an idempotent producer now; rejects when the cluster refuses one. */
+  async identify(): Promise<void> {
+    if (!(this.#identity instanceof IdempotentIdentity)) return;
+    this.#identity.acquire();
+    await this.#identified.promise;
+    if (this.#identity.error !== undefined) throw this.#identity.error;
+  }
+
+  /** Sends one record or more. Terms are compared by identity: use one object for equal ones. */
+  write(
+    { topic, partition }: TopicPartition,
+    records: readonly RecordToWrite[],
+    terms: WriteTerms,
+    outcome: WriteOutcome,
+  ): void {
+    let queues = this.#queues.get(topic);
+    if (queues === undefined) this.#queues.set(topic, (queues = []));
+    const queue = (queues[partition] ??= this.#accumulator.queue(topic, partition));
+    const batch = this.#accumulator.batchFor(queue, terms, this.#cluster.runtime.clock);
+    batch.appendAll(records, new WriteCall(queue, outcome));
+    this.#sender.wake();
+  }
+
+  /** Fails the writes that wait, and retries none. Resolves when those in flight have ended. */
+  async giveUp(reason: Error): Promise<void> {
+    this.#sender.giveUp(reason);
+    await Promise.all(Array.from(this.#accumulator.incomplete, (batch) => batch.settled()));
+  }
+
+  /** Fails all open writes with `error`. Resolves when brokers have read those with acks=0. */
+  async close(error: Error): Promise<void> {
+    for (const batch of this.#accumulator.incomplete) batch.fail(error);
+    this.transactions?.close();
+    this.#cluster.updates.unfollow(this);
+    await this.#sender.stop();
+    this.#cluster.closeLane(this.#lane);
+  }
+}
+
+/** The first record of a write speaks for all of them. */
+class WriteCall implements SendCall {
+  readonly #queue: PartitionQueue;
+  readonly #outcome: WriteOutcome;
+
+  constructor(queue: PartitionQueue, outcome: WriteOutcome) {
+    this.#queue = queue;
+    this.#outcome = outcome;
+  }
+
+  delivered(index: number, _: TopicPartition, baseOffset: number, logAppendTimeMs: number): void {
+    if (index > 0) return;
+    const { topic, partition, logStartOffset = -1 } = this.#queue;
+    this.#outcome.written({ topic, partition, baseOffset, logAppendTimeMs, logStartOffset });
+  }
+
+  failed(index: number, error: Error): void {
+    if (index === 0) this.#outcome.failed(error);
+  }
+}
