@@ -18,12 +18,14 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
   "@naru/client": belowBrokerAndClient,
   "@naru/listener": [...belowBrokerAndClient, "@naru/client"],
   "@naru/nestjs": [...belowBrokerAndClient, "@naru/client", "@naru/listener"],
+  "@naru/monitor": [...belowBrokerAndClient, "@naru/client"],
   "@naru/testing": [...belowBrokerAndClient, "@naru/broker", "@naru/client"],
   naru: [
     ...belowBrokerAndClient,
     "@naru/broker",
     "@naru/client",
     "@naru/listener",
+    "@naru/monitor",
     "@naru/testing",
   ],
 };
@@ -77,6 +79,7 @@ export const nodeFolders: readonly string[] = [
   "packages/runtime/src/node",
   "packages/protocol/src/compression",
   "packages/protocol/codegen",
+  "packages/monitor/src/node",
   "packages/console",
   "packages/cli",
   ...freeFolders,

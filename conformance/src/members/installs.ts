@@ -65,6 +65,13 @@ function commandIn(folder: string): string {
 /** confluent-kafka in a Python of its own. */
 export const confluentKafka = pythonWith("confluent-kafka==2.16.1", pythonFolder);
 
+const otlpFolder = path.join(cacheFolder, "opentelemetry-proto");
+/** OpenTelemetry's protobuf definitions, and the Python that has them. */
+export const openTelemetryProto = {
+  command: commandIn(otlpFolder),
+  need: pythonWith("opentelemetry-proto==1.38.0", otlpFolder),
+};
+
 /** A version of kafka-python, and the Python that has it. */
 export interface KafkaPython {
   readonly version: string;

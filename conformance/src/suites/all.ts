@@ -48,6 +48,8 @@ import { lookAlikeTransactions } from "./look-alike-transactions.ts";
 import { lookAlike } from "./look-alike.ts";
 import { mirrorMakerSuite } from "./mirror-maker.ts";
 import { mixedCluster } from "./mixed-cluster.ts";
+import { monitorExporters } from "./monitor-exporters.ts";
+import { monitor } from "./monitor.ts";
 import { nestjs } from "./nestjs.ts";
 import { ordersAndPayments } from "./orders-and-payments.ts";
 import { packedClient } from "./packed-client.ts";
@@ -73,6 +75,8 @@ export const suites: readonly Suite[] = [
   clientSticky,
   clientFailover,
   listener,
+  monitor,
+  monitorExporters,
   kcat,
   kafkajs,
   kafkaTs,

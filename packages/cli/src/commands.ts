@@ -3,6 +3,8 @@ import { consumeDeclaration } from "./consume/consume-options.ts";
 import * as dlt from "./dlt/dlt-options.ts";
 import * as feature from "./feature/feature-options.ts";
 import * as group from "./group/group-options.ts";
+import { lagDeclaration } from "./lag/lag-options.ts";
+import { monitorDeclaration } from "./monitor/monitor-options.ts";
 import { produceDeclaration } from "./produce/produce-options.ts";
 import { startDeclaration } from "./start/start-options.ts";
 import * as transaction from "./transaction/transaction-options.ts";
@@ -42,6 +44,8 @@ export const commands: readonly Command[] = [
     group.deleteDeclaration,
     async () => (await import("./group/delete-groups.ts")).deleteGroups,
   ),
+  command(lagDeclaration, async () => (await import("./lag/lag.ts")).lag),
+  command(monitorDeclaration, async () => (await import("./monitor/monitor.ts")).monitor),
   command(
     dlt.listDeclaration,
     async () => (await import("./dlt/list-dead-letters.ts")).listDeadLetters,

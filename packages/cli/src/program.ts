@@ -106,6 +106,8 @@ const groupSummaries: Readonly<Record<string, string>> = {
 function optionOf({ name, kind, value, choices, doc, ...rest }: OptionDeclaration): Option {
   const flags = kind === "switch" ? `--${name}` : `--${name} <${value ?? "VALUE"}>`;
   const option = new Option(flags, doc);
+  // `--no-history` is a switch of its own, and no value of `--history`.
+  option.negate = false;
   if (choices !== undefined) option.choices([...choices]);
   if (rest.default !== undefined) option.default(rest.default);
   if (kind === "integer") option.argParser(integer);

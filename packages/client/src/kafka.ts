@@ -27,6 +27,7 @@ export class Kafka {
     const { producer, consumer, spring } = options;
     this.#defaults = { producer, consumer, spring };
     this.#cluster = clusterOf(options);
+    clusters.set(this, this.#cluster);
   }
 
   /** A producer of its own, with connections of its own. */
@@ -80,6 +81,17 @@ export class Kafka {
     this.#cluster.clients.add(made);
     return made;
   }
+}
+
+const clusters = new WeakMap<Kafka, Cluster>();
+
+/** The connections of a `Kafka`, for tools that send requests of their own. */
+export function clusterBehind(kafka: Kafka): Cluster {
+  const cluster = clusters.get(kafka);
+  if (cluster !== undefined) return cluster;
+  throw new TypeError(
+    "this Kafka comes from another copy of @naru/client. Pass its options instead.",
+  );
 }
 
 /** An option that is undefined counts as left out. */

@@ -7,6 +7,19 @@ export type { Cluster } from "./cluster/cluster.ts";
 export { Consumer } from "./consumer/consumer.ts";
 export { Producer } from "./producer/producer.ts";
 export { clusterOf } from "./kafka-options.ts";
+export { clusterBehind } from "./kafka.ts";
+export { describeLogDirsCall } from "./admin/brokers/log-dirs.ts";
+export { describeConfigsCall } from "./admin/configs/describe-configs.ts";
+export {
+  consumerGroupDescribeCall,
+  consumerMemberOf,
+} from "./admin/groups/describe-consumer-group.ts";
+export { classicMembersOf, describeGroupsCall } from "./admin/groups/describe-groups.ts";
+export { offsetFetchCall } from "./admin/groups/group-offsets.ts";
+export { listGroupsCall } from "./admin/groups/list-groups.ts";
+export { listOffsetsCall } from "./admin/offsets.ts";
+export { fetchBatchesCall } from "./admin/partitions/fetch-batches.ts";
+export type { FetchedBatches } from "./admin/partitions/fetch-batches.ts";
 export { kafkaOptionsOf } from "./config/kafka-options-of.ts";
 export { ToolAdmin as Admin } from "./admin/tool-admin.ts";
 export type { PartitionDescription, TopicDescription } from "./admin/describe-topic-partitions.ts";

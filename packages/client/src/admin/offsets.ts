@@ -7,7 +7,7 @@ import {
 import type { Cluster } from "../cluster/cluster.ts";
 import { byLeader } from "../cluster/cluster-view.ts";
 
-const listOffsetsCall = apiCall(
+export const listOffsetsCall = apiCall(
   apis.ListOffsets,
   encodeListOffsetsRequest,
   decodeListOffsetsResponse,

@@ -118,6 +118,11 @@ export class Cluster {
     });
   }
 
+  /** `host:port` of each, by comma. */
+  get bootstrapServers(): string {
+    return this.#bootstrap.map(nameOf).join(", ");
+  }
+
   /** Tries again what fails for a while, as the cluster's retry policy says. */
   withRetries<T>(
     what: string,
@@ -153,7 +158,7 @@ export class Cluster {
     // It says more: somebody is there.
     if (isErrorNamed(last, "TimeoutError")) throw last;
     throw new ConnectionError(
-      `none of ${this.#bootstrap.map(nameOf).join(", ")} answered, ` +
+      `none of ${this.bootstrapServers} answered, ` +
         `expected a Kafka broker at one of them. Is it running?`,
       { cause: last },
     );

@@ -11,7 +11,7 @@ import { errorOf, throwErrorOf } from "../calls/answers.ts";
 import type { EachCall } from "../calls/ask-each.ts";
 import { namedBroker } from "../calls/places.ts";
 
-const describeLogDirsCall = apiCall(
+export const describeLogDirsCall = apiCall(
   apis.DescribeLogDirs,
   encodeDescribeLogDirsRequest,
   decodeDescribeLogDirsResponse,

@@ -16,7 +16,7 @@ import type {
   GroupQuestion,
 } from "./group-description.ts";
 
-const describeCall = apiCall(
+export const consumerGroupDescribeCall = apiCall(
   apis.ConsumerGroupDescribe,
   encodeConsumerGroupDescribeRequest,
   decodeConsumerGroupDescribeResponse,
@@ -32,7 +32,11 @@ export async function describeConsumerGroup(
 ): Promise<GroupDescription | undefined> {
   const request = { groupIds: [groupId], includeAuthorizedOperations };
   try {
-    const response = await cluster.requestNode(coordinator.nodeId, describeCall, request);
+    const response = await cluster.requestNode(
+      coordinator.nodeId,
+      consumerGroupDescribeCall,
+      request,
+    );
     const group = response.groups.find((each) => each.groupId === groupId);
     if (group === undefined) throw leftOut(groupId);
     throwGroupError(groupId, group.errorCode, group.errorMessage);
@@ -45,7 +49,7 @@ export async function describeConsumerGroup(
       authorizedOperations: authorizedOperationsOf(group.authorizedOperations),
       groupEpoch: group.groupEpoch,
       assignmentEpoch: group.assignmentEpoch,
-      members: group.members.map(memberOf),
+      members: group.members.map(consumerMemberOf),
     };
   } catch (error) {
     if (isNone(error)) return undefined;
@@ -53,7 +57,7 @@ export async function describeConsumerGroup(
   }
 }
 
-function memberOf(member: DescribedMember): GroupMember {
+export function consumerMemberOf(member: DescribedMember): GroupMember {
   return {
     memberId: member.memberId,
     groupInstanceId: member.instanceId,

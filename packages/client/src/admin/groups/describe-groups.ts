@@ -11,10 +11,15 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { authorizedOperationsOf } from "../security/acl-operations.ts";
 import { describeConsumerGroup } from "./describe-consumer-group.ts";
 import type { Coordinator } from "../../cluster/coordinators.ts";
-import type { AssignedTopic, GroupDescription, GroupQuestion } from "./group-description.ts";
+import type {
+  AssignedTopic,
+  GroupDescription,
+  GroupMember,
+  GroupQuestion,
+} from "./group-description.ts";
 import { leftOut, throwGroupError, withCoordinator } from "./coordinator.ts";
 
-const describeGroupsCall = apiCall(
+export const describeGroupsCall = apiCall(
   apis.DescribeGroups,
   encodeDescribeGroupsRequest,
   decodeDescribeGroupsResponse,
@@ -64,7 +69,7 @@ export async function describeClassicGroup(
 }
 
 function descriptionOf(group: DescribedGroup, coordinator: Coordinator): GroupDescription {
-  const { groupId, groupState, protocolType, protocolData, members } = group;
+  const { groupId, groupState, protocolType, protocolData } = group;
   return {
     groupId,
     state: groupState,
@@ -74,17 +79,22 @@ function descriptionOf(group: DescribedGroup, coordinator: Coordinator): GroupDe
     assignmentEpoch: null,
     coordinator,
     authorizedOperations: authorizedOperationsOf(group.authorizedOperations),
-    members: members.map((member) => ({
-      memberId: member.memberId,
-      groupInstanceId: member.groupInstanceId,
-      clientId: member.clientId,
-      host: member.clientHost,
-      assignment: protocolType === CONSUMERS ? assignmentOf(member) : [],
-      memberEpoch: null,
-      targetAssignment: null,
-      isClassic: true,
-    })),
+    members: classicMembersOf(group),
   };
+}
+
+/** Throws a DecodeError where a consumer's assignment cannot be read. */
+export function classicMembersOf({ protocolType, members }: DescribedGroup): GroupMember[] {
+  return members.map((member) => ({
+    memberId: member.memberId,
+    groupInstanceId: member.groupInstanceId,
+    clientId: member.clientId,
+    host: member.clientHost,
+    assignment: protocolType === CONSUMERS ? assignmentOf(member) : [],
+    memberEpoch: null,
+    targetAssignment: null,
+    isClassic: true,
+  }));
 }
 
 /** Members of other kinds (Kafka Connect) have assignments of their own format. */

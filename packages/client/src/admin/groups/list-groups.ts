@@ -8,7 +8,11 @@ import {
 import type { Cluster } from "../../cluster/cluster.ts";
 import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
 
-const listGroupsCall = apiCall(apis.ListGroups, encodeListGroupsRequest, decodeListGroupsResponse);
+export const listGroupsCall = apiCall(
+  apis.ListGroups,
+  encodeListGroupsRequest,
+  decodeListGroupsResponse,
+);
 
 /** Names of states and types as Kafka spells them; without any, all groups are listed. */
 export interface ListGroupsOptions extends AdminCallOptions {

@@ -1,0 +1,91 @@
+// Goal: each path of Burrow's interface and `/metrics` answer as in testdata/answers.txt.
+// Method: a small cluster in simulated time. Times and the host are masked; UPDATE_GOLDEN=1
+// rewrites.
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import { test } from "node:test";
+import { monitorApp } from "@naru/monitor/server";
+import { onSimulatedStage } from "./simulated-stage.ts";
+
+const golden = new URL("testdata/answers.txt", import.meta.url);
+const below = [
+  "",
+  "/topic",
+  "/topic/orders",
+  "/topic/orders/consumers",
+  "/consumer",
+  "/consumer/orders",
+  "/consumer/orders/status",
+  "/consumer/orders/lag",
+];
+const requests = [
+  ...[
+    "/burrow/admin",
+    "/burrow/admin/ready",
+    "/v3/kafka",
+    "/v3/config/cluster/default",
+    "/v3/admin/loglevel",
+  ].map((path) => `GET ${path}`),
+  ...["default", "other"].flatMap((cluster) =>
+    below.map((path) => `GET /v3/kafka/${cluster}${path}`),
+  ),
+  "GET /v3/kafka/default/topic/none",
+  "GET /metrics",
+  "DELETE /v3/kafka/default/consumer/none",
+  "DELETE /v3/kafka/default/consumer/orders/topic/orders",
+  "GET /v3/kafka/default/consumer/orders/status",
+];
+
+function masked(text: string): string {
+  return text
+    .replace(/"(timestamp|observedAt|host)":[^,}]+/g, '"$1":…')
+    .replace(/^(\w+_(seconds|ms)\{.*\}) .*$/gm, "$1 …")
+    .replace(/^(# HELP|kafka_.*__consumer_offsets).*\n/gm, "")
+    .trim();
+}
+
+test("each path has its golden answer, and DELETE forgets a group only until its next commit", () =>
+  onSimulatedStage(async (stage) => {
+    await stage.create(2);
+    await stage.write(9);
+    for (const offset of [2, 4]) await stage.commit(offset);
+    await stage.watch();
+    await stage.monitor.nextLook();
+    let text = "";
+    for (const request of requests) {
+      const [method = "", path = ""] = request.split(" ");
+      const response = await stage.request(path, method);
+      text += `${request}\n${response.status} ${response.headers.get("content-type")}\n${masked(await response.text())}\n\n`;
+    }
+    if (process.env["UPDATE_GOLDEN"] === "1") fs.writeFileSync(golden, text);
+    assert.equal(text, fs.readFileSync(golden, "utf8"));
+    await stage.monitor.nextLook();
+    assert.deepEqual(
+      [stage.monitor.groups(), (await stage.admin.listConsumerGroupOffsets("orders")).length],
+      [[], 1],
+    );
+    await stage.commit(5);
+    await stage.until(({ lag }) => lag === 4);
+  }));
+
+test("a token guards all but the probes, and read-only forbids Burrow's DELETE", () =>
+  onSimulatedStage(async (stage) => {
+    await stage.create();
+    await stage.commit(0);
+    await stage.watch();
+    const app = monitorApp(stage.monitor, { token: "right", readOnly: true });
+    const cases = [
+      ["GET", "/metrics", "wrong", 401],
+      ["GET", "/v3/kafka", "", 401],
+      ["GET", "/v3/kafka", "right", 200],
+      ["GET", "/burrow/admin/ready", "", 200],
+      ["DELETE", "/v3/kafka/default/consumer/orders", "right", 403],
+    ] as const;
+    for (const [method, path, token, status] of cases) {
+      const response = await app.request(path, {
+        method,
+        headers: { host: "localhost", authorization: `Bearer ${token}` },
+      });
+      assert.equal(response.status, status, `${method} ${path} with '${token}'`);
+    }
+  }));

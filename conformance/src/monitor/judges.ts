@@ -1,0 +1,113 @@
+// Other people's programs that read what the monitor exports.
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { cacheFolder } from "../kafka/installation.ts";
+import { openTelemetryProto } from "../members/installs.ts";
+import { freePort } from "../runner/ports.ts";
+import { output, RunningProcess } from "../runner/processes.ts";
+import { HopelessError, until } from "../runner/waiting.ts";
+
+export const WAIT_MS = 50_000;
+const BUILD_MS = 600_000;
+
+export interface Served extends AsyncDisposable {
+  readonly url: string;
+}
+
+/**
+ * A program that serves HTTP at the address that follows `words`; resolves when `readyPath`
+ * answers.
+ */
+export async function serve(
+  command: string,
+  words: readonly string[],
+  readyPath: string,
+): Promise<Served> {
+  const address = `127.0.0.1:${await freePort()}`;
+  const running = new RunningProcess(command, [...words, address]);
+  const url = `http://${address}`;
+  await until(`${command} is ready`, WAIT_MS, async () => {
+    if (!running.isRunning) throw new HopelessError(running.output);
+    return (await fetch(url + readyPath)).ok || undefined;
+  });
+  return {
+    url,
+    async [Symbol.asyncDispose]() {
+      running.signal("SIGTERM");
+      await running.exited;
+    },
+  };
+}
+
+/** JSON is YAML. */
+function configFlag(folder: string, name: string, config: object): string {
+  const file = path.join(folder, `${name}.yml`);
+  fs.writeFileSync(file, JSON.stringify(config));
+  return `--config.file=${file}`;
+}
+
+/** Scrapes a target twice: as it is, and with the label `namespace` that Kubernetes adds. */
+export function startPrometheus(
+  folder: string,
+  { target, token }: { target: string; token: string },
+): Promise<Served> {
+  const jobs = [{}, { namespace: "shop" }].map((labels, index) => ({
+    job_name: `job-${index}`,
+    scrape_interval: "1s",
+    authorization: { credentials: token },
+    static_configs: [{ targets: [target], labels }],
+  }));
+  const words = [
+    configFlag(folder, "prometheus", { scrape_configs: jobs }),
+    `--storage.tsdb.path=${folder}/tsdb`,
+    "--web.listen-address",
+  ];
+  return serve("prometheus", words, "/-/ready");
+}
+
+export function startAlertmanager(folder: string, webhook: string): Promise<Served> {
+  const config = {
+    route: { receiver: "naru", group_by: ["cluster_name"], group_wait: "0s" },
+    receivers: [{ name: "naru", webhook_configs: [{ url: webhook }] }],
+  };
+  const words = [
+    configFlag(folder, "alertmanager", config),
+    `--storage.path=${folder}/silences`,
+    "--cluster.listen-address=",
+    "--web.listen-address",
+  ];
+  return serve("prometheus-alertmanager", words, "/-/ready");
+}
+
+/** Go builds it first, which takes a minute. */
+export async function startStatsdExporter(udpPort: number): Promise<Served> {
+  await output("go", ["install", "github.com/prometheus/statsd_exporter@v0.28.0"], {
+    env: { GOBIN: cacheFolder },
+    limitMs: BUILD_MS,
+  });
+  const words = [
+    `--statsd.listen-udp=127.0.0.1:${udpPort}`,
+    "--statsd.listen-tcp=",
+    "--web.listen-address",
+  ];
+  return serve(path.join(cacheFolder, "statsd_exporter"), words, "/metrics");
+}
+
+const READ_OTLP = `
+import sys
+from google.protobuf.json_format import Parse
+from opentelemetry.proto.collector.metrics.v1.metrics_service_pb2 import ExportMetricsServiceRequest
+request = Parse(sys.stdin.read(), ExportMetricsServiceRequest())
+for metric in request.resource_metrics[0].scope_metrics[0].metrics:
+    for point in metric.gauge.data_points:
+        pairs = [f"{a.key}={a.value.string_value or a.value.int_value}" for a in point.attributes]
+        print(metric.name, *pairs, point.as_int)
+`;
+
+/**
+ * A line for each point, as OpenTelemetry's protobuf definitions read it; they refuse unknown
+ * fields.
+ */
+export function readOtlp(body: string): Promise<string> {
+  return output(openTelemetryProto.command, ["-c", READ_OTLP], { input: body });
+}

@@ -1,0 +1,98 @@
+import assert from "node:assert/strict";
+import type { Admin, ConsumerKeyOptions, Kafka, Producer } from "@naru/client";
+import { startMonitor, type GroupLag, type Monitor, type MonitorOptions } from "@naru/monitor";
+import { monitorApp } from "@naru/monitor/server";
+
+/** More than any scenario needs, also on a busy machine. */
+const LOOKS_MAX = 200;
+
+/** A topic and a group of one name, on any broker and in any kind of time. */
+export class LagStage implements AsyncDisposable {
+  readonly kafka: Kafka;
+  readonly name: string;
+  readonly admin: Admin;
+  readonly #producer: Producer;
+  readonly #options: MonitorOptions;
+  #monitor: Monitor | undefined;
+
+  /** The stage closes the client. */
+  constructor(kafka: Kafka, name: string, options: MonitorOptions = {}) {
+    this.kafka = kafka;
+    this.name = name;
+    this.admin = kafka.admin();
+    this.#producer = kafka.producer();
+    this.#options = options;
+  }
+
+  get monitor(): Monitor {
+    return this.#monitor!;
+  }
+
+  async create(numPartitions = 1, configs: Record<string, string> = {}): Promise<void> {
+    await this.admin.createTopic({ name: this.name, numPartitions, configs });
+  }
+
+  /** Starts the monitor; returns the group at its first look. */
+  async watch(): Promise<GroupLag> {
+    this.#monitor = await startMonitor(this.kafka, this.#options);
+    return this.until(() => true);
+  }
+
+  async write(count: number, { ageMs = 0, partition = 0, bytes = 1 } = {}): Promise<void> {
+    const record = {
+      topic: this.name,
+      partition,
+      value: "x".repeat(bytes),
+      timestamp: this.kafka.runtime.clock.nowMs() - ageMs,
+    };
+    await this.#producer.send(Array.from({ length: count }, () => record));
+  }
+
+  /** Commits without being a member, as Flink does. */
+  commit(offset: number, { partition = 0, groupId = this.name } = {}): Promise<void> {
+    return this.admin.alterConsumerGroupOffsets(groupId, [{ topic: this.name, partition, offset }]);
+  }
+
+  /** A member that holds its partitions and commits nothing. */
+  async join(
+    options: ConsumerKeyOptions = {},
+    topic = this.name,
+  ): Promise<{ close(): Promise<void> }> {
+    const consumer = this.kafka.consumer({
+      groupId: this.name,
+      topics: [topic],
+      enableAutoCommit: false,
+      ...options,
+    });
+    while (consumer.assignment().length === 0) await consumer.poll({ timeoutMs: 100 });
+    return consumer;
+  }
+
+  /** The group at the first look at which it is so. */
+  async until(holds: (group: GroupLag) => boolean): Promise<GroupLag> {
+    for (let looks = 0; looks < LOOKS_MAX; looks += 1) {
+      const group = this.monitor.group(this.name);
+      if (group !== undefined && holds(group)) return group;
+      await this.monitor.nextLook();
+    }
+    assert.fail(
+      `never ${String(holds)}: ${JSON.stringify([this.monitor.status, this.monitor.group(this.name)])}`,
+    );
+  }
+
+  async request(path: string, method = "GET"): Promise<Response> {
+    return monitorApp(this.monitor, {}).request(path, { method, headers: { host: "localhost" } });
+  }
+
+  /** Burrow's status of the group's first partition. */
+  async burrowStatus(): Promise<string> {
+    const response = await this.request(`/v3/kafka/default/consumer/${this.name}/lag`);
+    const { status } = (await response.json()) as { status: { partitions: { status: string }[] } };
+    return status.partitions[0]!.status;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#monitor?.close();
+    await this.kafka.close();
+  }
+}

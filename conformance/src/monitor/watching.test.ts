@@ -1,0 +1,101 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Kafka } from "@naru/client";
+import { startMonitor } from "@naru/monitor";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "@naru/monitor/words";
+import { silentLogger } from "@naru/runtime";
+import { startCluster } from "@naru/testing";
+import { lagScenarios } from "./lag-scenarios.ts";
+import { LagStage } from "./lag-stage.ts";
+import { onSimulatedStage } from "./simulated-stage.ts";
+
+for (const [name, scenario] of Object.entries(lagScenarios))
+  test(name, () => onSimulatedStage(scenario));
+
+test("a monitor creates no topic and no group", () =>
+  onSimulatedStage(async ({ kafka, admin }) => {
+    await using monitor = await startMonitor(kafka);
+    await monitor.nextLook();
+    assert.deepEqual(
+      [
+        monitor.status.isUp,
+        await admin.listTopics({ listInternal: true }),
+        await admin.listGroups(),
+      ],
+      [true, [], []],
+    );
+  }));
+
+test("at first sight a group without members is down or abandoned by the age of its records", () =>
+  onSimulatedStage(async (stage, { clock }) => {
+    await stage.create();
+    await stage.write(1, { ageMs: 4 * DAY_MS });
+    await stage.write(1, { ageMs: HOUR_MS });
+    await stage.commit(0);
+    await stage.commit(1, { groupId: "recent" });
+    await clock.after(11 * MINUTE_MS);
+    await stage.watch();
+    assert.deepEqual(
+      stage.monitor.groups().map(({ health }) => health),
+      ["down", "abandoned"],
+    );
+  }));
+
+test("a topic that the members no longer read is abandoned", () =>
+  onSimulatedStage(async (stage) => {
+    await stage.create();
+    await stage.write(5);
+    await stage.commit(1);
+    await stage.admin.createTopic({ name: "others" });
+    await stage.admin.alterConsumerGroupOffsets("orders", [
+      { topic: "others", partition: 0, offset: 0 },
+    ]);
+    await stage.join({}, "others");
+    await stage.watch();
+    const group = await stage.until(({ partitions }) => partitions[0]!.health === "abandoned");
+    assert.deepEqual([group.health, group.lag, group.unread, group.waitingMs], ["ok", 4, 0, 0]);
+  }));
+
+test("more old partitions than one look fetches have a lower bound first, and their age later", () =>
+  onSimulatedStage(async (stage) => {
+    await stage.create(70);
+    await Promise.all(
+      Array.from({ length: 70 }, async (_, partition) => {
+        await stage.write(1, { partition, ageMs: 30 * MINUTE_MS, bytes: 2_000 });
+        await stage.commit(0, { partition });
+      }),
+    );
+    const bounds = (await stage.watch()).partitions.filter(
+      ({ isWaitingLonger }) => isWaitingLonger,
+    );
+    assert.deepEqual(
+      new Set(bounds.map(({ waitingMs }) => Math.floor(waitingMs! / MINUTE_MS))),
+      new Set([10]),
+    );
+    await stage.until(({ isWaitingLonger }) => !isWaitingLonger);
+  }));
+
+test("the partitions of a broker that hangs are unknown, and without brokers the last findings stay", async () => {
+  await using cluster = await startCluster({ time: "virtual", seed: 3 });
+  await cluster.createTopic("orders", { replicasAssignments: [[1], [2]] });
+  const kafka = new Kafka({
+    bootstrapServers: cluster.bootstrapServers,
+    runtime: cluster.runtime("monitor"),
+    logger: silentLogger,
+  });
+  await cluster.run(async () => {
+    await using stage = new LagStage(kafka, "orders", { intervalMs: 2_000 });
+    for (const partition of [0, 1]) await stage.commit(0, { partition });
+    await stage.write(4, { partition: 1 });
+    await stage.watch();
+    cluster.brokers[0]!.pause();
+    const group = await stage.until(({ cause }) => cause.kind === "noLeader");
+    assert.deepEqual(
+      [group.health, ...group.partitions.map(({ lag }) => lag)],
+      ["unknown", null, 4],
+    );
+    for (const broker of cluster.brokers) await broker.kill();
+    assert.equal((await stage.until(() => !stage.monitor.status.isUp)).lag, 4);
+    assert.equal((await stage.request("/burrow/admin/ready")).status, 503);
+  });
+});

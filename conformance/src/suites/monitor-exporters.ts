@@ -1,0 +1,225 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import * as fs from "node:fs";
+import { createServer } from "node:http";
+import * as path from "node:path";
+import { text } from "node:stream/consumers";
+import { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { openTelemetryProto } from "../members/installs.ts";
+import { dashboardQueries, monitoringFolder } from "../monitor/dashboard-queries.ts";
+import {
+  readOtlp,
+  serve,
+  startAlertmanager,
+  startPrometheus,
+  startStatsdExporter,
+  WAIT_MS,
+} from "../monitor/judges.ts";
+import { LagStage } from "../monitor/lag-stage.ts";
+import { naruCommand } from "../naru/broker.ts";
+import { command } from "../runner/needs.ts";
+import { freePort } from "../runner/ports.ts";
+import { output, run } from "../runner/processes.ts";
+import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
+import { until } from "../runner/waiting.ts";
+
+const TOKEN = "a-token-of-some-length";
+/** With every character that one of the formats gives a meaning. */
+const ODD_GROUP = 'a "b"\\\n|#,한글';
+
+/** Keeps the first body that is posted to each path. */
+interface Inbox extends AsyncDisposable {
+  readonly url: string;
+  at(path: string): Promise<string>;
+}
+
+export const monitorExporters: Suite = {
+  name: "monitor-exporters",
+  about:
+    "naru monitor, read by Prometheus, Alertmanager, OpenTelemetry and (with --all) statsd_exporter",
+  targets: bothTargets,
+  needs: [command("prometheus"), command("prometheus-alertmanager"), openTelemetryProto.need],
+  limitMs: 700_000,
+  checkLimitMs: 600_000,
+  async run(context) {
+    const { target, check, folder, isLong } = context;
+    await using broker = await target.start();
+    await loseRecords(broker.bootstrap);
+    await using inbox = await openInbox();
+    const udpPort = await freePort();
+    fs.writeFileSync(`${folder}/token`, `${TOKEN}\n`);
+    fs.writeFileSync(`${folder}/alerts`, `# On call\nwebhook:${inbox.url}/ours\n`);
+    const flags = {
+      "bootstrap-server": broker.bootstrap,
+      interval: "500ms",
+      "cluster-name": "prod",
+      history: `${folder}/history`,
+      "token-file": `${folder}/token`,
+      alert: `@${folder}/alerts`,
+      "public-url": "http://lag.example",
+      otlp: inbox.url,
+      datadog: `127.0.0.1:${udpPort}`,
+    };
+    const words = [
+      "monitor",
+      ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`),
+      "--listen",
+    ];
+    await using monitor = await serve(naruCommand, words, "/burrow/admin/ready");
+    await Promise.all([checkPrometheus(context, monitor.url), checkAlerts(context, inbox)]);
+    await check("OpenTelemetry's definitions read our OTLP", async () => {
+      assert.match(
+        await readOtlp(await inbox.at("/v1/metrics")),
+        /^kafka.consumer_group.lag group=orders topic=orders partition=0 8$/m,
+      );
+    });
+    if (isLong) await check("statsd_exporter reads our DogStatsD", () => checkStatsd(udpPort));
+    await check("without a broker /metrics has naru_up 0 and no lag", async () => {
+      await broker.kill();
+      await until(
+        "the monitor is not ready",
+        WAIT_MS,
+        async () => (await fetch(`${monitor.url}/burrow/admin/ready`)).status === 503 || undefined,
+      );
+      const metrics = await metricsAt(monitor.url);
+      assert.match(metrics, /^naru_up\{cluster_name="prod"\} 0$/m);
+      assert.doesNotMatch(metrics, /^(kafka|naru_group)/m);
+    });
+  },
+};
+
+/** `orders` is eight behind, of which three are gone; the odd group has read all. */
+async function loseRecords(bootstrapServers: string): Promise<void> {
+  await using stage = new LagStage(new Kafka({ bootstrapServers, logger: silentLogger }), "orders");
+  await stage.create(2);
+  await stage.write(10);
+  await stage.commit(2);
+  await stage.commit(10, { groupId: ODD_GROUP });
+  await stage.admin.deleteRecords([{ topic: "orders", partition: 0, beforeOffset: 5 }]);
+}
+
+async function metricsAt(url: string): Promise<string> {
+  return (await fetch(`${url}/metrics`, { headers: { authorization: `Bearer ${TOKEN}` } })).text();
+}
+
+async function checkPrometheus({ check, folder }: SuiteContext, url: string): Promise<void> {
+  const instance = new URL(url).host;
+  await using prometheus = await startPrometheus(folder, { target: instance, token: TOKEN });
+  await check(
+    "promtool takes our rules, and of our metrics minds one name that is kafka-lag-exporter's",
+    async () => {
+      await output("promtool", [
+        "check",
+        "rules",
+        path.join(monitoringFolder, "prometheus-rules.yml"),
+      ]);
+      const { stderr } = await run("promtool", ["check", "metrics"], {
+        input: await metricsAt(url),
+      });
+      assert.match(stderr.trim(), /^kafka_consumergroup_poll_time_ms .*abbreviated units$/);
+    },
+  );
+  await check(
+    "every query of the three dashboards gives data, with and without a namespace",
+    async () => {
+      const queries = ["", "shop"].flatMap((namespace) =>
+        dashboardQueries({ instance, namespace, cluster: "prod" }),
+      );
+      for (const query of [
+        ...queries,
+        `naru_group_health{group=${JSON.stringify(ODD_GROUP)},health="ok"} == 1`,
+      ]) {
+        await until(query, WAIT_MS, async () => {
+          const response = await fetch(
+            `${prometheus.url}/api/v1/query?query=${encodeURIComponent(query)}`,
+          );
+          return ((await response.json()) as { data: { result: unknown[] } }).data.result[0];
+        });
+      }
+    },
+  );
+}
+
+async function checkAlerts({ check, folder }: SuiteContext, inbox: Inbox): Promise<void> {
+  await check("our webhook is what Alertmanager sends for the same alert", async () => {
+    const comparable = (body: string): { alerts: object[] } =>
+      JSON.parse(body, (key, value: string) => {
+        if (key === "startsAt") return Date.parse(value);
+        return key === "externalURL"
+          ? URL.canParse(value)
+          : key === "fingerprint"
+            ? /^[\da-f]{16}$/.test(value)
+            : value;
+      });
+    const ours = await inbox.at("/ours");
+    assert.match(ours, /orders is losing records/);
+    await using alertmanager = await startAlertmanager(folder, `${inbox.url}/theirs`);
+    const body = JSON.stringify(JSON.parse(ours).alerts);
+    await fetch(`${alertmanager.url}/api/v2/alerts`, {
+      method: "POST",
+      body,
+      headers: { "content-type": "application/json" },
+    });
+    assert.deepEqual(comparable(ours), comparable(await inbox.at("/theirs")));
+  });
+  await check(
+    "--test-alert tries each receiver, and tells of one that fails without its secret",
+    async () => {
+      fs.writeFileSync(`${folder}/receive`, `#!/bin/sh\ncat > "$0.json"\n`, { mode: 0o700 });
+      const receivers = [
+        `slack:${inbox.url}/slack`,
+        `exec:${folder}/receive`,
+        `webhook:http://me:SECRET@127.0.0.1:${await freePort()}/SECRET`,
+      ];
+      const { code, stderr } = await run(naruCommand, [
+        "monitor",
+        "--test-alert",
+        ...receivers.map((each) => `--alert=${each}`),
+      ]);
+      assert.equal(code, 1);
+      assert.match(stderr, /^webhook at [\d.:]+ connect ECONNREFUSED [\d.:]+\n$/);
+      for (const body of [
+        await inbox.at("/slack"),
+        fs.readFileSync(`${folder}/receive.json`, "utf8"),
+      ])
+        assert.match(body, /This is a test/);
+    },
+  );
+}
+
+async function checkStatsd(udpPort: number): Promise<void> {
+  await using exporter = await startStatsdExporter(udpPort);
+  const metrics = await until("a whole look has come", WAIT_MS, async () => {
+    const found = await metricsAt(exporter.url);
+    return ["estimated_consumer_lag", "broker_offset", "consumer_offset"].every((name) =>
+      found.includes(`kafka_${name}{`),
+    )
+      ? found
+      : undefined;
+  });
+  assert.match(
+    metrics,
+    /^kafka_consumer_lag\{consumer_group="orders",partition="0",topic="orders"\} 8$/m,
+  );
+  assert.doesNotMatch(metrics, /^statsd_exporter_(sample|tag)_errors_total.* [1-9]/m);
+}
+
+async function openInbox(): Promise<Inbox> {
+  const bodies = new Map<string | undefined, string>();
+  const server = createServer((request, response) => {
+    void text(request)
+      .then(
+        (body) => bodies.set(request.url, bodies.get(request.url) ?? body),
+        () => {},
+      )
+      .then(() => response.end());
+  });
+  const port = await freePort();
+  await once(server.listen(port, "127.0.0.1"), "listening");
+  return {
+    url: `http://127.0.0.1:${port}`,
+    at: (path) => until(`a post to ${path}`, WAIT_MS, () => bodies.get(path)),
+    [Symbol.asyncDispose]: () => server[Symbol.asyncDispose](),
+  };
+}

@@ -1,0 +1,62 @@
+import assert from "node:assert/strict";
+import { Kafka } from "@naru/client";
+import { startMonitor } from "@naru/monitor";
+import { silentLogger } from "@naru/runtime";
+import { KafkaTools } from "../kafka/tools.ts";
+import { lagScenarios } from "../monitor/lag-scenarios.ts";
+import { LagStage } from "../monitor/lag-stage.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import { bothTargets, type Suite } from "../runner/suite.ts";
+
+const settings = {
+  "group.initial.rebalance.delay.ms": "0",
+  "offsets.topic.num.partitions": "3",
+  "transaction.state.log.num.partitions": "3",
+};
+
+export const monitor: Suite = {
+  name: "monitor",
+  about:
+    "@naru/monitor: live groups that keep up, slow down, stop, stall and rewind; LAG as Kafka's tool has it",
+  targets: bothTargets,
+  needs: [apacheKafka],
+  async run({ target, check }) {
+    await using broker = await target.start({ settings });
+    const client = { bootstrapServers: broker.bootstrap, logger: silentLogger };
+    // All at once: they mostly wait for looks.
+    await Promise.all(
+      Object.entries(lagScenarios).map(([name, scenario], index) =>
+        check(name, async () => {
+          await using stage = new LagStage(new Kafka(client), `stage-${index}`, {
+            intervalMs: 400,
+          });
+          await scenario(stage);
+        }),
+      ),
+    );
+    await check(
+      "the lag of idle groups is that of kafka-consumer-groups, but never negative",
+      async () => {
+        using tools = new KafkaTools();
+        const { stdout } = await tools.run("kafka-consumer-groups", [
+          "--bootstrap-server",
+          broker.bootstrap,
+          "--describe",
+          "--all-groups",
+        ]);
+        const theirs = Array.from(
+          stdout.matchAll(/^(stage-\d+) +\S+ +(\d+) +\d+ +\d+ +(-?\d+)/gm),
+          ([, group, partition, lag]) => `${group} ${partition} ${Math.max(0, Number(lag))}`,
+        );
+        await using watching = await startMonitor(client);
+        const ours = watching
+          .groups()
+          .flatMap(({ groupId, partitions }) =>
+            partitions.map(({ partition, lag }) => `${groupId} ${partition} ${lag}`),
+          );
+        assert.ok(theirs.length > 0, stdout);
+        assert.deepEqual(ours.sort(), theirs.sort());
+      },
+    );
+  },
+};

@@ -1,0 +1,174 @@
+import type { LagView } from "@naru/monitor";
+import {
+  durationText,
+  english,
+  worstFirst,
+  type GroupSummary,
+  type Health,
+  type LagFigures,
+  type MonitorStatus,
+} from "@naru/monitor/words";
+import { groupHead, groupsTable, partitionsTable, printable } from "./lag-tables.ts";
+
+export const ESCAPE = "\u001b";
+const BACKSPACES = new Set(["\u007f", "\b"]);
+const steps: Readonly<Record<string, number>> = {
+  [`${ESCAPE}[A`]: -1,
+  k: -1,
+  [`${ESCAPE}[B`]: 1,
+  j: 1,
+  [`${ESCAPE}[5~`]: -20,
+  [`${ESCAPE}[6~`]: 20,
+};
+
+/** Rows come by name, and keep that order where they are equal. */
+const orders: readonly (readonly [string, (a: LagFigures, b: LagFigures) => number])[] = [
+  ["worst first", worstFirst],
+  ["by lag", (a, b) => (b.lag ?? -1) - (a.lag ?? -1)],
+  ["by waiting time", (a, b) => (b.waitingMs ?? -1) - (a.waitingMs ?? -1)],
+  ["by name", () => 0],
+];
+
+export interface ScreenLine {
+  readonly text: string;
+  readonly style?: Health | "title" | "chosen";
+}
+
+export interface ScreenFacts {
+  readonly view: Pick<LagView, "summaries" | "group">;
+  readonly status: MonitorStatus;
+  readonly nowMs: number;
+  readonly rows: number;
+}
+
+interface Page {
+  readonly head: readonly string[];
+  /** With its titles. */
+  readonly table: readonly string[];
+  readonly rows: readonly LagFigures[];
+}
+
+/** The live view of `naru lag`: keys in, lines out. */
+export class LagScreen {
+  #openGroupId: string | undefined;
+  #order = 0;
+  #filter = "";
+  #isTyping = false;
+  #chosen = 0;
+  /** As they were last drawn. */
+  #groups: readonly GroupSummary[] = [];
+
+  constructor(groupId: string | undefined) {
+    this.#openGroupId = groupId;
+  }
+
+  /** Returns false when the key ends the view. */
+  press(key: string): boolean {
+    if (key === "\u0003" || (key === "q" && !this.#isTyping)) return false;
+    if (this.#isTyping) this.#type(key);
+    else if (key === "/") this.#isTyping = true;
+    else if (key === "s") this.#order = (this.#order + 1) % orders.length;
+    else if (key === "\r") this.#open(this.#openGroupId ?? this.#groups[this.#chosen]?.groupId);
+    else if (key === ESCAPE) this.#open(undefined);
+    else this.#chosen += steps[key] ?? 0;
+    return true;
+  }
+
+  /** At most `rows` lines, with the chosen row among them. */
+  lines(facts: ScreenFacts): ScreenLine[] {
+    const page =
+      this.#openGroupId === undefined
+        ? this.#groupsPage(facts)
+        : this.#groupPage(facts, this.#openGroupId);
+    this.#chosen = Math.max(0, Math.min(this.#chosen, page.rows.length - 1));
+    const [titles = "", ...texts] = page.table;
+    const head = [
+      ...this.#statusLines(facts),
+      ...page.head.map((text) => ({ text })),
+      { text: titles, style: "title" as const },
+    ];
+    // A narrow terminal cuts off the last column.
+    const reason = printable(this.#groups[this.#chosen]?.reason ?? "");
+    const keys = this.#isTyping
+      ? `Filter: ${this.#filter}_`
+      : "↑↓ choose   Enter open   Esc back   s sort   / filter   q end";
+    const room = Math.max(1, facts.rows - head.length - 3);
+    const first = Math.max(0, this.#chosen - room + 1);
+    const body = texts.map((text, index): ScreenLine => ({
+      text,
+      style: index === this.#chosen ? "chosen" : page.rows[index]!.health,
+    }));
+    return [
+      ...head,
+      ...body.slice(first, first + room),
+      { text: "" },
+      { text: reason },
+      { text: keys },
+    ].slice(0, facts.rows);
+  }
+
+  #statusLines({ status, nowMs }: ScreenFacts): ScreenLine[] {
+    const age = durationText(nowMs - (status.updatedMs ?? nowMs));
+    const filter = this.#filter === "" ? "" : `, with '${this.#filter}'`;
+    return [
+      status.isUp
+        ? { text: `Lag ${age} ago, ${orders[this.#order]![0]}${filter}` }
+        : {
+            text: printable(`This is ${age} old, for no broker answers: ${status.failure}`),
+            style: "down",
+          },
+      ...status.notices
+        .slice(0, 2)
+        .map(({ kind, subject }) => ({ text: printable(english.notices[kind](subject)) })),
+      { text: "" },
+    ];
+  }
+
+  #groupsPage({ view }: ScreenFacts): Page {
+    const chosenId = this.#chosen > 0 ? this.#groups[this.#chosen]?.groupId : undefined;
+    const all = view.summaries().sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
+    this.#groups = this.#arranged(all, ({ groupId }) => groupId);
+    // The choice follows its group when the order changes.
+    if (chosenId !== undefined)
+      this.#chosen = this.#groups.findIndex(({ groupId }) => groupId === chosenId);
+    return {
+      head: all.length === 0 ? ["There are no consumer groups yet.", ""] : [],
+      table: groupsTable(this.#groups),
+      rows: this.#groups,
+    };
+  }
+
+  #groupPage({ view }: ScreenFacts, groupId: string): Page {
+    const group = view.group(groupId);
+    const rows = this.#arranged(
+      group?.partitions ?? [],
+      ({ topic, partition }) => `${topic}-${partition}`,
+    );
+    return {
+      head: group === undefined ? [printable(`${groupId} is gone.`)] : groupHead(group),
+      table: partitionsTable(rows),
+      rows,
+    };
+  }
+
+  #arranged<Row extends LagFigures>(rows: readonly Row[], nameOf: (row: Row) => string): Row[] {
+    const filter = this.#filter.toLowerCase();
+    return rows
+      .filter((row) => nameOf(row).toLowerCase().includes(filter))
+      .sort(orders[this.#order]![1]);
+  }
+
+  #open(groupId: string | undefined): void {
+    this.#openGroupId = groupId;
+    this.#groups = [];
+    this.#filter = "";
+    this.#chosen = 0;
+  }
+
+  #type(key: string): void {
+    this.#isTyping = key !== "\r" && key !== ESCAPE;
+    if (key === ESCAPE) this.#filter = "";
+    else if (BACKSPACES.has(key)) this.#filter = this.#filter.slice(0, -1);
+    else if (printable(key) === key) this.#filter += key;
+  }
+}

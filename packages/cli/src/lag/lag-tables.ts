@@ -1,0 +1,77 @@
+import {
+  countText,
+  english,
+  waitingText,
+  type GroupLag,
+  type GroupSummary,
+  type LagFigures,
+  type PartitionLag,
+} from "@naru/monitor/words";
+import { table, type Column } from "../table.ts";
+
+const BARS = "▁▂▃▄▅▆▇█";
+const SPARKLINE_LOOKS = 12;
+
+/** Clients choose the names of groups and members: a terminal must not obey them. */
+export function printable(text: string): string {
+  return text.replace(/\p{Cc}/gu, "?");
+}
+
+function count(value: number | null | undefined): string {
+  return value === null || value === undefined ? "-" : countText(value);
+}
+
+function sparkline({ recentLags }: GroupSummary): string {
+  const lags = recentLags.slice(-SPARKLINE_LOOKS);
+  const most = Math.max(1, ...lags);
+  return lags.length < 2
+    ? "-"
+    : lags.map((lag) => BARS[Math.round((lag / most) * (BARS.length - 1))]).join("");
+}
+
+const figures: readonly Column<LagFigures>[] = [
+  { title: "LAG", isNumber: true, cell: ({ lag }) => count(lag) },
+  { title: "WAITING", isNumber: true, cell: (found) => waitingText(found) },
+  { title: "IN/S", isNumber: true, cell: ({ recordsPerSecond }) => count(recordsPerSecond?.in) },
+  { title: "OUT/S", isNumber: true, cell: ({ recordsPerSecond }) => count(recordsPerSecond?.out) },
+];
+
+const groupColumns: readonly Column<GroupSummary>[] = [
+  { title: "GROUP", cell: ({ groupId }) => groupId },
+  ...figures,
+  { title: "TREND", cell: sparkline },
+  { title: "HEALTH", cell: ({ health }) => health },
+  { title: "REASON", cell: ({ reason }) => reason },
+];
+
+const partitionColumns: readonly Column<PartitionLag>[] = [
+  { title: "TOPIC", cell: ({ topic }) => topic },
+  { title: "PARTITION", isNumber: true, cell: ({ partition }) => partition },
+  { title: "COMMITTED", isNumber: true, cell: ({ committedOffset }) => committedOffset ?? "-" },
+  { title: "END", isNumber: true, cell: ({ endOffset }) => endOffset ?? "-" },
+  ...figures,
+  { title: "HEALTH", cell: ({ health }) => health },
+  {
+    title: "MEMBER",
+    cell: ({ member }) => (member === null ? "-" : `${member.clientId} ${member.host}`),
+  },
+];
+
+export function groupsTable(groups: readonly GroupSummary[]): string[] {
+  return table(groupColumns, groups).map(printable);
+}
+
+export function partitionsTable(partitions: readonly PartitionLag[]): string[] {
+  return table(partitionColumns, partitions).map(printable);
+}
+
+/** What stands above a group's partitions. */
+export function groupHead(group: GroupLag): string[] {
+  const { groupId, health, lag, memberCount, reason, cause } = group;
+  const firstStep =
+    health === "ok" || health === "catchingUp" ? undefined : english.firstSteps[cause.kind];
+  const head = `${groupId}: ${health}. Lag: ${count(lag)}, waiting: ${waitingText(group)}, members: ${memberCount}.`;
+  return [head, reason, ...(firstStep === undefined ? [] : [`First: ${firstStep}`]), ""].map(
+    printable,
+  );
+}

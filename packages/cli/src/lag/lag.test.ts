@@ -1,0 +1,94 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { GroupLag } from "@naru/monitor";
+import { CommandRig } from "../command-rig.test.ts";
+import { ESCAPE, LagScreen } from "./lag-screen.ts";
+
+/** `billing` is three records behind, for 45 s; `audit` has read all. */
+async function lagging(): Promise<CommandRig> {
+  const rig = await CommandRig.start();
+  await rig.line("topic create orders");
+  await rig.line("produce orders", "a\nb\nc\nd\n");
+  await rig.line("consume orders --group billing --from-beginning --max-messages 1");
+  await rig.line("consume orders --group audit --from-beginning --max-messages 4");
+  await rig.sim.run(rig.sim.clock.after(45_000));
+  return rig;
+}
+
+test("lag looks once without a terminal, and --fail-above decides the exit code", async () => {
+  const rig = await lagging();
+  const [titles, worst, other] = (await rig.line("lag")).out.split("\n");
+  assert.match(titles!, /^GROUP +LAG +WAITING +IN\/S +OUT\/S +TREND +HEALTH +REASON$/);
+  assert.match(worst!, /^billing +3 +\d\d s +- +- +- +ok /);
+  assert.match(other!, /^audit +0 +0 s /);
+  assert.match((await rig.line("lag billing")).out, /\norders +0 +1 +4 +3 /);
+  for (const [words, code] of Object.entries({ "2": 2, "3": 0, "30s": 2, "2m": 0, "0 audit": 0 })) {
+    assert.equal((await rig.line(`lag --fail-above ${words}`)).code, code, words);
+  }
+  assert.deepEqual(await rig.line("lag biling"), {
+    code: 1,
+    out: "",
+    err: "No consumer group is named 'biling'. Did you mean 'billing'?",
+  });
+  await rig.kafkaTool(
+    "kafka-consumer-groups",
+    "--bootstrap-server localhost:9092 --delete-offsets --group audit --topic orders",
+  );
+  const { code, err } = await rig.line("lag --fail-above 3");
+  assert.deepEqual([code, err], [1, "The lag is not known: audit."]);
+});
+
+test("lag names the address after ten seconds without a broker", async () => {
+  const rig = await CommandRig.start();
+  const beganMs = rig.sim.clock.nowMs();
+  const { code, err } = await rig.line("lag --bootstrap-server localhost:1");
+  assert.deepEqual([code, Math.floor((rig.sim.clock.nowMs() - beganMs) / 1_000)], [1, 10]);
+  assert.match(err, /no broker at localhost:1 answers: .*\n'naru start' starts one/);
+});
+
+test("monitor tells all faults of its flags at once, and quotes no secret", async () => {
+  const rig = await CommandRig.start();
+  const { code, err } = await rig.line(
+    "monitor --interval soon --detail topik --alert slacc:https://h/SECRET --listen 0.0.0.0:1 --history h --no-history",
+  );
+  assert.equal(code, 1);
+  for (const part of [
+    "found 5 problems",
+    "--interval is 'soon'",
+    "mean 'topic'",
+    "mean 'slack'",
+    "--token-file",
+    "found both",
+  ])
+    assert.ok(err.includes(part), err);
+  assert.ok(!err.includes("SECRET"));
+});
+
+test("keys sort, filter and open a group, and no name can steer the terminal", async () => {
+  const found = JSON.parse((await (await lagging()).line("lag --json")).out) as GroupLag[];
+  const groups = [...found, { ...found[1]!, groupId: `x${ESCAPE}[2J` }];
+  const view = {
+    summaries: () => [...groups],
+    group: (id: string) => groups.find(({ groupId }) => groupId === id),
+  };
+  const facts = {
+    view,
+    status: { isUp: true, updatedMs: 0, lookMs: 0, failure: null, notices: [] },
+    nowMs: 0,
+    rows: 24,
+  };
+  const screen = new LagScreen(undefined);
+  const rowsAfter = (...keys: string[]): string[] => {
+    for (const key of keys) assert.ok(screen.press(key));
+    return screen
+      .lines(facts)
+      .filter(({ style }) => style === "ok" || style === "chosen")
+      .map(({ text }) => text.split(" ")[0]!);
+  };
+  assert.deepEqual(rowsAfter(), ["billing", "audit", "x?[2J"]);
+  assert.deepEqual(rowsAfter("s", "s", "s"), ["audit", "billing", "x?[2J"]);
+  assert.deepEqual(rowsAfter("/", "b", "q", "\u007f", "\r"), ["billing"]);
+  assert.deepEqual(rowsAfter("\r"), ["orders"]);
+  assert.equal(rowsAfter(ESCAPE).length, 3);
+  assert.equal(screen.press("q"), false);
+});

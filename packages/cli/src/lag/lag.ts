@@ -1,0 +1,131 @@
+import { clusterBehind } from "@naru/client/tools";
+import { nearestKey } from "@naru/config";
+import { startMonitor, type GroupLag, type Monitor } from "@naru/monitor";
+import { english } from "@naru/monitor/words";
+import { deferred, silentLogger } from "@naru/runtime";
+import type { Io } from "../io.ts";
+import { withKafka, type Services } from "../services.ts";
+import type { LagOptions } from "./lag-options.ts";
+import { groupHead, groupsTable, partitionsTable, printable } from "./lag-tables.ts";
+import { liveLag } from "./live-lag.ts";
+import { MonitorFlags } from "./monitor-flags.ts";
+
+const CONNECT_MS_MAX = 10_000;
+const CONNECT_AGAIN_MS = 500;
+
+interface Limit {
+  readonly text: string;
+  readonly figure: "unread" | "waitingMs";
+  readonly most: number;
+}
+
+/** `lag [group]`: 0; 1 without a broker or the group; with --fail-above as `judge` says. */
+export function lag(options: LagOptions, services: Services, io: Io): Promise<number> {
+  const flags = new MonitorFlags();
+  const limit = options.failAbove === undefined ? undefined : limitOf(options.failAbove, flags);
+  const settings = flags.checked({
+    ...flags.pace(options),
+    history: false,
+    certainAboveMs: limit?.figure === "waitingMs" ? limit.most : undefined,
+  });
+  return withKafka(services, options, async (kafka) => {
+    const deadlineMs = kafka.runtime.clock.monotonicMs() + CONNECT_MS_MAX;
+    // Notices and failures are shown with the table, and not in the middle of it.
+    await using monitor = await startMonitor(kafka, { ...settings, logger: silentLogger });
+    await untilUp(monitor, deadlineMs, services.stop);
+    if (!monitor.status.isUp) {
+      io.err(
+        `naru: no broker at ${clusterBehind(kafka).bootstrapServers} answers: ${monitor.status.failure}`,
+      );
+      io.err(
+        "'naru start' starts one; --bootstrap-server names another, --command-config its TLS and login.",
+      );
+      return 1;
+    }
+    const groups = monitor.groups().filter(({ groupId }) => groupId === (options.group ?? groupId));
+    if (options.group !== undefined && groups.length === 0)
+      return noSuchGroup(options.group, monitor, io);
+    if (io.isPrompted && !options.once && !options.json && limit === undefined) {
+      await liveLag(monitor, options.group, services.stop);
+      return 0;
+    }
+    for (const { kind, subject } of monitor.status.notices)
+      io.err(printable(english.notices[kind](subject)));
+    print(groups, options, io);
+    return limit === undefined
+      ? 0
+      : judge(groups, { ...limit, areAll: options.group !== undefined || isListed(monitor) }, io);
+  });
+}
+
+function limitOf(text: string, flags: MonitorFlags): Limit {
+  if (/^\d+$/.test(text)) return { text: `${text} records`, figure: "unread", most: Number(text) };
+  return {
+    text,
+    figure: "waitingMs",
+    most: flags.duration("--fail-above", text, "a time such as 30s, or a number of records") ?? 0,
+  };
+}
+
+function isListed({ status }: Monitor): boolean {
+  return status.notices.every(({ kind }) => kind !== "unlisted");
+}
+
+/** A broker that has just been started gets time to listen. */
+async function untilUp(monitor: Monitor, deadlineMs: number, stop: AbortSignal): Promise<void> {
+  const { clock } = monitor;
+  const late = deferred<void>();
+  const timer = clock.schedule(Math.max(0, deadlineMs - clock.monotonicMs()), late.resolve);
+  while (!monitor.status.isUp && !stop.aborted && clock.monotonicMs() < deadlineMs) {
+    await clock.after(CONNECT_AGAIN_MS);
+    await Promise.race([monitor.refresh(), late.promise]);
+  }
+  timer.cancel();
+}
+
+function noSuchGroup(groupId: string, monitor: Monitor, io: Io): number {
+  const nearest = nearestKey(
+    groupId,
+    monitor
+      .view()
+      .summaries()
+      .map((group) => group.groupId),
+  );
+  const next =
+    nearest === undefined
+      ? "'naru lag' shows those that you may describe."
+      : `Did you mean '${nearest}'?`;
+  io.err(
+    printable(
+      `No consumer group is named '${groupId}'. ${isListed(monitor) ? next : english.notices.unlisted("")}`,
+    ),
+  );
+  return 1;
+}
+
+function print(groups: readonly GroupLag[], { group, json }: LagOptions, io: Io): void {
+  const one = group === undefined ? undefined : groups[0];
+  if (json) io.out(JSON.stringify(one ?? groups, undefined, 2));
+  else if (one !== undefined)
+    io.out([...groupHead(one), ...partitionsTable(one.partitions)].join("\n"));
+  else if (groups.length > 0) io.out(groupsTable(groups).join("\n"));
+  else io.err("There are no consumer groups. 'naru consume TOPIC --group NAME' makes one.");
+}
+
+/** 2 when a group is above the limit; else 1 when one might be. */
+function judge(
+  groups: readonly GroupLag[],
+  { text, figure, most, areAll }: Limit & { areAll: boolean },
+  io: Io,
+): number {
+  const names = (some: readonly GroupLag[]): string =>
+    printable(some.map(({ groupId }) => groupId).join(", "));
+  const above = groups.filter((group) => group.unread !== 0 && (group[figure] ?? 0) > most);
+  const unknown = groups.filter(
+    ({ lag, partitions }) =>
+      lag === null || partitions.some((each) => each.committedOffset !== null && each.lag === null),
+  );
+  if (above.length > 0) io.err(`Above ${text}: ${names(above)}.`);
+  if (unknown.length > 0) io.err(`The lag is not known: ${names(unknown)}.`);
+  return above.length > 0 ? 2 : unknown.length > 0 || !areAll ? 1 : 0;
+}

@@ -1,0 +1,67 @@
+import { styleText } from "node:util";
+import type { Monitor } from "@naru/monitor";
+import { ESCAPE, LagScreen, type ScreenLine } from "./lag-screen.ts";
+
+const CSI = `${ESCAPE}[`;
+/** The alternate screen, no cursor, and lines that are cut at the edge; and back. */
+const ENTER = `${CSI}?1049h${CSI}?25l${CSI}?7l`;
+const LEAVE = `${CSI}?7h${CSI}?25h${CSI}?1049l`;
+const KEY = new RegExp(`${ESCAPE}\\[[\\d;]*[A-Z~]|.`, "gsu");
+const REDRAW_MS = 1_000;
+
+const styles: Readonly<
+  Partial<Record<NonNullable<ScreenLine["style"]>, Parameters<typeof styleText>[0]>>
+> = {
+  losing: "red",
+  down: "red",
+  stalled: "red",
+  behind: "yellow",
+  catchingUp: "cyan",
+  abandoned: "dim",
+  title: "bold",
+};
+
+/** Shows a monitor in the process's terminal until q is pressed or `stop` aborts. */
+export async function liveLag(
+  monitor: Monitor,
+  groupId: string | undefined,
+  stop: AbortSignal,
+): Promise<void> {
+  const { stdin, stdout } = process;
+  const screen = new LagScreen(groupId);
+  const quit = new AbortController();
+  const ended = AbortSignal.any([stop, quit.signal]);
+  const draw = (): void => {
+    const lines = screen.lines({
+      view: monitor.view(),
+      status: monitor.status,
+      nowMs: monitor.clock.nowMs(),
+      rows: stdout.rows || 24,
+    });
+    stdout.write(`${CSI}H${lines.map((line) => `${styled(line)}${CSI}K`).join("\r\n")}${CSI}J`);
+  };
+  const onKeys = (keys: string): void => {
+    for (const [key] of keys.matchAll(KEY)) {
+      if (!screen.press(key)) quit.abort();
+      draw();
+    }
+  };
+  stdin.setRawMode(true).setEncoding("utf8").on("data", onKeys);
+  stdout.on("resize", draw).write(ENTER);
+  try {
+    while (!ended.aborted) {
+      draw();
+      await monitor.clock.after(REDRAW_MS, ended).catch(() => {});
+    }
+  } finally {
+    stdout.off("resize", draw).write(LEAVE);
+    stdin.off("data", onKeys).setRawMode(false).pause();
+  }
+}
+
+function styled({ text, style }: ScreenLine): string {
+  // Also with NO_COLOR, which `styleText` obeys.
+  if (style === "chosen") return `${CSI}7m${text}${CSI}27m`;
+  const format = style && styles[style];
+  return format === undefined ? text : styleText(format, text);
+}

@@ -1,0 +1,93 @@
+import { once } from "node:events";
+import type { Kafka } from "@naru/client";
+import { sendTestAlert, startMonitor, type MonitorOptions } from "@naru/monitor";
+import { serveMonitor, serverProblemsOf, type ServerOptions } from "@naru/monitor/server";
+import { messageOf } from "@naru/runtime";
+import type { Io } from "../io.ts";
+import { MonitorFlags } from "../lag/monitor-flags.ts";
+import { withKafka, type Services } from "../services.ts";
+import type { MonitorFlagValues } from "./monitor-options.ts";
+
+interface Read {
+  readonly watching: MonitorOptions;
+  readonly serving: ServerOptions;
+}
+
+/** `monitor`: runs until it is told to stop. */
+export function monitor(values: MonitorFlagValues, services: Services, io: Io): Promise<number> {
+  return watch(values, { services, io }, async (kafka, { watching, serving }, untilStopped) => {
+    await using monitor = await startMonitor(kafka, watching);
+    await using server = await serveMonitor(monitor, serving);
+    io.out(`Metrics are at ${server.url}/metrics, Burrow's interface at ${server.url}/v3/kafka.`);
+    await untilStopped();
+  });
+}
+
+/** What `monitor` and `console` share: their flags, --test-alert, the client and the end. */
+export async function watch(
+  values: MonitorFlagValues,
+  {
+    services,
+    io,
+    flags = new MonitorFlags(),
+  }: { services: Services; io: Io; flags?: MonitorFlags },
+  serve: (kafka: Kafka, read: Read, untilStopped: () => Promise<void>) => Promise<void>,
+): Promise<number> {
+  const read = await readFlags(values, flags, services);
+  if (values.testAlert) {
+    const outcomes = await sendTestAlert(read.watching, services.runtime.clock);
+    for (const { name, failure } of outcomes)
+      io[failure === null ? "out" : "err"](`${name}: ${failure ?? "the trial alert has arrived."}`);
+    return outcomes.every(({ failure }) => failure === null) ? 0 : 1;
+  }
+  const untilStopped = async (): Promise<void> => {
+    if (!services.stop.aborted) await once(services.stop, "abort");
+  };
+  await withKafka(services, values, (kafka) => serve(kafka, read, untilStopped));
+  return 0;
+}
+
+async function readFlags(
+  values: MonitorFlagValues,
+  flags: MonitorFlags,
+  services: Services,
+): Promise<Read> {
+  const { listen, insecureListen, readOnly, clusterName, datadog, otlp, mute, publicUrl } = values;
+  const textIn = (flag: string, file: string): Promise<string | undefined> =>
+    services
+      .readText(file)
+      .catch((error: unknown) => flags.fault(flag, `cannot be read: ${messageOf(error)}.`));
+  const alert: string[] = [];
+  for (const given of values.alert) {
+    const lines = given.startsWith("@")
+      ? ((await textIn("--alert", given.slice(1))) ?? "").split("\n")
+      : [given];
+    alert.push(...lines.map((line) => line.trim()).filter((line) => /^[^#]/.test(line)));
+  }
+  if (alert.length === 0 && (values.testAlert || values.alert.length > 0))
+    flags.fault("--alert", "names no receiver, expected one or more.");
+  if (values.noHistory && values.history !== undefined)
+    flags.fault("--history", "and --no-history: found both, expected one.");
+  const token =
+    values.tokenFile === undefined
+      ? undefined
+      : (await textIn("--token-file", values.tokenFile))?.trim();
+  const serving = { listen, token, insecureListen, readOnly };
+  flags.problems.push(...serverProblemsOf(serving));
+  const detail = values.detail as MonitorOptions["detail"];
+  const history = values.history ?? !values.noHistory;
+  return {
+    serving,
+    watching: flags.checked({
+      ...flags.pace(values),
+      history,
+      clusterName,
+      detail,
+      datadog,
+      otlp,
+      alert,
+      mute,
+      publicUrl,
+    }),
+  };
+}

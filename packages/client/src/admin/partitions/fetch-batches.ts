@@ -1,0 +1,84 @@
+import type { ApiCall } from "@naru/connection";
+import {
+  apis,
+  batchesIn,
+  EMPTY_BYTES,
+  errorByCode,
+  type ErrorName,
+  type RecordBatch,
+} from "@naru/protocol";
+import { decodeFetchResponse, encodeFetchRequest } from "@naru/protocol/messages/fetch";
+import type { TopicPartition } from "../../consumer/topic-partition.ts";
+import { byTopic } from "../calls/by-topic.ts";
+
+export interface BatchesRequest {
+  /** Each partition once. Only the first with data may answer beyond the limits (KIP-74). */
+  readonly places: readonly (TopicPartition & { readonly offset: number })[];
+  readonly maxBytes: number;
+  readonly partitionMaxBytes: number;
+  /** `read_committed`: nothing of open transactions comes, and `aborted` is filled. */
+  readonly isCommitted?: boolean;
+}
+
+export interface FetchedBatches extends TopicPartition {
+  readonly error: ErrorName;
+  readonly highWatermark: number;
+  readonly lastStableOffset: number;
+  /** Whole and unopened, markers among them. The first may begin before the offset asked for. */
+  readonly batches: readonly RecordBatch[];
+  /** Those of `batches` that belong to aborted transactions. */
+  readonly aborted: ReadonlySet<RecordBatch>;
+}
+
+/**
+ * One Fetch without a session that does not wait: for tools that look into a log here and there.
+ */
+export const fetchBatchesCall: ApiCall<BatchesRequest, FetchedBatches[]> = {
+  // Later versions have topic ids in place of names.
+  api: { ...apis.Fetch, maxStableVersion: 12 },
+  encode(writer, { places, maxBytes, partitionMaxBytes, isCommitted = false }, version) {
+    const topics = byTopic(places, ({ partition, offset }) => ({
+      partition,
+      fetchOffset: offset,
+      partitionMaxBytes,
+    })).map(({ name, partitions }) => ({ topic: name, partitions }));
+    const isolationLevel = isCommitted ? 1 : 0;
+    encodeFetchRequest(
+      writer,
+      { maxWaitMs: 0, minBytes: 0, maxBytes, isolationLevel, topics },
+      version,
+    );
+  },
+  decode: (reader, version) =>
+    decodeFetchResponse(reader, version).responses.flatMap(({ topic, partitions }) =>
+      partitions.map((data) => {
+        const batches = [...batchesIn(data.records ?? EMPTY_BYTES)];
+        return {
+          topic,
+          partition: data.partitionIndex,
+          error: errorByCode(data.errorCode),
+          highWatermark: data.highWatermark,
+          lastStableOffset: data.lastStableOffset,
+          batches,
+          aborted: abortedAmong(batches, data.abortedTransactions ?? []),
+        };
+      }),
+    ),
+};
+
+/** An aborted transaction goes from its first offset to its producer's next marker. */
+function abortedAmong(
+  batches: readonly RecordBatch[],
+  transactions: readonly { producerId: number; firstOffset: number }[],
+): Set<RecordBatch> {
+  const ahead = transactions.toSorted((a, b) => b.firstOffset - a.firstOffset);
+  const producerIds = new Set<number>();
+  const aborted = new Set<RecordBatch>();
+  for (const batch of batches) {
+    while (ahead.length > 0 && ahead.at(-1)!.firstOffset <= batch.lastOffset)
+      producerIds.add(ahead.pop()!.producerId);
+    if (batch.isControl) producerIds.delete(batch.producerId);
+    else if (batch.isTransactional && producerIds.has(batch.producerId)) aborted.add(batch);
+  }
+  return aborted;
+}

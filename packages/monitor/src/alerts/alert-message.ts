@@ -1,0 +1,165 @@
+import { murmur2 } from "@naru/protocol";
+import type { GroupSummary } from "../findings.ts";
+import type { MonitorSettings } from "../monitor-options.ts";
+import { countText, durationText, english, waitingText } from "../words.ts";
+import type { Alert } from "./alert-rules.ts";
+
+/** Slack cuts a text at 40,000 characters, and nobody reads so many. */
+const SLACK_ALERTS_MAX = 20;
+/** Go's zero time, by which Alertmanager says that an alert has not ended. */
+const NO_END = "0001-01-01T00:00:00Z";
+
+/** One alert in the words that every receiver gets. */
+export interface AlertText {
+  readonly alertname: string;
+  readonly groupId: string | null;
+  readonly isOver: boolean;
+  readonly sinceMs: number;
+  readonly title: string;
+  readonly why: string;
+  /** Empty when there is nothing to do. */
+  readonly firstStep: string;
+  readonly health: string;
+}
+
+/** Alerts that are sent together. */
+export interface AlertMessage extends Pick<MonitorSettings, "clusterName" | "publicUrl"> {
+  readonly nowMs: number;
+  readonly alerts: readonly AlertText[];
+}
+
+/** Words for an alert. `failure` is why the cluster does not answer. */
+export function alertText(
+  { change, groupId, sinceMs, summary }: Alert,
+  failure: string | null,
+): AlertText {
+  const isOver = change === "over";
+  const shared = { groupId, isOver, sinceMs, why: "", firstStep: "" };
+  if (groupId === null) {
+    const silent = { ...shared, alertname: "KafkaClusterSilent" };
+    if (isOver) return { ...silent, health: "ok", title: "Kafka answers again" };
+    const title = `Kafka ${change === "reminder" ? "still " : ""}does not answer`;
+    return {
+      ...silent,
+      health: "unknown",
+      title,
+      why: `No lag is known: ${failure}`,
+      firstStep: english.firstSteps.noAnswer!,
+    };
+  }
+  const lagging = { ...shared, alertname: "KafkaConsumerLag" };
+  if (summary === undefined)
+    return {
+      ...lagging,
+      health: "unknown",
+      title: `${groupId} is no longer watched`,
+      why: "It was deleted, forgotten or muted.",
+    };
+  return { ...lagging, ...groupText(summary, change) };
+}
+
+function groupText(
+  summary: GroupSummary,
+  change: Alert["change"],
+): Pick<AlertText, "health" | "title" | "why" | "firstStep"> {
+  const { groupId, health, reason, cause, lag } = summary;
+  const adverb = { began: "", worse: "now ", reminder: "still ", over: "" }[change];
+  const losing = cause.kind === "recordsLost" ? "losing records" : "close to losing records";
+  const word = health === "losing" ? losing : health === "ok" ? "ok again" : health;
+  return {
+    health,
+    title: `${groupId} is ${adverb}${word}`,
+    why: `${reason} Lag: ${countText(lag ?? 0)}, waiting: ${waitingText(summary)}.`,
+    firstStep: change === "over" ? "" : (english.firstSteps[cause.kind] ?? ""),
+  };
+}
+
+/** The body for an incoming webhook of Slack. */
+export function slackBody(message: AlertMessage): object {
+  const { alerts, clusterName, nowMs } = message;
+  const paragraphs = alerts.slice(0, SLACK_ALERTS_MAX).map((alert) => {
+    const link = linkOf(alert, message);
+    const title = link === "" ? forSlack(alert.title) : `<${link}|${forSlack(alert.title)}>`;
+    const time = `<!date^${Math.floor(alert.sinceMs / 1_000)}^{date_short} {time}|${isoTime(alert.sinceMs)}>`;
+    const lasted = durationText(nowMs - alert.sinceMs);
+    const head = alert.isOver
+      ? `:large_green_circle: *${title}* after ${lasted}`
+      : `:red_circle: *${title}* since ${time} (${lasted})`;
+    const first = alert.firstStep === "" ? "" : `First: ${alert.firstStep}`;
+    return [`${head}, cluster ${clusterName}`, forSlack(alert.why), first]
+      .filter((line) => line !== "")
+      .join("\n");
+  });
+  const more = alerts.length - paragraphs.length;
+  return {
+    text: [...paragraphs, ...(more > 0 ? [`And ${more} more: 'naru lag' shows all.`] : [])].join(
+      "\n\n",
+    ),
+  };
+}
+
+/** The body that Prometheus' Alertmanager posts to a webhook, version 4. */
+export function webhookBody(message: AlertMessage): object {
+  const groupLabels = { cluster_name: message.clusterName };
+  const alerts = message.alerts.map((alert) => {
+    // Labels are an alert's identity: the health, which changes, is an annotation.
+    const labels = {
+      alertname: alert.alertname,
+      ...groupLabels,
+      ...(alert.groupId === null ? {} : { group: alert.groupId }),
+    };
+    return {
+      status: alert.isOver ? "resolved" : "firing",
+      labels,
+      annotations: {
+        summary: alert.title,
+        description: `${alert.why} ${alert.firstStep}`.trim(),
+        health: alert.health,
+      },
+      startsAt: isoTime(alert.sinceMs),
+      endsAt: alert.isOver ? isoTime(message.nowMs) : NO_END,
+      generatorURL: linkOf(alert, message),
+      fingerprint: fingerprintOf(JSON.stringify(labels)),
+    };
+  });
+  return {
+    receiver: "naru",
+    status: alerts.some(({ status }) => status === "firing") ? "firing" : "resolved",
+    alerts,
+    groupLabels,
+    commonLabels: commonTo(alerts.map(({ labels }) => labels)),
+    commonAnnotations: commonTo(alerts.map(({ annotations }) => annotations)),
+    externalURL: message.publicUrl ?? "",
+    version: "4",
+    groupKey: `{}:{cluster_name="${message.clusterName}"}`,
+    truncatedAlerts: 0,
+  };
+}
+
+function linkOf({ groupId }: AlertText, { publicUrl }: AlertMessage): string {
+  if (publicUrl === undefined) return "";
+  return `${publicUrl.replace(/\/$/, "")}/${groupId === null ? "" : `#/groups/${encodeURIComponent(groupId)}`}`;
+}
+
+/** A group may be named `<!channel>`. */
+function forSlack(text: string): string {
+  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+}
+
+function commonTo(all: readonly Readonly<Record<string, string>>[]): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(all[0] ?? {}).filter(([key, value]) => all.every((each) => each[key] === value)),
+  );
+}
+
+/** Sixteen hex digits, like Alertmanager's. */
+function fingerprintOf(text: string): string {
+  const half = (salt: string): string =>
+    (murmur2(new TextEncoder().encode(salt + text)) >>> 0).toString(16).padStart(8, "0");
+  return half("") + half("-");
+}
+
+function isoTime(ms: number): string {
+  // oxlint-disable-next-line no-restricted-globals -- writes a time that was told, and reads no clock
+  return new Date(ms).toISOString();
+}

@@ -1,0 +1,106 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Health } from "../findings.ts";
+import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.test.ts";
+import { HOUR_MS } from "../time-units.ts";
+import { AlertRules } from "./alert-rules.ts";
+
+test("a group that falls behind brings one alert, and one message when it is ok again", () => {
+  const model = new ModelledGroup();
+  model.live(60, { in: 120, out: 90 });
+  model.live(60, { in: 120, out: 180 });
+  assert.deepEqual(model.told, ["began behind", "over ok"]);
+  assert.deepEqual(
+    model.alerts.map(({ minute }) => minute),
+    [14, 88],
+  );
+});
+
+test("a crash is told after seven minutes, whatever the retention, and reminded of once", () => {
+  const model = new ModelledGroup();
+  const brief = new ModelledGroup({ retentionMs: HOUR_MS });
+  for (const each of [model, brief]) each.live(70, KEEPING_UP);
+  model.live(600, GONE);
+  brief.live(8, GONE);
+  assert.deepEqual([model.told, brief.told], [["began down", "reminder down"], ["began losing"]]);
+  assert.deepEqual(
+    model.alerts.map(({ minute }) => minute),
+    [77, 317],
+  );
+});
+
+test("trouble that gets worse is told again, and lost records at once", () => {
+  const model = new ModelledGroup();
+  model.live(20, { in: 120, out: 90 });
+  model.live(10, { in: 120, out: 0 });
+  model.topic.logs[0]!.startOffset = 120_000;
+  model.live(1 / 6, { in: 120, out: 0 });
+  assert.deepEqual(model.told, ["began behind", "worse stalled", "worse losing"]);
+});
+
+test("deployments and hourly peaks wake nobody", () => {
+  const model = new ModelledGroup();
+  for (const minutes of [1.5, 4]) {
+    model.live(65, KEEPING_UP);
+    model.live(minutes, GONE);
+    model.live(20, { in: 100, out: 150 });
+    model.live(5, { in: 400, out: 150 });
+    model.live(30, { in: 100, out: 150 });
+  }
+  assert.deepEqual(model.told, []);
+});
+
+test("a nightly job and a group that was never seen alive are down, and wake nobody", () => {
+  const model = new ModelledGroup();
+  assert.equal(model.live(120, GONE).health, "down");
+  for (let night = 0; night < 2; night += 1) {
+    model.live(30, { in: 100, out: 1_200 });
+    assert.equal(model.live(300, GONE).health, "down");
+  }
+  assert.deepEqual(model.told, []);
+});
+
+/** Looks every 10 s for half an hour; returns `second: change group, ...` for each message. */
+function messagesOf(healthsAt: (second: number) => Record<string, Health> | undefined): string[] {
+  const summary = new ModelledGroup().live(1, KEEPING_UP);
+  const rules = new AlertRules();
+  return Array.from({ length: 180 }, (_, look) => look * 10).flatMap((second) => {
+    const found = healthsAt(second);
+    const groups = Object.entries(found ?? {}).map(([groupId, health]) => ({
+      summary: { ...summary, groupId, health },
+      life: { fromMs: 0, untilMs: 0 },
+    }));
+    const alerts = rules.review(found && { groups, isComplete: true }, second * 1_000);
+    return alerts.length === 0
+      ? []
+      : `${second}: ${alerts.map(({ change, groupId }) => `${change} ${groupId ?? "cluster"}`).join(", ")}`;
+  });
+}
+
+test("alerts that begin in the same minute come together", () => {
+  const messages = messagesOf((second) => ({
+    a: "stalled",
+    b: second < 50 ? "ok" : "stalled",
+    c: second < 200 ? "ok" : "stalled",
+  }));
+  assert.deepEqual(messages, ["300: began a, began b", "500: began c"]);
+});
+
+test("a silent cluster is told after two minutes, and no lag alert begins or ends meanwhile", () => {
+  const messages = messagesOf((second) =>
+    second >= 400 && second < 1_000 ? undefined : { a: "stalled", b: "behind" },
+  );
+  assert.deepEqual(messages, [
+    "300: began a",
+    "520: began cluster",
+    "1000: over cluster",
+    "1600: began b",
+  ]);
+});
+
+test("an alert outlasts a time of unknown lag, and ends with its group", () => {
+  const messages = messagesOf((second) =>
+    second < 900 ? { a: second < 400 ? "stalled" : "unknown" } : {},
+  );
+  assert.deepEqual(messages, ["300: began a", "900: over a"]);
+});

@@ -1,0 +1,94 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { silentLogger } from "@naru/runtime";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { KEEPING_UP, ModelledGroup } from "../modelled-group.test.ts";
+import { settingsOf, type MonitorOptions } from "../monitor-options.ts";
+import { HistoryFile, IN_MEMORY } from "../node/history-file.ts";
+import { WatchedCluster } from "../watched/watched-cluster.ts";
+import { slackBody, type AlertMessage } from "./alert-message.ts";
+import { Alerting, type Receiver } from "./alerting.ts";
+
+/** A receiver that fails so many times first. */
+function inbox(failures = 0): Receiver & { messages: AlertMessage[] } {
+  const messages: AlertMessage[] = [];
+  let left = failures;
+  return {
+    name: "inbox",
+    messages,
+    send: async (message) =>
+      left-- > 0 ? Promise.reject(new Error("away")) : void messages.push(message),
+  };
+}
+
+/** One run of a monitor: ten minutes beside a group that is stalled. */
+async function run(
+  receivers: Receiver[],
+  options: MonitorOptions = {},
+  history?: HistoryFile,
+): Promise<void> {
+  const model = new ModelledGroup({ retentionMs: Infinity });
+  model.live(1, KEEPING_UP);
+  model.live(3, { in: 100, out: 0 });
+  const watched = new WatchedCluster();
+  watched.groups.set("billing", model.group);
+  const sim = simulatedRuntime({ seed: 1, startMs: model.nowMs });
+  const alerting = new Alerting({
+    settings: settingsOf(options),
+    receivers,
+    clock: sim.clock,
+    logger: silentLogger,
+  });
+  alerting.keepIn(history);
+  await sim.run(async () => {
+    for (let minute = 0; minute < 10; minute += 1) {
+      alerting.review(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
+      await sim.clock.after(60_000);
+    }
+    await alerting.close();
+  });
+}
+
+test("a failing receiver is tried again, and holds up no other", async () => {
+  const receivers = [inbox(Infinity), inbox(3), inbox()];
+  await run(receivers);
+  assert.deepEqual(
+    receivers.map(({ messages }) => messages.length),
+    [0, 1, 1],
+  );
+});
+
+test("a restart repeats nothing that has arrived, and sends what has not", async () => {
+  const history = new HistoryFile(IN_MEMORY, { intervalMs: 10_000 });
+  const receivers = [inbox(Infinity), inbox(), inbox()];
+  for (const receiver of receivers) await run([receiver], {}, history);
+  assert.deepEqual(
+    receivers.map(({ messages }) => messages.length),
+    [0, 1, 0],
+  );
+});
+
+test("a muted group wakes nobody, and only * is special in a pattern", async () => {
+  const [muted, other] = [inbox(), inbox()];
+  await run([muted], { mute: ["bill*"] });
+  await run([other], { mute: ["bill", "bill.*", "("] });
+  assert.deepEqual([muted.messages.length, other.messages.length], [0, 1]);
+});
+
+test("a message tells which group, since when, why, what to do first, and where to look", async () => {
+  const receiver = inbox();
+  await run([receiver], { publicUrl: "https://lag.example/" });
+  const message = receiver.messages[0]!;
+  const [head, why, first] = (slackBody(message) as { text: string }).text.split("\n");
+  assert.match(
+    head!,
+    /<https:\/\/lag.example\/#\/groups\/billing\|billing is stalled>\* since .*2027-01-15T08:04:00/,
+  );
+  assert.match(why!, /^orders-0 has stood at offset 6000 .* Lag: 18,000, waiting: /);
+  assert.match(first!, /^First: Read the record at that offset/);
+  const hostile = {
+    ...message,
+    alerts: [{ ...message.alerts[0]!, title: "<!channel>", why: "<!channel>" }],
+  };
+  assert.doesNotMatch(JSON.stringify(slackBody(hostile)), /<!channel/);
+});

@@ -1,0 +1,155 @@
+import { messageOf, type Clock, type Logger } from "@naru/runtime";
+import type { MonitorStatus } from "../findings.ts";
+import type { History } from "../history.ts";
+import type { MonitorSettings } from "../monitor-options.ts";
+import { MINUTE_MS, SECOND_MS } from "../time-units.ts";
+import type { WatchedCluster } from "../watched/watched-cluster.ts";
+import type { Life } from "../watched/watched-group.ts";
+import { alertText, type AlertMessage } from "./alert-message.ts";
+import { AlertRules, type Told } from "./alert-rules.ts";
+
+/**
+ * A message that fails is tried for about an hour, so that one that is refused does not block the
+ * next for ever.
+ */
+const RETRY = { firstMs: SECOND_MS, longestMs: 5 * MINUTE_MS, tries: 20 };
+const WAITING_MESSAGES_MAX = 100;
+const CLOSE_MS_MAX = 2 * SECOND_MS;
+
+/** Somebody who is told of alerts. */
+export interface Receiver {
+  /** For the log: it holds no secret. */
+  readonly name: string;
+  send(message: AlertMessage, signal: AbortSignal): Promise<void>;
+}
+
+interface AlertingParts {
+  readonly settings: MonitorSettings;
+  readonly receivers: readonly Receiver[];
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+/** Sends what the rules decide: in order, to each receiver by itself, again while it fails. */
+export class Alerting {
+  readonly #parts: AlertingParts;
+  readonly #rules = new AlertRules();
+  readonly #muted: readonly RegExp[];
+  readonly #queues: readonly { readonly receiver: Receiver; tail: Promise<void>; length: number }[];
+  readonly #closing = new AbortController();
+  #history: History | undefined;
+  /** Of an earlier run, until their groups are found. */
+  #lives = new Map<string, Life>();
+  #livesKeptMs = 0;
+  #madeCount = 0;
+  #deliveredCount = 0;
+
+  constructor(parts: AlertingParts) {
+    this.#parts = parts;
+    this.#muted = parts.settings.mute.map(
+      (pattern) => new RegExp(`^${pattern.replace(/[^\w*]/g, "\\$&").replace(/\*+/g, ".*")}$`, "s"),
+    );
+    this.#queues = parts.receivers.map((receiver) => ({
+      receiver,
+      tail: Promise.resolve(),
+      length: 0,
+    }));
+  }
+
+  /** Goes on from what an earlier run has left in this history, and leaves its own there. */
+  keepIn(history: History | undefined): void {
+    this.#history = history;
+    this.#lives = new Map(JSON.parse(history?.kept("lives") ?? "[]") as [string, Life][]);
+    const told = JSON.parse(history?.kept("alerts") ?? "[]") as [string | null, Told][];
+    for (const [groupId, each] of told) this.#rules.told.set(groupId, each);
+  }
+
+  /** A group that an earlier run saw alive can be down in this one. */
+  restoreLives({ groups, isListed }: WatchedCluster): void {
+    for (const [groupId, life] of this.#lives) {
+      const group = groups.get(groupId);
+      if (group !== undefined) group.life ??= life;
+    }
+    if (isListed) this.#lives.clear();
+  }
+
+  /** Is called after each look, and waits for no receiver. */
+  review(watched: WatchedCluster, { isUp, failure }: MonitorStatus): void {
+    const { clock, settings } = this.#parts;
+    const nowMs = clock.nowMs();
+    const all = [...watched.groups.values()];
+    if (isUp && nowMs - this.#livesKeptMs >= MINUTE_MS) {
+      this.#livesKeptMs = nowMs;
+      const lives = all.flatMap(({ groupId, life }) =>
+        life === undefined ? [] : [[groupId, life]],
+      );
+      this.#history?.keep("lives", JSON.stringify([...this.#lives, ...lives]));
+    }
+    if (this.#queues.length === 0) return;
+    const groups = all.flatMap(({ groupId, summary, life }) =>
+      summary === undefined || this.#muted.some((pattern) => pattern.test(groupId))
+        ? []
+        : { summary, life },
+    );
+    const alerts = this.#rules.review(
+      isUp ? { groups, isComplete: watched.isListed } : undefined,
+      nowMs,
+    );
+    const { clusterName, publicUrl } = settings;
+    if (alerts.length > 0)
+      this.#send({
+        clusterName,
+        publicUrl,
+        nowMs,
+        alerts: alerts.map((alert) => alertText(alert, failure)),
+      });
+  }
+
+  /**
+   * Gives messages that are on their way a moment. Those that reach nobody come again after a
+   * restart.
+   */
+  async close(): Promise<void> {
+    const timer = this.#parts.clock.schedule(CLOSE_MS_MAX, () => this.#closing.abort());
+    await Promise.all(this.#queues.map(({ tail }) => tail));
+    timer.cancel();
+  }
+
+  #send(message: AlertMessage): void {
+    const told = JSON.stringify([...this.#rules.told]);
+    const number = (this.#madeCount += 1);
+    for (const queue of this.#queues) {
+      queue.length += 1;
+      queue.tail = queue.tail.then(async () => {
+        const isDelivered =
+          queue.length <= WAITING_MESSAGES_MAX && (await this.#deliver(queue.receiver, message));
+        queue.length -= 1;
+        if (!isDelivered)
+          this.#parts.logger.error(
+            `${queue.receiver.name}: an alert is given up: ${message.alerts[0]!.title}.`,
+          );
+        if (!isDelivered || number <= this.#deliveredCount) return;
+        this.#deliveredCount = number;
+        this.#history?.keep("alerts", told);
+      });
+    }
+  }
+
+  async #deliver(receiver: Receiver, message: AlertMessage): Promise<boolean> {
+    const { clock, logger } = this.#parts;
+    const { signal } = this.#closing;
+    for (let tries = 0; tries < RETRY.tries && !signal.aborted; tries += 1) {
+      try {
+        await receiver.send(message, signal);
+        return true;
+      } catch (error) {
+        if (tries === 0)
+          logger.warn(`${receiver.name}: ${messageOf(error)} The alert is tried again.`);
+        await clock
+          .after(Math.min(RETRY.longestMs, RETRY.firstMs * 2 ** tries), signal)
+          .catch(() => {});
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,55 @@
+import type { WindowCommit } from "../watched/position.ts";
+
+/** Burrow's statuses, each worse than the one before. */
+export const burrowStatuses = ["NOTFOUND", "OK", "WARN", "ERR", "STOP", "STALL", "REWIND"] as const;
+export type BurrowStatus = (typeof burrowStatuses)[number];
+
+export interface BurrowCase {
+  /** Oldest first. */
+  readonly commits: readonly Omit<WindowCommit, "observedAt">[];
+  /** The last end offsets. */
+  readonly ends: readonly number[];
+  readonly currentLag: number;
+  readonly nowMs: number;
+  /** Burrow's `allowed-lag`. Default: 0. */
+  readonly allowedLag?: number;
+}
+
+/** A partition's status by Burrow's rules, in their order, with their weaknesses. */
+export function partitionStatus(facts: BurrowCase): BurrowStatus {
+  const { commits, currentLag, allowedLag = 0 } = facts;
+  if (commits.length === 0 || currentLag <= allowedLag) return "OK";
+  if (hasStopped(facts)) return "STOP";
+  const offsets = commits.map(({ offset }) => offset);
+  if (isRewound(offsets)) return "REWIND";
+  const lags = commits.flatMap(({ lag }) => lag ?? []);
+  if (lags.some((lag) => lag <= allowedLag)) return "OK";
+  if (new Set(offsets).size === 1) return "STALL";
+  return firstFall(lags) < 0 ? "WARN" : "OK";
+}
+
+/** The worst status of a group's partitions, but ERR at most. */
+export function groupStatus(statuses: readonly BurrowStatus[]): BurrowStatus {
+  if (statuses.every((status) => status === "OK")) return "OK";
+  return statuses.every((status) => status === "OK" || status === "WARN") ? "WARN" : "ERR";
+}
+
+/** Silent for longer than its window lasts, and not at an end that the log had lately. */
+function hasStopped({ commits, ends, nowMs }: BurrowCase): boolean {
+  const last = commits.at(-1)!;
+  // Burrow's clock has whole seconds.
+  const silentMs = Math.floor(nowMs / 1_000) * 1_000 - last.timestamp;
+  return (
+    silentMs > last.timestamp - commits[0]!.timestamp && ends.every((end) => end > last.offset)
+  );
+}
+
+/** Only the first step back counts, and only until the group has come as far again. */
+function isRewound(offsets: readonly number[]): boolean {
+  const at = firstFall(offsets);
+  return at > 0 && offsets.slice(at).every((offset) => offset < offsets[at - 1]!);
+}
+
+function firstFall(numbers: readonly number[]): number {
+  return numbers.findIndex((number, index) => index > 0 && number < numbers[index - 1]!);
+}

@@ -1,0 +1,86 @@
+import type { LagFigures } from "../findings.ts";
+import type { LagView } from "../lag-view.ts";
+import type { Detail } from "../monitor-options.ts";
+import {
+  eachGroup,
+  eachGroupPartition,
+  eachGroupTopic,
+  eachLog,
+  families,
+  logLabels,
+  seconds,
+  type Family,
+  type GroupPartition,
+  type Labels,
+  type Source,
+} from "./series.ts";
+
+/** Datadog's advice for UDP: it passes an Ethernet whole. */
+const DATAGRAM_BYTES_MAX = 1_432;
+
+function lagFamilies<Thing>(
+  source: Source<Thing>,
+  tagsOf: (thing: Thing) => Labels,
+  figuresOf: (thing: Thing) => LagFigures,
+): Family[] {
+  return families(source, tagsOf, {
+    "kafka.consumer_lag": ["Lag in records.", (thing) => figuresOf(thing).lag],
+    "kafka.estimated_consumer_lag": [
+      "Waiting time in seconds.",
+      (thing) => seconds(figuresOf(thing).waitingMs),
+    ],
+  });
+}
+
+function partitionTags({ group, found }: GroupPartition): Labels {
+  return { topic: found.topic, partition: found.partition, consumer_group: group };
+}
+
+/**
+ * Names and tags of Datadog's check `kafka_consumer`. It has no sums, so less detail means fewer
+ * tags.
+ */
+const byDetail: Readonly<Record<Detail, readonly Family[]>> = {
+  partition: [
+    ...families(eachLog, logLabels, {
+      "kafka.broker_offset": ["High watermark.", ({ endOffset }) => endOffset],
+    }),
+    ...families(eachGroupPartition, partitionTags, {
+      "kafka.consumer_offset": ["Committed offset.", ({ found }) => found.committedOffset],
+    }),
+    ...lagFamilies(eachGroupPartition, partitionTags, ({ found }) => found),
+  ],
+  topic: lagFamilies(
+    eachGroupTopic,
+    ({ group, found }) => ({ topic: found.topic, consumer_group: group }),
+    ({ found }) => found,
+  ),
+  group: lagFamilies(
+    eachGroup,
+    ({ groupId }) => ({ consumer_group: groupId }),
+    (summary) => summary,
+  ),
+};
+
+/** The last look as datagrams of DogStatsD. */
+export function* dogStatsdDatagrams(view: LagView, detail: Detail): Generator<string> {
+  let lines: string[] = [];
+  let bytes = 0;
+  for (const family of byDetail[detail]) {
+    for (const [labels, value] of family.samples(view)) {
+      // The format cannot escape its separators, and Datadog keeps 200 characters of a tag.
+      const tags = Object.entries(labels).map(([key, tag]) =>
+        `${key}:${tag}`.replace(/[|,#\s]/g, "_").slice(0, 200),
+      );
+      const line = `${family.name}:${value}|g|#${tags.join(",")}`;
+      const lineBytes = Buffer.byteLength(line) + 1;
+      if (bytes + lineBytes > DATAGRAM_BYTES_MAX) {
+        yield lines.join("\n");
+        [lines, bytes] = [[], 0];
+      }
+      lines.push(line);
+      bytes += lineBytes;
+    }
+  }
+  if (lines.length > 0) yield lines.join("\n");
+}

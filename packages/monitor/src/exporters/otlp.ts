@@ -1,0 +1,104 @@
+import type { LagView } from "../lag-view.ts";
+import type { MonitorSettings } from "../monitor-options.ts";
+import {
+  eachGroup,
+  eachGroupPartition,
+  eachGroupTopic,
+  eachLog,
+  eachTopic,
+  families,
+  logLabels,
+  offsetSumOf,
+  startOffsetOf,
+  upTo,
+  wholeCluster,
+  type Labels,
+} from "./series.ts";
+
+/** About half a megabyte. */
+const POINTS_PER_REQUEST = 2_000;
+
+/** Names and attributes of the OpenTelemetry collector's receiver `kafkametrics`. */
+const all = [
+  ...families(wholeCluster, () => ({}), {
+    "kafka.brokers": ["Brokers in the cluster.", (view) => view.brokers.size],
+  }),
+  ...families(eachTopic, ({ name }) => ({ topic: name }), {
+    "kafka.topic.partitions": ["Partitions of a topic.", ({ logs }) => logs.length],
+  }),
+  ...families(eachLog, logLabels, {
+    "kafka.partition.current_offset": ["High watermark.", ({ endOffset }) => endOffset],
+    "kafka.partition.oldest_offset": ["Log start offset.", startOffsetOf],
+    "kafka.partition.replicas": ["Replicas.", ({ view }) => view.replicas.length],
+    "kafka.partition.replicas_in_sync": ["Replicas in sync.", ({ view }) => view.isr.length],
+  }),
+  ...families(eachGroup, ({ groupId }) => ({ group: groupId }), {
+    "kafka.consumer_group.members": ["Members of a group.", ({ memberCount }) => memberCount],
+  }),
+  ...families(eachGroupTopic, ({ group, found }) => ({ group, topic: found.topic }), {
+    "kafka.consumer_group.lag_sum": ["Lag in a topic.", ({ found }) => found.lag],
+    "kafka.consumer_group.offset_sum": ["Sum of the committed offsets in a topic.", offsetSumOf],
+  }),
+  ...families(
+    eachGroupPartition,
+    ({ group, found }) => ({ group, topic: found.topic, partition: found.partition }),
+    {
+      "kafka.consumer_group.lag": ["Lag in records.", ({ found }) => found.lag],
+      "kafka.consumer_group.offset": ["Committed offset.", ({ found }) => found.committedOffset],
+    },
+  ),
+];
+
+/**
+ * The receiver has no lag of a whole group; without this, the least detail would have no lag at
+ * all.
+ */
+const groupLag = families(eachGroup, ({ groupId }) => ({ group: groupId }), {
+  "kafka.consumer_group.lag_sum": ["Lag of a group.", ({ lag }) => lag],
+});
+
+/** The last look as bodies of `ExportMetricsServiceRequest`, in OTLP's JSON. */
+export function* otlpRequests(
+  view: LagView,
+  nowMs: number,
+  { clusterName, detail }: Pick<MonitorSettings, "clusterName" | "detail">,
+): Generator<object> {
+  const resource = {
+    attributes: attributesOf({
+      "service.name": "naru-monitor",
+      "kafka.cluster.alias": clusterName,
+    }),
+  };
+  const metrics: { name: string; description: string; gauge: { dataPoints: object[] } }[] = [];
+  const request = (): object => ({
+    resourceMetrics: [
+      {
+        resource,
+        scopeMetrics: [{ scope: { name: "@naru/monitor" }, metrics: metrics.splice(0) }],
+      },
+    ],
+  });
+  let count = 0;
+  for (const family of [...upTo(detail, all), ...(detail === "group" ? groupLag : [])]) {
+    for (const [labels, value] of family.samples(view)) {
+      if (metrics.at(-1)?.name !== family.name)
+        metrics.push({ name: family.name, description: family.help, gauge: { dataPoints: [] } });
+      // Protobuf's JSON has 64-bit integers as text.
+      metrics.at(-1)!.gauge.dataPoints.push({
+        attributes: attributesOf(labels),
+        timeUnixNano: `${nowMs}000000`,
+        asInt: String(value),
+      });
+      count += 1;
+      if (count % POINTS_PER_REQUEST === 0) yield request();
+    }
+  }
+  if (metrics.length > 0) yield request();
+}
+
+function attributesOf(labels: Labels): object[] {
+  return Object.entries(labels).map(([key, value]) => ({
+    key,
+    value: typeof value === "number" ? { intValue: String(value) } : { stringValue: value },
+  }));
+}

@@ -1,0 +1,201 @@
+// The series of `/metrics`. Names and labels of the two best known exporters are theirs exactly, so
+// that their dashboards and alert rules work unchanged.
+import { healths, type PartitionLag } from "../findings.ts";
+import type { WatchedLog } from "../watched/watched-topic.ts";
+import {
+  eachGroup,
+  eachGroupPartition,
+  eachGroupTopic,
+  eachLog,
+  eachTopic,
+  families,
+  logLabels,
+  offsetSumOf,
+  seconds,
+  startOffsetOf,
+  wholeCluster,
+  type Family,
+  type GroupTopic,
+  type Source,
+} from "./series.ts";
+
+/** kafka_exporter's value for a partition without a commit, in a topic that has one elsewhere. */
+const NO_COMMIT = -1;
+
+function uncommittedLogs({ positions }: GroupTopic): WatchedLog[] {
+  const { logs } = positions[0]!.log.topic;
+  if (logs.length === positions.length) return [];
+  const committed = new Set(positions.map(({ log }) => log));
+  return logs.filter((log) => !committed.has(log));
+}
+
+const withUncommitted: Source<{
+  group: string;
+  found: Pick<PartitionLag, "topic" | "partition" | "lag" | "committedOffset">;
+}> = {
+  detail: "partition",
+  *things(view) {
+    for (const read of eachGroupTopic.things(view)) {
+      const { group } = read;
+      for (const { found } of read.positions) yield { group, found };
+      for (const log of uncommittedLogs(read)) {
+        yield {
+          group,
+          found: {
+            topic: log.topic.name,
+            partition: log.view.index,
+            lag: NO_COMMIT,
+            committedOffset: NO_COMMIT,
+          },
+        };
+      }
+    }
+  },
+};
+
+/** danielqsj's kafka_exporter: Grafana dashboard 7589. */
+export const kafkaExporterFamilies: readonly Family[] = [
+  ...families(wholeCluster, () => ({}), {
+    kafka_brokers: ["Brokers in the cluster.", (view) => view.brokers.size],
+  }),
+  ...families(
+    { detail: "group", things: (view) => view.brokers.values() },
+    ({ nodeId, host, port }) => ({ id: nodeId, address: `${host}:${port}` }),
+    {
+      kafka_broker_info: ["1 for each broker.", () => 1],
+    },
+  ),
+  ...families(eachTopic, ({ name }) => ({ topic: name }), {
+    kafka_topic_partitions: ["Partitions of a topic.", ({ logs }) => logs.length],
+  }),
+  ...families(eachLog, logLabels, {
+    kafka_topic_partition_current_offset: ["High watermark.", ({ endOffset }) => endOffset],
+    kafka_topic_partition_oldest_offset: ["Log start offset.", startOffsetOf],
+    kafka_topic_partition_in_sync_replica: ["Replicas in sync.", ({ view }) => view.isr.length],
+    kafka_topic_partition_leader: [
+      "Node id of the leader; absent without one.",
+      ({ view }) => (view.leaderId < 0 ? null : view.leaderId),
+    ],
+    kafka_topic_partition_leader_is_preferred: [
+      "1 if the first replica leads.",
+      ({ view }) => Number(view.leaderId === view.replicas[0]),
+    ],
+    kafka_topic_partition_replicas: ["Replicas.", ({ view }) => view.replicas.length],
+    kafka_topic_partition_under_replicated_partition: [
+      "1 if a replica is not in sync.",
+      ({ view }) => Number(view.isr.length < view.replicas.length),
+    ],
+  }),
+  ...families(
+    withUncommitted,
+    ({ group, found }) => ({
+      consumergroup: group,
+      topic: found.topic,
+      partition: found.partition,
+    }),
+    {
+      kafka_consumergroup_current_offset: [
+        "Committed offset; -1 without a commit.",
+        ({ found }) => found.committedOffset,
+      ],
+      kafka_consumergroup_lag: ["Lag in records; -1 without a commit.", ({ found }) => found.lag],
+    },
+  ),
+  ...families(
+    eachGroupTopic,
+    ({ group, found }) => ({ consumergroup: group, topic: found.topic }),
+    {
+      kafka_consumergroup_current_offset_sum: [
+        "Sum of the committed offsets in a topic.",
+        (read) => offsetSumOf(read) + NO_COMMIT * uncommittedLogs(read).length,
+      ],
+      kafka_consumergroup_lag_sum: ["Lag in a topic.", ({ found }) => found.lag],
+    },
+  ),
+  ...families(eachGroup, ({ groupId }) => ({ consumergroup: groupId }), {
+    kafka_consumergroup_members: ["Members of a group.", ({ memberCount }) => memberCount],
+  }),
+];
+
+const NOBODY = { host: "unknown", memberId: "unknown", clientId: "unknown" };
+
+/** kafka-lag-exporter's, then ours. All have the label `cluster_name` as well. */
+export const namedClusterFamilies: readonly Family[] = [
+  ...families(eachLog, logLabels, {
+    kafka_partition_latest_offset: ["High watermark.", ({ endOffset }) => endOffset],
+    kafka_partition_earliest_offset: ["Log start offset.", startOffsetOf],
+  }),
+  ...families(
+    eachGroupPartition,
+    ({ group, found: { topic, partition, member } }) => {
+      const { host, memberId, clientId } = member ?? NOBODY;
+      return {
+        group,
+        topic,
+        partition,
+        member_host: host,
+        consumer_id: memberId,
+        client_id: clientId,
+      };
+    },
+    {
+      kafka_consumergroup_group_offset: ["Committed offset.", ({ found }) => found.committedOffset],
+      kafka_consumergroup_group_lag: ["Lag in records.", ({ found }) => found.lag],
+      kafka_consumergroup_group_lag_seconds: [
+        "How long the oldest unread record has waited.",
+        ({ found }) => seconds(found.waitingMs),
+      ],
+    },
+  ),
+  ...families(eachGroupTopic, ({ group, found }) => ({ group, topic: found.topic }), {
+    kafka_consumergroup_group_topic_sum_lag: ["Lag in a topic.", ({ found }) => found.lag],
+  }),
+  ...families(
+    { detail: "group", things: (view) => view.viewedGroups() },
+    ({ summary }) => ({ group: summary.groupId }),
+    {
+      kafka_consumergroup_group_max_lag: [
+        "Highest lag of a group's partitions.",
+        ({ summary, positions }) =>
+          summary.lag && positions.reduce((most, { found }) => Math.max(most, found.lag ?? 0), 0),
+      ],
+    },
+  ),
+  ...families(eachGroup, ({ groupId }) => ({ group: groupId }), {
+    kafka_consumergroup_group_max_lag_seconds: [
+      "Longest waiting time of a group's partitions.",
+      ({ waitingMs }) => seconds(waitingMs),
+    ],
+    kafka_consumergroup_group_sum_lag: ["Lag of a group.", ({ lag }) => lag],
+    naru_group_trend_records_per_second: [
+      "How fast the lag grows; negative while it shrinks.",
+      ({ recordsPerSecond: rates }) => rates && rates.in - rates.out,
+    ],
+    naru_group_caught_up_in_seconds: [
+      "When the lag is gone; absent when not in sight.",
+      ({ caughtUpInMs }) => seconds(caughtUpInMs),
+    ],
+    naru_group_first_loss_in_seconds: [
+      "When an unread record can first be deleted; absent when not in sight.",
+      ({ firstLossInMs }) => seconds(firstLossInMs),
+    ],
+    naru_group_lost_records_total: [
+      "Records that were deleted unread.",
+      ({ lostRecords }) => lostRecords,
+    ],
+  }),
+  ...families(
+    {
+      detail: "group",
+      things: (view) =>
+        view.summaries().flatMap((summary) => healths.map((health) => ({ summary, health }))),
+    },
+    ({ summary, health }) => ({ group: summary.groupId, health }),
+    {
+      naru_group_health: [
+        "1 at the health that a group has, 0 at the others.",
+        ({ summary, health }) => Number(summary.health === health),
+      ],
+    },
+  ),
+];

@@ -1,0 +1,66 @@
+import type { MonitorStatus } from "../findings.ts";
+import type { LagView } from "../lag-view.ts";
+import type { MonitorSettings } from "../monitor-options.ts";
+import { kafkaExporterFamilies, namedClusterFamilies } from "./prometheus-families.ts";
+import { families, seconds, upTo, wholeCluster, type Family, type Labels } from "./series.ts";
+
+/** Made in about a millisecond, and small enough for the young generation of the heap. */
+const CHUNK_CHARACTERS = 100_000;
+const SPECIAL = /["\\\n]/;
+
+/**
+ * `/metrics` in Prometheus' text format, a piece at a time: a large cluster's is 80 MB. While no
+ * broker answers it has no lag, for an old value that looks new is worse than none.
+ */
+export function* prometheusText(
+  view: LagView,
+  status: MonitorStatus,
+  { clusterName, detail }: Pick<MonitorSettings, "clusterName" | "detail">,
+): Generator<string> {
+  const named = `cluster_name="${clusterName}"`;
+  const own = families(wholeCluster, () => ({}), {
+    naru_up: ["1 if a broker answered at the last look.", () => Number(status.isUp)],
+    naru_last_update_timestamp_seconds: [
+      "The last look that was answered.",
+      () => seconds(status.updatedMs),
+    ],
+    kafka_consumergroup_poll_time_ms: [
+      "How long the last look took.",
+      () => (status.isUp ? status.lookMs : null),
+    ],
+  });
+  for (const family of own) yield* familyText(family, view, named);
+  if (!status.isUp) return;
+  for (const family of upTo(detail, kafkaExporterFamilies)) yield* familyText(family, view, "");
+  for (const family of upTo(detail, namedClusterFamilies)) yield* familyText(family, view, named);
+}
+
+function* familyText(family: Family, view: LagView, firstLabel: string): Generator<string> {
+  const { name, help } = family;
+  let head = `# HELP ${name} ${help}\n# TYPE ${name} ${typeOf(name)}\n`;
+  let text = "";
+  for (const [labels, value] of family.samples(view)) {
+    text += `${head}${name}${labelsText(labels, firstLabel)} ${value}\n`;
+    head = "";
+    if (text.length < CHUNK_CHARACTERS) continue;
+    yield text;
+    text = "";
+  }
+  if (text !== "") yield text;
+}
+
+/** Prometheus keeps the ending `_sum`, which two names of kafka_exporter have, from gauges. */
+function typeOf(name: string): string {
+  return name.endsWith("_total") ? "counter" : name.endsWith("_sum") ? "untyped" : "gauge";
+}
+
+function labelsText(labels: Labels, first: string): string {
+  let text = first;
+  for (const key in labels) text += `${text === "" ? "" : ","}${key}="${escaped(labels[key]!)}"`;
+  return text === "" ? "" : `{${text}}`;
+}
+
+function escaped(value: string | number): string | number {
+  if (typeof value === "number" || !SPECIAL.test(value)) return value;
+  return value.replace(/["\\]/g, "\\$&").replaceAll("\n", "\\n");
+}

@@ -1,0 +1,122 @@
+// What the exporters share: a family of series is a name, a source of things, and a value for each.
+import { groupBy } from "@naru/runtime";
+import type { GroupSummary, PartitionLag, TopicLag } from "../findings.ts";
+import type { LagView } from "../lag-view.ts";
+import type { Detail } from "../monitor-options.ts";
+import type { Position } from "../watched/position.ts";
+import type { WatchedLog, WatchedTopic } from "../watched/watched-topic.ts";
+
+export type Labels = Readonly<Record<string, string | number>>;
+
+export interface Family {
+  readonly name: string;
+  readonly help: string;
+  readonly detail: Detail;
+  samples(view: LagView): Iterable<readonly [Labels, number]>;
+}
+
+/** Things of one kind, and how fine they are. */
+export interface Source<Thing> {
+  readonly detail: Detail;
+  things(view: LagView): Iterable<Thing>;
+}
+
+/** By name: the help text, and the value of a thing. null leaves its series out. */
+type Values<Thing> = Readonly<
+  Record<string, readonly [help: string, valueOf: (thing: Thing) => number | null]>
+>;
+
+/** Families that have the same things and labels. */
+export function families<Thing>(
+  source: Source<Thing>,
+  labelsOf: (thing: Thing) => Labels,
+  values: Values<Thing>,
+): Family[] {
+  return Object.entries(values).map(([name, [help, valueOf]]) => ({
+    name,
+    help,
+    detail: source.detail,
+    *samples(view) {
+      for (const thing of source.things(view)) {
+        const value = valueOf(thing);
+        if (value !== null) yield [labelsOf(thing), value];
+      }
+    },
+  }));
+}
+
+const fineness = { group: 0, topic: 1, partition: 2 } as const;
+
+/** Those that are no finer than `detail`. */
+export function upTo(detail: Detail, all: readonly Family[]): Family[] {
+  return all.filter((family) => fineness[family.detail] <= fineness[detail]);
+}
+
+export function seconds(ms: number | null): number | null {
+  return ms === null ? null : ms / 1_000;
+}
+
+/** Null for a partition whose leader did not answer: the last one that was told is old. */
+export function startOffsetOf(log: WatchedLog): number | null {
+  return log.endOffset === null ? null : log.startOffset;
+}
+
+export const wholeCluster: Source<LagView> = { detail: "group", things: (view) => [view] };
+export const eachTopic: Source<WatchedTopic> = { detail: "topic", things: (view) => view.topics() };
+export const eachLog: Source<WatchedLog> = {
+  detail: "partition",
+  things: (view) => view.topics().flatMap(({ logs }) => logs),
+};
+export const eachGroup: Source<GroupSummary> = {
+  detail: "group",
+  things: (view) => view.summaries(),
+};
+
+export function logLabels({ topic, view }: WatchedLog): Labels {
+  return { topic: topic.name, partition: view.index };
+}
+
+export interface GroupTopic {
+  readonly group: string;
+  readonly found: TopicLag;
+  /** Those with a commit. */
+  readonly positions: readonly Position[];
+}
+
+/** Each topic in which a group has a known lag. */
+export const eachGroupTopic: Source<GroupTopic> = {
+  detail: "topic",
+  *things(view) {
+    for (const { summary, positions: all } of view.viewedGroups()) {
+      const byTopic = groupBy(
+        all.filter(({ found }) => found.committedOffset !== null),
+        ({ found }) => found.topic,
+      );
+      for (const found of summary.topics) {
+        const positions = byTopic.get(found.topic);
+        if (found.lag !== null && positions !== undefined)
+          yield { group: summary.groupId, found, positions };
+      }
+    }
+  },
+};
+
+export function offsetSumOf({ positions }: GroupTopic): number {
+  return positions.reduce((sum, { found }) => sum + (found.committedOffset ?? 0), 0);
+}
+
+export interface GroupPartition {
+  readonly group: string;
+  readonly found: PartitionLag;
+}
+
+/** Each partition in which a group has a known lag. */
+export const eachGroupPartition: Source<GroupPartition> = {
+  detail: "partition",
+  *things(view) {
+    for (const { summary, positions } of view.viewedGroups()) {
+      for (const { found } of positions)
+        if (found.lag !== null) yield { group: summary.groupId, found };
+    }
+  },
+};

@@ -1,0 +1,22 @@
+export { healths } from "./findings.ts";
+export type {
+  Cause,
+  GroupLag,
+  GroupSummary,
+  Health,
+  HistoryPoint,
+  LagFigures,
+  LagHistory,
+  Member,
+  MonitorStatus,
+  Notice,
+  PartitionLag,
+  TopicLag,
+} from "./findings.ts";
+export type { HistoryQuery } from "./history.ts";
+export type { LagView, Sight } from "./lag-view.ts";
+export { problemsOf } from "./monitor-options.ts";
+export type { MonitorOptions } from "./monitor-options.ts";
+export type { Monitor } from "./monitor.ts";
+export { sendTestAlert } from "./node/receivers.ts";
+export { startMonitor } from "./node/start-monitor.ts";

@@ -1,0 +1,109 @@
+import { fetchBatchesCall, type FetchedBatches } from "@naru/client/tools";
+import { codeOf, type RecordBatch } from "@naru/protocol";
+import { groupBy } from "@naru/runtime";
+import { oldestUnreadOffset } from "../rules/waiting-time.ts";
+import type { Position, Probe } from "../watched/position.ts";
+import type { WatchedLog } from "../watched/watched-topic.ts";
+import type { Look } from "./look.ts";
+
+/** Room for a dozen markers. Only a Fetch's first partition may answer with more (KIP-74). */
+const PARTITION_BYTES = 1_024;
+const PARTITIONS_PER_FETCH = 200;
+
+/** Whether no Fetch has found the position's oldest unread record yet. */
+export function isUnprobed(position: Position): boolean {
+  const { probe, log } = position;
+  const offset = oldestUnreadOffset(position);
+  return (
+    offset < (log.endOffset ?? 0) &&
+    (probe?.recordOffset !== offset || probe.timestampMs === undefined)
+  );
+}
+
+/**
+ * Fetches at the oldest unread offset of these positions, in their order, to learn whether a record
+ * lies there and how old it is. Each broker gets at most `fetchCount` requests, and each of them
+ * costs it one whole batch at most. Returns the topics that may not be read.
+ */
+export async function probe(
+  look: Look,
+  positions: readonly Position[],
+  fetchCount: number,
+): Promise<Set<string>> {
+  const denied = new Set<string>();
+  const byLeader = { brokerOf: ({ log }: Position) => log.view.leaderId, size: Infinity };
+  await look.byBroker(positions, byLeader, async (nodeId, own) => {
+    const waiting = groupBy(own.slice(0, fetchCount * PARTITIONS_PER_FETCH), ({ log }) => log);
+    for (let count = 0; count < fetchCount && waiting.size > 0; count += 1) {
+      const logs = [...waiting.keys()].slice(0, PARTITIONS_PER_FETCH);
+      const places = logs.map((log) => ({
+        topic: log.topic.name,
+        partition: log.view.index,
+        offset: oldestUnreadOffset(waiting.get(log)![0]!),
+      }));
+      const request = {
+        places,
+        partitionMaxBytes: PARTITION_BYTES,
+        maxBytes: 4_096 * PARTITION_BYTES,
+      };
+      for (const fetched of (await look.ask(nodeId, fetchBatchesCall, request)) ?? []) {
+        const log = look.watched.log(fetched.topic, fetched.partition)!;
+        const isRead = look.isGranted(codeOf(fetched.error), "READ on topic", fetched.topic);
+        if (fetched.error === "TOPIC_AUTHORIZATION_FAILED") denied.add(fetched.topic);
+        const left = isRead ? take(waiting.get(log)!, fetched, { isFirst: log === logs[0] }) : [];
+        // To the back, so that all get their turn.
+        waiting.delete(log);
+        if (left.length > 0) waiting.set(log, left);
+      }
+    }
+  });
+  return denied;
+}
+
+/** Tells all that stand where the first of these positions does; returns those that still wait. */
+function take(
+  positions: Position[],
+  fetched: FetchedBatches,
+  { isFirst }: { isFirst: boolean },
+): Position[] {
+  const { log } = positions[0]!;
+  const offset = oldestUnreadOffset(positions[0]!);
+  if (fetched.batches.length === 0) {
+    // A large batch comes only for the first partition; a gap at the end only from compaction.
+    if (!isFirst) return positions;
+    if (!log.topic.limits.compacts) return [];
+  }
+  const found = firstRecord(log, offset, fetched);
+  for (const position of positions) {
+    if (oldestUnreadOffset(position) !== offset) continue;
+    // It goes on from markers that are known, unless records were deleted between.
+    const from = position.nextRecordOffset === offset ? position.offset! : log.startOffset;
+    position.probe = { offset: from, ...found };
+  }
+  return positions.filter(isUnprobed);
+}
+
+function firstRecord(
+  log: WatchedLog,
+  offset: number,
+  { batches }: FetchedBatches,
+): Omit<Probe, "offset"> {
+  const batch = batches.find(({ isControl, count }) => !isControl && count > 0);
+  if (batch === undefined)
+    return { recordOffset: batches.at(-1)?.nextOffset ?? log.endOffset!, timestampMs: undefined };
+  // Managed clusters do not tell the size of a log.
+  log.bytesPerRecord ??= batch.lengthBytes / batch.count;
+  return {
+    recordOffset: Math.max(offset, batch.baseOffset),
+    timestampMs: timestampAt(batch, offset),
+  };
+}
+
+/** By the header alone: between the first and the largest timestamp. */
+function timestampAt(batch: RecordBatch, offset: number): number {
+  const { baseTimestamp, maxTimestamp, baseOffset, lastOffsetDelta } = batch;
+  if (batch.timestampType === "LogAppendTime" || batch.hasDeleteHorizon || baseTimestamp < 0)
+    return Math.max(-1, maxTimestamp);
+  const share = Math.max(0, offset - baseOffset) / Math.max(1, lastOffsetDelta);
+  return baseTimestamp + share * Math.max(0, maxTimestamp - baseTimestamp);
+}

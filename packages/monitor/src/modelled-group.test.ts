@@ -1,0 +1,146 @@
+// What the tests of rules and alerts share: one group whose traffic is known by the second, watched
+// without a broker. A day takes a few milliseconds.
+import { AlertRules, type Alert } from "./alerts/alert-rules.ts";
+import type { GroupSummary, Health } from "./findings.ts";
+import { judgeGroup } from "./rules/judge-group.ts";
+import { DAY_MS } from "./time-units.ts";
+import { WatchedGroup } from "./watched/watched-group.ts";
+import {
+  unknownLimits,
+  WatchedLog,
+  type TopicLimits,
+  type WatchedTopic,
+} from "./watched/watched-topic.ts";
+
+const START_MS = 1_800_000_000_000;
+const PACE = { intervalMs: 10_000, lateAfterMs: 60_000, stepMs: 60_000 };
+
+export interface Traffic {
+  /** Records a second, for all partitions alike or for each. */
+  readonly in: number | readonly number[];
+  /** How many a second the group can do. */
+  readonly out: number | readonly number[];
+  /** Default: 5; Infinity for a group that does not commit. */
+  readonly commitEverySeconds?: number;
+  /** Default: one for each partition. */
+  readonly members?: number;
+  readonly metadata?: (second: number) => string;
+}
+
+export class ModelledGroup {
+  readonly group = new WatchedGroup("billing", START_MS);
+  readonly topic: WatchedTopic;
+  readonly alerts: (Alert & { readonly minute: number })[] = [];
+  readonly healths = new Set<Health>();
+  readonly #rules = new AlertRules();
+  readonly #isFollowed: boolean;
+  readonly #truths: { end: number; done: number; offset: number; metadata: string }[];
+  #second = 0;
+
+  constructor({
+    partitions = 1,
+    isFollowed = true,
+    ...limits
+  }: Partial<TopicLimits> & { partitions?: number; isFollowed?: boolean } = {}) {
+    this.#isFollowed = isFollowed;
+    this.topic = {
+      name: "orders",
+      topicId: "id",
+      recreatedMs: undefined,
+      logs: [],
+      limits: { ...unknownLimits, retentionMs: 7 * DAY_MS, ...limits },
+    };
+    this.#truths = Array.from({ length: partitions }, (_, index) => {
+      const view = {
+        index,
+        error: "NONE" as const,
+        leaderId: 1,
+        leaderEpoch: 0,
+        replicas: [1, 2],
+        isr: [1],
+      };
+      this.topic.logs.push(new WatchedLog(this.topic, view));
+      return { end: 0, done: 0, offset: 0, metadata: "" };
+    });
+    this.group.isAnswered = true;
+    this.group.followedSinceMs = isFollowed ? START_MS : undefined;
+    this.#join(0);
+    this.#look();
+  }
+
+  get nowMs(): number {
+    return START_MS + this.#second * 1_000;
+  }
+
+  /** `began behind`, for each alert so far. */
+  get told(): string[] {
+    return this.alerts.map(({ change, summary }) => `${change} ${summary?.health}`);
+  }
+
+  /** Lives so long, and returns what the last look found. */
+  live(minutes: number, traffic: Traffic): GroupSummary {
+    const { commitEverySeconds = 5, members = this.#truths.length } = traffic;
+    const rateOf = (rates: Traffic["in"], index: number): number =>
+      typeof rates === "number" ? rates : rates[index]!;
+    this.#join(members);
+    for (let left = minutes * 60; left > 0; left -= 1) {
+      this.#second += 1;
+      for (const [index, truth] of this.#truths.entries()) {
+        truth.end += rateOf(traffic.in, index);
+        truth.done = Math.min(truth.end, truth.done + rateOf(traffic.out, index));
+        // Commits do not come at the moment of a look.
+        if ((this.#second + 2) % commitEverySeconds === 0)
+          this.#commit(index, traffic.metadata?.(this.#second) ?? "");
+      }
+      if (this.#second % 10 === 0) this.#look();
+    }
+    return this.group.summary!;
+  }
+
+  #join(count: number): void {
+    const { group } = this;
+    group.members = Array.from({ length: count }, (_, id) => ({
+      memberId: `m${id}`,
+      clientId: `c${id}`,
+      host: "/10.0.0.1",
+    }));
+    group.state = count > 0 ? "Stable" : "Empty";
+    group.isAssigned = count > 0;
+    for (const log of this.topic.logs)
+      group.positionIn(log).member = group.members[log.view.index % count] ?? null;
+  }
+
+  #commit(index: number, metadata: string): void {
+    const commit = { offset: Math.floor(this.#truths[index]!.done), metadata, timeMs: this.nowMs };
+    Object.assign(this.#truths[index]!, commit);
+    if (this.#isFollowed)
+      this.group.positionIn(this.topic.logs[index]!).committed(commit, this.nowMs);
+  }
+
+  #look(): void {
+    const { group, nowMs } = this;
+    for (const log of this.topic.logs) {
+      const { end, offset, metadata } = this.#truths[log.view.index]!;
+      group
+        .positionIn(log)
+        .seen(
+          { offset, metadata, timeMs: nowMs },
+          { ...PACE, followedSinceMs: group.followedSinceMs },
+        );
+      log.endOffset = Math.floor(end);
+      log.ends.add({ timeMs: nowMs, offset: log.endOffset }, PACE.intervalMs / 2);
+    }
+    judgeGroup(group, { ...PACE, nowMs });
+    this.healths.add(group.summary!.health);
+    const alerts = this.#rules.review(
+      { groups: [{ summary: group.summary!, life: group.life }], isComplete: true },
+      nowMs,
+    );
+    this.alerts.push(
+      ...alerts.map((alert) => ({ ...alert, minute: Math.floor(this.#second / 60) })),
+    );
+  }
+}
+
+export const KEEPING_UP: Traffic = { in: 100, out: 1_000 };
+export const GONE: Traffic = { in: 100, out: 0, members: 0, commitEverySeconds: Infinity };

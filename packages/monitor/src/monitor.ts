@@ -1,0 +1,224 @@
+import type { Cluster } from "@naru/client/tools";
+import { deferred, isError, messageOf, type Clock, type Logger } from "@naru/runtime";
+import { Alerting, type Receiver } from "./alerts/alerting.ts";
+import type { GroupLag, LagHistory, MonitorStatus, Notice } from "./findings.ts";
+import { historyRows, type History, type HistoryQuery, type HistoryRow } from "./history.ts";
+import { LagView, type Sight } from "./lag-view.ts";
+import type { Look } from "./looking/look.ts";
+import { Watcher } from "./looking/watcher.ts";
+import type { MonitorSettings } from "./monitor-options.ts";
+import { judgeGroup } from "./rules/judge-group.ts";
+import { WatchedCluster } from "./watched/watched-cluster.ts";
+import { english } from "./words.ts";
+
+const HISTORY_ROWS_PER_TURN = 400;
+const NOTICES_REMEMBERED = 1_000;
+
+/** What a monitor has of the outside world; `startMonitor` puts it together. */
+export interface MonitorParts {
+  readonly cluster: Cluster;
+  readonly settings: MonitorSettings;
+  readonly receivers: readonly Receiver[];
+  /** `clusterId` is null until a broker has told it. */
+  readonly openHistory: (clusterId: string | null) => History | undefined;
+  /** Is called after each look that was answered. It must not throw. */
+  readonly afterLook: (view: LagView, signal: AbortSignal) => void;
+  readonly release: () => Promise<void>;
+}
+
+/**
+ * Watches the lag of all groups of a cluster. Its methods tell of the last look and ask Kafka
+ * nothing.
+ */
+export class Monitor implements AsyncDisposable {
+  readonly settings: MonitorSettings;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly #parts: MonitorParts;
+  readonly #watched = new WatchedCluster();
+  readonly #watcher: Watcher;
+  readonly #alerting: Alerting;
+  readonly #closing = new AbortController();
+  readonly #loggedNotices = new Set<string>();
+  readonly #running: Promise<void>;
+  #status: MonitorStatus = { isUp: false, updatedMs: null, lookMs: 0, failure: null, notices: [] };
+  #history: History | undefined;
+  #historyClusterId: string | null | undefined;
+  #looked = deferred<void>();
+  /** Ends the pause between two looks; undefined during a look. */
+  #pause: AbortController | undefined;
+
+  constructor(parts: MonitorParts) {
+    const { cluster, settings } = parts;
+    this.#parts = parts;
+    this.settings = settings;
+    this.clock = cluster.runtime.clock;
+    this.logger = settings.logger ?? cluster.logger;
+    const agesMs = settings.certainAboveMs === undefined ? [] : [settings.certainAboveMs];
+    this.#watcher = new Watcher({
+      ...settings,
+      agesMs,
+      cluster,
+      watched: this.#watched,
+      signal: this.#closing.signal,
+    });
+    this.#alerting = new Alerting({ ...parts, clock: this.clock, logger: this.logger });
+    this.#running = this.#run();
+  }
+
+  get status(): MonitorStatus {
+    return this.#status;
+  }
+
+  /** One group with its partitions; undefined for a group that the cluster does not have. */
+  group(groupId: string): GroupLag | undefined {
+    return this.view().group(groupId);
+  }
+
+  /** All groups with their partitions, worst first. */
+  groups(): GroupLag[] {
+    const view = this.view();
+    return view.summaries().map(({ groupId }) => view.group(groupId)!);
+  }
+
+  /** The findings without copies, for exporters and pages; with a sight, only those in it. */
+  view(sight?: Sight): LagView {
+    return new LagView(this.#watched, this.#status.updatedMs ?? 0, sight);
+  }
+
+  /** A group over time; no points where no history is kept. */
+  history(groupId: string, query: HistoryQuery): LagHistory {
+    return (
+      this.#history?.read(groupId, query, this.clock.nowMs()) ?? {
+        stepMs: this.settings.intervalMs,
+        points: [],
+      }
+    );
+  }
+
+  /** Resolves when the next look has ended, answered or not, or when the monitor is closed. */
+  nextLook(): Promise<void> {
+    return this.#looked.promise;
+  }
+
+  /** Looks at once, at topics and members, too; resolves when that look has ended. */
+  async refresh(): Promise<void> {
+    // A look that has begun may have missed what the caller has just changed.
+    if (this.#pause === undefined) await this.nextLook();
+    this.#watcher.surveyNext();
+    this.#pause?.abort();
+    await this.nextLook();
+  }
+
+  /** Leaves a group, or one topic of it, out until it commits again. Kafka keeps its offsets. */
+  forget(groupId: string, topic?: string): void {
+    const group = this.#watched.groups.get(groupId);
+    if (group === undefined) return;
+    for (const position of group.positions.values())
+      position.isForgotten ||= (topic ?? position.found.topic) === position.found.topic;
+    judgeGroup(group, { ...this.settings, nowMs: this.#status.updatedMs ?? 0 });
+  }
+
+  /** Stops looking, and closes the history. A client that was handed in stays open. */
+  async close(): Promise<void> {
+    this.#closing.abort();
+    this.#pause?.abort();
+    await this.#running;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#closing;
+    while (!signal.aborted) {
+      const beganMs = this.clock.monotonicMs();
+      await this.#look(beganMs).catch((error: unknown) => this.#failed(error));
+      if (signal.aborted) break;
+      this.#alerting.review(this.#watched, this.#status);
+      this.#pause = new AbortController();
+      this.#looked.resolve();
+      this.#looked = deferred();
+      const leftMs = beganMs + this.settings.intervalMs - this.clock.monotonicMs();
+      await this.clock.after(Math.max(0, leftMs), this.#pause.signal).catch(() => {});
+      this.#pause = undefined;
+    }
+    this.#looked.resolve();
+    await this.#alerting.close();
+    this.#history?.close();
+    await this.#parts.release();
+  }
+
+  async #look(beganMs: number): Promise<void> {
+    const look = await this.#watcher.look();
+    this.#openHistory();
+    this.#alerting.restoreLives(this.#watched);
+    const updatedMs = await this.#judge(look);
+    if (this.#status.failure !== null) this.logger.warn("the cluster answers again.");
+    const notices = [...look.notices, ...this.#watcher.notices, ...(this.#history?.notices ?? [])];
+    this.#status = {
+      isUp: true,
+      updatedMs,
+      lookMs: Math.round(this.clock.monotonicMs() - beganMs),
+      failure: null,
+      notices,
+    };
+    for (const notice of notices) this.#log(notice);
+    this.#parts.afterLook(this.view(), this.#closing.signal);
+  }
+
+  async #judge(look: Look): Promise<number> {
+    const { moment } = look;
+    const { nowMs } = moment;
+    const spanMs = Math.max(0, nowMs - (this.#status.updatedMs ?? nowMs));
+    const rows: HistoryRow[] = [];
+    for (const group of this.#watched.groups.values()) {
+      const progress = judgeGroup(group, moment);
+      if (group.summary !== undefined)
+        rows.push(
+          ...historyRows(group.summary, progress, { spanMs, rebalances: group.newRebalances }),
+        );
+      group.newRebalances = 0;
+      if (rows.length >= HISTORY_ROWS_PER_TURN) await this.#record(look, nowMs, rows.splice(0));
+      await look.worked(group.positions.size);
+    }
+    await this.#record(look, nowMs, rows);
+    while (this.#history?.trim(nowMs) === true) await look.worked(Infinity);
+    return nowMs;
+  }
+
+  async #record(look: Look, timeMs: number, rows: readonly HistoryRow[]): Promise<void> {
+    await look.worked(Infinity);
+    this.#history?.add(timeMs, rows);
+  }
+
+  #failed(error: unknown): void {
+    if (this.#closing.signal.aborted) return;
+    const cause =
+      isError(error) && isError(error.cause) && !error.message.includes(error.cause.message)
+        ? ` (${error.cause.message})`
+        : "";
+    const failure = `${messageOf(error)}${cause}`;
+    if (this.#status.failure === null)
+      this.logger.warn(`the cluster does not answer, and the monitor tries on: ${failure}`);
+    this.#status = { ...this.#status, isUp: false, failure };
+    this.#openHistory();
+  }
+
+  #openHistory(): void {
+    const { clusterId } = this.#watched;
+    if (clusterId === this.#historyClusterId) return;
+    this.#historyClusterId = clusterId;
+    this.#history?.close();
+    this.#history = this.#parts.openHistory(clusterId);
+    this.#alerting.keepIn(this.#history);
+  }
+
+  #log({ kind, subject }: Notice): void {
+    const text = english.notices[kind](subject);
+    if (this.#loggedNotices.has(text) || this.#loggedNotices.size >= NOTICES_REMEMBERED) return;
+    this.#loggedNotices.add(text);
+    this.logger.warn(text);
+  }
+}

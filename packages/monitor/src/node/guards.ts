@@ -1,0 +1,66 @@
+import { createHash, timingSafeEqual } from "node:crypto";
+import { isIP } from "node:net";
+import type { Context, MiddlewareHandler } from "hono";
+
+/** A page of another origin cannot send it without asking first, and is never given leave. */
+const OWN_HEADER = "x-naru-console";
+
+const safetyHeaders = Object.entries({
+  "content-security-policy":
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
+    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'",
+  "x-content-type-options": "nosniff",
+  "referrer-policy": "same-origin",
+  "cross-origin-resource-policy": "same-origin",
+  "cross-origin-opener-policy": "same-origin",
+  "cache-control": "no-store",
+});
+
+/** Keeps out web pages of others, which reach loopback through their visitor's browser. */
+export function browserGuard(publicUrl: string | undefined): MiddlewareHandler {
+  const published = publicUrl === undefined ? undefined : new URL(publicUrl);
+  return async (c, next) => {
+    for (const [name, value] of safetyHeaders) c.header(name, value);
+    // DNS rebinding: an attacker's name can be made to point here, but it stays the attacker's
+    // name.
+    const name = (c.req.header("host") ?? "").replace(/:\d+$/, "").toLowerCase();
+    if (
+      name !== "localhost" &&
+      name !== published?.hostname &&
+      isIP(name.replace(/^\[|\]$/g, "")) === 0
+    ) {
+      return c.text(
+        "The Host header names another host, expected localhost, an IP address or the host of --public-url.\n",
+        403,
+      );
+    }
+    if (!["GET", "HEAD"].includes(c.req.method) && !isOwnRequest(c, published)) {
+      return c.text(
+        `A request that changes something needs the header ${OWN_HEADER} and the console's own origin.\n`,
+        403,
+      );
+    }
+    return next();
+  };
+}
+
+function isOwnRequest({ req }: Context, published: URL | undefined): boolean {
+  const origin = req.header("origin");
+  // Burrow's clients send neither header; a browser always sends its origin with a DELETE.
+  if (origin === undefined) return req.method === "DELETE" && req.path.startsWith("/v3/");
+  return (
+    req.header(OWN_HEADER) !== undefined &&
+    [`http://${req.header("host")}`, published?.origin].includes(origin)
+  );
+}
+
+/** Compares in a time that tells nothing of the secret. */
+export function isSameSecret(given: string, secret: string): boolean {
+  const digestOf = (text: string): Buffer => createHash("sha256").update(text).digest();
+  return timingSafeEqual(digestOf(given), digestOf(secret));
+}
+
+/** The token of `Authorization: Bearer`; empty without one. */
+export function bearerOf({ req }: Context): string {
+  return /^Bearer +(.+)$/i.exec(req.header("authorization") ?? "")?.[1] ?? "";
+}

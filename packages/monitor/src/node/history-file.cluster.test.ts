@@ -1,0 +1,104 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as os from "node:os";
+import * as path from "node:path";
+import { after, test } from "node:test";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
+import { HistoryFile, IN_MEMORY } from "./history-file.ts";
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-history-"));
+after(() => fs.rmSync(folder, { recursive: true }));
+
+const LIMITS = { intervalMs: 10_000 };
+const ROW = {
+  groupId: "g",
+  topic: "",
+  lag: 5,
+  waitingMs: 7,
+  members: 1,
+  recordsIn: 100,
+  recordsOut: 50,
+  rebalances: 0,
+  spanMs: 10_000,
+};
+const open = (name: string): HistoryFile => new HistoryFile(path.join(folder, name), LIMITS);
+const kindsOf = (history: HistoryFile): string[] => history.notices.map(({ kind }) => kind);
+const lagsOf = (history: HistoryFile): number[] =>
+  history.read("g", { spanMs: HOUR_MS }, HOUR_MS).points.map(({ lag }) => lag);
+
+function trim(history: HistoryFile, nowMs: number): void {
+  while (history.trim(nowMs));
+}
+
+test("coarser points keep the highest lag and the mean rates, and each tier has its time", () => {
+  const history = new HistoryFile(IN_MEMORY, LIMITS);
+  const peak = { lag: 900, waitingMs: 800, rebalances: 2 };
+  for (let ms = 0; ms < 3 * HOUR_MS; ms += 10_000)
+    history.add(ms, [ms === 70_000 ? { ...ROW, ...peak } : ROW]);
+  const first = { ...peak, timeMs: 0, members: 1, inPerSecond: 10, outPerSecond: 5 };
+  const at = (nowMs: number, spanMs = nowMs): unknown[] => {
+    trim(history, nowMs);
+    const { stepMs, points } = history.read("g", { spanMs }, nowMs);
+    return [stepMs, points.length, points[0]];
+  };
+  assert.deepEqual(at(3 * HOUR_MS, 2 * HOUR_MS).slice(0, 2), [10_000, 720]);
+  assert.deepEqual(at(3 * HOUR_MS), [5 * MINUTE_MS, 36, first]);
+  assert.deepEqual(at(8 * DAY_MS), [HOUR_MS, 3, first]);
+  assert.equal(at(400 * DAY_MS)[1], 0);
+});
+
+test("a full file drops its finest and oldest points", () => {
+  const file = path.join(folder, "full");
+  const history = new HistoryFile(file, { ...LIMITS, bytesMax: 100_000 });
+  const rows = Array.from({ length: 20 }, (_, index) => ({
+    ...ROW,
+    topic: index === 0 ? "" : `t${index}`,
+  }));
+  for (let ms = 0; ms < HOUR_MS; ms += 10_000) {
+    history.add(ms, rows);
+    trim(history, ms);
+  }
+  assert.equal(lagsOf(history).length, 12);
+  assert.equal(history.read("g", { spanMs: 4 * MINUTE_MS }, HOUR_MS).points.length, 24);
+  history.close();
+  assert.ok(fs.statSync(file).size <= 100_000);
+});
+
+test("a second monitor on a file only reads, and writes once the first has ended", () => {
+  const [first, second] = [open("shared"), open("shared")];
+  first.add(0, [ROW]);
+  second.add(10_000, [{ ...ROW, lag: 6 }]);
+  assert.deepEqual([kindsOf(first), kindsOf(second), lagsOf(second)], [[], ["historyShared"], [5]]);
+  first.close();
+  trim(second, 0);
+  second.add(20_000, [{ ...ROW, lag: 7 }]);
+  assert.deepEqual([kindsOf(second), lagsOf(second)], [[], [5, 7]]);
+  second.close();
+});
+
+test("a damaged file is put aside, whether its head or a later page is damaged", () => {
+  for (const position of [0, 4_096]) {
+    const file = path.join(folder, `damaged-${position}`);
+    new HistoryFile(file, LIMITS).close();
+    fs.writeFileSync(file, fs.readFileSync(file).fill(0x55, position));
+    const history = new HistoryFile(file, LIMITS);
+    history.add(0, [ROW]);
+    history.add(0, [ROW]);
+    assert.deepEqual(
+      [kindsOf(history), lagsOf(history), fs.existsSync(`${file}.damaged`)],
+      [["historyDamaged"], [5], true],
+    );
+    history.close();
+  }
+});
+
+test("history is in memory where its file cannot be written, or would lie in a data folder", () => {
+  fs.mkdirSync(path.join(folder, "data"));
+  for (const name of ["data/meta.properties", "plain"])
+    fs.writeFileSync(path.join(folder, name), "");
+  for (const history of [open("data/state/lag"), open("plain/lag")]) {
+    history.add(0, [ROW]);
+    assert.deepEqual([kindsOf(history), lagsOf(history)], [["historyInMemory"], [5]]);
+  }
+  assert.deepEqual(fs.readdirSync(path.join(folder, "data")), ["meta.properties"]);
+});

@@ -1,0 +1,170 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import type { DatabaseSync } from "node:sqlite";
+import { messageOf } from "@naru/runtime";
+import type { LagHistory, Notice } from "../findings.ts";
+import type { History, HistoryQuery, HistoryRow } from "../history.ts";
+import { HistoryTables, schema, type HistoryLimits } from "./history-tables.ts";
+
+export const IN_MEMORY = ":memory:";
+const FILE_BYTES_MAX = 256_000_000;
+const MEMORY_BYTES_MAX = 32_000_000;
+const sqliteCodes = { busy: [5], damaged: [11, 26] };
+
+/**
+ * History in a file, whatever is wrong with the file: a damaged one is put aside, one that cannot
+ * be written gives way to memory, and one that another monitor writes is only read until that ends.
+ */
+export class HistoryFile implements History {
+  readonly #file: string;
+  readonly #limits: HistoryLimits;
+  readonly #sqlite = loadSqlite();
+  readonly #notices = new Map<Notice["kind"], string>();
+  #tables: HistoryTables | undefined;
+  /** An exclusive transaction on a file beside ours: the system ends it with the process. */
+  #lock: DatabaseSync | undefined;
+
+  constructor(file: string, limits: Pick<HistoryLimits, "intervalMs"> & Partial<HistoryLimits>) {
+    this.#file = file;
+    this.#limits = { bytesMax: FILE_BYTES_MAX, ...limits };
+    if (this.#sqlite === undefined) this.#notices.set("noSqlite", process.version);
+    else this.#open();
+  }
+
+  get notices(): Notice[] {
+    return Array.from(this.#notices, ([kind, subject]) => ({ kind, subject }));
+  }
+
+  add(timeMs: number, rows: readonly HistoryRow[]): void {
+    this.#notices.delete("historyFailed");
+    this.#asWriter((tables) => tables.add(timeMs, rows));
+  }
+
+  trim(nowMs: number): boolean {
+    // The other monitor may have ended.
+    if (this.#isShared) this.#open();
+    return this.#asWriter((tables) => tables.trim(nowMs)) ?? false;
+  }
+
+  read(groupId: string, query: HistoryQuery, nowMs: number): LagHistory {
+    return (
+      this.#try((tables) => tables.read(groupId, query, nowMs)) ?? {
+        stepMs: this.#limits.intervalMs,
+        points: [],
+      }
+    );
+  }
+
+  /** The notes in a shared file are the other monitor's, which has other receivers. */
+  kept(name: string): string | undefined {
+    return this.#asWriter((tables) => tables.kept(name));
+  }
+
+  keep(name: string, text: string): void {
+    this.#asWriter((tables) => tables.keep(name, text));
+  }
+
+  close(): void {
+    this.#tables?.database.close();
+    this.#lock?.close();
+    this.#tables = undefined;
+    this.#lock = undefined;
+  }
+
+  get #isShared(): boolean {
+    return this.#notices.has("historyShared");
+  }
+
+  #asWriter<T>(use: (tables: HistoryTables) => T): T | undefined {
+    return this.#isShared ? undefined : this.#try(use);
+  }
+
+  #try<T>(use: (tables: HistoryTables) => T): T | undefined {
+    try {
+      return this.#tables && use(this.#tables);
+    } catch (error) {
+      if (hasCode(error, "damaged") && !this.#isShared) this.#open({ isDamaged: true });
+      else this.#notices.set("historyFailed", `${this.#file}: ${messageOf(error)}.`);
+      return undefined;
+    }
+  }
+
+  #open({ isDamaged = false } = {}): void {
+    this.close();
+    this.#notices.delete("historyShared");
+    try {
+      if (this.#file !== IN_MEMORY) this.#claim();
+      if (isDamaged && !this.#isShared) this.#putAside();
+      this.#tables = this.#tablesIn(this.#file);
+    } catch (error) {
+      // The other monitor may not have made the tables yet.
+      if (this.#isShared) return;
+      if (hasCode(error, "damaged") && !isDamaged) return this.#open({ isDamaged: true });
+      this.#notices.set("historyInMemory", `${this.#file} cannot be used (${messageOf(error)}).`);
+      this.#tables = this.#tablesIn(IN_MEMORY);
+    }
+  }
+
+  #claim(): void {
+    const folder = path.dirname(path.resolve(this.#file));
+    if (isInDataFolder(folder)) throw new Error("it lies in a broker's data folder");
+    fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
+    this.#lock = new this.#sqlite!.DatabaseSync(`${this.#file}.lock`);
+    try {
+      this.#lock.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
+    } catch (error) {
+      if (!hasCode(error, "busy")) throw error;
+      this.#notices.set("historyShared", this.#file);
+    }
+  }
+
+  #putAside(): void {
+    const aside = `${this.#file}.damaged`;
+    fs.renameSync(this.#file, aside);
+    for (const ending of ["-wal", "-shm"]) fs.rmSync(this.#file + ending, { force: true });
+    this.#notices.set("historyDamaged", aside);
+  }
+
+  #tablesIn(file: string): HistoryTables {
+    const database = new this.#sqlite!.DatabaseSync(file, { readOnly: this.#isShared });
+    try {
+      // With a write-ahead log a power cut loses the last looks at most, and no commit waits for
+      // the disk.
+      if (!this.#isShared)
+        database.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; ${schema}`);
+      const bytesMax = Math.min(
+        this.#limits.bytesMax,
+        file === IN_MEMORY ? MEMORY_BYTES_MAX : Infinity,
+      );
+      return new HistoryTables(database, { ...this.#limits, bytesMax });
+    } catch (error) {
+      database.close();
+      throw error;
+    }
+  }
+}
+
+/** Apache Kafka does not start on a data folder that has a folder of somebody else's in it. */
+function isInDataFolder(folder: string): boolean {
+  const parent = path.dirname(folder);
+  return (
+    fs.existsSync(path.join(folder, "meta.properties")) ||
+    (parent !== folder && isInDataFolder(parent))
+  );
+}
+
+function hasCode(error: unknown, kind: keyof typeof sqliteCodes): boolean {
+  // The low byte is the primary code.
+  return sqliteCodes[kind].includes(((error as { errcode?: number }).errcode ?? 0) & 0xff);
+}
+
+/** Node 22 warns that the module is experimental, which is nothing that a user can act on. */
+function loadSqlite(): typeof import("node:sqlite") | undefined {
+  const emitWarning = Object.getOwnPropertyDescriptor(process, "emitWarning")!;
+  process.emitWarning = () => {};
+  try {
+    return process.getBuiltinModule("node:sqlite");
+  } finally {
+    Object.defineProperty(process, "emitWarning", emitWarning);
+  }
+}

@@ -1,0 +1,164 @@
+/**
+ * History in SQLite.
+ *
+ *   series (id, group_id, topic)              topic is empty for the whole group
+ *   points (tier, time, series, figures ...)  each look is merged into one point of every tier
+ *   notes  (name, text)                       which alerts were sent, which groups were alive
+ *
+ * Points are ordered by time before series. So a look appends and trimming drops whole pages,
+ * however many groups there are; reading one series takes one look-up for each point.
+ */
+import type { DatabaseSync, StatementSync } from "node:sqlite";
+import type { HistoryPoint, LagHistory } from "../findings.ts";
+import type { HistoryQuery, HistoryRow } from "../history.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from "../time-units.ts";
+
+const tiers = [
+  { stepMs: 10 * SECOND_MS, keptMs: 2 * HOUR_MS },
+  { stepMs: 5 * MINUTE_MS, keptMs: 7 * DAY_MS },
+  { stepMs: HOUR_MS, keptMs: 366 * DAY_MS },
+] as const;
+/** When the file is full, a tier keeps so many steps as long as a coarser one has more. */
+const SPARED_STEPS = 30;
+/** The rest is for the write-ahead log and for the next look. */
+const FILLED_SHARE_MAX = 0.9;
+
+export const schema = `
+  CREATE TABLE IF NOT EXISTS series (
+    id INTEGER PRIMARY KEY, group_id TEXT, topic TEXT, UNIQUE (group_id, topic));
+  CREATE TABLE IF NOT EXISTS points (
+    tier INTEGER, time INTEGER, series INTEGER, lag INTEGER, waiting_ms INTEGER, members INTEGER,
+    records_in INTEGER, records_out INTEGER, rebalances INTEGER, span_ms INTEGER,
+    PRIMARY KEY (tier, time, series)) WITHOUT ROWID;
+  CREATE TABLE IF NOT EXISTS notes (name TEXT PRIMARY KEY, text TEXT);`;
+
+const queries = {
+  findSeries: "SELECT id FROM series WHERE group_id = ? AND topic = ?",
+  addSeries: "INSERT INTO series (group_id, topic) VALUES (?, ?) RETURNING id",
+  merge: `INSERT INTO points VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET
+    lag = max(lag, excluded.lag), waiting_ms = max(waiting_ms, excluded.waiting_ms),
+    members = max(members, excluded.members), rebalances = rebalances + excluded.rebalances,
+    records_in = records_in + excluded.records_in, records_out = records_out + excluded.records_out,
+    span_ms = span_ms + excluded.span_ms`,
+  oldest: "SELECT min(time) FROM points WHERE tier = ?",
+  drop: "DELETE FROM points WHERE tier = ? AND time = ?",
+  usedBytes: `SELECT (page_count - freelist_count) * page_size
+    FROM pragma_page_count, pragma_freelist_count, pragma_page_size`,
+  read: `WITH RECURSIVE times (at) AS (
+      SELECT min(time) FROM points WHERE tier = :tier AND time >= :fromMs
+      UNION ALL SELECT (SELECT min(time) FROM points WHERE tier = :tier AND time > at)
+      FROM times WHERE at IS NOT NULL)
+    SELECT time AS timeMs, lag, waiting_ms AS waitingMs, members, rebalances,
+      round(records_in * 1000.0 / span_ms, 3) AS inPerSecond,
+      round(records_out * 1000.0 / span_ms, 3) AS outPerSecond
+    FROM times CROSS JOIN points ON tier = :tier AND time = at AND series = :series`,
+  kept: "SELECT text FROM notes WHERE name = ?",
+  keep: "INSERT OR REPLACE INTO notes VALUES (?, ?)",
+};
+
+export interface HistoryLimits {
+  readonly bytesMax: number;
+  /** A monitor that looks more often than every 10 s keeps each look, down to one a second. */
+  readonly intervalMs: number;
+}
+
+/** The tables of an open database. Its methods throw what SQLite throws. */
+export class HistoryTables {
+  readonly database: DatabaseSync;
+  readonly #statements: Readonly<Record<keyof typeof queries, StatementSync>>;
+  readonly #bytesMax: number;
+  readonly #stepsMs: readonly number[];
+
+  constructor(database: DatabaseSync, { bytesMax, intervalMs }: HistoryLimits) {
+    this.database = database;
+    this.#bytesMax = bytesMax;
+    this.#stepsMs = tiers.map(({ stepMs }, tier) =>
+      tier === 0 ? Math.max(SECOND_MS, intervalMs) : Math.max(stepMs, intervalMs),
+    );
+    const prepared = Object.entries(queries).map(([name, text]) => [name, database.prepare(text)]);
+    this.#statements = Object.fromEntries(prepared);
+  }
+
+  add(timeMs: number, rows: readonly HistoryRow[]): void {
+    const { findSeries, addSeries, merge } = this.#statements;
+    this.database.exec("BEGIN");
+    try {
+      for (const row of rows) {
+        const series =
+          numberOf(findSeries, row.groupId, row.topic) ??
+          numberOf(addSeries, row.groupId, row.topic)!;
+        const figures = [
+          row.lag,
+          row.waitingMs,
+          row.members,
+          row.recordsIn,
+          row.recordsOut,
+          row.rebalances,
+          row.spanMs,
+        ];
+        for (const [tier, stepMs] of this.#stepsMs.entries())
+          merge.run(tier, timeMs - (timeMs % stepMs), series, ...figures);
+      }
+      this.database.exec("COMMIT");
+    } finally {
+      if (this.database.isTransaction) this.database.exec("ROLLBACK");
+    }
+  }
+
+  /**
+   * Drops one step that is too old, or of a full file the finest and oldest; returns whether it
+   * did.
+   */
+  trim(nowMs: number): boolean {
+    const { usedBytes, drop } = this.#statements;
+    const oldest = this.#oldestMs();
+    const firstOlder = (agesMs: readonly number[]): number =>
+      oldest.findIndex((timeMs, tier) => nowMs - timeMs > agesMs[tier]!);
+    let tier = firstOlder(tiers.map(({ keptMs, stepMs }) => keptMs + stepMs));
+    if (tier < 0 && numberOf(usedBytes)! > FILLED_SHARE_MAX * this.#bytesMax) {
+      tier = firstOlder(this.#stepsMs.map((stepMs) => SPARED_STEPS * stepMs));
+      if (tier < 0) tier = oldest.findIndex(Number.isFinite);
+    }
+    if (tier >= 0) drop.run(tier, oldest[tier]!);
+    return tier >= 0;
+  }
+
+  read(groupId: string, { topic = "", spanMs }: HistoryQuery, nowMs: number): LagHistory {
+    const fromMs = nowMs - spanMs;
+    const oldest = this.#oldestMs();
+    // The finest tier that goes back far enough, or as far as every coarser one does.
+    const tier = oldest.findIndex(
+      (timeMs, own) =>
+        timeMs <= fromMs ||
+        oldest.every((otherMs, other) => other <= own || timeMs <= otherMs + this.#stepsMs[other]!),
+    );
+    const series = numberOf(this.#statements.findSeries, groupId, topic) ?? -1;
+    const rows = this.#statements.read.all({
+      tier,
+      fromMs: fromMs - (fromMs % this.#stepsMs[tier]!),
+      series,
+    });
+    return {
+      stepMs: this.#stepsMs[tier]!,
+      points: rows.map((row) => ({ ...row }) as unknown as HistoryPoint),
+    };
+  }
+
+  kept(name: string): string | undefined {
+    return this.#statements.kept.get(name)?.["text"] as string | undefined;
+  }
+
+  keep(name: string, text: string): void {
+    this.#statements.keep.run(name, text);
+  }
+
+  /** By tier; Infinity for one without points. */
+  #oldestMs(): number[] {
+    return tiers.map((_, tier) => numberOf(this.#statements.oldest, tier) ?? Infinity);
+  }
+}
+
+/** The first column of the first row. */
+function numberOf(statement: StatementSync, ...values: (string | number)[]): number | undefined {
+  return (Object.values(statement.get(...values) ?? {})[0] ?? undefined) as number | undefined;
+}

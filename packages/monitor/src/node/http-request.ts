@@ -1,0 +1,72 @@
+import { isError, messageOf, type Clock } from "@naru/runtime";
+
+const ANSWER_MS_MAX = 10_000;
+const ANSWER_BYTES_MAX = 4 * 1_048_576;
+
+export interface HttpRequest {
+  /** `user:password@` in it is sent as a basic login. */
+  readonly url: string;
+  /** Is posted as JSON; without it the request is a GET. */
+  readonly body?: object;
+  readonly clock: Clock;
+  readonly signal?: AbortSignal;
+}
+
+/** The text of a successful answer. No error quotes the URL, whose path or login is a secret. */
+export async function httpRequest({ url, body, clock, signal }: HttpRequest): Promise<string> {
+  const late = new AbortController();
+  const timer = clock.schedule(ANSWER_MS_MAX, () =>
+    late.abort(new Error(`no answer came within ${ANSWER_MS_MAX / 1_000} s`)),
+  );
+  try {
+    const { address, headers } = withoutLogin(url);
+    const response = await fetch(address, {
+      ...(body === undefined
+        ? { headers }
+        : {
+            method: "POST",
+            body: JSON.stringify(body),
+            headers: { ...headers, "content-type": "application/json" },
+          }),
+      redirect: "manual",
+      signal: AbortSignal.any(signal === undefined ? [late.signal] : [late.signal, signal]),
+    });
+    const text = await textOf(response);
+    if (!response.ok) throw new Error(`it answered with status ${response.status}, expected 200`);
+    return text;
+  } catch (error) {
+    throw new Error(`${reasonOf(error)}.`, { cause: error });
+  } finally {
+    timer.cancel();
+  }
+}
+
+function withoutLogin(url: string): { address: URL; headers: Record<string, string> } {
+  const address = new URL(url);
+  const login = decodeURIComponent(`${address.username}:${address.password}`);
+  address.username = "";
+  address.password = "";
+  return {
+    address,
+    headers:
+      login === ":" ? {} : { authorization: `Basic ${Buffer.from(login).toString("base64")}` },
+  };
+}
+
+async function textOf({ body }: Response): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of (body ?? []) as AsyncIterable<Uint8Array>) {
+    bytes += chunk.length;
+    if (bytes > ANSWER_BYTES_MAX)
+      throw new Error(`its answer has more than ${ANSWER_BYTES_MAX} bytes`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString();
+}
+
+/** `fetch` says "fetch failed", and has the reason in its cause. */
+function reasonOf(error: unknown): string {
+  const cause = isError(error) && isError(error.cause) ? error.cause : error;
+  return messageOf(cause) || String((cause as { code?: string }).code);
+}

@@ -1,0 +1,79 @@
+import { createSocket } from "node:dgram";
+import { lookup } from "node:dns/promises";
+import { once } from "node:events";
+import { messageOf, type Clock, type Logger } from "@naru/runtime";
+import { dogStatsdDatagrams } from "../exporters/dogstatsd.ts";
+import { otlpRequests } from "../exporters/otlp.ts";
+import type { LagView } from "../lag-view.ts";
+import { addressOf, type MonitorSettings } from "../monitor-options.ts";
+import { httpRequest } from "./http-request.ts";
+
+/** An agent's receive buffer holds about a hundred; what comes faster than it reads is lost. */
+const DATAGRAMS_PER_TURN = 16;
+
+interface Push {
+  readonly view: LagView;
+  readonly settings: MonitorSettings;
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * A function that sends a look to Datadog and to OTLP, as far as the settings name them. A look is
+ * skipped while the one before is on its way, and of a run of failures the first is logged.
+ */
+export function pushes(
+  settings: MonitorSettings,
+  clock: Clock,
+  logger: Logger,
+): (view: LagView, signal: AbortSignal) => void {
+  const targets = [
+    ...(settings.datadog === undefined
+      ? []
+      : [{ name: `DogStatsD at ${settings.datadog}`, send: toDatadog }]),
+    ...(settings.otlp === undefined
+      ? []
+      : [{ name: `OTLP at ${new URL(settings.otlp).host}`, send: toOtlp }]),
+  ].map((target) => ({ ...target, isBusy: false, isFailing: false }));
+  const push = async (
+    target: (typeof targets)[number],
+    view: LagView,
+    signal: AbortSignal,
+  ): Promise<void> => {
+    target.isBusy = true;
+    const failure = await target.send({ view, settings, clock, signal }).catch(messageOf);
+    if (failure !== undefined && !target.isFailing && !signal.aborted)
+      logger.warn(`${target.name} gets no metrics: ${failure}`);
+    target.isFailing = failure !== undefined;
+    target.isBusy = false;
+  };
+  return (view, signal) => {
+    for (const target of targets) if (!target.isBusy) void push(target, view, signal);
+  };
+}
+
+async function toDatadog({ view, settings, clock, signal }: Push): Promise<void> {
+  const { host, port } = addressOf(settings.datadog!)!;
+  // Each time anew, for an agent in a container moves. It listens on IPv4 unless told otherwise.
+  const { address, family } = await lookup(host, { order: "ipv4first" });
+  await using socket = createSocket(family === 6 ? "udp6" : "udp4");
+  const refused = new AbortController();
+  socket.on("error", (error) => refused.abort(error));
+  socket.connect(port, address);
+  await once(socket, "connect");
+  let count = 0;
+  for (const datagram of dogStatsdDatagrams(view, settings.detail)) {
+    await new Promise<void>((resolve, reject) =>
+      socket.send(datagram, (error) => (error === null ? resolve() : reject(error))),
+    );
+    if (count++ % DATAGRAMS_PER_TURN === 0) await clock.after(1, signal);
+    refused.signal.throwIfAborted();
+  }
+}
+
+async function toOtlp({ view, settings, clock, signal }: Push): Promise<void> {
+  const url = new URL(settings.otlp!);
+  if (url.pathname === "/") url.pathname = "/v1/metrics";
+  for (const body of otlpRequests(view, clock.nowMs(), settings))
+    await httpRequest({ url: url.href, body, clock, signal });
+}

@@ -1,0 +1,74 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { messageOf, type Clock } from "@naru/runtime";
+import { slackBody, webhookBody, type AlertText } from "../alerts/alert-message.ts";
+import type { Receiver } from "../alerts/alerting.ts";
+import { receiverOf, settingsOf, type MonitorOptions } from "../monitor-options.ts";
+import { httpRequest } from "./http-request.ts";
+
+const PROGRAM_MS_MAX = 30_000;
+
+/** The receiver that a checked text such as `slack:URL` names. */
+export function openReceiver(text: string, clock: Clock): Receiver {
+  const { kind, target } = receiverOf(text)!;
+  if (kind === "exec")
+    return {
+      name: `exec ${target}`,
+      send: (message, signal) => runProgram(target, webhookBody(message), signal),
+    };
+  const bodyOf = kind === "slack" ? slackBody : webhookBody;
+  return {
+    name: `${kind} at ${new URL(target).host}`,
+    send: async (message, signal) =>
+      void (await httpRequest({ url: target, body: bodyOf(message), clock, signal })),
+  };
+}
+
+/** No shell is between: names of groups reach the program as data only. */
+async function runProgram(program: string, input: object, signal: AbortSignal): Promise<void> {
+  const child = spawn(program, {
+    stdio: ["pipe", "ignore", "inherit"],
+    timeout: PROGRAM_MS_MAX,
+    killSignal: "SIGKILL",
+    signal,
+  });
+  // A program may end without reading; its exit code tells how it went.
+  child.stdin.on("error", () => {});
+  child.stdin.end(`${JSON.stringify(input)}\n`);
+  const [code, ending] = await once(child, "exit").catch((error: unknown) => {
+    throw new Error(`it could not be run (${messageOf(error)}).`, { cause: error });
+  });
+  if (code !== 0)
+    throw new Error(`it ended with ${code === null ? ending : `exit code ${code}`}, expected 0.`);
+}
+
+/**
+ * Sends one trial alert to each receiver of `options.alert`. `failure` is null where it arrived.
+ */
+export function sendTestAlert(
+  options: MonitorOptions,
+  clock: Clock,
+): Promise<{ name: string; failure: string | null }[]> {
+  const { alert, clusterName, publicUrl } = settingsOf(options);
+  const nowMs = clock.nowMs();
+  const trial: AlertText = {
+    alertname: "NaruTestAlert",
+    groupId: null,
+    isOver: false,
+    sinceMs: nowMs,
+    health: "ok",
+    title: "This is a test of Naru's alerts",
+    why: "Nothing is wrong.",
+    firstStep: "",
+  };
+  return Promise.all(
+    alert.map(async (text) => {
+      const receiver = openReceiver(text, clock);
+      const sent = receiver.send(
+        { clusterName, publicUrl, nowMs, alerts: [trial] },
+        new AbortController().signal,
+      );
+      return { name: receiver.name, failure: await sent.then(() => null, messageOf) };
+    }),
+  );
+}

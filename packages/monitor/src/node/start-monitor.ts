@@ -1,0 +1,41 @@
+import { clusterBehind, Kafka, type KafkaOptions } from "@naru/client/tools";
+import { settingsOf, type MonitorOptions } from "../monitor-options.ts";
+import { Monitor } from "../monitor.ts";
+import { HistoryFile } from "./history-file.ts";
+import { pushes } from "./pushes.ts";
+import { openReceiver } from "./receivers.ts";
+import { historyFileOf } from "./state-folder.ts";
+
+/**
+ * Starts to watch the lag of every group of a Kafka cluster, 3.0 or newer:
+ *
+ *     await using monitor = await startMonitor({ bootstrapServers: "localhost:9092" });
+ *     monitor.group("email-send-group")?.health;
+ *
+ * Resolves after the first look, also when no broker answered: `monitor.status` tells, and the
+ * monitor tries on. It keeps the process alive until it is closed. Throws a ConfigError for wrong
+ * options.
+ */
+export async function startMonitor(
+  client: Kafka | KafkaOptions,
+  options: MonitorOptions = {},
+): Promise<Monitor> {
+  const settings = settingsOf(options);
+  const kafka = "admin" in client ? client : new Kafka({ clientId: "naru-monitor", ...client });
+  const cluster = clusterBehind(kafka);
+  const { clock } = kafka.runtime;
+  const { history, intervalMs } = settings;
+  const monitor = new Monitor({
+    cluster,
+    settings,
+    receivers: settings.alert.map((text) => openReceiver(text, clock)),
+    openHistory: (clusterId) => {
+      const file = history === true ? historyFileOf(clusterId, cluster.bootstrapServers) : history;
+      return typeof file === "string" ? new HistoryFile(file, { intervalMs }) : undefined;
+    },
+    afterLook: pushes(settings, clock, settings.logger ?? kafka.logger),
+    release: () => (kafka === client ? Promise.resolve() : kafka.close()),
+  });
+  await monitor.nextLook();
+  return monitor;
+}

@@ -1,0 +1,51 @@
+import { createHash } from "node:crypto";
+import * as fs from "node:fs";
+import * as os from "node:os";
+import * as path from "node:path";
+
+/**
+ * The history file of a cluster in the user's state folder. The id that was last found at an
+ * address is noted there, so that a monitor that starts during an outage finds its history and its
+ * alerts.
+ */
+export function historyFileOf(
+  clusterId: string | null,
+  bootstrapServers: string,
+): string | undefined {
+  const folder = path.join(stateFolder(), "naru");
+  const note = path.join(
+    folder,
+    `cluster-at-${createHash("sha256").update(bootstrapServers).digest("hex").slice(0, 16)}`,
+  );
+  let id = clusterId;
+  try {
+    if (id === null) {
+      id = fs.readFileSync(note, "utf8");
+    } else {
+      fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
+      fs.writeFileSync(note, id);
+    }
+  } catch {
+    // No note yet, or a folder that cannot be written, of which the history itself will tell.
+  }
+  // The id comes from a broker, and must not lead out of the folder.
+  return id === null ? undefined : path.join(folder, `lag-${id.replace(/[^\w-]/g, "_")}.sqlite`);
+}
+
+function stateFolder(): string {
+  const named = process.env["XDG_STATE_HOME"] || process.env["LOCALAPPDATA"];
+  if (named) return named;
+  return path.join(
+    homeFolder(),
+    process.platform === "darwin" ? "Library/Application Support" : ".local/state",
+  );
+}
+
+/** A container's user often has none. */
+function homeFolder(): string {
+  try {
+    return os.homedir();
+  } catch {
+    return path.sep;
+  }
+}

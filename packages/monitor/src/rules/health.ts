@@ -1,0 +1,108 @@
+import type { Health, LagFigures } from "../findings.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
+import { unknownFigures, type Position } from "../watched/position.ts";
+import type { WatchedGroup } from "../watched/watched-group.ts";
+import { caughtUpInMs, firstLossInMs } from "./forecast.ts";
+import type { Moment } from "./moment.ts";
+import { ratesOf } from "./trend.ts";
+import { oldestUnreadOffset, waitingTime } from "./waiting-time.ts";
+
+export const STANDSTILL_AFTER_MS = 2 * MINUTE_MS;
+export const ABANDONED_AFTER_MS = 3 * DAY_MS;
+const LOSING_WITHIN_MS = 6 * HOUR_MS;
+const STANDING = { in: 0, out: 0 };
+
+/** A limit, or three of its usual gaps for a group that commits seldom. */
+export function patienceMs(position: Position, limitMs = STANDSTILL_AFTER_MS): number {
+  return Math.max(limitMs, 3 * position.usualGapMs);
+}
+
+/** How many unread records are gone. Compaction moves a log's start, too, and loses nothing. */
+export function lostRecordsOf({ log, nextRecordOffset }: Position): number {
+  return log.topic.limits.deletes ? Math.max(0, log.startOffset - nextRecordOffset) : 0;
+}
+
+/** Whether the group's members read other partitions now, and nobody commits for this one. */
+export function isLeftOver(position: Position, group: WatchedGroup, nowMs: number): boolean {
+  return (
+    group.isAssigned &&
+    position.member === null &&
+    nowMs - position.committedMs > patienceMs(position)
+  );
+}
+
+/** Whether the group has no members and has not committed for longer than is usual. */
+export function isSilent(position: Position, group: WatchedGroup, nowMs: number): boolean {
+  return !group.hasMembers && nowMs - (group.life?.untilMs ?? 0) > patienceMs(position);
+}
+
+/** Lag, waiting time, trend, forecast and health of one group in one partition. */
+export function judgePosition(position: Position, group: WatchedGroup, moment: Moment): LagFigures {
+  const { offset, log } = position;
+  if (offset === null || log.endOffset === null || !group.isAnswered) return unknownFigures;
+  const waiting = waitingTime(position, moment.nowMs);
+  const unread = Math.max(0, log.endOffset - oldestUnreadOffset(position));
+  const rates = ratesOf(position, moment);
+  const found = {
+    health: "ok" as Health,
+    lag: Math.max(0, log.endOffset - offset),
+    unread,
+    waitingMs: waiting.ms,
+    isWaitingLonger: waiting.isLonger,
+    recordsPerSecond: rates,
+    caughtUpInMs: caughtUpInMs(unread, rates),
+    firstLossInMs: null as number | null,
+  };
+  if (isLeftOver(position, group, moment.nowMs))
+    return { ...found, health: "abandoned", unread: 0 };
+  if (isAbandoned(position, group, { ...moment, waitingMs: waiting.ms }))
+    return { ...found, health: "abandoned" };
+  if (lostRecordsOf(position) > 0) return { ...found, health: "losing", firstLossInMs: 0 };
+  found.health = paceOf(position, group, found, moment);
+  return waiting.ms > patienceMs(position, moment.lateAfterMs)
+    ? withForecast(found, position)
+    : found;
+}
+
+type Known = LagFigures & { readonly unread: number; readonly waitingMs: number };
+
+function paceOf(
+  position: Position,
+  group: WatchedGroup,
+  found: Known,
+  { nowMs, lateAfterMs }: Moment,
+): Health {
+  const limitMs = patienceMs(position);
+  if (found.waitingMs > limitMs) {
+    if (isSilent(position, group, nowMs)) return "down";
+    if (nowMs - position.movedMs > limitMs) return standstillOf(position, group, nowMs);
+  }
+  if (found.waitingMs <= patienceMs(position, lateAfterMs)) return "ok";
+  return found.caughtUpInMs === null ? "behind" : "catchingUp";
+}
+
+/** Flink has no members: it is stalled, and not down, as long as it commits. */
+function standstillOf(position: Position, group: WatchedGroup, nowMs: number): Health {
+  return group.hasMembers || nowMs - position.committedMs <= patienceMs(position)
+    ? "stalled"
+    : "down";
+}
+
+function withForecast(found: Known, { log }: Position): LagFigures {
+  const { health, unread, waitingMs } = found;
+  const rates = found.recordsPerSecond ?? (health === "behind" ? null : STANDING);
+  const inMs = rates === null ? null : firstLossInMs({ unread, waitingMs, rates }, log);
+  const isLosing = inMs !== null && inMs <= LOSING_WITHIN_MS;
+  return { ...found, health: isLosing ? "losing" : health, firstLossInMs: inMs };
+}
+
+function isAbandoned(
+  position: Position,
+  group: WatchedGroup,
+  { nowMs, waitingMs }: Moment & { waitingMs: number },
+): boolean {
+  if (!isSilent(position, group, nowMs)) return false;
+  if (waitingMs <= STANDSTILL_AFTER_MS && lostRecordsOf(position) === 0) return false;
+  const silentSinceMs = group.life?.untilMs ?? Math.min(group.firstSeenMs, nowMs - waitingMs);
+  return nowMs - silentSinceMs >= ABANDONED_AFTER_MS;
+}

@@ -1,0 +1,151 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.test.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
+import { judgeGroup } from "./judge-group.ts";
+
+function assertNear(found: number | null, expected: number, tolerance: number): void {
+  assert.ok(
+    found !== null && Math.abs(found - expected) <= tolerance,
+    `${found}, expected ${expected} ± ${tolerance}`,
+  );
+}
+
+for (const isFollowed of [true, false]) {
+  for (const commitEverySeconds of [1, 5, 60, 300]) {
+    const how = `a commit every ${commitEverySeconds} s, ${isFollowed ? "with" : "without"} their times`;
+
+    test(`waiting time, trend and forecasts are right with ${how}`, () => {
+      const model = new ModelledGroup({ isFollowed, retentionMs: 4 * HOUR_MS });
+      const behind = model.live(80, { in: 120, out: 90, commitEverySeconds });
+      assert.equal(behind.health, "behind");
+      assertNear(behind.waitingMs, 20 * MINUTE_MS, 10_000);
+      assertNear(behind.recordsPerSecond!.in - behind.recordsPerSecond!.out, 30, 1.5);
+      // The waiting time grows by a quarter of a second each second.
+      assertNear(behind.firstLossInMs, 880 * MINUTE_MS, 88 * MINUTE_MS);
+      assert.match(
+        behind.reason,
+        /^120 records\/s arrive, 90 are committed\. At this rate .* deleted unread in 14 h/,
+      );
+      const better = model.live(25, { in: 120, out: 140, commitEverySeconds });
+      assert.equal(better.health, "catchingUp");
+      assertNear(better.caughtUpInMs, 95 * MINUTE_MS, 9.5 * MINUTE_MS);
+    });
+
+    test(`a group that keeps up is ok and brings no alert with ${how}`, () => {
+      for (const members of [0, 1]) {
+        const model = new ModelledGroup({ isFollowed });
+        model.live(16, { ...KEEPING_UP, commitEverySeconds, members });
+        model.healths.clear();
+        model.live(70, { ...KEEPING_UP, commitEverySeconds, members });
+        assert.deepEqual([[...model.healths], model.told], [["ok"], []]);
+      }
+    });
+  }
+}
+
+test("one good commit in ten does not hide an hour of growth", () => {
+  const model = new ModelledGroup();
+  for (let round = 0; round < 6; round += 1) {
+    model.live(9, { in: 100, out: 70, commitEverySeconds: 60 });
+    model.live(1, { in: 100, out: 250, commitEverySeconds: 60 });
+  }
+  assert.deepEqual([[...model.healths], model.told], [["ok", "behind"], ["began behind"]]);
+});
+
+test("a record after hours of silence has waited since it came", () => {
+  const model = new ModelledGroup();
+  model.live(180, { in: 0, out: 0 });
+  model.live(1 / 6, { in: 1, out: 0 });
+  assertNear(model.live(120, { in: 0, out: 0 }).waitingMs, 2 * HOUR_MS + 9_000, 10_000);
+});
+
+test("a stalled group's reason tells whether it commits, where that can be seen", () => {
+  const reasonOf = (isFollowed: boolean, commitEverySeconds: number): string => {
+    const model = new ModelledGroup({ isFollowed, retentionMs: Infinity });
+    model.live(2, KEEPING_UP);
+    const { health, reason, recordsPerSecond } = model.live(3, {
+      in: 100,
+      out: 0,
+      commitEverySeconds,
+    });
+    assert.deepEqual([health, recordsPerSecond], ["stalled", { in: 100, out: 0 }]);
+    return reason.split("; ")[1]!;
+  };
+  assert.equal(reasonOf(true, 5), "c0 (10.0.0.1) commits that offset again and again.");
+  assert.equal(reasonOf(true, Infinity), "c0 (10.0.0.1) commits nothing.");
+  assert.equal(reasonOf(false, 5), "c0 (10.0.0.1) holds it.");
+});
+
+test("a commit that changes only its metadata is a move", () => {
+  for (const isFollowed of [true, false]) {
+    assert.equal(
+      new ModelledGroup({ isFollowed }).live(5, { in: 100, out: 0, metadata: String }).health,
+      "behind",
+    );
+  }
+});
+
+test("rare records do not make a group count as one that commits seldom", () => {
+  const model = new ModelledGroup({ isFollowed: false });
+  model.live(125, { in: 1 / 1_800, out: 1 });
+  assert.equal(model.live(30, { in: 1 / 1_800, out: 0 }).health, "stalled");
+});
+
+test("the reason names a hot partition, a slow member, idle members and too few replicas", () => {
+  const three = (): ModelledGroup => new ModelledGroup({ partitions: 3 });
+  assert.deepEqual(three().live(9, { in: [10, 80, 10], out: 50 }).cause, {
+    kind: "hotPartition",
+    partition: "orders-1",
+    percent: 80,
+  });
+  assert.match(
+    three().live(9, { in: 50, out: [99, 99, 20] }).reason,
+    /^Member c2 .* commits 20 records\/s a partition, the others 50\./,
+  );
+  assert.deepEqual(three().live(9, { in: 50, out: 20, members: 5 }).cause, {
+    kind: "idleMembers",
+    members: 5,
+    partitions: 3,
+  });
+  assert.equal(three().live(9, { in: 50, out: 20 }).cause.kind, "rates");
+  assert.equal(
+    new ModelledGroup({ minInSyncReplicas: 2 }).live(1, KEEPING_UP).cause.kind,
+    "fewInSync",
+  );
+});
+
+test("retention.bytes brings a loss into sight, and a compacted topic loses nothing", () => {
+  const model = new ModelledGroup({ retentionBytes: 12_600_000 });
+  model.topic.logs[0]!.bytesPerRecord = 100;
+  const found = model.live(10, { in: 120, out: 90 });
+  assert.equal(found.health, "losing");
+  assertNear(found.firstLossInMs, HOUR_MS, 6 * MINUTE_MS);
+  const compacted = new ModelledGroup({ deletes: false, retentionMs: MINUTE_MS });
+  assert.equal(compacted.live(10, { in: 120, out: 90 }).firstLossInMs, null);
+});
+
+test("lost records are counted once", () => {
+  const model = new ModelledGroup();
+  model.live(1, GONE);
+  for (const startOffset of [500, 500, 800]) {
+    model.topic.logs[0]!.startOffset = startOffset;
+    assert.equal(model.live(1, GONE).lostRecords, startOffset);
+  }
+});
+
+test("a group that is down for three days is abandoned, also while it loses records", () => {
+  const model = new ModelledGroup();
+  model.live(1, KEEPING_UP);
+  model.live(1, GONE);
+  model.topic.logs[0]!.startOffset = 9_000;
+  const healthAfter = (days: number): string => {
+    judgeGroup(model.group, {
+      nowMs: model.nowMs + days * DAY_MS,
+      intervalMs: 10_000,
+      lateAfterMs: 60_000,
+    });
+    return model.group.summary!.health;
+  };
+  assert.deepEqual([healthAfter(2.9), healthAfter(3)], ["losing", "abandoned"]);
+});

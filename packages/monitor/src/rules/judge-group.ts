@@ -1,0 +1,62 @@
+import { HOUR_MS } from "../time-units.ts";
+import type { Position } from "../watched/position.ts";
+import type { WatchedGroup } from "../watched/watched-group.ts";
+import { judgePosition, lostRecordsOf, patienceMs } from "./health.ts";
+import type { Moment } from "./moment.ts";
+import { summarize } from "./summary.ts";
+
+const RECENT_LAGS = 30;
+
+/** Records that arrived and were committed since the look before, by topic. */
+export type Progress = Map<string, { in: number; out: number }>;
+
+/** Judges a group after a look, and leaves the findings in its positions and its summary. */
+export function judgeGroup(group: WatchedGroup, moment: Moment): Progress {
+  const positions = [...group.positions.values()].filter(({ isForgotten }) => !isForgotten);
+  const progress: Progress = new Map();
+  if (positions.length === 0 && group.positions.size > 0) {
+    group.summary = undefined;
+    return progress;
+  }
+  noteLife(group, positions, moment);
+  for (const position of positions) {
+    const { found, log } = position;
+    addProgress(progress, position);
+    Object.assign(found, judgePosition(position, group, moment));
+    found.committedOffset = position.offset;
+    found.endOffset = log.endOffset;
+    found.member = position.member;
+    if (found.unread === 0) position.caughtUpMs = moment.nowMs;
+    if (found.health === "losing" && log.startOffset > position.lostBelow) {
+      group.lostRecords += Math.min(lostRecordsOf(position), log.startOffset - position.lostBelow);
+      position.lostBelow = log.startOffset;
+    }
+  }
+  const summary = summarize(group, positions, moment.nowMs);
+  const before = group.summary?.recentLags ?? [];
+  const recentLags =
+    summary.lag === null ? before : [...before.slice(1 - RECENT_LAGS), summary.lag];
+  group.summary = { ...summary, recentLags };
+  return progress;
+}
+
+function noteLife(
+  group: WatchedGroup,
+  positions: readonly Position[],
+  { nowMs, intervalMs }: Moment,
+): void {
+  if (group.isAnswered && group.hasMembers) group.wasAlive(nowMs, 3 * intervalMs);
+  for (const position of positions) {
+    // The runs of a nightly job are no single life, however regular they are.
+    if (position.committedMs > 0)
+      group.wasAlive(position.committedMs, Math.min(HOUR_MS, patienceMs(position)));
+  }
+}
+
+function addProgress(progress: Progress, { found, offset, log }: Position): void {
+  if (found.lag === null || offset === null || log.endOffset === null) return;
+  const sums = progress.get(found.topic) ?? { in: 0, out: 0 };
+  sums.in += Math.max(0, log.endOffset - found.endOffset!);
+  sums.out += Math.max(0, offset - found.committedOffset!);
+  progress.set(found.topic, sums);
+}

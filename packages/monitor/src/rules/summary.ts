@@ -1,0 +1,88 @@
+import { groupBy } from "@naru/runtime";
+import { healths, type GroupSummary, type LagFigures } from "../findings.ts";
+import { unknownFigures, type Position } from "../watched/position.ts";
+import type { WatchedGroup } from "../watched/watched-group.ts";
+import { reasonText } from "../words.ts";
+import { causeOf } from "./cause.ts";
+import { caughtUpInMs } from "./forecast.ts";
+
+/** A group by what was found at these of its positions. It has no `recentLags` yet. */
+export function summarize(
+  group: WatchedGroup,
+  positions: readonly Position[],
+  nowMs: number,
+): GroupSummary {
+  const figures = figuresOf(group, positions);
+  const cause = causeOf({ group, figures, positions: counting(group, positions), nowMs });
+  const topics = Array.from(
+    groupBy(positions, ({ found }) => found.topic),
+    ([topic, own]) => ({ topic, ...figuresOf(group, own) }),
+  );
+  return {
+    groupId: group.groupId,
+    ...figures,
+    reason: reasonText({ ...figures, cause }),
+    cause,
+    sinceMs: group.summary?.health === figures.health ? group.summary.sinceMs : nowMs,
+    state: group.state,
+    memberCount: group.members.length,
+    lostRecords: group.lostRecords,
+    recentLags: [],
+    topics,
+  };
+}
+
+/** Partitions without a commit and abandoned ones count only where there are no others. */
+function counting(group: WatchedGroup, positions: readonly Position[]): readonly Position[] {
+  const committed = positions.filter(({ found }) => found.committedOffset !== null);
+  if (committed.length === 0) return positions;
+  const abandoned = committed.filter(({ found }) => found.health === "abandoned");
+  if (abandoned.length === 0) return committed;
+  // One partition shows that a group without members has long been gone, also from the quiet ones.
+  if (!group.hasMembers || abandoned.length === committed.length) return abandoned;
+  return committed.filter(({ found }) => found.health !== "abandoned");
+}
+
+function figuresOf(group: WatchedGroup, positions: readonly Position[]): LagFigures {
+  const all = positions.map(({ found }) => found);
+  const counted = counting(group, positions).map(({ found }) => found);
+  const unread = fold(all, (each) => each.unread, add);
+  if (unread === null) return unknownFigures;
+  const arriving = fold(counted, (each) => each.recordsPerSecond?.in ?? null, add);
+  const out = fold(counted, (each) => each.recordsPerSecond?.out ?? 0, add) ?? 0;
+  const recordsPerSecond = arriving === null ? null : { in: arriving, out };
+  const waitingMs = fold(counted, (each) => each.waitingMs, Math.max);
+  // The group has caught up when the last of its late partitions has.
+  const late = counted.filter(({ health }) => health !== "ok");
+  const lastMs =
+    fold(late, (each) => each.caughtUpInMs ?? Infinity, Math.max) ??
+    caughtUpInMs(unread, recordsPerSecond);
+  return {
+    health: healths[fold(counted, ({ health }) => healths.indexOf(health), Math.min)!]!,
+    lag: fold(all, (each) => each.lag, add),
+    unread,
+    waitingMs,
+    isWaitingLonger: counted.some((each) => each.isWaitingLonger),
+    recordsPerSecond,
+    caughtUpInMs: lastMs === Infinity ? null : lastMs,
+    firstLossInMs: fold(counted, (each) => each.firstLossInMs, Math.min),
+  };
+}
+
+/** Joins the figures that are known; null when none is. */
+function fold(
+  all: readonly LagFigures[],
+  figureOf: (each: LagFigures) => number | null,
+  join: (a: number, b: number) => number,
+): number | null {
+  let joined: number | null = null;
+  for (const each of all) {
+    const figure = figureOf(each);
+    if (figure !== null) joined = joined === null ? figure : join(joined, figure);
+  }
+  return joined;
+}
+
+function add(a: number, b: number): number {
+  return a + b;
+}

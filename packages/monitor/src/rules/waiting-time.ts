@@ -1,0 +1,34 @@
+import type { Position } from "../watched/position.ts";
+
+/** The offset of the oldest unread record that is still in the log. */
+export function oldestUnreadOffset({ offset, probe, log }: Position): number {
+  const from = Math.max(offset ?? 0, log.startOffset);
+  return probe !== undefined && probe.offset <= from ? Math.max(from, probe.recordOffset) : from;
+}
+
+/**
+ * How long the oldest unread record has lain there: by the monitor's own observations, else by the
+ * record's timestamp, else at least as long as is certain.
+ */
+export function waitingTime(position: Position, nowMs: number): { ms: number; isLonger: boolean } {
+  const { log, probe } = position;
+  const offset = oldestUnreadOffset(position);
+  if (offset >= (log.endOffset ?? 0)) return { ms: 0, isLonger: false };
+  const arrivalMs = log.ends.arrivalMs(offset);
+  if (arrivalMs !== undefined) return { ms: ageMs(arrivalMs, nowMs), isLonger: false };
+  // It was there at the first observation, whatever its producer's clock said.
+  const seenMs = log.ends.sinceMs ?? nowMs;
+  const timestampMs = probe?.recordOffset === offset ? (probe.timestampMs ?? -1) : -1;
+  if (timestampMs >= 0) return { ms: ageMs(Math.min(timestampMs, seenMs), nowMs), isLonger: false };
+  return { ms: ageMs(markedMs(position, offset) ?? seenMs, nowMs), isLonger: true };
+}
+
+function markedMs({ log, probe }: Position, offset: number): number | undefined {
+  // Marks come from timestamps: records without any would look older than all of them.
+  if (probe?.timestampMs === -1) return undefined;
+  return log.marks.findLast((mark) => offset < mark.offset)?.timeMs;
+}
+
+function ageMs(timeMs: number, nowMs: number): number {
+  return Math.max(0, Math.round(nowMs - timeMs));
+}

@@ -1,0 +1,6 @@
+// The monitor over HTTP. It is an entry of its own, so that `naru lag` loads no web framework.
+export { isHttpUrl } from "./monitor-options.ts";
+export { bearerOf, isSameSecret } from "./node/guards.ts";
+export { httpRequest } from "./node/http-request.ts";
+export { monitorApp, serveMonitor, serverProblemsOf } from "./node/monitor-server.ts";
+export type { MonitorServer, ServerExtension, ServerOptions } from "./node/monitor-server.ts";

@@ -1,0 +1,36 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import { EndOffsets } from "./end-offsets.ts";
+
+// Goal: thinning never moves an arrival by more than its tolerance.
+// Method: runs of silence, of steady and of uneven traffic; every offset that is still observed
+// must have arrived between the two looks around it.
+test("a record's arrival stays within the tolerance however many observations are dropped", () => {
+  const run = fc.record({
+    looks: fc.integer({ min: 1, max: 40 }),
+    rate: fc.constantFrom(0, 1, 90, 100, 5_000),
+    uneven: fc.nat(20),
+  });
+  fc.assert(
+    fc.property(fc.array(run, { minLength: 5, maxLength: 40 }), (runs) => {
+      const ends = new EndOffsets();
+      const offsets = [0];
+      for (const { looks, rate, uneven } of runs) {
+        for (let look = 0; look < looks; look += 1)
+          offsets.push(offsets.at(-1)! + rate + (rate && (look * 7) % (uneven + 1)));
+      }
+      for (const [look, offset] of offsets.entries())
+        ends.add({ timeMs: look * 10_000, offset }, 5_000);
+      for (const [look, offset] of offsets.entries()) {
+        if (look * 10_000 < ends.sinceMs! || (offsets[look + 1] ?? offset) === offset) continue;
+        const afterMs = ends.arrivalMs(offset)! - look * 10_000;
+        assert.ok(
+          afterMs >= -5_000 && afterMs <= 15_000,
+          `offset ${offset}: ${afterMs} ms after its look`,
+        );
+      }
+    }),
+    { numRuns: 50 },
+  );
+});

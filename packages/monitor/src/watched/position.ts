@@ -1,0 +1,194 @@
+import type { LagFigures, Member, PartitionLag } from "../findings.ts";
+import { SECOND_MS } from "../time-units.ts";
+import { Rows } from "./rows.ts";
+import type { WatchedLog } from "./watched-topic.ts";
+
+/** Columns of `moves`, and the first two of the commits. */
+export const TIME = 0;
+export const OFFSET = 1;
+const LAG = 2;
+const OBSERVED = 3;
+
+/** Burrow's `intervals`. */
+export const WINDOW_COMMITS = 10;
+/** How many steps a trend looks back. */
+export const TREND_STEPS = 10;
+
+/** A commit with the names that Burrow gives its fields. */
+export interface WindowCommit {
+  readonly offset: number;
+  readonly timestamp: number;
+  readonly observedAt: number;
+  /** By the end offset that was known when the commit was read. */
+  readonly lag: number | null;
+}
+
+export interface Commit {
+  readonly offset: number;
+  readonly metadata: string;
+  readonly timeMs: number;
+}
+
+/** What a Fetch found at an offset. */
+export interface Probe {
+  readonly offset: number;
+  /** No record lies from `offset` to before this one. */
+  readonly recordOffset: number;
+  /** Of that record; -1 when it has none, undefined when no record was reached. */
+  readonly timestampMs: number | undefined;
+}
+
+export const unknownFigures: LagFigures = {
+  health: "unknown",
+  lag: null,
+  unread: null,
+  waitingMs: null,
+  isWaitingLonger: false,
+  recordsPerSecond: null,
+  caughtUpInMs: null,
+  firstLossInMs: null,
+};
+
+/** Where one group stands in one partition, and how it came there. Times are ms since 1970. */
+export class Position {
+  readonly log: WatchedLog;
+  /** What the last look found. It is overwritten in place, so copy it to keep it. */
+  readonly found: { -readonly [Key in keyof PartitionLag]: PartitionLag[Key] };
+  /** The newest move, and before it moves that are at least a trend's step apart. */
+  readonly moves = new Rows({ columns: 2, capacity: TREND_STEPS + 2 });
+  /** As the coordinator told it; null without a commit. */
+  offset: number | null = null;
+  member: Member | null = null;
+  /** Offset and metadata have not changed since then. */
+  movedMs = 0;
+  /** The last commit that was seen to happen; 0 before one. */
+  committedMs = 0;
+  /** The last look that found nothing unread. */
+  caughtUpMs = 0;
+  /** Lost records below this offset are counted already. */
+  lostBelow = 0;
+  probe: Probe | undefined;
+  /** By Burrow's DELETE, until the next commit. */
+  isForgotten = false;
+  readonly #commits = new Rows({ columns: 4, capacity: WINDOW_COMMITS });
+  #metadata = "";
+  #gapFromMs = 0;
+  #lastGapMs = 0;
+  #secondGapMs = 0;
+  #thirdGapMs = 0;
+
+  constructor(log: WatchedLog) {
+    this.log = log;
+    this.found = {
+      topic: log.topic.name,
+      partition: log.view.index,
+      committedOffset: null,
+      endOffset: null,
+      member: null,
+      ...unknownFigures,
+    };
+  }
+
+  /** The median of the last three gaps between commits: one outage does not change it. */
+  get usualGapMs(): number {
+    const [a, b, c] = [this.#lastGapMs, this.#secondGapMs, this.#thirdGapMs];
+    return Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
+  }
+
+  /** The committed offset, or the first record after it where markers or a gap are known to lie. */
+  get nextRecordOffset(): number {
+    const { probe } = this;
+    const offset = this.offset ?? 0;
+    return probe !== undefined && probe.offset <= offset
+      ? Math.max(offset, probe.recordOffset)
+      : offset;
+  }
+
+  /** The last ten commits, oldest first. */
+  get window(): WindowCommit[] {
+    const rows = this.#commits;
+    return Array.from({ length: rows.length }, (_, row) => ({
+      offset: rows.at(row, OFFSET),
+      timestamp: rows.at(row, TIME),
+      observedAt: rows.at(row, OBSERVED),
+      lag: rows.at(row, LAG) < 0 ? null : rows.at(row, LAG),
+    }));
+  }
+
+  /** Takes a commit that was seen to happen, also one that repeats the last. */
+  committed(commit: Commit, nowMs: number): void {
+    const { timeMs } = commit;
+    if (timeMs < this.committedMs) return;
+    const isMove = this.#differs(commit);
+    if (isMove) this.movedMs = timeMs;
+    // Commits in quick succession count as one.
+    if (timeMs - this.#gapFromMs >= SECOND_MS) {
+      // A client that commits only after records is not slow because its topic is quiet.
+      const fromMs = Math.max(this.#gapFromMs, isMove ? this.caughtUpMs : 0);
+      if (this.#gapFromMs > 0) this.#addGap(Math.max(0, timeMs - fromMs));
+      this.#gapFromMs = timeMs;
+    }
+    this.committedMs = timeMs;
+    this.isForgotten = false;
+    this.#remember(commit, nowMs);
+  }
+
+  /**
+   * Takes what the coordinator says at a look. `followedSinceMs`: since when `committed` is told of
+   * every commit; without that, each change counts as a commit.
+   */
+  seen(
+    now: Commit,
+    look: { stepMs: number; intervalMs: number; followedSinceMs: number | undefined },
+  ): void {
+    const { offset, timeMs } = now;
+    if (this.#commits.length === 0) {
+      this.movedMs = look.followedSinceMs ?? timeMs;
+      this.#remember({ ...now, timeMs: this.movedMs }, timeMs);
+    } else if (look.followedSinceMs === undefined && this.#differs(now)) {
+      this.committed(now, timeMs);
+    }
+    if (offset === this.offset) return;
+    if (this.offset === null) {
+      this.#addMove({ offset, timeMs }, look.stepMs);
+    } else {
+      // The commit's own time is more exact than the look's, unless the broker's clock is off.
+      this.movedMs = this.#differs(now) ? timeMs : Math.max(this.movedMs, timeMs - look.intervalMs);
+      this.#addMove({ offset, timeMs: this.movedMs }, look.stepMs);
+    }
+    this.offset = offset;
+  }
+
+  #differs({ offset, metadata }: Commit): boolean {
+    const rows = this.#commits;
+    return rows.length === 0 || rows.at(-1, OFFSET) !== offset || metadata !== this.#metadata;
+  }
+
+  #remember({ offset, metadata, timeMs }: Commit, nowMs: number): void {
+    const { endOffset } = this.log;
+    this.#commits.push(
+      timeMs,
+      offset,
+      endOffset === null ? -1 : Math.max(0, endOffset - offset),
+      nowMs,
+    );
+    if (metadata !== this.#metadata) this.#metadata = metadata;
+  }
+
+  #addGap(gapMs: number): void {
+    this.#thirdGapMs = this.#secondGapMs;
+    this.#secondGapMs = this.#lastGapMs;
+    this.#lastGapMs = gapMs;
+  }
+
+  #addMove({ offset, timeMs }: Omit<Commit, "metadata">, stepMs: number): void {
+    const { moves } = this;
+    // After a reset to an earlier offset the old moves say nothing of the rate.
+    if (moves.length > 0 && (offset < moves.at(-1, OFFSET) || timeMs <= moves.at(-1, TIME)))
+      moves.length = 0;
+    // Looks come a little early or late, so nearly a step is one.
+    if (moves.length > 1 && moves.at(-1, TIME) - moves.at(-2, TIME) < 0.95 * stepMs)
+      moves.remove(-1);
+    moves.push(timeMs, offset);
+  }
+}

@@ -1,0 +1,56 @@
+import type { BrokerView, ClusterView, TopicView } from "@naru/client";
+import type { WatchedGroup } from "./watched-group.ts";
+import { unknownLimits, WatchedLog, type WatchedTopic } from "./watched-topic.ts";
+
+export const OFFSETS_TOPIC = "__consumer_offsets";
+const DELETED_TOPICS_KEPT = 1_000;
+
+/** All that the monitor remembers. `looking` fills it, `rules` judge it, exporters read it. */
+export class WatchedCluster {
+  clusterId: string | null = null;
+  brokers: ReadonlyMap<number, BrokerView> = new Map();
+  readonly topics = new Map<string, WatchedTopic>();
+  readonly groups = new Map<string, WatchedGroup>();
+  /** Whether every coordinator listed its groups at the last look. */
+  isListed = false;
+  /** The last topics that went, by name. */
+  readonly #deleted = new Map<string, string>();
+
+  get logs(): WatchedLog[] {
+    return [...this.topics.values()].flatMap(({ logs }) => logs);
+  }
+
+  log(topic: string, partition: number): WatchedLog | undefined {
+    return this.topics.get(topic)?.logs[partition];
+  }
+
+  /** Takes the metadata of all topics. */
+  update(view: ClusterView, nowMs: number): void {
+    // Another cluster answers at the same address, as after the restart of a broker in memory.
+    if (view.clusterId !== this.clusterId) {
+      for (const known of [this.topics, this.groups, this.#deleted]) known.clear();
+    }
+    this.clusterId = view.clusterId;
+    this.brokers = view.brokers;
+    for (const { name, topicId } of this.topics.values()) {
+      if (view.topics.get(name)?.topicId === topicId) continue;
+      this.topics.delete(name);
+      this.#deleted.set(name, topicId);
+      if (this.#deleted.size > DELETED_TOPICS_KEPT)
+        this.#deleted.delete(this.#deleted.keys().next().value!);
+    }
+    for (const described of view.topics.values()) {
+      const topic = this.topics.get(described.name) ?? this.#add(described, nowMs);
+      for (const partition of described.partitions) {
+        (topic.logs[partition.index] ??= new WatchedLog(topic, partition)).view = partition;
+      }
+    }
+  }
+
+  #add({ name, topicId }: TopicView, nowMs: number): WatchedTopic {
+    const recreatedMs = (this.#deleted.get(name) ?? topicId) === topicId ? undefined : nowMs;
+    const topic = { name, topicId, recreatedMs, logs: [], limits: unknownLimits };
+    this.topics.set(name, topic);
+    return topic;
+  }
+}
