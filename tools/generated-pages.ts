@@ -11,6 +11,7 @@ const configPages = () => import("../packages/broker/src/config/reference-page.t
 const clientOptions = () => import("../packages/client/src/options/options-source.ts");
 const clientPages = () => import("../packages/client/src/options/reference-page.ts");
 const commandLine = () => import("../packages/cli/src/cli-page.ts");
+const permissions = () => import("../packages/broker/src/apis/permissions-page.ts");
 const compatibility = () => import("../packages/broker/src/apis/compatibility-page.ts");
 
 /** Every generated page. `npm run gen` writes them; tidy fails when one is stale. */
@@ -22,6 +23,10 @@ const generatedPages: readonly GeneratedPage[] = [
   {
     path: "docs/reference/compatibility.md",
     render: async () => (await compatibility()).compatibilityPage(),
+  },
+  {
+    path: "docs/reference/permissions.md",
+    render: async () => (await permissions()).permissionsPage(),
   },
   {
     path: "docs/reference/errors.md",

@@ -11,3 +11,14 @@ export {
 export { startController } from "./server/start-controller.ts";
 export type { Controller, ControllerOptions } from "./server/start-controller.ts";
 export { startBroker } from "./server/start-broker.ts";
+export {
+  clientOptionsOf,
+  clientSettingsOf,
+  withSuperuser,
+} from "./server/security/test-security.ts";
+export type {
+  ClientOptions,
+  ClientSettings,
+  TestAcl,
+  TestSecurity,
+} from "./server/security/test-security.ts";

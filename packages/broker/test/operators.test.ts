@@ -36,17 +36,15 @@ describe("what operators change", () => {
     });
   });
 
-  test("quotas are there after a restart, and the log says that they have no effect", async () => {
-    await inWorld(async ({ broker, client, lines, restart }) => {
+  test("quotas are there after a restart", async () => {
+    await inWorld(async ({ broker, client, restart }) => {
       const entity = [{ entityType: "user", entityName: "ann" }];
       const ops = [{ key: "producer_byte_rate", value: 1_024, remove: false }];
       const request = { entries: [{ entity, ops }], validateOnly: false };
       const { entries } = await client.wire.call(controllerCalls.alterClientQuotas, request);
       assert.equal(errorByCode(entries[0]!.errorCode), "NONE");
       await broker.close();
-      assert.match(lines.join("\n"), /quotas are kept and have no effect yet/);
       const again = await restart();
-      assert.match(again.lines.join("\n"), /quotas are kept and have no effect yet/);
       const found = await again.client.wire.call(describeQuotas, { components: [], strict: false });
       assert.deepEqual(found.entries, [
         { entity, values: [{ key: "producer_byte_rate", value: 1_024 }] },

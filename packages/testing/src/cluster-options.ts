@@ -1,3 +1,4 @@
+import type { TestSecurity } from "@naru/broker";
 import type { Logger } from "@naru/runtime";
 
 /** How a cluster of a test begins. */
@@ -8,6 +9,8 @@ export interface ClusterOptions {
   readonly racks?: readonly string[] | undefined;
   /** Kafka's own keys, for every broker and the controller. */
   readonly config?: Readonly<Record<string, string | number | boolean>> | undefined;
+  /** Users and permissions: clients must log in, as with `startBroker`. */
+  readonly security?: TestSecurity | undefined;
   /** Keeps everything in real files below this folder, which cannot lose power. */
   readonly dataDir?: string | undefined;
   /** "virtual": an hour passes in milliseconds, by the cluster's methods and `run`. */

@@ -1,3 +1,10 @@
+import {
+  clientOptionsOf,
+  clientSettingsOf,
+  type ClientOptions,
+  type ClientSettings,
+  type TestSecurity,
+} from "@naru/broker";
 import type { NewTopic } from "@naru/client";
 import { toError, type Runtime } from "@naru/runtime";
 import { clientOn, type ClientMachine } from "./client-machine.ts";
@@ -28,6 +35,7 @@ export interface ClusterParts {
   /** Ends what the cluster has of the process. */
   readonly release: () => Promise<void>;
   readonly time: VirtualTime | undefined;
+  readonly security: TestSecurity | undefined;
 }
 
 /** How time passes in a virtual cluster. */
@@ -51,20 +59,34 @@ export class Cluster implements AsyncDisposable {
     this.#parts = parts;
     this.brokers = parts.brokers;
     this.controller = parts.controller;
-    this.#observer = new Observer(parts.world.machine(OBSERVER).runtime, () => {
-      const awake = this.brokers.filter(({ isRunning, isPaused }) => isRunning && !isPaused);
-      const informed = awake.filter(({ id }) => !this.#cutOff.has(id));
-      return this.#addressesOf([informed, awake].find(({ length }) => length > 0) ?? this.brokers);
-    });
+    this.#observer = new Observer(
+      parts.world.machine(OBSERVER).runtime,
+      this.clientOptions().sasl,
+      () => {
+        const awake = this.brokers.filter(({ isRunning, isPaused }) => isRunning && !isPaused);
+        const informed = awake.filter(({ id }) => !this.#cutOff.has(id));
+        return this.#addressesOf(
+          [informed, awake].find(({ length }) => length > 0) ?? this.brokers,
+        );
+      },
+    );
   }
 
   get bootstrapServers(): string {
     return this.#addressesOf(this.brokers).join(",");
   }
 
-  /** What KafkaJS takes: `new Kafka(cluster.clientSettings())`. */
-  clientSettings(): { brokers: string[] } {
-    return { brokers: this.#addressesOf(this.brokers) };
+  /**
+   * What KafkaJS takes: `new Kafka(cluster.clientSettings())`. With `security` it logs in as this
+   * user, or without a name as a superuser.
+   */
+  clientSettings(user?: string): ClientSettings {
+    return clientSettingsOf(this.clientOptions(user));
+  }
+
+  /** The same for Naru's own client. */
+  clientOptions(user?: string): ClientOptions {
+    return clientOptionsOf(this.bootstrapServers, this.#parts.security, user);
   }
 
   /** Resolves when the topic has leaders. */

@@ -1,4 +1,4 @@
-import { Kafka } from "@naru/client";
+import { Kafka, type KafkaOptions } from "@naru/client";
 import { NetworkError, silentLogger, type ConnectAddress, type Runtime } from "@naru/runtime";
 import { ClusterState } from "./cluster-state.ts";
 import { intercept } from "./intercept.ts";
@@ -9,12 +9,14 @@ const LOOK_TIMEOUT_MS = 1_000;
 /** The client of the cluster's own methods. It keeps away from brokers that would tell old news. */
 export class Observer {
   readonly #runtime: Runtime;
+  readonly #sasl: KafkaOptions["sasl"];
   readonly #informed: () => readonly string[];
   /** By the brokers that each may reach. */
   readonly #clients = new Map<string, Kafka>();
 
   /** `informed` gives the addresses of the brokers that follow the controller now. */
-  constructor(runtime: Runtime, informed: () => readonly string[]) {
+  constructor(runtime: Runtime, sasl: KafkaOptions["sasl"], informed: () => readonly string[]) {
+    this.#sasl = sasl;
     this.#runtime = runtime;
     this.#informed = informed;
   }
@@ -52,6 +54,7 @@ export class Observer {
       return Promise.reject(new NetworkError(message, { code: "ECONNREFUSED" }));
     });
     return new Kafka({
+      sasl: this.#sasl,
       bootstrapServers: addresses,
       runtime: { clock, crypto, disk, network, random, workers },
       logger: silentLogger,

@@ -1,4 +1,4 @@
-import { startBroker, startController } from "@naru/broker";
+import { startBroker, startController, withSuperuser } from "@naru/broker";
 import type { Broker, BrokerOptions, Controller } from "@naru/broker";
 import { silentLogger } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
@@ -45,6 +45,7 @@ async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
   const { world, drive, time, ports } = place;
   const { brokers: count = BROKERS, racks = [], dataDir, logger = silentLogger } = options;
   const isVirtual = time !== undefined;
+  const security = withSuperuser(options.security, world.runtime.random);
   const beganMs = world.runtime.clock.monotonicMs();
   const timeline: string[] = [];
   const note = (event: string): void => {
@@ -71,7 +72,12 @@ async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
       machine: world.machine(name),
       start: (machine) => {
         const folder = dataDir === undefined ? MEMORY_FOLDER : `${dataDir}/${name}`;
-        return program({ ...placed(machine, { port, isVirtual }), dataDir: folder, logger });
+        return program({
+          ...placed(machine, { port, isVirtual }),
+          dataDir: folder,
+          logger,
+          security,
+        });
       },
     });
   const controller = nodeOf(CONTROLLER_ID, "controller", controllerPort, (at) =>
@@ -94,7 +100,7 @@ async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
     );
   });
   const hostOf = ({ id }: ClusterNode): string => (isVirtual ? `broker-${id}` : "127.0.0.1");
-  return begin(new Cluster({ ...place, brokers, controller, hostOf, timeline, note }));
+  return begin(new Cluster({ ...place, brokers, controller, hostOf, timeline, note, security }));
 }
 
 /** A start that fails leaves nothing behind. */

@@ -22,7 +22,6 @@ export function alterClientQuotasApi(
     name: "AlterClientQuotas",
     minVersion: 0,
     maxVersion: 1,
-    gaps: ["Quotas are kept and have no effect yet."],
     needs: checkedByController(controllerCalls.alterClientQuotas),
     decode: decodeAlterClientQuotasRequest,
     handle: (request, context) =>

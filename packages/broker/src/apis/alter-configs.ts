@@ -15,7 +15,7 @@ import { checkAltered, forwardAltered } from "./altered-resources.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "nodeId" | "logger" | "controller" | "configLayers">;
+type Broker = Pick<ApiBroker, "nodeId" | "logger" | "controller" | "configLayers" | "checkStores">;
 
 /**
  * Replaces the whole configuration of a resource: keys that the request does not name go back to

@@ -21,7 +21,6 @@ export function alterUserScramCredentialsApi(
     name: "AlterUserScramCredentials",
     minVersion: 0,
     maxVersion: 0,
-    gaps: ["Credentials are kept and have no effect yet: nobody can log in."],
     needs: checkedByController(controllerCalls.alterUserScramCredentials),
     decode: decodeAlterUserScramCredentialsRequest,
     handle: (request, context) =>

@@ -1,16 +1,21 @@
 import { codeOf, type ApiError } from "@naru/protocol";
 
 import { wrongBrokerName, type BrokerConfigScope } from "../config/alter-broker-configs.ts";
-import type { AlterResult } from "../config/alter-configs.ts";
-import type { BrokerConfigLayers } from "../config/config-layers.ts";
+import type { AlterResult, ConfigUpdate } from "../config/alter-configs.ts";
+import { listenerConfigBase, type BrokerConfigLayers } from "../config/config-layers.ts";
+import { isStoreKey } from "../config/listener-config.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
 import { configRefusal, type Caller } from "../security/access.ts";
 import { refuseResourceType, type ConfigResourceName } from "./config-resources.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "nodeId" | "logger" | "configLayers">;
+type Broker = Pick<ApiBroker, "nodeId" | "logger" | "configLayers" | "checkStores">;
 
 const { TOPIC, BROKER, BROKER_LOGGER, GROUP } = configResourceTypes;
+
+interface AlteredResource extends ConfigResourceName {
+  readonly configs: readonly { readonly name: string }[];
+}
 
 /** The result for one resource, in the responses to AlterConfigs and IncrementalAlterConfigs. */
 export interface AlteredResponse extends ConfigResourceName {
@@ -37,7 +42,7 @@ export interface OwnResources<Resource> {
  * Checks the resources that concern this broker: its configuration and its loggers. Also refuses
  * resources that are named twice or have no configuration. The controller checks topics and groups.
  */
-export function checkAltered<Resource extends ConfigResourceName>(
+export function checkAltered<Resource extends AlteredResource>(
   broker: Broker,
   resources: readonly Resource[],
   own: OwnResources<Resource>,
@@ -60,7 +65,7 @@ const repeated: ApiError = {
   message: "Each resource must appear at most once.",
 };
 
-function refuse<Resource extends ConfigResourceName>(
+function refuse<Resource extends AlteredResource>(
   broker: Broker,
   resource: Resource,
   own: OwnResources<Resource>,
@@ -79,6 +84,30 @@ function refuse<Resource extends ConfigResourceName>(
   const result = own.broker(broker.configLayers(), scope, resource);
   if (result.error !== undefined) return result;
   for (const note of result.notes) broker.logger.info(note);
+  return storeRefusal(broker, resource, result.updates);
+}
+
+/** Tries the key and trust stores that a request names, before their keys are written. */
+function storeRefusal(
+  broker: Broker,
+  { configs }: AlteredResource,
+  updates: readonly ConfigUpdate[],
+): ApiError | undefined {
+  const layers = broker.configLayers();
+  const values = new Map(layers.broker);
+  for (const { name, value } of updates) {
+    if (value === null) values.delete(name);
+    else values.set(name, value);
+  }
+  for (const { name } of configs) {
+    if (!values.has(name) || !isStoreKey(listenerConfigBase(name) ?? "")) continue;
+    const listener = name.split(".")[2]!;
+    const message =
+      listener === listener.toLowerCase()
+        ? broker.checkStores({ ...layers, broker: values }, listener.toUpperCase())
+        : `${name}: found capitals, expected ${name.toLowerCase()}.`;
+    if (message !== undefined) return { error: "INVALID_REQUEST", message };
+  }
   return undefined;
 }
 

@@ -33,6 +33,8 @@ export interface ApiBroker {
   config(): BrokerConfig;
   /** Where the values of `config` come from. */
   configLayers(): BrokerConfigLayers;
+  /** Why a listener cannot take the key and trust stores of these layers; undefined when it can. */
+  checkStores(layers: BrokerConfigLayers, listenerName: string): string | undefined;
   logDirs(): Iterable<LogDirView>;
   verificationSettings(): VerificationSettings;
   /** `fetch.max.bytes`: the most that one Fetch response holds, whatever the client allows. */

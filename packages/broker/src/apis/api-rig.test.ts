@@ -31,6 +31,7 @@ type ClusterBroker = Pick<
   | "kraftVersion"
   | "config"
   | "configLayers"
+  | "checkStores"
   | "logDirs"
 >;
 
@@ -67,6 +68,7 @@ export function testBroker(responses: ScriptedResponses = {}): TestBroker {
     config: () => resolveBrokerConfig(broker.configLayers()),
     configLayers: () => ({ ...emptyLayers, fixed: broker.settings }),
     logDirs: () => [],
+    checkStores: () => undefined,
   };
   return broker;
 }

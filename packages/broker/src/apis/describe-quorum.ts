@@ -1,12 +1,11 @@
 // DescribeQuorum, api key 55, versions 0-2 (KIP-595).
 //   v1  when a replica last fetched and was last caught up (KIP-836)
 //   v2  error messages, directory ids, the voters' endpoints (KIP-853)
-import { codeOf, ZERO_UUID } from "@naru/protocol";
+import { codeOf, ZERO_UUID, type Writer } from "@naru/protocol";
 import {
   decodeDescribeQuorumRequest,
   encodeDescribeQuorumResponse,
   type DescribeQuorumRequest,
-  type DescribeQuorumResponse,
   type DescribeQuorumResponseDraft,
 } from "@naru/protocol/messages/describe-quorum";
 
@@ -28,15 +27,9 @@ export function describeQuorumApi(
     maxVersion: 2,
     needs: checkedByController(controllerCalls.describeQuorum),
     decode: decodeDescribeQuorumRequest,
-    handle: async (request, context) => {
-      const response = await broker.controller.request(
-        controllerCalls.describeQuorum,
-        request,
-        context,
-      );
-      return context.apiVersion < ENDPOINTS_SINCE_VERSION ? withoutEndpoints(response) : response;
-    },
-    encode: encodeDescribeQuorumResponse,
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.describeQuorum, request, context),
+    encode: encodeQuorum,
     failed: (_request, error, errorMessage) => ({
       errorCode: codeOf(error),
       errorMessage,
@@ -45,8 +38,21 @@ export function describeQuorumApi(
   };
 }
 
+/** Encodes the controller's response in any version. */
+export function encodeQuorum(
+  writer: Writer,
+  response: DescribeQuorumResponseDraft,
+  version: number,
+): void {
+  encodeDescribeQuorumResponse(
+    writer,
+    version < ENDPOINTS_SINCE_VERSION ? withoutEndpoints(response) : response,
+    version,
+  );
+}
+
 /** Versions below 2 have no directory ids and endpoints; the rest is the same. */
-function withoutEndpoints(response: DescribeQuorumResponse): DescribeQuorumResponseDraft {
+function withoutEndpoints(response: DescribeQuorumResponseDraft): DescribeQuorumResponseDraft {
   const withoutDirectory = <Replica>(replica: Replica) => ({
     ...replica,
     replicaDirectoryId: ZERO_UUID,

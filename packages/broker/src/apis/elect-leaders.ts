@@ -1,7 +1,7 @@
 // ElectLeaders, api key 43, versions 0-2 (KIP-183).
 //   v1  an election of any replica, and an error of the whole response (KIP-460)
 //   v2  flexible versions
-import { codeOf } from "@naru/protocol";
+import { codeOf, type Writer } from "@naru/protocol";
 import {
   decodeElectLeadersRequest,
   encodeElectLeadersResponse,
@@ -27,13 +27,7 @@ export function electLeadersApi(
     decode: decodeElectLeadersRequest,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.electLeaders, request, context),
-    // Version 0 has errors of partitions only.
-    encode: (writer, response, version) =>
-      encodeElectLeadersResponse(
-        writer,
-        version === 0 ? { ...response, errorCode: 0 } : response,
-        version,
-      ),
+    encode: encodeElections,
     failed: ({ topicPartitions }, error, errorMessage) => ({
       throttleTimeMs: 0,
       replicaElectionResults: (topicPartitions ?? []).map(({ topic, partitions }) => ({
@@ -46,4 +40,17 @@ export function electLeadersApi(
       })),
     }),
   };
+}
+
+/** Encodes the controller's response. Version 0 has errors of partitions only. */
+export function encodeElections(
+  writer: Writer,
+  response: ElectLeadersResponseDraft,
+  version: number,
+): void {
+  encodeElectLeadersResponse(
+    writer,
+    version === 0 ? { ...response, errorCode: 0 } : response,
+    version,
+  );
 }

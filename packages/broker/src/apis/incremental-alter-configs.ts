@@ -18,7 +18,7 @@ import { alterLoggers } from "./broker-loggers.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "nodeId" | "logger" | "controller" | "configLayers">;
+type Broker = Pick<ApiBroker, "nodeId" | "logger" | "controller" | "configLayers" | "checkStores">;
 
 /** Sets, deletes, appends to and subtracts from single configurations. */
 export function incrementalAlterConfigsApi(

@@ -13,12 +13,10 @@ import { resolveBrokerConfig } from "./broker-config.ts";
 import { brokerConfigTable } from "./broker-configs.ts";
 import { brokenChecks } from "./config-checks.ts";
 import { listenerConfigBase, type BrokerConfigLayers, type ConfigTexts } from "./config-layers.ts";
+import { isListenerKey, isLoginKey, isStoreKey } from "./listener-config.ts";
 
 /** The dynamic layer that a request alters: that of one broker, or the default of all brokers. */
 export type BrokerConfigScope = "broker" | "clusterDefault";
-
-/** Keys of key stores and trust stores, which can only be altered for one listener. */
-const securityKey = /^ssl\.(?:(?:keystore|truststore)\.|key\.password$)/;
 
 /** Keys of one listener that may have one value for all brokers. */
 const clusterWideListenerKeys: readonly string[] = [
@@ -95,7 +93,7 @@ function checked(
 function notAllowed(names: readonly string[], scope: BrokerConfigScope): string | undefined {
   const fixed = names.filter((name) => brokerConfigTable.has(name) && !isDynamic(name));
   if (fixed.length > 0) return `Cannot update these configs dynamically: [${fixed.join(", ")}]`;
-  const security = names.filter((name) => securityKey.test(name));
+  const security = names.filter(isStoreKey);
   if (security.length > 0) {
     return (
       "These security configs can be dynamically updated only per-listener using the listener " +
@@ -149,14 +147,26 @@ function firstNewlyBroken(
 function refused({ name, value }: ConfigUpdate): string | undefined {
   const definition = definitionOf(name);
   if (value === null || definition === undefined) return undefined;
-  if (!brokerConfigTable.has(name) && definition.state !== "does-not-apply") {
-    return `Configuration ${name} is not served yet: settings of one listener alone are not.`;
+  const parsed = parseConfigValue(name, definition, value);
+  return (
+    fixedKey(name, definition) ??
+    (parsed.problem === undefined ? notServed(name, definition, parsed.text) : undefined)
+  );
+}
+
+/** Why no request can set a key that Kafka lets change. */
+function fixedKey(name: string, definition: ConfigDefinition): string | undefined {
+  const base = listenerConfigBase(name) ?? name;
+  const applies = definition.state !== "does-not-apply";
+  if (applies && base !== name && !isListenerKey(base))
+    return `Configuration ${name} cannot be set for one listener.`;
+  if (applies && isLoginKey(base)) {
+    return `Configuration ${name} decides how clients log in, so no request can change it. Set it in the file and start again.`;
   }
   if (name === "listeners" || name === "listener.security.protocol.map") {
     return `Configuration ${name} cannot be changed while the broker runs yet. Set it in the file and start again.`;
   }
-  const parsed = parseConfigValue(name, definition, value);
-  return parsed.problem === undefined ? notServed(name, definition, parsed.text) : undefined;
+  return undefined;
 }
 
 function notesOn({ name, value }: ConfigUpdate): string[] {

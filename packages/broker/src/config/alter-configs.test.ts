@@ -137,9 +137,7 @@ describe("altering a broker", () => {
   test("refuses what is not served yet", () => {
     for (const [key, value] of [
       ["compression.lz4.level", "3"],
-      ["max.connection.creation.rate", "5"],
       ["listeners", "PLAINTEXT://:1"],
-      ["listener.name.external.max.connections", "5"],
     ] as const) {
       assert.match(broker("broker", ["SET", key, value]), /^INVALID_CONFIG: .* yet/, key);
     }

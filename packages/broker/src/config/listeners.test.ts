@@ -61,7 +61,6 @@ describe("listeners", () => {
       [{ listeners: "PLAINTEXT:9092" }, /Unable to parse PLAINTEXT:9092 to a broker endpoint/],
       [{ listeners: "PLAINTEXT://h:70000" }, /Unable to parse/],
       [{ listeners: "FOO://:9092" }, /No security protocol defined for listener FOO/],
-      [{ listeners: "SSL://:9092" }, /SSL listeners are not served yet/],
       [{ listeners: "PLAINTEXT://:1,PLAINTEXT://:2" }, /must have a different name/],
       [{ "advertised.listeners": "PLAINTEXT://0.0.0.0:1" }, /nonroutable meta-address 0\.0\.0\.0/],
       [{ listeners: "CONTROLLER://:9093" }, /at least one broker advertised listener/],

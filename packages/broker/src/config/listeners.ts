@@ -1,6 +1,7 @@
 import type { BrokerConfig } from "./broker-config.ts";
 
-const securityProtocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const;
+/** In the order of their numbers in a broker's registration. */
+export const securityProtocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const;
 
 /** How bytes on a listener are protected, in Kafka's words. */
 export type SecurityProtocol = (typeof securityProtocols)[number];
@@ -26,6 +27,8 @@ export interface BrokerListeners {
   /** The first of them, as brokers are told of it. */
   readonly advertisedController: Endpoint | undefined;
   readonly interBrokerListenerName: string;
+  /** By the name of a listener; also of a controller's listener that is in another process. */
+  readonly protocols: ReadonlyMap<string, SecurityProtocol>;
 }
 
 /** A wrong key of the listener settings. */
@@ -82,6 +85,7 @@ export function resolveListeners(
     advertised,
     controllerListeners,
     advertisedController: told.find((each) => each.listenerName === first?.listenerName) ?? first,
+    protocols,
     interBrokerListenerName: isBroker ? interBrokerName(config, advertised, problems) : "",
   };
 }
@@ -158,9 +162,6 @@ function readEndpoint(
   const securityProtocol = protocols.get(listenerName);
   if (securityProtocol === undefined) {
     return `No security protocol defined for listener ${listenerName}`;
-  }
-  if (securityProtocol !== "PLAINTEXT") {
-    return `${text}: ${securityProtocol} listeners are not served yet, only PLAINTEXT ones are.`;
   }
   return { listenerName, securityProtocol, host: match[2] ?? "", port };
 }

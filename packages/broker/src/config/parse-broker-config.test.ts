@@ -81,22 +81,20 @@ describe("the settings of a broker", () => {
 
   test("that are wrong are all reported, each with its value, rule and place", () => {
     assert.deepEqual(
-      problemsOf(
-        "num.partitions=x\nlog.segment.bytes=100\nssl.keystore.location=/k\nlog.dirs=/a,/b",
-      ),
+      problemsOf("num.partitions=x\nlog.segment.bytes=100\nssl.provider=/k\nlog.dirs=/a,/b"),
       [
         "test.properties line 1: Invalid value x for configuration num.partitions: Not a number of type INT",
         "test.properties line 2: Invalid value 100 for configuration log.segment.bytes: Value must be at least 1048576",
-        "test.properties line 3: Configuration ssl.keystore.location is not served yet: " +
-          "found '/k', expected it unset. File of the key store. TLS is not served yet.",
+        "test.properties line 3: Configuration ssl.provider is not served yet: " +
+          "found '/k', expected it unset. Java provider of TLS. Java classes cannot be loaded here.",
         "test.properties line 4: log.dirs: found 2 folders (/a, /b), expected one. Several are not served yet.",
       ],
     );
   });
 
   test("never show a password in an error", () => {
-    const [problem = ""] = problemsOf("ssl.keystore.password=hunter2");
-    assert.match(problem, /ssl\.keystore\.password is not served yet: found a value/);
+    const [problem = ""] = problemsOf("delegation.token.secret.key=hunter2");
+    assert.match(problem, /secret\.key is not served yet: found a value/);
     assert.doesNotMatch(problem, /hunter2/);
   });
 
@@ -109,8 +107,8 @@ describe("the settings of a broker", () => {
   });
 
   test("that are not served yet are accepted at their default", () => {
-    assert.deepEqual(problemsOf("ssl.client.auth=none\nsasl.enabled.mechanisms=GSSAPI"), []);
-    assert.equal(problemsOf("ssl.client.auth=required").length, 1);
+    assert.deepEqual(problemsOf("sasl.kerberos.kinit.cmd=/usr/bin/kinit"), []);
+    assert.equal(problemsOf("sasl.kerberos.kinit.cmd=kinit").length, 1);
   });
 
   test("with values that are not served yet are refused by name", () => {

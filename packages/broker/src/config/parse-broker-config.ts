@@ -9,6 +9,7 @@ import { resolveBrokerConfig, type BrokerConfig } from "./broker-config.ts";
 import { brokerConfigs, brokerConfigTable } from "./broker-configs.ts";
 import { brokenChecks } from "./config-checks.ts";
 import { emptyLayers, listenerConfigBase, type BrokerConfigLayers } from "./config-layers.ts";
+import { isListenerKey } from "./listener-config.ts";
 import { resolveListeners, type BrokerListeners, type ListenerProblem } from "./listeners.ts";
 
 /** A broker's settings, read and checked. */
@@ -77,7 +78,8 @@ function judge(entry: ConfigEntry): SettingFinding {
 }
 
 /** A key that no table has: of one listener, or unknown. */
-function judgeOther({ key, source }: ConfigEntry): SettingFinding {
+function judgeOther(entry: ConfigEntry): SettingFinding {
+  const { key, source } = entry;
   const base = listenerConfigBase(key);
   const definition = base === undefined ? undefined : brokerConfigTable.get(base);
   if (definition === undefined) {
@@ -85,10 +87,12 @@ function judgeOther({ key, source }: ConfigEntry): SettingFinding {
     const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
     return { note: `${source}: ${key} is not a configuration of a broker and is ignored.${hint}` };
   }
-  if (definition.state === "does-not-apply") {
-    return { note: `${source}: ${key} does not apply here. ${definition.doc}` };
-  }
-  const problem = `Configuration ${key} is not served yet: settings of one listener alone are not.`;
+  const isServed = isListenerKey(base ?? "") || definition.state === "does-not-apply";
+  if (isServed && key === key.toLowerCase()) return judgeSetting(entry, definition);
+  // Kafka passes over a prefix in capitals, and so leaves the listener without its protection.
+  const problem = isServed
+    ? `${key}: found capitals, expected ${key.toLowerCase()}.`
+    : `Configuration ${key} cannot be set for one listener. Set ${base} for all of them.`;
   return { problem: { key, source, problem } };
 }
 

@@ -1,4 +1,10 @@
-import { apiCall, FetchSession, openConnection, type BrokerAddress } from "@naru/connection";
+import {
+  apiCall,
+  FetchSession,
+  openConnection,
+  type BrokerAddress,
+  type SecurityOptions,
+} from "@naru/connection";
 import type { BrokerConnection, FetchedFrom } from "@naru/connection";
 import { apis, batchesIn, errorByCode } from "@naru/protocol";
 import {
@@ -44,6 +50,8 @@ export interface FetcherConfig {
 
 export interface FetcherOptions {
   readonly runtime: Runtime;
+  /** TLS and login of the next connection. */
+  readonly security?: (() => SecurityOptions) | undefined;
   readonly logger: Logger;
   readonly nodeId: number;
   readonly leaderId: number;
@@ -178,7 +186,11 @@ export class ReplicaFetcher {
     const place = address();
     if (place === undefined) throw new Error(`broker ${leaderId} is not registered.`);
     const timeoutMs = config().replicaSocketTimeoutMs;
-    const options = { connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
+    const options = {
+      connectTimeoutMs: timeoutMs,
+      requestTimeoutMs: timeoutMs,
+      ...this.#options.security?.(),
+    };
     const clientId = `broker-${nodeId}-fetcher`;
     return openConnection(place, { runtime, clientId, ...options }, signal);
   }

@@ -1,14 +1,11 @@
 import type { Network } from "@naru/runtime";
-import type { BrokerListeners } from "../config/listeners.ts";
+import { securityProtocols, type BrokerListeners } from "../config/listeners.ts";
 import type { ListenerAddress } from "../network/socket-server.ts";
 
 /** An address that clients are told, as it is registered with the controller. */
 export interface AdvertisedListener extends ListenerAddress {
   readonly securityProtocol: number;
 }
-
-/** Kafka's number of the only security protocol that is served yet. */
-const PLAINTEXT = 0;
 
 /**
  * The advertised listeners: as configured, with the machine's canonical name for an empty host, and
@@ -21,13 +18,13 @@ export async function advertisedListeners(
 ): Promise<AdvertisedListener[]> {
   const needsName = advertised.some(({ host }) => host === "");
   const ownName = needsName ? await network.canonicalHostName() : "";
-  return advertised.map(({ listenerName, host, port }) => {
+  return advertised.map(({ listenerName, host, port, securityProtocol }) => {
     const listener = bound.find(({ name }) => name === listenerName);
     return {
       name: listenerName,
       host: host === "" ? ownName : host,
       port: port === 0 ? (listener?.port ?? 0) : port,
-      securityProtocol: PLAINTEXT,
+      securityProtocol: securityProtocols.indexOf(securityProtocol),
     };
   });
 }

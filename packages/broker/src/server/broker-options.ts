@@ -1,7 +1,10 @@
 import { ConfigError, type ConfigEntry } from "@naru/config";
 import type { Logger, Runtime } from "@naru/runtime";
+import { clientAuthOf } from "../config/listener-config.ts";
 import { isLoopbackHost, type Endpoint } from "../config/listeners.ts";
 import { parseBrokerConfig, type ParsedBrokerConfig } from "../config/parse-broker-config.ts";
+import type { FirstUser } from "./security/first-users.ts";
+import { testSecurityEntries, type TestSecurity } from "./security/test-security.ts";
 
 /** How to start a broker inside this process. */
 export interface BrokerOptions {
@@ -17,7 +20,10 @@ export interface BrokerOptions {
   readonly config?: Readonly<Record<string, string | number | boolean>>;
   /** Configuration keys with their sources, for error messages. `config` overrides them. */
   readonly configEntries?: readonly ConfigEntry[];
-  /** Listen on other than loopback without authentication. */
+  /** Users and permissions for a test: clients must log in, on loopback and without TLS. */
+  readonly security?: TestSecurity | undefined;
+  readonly firstUser?: FirstUser | undefined;
+  /** Listen on other than loopback without TLS, or without asking who is there. */
   readonly insecureListen?: boolean;
   readonly logger?: Logger;
   /** The machine's when left out. A broker in memory does not touch the disk of the machine. */
@@ -50,15 +56,27 @@ interface DefaultListener {
 function readOptions(options: BrokerOptions, listener: DefaultListener): ParsedBrokerConfig {
   const parsed = parseBrokerConfig(entriesOf(options, listener));
   const { listeners, controllerListeners } = parsed.listeners;
-  const open = [...listeners, ...controllerListeners].filter(({ host }) => !isLoopbackHost(host));
+  const open = [...listeners, ...controllerListeners].filter(
+    (endpoint) => !isLoopbackHost(endpoint.host) && !isSafe(parsed, endpoint),
+  );
   if (open.length > 0 && options.insecureListen !== true) throw refusedListeners(open);
   return parsed;
+}
+
+/** Whether a listener has TLS and asks who is there. */
+function isSafe(settings: ParsedBrokerConfig, endpoint: Endpoint): boolean {
+  const { securityProtocol } = endpoint;
+  if (securityProtocol === "SASL_SSL") return true;
+  return securityProtocol === "SSL" && clientAuthOf(settings, endpoint) === "required";
 }
 
 /** In order of precedence: a later entry overrides an earlier one with the same key. */
 function entriesOf(options: BrokerOptions, listener: DefaultListener): ConfigEntry[] {
   const { configEntries = [], config = {}, dataDir, port, host } = options;
-  const entries: ConfigEntry[] = [...configEntries];
+  const entries: ConfigEntry[] = [
+    ...(options.security === undefined ? [] : testSecurityEntries(options.security)),
+    ...configEntries,
+  ];
   for (const [key, value] of Object.entries(config)) {
     entries.push({ key, value: String(value), source: "config" });
   }
@@ -78,13 +96,16 @@ function addressOf(host: string, port: number): string {
 
 function refusedListeners(open: readonly Endpoint[]): ConfigError {
   return new ConfigError(
-    open.map(({ listenerName, host, port }) => ({
+    open.map(({ listenerName, host, port, securityProtocol }) => ({
       key: "listeners",
       source: "listeners",
       problem:
         `${listenerName}://${host}:${port} can be reached from other machines, and there is no ` +
-        `authentication: every client can read and write everything. Listen on localhost, or set ` +
-        `--insecure-listen (in code: insecureListen: true).`,
+        (securityProtocol === "SASL_PLAINTEXT"
+          ? "TLS: passwords and records can be read on the way. "
+          : "authentication: every client can read and write everything. ") +
+        "Listen on localhost, use --secure (SASL_SSL, or SSL with ssl.client.auth=required), or set " +
+        "--insecure-listen (in code: insecureListen: true).",
     })),
   );
 }

@@ -20,6 +20,7 @@ import type { Replicas } from "../partition/replicas.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 import type { ProducerIds } from "./producer-ids.ts";
+import type { NodeSecurity } from "./security/node-security.ts";
 
 export interface BrokerServicesOptions {
   readonly nodeId: number;
@@ -35,6 +36,7 @@ export interface BrokerServicesOptions {
   readonly transactions: TransactionCoordinator;
   readonly markers: MarkerWriter;
   readonly kraftVersion: () => number;
+  readonly security: NodeSecurity;
   readonly disk: Disk;
   readonly logDir: string;
 }
@@ -79,6 +81,10 @@ export class BrokerServices implements ApiBroker {
 
   configLayers(): BrokerConfigLayers {
     return this.#options.configs.layers;
+  }
+
+  checkStores(layers: BrokerConfigLayers, listenerName: string): string | undefined {
+    return this.#options.security.checkStores(layers, listenerName);
   }
 
   verificationSettings(): VerificationSettings {

@@ -1,4 +1,5 @@
 import type { ListenerAddress } from "../network/socket-server.ts";
+import type { ClientOptions, ClientSettings } from "./security/test-security.ts";
 
 /**
  * A running broker. `await using broker = await startBroker()` closes it at the end of its scope.
@@ -18,6 +19,15 @@ export interface Broker extends AsyncDisposable {
   readonly dataDir: string | undefined;
   /** Resolves after `close`; rejects when the broker had to stop by itself (its disk failed). */
   readonly closed: Promise<void>;
+  /** Whether its cluster has users or ACLs, and this broker is configured to check nobody. */
+  readonly isUnguarded: boolean;
+  /**
+   * The settings of KafkaJS for a user of `security.users`; without a name for a superuser. Throws
+   * a TypeError for another name.
+   */
+  clientSettings(user?: string): ClientSettings;
+  /** The same for Naru's own client. */
+  clientOptions(user?: string): ClientOptions;
   /** Stops cleanly: all records are synced, and the next start need not verify them. */
   close(): Promise<void>;
 }

@@ -8,11 +8,13 @@ import type { VoterEndpoint } from "./data-folder/format-folder.ts";
 import { EndedBrokers } from "./ended-brokers.ts";
 import type { MetadataLog } from "./metadata-log/metadata-log.ts";
 import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
+import type { NodeSecurity } from "./security/node-security.ts";
 
 export interface ControllerListenerOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
+  readonly security: NodeSecurity;
   readonly clusterId: string;
   readonly controller: EmbeddedController;
   readonly metadataLog: MetadataLog;
@@ -54,7 +56,8 @@ export async function openControllerListener(
     logger,
     listeners: listeners.controllerListeners.map(listenerAddressOf),
     table: requestTable(table),
-    limits: networkLimitsOf(config),
+    limits: networkLimitsOf(config, settings),
+    security: options.security,
     onEnded: (connectionId) => ends?.connectionEnded(connectionId),
     onBug: (error) => options.onFailure(error),
   });

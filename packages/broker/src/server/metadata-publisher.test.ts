@@ -13,6 +13,7 @@ import { ClusterConfigs } from "./cluster-configs.ts";
 import { Logs } from "./logs.ts";
 import { MetadataPublisher } from "./metadata-publisher.ts";
 import { openData, type OpenedData } from "./opened-data.ts";
+import { NodeSecurity } from "./security/node-security.ts";
 
 interface Rig {
   readonly sim: SimulatedRuntime;
@@ -36,7 +37,13 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
   ]);
   const failures: unknown[] = [];
   const onFailure = (error: unknown): void => void failures.push(error);
-  const data = await openData({ runtime: sim, logger: silentLogger, settings, onFailure });
+  const data = await openData({
+    security: new NodeSecurity({ runtime: sim, logger: silentLogger, settings }),
+    runtime: sim,
+    logger: silentLogger,
+    settings,
+    onFailure,
+  });
   const { controller, folder } = data;
   const { nodeId } = folder;
   const configs = new ClusterConfigs({

@@ -6,10 +6,7 @@ import type { MetadataDelta } from "../metadata/metadata-delta.ts";
  * Logs which parts of the metadata have no effect on this broker: at the start, and when one is
  * new.
  */
-export function nameUnserved(
-  { previous, image, featuresChanged }: MetadataDelta,
-  logger: Logger,
-): void {
+export function nameUnserved({ image, featuresChanged }: MetadataDelta, logger: Logger): void {
   const unserved = featuresChanged ? [...unservedFinalizedFeatures(image.features)] : [];
   if (unserved.length > 0) {
     const names = unserved.map(([name, level]) => `${name}=${level}`).join(", ");
@@ -17,11 +14,5 @@ export function nameUnserved(
       `The folder has features that Naru does not serve: ${names}. What belongs to them is kept ` +
         `untouched, and clients are not told of them.`,
     );
-  }
-  if (previous.clientQuotas.size === 0 && image.clientQuotas.size > 0) {
-    logger.warn("Client quotas are kept and have no effect yet: Naru slows no client down.");
-  }
-  if (previous.scramCredentials.size === 0 && image.scramCredentials.size > 0) {
-    logger.warn("SCRAM credentials are kept and have no effect yet: Naru lets nobody log in.");
   }
 }

@@ -1,14 +1,20 @@
 import { parseConnectionOverrides, type BrokerConfig } from "../config/broker-config.ts";
+import { listenerOverrides } from "../config/listener-config.ts";
 import type { Endpoint } from "../config/listeners.ts";
+import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { defaultNetworkLimits, type NetworkLimits } from "../network/network-limits.ts";
 import type { ListenerAddress } from "../network/socket-server.ts";
 
+type ListeningNode = Pick<ParsedBrokerConfig, "listeners" | "layers">;
+
 /** What clients may take of the broker, by its configuration. */
-export function networkLimitsOf(config: BrokerConfig): NetworkLimits {
+export function networkLimitsOf(config: BrokerConfig, node?: ListeningNode): NetworkLimits {
   return {
     ...defaultNetworkLimits,
     requestMaxBytes: config.socketRequestMaxBytes,
     connectionsMax: config.maxConnections,
+    creationRateMax: config.maxConnectionCreationRate,
+    byListener: node === undefined ? new Map() : listenerLimitsOf(node),
     connectionsPerHostMax: config.maxConnectionsPerIp,
     connectionsPerHostOverrides:
       parseConnectionOverrides(config.maxConnectionsPerIpOverrides) ?? new Map(),
@@ -22,4 +28,21 @@ export function networkLimitsOf(config: BrokerConfig): NetworkLimits {
 /** Java, and so Kafka, takes 0.0.0.0 for all addresses, those of IPv6 included. */
 export function listenerAddressOf({ listenerName, host, port }: Endpoint): ListenerAddress {
   return { name: listenerName, host: host === "0.0.0.0" ? "" : host, port };
+}
+
+function listenerLimitsOf({ listeners, layers }: ListeningNode): NetworkLimits["byListener"] {
+  const spared = listeners.listeners.length > 1 ? listeners.interBrokerListenerName : undefined;
+  return new Map(
+    [...listeners.listeners, ...listeners.controllerListeners].map(({ listenerName }) => {
+      const own = listenerOverrides(layers, listenerName);
+      return [
+        listenerName,
+        {
+          connectionsMax: own.maxConnections,
+          creationRateMax: own.maxConnectionCreationRate,
+          isProtected: listenerName === spared,
+        },
+      ];
+    }),
+  );
 }

@@ -13,6 +13,7 @@ import { MetadataLog } from "./metadata-log/metadata-log.ts";
 import { metadataLogConfigOf } from "./metadata-log/metadata-snapshots.ts";
 import { nameUnserved } from "./name-unserved.ts";
 import { listenerAddressOf } from "./network-settings.ts";
+import type { NodeSecurity } from "./security/node-security.ts";
 
 /** A data folder that this process holds, and the way from it to the cluster's metadata. */
 export interface OpenedData {
@@ -31,6 +32,7 @@ interface OpenDataOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
+  readonly security: NodeSecurity;
   onFailure(error: unknown): void;
 }
 
@@ -56,11 +58,13 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
   let listener: ControllerListener | undefined;
   const close = async (): Promise<void> => {
     await listener?.close();
+    options.security.close();
     await controller?.close();
     metadataLog?.close();
   };
   const abandon = async (): Promise<void> => {
     await listener?.close();
+    options.security.close();
     void controller?.close();
     metadataLog?.close();
   };
@@ -71,6 +75,7 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
       config: metadataLogConfigOf(config),
     });
     controller = await startEmbedded(options, folder, metadataLog);
+    await options.security.start(controller, { disk: runtime.disk, path: folder.path });
     if (voterEndpoint !== undefined) {
       listener = await openControllerListener({
         ...options,
@@ -131,6 +136,7 @@ async function startEmbedded(
       fixedConfigs: layers.fixed,
     },
     elections: electionIntervals(config),
+    guard: options.security,
   });
   controller.subscribe((delta) => nameUnserved(delta, logger));
   return controller;

@@ -1,10 +1,17 @@
-import { openConnection, type ApiCall, type BrokerConnection } from "@naru/connection";
+import {
+  openConnection,
+  type ApiCall,
+  type BrokerConnection,
+  type SecurityOptions,
+} from "@naru/connection";
 import type { BrokerAddress } from "@naru/connection";
 import type { Runtime } from "@naru/runtime";
 import { KeptConnection } from "./kept-connection.ts";
 
 export interface OtherBrokersOptions {
   readonly runtime: Runtime;
+  /** TLS and login of the next connection. */
+  readonly security?: (() => SecurityOptions) | undefined;
   readonly nodeId: number;
   /** Where another broker is reached by brokers; undefined when it is not registered. */
   readonly addressOf: (nodeId: number) => BrokerAddress | undefined;
@@ -54,6 +61,7 @@ export class OtherBrokers {
       clientId: `broker-${own}-coordinators`,
       connectTimeoutMs: timeoutMs(),
       requestTimeoutMs: timeoutMs(),
+      ...this.#options.security?.(),
     };
     return openConnection(address, options, signal);
   }

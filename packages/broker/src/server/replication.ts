@@ -1,4 +1,4 @@
-import type { BrokerAddress } from "@naru/connection";
+import type { BrokerAddress, SecurityOptions } from "@naru/connection";
 import type { Logger, Runtime } from "@naru/runtime";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
@@ -11,6 +11,8 @@ import { ReplicaFetchers } from "../replication/replica-fetchers.ts";
 
 export interface ReplicationOptions {
   readonly runtime: Runtime;
+  /** TLS and login of the next connection. */
+  readonly security?: (() => SecurityOptions) | undefined;
   readonly logger: Logger;
   readonly controller: Pick<ControllerChannel, "request">;
   readonly replicas: Replicas;
@@ -41,6 +43,7 @@ export function replicationOf(options: ReplicationOptions): Replication {
   });
   const others = new OtherBrokers({
     runtime,
+    security: options.security,
     nodeId,
     addressOf: reach,
     timeoutMs: () => options.config().replicaSocketTimeoutMs,

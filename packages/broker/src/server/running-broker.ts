@@ -1,8 +1,9 @@
-import { messageOf } from "@naru/runtime";
-import type { Logger, Runtime } from "@naru/runtime";
+import { clientOptionsOf, clientSettingsOf, type ClientOptions, type ClientSettings } from "undefined"; from "@naru/runtime";
+import { messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { ListenerAddress, SocketServer } from "../network/socket-server.ts";
 import type { BrokerLifecycle } from "./broker-lifecycle.ts";
 import type { Replicas } from "../partition/replicas.ts";
+import type { BrokerOptions } from "./broker-options.ts";
 import type { Broker } from "./broker.ts";
 import { closeCoordinators, type Coordinators } from "./coordinators.ts";
 import type { Housekeeping } from "./housekeeping.ts";
@@ -10,6 +11,7 @@ import type { Logs } from "./logs.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 import { closeReplication, type Replication } from "./replication.ts";
 import type { OpenedData } from "./opened-data.ts";
+import type { NodeSecurity } from "./security/node-security.ts";
 
 /** The time that requests under way have at a stop. */
 const CLOSE_GRACE_MS = 1_000;
@@ -30,6 +32,8 @@ export interface BrokerParts {
   readonly advertised: readonly ListenerAddress[];
   readonly coordinators: Coordinators;
   readonly isInMemory: boolean;
+  readonly security: NodeSecurity;
+  readonly users: Pick<BrokerOptions, "security" | "firstUser">;
 }
 
 /**
@@ -79,6 +83,18 @@ export class RunningBroker implements Broker {
 
   get dataDir(): string | undefined {
     return this.#parts.isInMemory ? undefined : this.#parts.data.folder.path;
+  }
+
+  get isUnguarded(): boolean {
+    return this.#parts.security.isUnguarded;
+  }
+
+  clientSettings(user?: string): ClientSettings {
+    return clientSettingsOf(this.clientOptions(user));
+  }
+
+  clientOptions(user?: string): ClientOptions {
+    return clientOptionsOf(this.bootstrapServers, this.#parts.users.security, user);
   }
 
   close(): Promise<void> {

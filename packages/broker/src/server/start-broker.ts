@@ -11,6 +11,7 @@ import { isBrokerAlone } from "../config/config-checks.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { servedFeatures } from "../metadata/feature-levels.ts";
 import { elrEnabled } from "../metadata/features-image.ts";
+import type { NetworkLimits } from "../network/network-limits.ts";
 import { SocketServer, type ListenerAddress } from "../network/socket-server.ts";
 import { Replicas } from "../partition/replicas.ts";
 import { advertisedListeners } from "./advertised-listeners.ts";
@@ -30,7 +31,10 @@ import { openData, type OpenedData } from "./opened-data.ts";
 import { ProducerIds } from "./producer-ids.ts";
 import { publishedController } from "./published-controller.ts";
 import { closeReplication, followBrokers, replicationOf, type Replication } from "./replication.ts";
-import { RunningBroker } from "./running-broker.ts";
+import { RunningBroker, type BrokerParts } from "./running-broker.ts";
+import { createFirstUsers } from "./security/first-users.ts";
+import { NodeSecurity } from "./security/node-security.ts";
+import { withSuperuser } from "./security/test-security.ts";
 
 const MEMORY_FOLDER = "/naru-in-memory";
 
@@ -40,16 +44,22 @@ const MEMORY_FOLDER = "/naru-in-memory";
  *
  * Rejects with a ConfigError that lists all wrong settings, or with the error of the data folder.
  */
-export async function startBroker(options: BrokerOptions = {}): Promise<Broker> {
+export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
+  const given = asked.runtime ?? nodeRuntime();
+  const options = { ...asked, security: withSuperuser(asked.security, given.random) };
   const isInMemory = options.memory ?? (options.dataDir === undefined && !namesFolder(options));
   const settings = readBrokerOptions(isInMemory ? inMemory(options) : options);
   const logger = new RootLogger(options.logger ?? silentLogger);
   for (const note of settings.notes) logger.warn(note);
-  const given = options.runtime ?? nodeRuntime();
+  const security = new NodeSecurity({ runtime: given, logger, settings });
   const runtime = isInMemory ? withMemoryDisk(given) : given;
-  const start = new BrokerStart({ runtime, logger, settings });
+  const start = new BrokerStart({ runtime, logger, settings, security });
   try {
-    return await start.run({ isInMemory, ownsRuntime: options.runtime === undefined });
+    return await start.run({
+      isInMemory,
+      users: options,
+      ownsRuntime: options.runtime === undefined,
+    });
   } catch (error) {
     await start.undo();
     if (options.runtime === undefined) await runtime.workers.close();
@@ -84,6 +94,7 @@ class BrokerStart {
   readonly #runtime: Runtime;
   readonly #logger: RootLogger;
   readonly #settings: ParsedBrokerConfig;
+  readonly #security: NodeSecurity;
   readonly #undo: (() => void | Promise<void>)[] = [];
   /** Ends the waits of a start that has failed. */
   readonly #stopWaiting: (() => void)[] = [];
@@ -92,7 +103,13 @@ class BrokerStart {
   /** Known once the broker is registered. */
   #identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
 
-  constructor(options: { runtime: Runtime; logger: RootLogger; settings: ParsedBrokerConfig }) {
+  constructor(options: {
+    runtime: Runtime;
+    logger: RootLogger;
+    settings: ParsedBrokerConfig;
+    security: NodeSecurity;
+  }) {
+    this.#security = options.security;
     this.#runtime = options.runtime;
     this.#logger = options.logger;
     this.#settings = options.settings;
@@ -100,9 +117,10 @@ class BrokerStart {
     this.#identity = () => ({ brokerId, brokerEpoch: -1 });
   }
 
-  async run(how: { isInMemory: boolean; ownsRuntime: boolean }): Promise<Broker> {
+  async run(how: Pick<BrokerParts, "isInMemory" | "ownsRuntime" | "users">): Promise<Broker> {
     const runtime = this.#runtime;
     const logger = this.#logger;
+    const security = this.#security;
     const data = await this.#openData();
     const { configs, logs, replicas, publisher, replication } = this.#localState(data);
     this.#undo.push(() => logs.close({ clean: false }));
@@ -130,17 +148,21 @@ class BrokerStart {
       producerIds,
       ...coordinators,
       kraftVersion: data.kraftVersion,
+      security,
       disk: runtime.disk,
       logDir: data.folder.path,
     });
     this.#stopWaiting.push(() => lifecycle.stop());
     const server = await this.#listen(services);
     this.#undo.push(() => server.close(0));
-    publisher.onPublished(() => server.updateLimits(networkLimitsOf(configs.broker)));
+    publisher.onPublished(() => server.updateLimits(this.#limits(services)));
     const advertised = await this.#takePlace(lifecycle, server);
     await this.#openLogs(data, { logs, publisher, configs });
     await lifecycle.assignReplicas(data.folder.directoryId);
-    await lifecycle.unfence();
+    await Promise.all([
+      lifecycle.unfence(),
+      createFirstUsers({ runtime, controller, config: configs.broker }, how.users),
+    ]);
     await publisher.whenPublished(data.controller.image.offset);
     this.#throwIfFailed();
     publisher.onPublished((delta) => lifecycle.published(delta));
@@ -154,18 +176,8 @@ class BrokerStart {
       config: () => configs.broker,
       onFailure: (error) => this.#fail(error),
     });
-    const parts = {
-      runtime,
-      logger,
-      data,
-      logs,
-      replicas,
-      replication,
-      publisher,
-      lifecycle,
-      coordinators,
-    };
-    this.#running = new RunningBroker({ ...parts, housekeeping, server, advertised, ...how });
+    const parts = { ...local, ...how, data, logs, replication, lifecycle, coordinators, security };
+    this.#running = new RunningBroker({ ...parts, housekeeping, server, advertised });
     return this.#running;
   }
 
@@ -176,6 +188,7 @@ class BrokerStart {
       runtime: this.#runtime,
       logger: this.#logger,
       settings: this.#settings,
+      security: this.#security,
       onFailure: (error) => this.#fail(error),
     });
     this.#undo.push(() => data.folder.release());
@@ -263,6 +276,7 @@ class BrokerStart {
       controller: data.controller,
       replicas,
       listenerName: this.#settings.listeners.interBrokerListenerName,
+      security: this.#security.listeners.toBrokers,
       identity: () => this.#identity(),
       image: () => data.controller.image,
       config: () => configs.broker,
@@ -337,10 +351,18 @@ class BrokerStart {
       logger,
       listeners: this.#settings.listeners.listeners.map(listenerAddressOf),
       table: requestTable(apis),
-      limits: networkLimitsOf(services.config()),
+      limits: this.#limits(services),
+      security: this.#security,
       backlog: services.config().socketListenBacklogSize,
       isHeld: true,
       onBug: (error) => this.#fail(error),
+    });
+  }
+
+  #limits(services: BrokerServices): NetworkLimits {
+    return networkLimitsOf(services.config(), {
+      ...this.#settings,
+      layers: services.configLayers(),
     });
   }
 

@@ -3,6 +3,8 @@ import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { namesFolder, readControllerOptions, type BrokerOptions } from "./broker-options.ts";
 import { restoreController } from "./metadata-log/restore-controller.ts";
 import { dataPathOf, openData } from "./opened-data.ts";
+import { NodeSecurity } from "./security/node-security.ts";
+import { withSuperuser } from "./security/test-security.ts";
 
 /** How to start a controller inside this process. Its port is 9093 unless another is given. */
 export interface ControllerOptions extends BrokerOptions {
@@ -27,14 +29,16 @@ export interface Controller extends AsyncDisposable {
 const MEMORY_FOLDER = "/naru-controller";
 
 /** Kafka's `process.roles=controller`: it decides for the cluster, and holds no partitions. */
-export async function startController(options: ControllerOptions): Promise<Controller> {
+export async function startController(asked: ControllerOptions): Promise<Controller> {
+  const given = asked.runtime ?? nodeRuntime();
+  const options = { ...asked, security: withSuperuser(asked.security, given.random) };
   const { logger = silentLogger, restoreFrom = [] } = options;
   const isInMemory = options.memory ?? (options.dataDir === undefined && !namesFolder(options));
   const settings = readControllerOptions(
     isInMemory ? { ...options, dataDir: MEMORY_FOLDER } : options,
   );
   for (const note of settings.notes) logger.warn(note);
-  const given = options.runtime ?? nodeRuntime();
+  const security = new NodeSecurity({ runtime: given, logger, settings });
   const runtime = isInMemory ? withMemoryDisk(given) : given;
   if (restoreFrom.length > 0) {
     await restoreController({
@@ -47,7 +51,7 @@ export async function startController(options: ControllerOptions): Promise<Contr
   const stopped = deferred<void>();
   // A failure during the start is thrown by the start.
   stopped.promise.catch(() => {});
-  const data = await openData({ runtime, logger, settings, onFailure: stopped.reject });
+  const data = await openData({ runtime, logger, settings, security, onFailure: stopped.reject });
   const run = async (): Promise<void> => {
     try {
       await stopped.promise;

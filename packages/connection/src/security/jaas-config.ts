@@ -6,7 +6,8 @@ export interface LoginModule {
 }
 
 const MODULE = /^\s*([\w.$]+)\s+(?:required|requisite|sufficient|optional)\b\s*/i;
-const OPTION = /([\w.$-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;"']+))\s*/gsy;
+const OPTION =
+  /([\w.$-]+|"[^"]*")\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;"']+))\s*/gsy;
 const controlEscapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t" };
 
 /** Reads one module; undefined when the text is not of that form. */
@@ -18,7 +19,9 @@ export function parseJaasConfig(text: string): LoginModule | undefined {
   for (const [option, name = "", ...values] of text.slice(end).matchAll(OPTION)) {
     const [double, single, bare = ""] = values;
     const quoted = double ?? single;
-    options.set(name, quoted === undefined ? bare : unescape(quoted));
+    // A name with other signs stands in quotes: "user_ann@example.com".
+    const key = name.startsWith('"') ? unescape(name.slice(1, -1)) : name;
+    options.set(key, quoted === undefined ? bare : unescape(quoted));
     end += option.length;
   }
   return /^;\s*$/.test(text.slice(end)) ? { className, options } : undefined;

@@ -11,3 +11,4 @@ export type { NodeRuntimeOptions } from "./node-runtime.ts";
 export { locateModule } from "./node-workers.ts";
 export { optionalModule } from "./optional-module.ts";
 export { readWholeFile } from "./read-whole-file.ts";
+export { dateAt } from "./real-time.ts";

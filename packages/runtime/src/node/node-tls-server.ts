@@ -1,7 +1,7 @@
 import { constants, X509Certificate } from "node:crypto";
 import net from "node:net";
 import tls from "node:tls";
-import { deferred, type Deferred } from "../deferred.ts";
+import { deferred } from "../deferred.ts";
 import { NetworkError } from "../network.ts";
 import type { TlsServer, TlsServerOptions } from "../tls-server.ts";
 
@@ -13,7 +13,16 @@ export interface SecuredSocket {
 
 const CHAIN_LENGTH_MAX = 10;
 
-/** Node's TLS server without a port: it is handed sockets that were accepted and counted before. */
+/** What `tls.Server` uses of a socket. If Node takes one away, every handshake fails. */
+interface PrivateParts {
+  readonly _handle: { verifyError(): { readonly code: string } | null };
+  _releaseControl(): void;
+}
+
+/**
+ * The server's side of TLS, for sockets that were accepted and counted before. `tls.Server` does
+ * not do: it drops allowPartialTrustChain, and the chain that a client has sent.
+ */
 export class NodeTlsServer implements TlsServer {
   readonly subject: string;
   readonly alternativeNames: readonly string[];
@@ -21,8 +30,7 @@ export class NodeTlsServer implements TlsServer {
   readonly validToMs: number;
   readonly #options: TlsServerOptions;
   readonly #authorities: readonly X509Certificate[];
-  readonly #server: tls.Server;
-  readonly #handshakes = new WeakMap<net.Socket, Deferred<SecuredSocket>>();
+  readonly #context: tls.SecureContext;
 
   constructor(options: TlsServerOptions) {
     this.#options = options;
@@ -32,63 +40,71 @@ export class NodeTlsServer implements TlsServer {
     this.#authorities = pems.map((pem) => new X509Certificate(pem));
     if (clientAuth !== "none" && pems.length === 0)
       throw new Error("the trust store has no certificate");
-    const given = {
+    this.#context = tls.createSecureContext({
       ...(options as tls.SecureContextOptions),
       // An empty list, too, keeps Node from loading the well-known authorities.
       ca: [...pems],
       honorCipherOrder: true,
       // Without tickets no session is resumed, so each connection's certificate is verified anew.
       secureOptions: constants.SSL_OP_NO_RENEGOTIATION | constants.SSL_OP_NO_TICKET,
-    };
-    // As in Java, any certificate of the trust store ends a chain, a root or not.
-    const context = tls.createSecureContext({
-      ...given,
+      // As in Java, any certificate of the trust store ends a chain, a root or not.
       allowPartialTrustChain: true,
       sessionIdContext: "naru",
     });
-    const own = ownCertificate(context);
+    const own = ownCertificate(this.#context);
     this.subject = own.subject;
     this.alternativeNames = own.subjectAltName?.split(", ") ?? [];
     this.validFromMs = own.validFromDate.getTime();
     this.validToMs = own.validToDate.getTime();
-    this.#server = tls.createServer({
-      ...given,
-      requestCert: clientAuth !== "none",
-      rejectUnauthorized: clientAuth === "required",
-    });
-    // `tls.Server` drops allowPartialTrustChain. Without this private field chains need their root.
-    Object.assign(this.#server, { _sharedCreds: context });
-    this.#server.on("secureConnection", (socket) => this.#secured(socket));
-    this.#server.on("tlsClientError", (error, socket) => this.#failed(socket, error));
   }
 
   /** Rejects with a `NetworkError`: of code "TLS", unless the client just went away. */
-  accept(plain: net.Socket): Promise<SecuredSocket> {
-    const handshake = deferred<SecuredSocket>();
-    this.#handshakes.set(plain, handshake);
-    this.#server.emit("connection", plain);
-    return handshake.promise;
+  async accept(plain: net.Socket): Promise<SecuredSocket> {
+    const { clientAuth } = this.#options;
+    const socket = new tls.TLSSocket(plain, {
+      isServer: true,
+      secureContext: this.#context,
+      requestCert: clientAuth !== "none",
+      rejectUnauthorized: clientAuth === "required",
+    }) as tls.TLSSocket & PrivateParts;
+    const handshake = deferred<void>();
+    socket.once("secure", handshake.resolve);
+    socket.once("close", () =>
+      handshake.reject(new NetworkError("the client has left", { code: "ECONNRESET" })),
+    );
+    socket.on("error", (cause: Error & { code?: string; reason?: string }) => {
+      const code = cause.code === "ECONNRESET" ? cause.code : "TLS";
+      handshake.reject(new NetworkError(cause.reason ?? cause.message, { code, cause }));
+      socket.destroy();
+    });
+    // Without it errors after the handshake would be dropped.
+    socket._releaseControl();
+    await handshake.promise;
+    return { socket, certificate: clientAuth === "none" ? undefined : this.#verified(socket) };
   }
 
-  #secured(socket: tls.TLSSocket): void {
-    socket.on("error", () => socket.destroy());
-    const peer = socket.getPeerX509Certificate();
-    const isAccepted =
-      peer === undefined
-        ? this.#options.clientAuth !== "required"
-        : socket.authorized && this.#isTrusted(peer);
-    if (isAccepted) this.#handshakeOf(socket)?.resolve({ socket, certificate: peer?.raw });
-    else this.#failed(socket, new Error("the client's certificate is not trusted"));
+  #verified(socket: tls.TLSSocket & PrivateParts): Uint8Array | undefined {
+    if (socket.destroyed) throw new NetworkError("the client has left", { code: "ECONNRESET" });
+    const peer = socket.getPeerCertificate(true);
+    // An empty object when the client has shown none.
+    const isShown = Object.hasOwn(peer, "raw");
+    if (!isShown && this.#options.clientAuth === "requested") return undefined;
+    const fault = socket._handle.verifyError();
+    if (isShown && fault === null && this.#isTrusted(peer)) return peer.raw;
+    const reason = fault?.code ?? "its authority is not in the trust store";
+    throw new NetworkError(`the client's certificate is not trusted: ${reason}`, { code: "TLS" });
   }
 
   /** Node also trusts the authorities inside a PKCS#12 key store, which Java does not. */
-  #isTrusted(peer: X509Certificate): boolean {
+  #isTrusted(peer: tls.DetailedPeerCertificate): boolean {
     if (this.#options.pfx === undefined) return true;
     let link = peer;
     for (let length = 0; length < CHAIN_LENGTH_MAX; length += 1) {
-      if (this.#isVouchedFor(link)) return true;
-      const issuer = link.issuerCertificate;
-      if (issuer === undefined || !isIssuedBy(link, issuer)) return false;
+      const certificate = new X509Certificate(link.raw);
+      if (this.#isVouchedFor(certificate)) return true;
+      const issuer = link.issuerCertificate as tls.DetailedPeerCertificate | undefined;
+      if (issuer === undefined || !isIssuedBy(certificate, new X509Certificate(issuer.raw)))
+        return false;
       link = issuer;
     }
     return false;
@@ -98,22 +114,6 @@ export class NodeTlsServer implements TlsServer {
     return this.#authorities.some(
       (trusted) => trusted.raw.equals(certificate.raw) || isIssuedBy(certificate, trusted),
     );
-  }
-
-  #failed(socket: tls.TLSSocket, cause: Error & { code?: string; reason?: string }): void {
-    const untrusted: unknown = socket.authorizationError;
-    const isUntrusted = typeof untrusted === "string";
-    const message = isUntrusted
-      ? `the client's certificate is not trusted: ${untrusted}`
-      : (cause.reason ?? cause.message);
-    const code = !isUntrusted && cause.code === "ECONNRESET" ? "ECONNRESET" : "TLS";
-    this.#handshakeOf(socket)?.reject(new NetworkError(message, { code, cause }));
-    socket.destroy();
-  }
-
-  /** `_parent` is private to Node. Without it no handshake would end, and nobody be let in. */
-  #handshakeOf(socket: tls.TLSSocket): Deferred<SecuredSocket> | undefined {
-    return this.#handshakes.get((socket as unknown as { _parent: net.Socket })._parent);
   }
 }
 

@@ -16,3 +16,8 @@ export const realNowMs: () => number = Date.now;
 
 /** Milliseconds that never go back. */
 export const realMonotonicMs: () => number = performance.now.bind(performance);
+
+/** A wall time as a `Date`, to print it or for a library. It does not read the clock. */
+export function dateAt(ms: number): Date {
+  return new RealDate(ms);
+}

@@ -23,6 +23,8 @@ import * as features from "@naru/protocol/messages/update-features";
 import { controllerApiOf } from "../../controller/controller-apis.ts";
 import { controllerCalls as calls } from "../../controller/controller-calls.ts";
 import type { AnyApi, Api } from "../api.ts";
+import { encodeQuorum } from "../describe-quorum.ts";
+import { encodeElections } from "../elect-leaders.ts";
 import type { ApiController } from "./api-controller.ts";
 
 /** The side of the controller in the codecs of an API. */
@@ -109,7 +111,7 @@ export function forwardedApis(controller: Controller): readonly AnyApi[] {
     }),
     serve(controller, calls.electLeaders, {
       decode: elections.decodeElectLeadersRequest,
-      encode: elections.encodeElectLeadersResponse,
+      encode: encodeElections,
     }),
     serve(controller, calls.alterPartitionReassignments, {
       decode: moves.decodeAlterPartitionReassignmentsRequest,
@@ -129,7 +131,7 @@ export function forwardedApis(controller: Controller): readonly AnyApi[] {
     }),
     serve(controller, calls.describeQuorum, {
       decode: quorum.decodeDescribeQuorumRequest,
-      encode: quorum.encodeDescribeQuorumResponse,
+      encode: encodeQuorum,
     }),
   ];
 }

@@ -18,6 +18,21 @@ export const naruConfigs = {
     state: "has-effect",
     doc: "How long a request that has begun to arrive may take for each 64 KiB of it, before its connection is closed.",
   },
+  "naru.login.timeout.ms": {
+    type: "int",
+    default: "10000",
+    valid: { kind: "range", min: 1 },
+    importance: "medium",
+    state: "has-effect",
+    doc: "How long a connection has for its TLS handshake and its login together.",
+  },
+  "naru.audit.file": {
+    type: "string",
+    default: null,
+    importance: "medium",
+    state: "has-effect",
+    doc: "A file that gets a line of JSON for each login, refusal and change by an admin request. When it is moved away it begins anew.",
+  },
   "naru.decompressed.batch.max.bytes": {
     type: "int",
     default: "67108864",

@@ -29,9 +29,7 @@ export const networkConfigs = {
     importance: "low",
     state: "has-effect",
     dynamic: "per-broker",
-    doc:
-      "The security protocol of each listener name. " +
-      "PLAINTEXT is served; SSL and SASL listeners are refused until they are.",
+    doc: "The security protocol of each listener name.",
   },
   "inter.broker.listener.name": {
     type: "string",
@@ -44,19 +42,16 @@ export const networkConfigs = {
     type: "string",
     default: "PLAINTEXT",
     valid: { kind: "one-of", values: ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] },
-    notYetValues: ["SSL", "SASL_PLAINTEXT", "SASL_SSL"],
     importance: "medium",
     state: "has-effect",
-    doc:
-      "Chooses the inter-broker listener by its protocol when inter.broker.listener.name is not set. " +
-      "Only PLAINTEXT is served yet.",
+    doc: "Chooses the inter-broker listener by its protocol when inter.broker.listener.name is not set.",
   },
   "early.start.listeners": {
     type: "list",
     default: null,
     importance: "high",
     state: "does-not-apply",
-    doc: "Listeners opened before the authorizer is ready. There is no authorizer to wait for.",
+    doc: "Listeners opened before the authorizer is ready. No listener serves before the ACLs are read, and none needs to.",
   },
   "socket.request.max.bytes": {
     type: "int",
@@ -139,11 +134,9 @@ export const networkConfigs = {
     default: "2147483647",
     valid: { kind: "range", min: 0 },
     importance: "medium",
-    state: "not-yet",
+    state: "has-effect",
     dynamic: "cluster-wide",
-    doc:
-      "New connections a second. " +
-      "The limit by rate is not served yet; max.connections and max.connections.per.ip are.",
+    doc: "New connections a second. Others wait for their turn. One listener may have a rate of its own.",
   },
   "connections.max.idle.ms": {
     type: "long",
@@ -158,20 +151,16 @@ export const networkConfigs = {
     type: "long",
     default: "0",
     importance: "medium",
-    state: "not-yet",
-    doc:
-      "How long an authenticated session lasts before the client must authenticate again. " +
-      "SASL is not served yet.",
+    state: "has-effect",
+    doc: "How long an authenticated session lasts before the client must authenticate again.",
   },
   "connection.failed.authentication.delay.ms": {
     type: "int",
     default: "100",
     valid: { kind: "range", min: 0 },
     importance: "low",
-    state: "not-yet",
-    doc:
-      "How long a failed authentication is held back before the connection closes. " +
-      "SASL is not served yet.",
+    state: "has-effect",
+    doc: "How long a failed authentication is held back before the connection closes.",
   },
   "queued.max.request.bytes": {
     type: "long",

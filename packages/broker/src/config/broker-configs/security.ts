@@ -6,8 +6,24 @@ export const securityConfigs = {
     type: "string",
     default: "",
     importance: "low",
-    state: "not-yet",
-    doc: "The class that allows or denies requests. Access control lists are not served yet.",
+    state: "has-effect",
+    doc: "The class that allows or denies requests. `org.apache.kafka.metadata.authorizer.StandardAuthorizer` switches ACLs on; others are refused.",
+  },
+  "super.users": {
+    type: "string",
+    default: "",
+    importance: "high",
+    state: "has-effect",
+    internal: true,
+    doc: "Principals that may do everything, separated by semicolons: `User:admin;User:CN=naru`.",
+  },
+  "allow.everyone.if.no.acl.found": {
+    type: "boolean",
+    default: "false",
+    importance: "high",
+    state: "has-effect",
+    internal: true,
+    doc: "Whether everybody may use a resource that no ACL names. That includes the cluster itself, and internal topics.",
   },
   "principal.builder.class": {
     type: "class",
@@ -29,7 +45,7 @@ export const securityConfigs = {
     default: null,
     importance: "medium",
     state: "not-yet",
-    doc: "Secret that signs delegation tokens. Delegation tokens are not served yet.",
+    doc: "Secret that signs delegation tokens. Delegation tokens are left out: OAUTHBEARER does the same.",
   },
   "delegation.token.max.lifetime.ms": {
     type: "long",
@@ -37,7 +53,7 @@ export const securityConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "not-yet",
-    doc: "Longest life of a delegation token. Delegation tokens are not served yet.",
+    doc: "Longest life of a delegation token. Delegation tokens are left out: OAUTHBEARER does the same.",
   },
   "delegation.token.expiry.time.ms": {
     type: "long",
@@ -45,9 +61,7 @@ export const securityConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "not-yet",
-    doc:
-      "How long a delegation token lasts before it must be renewed. " +
-      "Delegation tokens are not served yet.",
+    doc: "How long a delegation token lasts before it must be renewed. Delegation tokens are left out: OAUTHBEARER does the same.",
   },
   "delegation.token.expiry.check.interval.ms": {
     type: "long",
@@ -55,6 +69,6 @@ export const securityConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "not-yet",
-    doc: "How often expired delegation tokens are removed. Delegation tokens are not served yet.",
+    doc: "How often expired delegation tokens are removed. Delegation tokens are left out: OAUTHBEARER does the same.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -1,8 +1,15 @@
-import { openConnection, type BrokerAddress, type BrokerConnection } from "@naru/connection";
+import {
+  openConnection,
+  type BrokerAddress,
+  type BrokerConnection,
+  type SecurityOptions,
+} from "@naru/connection";
 import { messageOf, type Logger, type Runtime } from "@naru/runtime";
 
 export interface ControllerAddressOptions {
   readonly runtime: Runtime;
+  /** TLS and login of the next connection. */
+  readonly security?: (() => SecurityOptions) | undefined;
   readonly logger: Logger;
   readonly nodeId: number;
   /** `controller.quorum.bootstrap.servers` */
@@ -42,7 +49,12 @@ export class ControllerAddress {
     this.#next += 1;
     const timeouts = { connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
     try {
-      const options = { runtime, clientId: `broker-${nodeId}`, ...timeouts };
+      const options = {
+        runtime,
+        clientId: `broker-${nodeId}`,
+        ...timeouts,
+        ...this.#options.security?.(),
+      };
       return await openConnection(address, options, signal);
     } catch (error) {
       this.#leader = undefined;

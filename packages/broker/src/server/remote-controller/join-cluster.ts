@@ -13,6 +13,7 @@ import type { MetaProperties } from "../data-folder/meta-properties.ts";
 import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
 import { metadataLogConfigOf } from "../metadata-log/metadata-snapshots.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
+import type { NodeSecurity } from "../security/node-security.ts";
 import { checkFeatures, checkNodeId } from "./check-cluster.ts";
 import { ControllerAddress } from "./controller-address.ts";
 import { FollowedMetadata } from "./followed-metadata.ts";
@@ -35,6 +36,7 @@ export async function joinCluster(options: {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
+  readonly security: NodeSecurity;
   onFailure(error: unknown): void;
 }): Promise<OpenedData> {
   const { runtime, logger, settings } = options;
@@ -47,6 +49,7 @@ export async function joinCluster(options: {
     nodeId,
     bootstrap: servers.map(addressOf),
     timeoutMs: config.controllerSocketTimeoutMs,
+    security: options.security.listeners.toControllers,
   });
   const patiently = patience(address, runtime, config.initialBrokerRegistrationTimeoutMs);
   const { clusterId, endOffset } = await patiently(() => describeCluster(address));
@@ -78,6 +81,7 @@ export async function joinCluster(options: {
   try {
     folder = await DataFolder.open({ ...node, path, voterEndpoint: null, approve });
     await metadata.keepIn(folder);
+    await options.security.start(metadata, { disk: runtime.disk, path });
   } catch (error) {
     await metadata.close();
     folder?.release();
@@ -85,6 +89,7 @@ export async function joinCluster(options: {
   }
   const controller = new RemoteController(address, metadata);
   const close = (): Promise<void> => {
+    options.security.close();
     controller.close();
     return metadata.close();
   };

@@ -20,14 +20,13 @@ import type { ControllerChannel, RequestOrigin } from "../../controller/controll
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import type { MetadataDelta } from "../../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
+import { addressBytes } from "../../security/addresses.ts";
 import { KeptConnection } from "../kept-connection.ts";
 import type { ControllerAddress } from "./controller-address.ts";
 import type { FollowedMetadata } from "./followed-metadata.ts";
 
 const envelopeCall = apiCall(apis.Envelope, encodeEnvelopeRequest, decodeEnvelopeResponse);
 const PRINCIPAL_VERSION = 0;
-/** Of the client whose request is forwarded; there are no permissions by host yet. */
-const CLIENT_HOST = Uint8Array.of(127, 0, 0, 1);
 
 /**
  * A controller in another process, reached by Kafka's own requests. What clients ask for goes in an
@@ -60,8 +59,9 @@ export class RemoteController implements ControllerChannel {
     origin?: RequestOrigin,
   ): Promise<Response> {
     const connection = await this.#connection.get();
-    if (origin === undefined) return connection.request(call, draft);
-    const response = await forward(connection, call, draft, origin);
+    const response = await (origin === undefined
+      ? connection.request(call, draft)
+      : forward(connection, call, draft, origin));
     if (controllerApiOf(call).isPublished) await this.#untilApplied(connection);
     return response;
   }
@@ -85,22 +85,23 @@ async function forward<RequestDraft, Response>(
   connection: BrokerConnection,
   call: ApiCall<RequestDraft, Response>,
   draft: RequestDraft,
-  { principal }: RequestOrigin,
+  { principal, clientHost, clientId, apiVersion }: RequestOrigin,
 ): Promise<Response> {
-  const version = chooseVersion(call.api, connection.versions) ?? call.api.maxStableVersion;
+  const newest = chooseVersion(call.api, connection.versions) ?? call.api.maxStableVersion;
+  const version = Math.min(apiVersion ?? newest, newest);
   const writer = new Writer();
   const header = {
     requestApiKey: call.api.key,
     requestApiVersion: version,
     correlationId: 0,
-    clientId: null,
+    clientId,
   };
   encodeRequestHeader(writer, header, requestHeaderVersion(call.api, version));
   call.encode(writer, draft, version);
   const { responseData, errorCode } = await connection.request(envelopeCall, {
     requestData: Buffer.concat(writer.finish()),
     requestPrincipal: principalBytes(principal),
-    clientHostAddress: CLIENT_HOST,
+    clientHostAddress: addressBytes(clientHost),
   });
   if (errorCode !== 0 || responseData === null) {
     const error = errorByCode(errorCode);

@@ -1,0 +1,244 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startBroker, type BrokerOptions } from "@naru/broker";
+import { messageOf, type Connection } from "@naru/runtime";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { inSecuredWorld, passwords, type SecuredWorld } from "./secured-world.ts";
+import { Talk } from "./talk.ts";
+
+const WRONG =
+  /^SASL_AUTHENTICATION_FAILED: .* invalid credentials with SASL mechanism SCRAM-SHA-256$/;
+
+test("a request before the login closes the connection, and the log says why", () =>
+  inSecuredWorld({}, async ({ talk, lines }) => {
+    assert.equal(await (await talk()).probe(), "closed");
+    assert.match(lines.join(), /Unexpected Kafka request of type METADATA during SASL handshake/);
+    const begun = await talk();
+    await begun.handshake("PLAIN");
+    assert.equal(await begun.probe(), "closed");
+    assert.equal(await (await talk("alice")).probe(), "NONE");
+  }));
+
+test("a request that is sent right behind a wrong password is not served", () =>
+  inSecuredWorld({}, async ({ talk }) => {
+    const hasty = await talk();
+    const answers = await Promise.all([
+      hasty.handshake("PLAIN"),
+      hasty.say("\0alice\0guess"),
+      hasty.say("\0alice\0wonderland"),
+      hasty.probe(),
+    ]);
+    assert.deepEqual(answers.slice(2), ["closed", "closed"]);
+  }));
+
+// CVE-2024-56128
+test("a replayed SCRAM exchange is refused, and only old librdkafka's nonce may differ", () =>
+  inSecuredWorld({}, async ({ talk }) => {
+    const heard = await (await talk()).scram("alice", passwords.alice);
+    assert.equal(heard.outcome, "in");
+    const thief = await talk();
+    await thief.handshake("SCRAM-SHA-256");
+    await thief.say(heard.first);
+    assert.match(await thief.say(heard.last), WRONG);
+    const withNonce = async (nonceOf: (whole: string) => string): Promise<string> =>
+      (await (await talk()).scram("alice", passwords.alice, { nonceOf })).outcome;
+    assert.equal(await withNonce((whole) => `client${whole}`), "in");
+    assert.match(await withNonce((whole) => `other${whole}`), WRONG);
+    assert.match(await withNonce((whole) => `${whole}0`), WRONG);
+  }));
+
+// CVE-2017-12610
+test("an authorization id must be the user's own name", () =>
+  inSecuredWorld({}, async ({ talk }) => {
+    const plain = await talk();
+    await plain.handshake("PLAIN");
+    assert.match(await plain.say("bob\0alice\0wonderland"), /authorization id/);
+    const as = async (header: string): Promise<string> =>
+      (await (await talk()).scram("alice", passwords.alice, { header })).outcome;
+    assert.match(await as("n,a=bob,"), /authorization id/);
+    assert.equal(await as("n,a=alice,"), "in");
+  }));
+
+test("an unknown user sees what a wrong password sees, also after a restart", async () => {
+  const sim = simulatedRuntime({ seed: 1 });
+  const tryNames = async (): Promise<string[]> => {
+    await using broker = await startBroker({
+      runtime: sim,
+      host: "localhost",
+      dataDir: "/data",
+      security: { users: passwords },
+    });
+    const salts = [];
+    for (const name of ["alice", "mallory", "trudy"]) {
+      const { challenge, outcome } = await (
+        await Talk.open(sim.network, broker.bootstrapServers)
+      ).scram(name, "guess");
+      assert.match(outcome, WRONG);
+      assert.match(challenge, /^r=client\w{48},s=.{32},i=4096$/);
+      salts.push(challenge.split(",")[1]!);
+    }
+    return salts.slice(1);
+  };
+  const before = await sim.run(tryNames);
+  assert.notEqual(before[0], before[1]);
+  assert.deepEqual(await sim.run(tryNames), before);
+});
+
+test("a deleted credential ends its connections, and a changed password ends none", () =>
+  inSecuredWorld({}, async ({ talk, admin }) => {
+    const [alice, bob] = [await talk(), await talk()];
+    await alice.scram("alice", passwords.alice);
+    await bob.scram("bob", passwords.bob);
+    const mechanism = "SCRAM-SHA-256";
+    await admin.alterUserScramCredentials([
+      { user: "alice", mechanism, password: null },
+      { user: "bob", mechanism, password: "new" },
+    ]);
+    assert.deepEqual([await alice.probe(), await bob.probe()], ["closed", "NONE"]);
+    assert.match((await (await talk()).scram("bob", passwords.bob)).outcome, WRONG);
+  }));
+
+test("a session ends unless the same user logs in again", () =>
+  inSecuredWorld({ config: { "connections.max.reauth.ms": 5_000 } }, async ({ talk, sim }) => {
+    const [renewed, idle, turned] = [await talk("alice"), await talk("alice"), await talk("alice")];
+    await sim.clock.after(6_000);
+    assert.equal(await renewed.plain("alice", passwords.alice), "");
+    assert.match(await turned.plain("bob", passwords.bob), /Cannot change principals/);
+    assert.deepEqual(
+      [await renewed.probe(), await idle.probe(), await turned.probe()],
+      ["NONE", "closed", "closed"],
+    );
+  }));
+
+/** A connection that has announced a frame, and sent a part of it. */
+async function halfFrame(
+  { sim, broker }: SecuredWorld,
+  sizes: { announced: number; sent: number },
+): Promise<{ connection: Connection; isOpen: () => boolean }> {
+  let isOpen = true;
+  const receiver = {
+    receiveInto: () => undefined,
+    received() {},
+    drained() {},
+    closed: () => void (isOpen = false),
+  };
+  const connection = await sim.network.connect(
+    { ...broker.endpoints[0]!, timeoutMs: 1_000 },
+    receiver,
+  );
+  const bytes = Buffer.alloc(4 + sizes.sent);
+  bytes.writeInt32BE(sizes.announced);
+  connection.write([bytes]);
+  return { connection, isOpen: () => isOpen };
+}
+
+test("a byte a second does not hold a connection beyond naru.login.timeout.ms", () =>
+  inSecuredWorld({}, async (world) => {
+    const { connection, isOpen } = await halfFrame(world, { announced: 1_000, sent: 0 });
+    let seconds = 0;
+    for (; isOpen(); seconds += 1) {
+      connection.write([Uint8Array.of(0)]);
+      await world.sim.clock.after(1_010);
+    }
+    assert.equal(seconds, 10);
+  }));
+
+// CVE-2022-34917
+test("frames before the login hold 16 MiB at most, and the largest give way to newcomers", () =>
+  inSecuredWorld({}, async (world) => {
+    const small = await halfFrame(world, { announced: 100, sent: 10 });
+    const tooLarge = await halfFrame(world, { announced: 524_289, sent: 0 });
+    const large = await Promise.all(
+      Array.from({ length: 40 }, () => halfFrame(world, { announced: 524_000, sent: 300_000 })),
+    );
+    await world.sim.clock.after(2_000);
+    assert.equal(large.filter(({ isOpen }) => isOpen()).length, 31);
+    assert.deepEqual([small.isOpen(), tooLarge.isOpen()], [true, false]);
+    assert.equal(await (await world.talk("alice")).probe(), "NONE");
+  }));
+
+const oauth = { "sasl.enabled.mechanisms": "OAUTHBEARER" };
+const refusedStarts: readonly (readonly [string, NonNullable<BrokerOptions["config"]>, RegExp])[] =
+  [
+    ["Kerberos", { "sasl.enabled.mechanisms": "GSSAPI" }, /found GSSAPI/],
+    ["another authorizer", { "authorizer.class.name": "com.example.Own" }, /com\.example\.Own/],
+    // CVE-2023-25194, CVE-2025-27819
+    [
+      "another login module",
+      { "sasl.jaas.config": 'com.sun.JndiLoginModule required p="hunter2";' },
+      /class com\.sun\.JndiLoginModule/,
+    ],
+    // CVE-2026-33557, CVE-2026-110985
+    ["tokens without a key set", oauth, /jwks\.endpoint\.url: found no address/],
+    [
+      "tokens without an audience",
+      {
+        ...oauth,
+        "sasl.oauthbearer.jwks.endpoint.url": "file:///keys",
+        "sasl.oauthbearer.expected.issuer": "a",
+      },
+      /expected\.audience/,
+    ],
+    [
+      "a key set over plain HTTP",
+      { ...oauth, "sasl.oauthbearer.jwks.endpoint.url": "http://example.com/" },
+      /http: on loopback/,
+    ],
+    [
+      "delegation tokens",
+      { "delegation.token.secret.key": "hunter2" },
+      /delegation\.token\.secret\.key/,
+    ],
+    [
+      "a listener's prefix in capitals",
+      { "listener.name.PLAINTEXT.ssl.client.auth": "required" },
+      /found capitals/,
+    ],
+    [
+      "passwords without TLS for other machines",
+      { listeners: "PLAINTEXT://:9092" },
+      /there is no TLS/,
+    ],
+    [
+      "TLS that asks nobody, for other machines",
+      { listeners: "PLAINTEXT://:9092", "listener.security.protocol.map": "PLAINTEXT:SSL" },
+      /no authentication/,
+    ],
+  ];
+
+for (const [what, config, reason] of refusedStarts) {
+  test(`a start with ${what} is refused`, async () => {
+    const runtime = simulatedRuntime({ seed: 1 });
+    const message = await runtime
+      .run(startBroker({ runtime, security: {}, config }))
+      .then(() => "started", messageOf);
+    assert.match(message, reason);
+    assert.doesNotMatch(message, /hunter2/);
+  });
+}
+
+// CVE-2025-27817, CVE-2024-31141
+test("no request changes how clients log in, or reads a password", () =>
+  inSecuredWorld({ acls: [{ user: "alice", allow: ["ALL"], cluster: true }] }, async ({ talk }) => {
+    const alice = await talk("alice");
+    const resource = { resourceType: 4, resourceName: "1" };
+    for (const key of [
+      "plain.sasl.jaas.config",
+      "sasl.oauthbearer.jwks.endpoint.url",
+      "sasl.enabled.mechanisms",
+    ]) {
+      const configs = [
+        { name: `listener.name.plaintext.${key}`, configOperation: 0, value: "file:///etc/passwd" },
+      ];
+      const request = { resources: [{ ...resource, configs }], validateOnly: false };
+      assert.equal(await alice.errorsOf("IncrementalAlterConfigs", request), "INVALID_CONFIG");
+    }
+    const described = JSON.stringify(
+      await alice.ask("DescribeConfigs", {
+        resources: [{ ...resource, configurationKeys: null }],
+        includeSynonyms: true,
+      }),
+    );
+    assert.match(described, /sasl\.jaas\.config/);
+    assert.doesNotMatch(described, /wonderland/);
+  }));

@@ -1,0 +1,165 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { TestAcl } from "@naru/broker";
+import { Kafka } from "@naru/client";
+
+import type { ConsumerGroupHeartbeatResponse } from "@naru/protocol/messages/consumer-group-heartbeat";
+import { silentLogger } from "@naru/runtime";
+import { startCluster } from "@naru/testing";
+import { controllerTable } from "../../../packages/broker/src/apis/controller/controller-table.ts";
+import { apiTable } from "../../../packages/broker/src/apis/table.ts";
+import { GROUP, sampleRequests, TRANSACTIONAL_ID } from "./sample-requests.ts";
+import { inSecuredWorld, passwords } from "./secured-world.ts";
+import { Talk, type ApiName } from "./talk.ts";
+
+/** The only APIs that need no permission. */
+const FREE = /^(ApiVersions|Sasl\w+|\w+DelegationToken)$/;
+/** These leave out what is refused, and have no error (DescribeLogDirs before version 3). */
+const LISTS = /^(ListGroups|ListTransactions|DescribeCluster|DescribeLogDirs)$/;
+const readsOrders: TestAcl[] = [
+  { user: "alice", allow: ["READ"], topic: "orders-*", group: GROUP },
+];
+
+// CVE-2023-50976; by the second samples of Produce and Fetch also CVE-2018-17196 and CVE-2018-1288.
+test("a user without any right is refused by every API in every version", () =>
+  inSecuredWorld({}, async ({ talk, admin, client }) => {
+    await using kafka = client();
+    await kafka
+      .producer({ transactionalId: TRANSACTIONAL_ID })
+      .transaction((sender) => sender.send({ topic: "secret", value: "a" }));
+    await admin.alterConsumerGroupOffsets(GROUP, [{ topic: "secret", partition: 0, offset: 1 }]);
+    const topics = [await admin.describeTopic("secret")];
+    const bob = await talk("bob");
+    for (const { name: api, needs, minVersion, maxVersion } of apiTable({} as never, {} as never)) {
+      const name = api as ApiName;
+      assert.equal(needs.length === 0, FREE.test(name), name);
+      if (FREE.test(name)) continue;
+      const refusals = needs.map(({ resourceType }) => `${resourceType}_AUTHORIZATION_FAILED`);
+      for (let version = minVersion; version <= maxVersion; version += 1) {
+        for (const [index, request] of sampleRequests[name]!(version, topics).entries()) {
+          const errors = await bob.errorsOf(name, request, version);
+          const isList =
+            LISTS.test(name) || (index === 1 && /^(Metadata|DescribeTopicPartitions)$/.test(name));
+          if (isList)
+            assert.doesNotMatch(
+              JSON.stringify(await bob.ask(name, request, version)),
+              /secret|billing|payments/,
+            );
+          else
+            assert.ok(
+              errors.split(",").every((error) => refusals.includes(error)),
+              `${name} ${version}: ${errors}`,
+            );
+        }
+      }
+    }
+  }));
+
+test("every API of a controller's listener needs a permission", () => {
+  for (const { name, needs } of controllerTable({} as never))
+    assert.equal(needs.length === 0, FREE.test(name), name);
+});
+
+test("a right that is withdrawn ends a fetch that waits already", () =>
+  inSecuredWorld({ acls: readsOrders }, async ({ talk, admin, client, sim }) => {
+    const [request] = sampleRequests.Fetch!(18, [await admin.describeTopic("orders-a")]);
+    const alice = await talk("alice");
+    assert.equal(await alice.errorsOf("Fetch", request!), "NONE");
+    const waiting = alice.errorsOf("Fetch", { ...request, minBytes: 1, maxWaitMs: 20_000 });
+    await sim.clock.after(1_000);
+    await admin.deleteAcls([{ principal: "User:alice" }]);
+    await using kafka = client();
+    await kafka.producer().send({ topic: "orders-a", value: "no longer hers" });
+    assert.equal(await waiting, "TOPIC_AUTHORIZATION_FAILED");
+  }));
+
+test("a regular expression finds only topics that its member may describe", () =>
+  inSecuredWorld(
+    { acls: [...readsOrders, { user: "bob", allow: ["DESCRIBE"], group: GROUP }] },
+    async ({ talk, admin, sim }) => {
+      const alice = await talk("alice");
+      await alice.ask("FindCoordinator", { coordinatorKeys: [GROUP] });
+      const join = {
+        groupId: GROUP,
+        memberId: "a",
+        memberEpoch: 0,
+        rebalanceTimeoutMs: 9_000,
+        subscribedTopicRegex: ".*",
+        topicPartitions: [],
+      };
+      let assigned: string[] = [];
+      for (let beat = 0; beat < 4; beat += 1) {
+        await sim.clock.after(1_000);
+        const { assignment } = await alice.ask<ConsumerGroupHeartbeatResponse>(
+          "ConsumerGroupHeartbeat",
+          join,
+        );
+        assigned = assignment?.topicPartitions.map(({ topicId }) => topicId) ?? assigned;
+      }
+      assert.deepEqual(assigned, [(await admin.describeTopic("orders-a")).topicId]);
+      const request = { groupIds: [GROUP], includeAuthorizedOperations: false };
+      assert.equal(
+        await (await talk("bob")).errorsOf("ConsumerGroupDescribe", request),
+        "TOPIC_AUTHORIZATION_FAILED",
+      );
+    },
+  ));
+
+test("a refusal is logged in Kafka's sentence, escaped, and then once a second with a count", () =>
+  inSecuredWorld({}, async ({ talk, lines, sim }) => {
+    const bob = await talk("bob");
+    await bob.ask("DescribeGroups", { groups: Array.from({ length: 5 }, () => "a\nb") });
+    await sim.clock.after(3_000);
+    assert.match(
+      lines[0]!,
+      /^Principal = User:bob is Denied operation = DESCRIBE from host = \S+ on resource = /,
+    );
+    assert.match(lines[0]!, /Group:LITERAL:a\\u000ab for request = DescribeGroups .* DefaultDeny$/);
+    assert.deepEqual(
+      lines
+        .splice(0)
+        .slice(1)
+        .map((line) => line.slice(-9)),
+      ["(4 times)"],
+    );
+    await bob.ask("DescribeGroups", {
+      groups: Array.from({ length: 500 }, (_, index) => `g${index}`),
+    });
+    assert.equal(lines.length, 101);
+  }));
+
+test("a cluster replicates behind logins, and its controller checks forwarded requests", async () => {
+  const acls: TestAcl[] = [{ user: "alice", allow: ["CREATE", "WRITE"], topic: "orders-*" }];
+  await using cluster = await startCluster({
+    time: "virtual",
+    security: { users: passwords, acls },
+  });
+  const runtime = cluster.runtime("shop");
+  await cluster.run(async () => {
+    await using kafka = new Kafka({
+      ...cluster.clientOptions("alice"),
+      runtime,
+      logger: silentLogger,
+    });
+    await kafka.admin().createTopic({ name: "orders-a" });
+    await kafka.producer().send({ topic: "orders-a", value: "one" });
+    await assert.rejects(kafka.admin().createTopic({ name: "secret" }), {
+      code: "TOPIC_AUTHORIZATION_FAILED",
+    });
+    const direct = await Talk.open(runtime.network, `controller:${cluster.controller.port}`);
+    await direct.plain("alice", passwords.alice);
+    const bytes = new Uint8Array(8);
+    const envelope = { requestData: bytes, requestPrincipal: bytes, clientHostAddress: bytes };
+    assert.equal(await direct.errorsOf("Envelope", envelope), "CLUSTER_AUTHORIZATION_FAILED");
+    assert.equal(
+      await direct.errorsOf("Fetch", { maxWaitMs: 0, minBytes: 0, topics: [] }),
+      "CLUSTER_AUTHORIZATION_FAILED",
+    );
+    // CVE-2026-83525
+    const node = await Talk.open(runtime.network, `controller:${cluster.controller.port}`);
+    const { username, password } = cluster.clientOptions().sasl!;
+    await node.plain(username, password);
+    assert.equal(await node.errorsOf("FetchSnapshot", { topics: [] }), "INVALID_REQUEST");
+  });
+  assert.deepEqual(await cluster.values("orders-a"), ["one"]);
+});

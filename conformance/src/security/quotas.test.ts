@@ -1,0 +1,113 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { TestAcl } from "@naru/broker";
+import type { ProduceResponse } from "@naru/protocol/messages/produce";
+import type { SimulatedRuntime } from "@naru/runtime/simulated";
+import { batchOf, textRecord } from "../wire/topic.ts";
+import { inSecuredWorld } from "./secured-world.ts";
+import type { Talk } from "./talk.ts";
+
+const acls: TestAcl[] = [{ user: "*", allow: ["ALL"], topic: "*" }];
+
+async function produceBytes(talk: Talk, bytes: number): Promise<number> {
+  const partitionData = [{ index: 0, records: batchOf([textRecord(null, "x".repeat(bytes))]) }];
+  const request = { acks: 1, timeoutMs: 1_000, topicData: [{ name: "orders-a", partitionData }] };
+  return (await talk.ask<ProduceResponse>("Produce", request, 12)).throttleTimeMs;
+}
+
+/** The simulated time that some work takes, in whole seconds. */
+async function secondsOf({ clock }: SimulatedRuntime, work: Promise<unknown>): Promise<number> {
+  const beganMs = clock.monotonicMs();
+  await work;
+  return Math.round((clock.monotonicMs() - beganMs) / 1_000);
+}
+
+test("a producer over its quota is answered at once, and then not read for a while", () =>
+  inSecuredWorld({ acls }, async ({ admin, talk, sim }) => {
+    await admin.alterClientQuotas([
+      { entity: { user: null }, quotas: { producer_byte_rate: 1_000 } },
+    ]);
+    const [first, second, bob] = [await talk("alice"), await talk("alice"), await talk("bob")];
+    assert.equal(await produceBytes(first, 9_000), 0);
+    const throttled = produceBytes(second, 9_000);
+    assert.equal(await secondsOf(sim, throttled), 0);
+    assert.equal(Math.round((await throttled) / 1_000), 8);
+    assert.equal(await produceBytes(bob, 9_000), 0);
+    assert.equal(await secondsOf(sim, second.probe()), 8);
+  }));
+
+test("a consumer reads everything, at the rate of its quota", () =>
+  inSecuredWorld({ acls }, async ({ admin, talk, sim, client }) => {
+    const bob = await talk("bob");
+    for (let count = 0; count < 50; count += 1) await produceBytes(bob, 2_000);
+    await admin.alterClientQuotas([
+      { entity: { user: "alice" }, quotas: { consumer_byte_rate: 1_000 } },
+    ]);
+    await using kafka = client("alice");
+    const records = kafka
+      .consumer({ topics: ["orders-a"], autoOffsetReset: "earliest" })
+      .records({ until: "end" });
+    const offsets: number[] = [];
+    const read = async (): Promise<void> => {
+      for await (const { offset } of records) offsets.push(offset);
+    };
+    const seconds = await secondsOf(sim, read());
+    assert.equal(offsets.length, 50);
+    assert.ok(seconds >= 90 && seconds < 200, `${seconds} s for 100 KB at 1 KB/s`);
+  }));
+
+test("new topics are refused while the mutation quota is overdrawn; old clients only wait", () =>
+  inSecuredWorld({ acls }, async ({ admin, talk, sim }) => {
+    await admin.alterClientQuotas([
+      { entity: { user: "alice" }, quotas: { controller_mutation_rate: 1 } },
+    ]);
+    const alice = await talk("alice");
+    const create = (name: string, version?: number): Promise<string> =>
+      alice.errorsOf(
+        "CreateTopics",
+        {
+          topics: [{ name, numPartitions: 15, replicationFactor: 1, assignments: [], configs: [] }],
+          validateOnly: true,
+        },
+        version,
+      );
+    assert.deepEqual([await create("a"), await create("b")], ["NONE", "THROTTLING_QUOTA_EXCEEDED"]);
+    assert.equal(await secondsOf(sim, alice.probe()), 4);
+    assert.equal(await create("c", 5), "NONE");
+    assert.equal(await secondsOf(sim, alice.probe()), 15);
+  }));
+
+test("connections beyond the rate of their address are closed", () =>
+  inSecuredWorld({}, async ({ admin, talk }) => {
+    await admin.alterClientQuotas([
+      { entity: { ip: null }, quotas: { connection_creation_rate: 1 } },
+    ]);
+    const answers = await Promise.all(
+      Array.from({ length: 15 }, async () => (await talk("alice")).probe()),
+    );
+    assert.equal(answers.filter((answer) => answer === "closed").length, 5);
+  }));
+
+for (const key of [
+  "max.connection.creation.rate",
+  "listener.name.plaintext.max.connection.creation.rate",
+]) {
+  test(`connections beyond ${key} wait for their turn`, () =>
+    inSecuredWorld({ config: { [key]: 2 } }, async ({ talk, sim }) => {
+      await sim.clock.after(20_000);
+      const answers = Promise.all(
+        Array.from({ length: 30 }, async () => (await talk("alice")).probe()),
+      );
+      assert.equal(await secondsOf(sim, answers), 5);
+      assert.deepEqual(new Set(await answers), new Set(["NONE"]));
+    }));
+}
+
+test("a listener has a max.connections of its own", () =>
+  inSecuredWorld(
+    { config: { "listener.name.plaintext.max.connections": 5 } },
+    async ({ talk, lines }) => {
+      for (let count = 0; count < 5; count += 1) await talk("alice");
+      assert.match(lines.join(), /5 connections are open on PLAINTEXT/);
+    },
+  ));

@@ -1,0 +1,113 @@
+// Bare conversations with a broker, over a real or a simulated network.
+import { createHash, createHmac, pbkdf2Sync } from "node:crypto";
+
+import { apis, errorByCode, type Reader, type Writer } from "@naru/protocol";
+import { allMessages } from "@naru/protocol/messages/all-messages";
+
+import type { SaslAuthenticateResponse } from "@naru/protocol/messages/sasl-authenticate";
+import type { Network } from "@naru/runtime";
+import { WireClient } from "../../../packages/broker/test/wire-client.ts";
+
+export type ApiName = keyof typeof apis;
+
+/** One connection that sends any request by the name of its API. */
+export class Talk implements Disposable {
+  readonly #client: WireClient;
+
+  private constructor(client: WireClient) {
+    this.#client = client;
+  }
+
+  static async open(network: Network, address: string): Promise<Talk> {
+    return new Talk(await WireClient.connect(network, address));
+  }
+
+  /** Resolves when the broker has closed the connection. */
+  get closed(): Promise<void> {
+    return this.#client.closedByBroker;
+  }
+
+  /** Rejects when the broker closes the connection instead. */
+  ask<Response = object>(name: ApiName, request: object, version?: number): Promise<Response> {
+    const [asking, answering] = ["Request", "Response"].map((kind) =>
+      allMessages.find((message) => message.name === name + kind)!,
+    );
+    const codec = {
+      api: apis[name],
+      encode: (writer: Writer, draft: object, at: number) =>
+        asking!.encode(writer, draft as never, at),
+      decode: (reader: Reader, at: number) => answering!.decode(reader, at) as Response,
+    };
+    return this.#client.call(codec, request, version);
+  }
+
+  /** The errors anywhere in a response, each once; "NONE" without any, or "closed". */
+  async errorsOf(name: ApiName, request: object, version?: number): Promise<string> {
+    const response = await this.ask(name, request, version).catch(() => undefined);
+    if (response === undefined) return "closed";
+    const codes = JSON.stringify(response).matchAll(/rrorCode":(-?[1-9]\d*)/g);
+    return (
+      [...new Set(Array.from(codes, ([, code]) => errorByCode(Number(code))))].join() || "NONE"
+    );
+  }
+
+  handshake(mechanism: string): Promise<string> {
+    return this.errorsOf("SaslHandshake", { mechanism });
+  }
+
+  /** One message of SASL: the server's, or its error, or "closed". */
+  say(message: string): Promise<string> {
+    return this.ask<SaslAuthenticateResponse>("SaslAuthenticate", {
+      authBytes: Buffer.from(message),
+    }).then(
+      ({ errorCode, errorMessage, authBytes }) =>
+        errorCode === 0
+          ? Buffer.from(authBytes).toString()
+          : `${errorByCode(errorCode)}: ${errorMessage}`,
+      () => "closed",
+    );
+  }
+
+  /** A whole login by PLAIN; "" when it succeeds. */
+  async plain(user: string, password: string): Promise<string> {
+    const error = await this.handshake("PLAIN");
+    return error === "NONE" ? this.say(`\0${user}\0${password}`) : error;
+  }
+
+  /** A whole login by SCRAM-SHA-256, with its messages. `nonceOf` can falsify the last one. */
+  async scram(
+    user: string,
+    password: string,
+    { header = "n,,", extensions = "", nonceOf = (whole: string) => whole } = {},
+  ): Promise<{ first: string; challenge: string; last: string; outcome: string }> {
+    await this.handshake("SCRAM-SHA-256");
+    const bare = `n=${user},r=client${extensions}`;
+    const first = header + bare;
+    const challenge = await this.say(first);
+    const [, nonce, salt = "", iterations] = /^r=(.*),s=(.*),i=(\d+)$/.exec(challenge) ?? [];
+    if (nonce === undefined) return { first, challenge, last: "", outcome: `at once ${challenge}` };
+    const salted = pbkdf2Sync(
+      password,
+      Buffer.from(salt, "base64"),
+      Number(iterations),
+      32,
+      "sha256",
+    );
+    const key = createHmac("sha256", salted).update("Client Key").digest();
+    const unproven = `c=${btoa(header)},r=${nonceOf(nonce)}`;
+    const signature = createHmac("sha256", createHash("sha256").update(key).digest())
+      .update(`${bare},${challenge},${unproven}`)
+      .digest();
+    const last = `${unproven},p=${Buffer.from(key.map((byte, at) => byte ^ signature[at]!)).toString("base64")}`;
+    return { first, challenge, last, outcome: (await this.say(last)).replace(/^v=.*/, "in") };
+  }
+
+  /** "NONE" while the broker serves this connection, else "closed". */
+  probe(): Promise<string> {
+    return this.errorsOf("Metadata", { topics: [] });
+  }
+
+  [Symbol.dispose](): void {
+    this.#client.close();
+  }
+}

@@ -1,0 +1,301 @@
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { once } from "node:events";
+
+import fs from "node:fs";
+import { after, test } from "node:test";
+import tls from "node:tls";
+import { startBroker, type Broker, type BrokerOptions } from "@naru/broker";
+import { Kafka } from "@naru/client";
+
+import { openConnection } from "@naru/connection";
+import { nodeRuntime } from "@naru/runtime/node";
+import { makeCertificate } from "../../../packages/cli/src/secure/certificates.ts";
+import { newFolder, removeAllFolders } from "../runner/folders.ts";
+import { until } from "../runner/waiting.ts";
+import { adminCalls } from "../wire/admin-calls.ts";
+import { WireConnection } from "../wire/connection.ts";
+import { loggerInto, passwords } from "./secured-world.ts";
+import { TestKeys } from "./test-keys.ts";
+
+after(removeAllFolders);
+const runtime = nodeRuntime();
+const keys = await TestKeys.make(newFolder("tls"));
+const ca = keys.authority.certificate;
+const alice = await keys.identity("O=Shop, CN=Alice");
+const required = { "ssl.client.auth": "required" };
+const lines: string[] = [];
+
+function start(config: BrokerOptions["config"], options: BrokerOptions = {}): Promise<Broker> {
+  lines.length = 0;
+  const listener = { listeners: "SSL://127.0.0.1:0", "inter.broker.listener.name": "SSL" };
+  return startBroker({
+    ...options,
+    logger: loggerInto(lines),
+    config: { ...keys.settings, ...listener, ...config },
+  });
+}
+
+/** The user that the broker takes a client for, or "refused". This API's refusal names it. */
+async function userOf(broker: Broker, identity?: string): Promise<string> {
+  const options = {
+    runtime,
+    clientId: "test",
+    connectTimeoutMs: 30_000,
+    requestTimeoutMs: 30_000,
+    tls: { ca, key: identity, cert: identity },
+  };
+  const connection = await openConnection(broker.endpoints[0]!, options).catch(() => undefined);
+  const response = await connection?.request(adminCalls.createDelegationToken, {
+    renewers: [],
+    maxLifetimeMs: 1,
+  });
+  connection?.close();
+  return response?.principalName ?? "refused";
+}
+
+async function shakeHands(
+  broker: Broker,
+  options: tls.ConnectionOptions = {},
+): Promise<tls.TLSSocket> {
+  const socket = tls.connect({ ...broker.endpoints[0]!, ca, ...options });
+  await once(socket, "secureConnect");
+  return socket.on("error", () => {}).resume();
+}
+
+async function serialOf(broker: Broker): Promise<string> {
+  return (await shakeHands(broker)).getPeerCertificate().serialNumber;
+}
+
+test("records of any size go over TLS and come back", async () => {
+  await using broker = await start({});
+  await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, ssl: { ca } });
+  const values = [1, 16_384, 900_000, 70_000].map((length) =>
+    "abcdefg".repeat(length).slice(0, length),
+  );
+  await kafka.admin().createTopic({ name: "t" });
+  await kafka.producer().send(values.map((value) => ({ topic: "t", value })));
+  const read = [];
+  for await (const { value } of kafka
+    .consumer({ topics: ["t"], autoOffsetReset: "earliest" })
+    .records({ until: "end" }))
+    read.push(String(value));
+  assert.deepEqual(read, values);
+});
+
+for (const [clientAuth, without] of [
+  ["required", "refused"],
+  ["requested", "ANONYMOUS"],
+] as const) {
+  test(`ssl.client.auth=${clientAuth} takes no certificate that is foreign or has expired`, async () => {
+    await using broker = await start({ "ssl.client.auth": clientAuth });
+    const issuer = await makeCertificate({ subject: "CN=Test authority", nowMs: Date.now() });
+    const identities = [
+      alice,
+      undefined,
+      await keys.identity("CN=Alice", { issuer }),
+      await keys.identity("CN=Alice", { nowMs: 1e12 }),
+    ];
+    const users = await Promise.all(identities.map((identity) => userOf(broker, identity)));
+    assert.deepEqual(users, ["CN=Alice,O=Shop", without, "refused", "refused"]);
+    await until("the reason in the log", 30_000, () =>
+      lines.find((line) => line.includes("CERT_HAS_EXPIRED")),
+    );
+  });
+}
+
+test("a certificate that matches no rule is refused, and (a+)+ takes no time", async () => {
+  await using broker = await start({
+    ...required,
+    "ssl.principal.mapping.rules": "RULE:CN=(a+)+/x/,RULE:CN=(.*),O=Shop/$1/L",
+  });
+  assert.equal(await userOf(broker, alice), "alice");
+  assert.equal(await userOf(broker, await keys.identity(`CN=${"a".repeat(60)}b`)), "refused");
+});
+
+test("an intermediate authority serves in the client's chain, or alone in the trust store", async () => {
+  const issuer = await makeCertificate({
+    subject: "CN=Between",
+    issuer: keys.authority,
+    nowMs: Date.now(),
+  });
+  const bob = await keys.identity("CN=Bob", { issuer });
+  await using rooted = await start(required);
+  assert.equal(await userOf(rooted, bob + issuer.certificate), "CN=Bob");
+  // On one line, as a properties file has it.
+  await using partial = await start({
+    ...required,
+    "ssl.truststore.certificates": issuer.certificate.replaceAll("\n", " "),
+  });
+  assert.deepEqual(
+    [await userOf(partial, bob), await userOf(partial, alice)],
+    ["CN=Bob", "refused"],
+  );
+});
+
+const pkcs12 = spawnSync("openssl", [
+  "pkcs12",
+  "-export",
+  "-in",
+  keys.fileOf("server.pem"),
+  "-certfile",
+  keys.fileOf("ca.crt"),
+  "-passout",
+  "pass:hunter2",
+]);
+
+test(
+  "the authority inside a PKCS#12 key store does not vouch for clients",
+  { skip: pkcs12.status !== 0 },
+  async () => {
+    const root = await makeCertificate({ subject: "CN=Of clients", nowMs: Date.now() });
+    const issuer = await makeCertificate({
+      subject: "CN=Between",
+      issuer: root,
+      nowMs: Date.now(),
+    });
+    const store = {
+      "ssl.keystore.location": keys.write("server.p12", pkcs12.stdout),
+      "ssl.keystore.password": "hunter2",
+    };
+    await using broker = await start({
+      ...required,
+      ...store,
+      "ssl.truststore.certificates": root.certificate,
+    });
+    const bob = (await keys.identity("CN=Bob", { issuer })) + issuer.certificate;
+    assert.deepEqual(
+      [await userOf(broker, bob), await userOf(broker, alice)],
+      ["CN=Bob", "refused"],
+    );
+  },
+);
+
+test("stores that cannot serve end the start", async () => {
+  const jks = keys.write("old.jks", Uint8Array.of(0xfe, 0xed, 0xfe, 0xed));
+  await assert.rejects(start({ "ssl.keystore.location": jks }), /keytool -importkeystore/);
+  await assert.rejects(start({ "ssl.keystore.location": "/dev/zero" }), /cannot be read/);
+  await assert.rejects(
+    start({ ...required, "ssl.truststore.certificates": "none" }),
+    /has no certificate/,
+  );
+  await assert.rejects(
+    start({ "ssl.keystore.key": keys.authority.key, "ssl.keystore.certificate.chain": alice }),
+    /mismatch/,
+  );
+  const config = {
+    ...required,
+    listeners: "SSL://127.0.0.1:0",
+    "inter.broker.listener.name": "SSL",
+    "ssl.keystore.location": keys.fileOf("server.pem"),
+  };
+  await assert.rejects(startBroker({ config }), /there is no trust store/);
+});
+
+test("cipher suites have Java's names, and a renegotiation is refused", async () => {
+  const suite = "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256";
+  await using broker = await start({ "ssl.cipher.suites": suite });
+  const socket = await shakeHands(broker);
+  assert.equal(socket.getCipher().standardName, suite);
+  const outcome = await new Promise((resolve) =>
+    socket.once("error", resolve).renegotiate({}, resolve),
+  );
+  socket.destroy();
+  assert.match(String(outcome), /no renegotiation/);
+});
+
+test("a changed certificate is taken, by the clock and by a request; a faulty one is not", async (context) => {
+  const schedule = context.mock.method(runtime.clock, "schedule");
+  await using broker = await start({ "naru.login.timeout.ms": 30_000 }, { runtime });
+  const lookAtFiles = schedule.mock.calls.find((call) => call.arguments[0] === 10_000)!
+    .arguments[1];
+  await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, ssl: { ca } });
+  const alter = (): Promise<void> =>
+    kafka.admin().incrementalAlterConfigs([
+      {
+        type: "broker",
+        name: "1",
+        set: { "listener.name.ssl.ssl.keystore.location": keys.fileOf("server.pem") },
+      },
+    ]);
+  const serials = new Set([await serialOf(broker)]);
+  for (const take of [async () => lookAtFiles(), alter, alter]) {
+    await keys.renewServer();
+    await take();
+    serials.add(await serialOf(broker));
+  }
+  assert.equal(serials.size, 4);
+  const faults = [
+    [{ subject: "CN=other" }, /allow\.dn\.changes/],
+    [{ names: ["localhost"] }, /allow\.san\.changes/],
+    [{ nowMs: 1e12 }, /valid only from/],
+  ] as const;
+  for (const [fault, reason] of faults) {
+    await keys.renewServer(fault);
+    lookAtFiles();
+    assert.match(lines.at(-1)!, reason);
+    await assert.rejects(alter(), reason);
+    assert.ok(serials.has(await serialOf(broker)));
+  }
+  await keys.renewServer();
+});
+
+test("half a handshake ends at naru.login.timeout.ms", async () => {
+  await using broker = await start({ "naru.login.timeout.ms": 50 });
+  using half = await WireConnection.open(broker.endpoints[0]!);
+  half.send(Uint8Array.of(22, 3, 1, 2, 0, 1));
+  await half.closed;
+  assert.match(lines.join(), /no login within 50 ms/);
+});
+
+test("the audit file has logins, refusals and changes, no secret, and begins anew when moved", async () => {
+  const file = keys.fileOf("audit.jsonl");
+  const broker = await startBroker({
+    security: { users: passwords },
+    config: { "naru.audit.file": file },
+  });
+  fs.renameSync(file, `${file}.1`);
+  {
+    await using root = new Kafka(broker.clientOptions());
+    await using bob = new Kafka(broker.clientOptions("bob"));
+    await root.admin().createTopic({ name: "t", configs: { "retention.ms": "1000" } });
+    await root.admin().incrementalAlterConfigs([
+      { type: "topic", name: "t", set: { "retention.ms": "2000" } },
+      { type: "broker", name: "1", set: { "own.secret": "hunter2" } },
+    ]);
+    await root
+      .admin()
+      .alterUserScramCredentials([
+        { user: "carol", mechanism: "SCRAM-SHA-512", password: "hunter2" },
+      ]);
+    await assert.rejects(bob.admin().deleteTopic("t"));
+  }
+  await broker.close();
+  const text = fs.readFileSync(file, "utf8");
+  assert.doesNotMatch(text, /hunter2|builder|salt/);
+  assert.partialDeepStrictEqual(
+    text
+      .trimEnd()
+      .split("\n")
+      .map((line): unknown => JSON.parse(line)),
+    [
+      {
+        event: "change",
+        host: "127.0.0.1",
+        what: "topic",
+        name: "t",
+        before: null,
+        after: { partitions: 1 },
+      },
+      {
+        principal: "User:naru-superuser",
+        name: "TOPIC:t retention.ms",
+        before: "1000",
+        after: "2000",
+      },
+      { what: "credential", name: "carol" },
+      { event: "login", principal: "User:bob", mechanism: "SCRAM-SHA-256" },
+      { event: "refusal", principal: "User:bob", operation: "DELETE", resourceName: "t" },
+    ],
+  );
+});

@@ -1,0 +1,69 @@
+import { camelCase, parseConfigValue } from "@naru/config";
+import type { BrokerConfig } from "./broker-config.ts";
+import { brokerConfigTable } from "./broker-configs.ts";
+import type { BrokerConfigLayers } from "./config-layers.ts";
+import type { Endpoint } from "./listeners.ts";
+
+const SECURITY_KEY = /^(ssl|sasl)\./;
+const STORE_KEY = /^ssl\.(?:(?:keystore|truststore)\.|key\.password$)/;
+const limitKeys: readonly string[] = ["max.connections", "max.connection.creation.rate"];
+const loginKeys: readonly string[] = [
+  "connections.max.reauth.ms",
+  "connection.failed.authentication.delay.ms",
+  "naru.login.timeout.ms",
+  "principal.builder.class",
+];
+
+/** Whether a listener can have a value of its own for a key, by `listener.name.NAME.` before it. */
+export function isListenerKey(key: string): boolean {
+  return SECURITY_KEY.test(key) || limitKeys.includes(key) || loginKeys.includes(key);
+}
+
+/** Whether a key names a key store or a trust store. */
+export function isStoreKey(key: string): boolean {
+  return STORE_KEY.test(key);
+}
+
+/** Whether a key decides how clients log in. No request can change those: only the file does. */
+export function isLoginKey(key: string): boolean {
+  return isListenerKey(key) && !isStoreKey(key) && !limitKeys.includes(key);
+}
+
+/**
+ * The values that one listener has of its own. Those of a mechanism
+ * (`listener.name.external.plain.sasl.jaas.config`) go before those of the listener.
+ */
+export function listenerOverrides(
+  layers: BrokerConfigLayers,
+  listenerName: string,
+  mechanism?: string,
+): Partial<BrokerConfig> {
+  const prefix = `listener.name.${listenerName.toLowerCase()}.`;
+  const own = valuesBehind(prefix, layers);
+  return mechanism === undefined
+    ? own
+    : { ...own, ...valuesBehind(`${prefix}${mechanism.toLowerCase()}.`, layers) };
+}
+
+function valuesBehind(prefix: string, layers: BrokerConfigLayers): Partial<BrokerConfig> {
+  const values: Record<string, unknown> = {};
+  for (const layer of [layers.fixed, layers.clusterDefault, layers.broker]) {
+    for (const [name, text] of layer) {
+      const key = name.startsWith(prefix) ? name.slice(prefix.length) : "";
+      const definition = brokerConfigTable.get(key);
+      if (definition === undefined || (layer !== layers.fixed && isLoginKey(key))) continue;
+      const parsed = parseConfigValue(name, definition, text);
+      if (parsed.problem === undefined) values[camelCase(key)] = parsed.value;
+    }
+  }
+  return values;
+}
+
+/** `ssl.client.auth` of a listener. As in Kafka, SASL_SSL ones take it only with their prefix. */
+export function clientAuthOf(
+  { config, layers }: { readonly config: BrokerConfig; readonly layers: BrokerConfigLayers },
+  { listenerName, securityProtocol }: Pick<Endpoint, "listenerName" | "securityProtocol">,
+): BrokerConfig["sslClientAuth"] {
+  const general = securityProtocol === "SSL" ? config.sslClientAuth : "none";
+  return listenerOverrides(layers, listenerName).sslClientAuth ?? general;
+}

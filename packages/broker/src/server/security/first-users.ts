@@ -1,0 +1,96 @@
+import { errorByCode, ProtocolError } from "@naru/protocol";
+import type { Runtime } from "@naru/runtime";
+import type { BrokerConfig } from "../../config/broker-config.ts";
+import { isBrokerAlone } from "../../config/config-checks.ts";
+import { controllerCalls } from "../../controller/controller-calls.ts";
+import type { ControllerChannel } from "../../controller/controller-channel.ts";
+import { scramDigests } from "../../metadata/scram-credentials-image.ts";
+import { utf8 } from "../../security/sasl/sasl-exchange.ts";
+import { aclsOf, type TestSecurity } from "./test-security.ts";
+
+/** A SCRAM-SHA-512 user that is created when the cluster has no user at all. */
+export interface FirstUser {
+  readonly name: string;
+  /** Called only when the user is created. */
+  readonly password: () => string;
+  /** Sets the password even where users exist. */
+  readonly resets?: boolean;
+}
+
+interface Start {
+  readonly runtime: Runtime;
+  readonly controller: ControllerChannel;
+  readonly config: BrokerConfig;
+}
+
+const SHA_512 = 2;
+const ITERATIONS = 4_096;
+/** As long as those of Naru's client, so that the first user does not stand out. */
+const SALT_BYTES = 24;
+
+/** Creates the users and ACLs that the options of a start ask for. */
+export async function createFirstUsers(
+  start: Start,
+  {
+    firstUser,
+    security,
+  }: { readonly firstUser?: FirstUser | undefined; readonly security?: TestSecurity | undefined },
+): Promise<void> {
+  const { scramCredentials, acls } = start.controller.image;
+  if (firstUser !== undefined && (scramCredentials.size === 0 || firstUser.resets === true)) {
+    await setPasswords(start, SHA_512, { [firstUser.name]: firstUser.password() });
+  }
+  // A broker that comes back to its cluster does not bring back what a test has deleted.
+  if (
+    security === undefined ||
+    (isBrokerAlone(start.config) && scramCredentials.size + acls.size > 0)
+  )
+    return;
+  const creations = (security.acls ?? [])
+    .flatMap(aclsOf)
+    .map((acl) => ({ ...acl, resourcePatternType: acl.patternType }));
+  await Promise.all([
+    start.controller.request(controllerCalls.createAcls, { creations }).then(throwFirstError),
+    ...Array.from(scramDigests.keys(), (mechanism) =>
+      setPasswords(start, mechanism, security.users ?? {}),
+    ),
+  ]);
+}
+
+async function setPasswords(
+  { runtime, controller }: Start,
+  mechanism: number,
+  passwords: Readonly<Record<string, string>>,
+): Promise<void> {
+  const upsertions = await Promise.all(
+    Object.entries(passwords).map(async ([name, password]) => {
+      const salted = {
+        salt: runtime.random.bytes(new Uint8Array(SALT_BYTES)),
+        iterations: ITERATIONS,
+      };
+      const saltedPassword = await runtime.crypto.pbkdf2(scramDigests.get(mechanism)!, {
+        ...salted,
+        password: utf8(password),
+      });
+      return { name, mechanism, ...salted, saltedPassword };
+    }),
+  );
+  throwFirstError(
+    await controller.request(controllerCalls.alterUserScramCredentials, {
+      deletions: [],
+      upsertions,
+    }),
+  );
+}
+
+function throwFirstError(response: {
+  readonly results: readonly { errorCode: number; errorMessage: string | null }[];
+}): void {
+  const failed = response.results.find(({ errorCode }) => errorCode !== 0);
+  if (failed === undefined) return;
+  const error = errorByCode(failed.errorCode);
+  throw new ProtocolError(
+    error,
+    `The first users and ACLs could not be created: ${failed.errorMessage ?? error}`,
+  );
+}

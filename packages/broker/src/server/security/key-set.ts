@@ -1,0 +1,87 @@
+import { messageOf, type Clock, type Logger } from "@naru/runtime";
+
+export interface KeySetOptions<Keys> {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /** Fetches and reads the issuer's keys, in bounded time. */
+  readonly load: () => Promise<Keys>;
+  /** `sasl.oauthbearer.jwks.endpoint.refresh.ms`, and the back-off of its two neighbours. */
+  readonly refreshMs: number;
+  readonly backoffMs: number;
+  readonly backoffMaxMs: number;
+}
+
+const UNKNOWN_KEY_INTERVAL_MS = 30_000;
+/** How long the last good keys serve while the issuer is away. */
+const AGE_MS_MAX = 86_400_000;
+
+/** The keys of a token issuer. Logins fetch them when they are due, one request at a time. */
+export class KeySet<Keys> {
+  readonly #options: KeySetOptions<Keys>;
+  #keys: Keys | undefined;
+  #loadedMs = Number.NEGATIVE_INFINITY;
+  #dueMs = Number.NEGATIVE_INFINITY;
+  #unknownKeyMs = Number.NEGATIVE_INFINITY;
+  #failureCount = 0;
+  #loading: Promise<void> | undefined;
+
+  constructor(options: KeySetOptions<Keys>) {
+    this.#options = options;
+  }
+
+  /** undefined when there are none that may still be used. */
+  async current(): Promise<Keys | undefined> {
+    if (this.#options.clock.monotonicMs() >= this.#dueMs) {
+      const loading = this.#refresh();
+      // Logins do not wait again for an issuer that is known to be away.
+      if (this.#failureCount === 0 || this.#usable() === undefined) await loading;
+    }
+    return this.#usable();
+  }
+
+  /** The keys for a token with an unknown key id. Anybody can send one, so this seldom fetches. */
+  async afterUnknownKey(): Promise<Keys | undefined> {
+    const nowMs = this.#options.clock.monotonicMs();
+    if (nowMs - this.#unknownKeyMs >= UNKNOWN_KEY_INTERVAL_MS) {
+      this.#unknownKeyMs = nowMs;
+      void this.#refresh();
+    }
+    await this.#loading;
+    return this.#usable();
+  }
+
+  #usable(): Keys | undefined {
+    return this.#options.clock.monotonicMs() - this.#loadedMs <= AGE_MS_MAX
+      ? this.#keys
+      : undefined;
+  }
+
+  #refresh(): Promise<void> {
+    return (this.#loading ??= this.#load().finally(() => {
+      this.#loading = undefined;
+    }));
+  }
+
+  async #load(): Promise<void> {
+    const { clock, logger, load, refreshMs, backoffMs, backoffMaxMs } = this.#options;
+    try {
+      this.#keys = await load();
+      this.#loadedMs = clock.monotonicMs();
+      this.#dueMs = this.#loadedMs + Math.min(refreshMs, AGE_MS_MAX);
+      this.#failureCount = 0;
+    } catch (error) {
+      const then =
+        this.#usable() === undefined
+          ? "No token is accepted"
+          : "The last keys serve for a day at most";
+      if (this.#failureCount === 0)
+        logger.error(
+          `sasl.oauthbearer.jwks.endpoint.url gave no keys: ${messageOf(error)}. ${then}.`,
+        );
+      this.#dueMs =
+        clock.monotonicMs() +
+        Math.min(backoffMaxMs, backoffMs * 2 ** Math.min(this.#failureCount, 30));
+      this.#failureCount += 1;
+    }
+  }
+}

@@ -1,0 +1,137 @@
+import {
+  messageOf,
+  type Logger,
+  type Runtime,
+  type TlsServer,
+  type TlsServerOptions,
+} from "@naru/runtime";
+import { dateAt } from "@naru/runtime/node";
+import type { BrokerConfig } from "../../config/broker-config.ts";
+import type { ListenerTls } from "../../network/listener-security.ts";
+import { subjectOf } from "../../security/distinguished-name.ts";
+import { principalMapping, type PrincipalMapping } from "../../security/principal-mapping.ts";
+import { readTlsSettings, type TlsSettings } from "./tls-settings.ts";
+
+export interface ListenerCertificatesOptions {
+  readonly runtime: Pick<Runtime, "clock" | "crypto" | "disk">;
+  readonly logger: Logger;
+  readonly listenerName: string;
+  readonly clientAuth: TlsServerOptions["clientAuth"];
+  /** Servers by their settings, shared by a node's listeners, which often have the same ones. */
+  readonly servers: Map<string, TlsServer>;
+}
+
+interface Loaded {
+  readonly settings: TlsSettings;
+  readonly server: TlsServer;
+}
+
+/** The certificate and the trust of one listener. They can be replaced while it listens. */
+export class ListenerCertificates implements ListenerTls {
+  readonly #options: ListenerCertificatesOptions;
+  readonly #mapping: PrincipalMapping;
+  #loaded: Loaded;
+  #lastFault: string | undefined;
+
+  /** Throws when the listener's configuration cannot serve. */
+  constructor(options: ListenerCertificatesOptions, config: BrokerConfig) {
+    this.#options = options;
+    try {
+      this.#mapping = principalMapping(config.sslPrincipalMappingRules);
+    } catch (cause) {
+      throw new Error(`ssl.principal.mapping.rules: ${messageOf(cause)}.`, { cause });
+    }
+    this.#loaded = this.#load(config);
+    const invalid = this.#invalidity(this.server);
+    if (invalid !== undefined)
+      options.logger.error(`Listener ${options.listenerName}: ${invalid} Clients will refuse it.`);
+  }
+
+  get server(): TlsServer {
+    return this.#loaded.server;
+  }
+
+  /** The stores that were last taken, for connections to other nodes. */
+  get settings(): TlsSettings {
+    return this.#loaded.settings;
+  }
+
+  userOf(certificate: Uint8Array): string {
+    const name = subjectOf(certificate);
+    const user = this.#mapping(name) ?? "";
+    if (user === "")
+      throw new Error(`no rule of ssl.principal.mapping.rules names a user for '${name}'`);
+    return user;
+  }
+
+  /** Reads the stores again, and takes them if they are good. Open connections go on. */
+  reload(config: BrokerConfig): void {
+    const { logger, listenerName } = this.#options;
+    try {
+      const next = this.successor(config);
+      if (next.server !== this.server)
+        logger.info(`Listener ${listenerName} has new certificates.`);
+      this.#loaded = next;
+      this.#lastFault = undefined;
+    } catch (error) {
+      const fault = messageOf(error);
+      if (fault !== this.#lastFault)
+        logger.error(`Listener ${listenerName} keeps its certificates: ${fault}`);
+      this.#lastFault = fault;
+    }
+  }
+
+  /** Reads the stores of a configuration; throws when they may not replace the present ones. */
+  successor(config: BrokerConfig): Loaded {
+    const next = this.#load(config);
+    const [before, after] = [this.server, next.server];
+    if (after === before) return next;
+    const invalid = this.#invalidity(after);
+    if (invalid !== undefined) throw new Error(invalid);
+    if (!config.sslAllowDnChanges && after.subject !== before.subject) {
+      throw new Error(
+        `found a certificate of ${after.subject}, expected ${before.subject} (ssl.allow.dn.changes).`,
+      );
+    }
+    const lost = before.alternativeNames.filter((name) => !after.alternativeNames.includes(name));
+    if (!config.sslAllowSanChanges && lost.length > 0) {
+      throw new Error(
+        `found a certificate without the names ${lost.join(", ")} (ssl.allow.san.changes).`,
+      );
+    }
+    return next;
+  }
+
+  #invalidity({ validFromMs, validToMs }: TlsServer): string | undefined {
+    const nowMs = this.#options.runtime.clock.nowMs();
+    if (nowMs >= validFromMs && nowMs <= validToMs) return undefined;
+    const [from, to] = [validFromMs, validToMs].map((ms) => dateAt(ms).toISOString());
+    return `the certificate is valid only from ${from} to ${to}.`;
+  }
+
+  #load(config: BrokerConfig): Loaded {
+    const { runtime, clientAuth, servers } = this.#options;
+    const settings = readTlsSettings(config, runtime.disk);
+    if (settings.key === undefined && settings.pfx === undefined) {
+      throw new Error("found no key, expected ssl.keystore.location or ssl.keystore.key.");
+    }
+    if (clientAuth !== "none" && settings.ca === undefined) {
+      throw new Error(
+        `ssl.client.auth is ${clientAuth} and there is no trust store, so any web site's certificate ` +
+          "would be let in. Set ssl.truststore.location.",
+      );
+    }
+    const options = { ...settings, clientAuth };
+    const id = JSON.stringify(options);
+    try {
+      const server = servers.get(id) ?? runtime.crypto.tlsServer(options);
+      servers.set(id, server);
+      return { settings, server };
+    } catch (cause) {
+      const expected = "a certificate with its key, and the right password";
+      throw new Error(`the stores cannot be used, expected ${expected}: ${messageOf(cause)}.`, {
+        cause,
+      });
+    }
+  }
+}

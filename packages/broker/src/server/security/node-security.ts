@@ -1,0 +1,223 @@
+import { ConfigError, wrongValue } from "@naru/config";
+import { messageOf, type Disk, type Logger, type Runtime, type Timer } from "@naru/runtime";
+import { appendToFile } from "@naru/runtime/node";
+import type { BrokerConfig } from "../../config/broker-config.ts";
+import {
+  listenerConfigBase,
+  type BrokerConfigLayers,
+  type ConfigTexts,
+} from "../../config/config-layers.ts";
+import { isLoginKey } from "../../config/listener-config.ts";
+import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
+import type { ControllerChannel } from "../../controller/controller-channel.ts";
+import { replaceFile } from "../../log/checkpoint-file.ts";
+import { configResourceTypes } from "../../metadata/configs-image.ts";
+import type { MetadataDelta } from "../../metadata/metadata-delta.ts";
+import { emptyImage } from "../../metadata/metadata-image.ts";
+import type { ListenerSecurity } from "../../network/listener-security.ts";
+import type { ServerSecurity } from "../../network/socket-server.ts";
+import { fullAccess, type Access } from "../../security/access.ts";
+import { Authorizer } from "../../security/authorizer.ts";
+import { ClientQuotas } from "../../security/client-quotas.ts";
+import type { AuditedChange, ChangeAuthor } from "../../security/guard.ts";
+import { AuditLog, type AuditLogOptions } from "./audit-log.ts";
+import { SecuredListeners } from "./secured-listeners.ts";
+
+export interface NodeSecurityOptions {
+  /** Its disk is the one with the stores, also where the data is in memory. */
+  readonly runtime: Runtime;
+  readonly logger: Logger;
+  readonly settings: ParsedBrokerConfig;
+}
+
+/** The only value of `authorizer.class.name` that is served. */
+export const STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
+/** A file in the data folder, which Apache Kafka passes over. */
+const DECOY_KEY_FILE = "naru-scram.key";
+const DECOY_KEY_BYTES = 32;
+const STORE_CHECK_MS = 10_000;
+
+/**
+ * All that protects one node, put together from its configuration and kept up with the metadata.
+ */
+export class NodeSecurity implements ServerSecurity {
+  readonly quotas: ClientQuotas;
+  readonly listeners: SecuredListeners;
+  readonly #options: NodeSecurityOptions;
+  readonly #audit: AuditLog;
+  readonly #authorizer: Authorizer | undefined;
+  readonly #credentialWatchers: (() => void)[] = [];
+  #image = emptyImage;
+  #decoyKey: Uint8Array = new Uint8Array(DECOY_KEY_BYTES);
+  #storeCheck: Timer | undefined;
+
+  /** Throws a ConfigError for settings that cannot be served: nothing falls back to less. */
+  constructor(options: NodeSecurityOptions) {
+    this.#options = options;
+    const { runtime, logger, settings } = options;
+    const { clock, crypto } = runtime;
+    const { config } = settings;
+    this.#audit = new AuditLog({ clock, logger, append: auditFileOf(config) });
+    this.#authorizer = authorizerOf(options, this.#audit);
+    this.quotas = new ClientQuotas({
+      clients: {
+        sampleCount: config.quotaWindowNum,
+        sampleMs: config.quotaWindowSizeSeconds * 1_000,
+      },
+      mutations: {
+        sampleCount: config.controllerQuotaWindowNum,
+        sampleMs: config.controllerQuotaWindowSizeSeconds * 1_000,
+      },
+    });
+    this.listeners = new SecuredListeners({
+      runtime,
+      settings,
+      parts: {
+        clock,
+        crypto,
+        logger,
+        random: runtime.random.fork("logins"),
+        credentials: () => this.#image.scramCredentials,
+        decoyKey: () => this.#decoyKey,
+      },
+      report: (login) => this.#audit.login(login),
+    });
+  }
+
+  get hasAuthorizer(): boolean {
+    return this.#authorizer !== undefined;
+  }
+
+  /** Whether the cluster has users or ACLs, and this node looks at neither. */
+  get isUnguarded(): boolean {
+    const { scramCredentials, acls } = this.#image;
+    return scramCredentials.size + acls.size > 0 && !this.hasAuthorizer && !this.listeners.hasScram;
+  }
+
+  /** Follows the cluster's users, ACLs and quotas. Call it before a listener serves. */
+  async start(
+    controller: Pick<ControllerChannel, "subscribe">,
+    folder: { readonly disk: Disk; readonly path: string },
+  ): Promise<void> {
+    if (this.listeners.hasScram)
+      this.#decoyKey = await this.#readDecoyKey(folder.disk, `${folder.path}/${DECOY_KEY_FILE}`);
+    controller.subscribe((delta) => this.#follow(delta));
+    if (this.listeners.hasTls) this.#watchStores();
+    const names = [...this.#layers.broker.keys(), ...this.#layers.clusterDefault.keys()];
+    for (const name of names.filter((key) => isLoginKey(listenerConfigBase(key) ?? key))) {
+      this.#options.logger.warn(
+        `${name} has a dynamic value, which Naru does not use. Set it in the file.`,
+      );
+    }
+  }
+
+  close(): void {
+    this.#storeCheck?.cancel();
+    this.#audit.close();
+  }
+
+  accessOf(principal: string, address: string): Access {
+    return this.#authorizer?.accessOf(principal, address) ?? fullAccess;
+  }
+
+  changed(author: ChangeAuthor, changes: Iterable<AuditedChange>): void {
+    this.#audit.changed(author, changes);
+  }
+
+  ofListener(name: string): ListenerSecurity | undefined {
+    return this.listeners.of(name);
+  }
+
+  onCredentialsChanged(callback: () => void): void {
+    this.#credentialWatchers.push(callback);
+  }
+
+  /**
+   * Checks the stores that a request sets. The present ones are read again, too: setting a key to
+   * the value that it has is Kafka's way to say that its file has changed.
+   */
+  checkStores(layers: BrokerConfigLayers, listenerName: string): string | undefined {
+    const problem = this.listeners.storeProblem(layers, listenerName);
+    if (problem === undefined) this.listeners.reload(this.#layers);
+    return problem;
+  }
+
+  get #layers(): BrokerConfigLayers {
+    const { config, layers } = this.#options.settings;
+    const valuesOf = (name: string): ConfigTexts =>
+      this.#image.configs.of(configResourceTypes.BROKER, name);
+    return {
+      fixed: layers.fixed,
+      clusterDefault: valuesOf(""),
+      broker: valuesOf(String(config.nodeId)),
+    };
+  }
+
+  #follow({ image, configs }: MetadataDelta): void {
+    const hasNewCredentials = image.scramCredentials !== this.#image.scramCredentials;
+    this.#image = image;
+    this.#authorizer?.follow(image.acls);
+    this.quotas.follow(image.clientQuotas);
+    if (hasNewCredentials) for (const watcher of this.#credentialWatchers) watcher();
+    if (configs.some(({ type }) => type === configResourceTypes.BROKER))
+      this.listeners.reload(this.#layers);
+  }
+
+  /** Contents are compared, not times: a mounted secret changes by a link that is swapped. */
+  #watchStores(): void {
+    this.#storeCheck = this.#options.runtime.clock.schedule(STORE_CHECK_MS, () => {
+      this.listeners.reload(this.#layers);
+      this.#watchStores();
+    });
+  }
+
+  /** Kept, because a salt that changes with each start would give an unknown user away. */
+  async #readDecoyKey(disk: Disk, path: string): Promise<Uint8Array> {
+    if (disk.stat(path)?.bytes === DECOY_KEY_BYTES) return disk.readWhole(path, DECOY_KEY_BYTES);
+    const key = this.#options.runtime.random.fork("decoy").bytes(new Uint8Array(DECOY_KEY_BYTES));
+    await replaceFile(disk, path, key);
+    return key;
+  }
+}
+
+function authorizerOf(
+  { settings: { config }, logger }: NodeSecurityOptions,
+  audit: AuditLog,
+): Authorizer | undefined {
+  const name = config.authorizerClassName;
+  const superUsers = config.superUsers
+    .split(";")
+    .map((user) => user.trim())
+    .filter((user) => user !== "");
+  if (name === "") {
+    if (superUsers.length > 0)
+      logger.warn("super.users is set without authorizer.class.name: everybody may do everything.");
+    return undefined;
+  }
+  const problems = superUsers
+    .filter((user) => !user.includes(":"))
+    .map((value) => wrongValue({ key: "super.users", value, rule: "User:NAME" }));
+  if (name !== STANDARD_AUTHORIZER) {
+    problems.push(
+      wrongValue({ key: "authorizer.class.name", value: name, rule: STANDARD_AUTHORIZER }),
+    );
+  }
+  if (problems.length > 0) throw new ConfigError(problems);
+  return new Authorizer({
+    superUsers: new Set(superUsers),
+    allowsWithoutAcl: config.allowEveryoneIfNoAclFound,
+    onRefusal: (refusal) => audit.refusal(refusal),
+  });
+}
+
+function auditFileOf({ naruAuditFile: path }: BrokerConfig): AuditLogOptions["append"] {
+  if (path === null) return undefined;
+  try {
+    appendToFile(path, "");
+  } catch (cause) {
+    const problem = `naru.audit.file cannot be written: ${messageOf(cause)}.`;
+    throw new ConfigError([{ key: "naru.audit.file", problem }], { cause });
+  }
+  return (text) => appendToFile(path, text);
+}

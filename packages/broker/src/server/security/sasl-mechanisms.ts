@@ -1,0 +1,101 @@
+import { parseJaasConfig } from "@naru/connection";
+import type { Clock, Logger } from "@naru/runtime";
+import type { BrokerConfig } from "../../config/broker-config.ts";
+import type { SaslMechanism } from "../../network/listener-security.ts";
+import { oauthBearerExchange } from "../../security/sasl/oauth-bearer-exchange.ts";
+import { plainExchange } from "../../security/sasl/plain-exchange.ts";
+import type { SaslExchange } from "../../security/sasl/sasl-exchange.ts";
+import { scramExchange, type ScramServer } from "../../security/sasl/scram-exchange.ts";
+import { tokenVerifier } from "./token-verifier.ts";
+
+/** What the mechanisms of a node need besides their configuration. */
+export interface MechanismParts extends Omit<ScramServer, "mechanism"> {
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+const PACKAGE = "org.apache.kafka.common.security";
+
+/** Kafka's own login modules. They are never loaded: only their options are read. */
+export const loginModules = {
+  plain: `${PACKAGE}.plain.PlainLoginModule`,
+  scram: `${PACKAGE}.scram.ScramLoginModule`,
+  oauth: `${PACKAGE}.oauthbearer.OAuthBearerLoginModule`,
+} as const;
+
+/** Kafka's own handlers, which do what Naru does anyway. */
+const ownHandlers = [
+  "oauthbearer.OAuthBearerValidatorCallbackHandler",
+  "oauthbearer.OAuthBearerLoginCallbackHandler",
+  "plain.internals.PlainServerCallbackHandler",
+].map((name) => `${PACKAGE}.${name}`);
+
+/**
+ * The server's side of a mechanism. Throws when it is not served, or its configuration is wrong.
+ */
+export function saslMechanism(
+  name: string,
+  config: BrokerConfig,
+  parts: MechanismParts,
+): SaslMechanism {
+  const reauthMs = config.connectionsMaxReauthMs;
+  return {
+    exchange: exchangeOf(name, config, parts),
+    sessionMaxMs: reauthMs > 0 ? reauthMs : Number.POSITIVE_INFINITY,
+  };
+}
+
+/** The options of `sasl.jaas.config`. Throws for Java classes other than Kafka's own. */
+export function jaasOptions(config: BrokerConfig): ReadonlyMap<string, string> {
+  const {
+    saslJaasConfig: text,
+    saslServerCallbackHandlerClass,
+    saslLoginCallbackHandlerClass,
+  } = config;
+  const module = text === null ? null : parseJaasConfig(text);
+  // The error does not show the value, which has passwords in it.
+  if (module === undefined)
+    throw new Error('sasl.jaas.config: expected one module, as in CLASS required name="value";');
+  const known = [...Object.values(loginModules), ...ownHandlers];
+  for (const name of [
+    module?.className,
+    saslServerCallbackHandlerClass,
+    saslLoginCallbackHandlerClass,
+  ]) {
+    if (typeof name !== "string" || known.includes(name)) continue;
+    throw new Error(
+      `found the Java class ${name}, which cannot be loaded here, expected one of Kafka's own.`,
+    );
+  }
+  return module?.options ?? new Map();
+}
+
+function exchangeOf(name: string, config: BrokerConfig, parts: MechanismParts): SaslExchange {
+  const options = jaasOptions(config);
+  switch (name) {
+    case "PLAIN":
+      return plainExchange(plainUsers(options), parts.crypto);
+    case "SCRAM-SHA-256":
+      return scramExchange({ ...parts, mechanism: 1 });
+    case "SCRAM-SHA-512":
+      return scramExchange({ ...parts, mechanism: 2 });
+    case "OAUTHBEARER":
+      return oauthBearerExchange(tokenVerifier(config, parts.clock, parts.logger));
+    default: {
+      const found = name === "GSSAPI" ? "GSSAPI (Kerberos, Kafka's default)" : name;
+      throw new Error(
+        `sasl.enabled.mechanisms: found ${found}, expected SCRAM-SHA-512, SCRAM-SHA-256, PLAIN or OAUTHBEARER.`,
+      );
+    }
+  }
+}
+
+function plainUsers(options: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const users = [...options].filter(([key]) => key.startsWith("user_"));
+  if (users.length > 0)
+    return new Map(users.map(([key, password]) => [key.slice("user_".length), password]));
+  throw new Error(
+    "PLAIN has no users. Set listener.name.LISTENER.plain.sasl.jaas.config to " +
+      `${loginModules.plain} required user_NAME="password"; (JAAS files are not read).`,
+  );
+}

@@ -1,0 +1,163 @@
+import { ConfigError, type ConfigProblem } from "@naru/config";
+import type { SecurityOptions } from "@naru/connection";
+import { messageOf, type Runtime, type TlsServer } from "@naru/runtime";
+import type { BrokerConfig } from "../../config/broker-config.ts";
+import { isBrokerAlone } from "../../config/config-checks.ts";
+import type { BrokerConfigLayers } from "../../config/config-layers.ts";
+import { clientAuthOf, listenerOverrides } from "../../config/listener-config.ts";
+import type { Endpoint } from "../../config/listeners.ts";
+import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
+import type {
+  ListenerSecurity,
+  LoginReport,
+  SaslMechanism,
+} from "../../network/listener-security.ts";
+import { ListenerCertificates } from "./listener-certificates.ts";
+import { nodeLogin } from "./node-login.ts";
+import { saslMechanism, type MechanismParts } from "./sasl-mechanisms.ts";
+import { readTlsSettings, type TlsSettings } from "./tls-settings.ts";
+
+export interface SecuredListenersOptions {
+  /** Its disk is the one with the stores, also where the data is in memory. */
+  readonly runtime: Runtime;
+  readonly settings: ParsedBrokerConfig;
+  readonly parts: MechanismParts;
+  readonly report: (login: LoginReport) => void;
+}
+
+/** TLS and SASL on all listeners of a node, and on its own connections to other nodes. */
+export class SecuredListeners {
+  /** The options of a connection to another broker, with the certificates of the moment. */
+  readonly toBrokers: () => SecurityOptions;
+  readonly toControllers: () => SecurityOptions;
+  readonly #options: SecuredListenersOptions;
+  readonly #listeners = new Map<string, ListenerSecurity>();
+  readonly #certificates = new Map<string, ListenerCertificates>();
+  readonly #servers = new Map<string, TlsServer>();
+
+  /** Throws a ConfigError that names each listener which cannot be served as configured. */
+  constructor(options: SecuredListenersOptions) {
+    this.#options = options;
+    const { config, listeners } = options.settings;
+    const problems: ConfigProblem[] = [];
+    const attempt = <Result>(name: string, step: () => Result): Result | undefined => {
+      try {
+        return step();
+      } catch (error) {
+        problems.push({ key: "listeners", source: `listener ${name}`, problem: messageOf(error) });
+        return undefined;
+      }
+    };
+    for (const endpoint of [...listeners.listeners, ...listeners.controllerListeners]) {
+      if (endpoint.securityProtocol !== "PLAINTEXT")
+        attempt(endpoint.listenerName, () => this.#add(endpoint));
+    }
+    const towards = (name: string, mechanism: string): (() => SecurityOptions) =>
+      (name === "" || problems.length > 0
+        ? undefined
+        : attempt(name, () => this.#towards(name, mechanism))) ?? (() => unsecured);
+    const [controllers = ""] = isBrokerAlone(config) ? config.controllerListenerNames : [];
+    this.toBrokers = towards(
+      listeners.interBrokerListenerName,
+      config.saslMechanismInterBrokerProtocol,
+    );
+    this.toControllers = towards(controllers.toUpperCase(), config.saslMechanismControllerProtocol);
+    if (problems.length > 0) throw new ConfigError(problems);
+  }
+
+  get hasTls(): boolean {
+    return this.#certificates.size > 0;
+  }
+
+  get hasScram(): boolean {
+    const names = [...this.#listeners.values()].flatMap(({ mechanisms }) => [
+      ...(mechanisms?.keys() ?? []),
+    ]);
+    return names.some((name) => name.startsWith("SCRAM"));
+  }
+
+  of(name: string): ListenerSecurity | undefined {
+    return this.#listeners.get(name);
+  }
+
+  /** Reads all stores again, and takes those that have changed and are good. */
+  reload(layers: BrokerConfigLayers): void {
+    for (const [name, certificates] of this.#certificates)
+      certificates.reload(this.#configOf(layers, name));
+    const used = new Set(Array.from(this.#certificates.values(), ({ server }) => server));
+    for (const [id, server] of this.#servers) if (!used.has(server)) this.#servers.delete(id);
+  }
+
+  /** Why a listener could not take the stores of this configuration; undefined when it could. */
+  storeProblem(layers: BrokerConfigLayers, name: string): string | undefined {
+    const certificates = this.#certificates.get(name);
+    if (certificates === undefined) return `This broker has no listener ${name} with TLS.`;
+    try {
+      certificates.successor(this.#configOf(layers, name));
+      return undefined;
+    } catch (error) {
+      return `Validation of dynamic config update of listener ${name} failed: ${messageOf(error)}`;
+    }
+  }
+
+  #configOf(layers: BrokerConfigLayers, name: string, mechanism?: string): BrokerConfig {
+    return { ...this.#options.settings.config, ...listenerOverrides(layers, name, mechanism) };
+  }
+
+  #add(endpoint: Endpoint): void {
+    const { runtime, settings, parts, report } = this.#options;
+    const { listenerName, securityProtocol } = endpoint;
+    const config = this.#configOf(settings.layers, listenerName);
+    if (securityProtocol.endsWith("SSL")) {
+      const clientAuth = clientAuthOf(settings, endpoint);
+      const { logger } = parts;
+      if (clientAuth !== config.sslClientAuth) {
+        const key = `listener.name.${listenerName.toLowerCase()}.ssl.client.auth`;
+        logger.warn(
+          `ssl.client.auth does not count for a SASL_SSL listener, as in Kafka. ${key} does.`,
+        );
+      }
+      const options = { runtime, logger, listenerName, clientAuth, servers: this.#servers };
+      this.#certificates.set(listenerName, new ListenerCertificates(options, config));
+    }
+    const named = (name: string): [string, SaslMechanism] => [
+      name,
+      saslMechanism(name, this.#configOf(settings.layers, listenerName, name), parts),
+    ];
+    this.#listeners.set(listenerName, {
+      tls: this.#certificates.get(listenerName),
+      mechanisms: securityProtocol.startsWith("SASL")
+        ? new Map(config.saslEnabledMechanisms.map(named))
+        : undefined,
+      loginTimeoutMs: config.naruLoginTimeoutMs,
+      failureDelayMs: config.connectionFailedAuthenticationDelayMs,
+      loginFrameMaxBytes: config.saslServerMaxReceiveSize,
+      report,
+    });
+  }
+
+  #towards(name: string, mechanism: string): () => SecurityOptions {
+    const { runtime, settings, parts } = this.#options;
+    const protocol = settings.listeners.protocols.get(name);
+    if (protocol === undefined) throw new Error("listener.security.protocol.map does not name it.");
+    if (protocol === "PLAINTEXT") return () => unsecured;
+    const config = this.#configOf(settings.layers, name, mechanism);
+    const sasl = protocol === "SSL" ? undefined : nodeLogin(mechanism, config);
+    if (protocol !== "SSL" && sasl === undefined) {
+      const problem =
+        `this node has no credentials to log in to others by ${mechanism}. See sasl.mechanism.inter.broker.protocol, ` +
+        "sasl.mechanism.controller.protocol, and username and password in sasl.jaas.config.";
+      if (isBrokerAlone(config)) throw new Error(problem);
+      parts.logger.warn(`Listener ${name}: ${problem} A lone node needs none.`);
+    }
+    if (protocol === "SASL_PLAINTEXT") return () => ({ tls: undefined, sasl });
+    const checksServerName = config.sslEndpointIdentificationAlgorithm !== "";
+    const stores = (): TlsSettings =>
+      this.#certificates.get(name)?.settings ?? readTlsSettings(config, runtime.disk);
+    // Read now, too, so that a wrong path ends the start.
+    stores();
+    return () => ({ tls: { ...stores(), checksServerName }, sasl });
+  }
+}
+
+const unsecured: SecurityOptions = { tls: undefined, sasl: undefined };

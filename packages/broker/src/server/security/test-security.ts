@@ -1,0 +1,162 @@
+import type { ConfigEntry } from "@naru/config";
+import { randomUuid } from "@naru/protocol";
+import type { Random } from "@naru/runtime";
+import type { Acl } from "../../metadata/acls-image.ts";
+import {
+  aclOperations,
+  CLUSTER_NAME,
+  patternTypes,
+  permissionTypes,
+  resourceTypes,
+  type AclOperation,
+} from "../../security/acl-codes.ts";
+import { javaAddress } from "../../security/addresses.ts";
+import { STANDARD_AUTHORIZER } from "./node-security.ts";
+import { loginModules } from "./sasl-mechanisms.ts";
+
+/** Users and permissions for a test. Clients log in without TLS, by PLAIN or either SCRAM. */
+export interface TestSecurity {
+  /** Passwords by user name. */
+  readonly users?: Readonly<Record<string, string>> | undefined;
+  /** Whatever these do not allow is refused. */
+  readonly acls?: readonly TestAcl[] | undefined;
+  /** The nodes of one cluster need the same. Default: a random one. */
+  readonly superuserPassword?: string | undefined;
+}
+
+/** Operations on one or more resources. `"orders-*"` is a prefix, and `"*"` stands for all. */
+export interface TestAcl {
+  /** A user's name, or `"*"`. */
+  readonly user: string;
+  readonly allow?: readonly AclOperation[];
+  readonly deny?: readonly AclOperation[];
+  readonly topic?: string;
+  readonly group?: string;
+  readonly transactionalId?: string;
+  readonly cluster?: boolean;
+  /** One IP address. Default: all. */
+  readonly host?: string;
+}
+
+/** What `new Kafka()` of KafkaJS takes. `sasl` is there when the broker has `security`. */
+export interface ClientSettings {
+  readonly brokers: string[];
+  readonly sasl?: { readonly mechanism: "plain" | "scram-sha-256" } & Credentials;
+}
+
+/** What `new Kafka()` of Naru's client takes. */
+export interface ClientOptions {
+  readonly bootstrapServers: string;
+  readonly sasl?: { readonly mechanism: "PLAIN" | "SCRAM-SHA-256" } & Credentials;
+}
+
+interface Credentials {
+  readonly username: string;
+  readonly password: string;
+}
+
+const SUPERUSER = "naru-superuser";
+
+/** Makes up the superuser's password, unless there is one. */
+export function withSuperuser(
+  security: TestSecurity | undefined,
+  random: Random,
+): TestSecurity | undefined {
+  return (
+    security && { ...security, superuserPassword: security.superuserPassword ?? randomUuid(random) }
+  );
+}
+
+/** The keys that switch logins and permissions on. Nodes log in to each other as the superuser. */
+export function testSecurityEntries({
+  users,
+  superuserPassword = "",
+}: TestSecurity): ConfigEntry[] {
+  const quoted = (text: string): string => `"${text.replaceAll(/["\\]/g, "\\$&")}"`;
+  const known = Object.entries({ ...users, [SUPERUSER]: superuserPassword }).map(
+    ([name, password]) => `${quoted(`user_${name}`)}=${quoted(password)}`,
+  );
+  const own = `username="${SUPERUSER}" password=${quoted(superuserPassword)}`;
+  return Object.entries({
+    "listener.security.protocol.map": "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
+    "sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
+    "sasl.mechanism.inter.broker.protocol": "PLAIN",
+    "sasl.mechanism.controller.protocol": "PLAIN",
+    "sasl.jaas.config": `${loginModules.plain} required ${own} ${known.join(" ")};`,
+    "connection.failed.authentication.delay.ms": "0",
+    "authorizer.class.name": STANDARD_AUTHORIZER,
+    "super.users": `User:${SUPERUSER}`,
+  }).map(([key, value]) => ({ key, value, source: "security" }));
+}
+
+/** The options of Naru's client for a user; without a name for the superuser. */
+export function clientOptionsOf(
+  bootstrapServers: string,
+  security: TestSecurity | undefined,
+  user?: string,
+): ClientOptions {
+  if (user === undefined) {
+    const password = security?.superuserPassword;
+    if (password === undefined) return { bootstrapServers };
+    return { bootstrapServers, sasl: { mechanism: "PLAIN", username: SUPERUSER, password } };
+  }
+  const users = new Map(Object.entries(security?.users ?? {}));
+  const password = users.get(user);
+  if (password === undefined) {
+    throw new TypeError(
+      `found the user '${user}', expected one of security.users: [${[...users.keys()].join(", ")}].`,
+    );
+  }
+  return { bootstrapServers, sasl: { mechanism: "SCRAM-SHA-256", username: user, password } };
+}
+
+/** The same in the form of KafkaJS. */
+export function clientSettingsOf({ bootstrapServers, sasl }: ClientOptions): ClientSettings {
+  const brokers = bootstrapServers.split(",");
+  if (sasl === undefined) return { brokers };
+  return {
+    brokers,
+    sasl: { ...sasl, mechanism: sasl.mechanism === "PLAIN" ? "plain" : "scram-sha-256" },
+  };
+}
+
+/** The ACLs that one rule of a test stands for. Throws a TypeError for a rule that makes none. */
+export function aclsOf(rule: TestAcl): Acl[] {
+  const { user, allow = [], deny = [], host = "*" } = rule;
+  const named = [
+    [resourceTypes.TOPIC, rule.topic],
+    [resourceTypes.GROUP, rule.group],
+    [resourceTypes.TRANSACTIONAL_ID, rule.transactionalId],
+    [resourceTypes.CLUSTER, rule.cluster === true ? CLUSTER_NAME : undefined],
+  ] as const;
+  const entries = [
+    ...allow.map((name) => ({
+      operation: aclOperations[name],
+      permissionType: permissionTypes.ALLOW,
+    })),
+    ...deny.map((name) => ({
+      operation: aclOperations[name],
+      permissionType: permissionTypes.DENY,
+    })),
+  ];
+  const acls = named.flatMap(([resourceType, name]) => {
+    if (name === undefined) return [];
+    const isPrefix = name.length > 1 && name.endsWith("*");
+    const pattern = {
+      resourceType,
+      resourceName: isPrefix ? name.slice(0, -1) : name,
+      patternType: isPrefix ? patternTypes.PREFIXED : patternTypes.LITERAL,
+    };
+    return entries.map((entry) => ({
+      ...pattern,
+      ...entry,
+      principal: `User:${user}`,
+      host: javaAddress(host),
+    }));
+  });
+  if (acls.length > 0 && [...allow, ...deny].every((name) => name in aclOperations)) return acls;
+  throw new TypeError(
+    `security.acls: found ${JSON.stringify(rule)}, expected allow or deny with operations such as ` +
+      '"READ", and a topic, group, transactionalId or cluster.',
+  );
+}

@@ -1,0 +1,89 @@
+import type { ConfigProblem } from "@naru/config";
+import { StoreReader } from "@naru/connection";
+import type { Disk, TlsServerOptions } from "@naru/runtime";
+import type { BrokerConfig } from "../../config/broker-config.ts";
+
+/** Key stores and trust stores are a few kilobytes; all well-known authorities are 200 KB. */
+const STORE_BYTES_MAX = 4 * 1_048_576;
+const TLS_13_SUITE = /^TLS_(AES|CHACHA20)_\w+$/;
+const TLS_12_SUITE =
+  /^TLS_(?:(\w+_\w+)|RSA)_WITH_(?:AES_(128|256)_(?:(GCM)|CBC)_(SHA\d*)|CHACHA20_POLY1305_SHA256)$/;
+
+/** The stores, versions and ciphers of a listener, for both of its ends. */
+export type TlsSettings = Omit<TlsServerOptions, "clientAuth">;
+
+/** Reads a listener's `ssl.*` keys and their files. Throws an error that says what is wrong. */
+export function readTlsSettings(config: BrokerConfig, disk: Disk): TlsSettings {
+  const problems: ConfigProblem[] = [];
+  const stores = new StoreReader((path) => readStore(disk, path), problems);
+  const [key, chain] = [config.sslKeystoreKey, config.sslKeystoreCertificateChain];
+  const keyPassword = config.sslKeyPassword;
+  const identity =
+    key === null
+      ? stores.keyStore(config.sslKeystoreLocation, {
+          storePassword: config.sslKeystorePassword,
+          keyPassword,
+        })
+      : { key: pemOf(key), cert: pemOf(chain ?? ""), passphrase: keyPassword ?? undefined };
+  const trusted =
+    config.sslTruststoreCertificates ?? stores.trustStore(config.sslTruststoreLocation);
+  const types = [config.sslKeystoreType, config.sslTruststoreType];
+  const other = types.find((type) => !/^(PEM|PKCS12|JKS)$/i.test(type));
+  if (other !== undefined)
+    throw new Error(`found a store of type ${other}, expected PEM or PKCS12.`);
+  if (problems.length > 0) throw new Error(problems.map(({ problem }) => problem).join(" "));
+  const ca = trusted === undefined ? undefined : pemOf(Buffer.from(trusted).toString());
+  return { ...identity, ca, ...protocolOf(config) };
+}
+
+/** A request can name the path, and a pipe or a device there would stop the event loop. */
+function readStore(disk: Disk, path: string): Uint8Array {
+  const entry = disk.stat(path);
+  if (entry === undefined || entry.bytes === 0)
+    throw new Error("there is no such file, or it is empty.");
+  return disk.readWhole(path, STORE_BYTES_MAX);
+}
+
+/** A value in a properties file loses its line ends, which Java forgives and OpenSSL does not. */
+function pemOf(text: string): string {
+  return text.replaceAll(
+    /(-----BEGIN [A-Z ]+-----)([^-]+)(-----END [A-Z ]+-----)\s*/g,
+    (_, begin: string, body: string, end: string) =>
+      `${begin}\n${body.replaceAll(/\s/g, "").replaceAll(/.{1,64}/g, "$&\n")}${end}\n`,
+  );
+}
+
+function protocolOf(
+  config: BrokerConfig,
+): Pick<TlsSettings, "minVersion" | "maxVersion" | "ciphers"> {
+  const [enabled, suites] = [config.sslEnabledProtocols, config.sslCipherSuites];
+  const served = [
+    ["TLSv1.2", TLS_12_SUITE],
+    ["TLSv1.3", TLS_13_SUITE],
+  ] as const;
+  const old = enabled.find((name) => !served.some(([version]) => version === name));
+  if (old !== undefined)
+    throw new Error(`ssl.enabled.protocols: found ${old}, expected TLSv1.2 and TLSv1.3 only.`);
+  const ciphers = suites.length === 0 ? undefined : suites.map(openSslName).join(":");
+  const versions = served
+    .filter(([version]) => enabled.length === 0 || enabled.includes(version))
+    .filter(([, pattern]) => suites.length === 0 || suites.some((suite) => pattern.test(suite)))
+    .map(([version]) => version);
+  if (versions.length === 0)
+    throw new Error("ssl.cipher.suites: found none for a version in ssl.enabled.protocols.");
+  return { minVersion: versions[0], maxVersion: versions.at(-1), ciphers };
+}
+
+/** `TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384` of Java is `ECDHE-RSA-AES256-GCM-SHA384`. */
+function openSslName(suite: string): string {
+  if (TLS_13_SUITE.test(suite)) return suite;
+  const [whole, exchange, bits, mode, digest] = TLS_12_SUITE.exec(suite) ?? [];
+  if (whole === undefined)
+    throw new Error(
+      `ssl.cipher.suites: found ${suite}, expected Java's name of a suite with AES or ChaCha20.`,
+    );
+  const cipher = bits === undefined ? "CHACHA20-POLY1305" : `AES${bits}`;
+  return [exchange?.replace("_", "-"), cipher, mode, digest]
+    .filter((part) => part !== undefined)
+    .join("-");
+}

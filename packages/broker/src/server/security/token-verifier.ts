@@ -1,0 +1,119 @@
+import { messageOf, type Clock, type Logger } from "@naru/runtime";
+import { download, dateAt } from "@naru/runtime/node";
+import type { JSONWebKeySet, JWTPayload, JWTVerifyGetKey, JWTVerifyOptions } from "jose";
+import type { BrokerConfig } from "../../config/broker-config.ts";
+import { isLoopbackHost } from "../../config/listeners.ts";
+import type { VerifyToken } from "../../security/sasl/oauth-bearer-exchange.ts";
+import { KeySet } from "./key-set.ts";
+
+/** Asymmetric ones only: with HS256 the public key would do as the secret. */
+const algorithms = [
+  "RS256",
+  "RS384",
+  "RS512",
+  "PS256",
+  "PS384",
+  "PS512",
+  "ES256",
+  "ES384",
+  "ES512",
+  "EdDSA",
+  "Ed25519",
+];
+/** Tokens with hundreds of groups are about 16 KB. */
+const TOKEN_LENGTH_MAX = 65_536;
+
+/** The bounds on what is fetched from an issuer. */
+export const issuerLimits = { maxBytes: 1_048_576, timeoutMs: 5_000 } as const;
+
+/**
+ * Verifies the tokens of OAUTHBEARER. Throws unless key set, issuer and audience are configured.
+ */
+export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger): VerifyToken {
+  const url = issuerAddress(
+    "sasl.oauthbearer.jwks.endpoint.url",
+    config.saslOauthbearerJwksEndpointUrl,
+  );
+  const issuer = config.saslOauthbearerExpectedIssuer ?? "";
+  const audience = [...config.saslOauthbearerExpectedAudience];
+  if (issuer === "" || audience.length === 0) {
+    throw new Error(
+      "OAUTHBEARER needs sasl.oauthbearer.expected.issuer and sasl.oauthbearer.expected.audience: " +
+        "without them a token for any other service would be let in.",
+    );
+  }
+  const keySet = new KeySet<JWTVerifyGetKey>({
+    clock,
+    logger,
+    load: async () =>
+      (await import("jose")).createLocalJWKSet(
+        jsonOf(await download(url, issuerLimits)) as JSONWebKeySet,
+      ),
+    refreshMs: config.saslOauthbearerJwksEndpointRefreshMs,
+    backoffMs: config.saslOauthbearerJwksEndpointRetryBackoffMs,
+    backoffMaxMs: config.saslOauthbearerJwksEndpointRetryBackoffMaxMs,
+  });
+  // A wrong address is reported now, and not at the first login.
+  void keySet.current();
+  const clockTolerance = config.saslOauthbearerClockSkewSeconds;
+  const expected = { algorithms, issuer, audience, clockTolerance, requiredClaims: ["exp", "iat"] };
+  return async (token) => {
+    if (token.length > TOKEN_LENGTH_MAX)
+      return `the token is longer than ${TOKEN_LENGTH_MAX} bytes`;
+    try {
+      const nowMs = clock.nowMs();
+      const claims = await verified(token, keySet, { ...expected, currentDate: dateAt(nowMs) });
+      const claim = config.saslOauthbearerSubClaimName;
+      const user = claims[claim];
+      if (typeof user !== "string" || user.trim() === "")
+        return `the token has no name in its "${claim}" claim`;
+      const expiresAtMs = Math.floor(claims.exp! * 1_000);
+      return {
+        user,
+        expiresAtMs: expiresAtMs > nowMs ? expiresAtMs : expiresAtMs + clockTolerance * 1_000,
+      };
+    } catch (error) {
+      return messageOf(error);
+    }
+  };
+}
+
+/** Checks an address at an issuer: nobody on the way may be able to change what it sends. */
+export function issuerAddress(key: string, text: string | null): string {
+  const url = URL.parse(text ?? "");
+  const isLocal =
+    url?.protocol === "http:" && isLoopbackHost(url.hostname.replaceAll(/[[\]]/g, ""));
+  if (url?.username === "" && (isLocal || url.protocol === "https:" || url.protocol === "file:"))
+    return url.href;
+  const found = url === null ? "no address" : `${url.protocol}//${url.host}`;
+  throw new Error(
+    `${key}: found ${found}, expected https:, file:, or http: on loopback, without a login in it.`,
+  );
+}
+
+/** The error of JSON.parse would quote the text, which may be a secret. */
+export function jsonOf(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new Error("found no JSON");
+  }
+}
+
+async function verified(
+  token: string,
+  keySet: KeySet<JWTVerifyGetKey>,
+  options: JWTVerifyOptions,
+): Promise<JWTPayload> {
+  const { jwtVerify, errors } = await import("jose");
+  const verify = async (keys: JWTVerifyGetKey | undefined): Promise<JWTPayload> => {
+    if (keys === undefined) throw new Error("the issuer's keys are not available");
+    return (await jwtVerify(token, keys, options)).payload;
+  };
+  try {
+    return await verify(await keySet.current());
+  } catch (error) {
+    if (!(error instanceof errors.JWKSNoMatchingKey)) throw error;
+    return verify(await keySet.afterUnknownKey());
+  }
+}

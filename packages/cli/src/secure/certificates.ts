@@ -1,0 +1,86 @@
+// Loaded only when certificates are made: the library takes a third of a second.
+// oxlint-disable-next-line import/no-unassigned-import -- the library does not load without it.
+import { dateAt } from "@naru/runtime/node";
+import "reflect-metadata";
+
+import { createPrivateKey, KeyObject, webcrypto } from "node:crypto";
+import { isIP } from "node:net";
+
+import * as x509 from "@peculiar/x509";
+
+/** A certificate and its key, both in PEM. The key is PKCS#8, the only form that Java reads. */
+export interface CertifiedKey {
+  readonly certificate: string;
+  readonly key: string;
+}
+
+export interface CertificateRequest {
+  /** Such as `CN=naru`. */
+  readonly subject: string;
+  /** Without one it signs itself. */
+  readonly issuer?: CertifiedKey;
+  /** Host names and IP addresses. Without this list it is an authority's certificate. */
+  readonly names?: readonly string[];
+  readonly nowMs: number;
+}
+
+const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
+const DAY_MS = 86_400_000;
+const TEN_YEARS_MS = 3_653 * DAY_MS;
+
+/** Makes a key and its certificate, for servers and clients alike, valid for ten years. */
+export async function makeCertificate({
+  subject,
+  issuer,
+  names,
+  nowMs,
+}: CertificateRequest): Promise<CertifiedKey> {
+  const { publicKey, privateKey } = await webcrypto.subtle.generateKey(algorithm, true, [
+    "sign",
+    "verify",
+  ]);
+  const authority = issuer && new x509.X509Certificate(issuer.certificate);
+  const certificate = await x509.X509CertificateGenerator.create({
+    subject,
+    issuer: authority?.subjectName ?? subject,
+    // A client's clock may be behind.
+    notBefore: dateAt(nowMs - DAY_MS),
+    notAfter: dateAt(nowMs + TEN_YEARS_MS),
+    publicKey,
+    signingKey: issuer === undefined ? privateKey : signingKeyOf(issuer),
+    signingAlgorithm: algorithm,
+    extensions: [
+      ...usesOf(names),
+      // Python 3.13 refuses certificates without these two.
+      await x509.SubjectKeyIdentifierExtension.create(publicKey),
+      await x509.AuthorityKeyIdentifierExtension.create(authority?.publicKey ?? publicKey),
+    ],
+  });
+  const key = KeyObject.from(privateKey).export({ type: "pkcs8", format: "pem" }).toString();
+  return { certificate: `${certificate.toString("pem").trim()}\n`, key };
+}
+
+function signingKeyOf({ key }: CertifiedKey): webcrypto.CryptoKey {
+  return createPrivateKey(key).toCryptoKey(algorithm, false, ["sign"]);
+}
+
+function usesOf(names: readonly string[] | undefined): x509.Extension[] {
+  const { keyCertSign, digitalSignature } = x509.KeyUsageFlags;
+  if (names === undefined) {
+    return [
+      new x509.BasicConstraintsExtension(true, undefined, true),
+      new x509.KeyUsagesExtension(keyCertSign, true),
+    ];
+  }
+  return [
+    new x509.BasicConstraintsExtension(false, undefined, true),
+    new x509.KeyUsagesExtension(digitalSignature, true),
+    new x509.ExtendedKeyUsageExtension([
+      x509.ExtendedKeyUsage.serverAuth,
+      x509.ExtendedKeyUsage.clientAuth,
+    ]),
+    new x509.SubjectAlternativeNameExtension(
+      names.map((value) => ({ type: isIP(value) === 0 ? "dns" : "ip", value })),
+    ),
+  ];
+}
