@@ -1,4 +1,3 @@
-import { clientOptionsOf, clientSettingsOf, type ClientOptions, type ClientSettings } from "undefined"; from "@naru/runtime";
 import { messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { ListenerAddress, SocketServer } from "../network/socket-server.ts";
 import type { BrokerLifecycle } from "./broker-lifecycle.ts";
@@ -12,6 +11,12 @@ import type { MetadataPublisher } from "./metadata-publisher.ts";
 import { closeReplication, type Replication } from "./replication.ts";
 import type { OpenedData } from "./opened-data.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
+import {
+  clientOptionsOf,
+  clientSettingsOf,
+  type ClientOptions,
+  type ClientSettings,
+} from "./security/test-security.ts";
 
 /** The time that requests under way have at a stop. */
 const CLOSE_GRACE_MS = 1_000;
