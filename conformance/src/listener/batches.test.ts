@@ -113,3 +113,16 @@ test("what is done of a batch is not repeated by the next member", () =>
     await kafka.close();
     assert.deepEqual(seen, ["0 1 2 3 4", "1", "1", "3"]);
   }));
+
+test("with fetchMinBytes a small batch waits for half a second, as in Kafka", () =>
+  besideBroker(1, async (sim, kafka) => {
+    const listeners = new KafkaListeners(kafka);
+    const calledMs = deferred<number>();
+    const options = { groupId: "g", batch: true, consumer: { fetchMinBytes: 100_000 } } as const;
+    listeners.listen("t", options, () => calledMs.resolve(sim.clock.monotonicMs()));
+    await listeners.start();
+    await sendNumbers(kafka, 1);
+    const sentMs = sim.clock.monotonicMs();
+    assert.ok((await calledMs.promise) - sentMs < 600);
+    await listeners.close();
+  }));

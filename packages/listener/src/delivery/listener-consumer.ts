@@ -21,7 +21,7 @@ const REST_MS = 30_000;
 /** What is left for the last commit and the goodbye when a listener closes. */
 const LEAVING_MS_MAX = 3_000;
 /** A fetch without news costs as much as one with: many idle listeners shall cost little. */
-const FETCH_MAX_WAIT_MS = 5_000;
+const FETCH_MAX_WAIT_MS = 15_000;
 /** Records that are taken in before timers and sockets have their turn. */
 const RECORDS_A_TURN = 500;
 
@@ -258,7 +258,10 @@ function consumerKeys(options: ContainerOptions): ConsumerOptions {
   const hasGroup = (given["groupId"] ?? defaults?.groupId) !== undefined;
   return {
     outOfRange: "nearest",
-    fetchMaxWaitMs: FETCH_MAX_WAIT_MS,
+    // With fetchMinBytes the wait delays records, and stays Kafka's.
+    ...((consumer.fetchMinBytes ?? defaults?.fetchMinBytes ?? 1) > 1
+      ? {}
+      : { fetchMaxWaitMs: FETCH_MAX_WAIT_MS }),
     // What was fetched waits in memory, too.
     fetchMaxBytes: Math.floor(maxBufferedBytes / 2),
     ...defaults,

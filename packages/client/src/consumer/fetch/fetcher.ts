@@ -207,7 +207,8 @@ export class Fetcher {
     else if (errorByCode(response.errorCode) === "NONE") source.session.answered(response);
     else source.session.reset();
     source.isWaiting = false;
-    this.#landed();
+    if (response?.responses.length === 0) this.wake();
+    else this.#landed();
   }
 
   async #fetchAtOnce(

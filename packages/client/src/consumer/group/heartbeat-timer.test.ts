@@ -34,3 +34,19 @@ test("blocked time is told once, and again when it was twice as long", async () 
   const told = warnings.map((text) => /blocked for (\d+) ms/.exec(text)?.[1]);
   assert.deepEqual(told, ["5000", "11000"]);
 });
+
+test("members that joined at different times come to beat together, and never late", async () => {
+  const sim = simulatedRuntime({ seed: 1 });
+  const { clock } = sim;
+  const beats: number[][] = [[], []];
+  for (const times of beats) {
+    await sim.run(clock.after(400));
+    const beat = async (): Promise<void> => void times.push(clock.monotonicMs());
+    new HeartbeatTimer({ clock, logger: silentLogger, beat }).start(3_000);
+  }
+  await sim.run(clock.after(10_000));
+  assert.deepEqual(beats, [
+    [3_400, 6_000, 9_000],
+    [3_800, 6_000, 9_000],
+  ]);
+});

@@ -68,8 +68,17 @@ export class HeartbeatTimer {
     await this.#options.beat();
     this.#isBeating = false;
     if (!this.#isRunning) return;
-    this.#arm(this.#isHurried ? 0 : this.#intervalMs);
+    this.#arm(this.#isHurried ? 0 : this.#untilNextMs());
     this.#isHurried = false;
+  }
+
+  /**
+   * One interval, or up to half of one less: the members of a process then beat in the same turn of
+   * the event loop. Waking up costs an idle process more than a heartbeat does.
+   */
+  #untilNextMs(): number {
+    const stepMs = Math.max(1, this.#intervalMs / 2);
+    return this.#intervalMs - (this.#options.clock.monotonicMs() % stepMs);
   }
 
   #checkLateness(lateMs: number): void {
