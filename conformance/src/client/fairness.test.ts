@@ -95,11 +95,14 @@ test("a signal ends each call at once that waits for a silent broker", async () 
     const [producer, consumer] = [kafka.producer(), kafka.consumer({ ...earliest, groupId: "g" })];
     await producer.send({ topic: "t", value });
     await consumer.poll({ timeoutMs: 10_000 });
+    const tx = await kafka.producer({ transactionalId: "x" }).beginTransaction();
+    await tx.send({ topic: "t", value });
     sim.links.partition(["client"], [BROKER]);
     const sent = producer.send({ topic: "t", value });
     const stop = new AbortController();
     const { signal } = stop;
     const calls = Promise.allSettled([
+      tx.commit({ signal }),
       producer.flush({ signal }),
       producer.partitionsFor("t", { signal }),
       consumer.commit(undefined, { signal }),

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { Kafka, type ConsumerRecord, type ProducerOptions } from "@naru/client";
 import { adminScenarios } from "./admin-scenarios.ts";
 import { produceAndConsume } from "./interface.ts";
+import { reportedScenarios } from "./reported-scenarios.ts";
 import type { ClientScenario } from "./scenario.ts";
 import { transactionScenarios } from "./transactions.ts";
 
@@ -78,6 +79,7 @@ export const clientScenarios: readonly ClientScenario[] = [
     },
   },
   ...([2, 1, 0] as const).flatMap(transactionScenarios),
+  ...reportedScenarios,
   ...adminScenarios,
 ];
 

@@ -4,7 +4,7 @@ import {
   encodeApiVersionsRequest,
   type ApiVersionsResponse,
 } from "@naru/protocol/messages/api-versions";
-import { apiCall } from "./api-call.ts";
+import { apiCall, type BrokerVersions } from "./api-call.ts";
 import type { BrokerConnection } from "./broker-connection.ts";
 
 /** The software name and version in ApiVersions. */
@@ -33,11 +33,24 @@ export async function negotiate(connection: BrokerConnection): Promise<ApiVersio
     const version = Math.min(served?.maxVersion ?? 0, apis.ApiVersions.maxStableVersion);
     response = await connection.request(apiVersionsCall, SOFTWARE, { version });
   }
-  connection.versions = new Map(
-    response.apiKeys.map(({ apiKey, minVersion, maxVersion }) => [
+  connection.versions = versionsOf(response);
+  return response;
+}
+
+/** Connections share a table as long as it is the same: a process with many groups has hundreds. */
+let lastVersions: BrokerVersions = new Map();
+
+function versionsOf({ apiKeys }: ApiVersionsResponse): BrokerVersions {
+  const isKnown = apiKeys.every(({ apiKey, minVersion, maxVersion }) => {
+    const known = lastVersions.get(apiKey);
+    return known?.min === minVersion && known.max === maxVersion;
+  });
+  if (isKnown && apiKeys.length === lastVersions.size) return lastVersions;
+  lastVersions = new Map(
+    apiKeys.map(({ apiKey, minVersion, maxVersion }) => [
       apiKey,
       { min: minVersion, max: maxVersion },
     ]),
   );
-  return response;
+  return lastVersions;
 }

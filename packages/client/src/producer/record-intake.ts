@@ -31,6 +31,9 @@ export interface RecordIntakeOptions {
   readonly wake: () => void;
 }
 
+/** Records of a `sendAll` that asynchronous serdes work on at the same time. */
+const SERIALIZING_COUNT_MAX = 100;
+
 /**
  * The way of a record from `send` into a batch. It waits, in its order, while its topic is unknown,
  * a serde is at work, or `buffer.memory` is full.
@@ -62,9 +65,15 @@ export class RecordIntake {
     source: RecordSource<T>,
     signal: AbortSignal | undefined,
   ): Promise<number> {
+    const waiting: WaitingRecord[] = [];
     return sendAllOf(source, signal, (record, call) => {
       const nowMs = this.#clock.nowMs();
-      this.#put(record as ProducerRecord<string | Topic>, { call, index: 0, nowMs }, undefined);
+      this.#put(record as ProducerRecord<string | Topic>, { call, index: 0, nowMs }, waiting);
+      // Records that wait are outside `buffer.memory`: the source waits with them.
+      if (waiting.at(-1)?.isReady !== true && waiting.length < SERIALIZING_COUNT_MAX)
+        return undefined;
+      waiting.length = 0;
+      return this.waiting.drained();
     });
   }
 

@@ -23,6 +23,19 @@ describe("sendAll", () => {
     assert.ok(mostAhead <= 10_001, `${mostAhead} were read ahead`);
   });
 
+  test("reads large records no further ahead than buffer.memory holds", async () => {
+    const [cluster, leaders] = await startLeaders();
+    leaders.delayMs = 100;
+    const producer = new Producer(cluster.client(), { bufferMemory: 100_000 });
+    function* source(): Generator<ProducerRecord> {
+      for (let readCount = 0; readCount < 50; readCount += 1) {
+        assert.ok(readCount - (leaders.written.get(0)?.length ?? 0) <= 5);
+        yield { topic: "t", value: "x".repeat(20_000) };
+      }
+    }
+    assert.equal(await cluster.run(producer.sendAll(source())), 50);
+  });
+
   test("stops at the first failure, and closes its source", async () => {
     const [cluster] = await startLeaders();
     const producer = new Producer(cluster.client());

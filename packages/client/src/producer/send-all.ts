@@ -65,12 +65,13 @@ export class StreamSend implements SendCall {
 
 /**
  * Hands records of a source to `send` until it ends, a record fails or the signal says so. Waits
- * for what was handed over; resolves to how many there were.
+ * for what was handed over; resolves to how many there were. `send` returns a promise when the
+ * source must wait.
  */
 export async function sendAllOf<T extends string | Topic>(
   source: RecordSource<T>,
   signal: AbortSignal | undefined,
-  send: (record: ProducerRecord<T>, call: StreamSend) => void,
+  send: (record: ProducerRecord<T>, call: StreamSend) => Promise<void> | undefined,
 ): Promise<number> {
   const call = new StreamSend();
   const isEnded = (): boolean => call.failure !== undefined || signal?.aborted === true;
@@ -90,7 +91,10 @@ export async function sendAllOf<T extends string | Topic>(
 async function handOver<T extends string | Topic>(
   source: RecordSource<T>,
   call: StreamSend,
-  { isEnded, send }: { isEnded: () => boolean; send: (record: ProducerRecord<T>) => void },
+  {
+    isEnded,
+    send,
+  }: { isEnded: () => boolean; send: (record: ProducerRecord<T>) => Promise<void> | undefined },
 ): Promise<void> {
   const half = OUTSTANDING_COUNT_MAX / 2;
   if (Symbol.iterator in source) {
@@ -98,14 +102,16 @@ async function handOver<T extends string | Topic>(
     for (const record of source) {
       if (isEnded()) break;
       if (call.begin()) await call.left(half);
-      send(record);
+      const room = send(record);
+      if (room !== undefined) await room;
     }
     return;
   }
   for await (const record of stoppable(source, call, isEnded)) {
     if (isEnded()) break;
     if (call.begin()) await call.left(half);
-    send(record);
+    const room = send(record);
+    if (room !== undefined) await room;
   }
 }
 

@@ -1,5 +1,6 @@
 import { ProtocolError } from "@naru/protocol";
 import { messageOf, toError, type Logger } from "@naru/runtime";
+import { abortable, type CallOptions } from "../abortable.ts";
 import type { GroupMetadata, OffsetToCommit } from "../consumer/group/group-member.ts";
 import type { AnyRecords, SendOptions, SendRecords } from "../producer/send-records.ts";
 import type { RecordMetadata, SentRecords } from "../records/record-metadata.ts";
@@ -69,19 +70,20 @@ export class Transaction implements AsyncDisposable {
 
   /**
    * Waits for all that was sent, and commits. Throws a TransactionError: when it is `abortable`,
-   * nothing was committed. After a time-out (TIMED_OUT) nobody knows: call `commit` again.
+   * nothing was committed. After a time-out (TIMED_OUT) nobody knows: call `commit` again. A signal
+   * ends the waiting, and the commit goes on.
    */
-  commit(): Promise<void> {
-    return this.#end(async () => {
+  commit(options: CallOptions = {}): Promise<void> {
+    return this.#end(options, async () => {
       await this.#settled();
       await this.#options.identity.commit();
     });
   }
 
   /** Takes back all that was sent. */
-  abort(): Promise<void> {
+  abort(options: CallOptions = {}): Promise<void> {
     const { identity } = this.#options;
-    return this.#end(async () => {
+    return this.#end(options, async () => {
       identity.fail(new ProtocolError("TRANSACTION_ABORTABLE", "abort was called."));
       await this.#settled();
       await identity.abort();
@@ -102,7 +104,8 @@ export class Transaction implements AsyncDisposable {
   }
 
   /** Lets nothing more in. An abort waits for a commit that is under way, and the reverse. */
-  async #end(how: () => Promise<void>): Promise<void> {
+  async #end(options: CallOptions, how: () => Promise<void>): Promise<void> {
+    options.signal?.throwIfAborted();
     this.#isClosed = true;
     const ended = this.#ending.then(async () => {
       if (this.#hasEnded) throw this.#closedError();
@@ -110,7 +113,7 @@ export class Transaction implements AsyncDisposable {
       this.#hasEnded = true;
     });
     this.#ending = ended.catch(() => undefined);
-    await ended;
+    await abortable(options, () => ended);
   }
 
   async #settled(): Promise<void> {

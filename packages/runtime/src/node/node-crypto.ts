@@ -1,11 +1,9 @@
 import { createHash, createHmac, pbkdf2, pbkdf2Sync, timingSafeEqual } from "node:crypto";
-import { promisify } from "node:util";
 
 import type { Crypto } from "../crypto.ts";
 import { NodeTlsServer } from "./node-tls-server.ts";
 
 const digestBytes = { sha256: 32, sha512: 64 } as const;
-const pbkdf2OnThread = promisify(pbkdf2);
 
 /** OpenSSL's digests. */
 export const nodeCrypto: Crypto = {
@@ -14,7 +12,8 @@ export const nodeCrypto: Crypto = {
   isEqual: (a, b) => a.length === b.length && timingSafeEqual(a, b),
   tlsServer: (options) => new NodeTlsServer(options),
   pbkdf2: (digest, { password, salt, iterations }) =>
-    pbkdf2OnThread(password, salt, iterations, digestBytes[digest], digest),
+    // Not by `promisify`: an import of node:util takes 4 MB.
+new Promise((resolve, reject) => { pbkdf2(password, salt, iterations, digestBytes[digest], digest, (error, key) => error === null ? resolve(key) : reject(error)); }),
 };
 
 /** The same, without a thread: in a simulation nothing may end when the machine likes. */

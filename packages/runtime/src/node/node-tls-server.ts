@@ -1,9 +1,10 @@
 import { constants, X509Certificate } from "node:crypto";
 import net from "node:net";
-import tls from "node:tls";
+import type * as tls from "node:tls";
 import { deferred } from "../deferred.ts";
 import { NetworkError } from "../network.ts";
 import type { TlsServer, TlsServerOptions } from "../tls-server.ts";
+import { nodeTls } from "./node-tls.ts";
 
 /** A connection after its handshake. */
 export interface SecuredSocket {
@@ -40,7 +41,7 @@ export class NodeTlsServer implements TlsServer {
     this.#authorities = pems.map((pem) => new X509Certificate(pem));
     if (clientAuth !== "none" && pems.length === 0)
       throw new Error("the trust store has no certificate");
-    this.#context = tls.createSecureContext({
+    this.#context = nodeTls().createSecureContext({
       ...(options as tls.SecureContextOptions),
       // An empty list, too, keeps Node from loading the well-known authorities.
       ca: [...pems],
@@ -61,7 +62,7 @@ export class NodeTlsServer implements TlsServer {
   /** Rejects with a `NetworkError`: of code "TLS", unless the client just went away. */
   async accept(plain: net.Socket): Promise<SecuredSocket> {
     const { clientAuth } = this.#options;
-    const socket = new tls.TLSSocket(plain, {
+    const socket = new (nodeTls().TLSSocket)(plain, {
       isServer: true,
       secureContext: this.#context,
       requestCert: clientAuth !== "none",
@@ -123,7 +124,7 @@ function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): bool
 
 /** Only a socket tells which certificate a context has, whatever store it came from. */
 function ownCertificate(secureContext: tls.SecureContext): X509Certificate {
-  const probe = new tls.TLSSocket(new net.Socket(), { secureContext, isServer: true });
+  const probe = new (nodeTls().TLSSocket)(new net.Socket(), { secureContext, isServer: true });
   const certificate = probe.getX509Certificate();
   probe.destroy();
   if (certificate === undefined) throw new Error("the key store has no certificate for its key");

@@ -1,9 +1,10 @@
 import * as net from "node:net";
-import * as tls from "node:tls";
+import type * as tls from "node:tls";
 
 import { messageOf } from "../is-error.ts";
 import { NetworkError, type ConnectAddress } from "../network.ts";
 import type { TlsOptions } from "../tls-options.ts";
+import { nodeTls } from "./node-tls.ts";
 import type { OnRead } from "./on-read.ts";
 
 /** A socket on its way, and the event after which its owner may use it. */
@@ -33,7 +34,7 @@ export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSock
   const options = { host, port, noDelay: true, keepAlive: true, onread };
   if (address.tls === undefined) return { socket: net.connect(options), readyEvent: "connect" };
   try {
-    const socket = tls.connect({ ...options, ...nodeOptions(address.tls, host) });
+    const socket = nodeTls().connect({ ...options, ...nodeOptions(address.tls, host) });
     // Of the options above these two do nothing here.
     socket.setNoDelay(true).setKeepAlive(true);
     return { socket, readyEvent: "secureConnect" };
