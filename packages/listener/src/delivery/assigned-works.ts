@@ -18,6 +18,8 @@ export interface AssignedWorksOptions {
   /** How long the group waits for records that are in work, when their partition moves. */
   readonly handOverMs: number;
   readonly isPaused: (place: TopicPartition) => boolean;
+  /** The first commit of partitions has failed, for a reason other than the last time. */
+  readonly onFirstCommitFailed: (error: Error) => void;
 }
 
 /** Why no more records of a partition are asked for. */
@@ -154,7 +156,8 @@ export class AssignedWorks {
    * the end, and skip those that were in work.
    */
   async #release(works: readonly PartitionWork[]): Promise<void> {
-    const { clock, logger } = this.#options;
+    const { clock, onFirstCommitFailed } = this.#options;
+    let told: string | undefined;
     for (let open = works; ;) {
       const error = await this.commits?.now(
         open.filter(({ committed }) => committed === undefined),
@@ -165,9 +168,8 @@ export class AssignedWorks {
         return !isReady && !work.isClosed && work.hasBegun;
       });
       if (open.length === 0) return;
-      logger.warn(
-        `listener: no record is worked on before its offset is committed. ${error?.message}`,
-      );
+      if (error !== undefined && error.message !== told) onFirstCommitFailed(error);
+      told = error?.message;
       await clock.after(COMMIT_AGAIN_MS);
     }
   }

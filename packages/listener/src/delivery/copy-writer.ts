@@ -5,12 +5,16 @@ import type { Verdict } from "./work-queue.ts";
 
 /** After the producer has given up, which tries for `delivery.timeout.ms` (two minutes). */
 const SEND_AGAIN_MS = 1_000;
+/** A topic that refuses copies is named in the log once in this time. */
+const TELL_AGAIN_MS = 30_000;
 /** The limit of the topic decides, and not a lower one of the producer. */
 export const RECORD_BYTES_MAX = 32 * 1024 * 1024;
 
 /** Writes copies of failed records. Its producer is made when it is first needed. */
 export class CopyWriter {
   readonly #kafka: Kafka;
+  /** When each topic may be named in the log again, in monotonic milliseconds. */
+  readonly #tellAgainAtMs = new Map<string, number>();
   #producer: Producer | undefined;
 
   constructor(kafka: Kafka) {
@@ -29,13 +33,14 @@ export class CopyWriter {
       if (hasCode(error, "MESSAGE_TOO_LARGE") && copy.smaller !== undefined) {
         return this.write(delivery, copy.smaller());
       }
-      if (!hasCode(error, "CLOSED")) {
+      const [{ topic }, nowMs] = [copy.record, runtime.clock.monotonicMs()];
+      if (!hasCode(error, "CLOSED") && nowMs >= (this.#tellAgainAtMs.get(topic) ?? 0)) {
+        this.#tellAgainAtMs.set(topic, nowMs + TELL_AGAIN_MS);
         logger.error(
-          `listener: a record that failed is not in ${copy.record.topic} yet, and waits. ` +
-            messageOf(error),
+          `listener: a record that failed is not in ${topic} yet, and waits. ` + messageOf(error),
         );
       }
-      return { retryAtMs: runtime.clock.monotonicMs() + SEND_AGAIN_MS };
+      return { retryAtMs: nowMs + SEND_AGAIN_MS };
     }
   }
 

@@ -82,6 +82,7 @@ export class ListenerConsumer {
       queue: this.#queue,
       handOverMs: handOverMs(keys),
       isPaused,
+      onFirstCommitFailed: (error) => this.#firstCommitFailed(error),
     });
     if (this.#hasGroup) {
       this.#works.commits = new OffsetCommits({
@@ -144,6 +145,18 @@ export class ListenerConsumer {
   async #assigned(partitions: readonly TopicPartition[]): Promise<void> {
     await this.#works.assigned(partitions);
     if (this.#hasGroup) this.#start();
+  }
+
+  /** A missing right fails the start; all else is tried again. */
+  #firstCommitFailed(error: Error & ErrorTraits): void {
+    if (!this.#hasStarted && String(error.code).endsWith("_AUTHORIZATION_FAILED")) {
+      this.#started.reject(error);
+      void this.close(LEAVING_MS_MAX);
+      return;
+    }
+    this.#logger.warn(
+      `listener: no record is worked on before its offset is committed. ${error.message}`,
+    );
   }
 
   #start(): void {

@@ -13,7 +13,11 @@ export const nodeCrypto: Crypto = {
   tlsServer: (options) => new NodeTlsServer(options),
   pbkdf2: (digest, { password, salt, iterations }) =>
     // Not by `promisify`: an import of node:util takes 4 MB.
-new Promise((resolve, reject) => { pbkdf2(password, salt, iterations, digestBytes[digest], digest, (error, key) => error === null ? resolve(key) : reject(error)); }),
+    new Promise((resolve, reject) => {
+      pbkdf2(password, salt, iterations, digestBytes[digest], digest, (error, key) =>
+        error === null ? resolve(key) : reject(error),
+      );
+    }),
 };
 
 /** The same, without a thread: in a simulation nothing may end when the machine likes. */

@@ -1,0 +1,103 @@
+// Goal: a listener that lacks a right says so, loses nothing, and goes on when it has it again.
+// Method: a broker with ACLs in virtual time. Reported as spring-projects/spring-kafka 1331, 1334
+// and 1336, redpanda-data/redpanda 26281, confluentinc/librdkafka 3072.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { AclBinding, Kafka } from "@naru/client";
+import { KafkaListeners } from "@naru/listener";
+import { silentLogger } from "@naru/runtime";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { BROKER, clientOn, startBrokerOn } from "../client/simulated-cluster.ts";
+
+const everybody = { patternType: "literal", principal: "User:*", host: "*" } as const;
+const rights = [
+  ["read", "topic", "t"],
+  ["all", "topic", "t"],
+  ["read", "group", "g"],
+  ["write", "topic", "t-retry"],
+] as const;
+
+for (const groupProtocol of ["classic", "consumer"] as const) {
+  for (const [operation, resourceType, resourceName] of rights) {
+    const denial: AclBinding = {
+      ...everybody,
+      operation,
+      resourceType,
+      resourceName,
+      permissionType: "deny",
+    };
+    const right = `${operation} on ${resourceType} ${resourceName}`;
+
+    test(`a listener outlasts two minutes without ${right}, protocol ${groupProtocol}`, () =>
+      withAcls(async ({ kafka, listeners, log }) => {
+        const { clock } = kafka.runtime;
+        const done = new Set<string>();
+        const options = {
+          groupId: "g",
+          consumer: { groupProtocol },
+          retryableTopic: { attempts: 2 },
+        };
+        listeners.listen("t", options, async (message, { attempt }) => {
+          await clock.after(1_000);
+          if (attempt === 1) throw new Error("the first try fails");
+          done.add(message);
+        });
+        await listeners.start();
+        await kafka.producer().send({ topic: "t", value: "before" });
+        await kafka.admin().createAcls([denial]);
+        await clock.after(120_000);
+        assert.match(log.join("\n"), /AUTHORIZATION_FAILED/);
+        assert.ok(log.length < 30, log.join("\n"));
+        await kafka.admin().deleteAcls([denial]);
+        await kafka.producer().send({ topic: "t", value: "after" });
+        await clock.after(60_000);
+        assert.deepEqual(done, new Set(["before", "after"]));
+      }));
+
+    if (operation === "write") continue;
+    test(`a listener without ${right} does not start, protocol ${groupProtocol}`, () =>
+      withAcls(async ({ kafka, listeners }) => {
+        await kafka.admin().createAcls([denial]);
+        listeners.listen("t", { groupId: "g", consumer: { groupProtocol } }, () => {});
+        const started = Promise.race([listeners.start(), kafka.runtime.clock.after(30_000)]);
+        await assert.rejects(started, {
+          code: `${resourceType.toUpperCase()}_AUTHORIZATION_FAILED`,
+        });
+      }));
+  }
+}
+
+interface World {
+  readonly kafka: Kafka;
+  readonly listeners: KafkaListeners;
+  /** Warnings and errors of the listeners. */
+  readonly log: readonly string[];
+}
+
+/** Everybody may do everything at first, and there is a topic "t". */
+function withAcls(program: (world: World) => Promise<void>): Promise<void> {
+  const sim = simulatedRuntime({ seed: 1 });
+  return sim.run(async () => {
+    await startBrokerOn(sim.node(BROKER), {
+      "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+      "allow.everyone.if.no.acl.found": true,
+    });
+    const kafka = clientOn(sim.node("admin"));
+    const all = {
+      ...everybody,
+      resourceName: "*",
+      operation: "all",
+      permissionType: "allow",
+    } as const;
+    await kafka.admin().createAcls([
+      { ...all, resourceType: "topic" },
+      { ...all, resourceType: "group" },
+    ]);
+    await kafka.admin().createTopic({ name: "t", numPartitions: 1 });
+    const log: string[] = [];
+    const keep = (line: string): void => void log.push(line);
+    const logger = { ...silentLogger, warn: keep, error: keep };
+    await using listeners = new KafkaListeners(clientOn(sim.node("listener"), logger));
+    await program({ kafka, listeners, log });
+  });
+}
