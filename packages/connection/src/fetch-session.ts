@@ -85,6 +85,8 @@ function isSame({ draft }: FetchedFrom, before: FetchedFrom | undefined): boolea
   return (
     before !== undefined &&
     draft.fetchOffset === before.draft.fetchOffset &&
+    draft.logStartOffset === before.draft.logStartOffset &&
+    draft.partitionMaxBytes === before.draft.partitionMaxBytes &&
     draft.currentLeaderEpoch === before.draft.currentLeaderEpoch &&
     draft.lastFetchedEpoch === before.draft.lastFetchedEpoch
   );

@@ -1,6 +1,10 @@
 import { codeOf, type ApiError } from "@naru/protocol";
 
-import { wrongBrokerName, type BrokerConfigScope } from "../config/alter-broker-configs.ts";
+import {
+  wrongBrokerName,
+  wrongCordons,
+  type BrokerConfigScope,
+} from "../config/alter-broker-configs.ts";
 import type { AlterResult, ConfigUpdate } from "../config/alter-configs.ts";
 import { listenerConfigBase, type BrokerConfigLayers } from "../config/config-layers.ts";
 import { isStoreKey } from "../config/listener-config.ts";
@@ -78,13 +82,25 @@ function refuse<Resource extends AlteredResource>(
   if (resourceType === BROKER_LOGGER && own.logger !== undefined) return own.logger(resource);
   if (resourceType !== BROKER)
     return refuseResourceType(resourceType, `Unknown resource type ${resourceType}`);
+  return refuseBroker(broker, resource, own.broker);
+}
+
+function refuseBroker<Resource extends AlteredResource>(
+  broker: Broker,
+  resource: Resource,
+  alter: AlterBroker<Resource>,
+): ApiError | undefined {
+  const { resourceName } = resource;
   const wrongName = wrongBrokerName(resourceName, broker.nodeId, "alter");
   if (wrongName !== undefined) return wrongName;
   const scope = resourceName === "" ? "clusterDefault" : "broker";
-  const result = own.broker(broker.configLayers(), scope, resource);
+  const result = alter(broker.configLayers(), scope, resource);
   if (result.error !== undefined) return result;
   for (const note of result.notes) broker.logger.info(note);
-  return storeRefusal(broker, resource, result.updates);
+  return (
+    wrongCordons(broker.configLayers(), result.updates) ??
+    storeRefusal(broker, resource, result.updates)
+  );
 }
 
 /** Tries the key and trust stores that a request names, before their keys are written. */

@@ -12,6 +12,7 @@ import type { BrokerConfigLayers } from "../config/config-layers.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { RootLogger } from "./root-logger.ts";
+import type { ReplicationThrottle } from "../partition/replication-throttle.ts";
 
 /** The broker as its APIs see it. A handler names the members that it needs with `Pick`. */
 export interface ApiBroker {
@@ -26,6 +27,10 @@ export interface ApiBroker {
   readonly transactions: TransactionCoordinator;
   /** Writes transaction markers into partitions that this broker leads. */
   readonly markers: MarkerWriter;
+  /** Limits what this broker sends to replicas that catch up. */
+  readonly leaderThrottle: ReplicationThrottle;
+  /** `replica.selector.class`: whether consumers are sent to a follower in their rack. */
+  readonly selectsReplicaByRack: boolean;
   /** The cluster metadata, as far as this broker has replayed it. */
   image(): MetadataImage;
   /** The finalized level of kraft.version, which the image does not hold; 0 when there is none. */
@@ -60,6 +65,8 @@ export interface LogDirView {
   readonly path: string;
   /** KAFKA_STORAGE_ERROR for a folder that has failed. */
   readonly error: ErrorName;
+  /** Whether it takes no new replicas (KIP-1066). */
+  readonly isCordoned?: boolean;
   /** Of the volume; -1 when it cannot be known. */
   readonly totalBytes: number;
   readonly usableBytes: number;

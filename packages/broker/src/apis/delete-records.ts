@@ -14,12 +14,18 @@ import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { findLeader, isInternalTopic } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
+import type { Partition } from "../partition/partition.ts";
 
-type Broker = Pick<ApiBroker, "replicas" | "image">;
+type Broker = Pick<ApiBroker, "clock" | "replicas" | "image">;
 
 const UP_TO_HIGH_WATERMARK = -1;
+/** How often a request looks whether the followers have deleted the records, too. */
+const LOOK_AGAIN_MS = 20;
 
-/** Raises the log start offset of partitions. Consumers can no longer read records below it. */
+/**
+ * Raises the log start offset of partitions. The response waits for all replicas that are alive, so
+ * that no fail-over brings the records back.
+ */
 export function deleteRecordsApi(
   broker: Broker,
 ): Api<DeleteRecordsRequest, DeleteRecordsResponseDraft> {
@@ -30,23 +36,26 @@ export function deleteRecordsApi(
     maxVersion: 2,
     needs: [inHandler("DELETE", "TOPIC")],
     decode: decodeDeleteRecordsRequest,
-    handle: (request, context) => ({
-      throttleTimeMs: 0,
-      topics: request.topics.map(({ name, partitions }) => ({
-        name,
-        partitions: partitions.map((asked) => deleteFrom(broker, name, asked, context)),
-      })),
-    }),
+    handle: async (request, caller) => {
+      const deadlineMs = broker.clock.monotonicMs() + request.timeoutMs;
+      const topics = request.topics.map(async ({ name, partitions }) => {
+        const deleted = partitions.map((asked) =>
+          deleteFrom(broker, name, asked, { caller, deadlineMs }),
+        );
+        return { name, partitions: await Promise.all(deleted) };
+      });
+      return { throttleTimeMs: 0, topics: await Promise.all(topics) };
+    },
     encode: encodeDeleteRecordsResponse,
   };
 }
 
-function deleteFrom(
+async function deleteFrom(
   broker: Broker,
   topic: string,
   asked: AskedPartition,
-  caller: RequestContext,
-): PartitionResponse {
+  { caller, deadlineMs }: { readonly caller: RequestContext; readonly deadlineMs: number },
+): Promise<PartitionResponse> {
   if (!may(caller, "DELETE", "TOPIC", topic)) return failed(asked, "TOPIC_AUTHORIZATION_FAILED");
   if (isInternalTopic(topic)) return failed(asked, "INVALID_TOPIC_EXCEPTION");
   const found = findLeader(broker, { name: topic }, asked.partitionIndex);
@@ -63,11 +72,23 @@ function deleteFrom(
     after: partition.log.logStartOffset,
   };
   caller.guard.changed(caller, [{ what: "log start offset", ...change }]);
-  return {
-    partitionIndex: asked.partitionIndex,
-    lowWatermark: partition.log.logStartOffset,
-    errorCode: 0,
-  };
+  const { partitionIndex } = asked;
+  while (partition.isLeader) {
+    const lowWatermark = lowWatermarkOf(broker, partition);
+    if (lowWatermark >= offset) return { partitionIndex, lowWatermark, errorCode: 0 };
+    if (broker.clock.monotonicMs() >= deadlineMs) {
+      return { ...failed(asked, "REQUEST_TIMED_OUT"), lowWatermark };
+    }
+    await broker.clock.after(LOOK_AGAIN_MS);
+  }
+  return failed(asked, "NOT_LEADER_OR_FOLLOWER");
+}
+
+/** The lowest log start offset of the replicas whose brokers are alive. */
+function lowWatermarkOf(broker: Broker, { replicas, inSync, log }: Partition): number {
+  const { brokers } = broker.image();
+  const alive = replicas.filter((id) => inSync.isFollower(id) && brokers.get(id)?.fenced === false);
+  return Math.min(log.logStartOffset, ...alive.map((id) => inSync.startOffsetOf(id)));
 }
 
 function failed(asked: AskedPartition, error: ErrorName): PartitionResponse {

@@ -73,5 +73,6 @@ function describeDir(dir: LogDirView, isAsked: IsAsked): DirResponse {
     topics: [...byTopic].map(([name, partitions]) => ({ name, partitions })),
     totalBytes: dir.totalBytes,
     usableBytes: dir.usableBytes,
+    isCordoned: dir.isCordoned ?? false,
   };
 }

@@ -12,9 +12,7 @@ import type { EventualResponse, RequestContext } from "./api.ts";
 import type { FetchPlan } from "./fetch-plan.ts";
 import { FetchRead, followerOf, readableBytesOf, type FetchingFollower } from "./fetch-read.ts";
 import { endpointsOf } from "./node-endpoints.ts";
-import type { ApiBroker } from "./api-broker.ts";
-
-type Broker = Pick<ApiBroker, "clock" | "replicas" | "image" | "fetchMaxBytes">;
+import type { FetchBroker as Broker } from "./fetch-read.ts";
 
 /** A response with an error of the whole request. The client then begins a new fetch session. */
 export function refusedFetch(error: ErrorName, sessionId = 0): FetchResponseDraft {
@@ -69,7 +67,10 @@ export class FetchCall implements PartitionWaiter {
     const readableBytes = readableBytesOf(partition, this.#follower);
     this.#watched.set(partition, readableBytes);
     this.#arrivedBytes += readableBytes - seen;
-    if (this.#arrivedBytes < this.#minBytes && partition.isLeader) return;
+    // Followers count no bytes, and those that serve consumers wait for the high watermark, too.
+    const awaitsBytes =
+      partition.isLeader && (this.#follower === undefined || !this.#broker.selectsReplicaByRack);
+    if (awaitsBytes && this.#arrivedBytes < this.#minBytes) return;
     if (this.#isReading || this.#isOver) return;
     this.#isReading = true;
     // At the end of the turn, so that one read includes what other partitions append in it.
@@ -81,6 +82,7 @@ export class FetchCall implements PartitionWaiter {
       caller: this.#context,
       request: this.#request,
       version: this.#context.apiVersion,
+      listenerName: this.#context.listenerName,
     }).run(this.#plan.partitions);
   }
 
@@ -158,6 +160,7 @@ export class FetchCall implements PartitionWaiter {
 
   #response(read: FetchRead): FetchResponseDraft {
     this.#context.onSent(() => read.release());
+    read.countThrottled();
     const { session, epoch } = this.#plan;
     if (session !== undefined && session.epoch !== epoch) {
       // A later request of the session was answered while this one waited.

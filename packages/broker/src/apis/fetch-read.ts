@@ -9,11 +9,23 @@ import { may, type Caller } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import type { FetchedPartition } from "./fetch-session.ts";
 import { FIRST_VERSION_WITH_TOPIC_IDS } from "./fetch-plan.ts";
-import { checkLeaderEpoch, findLeader, topicImageOf, isTopicRefused } from "./find-leader.ts";
+import {
+  checkLeaderEpoch,
+  findLeader,
+  findReadable,
+  topicImageOf,
+  isTopicRefused,
+} from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
+import { preferredReadReplica } from "./preferred-read-replica.ts";
 
-type Broker = Pick<ApiBroker, "clock" | "replicas" | "image" | "fetchMaxBytes">;
+/** The broker as a Fetch sees it. */
+export type FetchBroker = Pick<
+  ApiBroker,
+  "clock" | "replicas" | "image" | "fetchMaxBytes" | "leaderThrottle" | "selectsReplicaByRack"
+>;
 
+const FOLLOWERS_SERVE_SINCE_VERSION = 11;
 const LEADER_SINCE_VERSION = 16;
 const NO_EPOCH = -1;
 const NO_RECORDS: readonly Uint8Array[] = [];
@@ -59,31 +71,44 @@ export function readableBytesOf(
  */
 export class FetchRead {
   readonly responses: PartitionRead[] = [];
-  /** The partitions that this broker leads, which a Fetch can wait for. */
+  /** The partitions that this broker serves, which a Fetch can wait for. */
   readonly partitions: ReadPartition[] = [];
   bytes = 0;
   /**
-   * A partition has an error or a diverging epoch, so the response does not wait for more records.
+   * A partition has news that must not wait for more records: an error, a diverging epoch, a better
+   * replica, or a high watermark for a follower that serves consumers.
    */
   mustRespond = false;
   /**
    * Some partition has another leader, and this version of the response has room for its address.
    */
   hasMoved = false;
-  readonly #broker: Broker;
+  readonly #broker: FetchBroker;
   readonly #version: number;
   readonly #isCommitted: boolean;
   readonly #caller: Caller;
   readonly #follower: FetchingFollower | undefined;
   readonly #reads: ReadResult[] = [];
+  /** The rack of a consumer that may be sent to a follower, else empty. */
+  readonly #rack: string;
+  readonly #listenerName: string;
+  /** The bytes that were read of throttled replicas. */
+  #inSyncBytes = 0;
+  #catchUpBytes = 0;
   #bytesLeft: number;
 
-  constructor(broker: Broker, options: { request: FetchRequest; version: number; caller: Caller }) {
+  constructor(
+    broker: FetchBroker,
+    options: { request: FetchRequest; version: number; caller: Caller; listenerName: string },
+  ) {
     this.#broker = broker;
     this.#version = options.version;
     this.#caller = options.caller;
     this.#follower = followerOf(options.request);
     this.#isCommitted = options.request.isolationLevel === 1 && this.#follower === undefined;
+    const mayBeSent = broker.selectsReplicaByRack && this.#follower === undefined;
+    this.#rack = mayBeSent ? options.request.rackId : "";
+    this.#listenerName = options.listenerName;
     this.#bytesLeft = Math.min(options.request.maxBytes, broker.fetchMaxBytes());
   }
 
@@ -102,6 +127,13 @@ export class FetchRead {
     for (const read of this.#reads.splice(0)) read.release();
   }
 
+  /** Charges the leader's throttle. Call it when this read becomes the response. */
+  countThrottled(): void {
+    if (this.#follower === undefined) return;
+    this.#broker.leaderThrottle.count(this.#inSyncBytes, { isInSync: true });
+    this.#broker.leaderThrottle.count(this.#catchUpBytes, { isInSync: false });
+  }
+
   #broken(error: unknown): never {
     this.release();
     throw error;
@@ -116,6 +148,7 @@ export class FetchRead {
         ? this.#refuse(response)
         : this.#find(asked, response);
       if (partition === undefined || this.#diverges(partition, asked, response)) continue;
+      if (this.#sendsToFollower(partition, asked, response)) continue;
       const read = this.#readLog(partition, asked, response);
       if (read instanceof Promise) {
         return read.then((done) => {
@@ -144,7 +177,9 @@ export class FetchRead {
   #find(asked: FetchedPartition, response: PartitionResponse): Partition | undefined {
     const { topic, topicId, index } = asked;
     const named = this.#version < FIRST_VERSION_WITH_TOPIC_IDS ? { name: topic } : { topicId };
-    const found = findLeader(this.#broker, named, index);
+    const needsLeader =
+      this.#follower !== undefined || this.#version < FOLLOWERS_SERVE_SINCE_VERSION;
+    const found = (needsLeader ? findLeader : findReadable)(this.#broker, named, index);
     if (found.partition === undefined) {
       if (found.error === "NOT_LEADER_OR_FOLLOWER") {
         this.#tellLeader(response, topicImageOf(this.#broker, named)?.partitions.get(index));
@@ -165,6 +200,21 @@ export class FetchRead {
       this.#tellLeader(response, { leader, leaderEpoch });
     }
     return undefined;
+  }
+
+  #sendsToFollower(
+    partition: Partition,
+    { fetchOffset }: FetchedPartition,
+    response: PartitionResponse,
+  ): boolean {
+    if (this.#rack === "" || !partition.isLeader) return false;
+    const consumer = { rack: this.#rack, listenerName: this.#listenerName, fetchOffset };
+    const replicaId = preferredReadReplica(partition, this.#broker.image().brokers, consumer);
+    if (replicaId === undefined) return false;
+    tellEnds(partition, response);
+    response.preferredReadReplica = replicaId;
+    this.mustRespond = true;
+    return true;
   }
 
   #tellLeader(
@@ -196,17 +246,26 @@ export class FetchRead {
     if (this.#follower !== undefined) this.#countFollower(this.#follower, partition, asked);
     const readableBytes = readableBytesOf(partition, this.#follower);
     this.partitions.push({ partition, readableBytes });
+    const allowedBytes = this.#allowedBytes(partition);
     try {
       const read = partition.read({
         startOffset: asked.fetchOffset,
         maxOffset: this.#endFor(partition),
-        maxBytes: Math.max(0, Math.min(asked.maxBytes, this.#bytesLeft)),
-        minOneBatch: this.bytes === 0,
+        maxBytes: Math.max(0, Math.min(asked.maxBytes, this.#bytesLeft, allowedBytes)),
+        minOneBatch: this.bytes === 0 && allowedBytes > 0,
       });
       return read instanceof Promise ? read.catch(failed) : read;
     } catch (error) {
       return failed(error);
     }
+  }
+
+  /** The bytes that the leader's throttle leaves for this partition. */
+  #allowedBytes(partition: Partition): number {
+    const { leaderThrottle } = this.#broker;
+    if (this.#follower === undefined || !leaderThrottle.covers(partition)) return Infinity;
+    if (partition.inSync.counts(this.#follower.replicaId)) return Infinity;
+    return leaderThrottle.allowedBytes() - this.#catchUpBytes;
   }
 
   /**
@@ -216,14 +275,14 @@ export class FetchRead {
   #countFollower(
     { replicaId, brokerEpoch }: FetchingFollower,
     partition: Partition,
-    { fetchOffset }: FetchedPartition,
+    { fetchOffset, logStartOffset: startOffset }: FetchedPartition,
   ): void {
     const { clock } = this.#broker;
     const { logStartOffset, logEndOffset } = partition.log;
     const isPresent = this.#broker.image().brokers.get(replicaId)?.epoch === brokerEpoch;
     if (!isPresent || fetchOffset < logStartOffset || fetchOffset > logEndOffset) return;
     const nowMs = clock.monotonicMs();
-    partition.followerFetched({ replicaId, brokerEpoch, offset: fetchOffset, nowMs });
+    partition.followerFetched({ replicaId, brokerEpoch, offset: fetchOffset, startOffset, nowMs });
   }
 
   #endFor(partition: Partition): number {
@@ -247,6 +306,15 @@ export class FetchRead {
     response.records = read.chunks;
     this.bytes += read.bytes;
     this.#bytesLeft -= read.bytes;
+    if (this.#follower === undefined) return;
+    const { leaderThrottle, selectsReplicaByRack } = this.#broker;
+    // Kafka leaves a new high watermark to the next response, and the follower's consumers wait.
+    const told = asked.toldHighWatermark;
+    if (selectsReplicaByRack && told >= 0 && told < partition.highWatermark)
+      this.mustRespond = true;
+    if (!leaderThrottle.covers(partition)) return;
+    if (partition.inSync.counts(this.#follower.replicaId)) this.#inSyncBytes += read.bytes;
+    else this.#catchUpBytes += read.bytes;
   }
 
   /** False when the transaction index could not be read; the response then has the error. */
@@ -308,6 +376,7 @@ function emptyResponse(partitionIndex: number): PartitionResponse {
     divergingEpoch: undefined,
     currentLeader: undefined,
     abortedTransactions: null,
+    preferredReadReplica: undefined,
     records: NO_RECORDS,
   };
 }

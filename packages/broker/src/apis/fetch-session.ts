@@ -10,6 +10,8 @@ export interface FetchedPartition {
   readonly topicId: string;
   readonly index: number;
   fetchOffset: number;
+  /** Where the log of a follower begins; -1 from consumers. */
+  logStartOffset: number;
   maxBytes: number;
   currentLeaderEpoch: number;
   lastFetchedEpoch: number;
@@ -59,6 +61,7 @@ export class FetchSession {
         continue;
       }
       known.fetchOffset = asked.fetchOffset;
+      known.logStartOffset = asked.logStartOffset;
       known.maxBytes = asked.maxBytes;
       known.currentLeaderEpoch = asked.currentLeaderEpoch;
       known.lastFetchedEpoch = asked.lastFetchedEpoch;
@@ -82,6 +85,7 @@ export class FetchSession {
       hasRecords ||
       response.errorCode !== 0 ||
       response.divergingEpoch !== undefined ||
+      response.preferredReadReplica !== undefined ||
       partition.toldHighWatermark !== response.highWatermark ||
       partition.toldLogStartOffset !== response.logStartOffset;
     // After an error the next response without one is always sent.
@@ -105,6 +109,7 @@ export function partitionsOf(request: FetchRequest): Map<string, FetchedPartitio
         topicId,
         index: one.partition,
         fetchOffset: one.fetchOffset,
+        logStartOffset: one.logStartOffset,
         maxBytes: one.partitionMaxBytes,
         currentLeaderEpoch: one.currentLeaderEpoch,
         lastFetchedEpoch: one.lastFetchedEpoch,

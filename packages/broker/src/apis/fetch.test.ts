@@ -106,7 +106,9 @@ describe("Fetch refuses", () => {
     assert.equal(await errorOf({ topic: "nowhere" }), "UNKNOWN_TOPIC_OR_PARTITION");
     assert.equal(await errorOf({ partition: 4 }), "UNKNOWN_TOPIC_OR_PARTITION");
     assert.equal(await errorOf({ topic: "nowhere" }, NEWEST), "UNKNOWN_TOPIC_ID");
-    rig.partition("orders").become(image({ leader: 2, leaderEpoch: 9, partitionEpoch: 9 }), 1);
+    rig
+      .partition("orders")
+      .become(image({ leader: 2, isr: [2], leaderEpoch: 9, partitionEpoch: 9 }), 1);
     assert.equal(await errorOf({}), "NOT_LEADER_OR_FOLLOWER");
   });
 

@@ -3,7 +3,7 @@
 //   v5   log start offset
 //   v7   fetch sessions (KIP-227)
 //   v9   current leader epoch, fenced
-//   v11  rack of the consumer, preferred read replica
+//   v11  rack of the consumer, preferred read replica; followers serve consumers (KIP-392)
 //   v12  flexible versions; last fetched epoch and diverging epoch (KIP-595)
 //   v13  topic ids instead of names (KIP-516)
 //   v15  replica state; v16 node endpoints; v17 directory id; v18 the follower's high watermark
@@ -20,11 +20,9 @@ import { FetchCall, refusedFetch } from "./fetch-call.ts";
 import { planFetch } from "./fetch-plan.ts";
 import { followerOf } from "./fetch-read.ts";
 import type { FetchSessionCache } from "./fetch-session-cache.ts";
-import type { ApiBroker } from "./api-broker.ts";
+import type { FetchBroker as Broker } from "./fetch-read.ts";
 
-type Broker = Pick<ApiBroker, "clock" | "replicas" | "image" | "fetchMaxBytes">;
-
-/** Reads batches from the partitions that this broker leads, and waits for them when asked to. */
+/** Reads batches from this broker's replicas, and waits for them when asked to. */
 export function fetchApi(
   broker: Broker,
   sessions: FetchSessionCache,

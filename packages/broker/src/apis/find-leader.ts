@@ -16,14 +16,21 @@ export type Found =
 /** A topic as the request names it: by its name or, where its version has them, by its id. */
 export type AskedTopic = { readonly name: string } | { readonly topicId: string };
 
+const notLeader: Found = { partition: undefined, error: "NOT_LEADER_OR_FOLLOWER" };
+
 /** The leader's replica of a partition named in a request, or the error that says why not here. */
 export function findLeader(broker: Broker, topic: AskedTopic, index: number): Found {
+  const found = findReadable(broker, topic, index);
+  return found.partition?.isLeader === false ? notLeader : found;
+}
+
+/** The same for a consumer, which may also read from a follower that is in sync (KIP-392). */
+export function findReadable(broker: Broker, topic: AskedTopic, index: number): Found {
   const { replicas } = broker;
   const partition =
     "name" in topic ? replicas.byName(topic.name, index) : replicas.byId(topic.topicId, index);
   if (partition === undefined) return { partition, error: notHere(broker, topic, index) };
-  if (!partition.isLeader) return { partition: undefined, error: "NOT_LEADER_OR_FOLLOWER" };
-  return { partition };
+  return partition.isLeader || partition.isFollowerInSync ? { partition } : notLeader;
 }
 
 /** The topic in the metadata image; undefined when there is none. */

@@ -22,6 +22,7 @@ import {
 import type { AnyApi, RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { RootLogger } from "./root-logger.ts";
+import { ReplicationThrottle } from "../partition/replication-throttle.ts";
 
 const SYNC_MS = 5;
 export const LEADER_EPOCH = 3;
@@ -36,6 +37,8 @@ type RecordBroker = Pick<
   | "transactions"
   | "verificationSettings"
   | "fetchMaxBytes"
+  | "leaderThrottle"
+  | "selectsReplicaByRack"
   | "nextProducerId"
 >;
 
@@ -134,6 +137,15 @@ export async function recordRig(
     } as Partial<TransactionCoordinator> as TransactionCoordinator,
     verificationSettings: () => rig.settings,
     fetchMaxBytes: () => rig.maxBytes,
+    leaderThrottle: new ReplicationThrottle({
+      clock,
+      nodeId: 1,
+      rate: () => Infinity,
+      replicasOf: () => [],
+      sampleSeconds: 1,
+      sampleCount: 11,
+    }),
+    selectsReplicaByRack: false,
     nextProducerId: async () => rig.producerIds.shift() ?? "COORDINATOR_LOAD_IN_PROGRESS",
     partition: (topic, index = 0) => replicas.byName(topic, index)!,
     append: async (topic, bytes, { partition = 0, origin = "client", acks = -1 } = {}) => {

@@ -11,6 +11,8 @@ import { describeUserScramCredentialsApi } from "./describe-user-scram-credentia
 import { electLeadersApi } from "./elect-leaders.ts";
 import { saslAuthenticateApi } from "./sasl-authenticate.ts";
 import { saslHandshakeApi } from "./sasl-handshake.ts";
+import { addRaftVoterApi } from "./add-raft-voter.ts";
+import { removeRaftVoterApi } from "./remove-raft-voter.ts";
 import { unregisterBrokerApi } from "./unregister-broker.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { apiVersionsApi } from "./api-versions.ts";
@@ -117,6 +119,8 @@ export function apiTable(broker: ApiBroker, fetchSessions: FetchSessionCache): r
     updateFeaturesApi(broker),
     describeClusterApi(broker),
     describeProducersApi(broker),
+    addRaftVoterApi(broker),
+    removeRaftVoterApi(broker),
     unregisterBrokerApi(broker),
     describeTransactionsApi(broker),
     listTransactionsApi(broker),

@@ -11,7 +11,7 @@ import {
 } from "./alter-configs.ts";
 import { resolveBrokerConfig } from "./broker-config.ts";
 import { brokerConfigTable } from "./broker-configs.ts";
-import { brokenChecks } from "./config-checks.ts";
+import { brokenChecks, foreignCordons } from "./config-checks.ts";
 import { listenerConfigBase, type BrokerConfigLayers, type ConfigTexts } from "./config-layers.ts";
 import { isListenerKey, isLoginKey, isStoreKey } from "./listener-config.ts";
 
@@ -41,6 +41,19 @@ export function wrongBrokerName(
     ? `Unexpected broker id, expected ${expected}, but received ${name}`
     : `${who} id must be an integer, but it is: ${name}`;
   return { error: "INVALID_REQUEST", message };
+}
+
+/** The error for a new `cordoned.log.dirs` that names a folder which this broker does not have. */
+export function wrongCordons(
+  layers: BrokerConfigLayers,
+  updates: readonly ConfigUpdate[],
+): ApiError | undefined {
+  const { name, value = null } = updates.find((each) => each.name === "cordoned.log.dirs") ?? {};
+  if (name === undefined || value === null) return undefined;
+  const message = foreignCordons(
+    resolveBrokerConfig({ ...layers, broker: new Map([[name, value]]) }),
+  );
+  return message === undefined ? undefined : { error: "INVALID_REQUEST", message };
 }
 
 /** IncrementalAlterConfigs on a broker, or on all of them. */

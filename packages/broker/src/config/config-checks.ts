@@ -10,6 +10,11 @@ interface ConfigCheck {
   readonly broken: (config: BrokerConfig) => string | undefined;
 }
 
+/** What to do with a node that is one of several voters. */
+const NO_VOTER =
+  "Naru cannot vote in a quorum of several controllers. Take the node out of it with " +
+  "'naru quorum remove', and start it with process.roles=broker or --controllers.";
+
 const noPerIp =
   "max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides";
 
@@ -126,7 +131,8 @@ const servedChecks: readonly ConfigCheck[] = [
   {
     keys: ["controller.quorum.bootstrap.servers", "process.roles"],
     broken: (config) =>
-      isBrokerAlone(config) && config.controllerQuorumBootstrapServers.length === 0
+      isBrokerAlone(config) &&
+      config.controllerQuorumBootstrapServers.length + config.controllerQuorumVoters.length === 0
         ? "process.roles is broker: controller.quorum.bootstrap.servers must say where the controllers are."
         : undefined,
   },
@@ -135,9 +141,10 @@ const servedChecks: readonly ConfigCheck[] = [
     broken: ({ logDirs }) =>
       logDirs.length > 1
         ? `log.dirs: found ${logDirs.length} folders (${logDirs.join(", ")}), expected one. ` +
-          "Several are not served yet."
+          "Several are not served yet: let a new broker join, and empty this one with 'naru broker drain'."
         : undefined,
   },
+  { keys: ["cordoned.log.dirs"], broken: foreignCordons },
   { keys: ["controller.quorum.voters"], broken: foreignVoters },
   { keys: ["controller.quorum.bootstrap.servers"], broken: foreignBootstrapServers },
 ];
@@ -162,6 +169,16 @@ export function brokenChecks(
   });
 }
 
+/** The rule for `cordoned.log.dirs`, which only the broker that has the folders can check. */
+export function foreignCordons({ cordonedLogDirs, logDirs }: BrokerConfig): string | undefined {
+  const missing = cordonedLogDirs.filter((path) => !logDirs.includes(path));
+  if (missing.length === 0 || cordonedLogDirs.join() === "*") return undefined;
+  return (
+    "requirement failed: All entries in cordoned.log.dirs must be present in log.dirs or log.dir. " +
+    `Missing entries : ${missing.join(", ")}`
+  );
+}
+
 /** Its controllers are other processes. */
 export function isBrokerAlone({ processRoles }: Pick<BrokerConfig, "processRoles">): boolean {
   return !processRoles.includes("controller");
@@ -178,7 +195,7 @@ function foreignVoters(config: BrokerConfig): string | undefined {
   }
   return (
     `${key}: found '${voters.join(",")}', expected this node alone (${nodeId}@host:port). ` +
-    "A quorum of other controllers is not served yet."
+    NO_VOTER
   );
 }
 
@@ -194,7 +211,7 @@ function foreignBootstrapServers(config: BrokerConfig): string | undefined {
   return (
     `${key}: found '${servers.join(",")}', expected the address of this node's own controller ` +
     "listener (localhost, or a host of listeners or advertised.listeners). " +
-    "With process.roles=broker the controllers may be elsewhere."
+    NO_VOTER
   );
 }
 

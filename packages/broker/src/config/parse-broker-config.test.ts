@@ -87,7 +87,8 @@ describe("the settings of a broker", () => {
         "test.properties line 2: Invalid value 100 for configuration log.segment.bytes: Value must be at least 1048576",
         "test.properties line 3: Configuration ssl.provider is not served yet: " +
           "found '/k', expected it unset. Java provider of TLS. Java classes cannot be loaded here.",
-        "test.properties line 4: log.dirs: found 2 folders (/a, /b), expected one. Several are not served yet.",
+        "test.properties line 4: log.dirs: found 2 folders (/a, /b), expected one. Several are " +
+          "not served yet: let a new broker join, and empty this one with 'naru broker drain'.",
       ],
     );
   });

@@ -89,6 +89,9 @@ function alterOne(
     const at = { topicId: topic.id, partitionId: wanted.partitionIndex };
     records.push(partitionChangeRecord(at, change));
   }
+  // The new ISR has completed a reassignment that removes the leader.
+  const leader = change?.leader ?? leaderId;
+  if (leader !== leaderId) return failed(wanted, "NEW_LEADER_ELECTED");
   return {
     partitionIndex: wanted.partitionIndex,
     errorCode: codeOf("NONE"),

@@ -29,6 +29,7 @@ import {
   unregisterRecords,
 } from "./broker-changes.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
+import { cordonRecords } from "./cordons.ts";
 
 /** The states of a broker, each with the states it may be entered from. */
 export const enteredFrom = {
@@ -60,6 +61,7 @@ export function brokerHeartbeat(
   const allowed: readonly string[] = enteredFrom[next];
   assert(allowed.includes(state), `broker ${brokerId} cannot go from ${state} to ${next}`);
   const records = next === state ? [] : recordsFor(view, brokerId, next);
+  records.push(...cordonRecords(image, broker, request.cordonedLogDirs));
   sessions.heardOf(brokerId, { metadataOffset: currentMetadataOffset, nowMs });
   if (next === "CONTROLLED_SHUTDOWN") {
     sessions.leaving(brokerId, view.nextOffset + records.length - 1);

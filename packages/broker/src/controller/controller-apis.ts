@@ -14,7 +14,11 @@ import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { createPartitions } from "./create-partitions.ts";
 import { createTopics } from "./create-topics.ts";
 import { deleteTopics } from "./delete-topics.ts";
-import { describeQuorum, listPartitionReassignments } from "./describe-quorum.ts";
+import {
+  describeQuorum,
+  listPartitionReassignments,
+  refuseVoterChange,
+} from "./describe-quorum.ts";
 import { electLeaders } from "./elect-leaders.ts";
 import { reassignPartitions } from "./reassign-partitions.ts";
 import { registerBroker } from "./register-broker.ts";
@@ -221,6 +225,18 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
     rule: updateFeatures,
     notCommitted: (_, failure) => ({ ...THROTTLE, ...failure, results: [] }),
     isPublished: true,
+  },
+  addRaftVoter: {
+    needs: [onCluster("ALTER")],
+    rule: refuseVoterChange,
+    notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
+    isPublished: false,
+  },
+  removeRaftVoter: {
+    needs: [onCluster("ALTER")],
+    rule: refuseVoterChange,
+    notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
+    isPublished: false,
   },
   describeQuorum: {
     needs: [onCluster("DESCRIBE")],

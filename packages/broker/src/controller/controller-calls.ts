@@ -18,6 +18,8 @@ import * as deletion from "@naru/protocol/messages/delete-topics";
 import * as quorum from "@naru/protocol/messages/describe-quorum";
 import * as incremental from "@naru/protocol/messages/incremental-alter-configs";
 import * as reassignments from "@naru/protocol/messages/list-partition-reassignments";
+import * as voterAddition from "@naru/protocol/messages/add-raft-voter";
+import * as voterRemoval from "@naru/protocol/messages/remove-raft-voter";
 import * as unregistration from "@naru/protocol/messages/unregister-broker";
 import * as features from "@naru/protocol/messages/update-features";
 
@@ -115,6 +117,16 @@ export const controllerCalls = {
     apis.UpdateFeatures,
     features.encodeUpdateFeaturesRequest,
     features.decodeUpdateFeaturesResponse,
+  ),
+  addRaftVoter: apiCall(
+    apis.AddRaftVoter,
+    voterAddition.encodeAddRaftVoterRequest,
+    voterAddition.decodeAddRaftVoterResponse,
+  ),
+  removeRaftVoter: apiCall(
+    apis.RemoveRaftVoter,
+    voterRemoval.encodeRemoveRaftVoterRequest,
+    voterRemoval.decodeRemoveRaftVoterResponse,
   ),
   describeQuorum: apiCall(
     apis.DescribeQuorum,

@@ -33,6 +33,7 @@ import { configRefusal } from "../security/access.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { layersOf } from "./controller-step.ts";
 import { invalidTopicName } from "./topic-names.ts";
+import { cordonRefusal } from "./cordons.ts";
 
 /** One resource of a request, with the result of its own changes. */
 interface ResourceChange {
@@ -142,7 +143,7 @@ function alterResource(
   const layers = { ...layersOf(view), broker: image.configs.of(type, name) };
   const result = alter.broker(layers, name === "" ? "clusterDefault" : "broker");
   if (result.error !== undefined) return result;
-  const refusal = minIsrRefusal(view, name, result.updates);
+  const refusal = minIsrRefusal(view, name, result.updates) ?? cordonRefusal(image, result.updates);
   if (refusal !== undefined) return refusal;
   if (name === "" || image.brokers.has(Number(name))) return result;
   return { error: "BROKER_ID_NOT_REGISTERED", message: `No broker with id ${name} found.` };

@@ -3,6 +3,7 @@
  * voter is always caught up.
  */
 import { codeOf } from "@naru/protocol";
+import type { AddRaftVoterResponse } from "@naru/protocol/messages/add-raft-voter";
 import type {
   DescribeQuorumRequestDraft,
   DescribeQuorumResponse,
@@ -93,7 +94,16 @@ function unknownPartition(partitionIndex: number): QuorumPartition {
   };
 }
 
-/** The partitions that are being reassigned. A data folder of Apache Kafka may have some. */
+/** AddRaftVoter and RemoveRaftVoter get the error that a quorum of static voters gives. */
+export function refuseVoterChange(): ControllerStep<AddRaftVoterResponse> {
+  const errorMessage =
+    "Naru's own controller is the only voter of its quorum. 'naru quorum start --from DIR' moves " +
+    "the cluster to controllers of Apache Kafka, whose voters can change.";
+  const errorCode = codeOf("UNSUPPORTED_VERSION");
+  return { records: [], response: { throttleTimeMs: 0, errorCode, errorMessage } };
+}
+
+/** The partitions that are being reassigned. */
 export function listPartitionReassignments(
   { image }: ControllerView,
   request: ListPartitionReassignmentsRequestDraft,

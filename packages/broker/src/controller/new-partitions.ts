@@ -3,7 +3,7 @@
  * one is active. The active replicas form the ISR, and the first of them leads, in epoch 0.
  */
 import type { ApiError } from "@naru/protocol";
-import { isActive } from "../metadata/brokers-image.ts";
+import { isActive, isCordoned } from "../metadata/brokers-image.ts";
 import { PARTITION_RECORD_VERSION } from "../metadata/feature-levels.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
@@ -22,7 +22,10 @@ export function automaticAssignment(
   placement: Placement,
 ): Assignment | ApiError {
   const { replicationFactor } = placement;
-  const placed = placeReplicas(placement, view.image.brokers, view.random);
+  const usable = [...view.image.brokers.values()].filter(
+    (broker) => !broker.inControlledShutdown && !isCordoned(broker),
+  );
+  const placed = placeReplicas(placement, usable, view.random);
   const reason =
     typeof placed === "string"
       ? placed

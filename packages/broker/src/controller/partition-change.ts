@@ -51,7 +51,7 @@ export function partitionChange(
   target: PartitionTarget,
   rules: ElectionRules,
 ): Change | undefined {
-  const { next, isr: wantedIsr } = afterMove(partition, target);
+  const { next, isr: wantedIsr } = afterMove(partition, target, rules);
   const elected = afterElection(next, { ...target, isr: wantedIsr }, rules);
   const { isr, elr, leader, isUnclean } = elected;
   const change = placementChange(partition, next);
@@ -72,8 +72,9 @@ export function partitionChange(
 function afterMove(
   partition: PartitionImage,
   target: PartitionTarget,
+  { minIsr }: ElectionRules,
 ): { readonly next: PartitionImage; readonly isr: readonly number[] } {
-  const { placement, isr } = whenComplete(target.placement ?? partition, target.isr);
+  const { placement, isr } = whenComplete(target.placement ?? partition, target.isr, minIsr);
   return { next: { ...partition, ...placement }, isr };
 }
 

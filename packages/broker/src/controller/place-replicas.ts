@@ -11,7 +11,6 @@
  * get replicas, too, but never the first one.
  */
 import type { Random } from "@naru/runtime";
-import type { BrokersImage } from "../metadata/brokers-image.ts";
 
 export interface Placement {
   readonly partitions: number;
@@ -21,14 +20,15 @@ export interface Placement {
 /** A list of replicas for each partition, or why there is none, in Kafka's words. */
 export function placeReplicas(
   { partitions, replicationFactor }: Placement,
-  brokers: BrokersImage,
+  usable: readonly Candidate[],
   random: Random,
 ): readonly (readonly number[])[] | string {
-  const usable = [...brokers.values()].filter((broker) => !broker.inControlledShutdown);
   if (replicationFactor <= 0) {
     return `Invalid replication factor ${replicationFactor}: the replication factor must be positive.`;
   }
-  if (usable.every((broker) => broker.fenced)) return "All brokers are currently fenced.";
+  if (usable.every((broker) => broker.fenced)) {
+    return "All brokers are currently fenced, or have all their log directories cordoned.";
+  }
   if (replicationFactor > usable.length) {
     return (
       `The target replication factor of ${replicationFactor} cannot be reached because only ` +
@@ -51,7 +51,9 @@ export function placeReplicas(
   });
 }
 
-interface Candidate {
+/** A broker that takes new replicas. */
+export interface Candidate {
+  readonly fenced: boolean;
   readonly id: number;
   readonly rack: string | null;
 }

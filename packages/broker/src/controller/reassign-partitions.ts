@@ -101,7 +101,7 @@ function targetOfMove(
     const message = `The replication factor is changed from ${count} to ${replicas.length}`;
     return { error: "INVALID_REPLICATION_FACTOR", message };
   }
-  const moved = movedTo(partition.replicas, replicas);
+  const moved = movedTo(partition, replicas);
   const directories = directoriesOf(view, partition, moved.replicas);
   return { isr: partition.isr, placement: { ...moved, directories } };
 }

@@ -5,7 +5,7 @@ import { movedBack, movedTo, whenComplete } from "./reassignment.ts";
 
 /** Of a move from replicas to others: what the partition is when these are in sync. */
 function after(from: readonly number[], to: readonly number[], isr: readonly number[]): string {
-  const moved = movedTo(from, to);
+  const moved = movedTo({ replicas: from, adding: [], isr: from, elr: [] }, to);
   const directories = moved.replicas.map((id) => `d${id}`);
   const { placement, isr: isrLeft } = whenComplete({ ...moved, directories }, isr);
   const { replicas, adding, removing } = placement;
@@ -34,6 +34,22 @@ test("another order of the replicas only changes the preferred leader", () => {
 });
 
 test("a cancelled reassignment leaves the old replicas", () => {
-  const moved = movedTo([1, 2], [2, 3]);
-  assert.deepEqual(movedBack({ ...moved, directories: [] }), [2, 1]);
+  const moved = movedTo({ replicas: [1, 2], adding: [], isr: [1, 2], elr: [] }, [2, 3]);
+  assert.deepEqual(movedBack(moved), [2, 1]);
+});
+
+test("a move under way that is asked for again still waits for its new replicas", () => {
+  const moving = { replicas: [1, 2, 3], adding: [2, 3], isr: [1], elr: [] };
+  assert.deepEqual(movedTo(moving, [1, 2, 3]).adding, [2, 3]);
+});
+
+test("a changed move drops the new replicas that it no longer needs, unless they may lead", () => {
+  const moving = { replicas: [2, 3, 1], adding: [2, 3], isr: [1, 2], elr: [] };
+  assert.deepEqual(movedTo(moving, [4]), { replicas: [4, 1, 2], adding: [4], removing: [1, 2] });
+});
+
+test("a move does not take away a replica that min.insync.replicas needs", () => {
+  const moving = { replicas: [2, 3, 1], directories: [], adding: [3], removing: [1] };
+  assert.deepEqual(whenComplete(moving, [1, 3], 2).isr, [1, 3]);
+  assert.deepEqual(whenComplete(moving, [1, 2, 3], 2).isr, [2, 3]);
 });

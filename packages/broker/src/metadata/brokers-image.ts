@@ -59,6 +59,12 @@ export function isActive(brokers: BrokersImage, id: number): boolean {
   return broker !== undefined && !broker.fenced && !broker.inControlledShutdown;
 }
 
+/** Whether a broker takes no new replicas, because all its directories are cordoned (KIP-1066). */
+export function isCordoned({ directories, cordonedDirectories }: BrokerImage): boolean {
+  if (cordonedDirectories === null || directories.length === 0) return false;
+  return directories.every((directory) => cordonedDirectories.includes(directory));
+}
+
 export function replayRegisterBroker(
   brokers: BrokersImage,
   record: RegisterBrokerRecord,

@@ -19,6 +19,8 @@ export const TRANSACTION_VERSION = "transaction.version";
 
 export const METADATA_VERSION_MIN = 25;
 export const METADATA_VERSION_MAX = 30;
+/** The first metadata.version with cordoned directories (KIP-1066). */
+export const METADATA_VERSION_CORDONS = 30;
 
 export interface FeatureLevel {
   readonly name: string;
@@ -78,7 +80,7 @@ export function metadataVersionName(level: number): string {
  * RegisterBrokerRecord 4 adds cordoned directories (KIP-1066), which 4.3 reads and 4.2 does not.
  */
 export function registerBrokerRecordVersion(metadataVersion: number): number {
-  return metadataVersion >= 30 ? 4 : 3;
+  return metadataVersion >= METADATA_VERSION_CORDONS ? 4 : 3;
 }
 
 /** Of PartitionRecord and PartitionChangeRecord, with directories and eligible leader replicas. */

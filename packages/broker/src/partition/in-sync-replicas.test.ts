@@ -103,3 +103,31 @@ describe("replicas in sync", () => {
     assert.equal(replicas.highWatermark(100), undefined);
   });
 });
+
+test("a lone replica lets its first follower in only when its own log is synced", () => {
+  const replicas = new InSyncReplicas(1);
+  replicas.take({ replicas: [1, 2], isr: [1] }, { startOffset: 0, nowMs: 0 });
+  replicas.fetched({ replicaId: 2, offset: 10, brokerEpoch: 7, nowMs: 0 }, 4);
+  const view = {
+    nowMs: 0,
+    highWatermark: 10,
+    lagTimeMaxMs: 30_000,
+    own: { brokerId: 1, brokerEpoch: 7 },
+    broker: () => ({ epoch: 7, isActive: true }),
+  };
+  assert.equal(replicas.change({ ...view, leaderEndOffset: 4 }), undefined);
+  assert.equal(replicas.change({ ...view, leaderEndOffset: 10 })?.length, 2);
+});
+
+test("a replica that is being added counts for min.insync.replicas once it can be elected", () => {
+  const replicas = new InSyncReplicas(1);
+  replicas.setMinInsync(2);
+  replicas.setAdding({ adding: [2, 3], isr: [1], elr: [] });
+  replicas.take({ replicas: [1, 2, 3], isr: [1] });
+  assert.equal(replicas.isEnough, true);
+  replicas.take({ replicas: [1, 2, 3], isr: [1, 2] });
+  replicas.take({ replicas: [1, 2, 3], isr: [1] });
+  assert.equal(replicas.isEnough, false);
+  replicas.setAdding({ adding: [2, 3], isr: [1], elr: [2] });
+  assert.equal(replicas.isEnough, false);
+});

@@ -12,6 +12,8 @@
  *   - the high watermark never passes what a member of the maximal ISR has
  *   - it stands still while fewer replicas than min.insync.replicas are in sync (KIP-966)
  *   - a replica is let in by what its present life has fetched in the present leader epoch
+ *   - nobody is let in while the leader's own disk lacks something below the high watermark, as
+ *     that of a lone replica may
  */
 import type { PartitionImage } from "../metadata/partition-image.ts";
 
@@ -27,6 +29,8 @@ export interface FollowerFetch {
   readonly replicaId: number;
   /** The follower has everything before it. */
   readonly offset: number;
+  /** Where the follower's log begins. */
+  readonly startOffset?: number;
   /** The follower's broker epoch: which of its lives has fetched. */
   readonly brokerEpoch: number;
   readonly nowMs: number;
@@ -50,6 +54,7 @@ interface LeaderView {
 interface Follower {
   /** -1 until it has fetched in this leader epoch. */
   endOffset: number;
+  startOffset: number;
   brokerEpoch: number;
   /** When it last had all that the leader had. */
   caughtUpMs: number;
@@ -70,6 +75,8 @@ export class InSyncReplicas {
   #wanted: readonly WantedReplica[] | undefined;
   #epochStartOffset = 0;
   #needed = 1;
+  /** Replicas that a reassignment adds, and that cannot be elected yet. */
+  #newcomers: readonly number[] = [];
 
   constructor(nodeId: number) {
     this.#nodeId = nodeId;
@@ -95,6 +102,7 @@ export class InSyncReplicas {
     epoch?: { readonly startOffset: number; readonly nowMs: number },
   ): void {
     this.#committed = isr;
+    this.#newcomers = this.#newcomers.filter((id) => !isr.includes(id));
     this.#wanted = undefined;
     if (epoch !== undefined) {
       this.#epochStartOffset = epoch.startOffset;
@@ -109,6 +117,7 @@ export class InSyncReplicas {
       const caughtUpMs = isr.includes(id) ? (epoch?.nowMs ?? 0) : 0;
       const nothing = {
         endOffset: -1,
+        startOffset: -1,
         brokerEpoch: -1,
         fetchedMs: 0,
         leaderEndOffset: 0,
@@ -119,17 +128,40 @@ export class InSyncReplicas {
     }
   }
 
+  /**
+   * Notes the replicas that are still being copied. They do not raise the number that must be in
+   * sync, or a partition with one replica would refuse acks=all during its whole reassignment.
+   */
+  setAdding({ adding, isr, elr }: Pick<PartitionImage, "adding" | "isr" | "elr">): void {
+    this.#newcomers = adding.filter((id) => !isr.includes(id) && !elr.includes(id));
+  }
+
   setMinInsync(count: number): void {
     this.#needed = count;
   }
 
   /** Whether an acks=all append may begin. */
   get isEnough(): boolean {
-    return this.#committed.length >= Math.min(this.#needed, this.#followers.size + 1);
+    const replicaCount = this.#followers.size + 1 - this.#newcomers.length;
+    return this.#committed.length >= Math.min(this.#needed, replicaCount);
   }
 
   isFollower(replicaId: number): boolean {
     return this.#followers.has(replicaId);
+  }
+
+  /** The followers in sync whose logs reach from before this offset up to it; the longest first. */
+  holdersOf(offset: number): number[] {
+    return [...this.#followers]
+      .filter(([id]) => this.#committed.includes(id))
+      .filter(([, { startOffset, endOffset }]) => startOffset <= offset && offset <= endOffset)
+      .toSorted(([, a], [, b]) => b.endOffset - a.endOffset)
+      .map(([id]) => id);
+  }
+
+  /** Where a follower's log begins; -1 until it has fetched in this leader epoch. */
+  startOffsetOf(replicaId: number): number {
+    return this.#followers.get(replicaId)?.startOffset ?? -1;
   }
 
   /** A follower asks for more, and so says what it has. `leaderEndOffset` is what counts here. */
@@ -144,6 +176,7 @@ export class InSyncReplicas {
       follower.caughtUpMs = Math.max(follower.caughtUpMs, follower.fetchedMs);
     }
     follower.endOffset = offset;
+    follower.startOffset = fetch.startOffset ?? -1;
     follower.brokerEpoch = brokerEpoch;
     follower.fetchedMs = nowMs;
     follower.leaderEndOffset = leaderEndOffset;
@@ -154,8 +187,8 @@ export class InSyncReplicas {
     if (this.#followers.size === 0) return ownEndOffset;
     if (!this.isEnough) return undefined;
     let lowest = ownEndOffset;
-    for (const [id, { endOffset, isAwaited }] of this.#followers) {
-      if (isAwaited || this.#counts(id)) lowest = Math.min(lowest, endOffset);
+    for (const [id, { endOffset }] of this.#followers) {
+      if (this.counts(id)) lowest = Math.min(lowest, endOffset);
     }
     return lowest < 0 ? undefined : lowest;
   }
@@ -170,7 +203,8 @@ export class InSyncReplicas {
       const isRight = this.#committed.includes(id)
         ? follower.endOffset === at.leaderEndOffset ||
           at.nowMs - follower.caughtUpMs <= at.lagTimeMaxMs
-        : this.#mayJoin(follower, broker, at.highWatermark);
+        : at.leaderEndOffset >= at.highWatermark &&
+          this.#mayJoin(follower, broker, at.highWatermark);
       if (isRight) wanted.push({ brokerId: id, brokerEpoch: broker?.epoch ?? -1 });
     }
     const isSame =
@@ -202,9 +236,11 @@ export class InSyncReplicas {
     return hasAll && isPresent(follower, broker);
   }
 
-  #counts(id: number): boolean {
+  /** Whether the high watermark waits for a follower. */
+  counts(id: number): boolean {
     return (
       this.#committed.includes(id) ||
+      this.#followers.get(id)?.isAwaited === true ||
       (this.#wanted?.some(({ brokerId }) => brokerId === id) ?? false)
     );
   }

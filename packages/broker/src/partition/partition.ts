@@ -103,6 +103,10 @@ export class Partition {
     return this.leaderId >= 0 && !this.isLeader;
   }
 
+  get isFollowerInSync(): boolean {
+    return this.isFollower && this.isr.includes(this.#nodeId);
+  }
+
   get highWatermark(): number {
     return this.log.highWatermark;
   }
@@ -129,6 +133,7 @@ export class Partition {
     this.isr = image.isr;
     this.replicas = image.replicas;
     this.inSync.setMinInsync(minInsyncReplicas);
+    this.inSync.setAdding(image);
     if (this.isLeader) {
       const startOffset = this.log.logEndOffset;
       // Like Kafka, also an epoch without records is noted, because followers ask for its end.
@@ -229,7 +234,9 @@ export class Partition {
       if (outcome !== "NONE") return outcome;
       if (!this.isAllCounted) await this.log.sync();
     }
+    const before = this.highWatermark;
     this.log.updateHighWatermark(leader.highWatermark);
+    if (this.highWatermark > before) this.#notify();
     if (leader.logStartOffset > this.log.logStartOffset) {
       this.log.raiseLogStartOffset(leader.logStartOffset);
     }

@@ -19,6 +19,7 @@ import {
 import { messageOf, type Logger, type Runtime, type Timer } from "@naru/runtime";
 import type { Partition } from "../partition/partition.ts";
 import { afterFetch, afterOutOfRange } from "./follower-rules.ts";
+import type { ThrottledFetches } from "./throttled-fetches.ts";
 
 // From version 15 on a follower names its broker epoch, by which a leader tells its lives apart.
 const fetchCall = apiCall(
@@ -33,6 +34,8 @@ const listOffsetsCall = apiCall(
 );
 const LATEST = -1;
 const EARLIEST = -2;
+/** How long a replica that its throttle holds back is left out of fetches. */
+const THROTTLED_MS = 50;
 /** The first rest of a partition after an error. It doubles, up to `replica.fetch.backoff.ms`. */
 const BACKOFF_MS_MIN = 2;
 /** How long a new partition waits for a Fetch that is under way without it. */
@@ -53,6 +56,7 @@ export interface FetcherOptions {
   /** TLS and login of the next connection. */
   readonly security?: (() => SecurityOptions) | undefined;
   readonly logger: Logger;
+  readonly throttled: ThrottledFetches;
   readonly nodeId: number;
   readonly leaderId: number;
   readonly config: () => FetcherConfig;
@@ -197,6 +201,11 @@ export class ReplicaFetcher {
 
   #ready(): Followed[] {
     const nowMs = this.#options.runtime.clock.monotonicMs();
+    for (const followed of this.#followed.values()) {
+      const isHeld =
+        followed.retryAtMs <= nowMs && this.#options.throttled.holdsBack(followed.partition);
+      if (isHeld) followed.retryAtMs = nowMs + THROTTLED_MS;
+    }
     return [...this.#followed.values()].filter(({ retryAtMs }) => retryAtMs <= nowMs);
   }
 
@@ -224,12 +233,14 @@ export class ReplicaFetcher {
     const maxWaitMs = this.#waitMs(ready);
     for (const followed of ready) followed.isNew = false;
     if (maxWaitMs > 0) this.#longPoll = {};
+    const asked = ready.map(({ partition }) => partition);
+    const maxBytesOf = this.#options.throttled.shares(asked, config.replicaFetchMaxBytes);
     const request = connection.request(fetchCall, {
       replicaState: { replicaId: this.#options.nodeId, replicaEpoch: this.#options.brokerEpoch() },
       maxWaitMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,
-      ...this.#session.next(ready.map((each) => askFor(each.partition, config))),
+      ...this.#session.next(asked.map((each) => askFor(each, maxBytesOf(each)))),
     });
     const response = await request.finally(() => {
       this.#longPoll?.interrupt?.cancel();
@@ -283,6 +294,7 @@ export class ReplicaFetcher {
       const records = ofEpoch(answer.records ?? NOTHING, partition.leaderEpoch);
       const appending = partition.appendAsFollower(records, { highWatermark, logStartOffset });
       const outcome = await (followed.working = appending);
+      this.#options.throttled.fetched(partition, { bytes: records.length, highWatermark });
       if (outcome === "NONE") followed.backoffMs = 0;
       else this.#backOff(followed, `it could not be appended: ${outcome}`);
     } else if (step.kind === "truncate")
@@ -363,7 +375,7 @@ function keyOf(topicId: string, index: number): string {
   return `${topicId} ${index}`;
 }
 
-function askFor(partition: Partition, config: FetcherConfig): FetchedFrom {
+function askFor(partition: Partition, partitionMaxBytes: number): FetchedFrom {
   const { topic, topicId, index, log, leaderEpoch } = partition;
   return {
     topic,
@@ -374,7 +386,7 @@ function askFor(partition: Partition, config: FetcherConfig): FetchedFrom {
       fetchOffset: log.logEndOffset,
       lastFetchedEpoch: log.latestEpoch,
       logStartOffset: log.logStartOffset,
-      partitionMaxBytes: config.replicaFetchMaxBytes,
+      partitionMaxBytes,
     },
   };
 }

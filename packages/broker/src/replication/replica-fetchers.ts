@@ -2,10 +2,12 @@ import type { BrokerAddress } from "@naru/connection";
 import type { Logger, Runtime } from "@naru/runtime";
 import type { Partition } from "../partition/partition.ts";
 import { ReplicaFetcher, type FetcherConfig } from "./replica-fetcher.ts";
+import type { ThrottledFetches } from "./throttled-fetches.ts";
 
 export interface FetchersOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
+  readonly throttled: ThrottledFetches;
   readonly nodeId: number;
   readonly config: () => FetcherConfig & { readonly numReplicaFetchers: number };
   readonly brokerEpoch: () => number;

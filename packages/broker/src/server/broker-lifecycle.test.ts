@@ -75,6 +75,7 @@ function lifecycleOf(): {
     registrationTimeoutMs: 60_000,
     hasControlledShutdown: true,
     onReplaced: (error) => lines.push(error.message),
+    isCordoned: () => false,
     appliedOffset: () => 17,
   });
   return { clock, script, lifecycle, lines };

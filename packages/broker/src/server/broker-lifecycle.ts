@@ -9,6 +9,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 import { misplacedReplicas } from "./misplaced-replicas.ts";
+import { METADATA_VERSION_CORDONS } from "../metadata/feature-levels.ts";
 
 /** How often to ask while something is awaited: Kafka's constant. */
 const IMPATIENT_MS = 10;
@@ -31,6 +32,8 @@ export interface LifecycleOptions {
   onReplaced(error: Error): void;
   /** The last metadata offset that this broker has applied. */
   appliedOffset(): number;
+  /** Whether `cordoned.log.dirs` names the data folder. */
+  isCordoned(): boolean;
 }
 
 /**
@@ -46,6 +49,8 @@ export class BrokerLifecycle {
   #listeners: BrokerRegistrationRequestDraft["listeners"] = [];
   #wantsFence = true;
   #wantsShutDown = false;
+  /** As the last heartbeat has reported it. */
+  #isCordoned = false;
   #timer: Timer | undefined;
   #isStopped = false;
   readonly #stopped = deferred<undefined>();
@@ -110,6 +115,7 @@ export class BrokerLifecycle {
    */
   published({ brokers, image }: Pick<MetadataDelta, "brokers" | "image">): void {
     const { logger, identity } = this.#options;
+    if (this.#isCordoned !== this.#options.isCordoned()) void this.#beat();
     if (!brokers.includes(identity.brokerId) || this.#wantsFence || this.#isStopped) return;
     const registered = image.brokers.get(identity.brokerId);
     if (registered?.incarnationId === identity.incarnationId) return;
@@ -205,6 +211,9 @@ export class BrokerLifecycle {
 
   async #beat(): Promise<BrokerHeartbeatResponse | undefined> {
     const { controller, identity } = this.#options;
+    this.#isCordoned = this.#options.isCordoned();
+    const cordoned = this.#isCordoned ? identity.logDirs : [];
+    const hasCordons = controller.image.features.metadataVersion >= METADATA_VERSION_CORDONS;
     try {
       const response = await controller.request(controllerCalls.heartbeat, {
         brokerId: identity.brokerId,
@@ -212,6 +221,7 @@ export class BrokerLifecycle {
         currentMetadataOffset: this.#options.appliedOffset(),
         wantFence: this.#wantsFence,
         wantShutDown: this.#wantsShutDown,
+        cordonedLogDirs: hasCordons ? cordoned : null,
       });
       const error = errorByCode(response.errorCode);
       if (error === "NONE") {
@@ -234,7 +244,8 @@ export class BrokerLifecycle {
 function refusalOf(brokerId: number, error: ErrorName): ProtocolError {
   const reason =
     error === "DUPLICATE_BROKER_REGISTRATION"
-      ? "Another process with this node id has a session. If it still runs, stop it or choose another --node-id."
+      ? "Another process with this node id has a session. After a kill that ends with " +
+        "broker.session.timeout.ms (9 s by default). If it still runs, stop it or choose another --node-id."
       : errors[error].description;
   return new ProtocolError(
     error,

@@ -21,6 +21,8 @@ import type { ClusterConfigs } from "./cluster-configs.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 import type { ProducerIds } from "./producer-ids.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
+import type { ReplicationThrottle } from "../partition/replication-throttle.ts";
+import { throttleOf } from "./throttles.ts";
 
 export interface BrokerServicesOptions {
   readonly nodeId: number;
@@ -52,6 +54,8 @@ export class BrokerServices implements ApiBroker {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly markers: MarkerWriter;
+  readonly leaderThrottle: ReplicationThrottle;
+  readonly selectsReplicaByRack: boolean;
   readonly #options: BrokerServicesOptions;
 
   constructor(options: BrokerServicesOptions) {
@@ -65,6 +69,8 @@ export class BrokerServices implements ApiBroker {
     this.groups = options.groups;
     this.transactions = options.transactions;
     this.markers = options.markers;
+    this.leaderThrottle = throttleOf("leader", options);
+    this.selectsReplicaByRack = options.configs.broker.replicaSelectorClass !== null;
   }
 
   image(): MetadataImage {
@@ -113,6 +119,7 @@ export class BrokerServices implements ApiBroker {
       {
         path: this.#options.logDir,
         error: "NONE",
+        isCordoned: this.config().cordonedLogDirs.length > 0,
         ...this.#options.disk.space(this.#options.logDir),
         replicas: replicaSizes(this.replicas),
       },

@@ -25,6 +25,8 @@ export class ClusterConfigs {
    * groups share the empty map.
    */
   #consumerGroups = new WeakMap<ConfigValues, ConsumerGroupConfig>();
+  /** The same for topics, because every throttled fetch needs their configuration. */
+  #topics = new WeakMap<ConfigValues, TopicConfig>();
 
   constructor(options: { fixed: ConfigTexts; nodeId: number; image: ConfigsImage }) {
     this.#fixed = options.fixed;
@@ -48,6 +50,7 @@ export class ClusterConfigs {
     this.#layers = this.#layersOf(image);
     this.#broker = resolveBrokerConfig(this.#layers);
     this.#consumerGroups = new WeakMap();
+    this.#topics = new WeakMap();
   }
 
   /** A line for the log when the cluster's min.insync.replicas wins over this broker's own. */
@@ -67,7 +70,11 @@ export class ClusterConfigs {
   }
 
   topic(name: string): TopicConfig {
-    return effectiveTopicConfig(this.overridesOf(name), this.#layers);
+    const values = this.#image.of(configResourceTypes.TOPIC, name);
+    const config =
+      this.#topics.get(values) ?? effectiveTopicConfig(this.overridesOf(name), this.#layers);
+    this.#topics.set(values, config);
+    return config;
   }
 
   /** The configuration that the members of a consumer group receive. */

@@ -14,6 +14,7 @@ import { metadataLogConfigOf } from "./metadata-log/metadata-snapshots.ts";
 import { nameUnserved } from "./name-unserved.ts";
 import { listenerAddressOf } from "./network-settings.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
+import { checkOwnsMetadata } from "./data-folder/known-controllers.ts";
 
 /** A data folder that this process holds, and the way from it to the cluster's metadata. */
 export interface OpenedData {
@@ -50,8 +51,13 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
   const { config } = options.settings;
   const voterEndpoint = await voterEndpointOf(options);
   const node = { runtime, logger, path: dataPathOf(config), nodeId: config.nodeId, voterEndpoint };
-  const features = config.processRoles.includes("broker") ? undefined : featuresOfNewControllers;
-  const folder = await DataFolder.open({ ...node, features });
+  const isBroker = config.processRoles.includes("broker");
+  const features = isBroker ? undefined : featuresOfNewControllers;
+  const folder = await DataFolder.open({
+    ...node,
+    features,
+    approve: (meta) => meta && checkOwnsMetadata(runtime.disk, node.path, { ...meta, isBroker }),
+  });
   const { clusterId, directoryId } = folder;
   let metadataLog: MetadataLog | undefined;
   let controller: EmbeddedController | undefined;

@@ -8,12 +8,15 @@ import type { Replicas } from "../partition/replicas.ts";
 import { OtherBrokers } from "./other-brokers.ts";
 import { IsrChanges } from "../replication/isr-changes.ts";
 import { ReplicaFetchers } from "../replication/replica-fetchers.ts";
+import type { ReplicationThrottle } from "../partition/replication-throttle.ts";
+import { ThrottledFetches } from "../replication/throttled-fetches.ts";
 
 export interface ReplicationOptions {
   readonly runtime: Runtime;
   /** TLS and login of the next connection. */
   readonly security?: (() => SecurityOptions) | undefined;
   readonly logger: Logger;
+  readonly followerThrottle: ReplicationThrottle;
   readonly controller: Pick<ControllerChannel, "request">;
   readonly replicas: Replicas;
   /** The listener by which brokers reach each other. */
@@ -38,6 +41,7 @@ export function replicationOf(options: ReplicationOptions): Replication {
   const fetchers = new ReplicaFetchers({
     ...options,
     nodeId,
+    throttled: new ThrottledFetches(options.followerThrottle),
     brokerEpoch: () => identity().brokerEpoch,
     addressOf: reach,
   });

@@ -35,6 +35,7 @@ import { RunningBroker, type BrokerParts } from "./running-broker.ts";
 import { createFirstUsers } from "./security/first-users.ts";
 import { NodeSecurity } from "./security/node-security.ts";
 import { withSuperuser } from "./security/test-security.ts";
+import { throttleOf } from "./throttles.ts";
 
 const MEMORY_FOLDER = "/naru-in-memory";
 
@@ -127,7 +128,7 @@ class BrokerStart {
     this.#undo.push(() => closeReplication(replication));
     this.#undo.push(() => publisher.close());
     this.#stopWaiting.push(() => void publisher.close());
-    const lifecycle = await this.#lifecycle(data, { publisher });
+    const lifecycle = await this.#lifecycle(data, { publisher, configs });
     this.#identity = () => lifecycle.identity;
     const producerIds = new ProducerIds(data.controller, () => lifecycle.identity);
     const { others } = replication;
@@ -280,6 +281,7 @@ class BrokerStart {
       identity: () => this.#identity(),
       image: () => data.controller.image,
       config: () => configs.broker,
+      followerThrottle: throttleOf("follower", { clock: this.#runtime.clock, configs }),
       onTruncated: () => logs.checkpointRecoveryPoints(),
     });
     const publisher = new MetadataPublisher({
@@ -300,7 +302,7 @@ class BrokerStart {
 
   async #lifecycle(
     data: OpenedData,
-    { publisher }: { publisher: MetadataPublisher },
+    { publisher, configs }: { publisher: MetadataPublisher; configs: ClusterConfigs },
   ): Promise<BrokerLifecycle> {
     const { config } = this.#settings;
     const { folder } = data;
@@ -334,6 +336,7 @@ class BrokerStart {
       registrationTimeoutMs: config.initialBrokerRegistrationTimeoutMs,
       hasControlledShutdown: config.controlledShutdownEnable,
       onReplaced: (error) => this.#fail(error),
+      isCordoned: () => configs.broker.cordonedLogDirs.length > 0,
       appliedOffset: () => publisher.image.offset,
     });
   }

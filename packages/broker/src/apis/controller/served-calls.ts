@@ -18,6 +18,8 @@ import * as quorum from "@naru/protocol/messages/describe-quorum";
 import * as elections from "@naru/protocol/messages/elect-leaders";
 import * as incremental from "@naru/protocol/messages/incremental-alter-configs";
 import * as reassignments from "@naru/protocol/messages/list-partition-reassignments";
+import * as voterAddition from "@naru/protocol/messages/add-raft-voter";
+import * as voterRemoval from "@naru/protocol/messages/remove-raft-voter";
 import * as unregistration from "@naru/protocol/messages/unregister-broker";
 import * as features from "@naru/protocol/messages/update-features";
 import { controllerApiOf } from "../../controller/controller-apis.ts";
@@ -121,9 +123,24 @@ export function forwardedApis(controller: Controller): readonly AnyApi[] {
       decode: reassignments.decodeListPartitionReassignmentsRequest,
       encode: reassignments.encodeListPartitionReassignmentsResponse,
     }),
+    ...membershipApis(controller),
+  ];
+}
+
+/** The calls about the cluster itself: its features, its voters and its brokers. */
+function membershipApis(controller: Controller): AnyApi[] {
+  return [
     serve(controller, calls.updateFeatures, {
       decode: features.decodeUpdateFeaturesRequest,
       encode: features.encodeUpdateFeaturesResponse,
+    }),
+    serve(controller, calls.addRaftVoter, {
+      decode: voterAddition.decodeAddRaftVoterRequest,
+      encode: voterAddition.encodeAddRaftVoterResponse,
+    }),
+    serve(controller, calls.removeRaftVoter, {
+      decode: voterRemoval.decodeRemoveRaftVoterRequest,
+      encode: voterRemoval.encodeRemoveRaftVoterResponse,
     }),
     serve(controller, calls.unregisterBroker, {
       decode: unregistration.decodeUnregisterBrokerRequest,

@@ -54,8 +54,8 @@ export const identityConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "The fixed voters, as `id@host:port`. " +
-      "Accepted when it names this node alone; a quorum of several controllers is not served yet.",
+      "The static voters, as `id@host:port`: where a broker finds its controllers. " +
+      "A node that is a controller itself must be the only one.",
   },
   "controller.quorum.bootstrap.servers": {
     type: "list",
@@ -132,8 +132,8 @@ export const identityConfigs = {
     default: "2000",
     valid: { kind: "range", min: 0 },
     importance: "medium",
-    state: "does-not-apply",
-    doc: "Time for one request between controllers. There are no other controllers.",
+    state: "has-effect",
+    doc: "How long a broker waits for one of several controllers before it asks the next.",
   },
   "controller.quorum.retry.backoff.ms": {
     type: "int",

@@ -24,11 +24,11 @@ export const logConfigs = {
     type: "list",
     default: "",
     importance: "medium",
-    state: "not-yet",
+    state: "has-effect",
     dynamic: "per-broker",
     doc:
-      "Data folders that take no new partitions. " +
-      "With one folder there is nothing to choose from yet.",
+      "With * or the data folder, this broker gets no new replicas (KIP-1066). " +
+      "It takes metadata.version 30.",
   },
   "log.dir.failure.timeout.ms": {
     type: "long",

@@ -186,7 +186,7 @@ export const networkConfigs = {
     type: "int",
     default: "30000",
     importance: "high",
-    state: "does-not-apply",
-    doc: "How long this broker waits for responses to requests of its own. It sends none to others.",
+    state: "has-effect",
+    doc: "How long a client's request that is forwarded waits for the quorum to have a leader.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

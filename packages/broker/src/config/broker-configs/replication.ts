@@ -83,10 +83,11 @@ export const replicationConfigs = {
     type: "string",
     default: null,
     importance: "medium",
-    state: "not-yet",
+    valid: { kind: "one-of", values: ["org.apache.kafka.common.replica.RackAwareReplicaSelector"] },
+    state: "has-effect",
     doc:
-      "A Java class that picks the replica a consumer reads from. " +
-      "Consumers read from leaders alone, for now.",
+      "Sends consumers with client.rack to a replica in sync in their rack (KIP-392). " +
+      "Kafka's class is understood by its name; without it leaders serve all consumers.",
   },
   "auto.leader.rebalance.enable": {
     type: "boolean",
@@ -108,24 +109,24 @@ export const replicationConfigs = {
     default: "9223372036854775807",
     valid: { kind: "range", min: 0 },
     importance: "medium",
-    state: "not-yet",
+    state: "has-effect",
     dynamic: "cluster-wide",
     dynamicOnly: true,
     doc:
-      "Bytes a second that leaders send for throttled replicas. " +
-      "Replication is not throttled yet. Set dynamically only.",
+      "Bytes a second that a broker sends of its leader.replication.throttled.replicas. " +
+      "Followers in sync count, and are never held back. Set dynamically only.",
   },
   "follower.replication.throttled.rate": {
     type: "long",
     default: "9223372036854775807",
     valid: { kind: "range", min: 0 },
     importance: "medium",
-    state: "not-yet",
+    state: "has-effect",
     dynamic: "cluster-wide",
     dynamicOnly: true,
     doc:
-      "Bytes a second that followers read for throttled replicas. " +
-      "Replication is not throttled yet. Set dynamically only.",
+      "Bytes a second that a broker fetches for its follower.replication.throttled.replicas. " +
+      "Those in sync count, and are never held back. Set dynamically only.",
   },
   "replica.alter.log.dirs.io.max.bytes.per.second": {
     type: "long",

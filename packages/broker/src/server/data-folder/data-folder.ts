@@ -33,7 +33,7 @@ export interface DataFolderOptions {
   /**
    * Runs before anything is written, and refuses the folder by rejecting. A new one has no `meta`.
    */
-  readonly approve?: (meta: MetaProperties | undefined) => Promise<void>;
+  readonly approve?: (meta: MetaProperties | undefined) => void | Promise<void>;
 }
 
 /** A found log with the topic it says it belongs to. */

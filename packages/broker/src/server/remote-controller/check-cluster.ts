@@ -1,25 +1,88 @@
-import type { Network } from "@naru/runtime";
-import { METADATA_VERSION, servedFeatures } from "../../metadata/feature-levels.ts";
+import { silentLogger, type Disk, type Network } from "@naru/runtime";
+import {
+  METADATA_VERSION,
+  METADATA_VERSION_MAX,
+  METADATA_VERSION_MIN,
+  servedFeatures,
+} from "../../metadata/feature-levels.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import { DataFolderError } from "../data-folder/data-folder-error.ts";
 import { probePort } from "../probe-port.ts";
+import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { readQuorumState } from "../metadata-log/quorum-state.ts";
+import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
+
+/** What stops working when a feature that Naru lacks is switched off. */
+const losses: Readonly<Record<string, string>> = {
+  "share.version": "share groups (KafkaShareConsumer, KIP-932)",
+  "streams.version": "Kafka Streams with group.protocol=streams (KIP-1071)",
+};
 
 /** Refuses a cluster that has finalized a feature at a level that Naru does not serve. */
-export function checkFeatures({ features }: MetadataImage): void {
-  const finalized = new Map(features.levels).set(METADATA_VERSION, features.metadataVersion);
-  const lacking = [...finalized].flatMap(([name, level]) => {
-    const { min, max } = servedFeatures.get(name) ?? { min: 0, max: 0 };
-    const served = Math.min(Math.max(level, min), max);
-    return served === level ? [] : [{ name, level, served }];
-  });
+export function checkFeatures(
+  finalized: ReadonlyMap<string, number>,
+  controller: string | undefined,
+): void {
+  const lacking = [...finalized]
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .flatMap(([name, level]) => {
+      const { min, max } = servedFeatures.get(name) ?? { min: 0, max: 0 };
+      const served = Math.min(Math.max(level, min), max);
+      return served === level ? [] : [{ name, level, served }];
+    });
   if (lacking.length === 0) return;
   const found = lacking.map(({ name, level }) => `${name}=${level}`).join(", ");
+  const sentences = [`The cluster has finalized ${found}, which Naru does not serve.`];
+  const isOld = lacking.every(({ level, served }) => served > level);
+  if (lacking.some(({ name }) => name === METADATA_VERSION)) {
+    sentences.push(
+      `It serves ${METADATA_VERSION} ${METADATA_VERSION_MIN} to ${METADATA_VERSION_MAX} (Apache Kafka 4.0 to 4.3).`,
+      isOld
+        ? "All nodes must run 4.0 or newer."
+        : "If Kafka refuses to lower it, take a newer Naru.",
+    );
+  }
+  const lost = lacking.flatMap(({ name }) => losses[name] ?? []).join(" and ");
+  if (lost !== "") sentences.push(`Switched off, ${lost} stop working; consumer groups go on.`);
+  const at =
+    controller === undefined ? "--bootstrap-server BROKER" : `--bootstrap-controller ${controller}`;
   const flags = lacking.map(({ name, served }) => `--feature ${name}=${served}`).join(" ");
-  const verb = lacking.every(({ level, served }) => served > level) ? "upgrade" : "downgrade";
+  sentences.push(
+    `Change that first: kafka-features.sh ${at} ${isOld ? "upgrade" : "downgrade"} ${flags}`,
+  );
+  throw new DataFolderError("TOO_NEW", sentences.join(" "));
+}
+
+/** Refuses a folder that is the only voter of its quorum. No controller need run for that. */
+export async function checkNotOwnController(
+  disk: Disk,
+  path: string,
+  nodeId: number,
+): Promise<void> {
+  const folder = `${path}/${METADATA_FOLDER}`;
+  const state = readQuorumState(disk, folder);
+  if (state?.leaderId !== nodeId) return;
+  const lock = disk.lock(`${path}/.lock`);
+  const { quorum } = await readStoredMetadata(disk, folder, silentLogger).finally(() =>
+    lock.release(),
+  );
+  const voterIds = quorum.voters?.map(({ voterId }) => voterId) ?? state.voterIds ?? [];
+  if (voterIds.some((id) => id !== nodeId)) return;
   throw new DataFolderError(
-    "TOO_NEW",
-    `The cluster has finalized ${found}, which Naru does not serve. ` +
-      `Change that first: kafka-features.sh ${verb} ${flags}`,
+    "WRONG_OWNER",
+    `${folder}: found the log of a controller, expected a broker's copy. Start this folder without ` +
+      `--controllers, or first move its cluster into a quorum: naru quorum start --from ${path}`,
+  );
+}
+
+/** Refuses the node id of a voter: brokers and controllers share one range of ids. */
+export function checkNoVoter(voterIds: readonly number[], nodeId: number): void {
+  if (!voterIds.includes(nodeId)) return;
+  const leave =
+    voterIds.length > 1 ? `, or let the controller leave first: naru quorum remove ${nodeId}` : ".";
+  throw new DataFolderError(
+    "WRONG_OWNER",
+    `Node ${nodeId} is a controller of this cluster. Give the broker another id with --node-id${leave}`,
   );
 }
 

@@ -5,80 +5,145 @@ import {
   type SecurityOptions,
 } from "@naru/connection";
 import { messageOf, type Logger, type Runtime } from "@naru/runtime";
+import type { BrokerConfig } from "../../config/broker-config.ts";
+import { readKnownControllers, writeKnownControllers } from "../data-folder/known-controllers.ts";
 
 export interface ControllerAddressOptions {
   readonly runtime: Runtime;
   /** TLS and login of the next connection. */
   readonly security?: (() => SecurityOptions) | undefined;
   readonly logger: Logger;
-  readonly nodeId: number;
-  /** `controller.quorum.bootstrap.servers` */
-  readonly bootstrap: readonly BrokerAddress[];
-  readonly timeoutMs: number;
+  readonly config: BrokerConfig;
+  /** The data folder, which keeps the voters for the next start. */
+  readonly path: string;
 }
+
+/** The endpoints of one voter. */
+type Listeners = readonly (BrokerAddress & { readonly name: string })[];
 
 /** How long to rest when no controller can be reached. */
 const REST_MS = 100;
 
-/** Knows where the leader of the metadata quorum is, and connects to it. */
+/** Knows the voters of the metadata quorum and their leader, and connects to that. */
 export class ControllerAddress {
   readonly #options: ControllerAddressOptions;
-  /** Learned from answers; undefined: any address of the bootstrap list may know. */
-  #leader: BrokerAddress | undefined;
+  readonly #configured: readonly string[];
+  #voters: readonly string[];
+  /** Learned from answers; undefined: any controller may know. */
+  #leader: string | undefined;
+  readonly #connections = new Set<BrokerConnection>();
   #next = 0;
-  #isAway = false;
+  #failures = 0;
+  #isKept = false;
 
   constructor(options: ControllerAddressOptions) {
     this.#options = options;
+    const { controllerQuorumBootstrapServers, controllerQuorumVoters } = options.config;
+    const fixed = controllerQuorumVoters.map((voter) => voter.slice(voter.indexOf("@") + 1));
+    this.#configured = [...new Set([...controllerQuorumBootstrapServers, ...fixed])];
+    this.#voters = readKnownControllers(options.runtime.disk, options.path);
+  }
+
+  /** Whether another controller can take over when the leader is gone. */
+  get hasSeveral(): boolean {
+    return this.#count > 1;
+  }
+
+  /**
+   * How long a controller may be silent. A heartbeat must find the next leader within a session.
+   */
+  get timeoutMs(): number {
+    const { config } = this.#options;
+    return this.hasSeveral
+      ? config.controllerQuorumRequestTimeoutMs
+      : config.controllerSocketTimeoutMs;
+  }
+
+  /** Takes the present voters, each at the listener that this broker uses. */
+  async learn(voters: readonly Listeners[]): Promise<void> {
+    const wanted = this.#options.config.controllerListenerNames[0]?.toUpperCase();
+    const endpoints = voters.flatMap(
+      (each) => each.find(({ name }) => name === wanted) ?? each[0] ?? [],
+    );
+    if (endpoints.length > 0) this.#voters = endpoints.map(serverOf).toSorted();
+    if (this.#isKept) await this.keep();
+  }
+
+  /** The data folder is open: the voters are written there from now on. */
+  async keep(): Promise<void> {
+    const { runtime, path } = this.#options;
+    this.#isKept = true;
+    await writeKnownControllers(runtime.disk, path, this.#voters);
   }
 
   /** An answer has named the leader. */
   found(address: BrokerAddress): void {
-    this.#leader = address;
+    this.#leader = serverOf(address);
   }
 
-  /** The leader did not answer, or is none any more. */
-  lost(): void {
-    this.#leader = undefined;
+  /** This controller did not answer, or does not lead. */
+  lost(address: BrokerAddress): void {
+    if (this.#leader === serverOf(address)) this.#leader = undefined;
   }
 
-  /** One attempt; rejects when nobody is there. */
+  /** One attempt, at the leader or else at the next controller; rejects when nobody is there. */
   async connect(signal?: AbortSignal): Promise<BrokerConnection> {
-    const { runtime, nodeId, bootstrap, timeoutMs } = this.#options;
-    const address = this.#leader ?? bootstrap[this.#next % bootstrap.length]!;
-    this.#next += 1;
-    const timeouts = { connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
+    const { runtime, config } = this.#options;
+    const known = [...new Set([...this.#configured, ...this.#voters])];
+    const address = addressOf(this.#leader ?? known[this.#next++ % known.length]!);
+    const timeouts = { connectTimeoutMs: this.timeoutMs, requestTimeoutMs: this.timeoutMs };
     try {
       const options = {
         runtime,
-        clientId: `broker-${nodeId}`,
+        clientId: `broker-${config.nodeId}`,
         ...timeouts,
         ...this.#options.security?.(),
       };
-      return await openConnection(address, options, signal);
+      const connection = await openConnection(address, options, signal);
+      for (const each of this.#connections) if (!each.isOpen) this.#connections.delete(each);
+      this.#connections.add(connection);
+      return connection;
     } catch (error) {
-      this.#leader = undefined;
+      this.lost(address);
       throw error;
     }
   }
 
-  /** The controller is followed. Says so when it was away. */
-  answers(): void {
-    if (this.#isAway) this.#options.logger.info("The controller can be reached again.");
-    this.#isAway = false;
+  /** This controller is followed. Requests that wait at any other fail, and can be sent here. */
+  answers(address: BrokerAddress): void {
+    this.found(address);
+    for (const each of this.#connections) if (serverOf(each.address) !== this.#leader) each.close();
+    if (this.#failures >= this.#count)
+      this.#options.logger.info("The controller can be reached again.");
+    this.#failures = 0;
   }
 
-  /** Says so once, and rests. */
+  /** Rests after a failed attempt. Says so once, when there was one for each controller. */
   async away(error: unknown): Promise<void> {
-    const { runtime, logger, bootstrap } = this.#options;
-    if (!this.#isAway) {
-      const places = bootstrap.map(({ host, port }) => `${host}:${port}`).join(", ");
+    const { runtime, logger } = this.#options;
+    const isRedirect = this.#leader !== undefined && this.hasSeveral;
+    if (!isRedirect && ++this.#failures === this.#count) {
+      const places = (this.#voters.length > 1 ? this.#voters : this.#configured).join(", ");
       logger.warn(
-        `No controller answers at ${places}, and is waited for. Until then nothing is elected, ` +
-          `created or changed. ${messageOf(error)}`,
+        `No controller ${this.hasSeveral ? "leads" : "answers"} at ${places}, and is waited for. ` +
+          `Until then nothing is elected, created or changed. ${messageOf(error)}`,
       );
     }
-    this.#isAway = true;
     await runtime.clock.after(REST_MS);
   }
+
+  get #count(): number {
+    return Math.max(this.#configured.length, this.#voters.length);
+  }
+}
+
+/** An address as `controller.quorum.bootstrap.servers` has it. */
+export function serverOf({ host, port }: BrokerAddress): string {
+  return `${host.includes(":") ? `[${host}]` : host}:${port}`;
+}
+
+function addressOf(server: string): BrokerAddress {
+  const colon = server.lastIndexOf(":");
+  const host = server.slice(0, colon).replace(/^\[(.*)\]$/, "$1");
+  return { host, port: Number(server.slice(colon + 1)) };
 }

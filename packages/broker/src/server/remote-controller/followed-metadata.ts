@@ -146,7 +146,6 @@ export class FollowedMetadata {
           return this.close();
         }
         this.#uncheck(error);
-        address.lost();
         await address.away(error);
       }
     }
@@ -161,6 +160,7 @@ export class FollowedMetadata {
     try {
       while (!signal.aborted) await this.#fetch(connection);
     } finally {
+      this.#options.address.lost(connection.address);
       signal.removeEventListener("abort", end);
       end();
     }
@@ -173,9 +173,9 @@ export class FollowedMetadata {
   }
 
   async #fetch(connection: BrokerConnection): Promise<void> {
-    const { nodeId, clusterId } = this.#options;
+    const { nodeId, clusterId, address } = this.#options;
     const { offset, epoch } = this.#open.at(-1)?.end ?? this.#applied;
-    const response = await connection.request(fetchCall, {
+    const request = {
       clusterId,
       replicaState: { replicaId: nodeId, replicaEpoch: -1 },
       maxWaitMs: WAIT_MS,
@@ -199,9 +199,16 @@ export class FollowedMetadata {
           ],
         },
       ],
+    };
+    const response = await connection.request(fetchCall, request, {
+      timeoutMs: WAIT_MS + address.timeoutMs,
     });
     if (response.errorCode !== 0) throw refused(response.errorCode);
+    const before = this.#quorum.voters;
     await this.#take(response, connection);
+    const { voters } = this.#quorum;
+    if (voters !== undefined && voters !== before)
+      await address.learn(voters.map(({ endpoints }) => endpoints));
   }
 
   async #take(response: FetchResponse, connection: BrokerConnection): Promise<void> {
@@ -218,7 +225,7 @@ export class FollowedMetadata {
     this.#hasToldOutdated = false;
     this.#check?.resolve();
     this.#check = undefined;
-    this.#options.address.answers();
+    this.#options.address.answers(connection.address);
   }
 
   #redirect({ errorCode, currentLeader }: PartitionAnswer, { nodeEndpoints }: FetchResponse): void {

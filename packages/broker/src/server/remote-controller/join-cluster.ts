@@ -1,31 +1,23 @@
-import { apiCall, type BrokerAddress } from "@naru/connection";
-import { apis, TimeoutError } from "@naru/protocol";
-import {
-  decodeDescribeClusterResponse,
-  encodeDescribeClusterRequest,
-} from "@naru/protocol/messages/describe-cluster";
-import { messageOf, type Logger, type Runtime } from "@naru/runtime";
+import { TimeoutError } from "@naru/protocol";
+import { isErrorNamed, messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
-import { controllerCalls } from "../../controller/controller-calls.ts";
-import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import { DataFolder } from "../data-folder/data-folder.ts";
 import type { MetaProperties } from "../data-folder/meta-properties.ts";
 import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
 import { metadataLogConfigOf } from "../metadata-log/metadata-snapshots.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
 import type { NodeSecurity } from "../security/node-security.ts";
-import { checkFeatures, checkNodeId } from "./check-cluster.ts";
+import {
+  checkFeatures,
+  checkNodeId,
+  checkNotOwnController,
+  checkNoVoter,
+} from "./check-cluster.ts";
 import { ControllerAddress } from "./controller-address.ts";
+import { findQuorum } from "./find-quorum.ts";
 import { FollowedMetadata } from "./followed-metadata.ts";
 import { MetadataCopy } from "./metadata-copy.ts";
 import { RemoteController } from "./remote-controller.ts";
-
-const describeClusterCall = apiCall(
-  { ...apis.DescribeCluster, minVersion: 1 },
-  encodeDescribeClusterRequest,
-  decodeDescribeClusterResponse,
-);
-const CONTROLLERS = 2;
 
 /**
  * Opens the folder of a broker whose controllers are elsewhere, and reads the cluster's metadata. A
@@ -41,18 +33,18 @@ export async function joinCluster(options: {
 }): Promise<OpenedData> {
   const { runtime, logger, settings } = options;
   const { config } = settings;
-  const { nodeId, controllerQuorumBootstrapServers: servers } = config;
+  const { nodeId } = config;
   const path = dataPathOf(config);
+  await checkNotOwnController(runtime.disk, path, nodeId);
   const address = new ControllerAddress({
     runtime,
     logger,
-    nodeId,
-    bootstrap: servers.map(addressOf),
-    timeoutMs: config.controllerSocketTimeoutMs,
+    config,
+    path,
     security: options.security.listeners.toControllers,
   });
   const patiently = patience(address, runtime, config.initialBrokerRegistrationTimeoutMs);
-  const { clusterId, endOffset } = await patiently(() => describeCluster(address));
+  const { clusterId, highWatermark, voterIds, server } = await patiently(() => findQuorum(address));
   const node = { runtime, logger, nodeId, clusterId };
   const copy = new MetadataCopy({
     ...node,
@@ -66,11 +58,13 @@ export async function joinCluster(options: {
   };
   const metadata = new FollowedMetadata({ ...node, address, copy, onFailure });
   const approve = async (meta: MetaProperties | undefined): Promise<void> => {
+    checkNoVoter(voterIds, nodeId);
     await metadata.start();
     await patiently(() => metadata.checked(), failed.signal);
-    await metadata.applied(endOffset);
+    await metadata.applied(highWatermark);
     failed.signal.throwIfAborted();
-    checkFeatures(metadata.image);
+    // Naru's own controller does not advertise the features that it lacks.
+    checkFeatures(new Map(metadata.image.features.levels), server);
     await checkNodeId(metadata.image, {
       network: runtime.network,
       nodeId,
@@ -80,6 +74,7 @@ export async function joinCluster(options: {
   let folder: DataFolder | undefined;
   try {
     folder = await DataFolder.open({ ...node, path, voterEndpoint: null, approve });
+    await address.keep();
     await metadata.keepIn(folder);
     await options.security.start(metadata, { disk: runtime.disk, path });
   } catch (error) {
@@ -87,7 +82,7 @@ export async function joinCluster(options: {
     folder?.release();
     throw error;
   }
-  const controller = new RemoteController(address, metadata);
+  const controller = new RemoteController({ address, metadata, clock: runtime.clock, config });
   const close = (): Promise<void> => {
     options.security.close();
     controller.close();
@@ -109,6 +104,7 @@ function patience(
         return await attempt();
       } catch (cause) {
         signal?.throwIfAborted();
+        if (isErrorNamed(cause, "DataFolderError")) throw cause;
         if (clock.monotonicMs() >= deadlineMs) {
           throw new TimeoutError(
             `No controller could be joined within ${timeoutMs} ms ` +
@@ -120,30 +116,4 @@ function patience(
       }
     }
   };
-}
-
-/** Which cluster the controllers are of, and how far its metadata goes. */
-async function describeCluster(
-  address: ControllerAddress,
-): Promise<{ readonly clusterId: string; readonly endOffset: number }> {
-  const connection = await address.connect();
-  try {
-    const { clusterId } = await connection.request(describeClusterCall, {
-      includeClusterAuthorizedOperations: false,
-      endpointType: CONTROLLERS,
-    });
-    const partitions = [{ partitionIndex: 0 }];
-    const quorum = await connection.request(controllerCalls.describeQuorum, {
-      topics: [{ topicName: CLUSTER_METADATA_TOPIC, partitions }],
-    });
-    return { clusterId, endOffset: quorum.topics[0]?.partitions[0]?.highWatermark ?? 0 };
-  } finally {
-    connection.close();
-  }
-}
-
-function addressOf(server: string): BrokerAddress {
-  const colon = server.lastIndexOf(":");
-  const host = server.slice(0, colon).replace(/^\[(.*)\]$/, "$1");
-  return { host, port: Number(server.slice(colon + 1)) };
 }

@@ -10,11 +10,10 @@ import { DiskError, groupBy, isDiskError, isErrorNamed, messageOf } from "@naru/
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { claimFolder } from "../../log/partition-metadata.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import type { DataFolderError } from "../data-folder/data-folder-error.ts";
 import { MetadataFiles } from "../metadata-log/metadata-files.ts";
 import type { LogEnd } from "../metadata-log/metadata-segments.ts";
 import type { SnapshotsOptions } from "../metadata-log/metadata-snapshots.ts";
-import { readQuorumState } from "../metadata-log/quorum-state.ts";
 import { snapshotName, type Quorum, type SnapshotId } from "../metadata-log/snapshot-file.ts";
 import {
   noStoredMetadata,
@@ -24,10 +23,6 @@ import {
 
 /** Beyond this many bytes in memory, a full disk stops the broker. */
 const WAITING_BYTES_MAX = 134_217_728;
-
-export interface MetadataCopyOptions extends SnapshotsOptions {
-  readonly nodeId: number;
-}
 
 /** A batch as the controller has sent it. */
 export interface CopiedBatch {
@@ -41,7 +36,7 @@ interface CopiedSnapshot {
 }
 
 export class MetadataCopy {
-  readonly #options: MetadataCopyOptions;
+  readonly #options: SnapshotsOptions;
   #files: MetadataFiles;
   /** Replaces the files before the next batch is written. */
   #restart: CopiedSnapshot | "empty" | undefined;
@@ -49,22 +44,18 @@ export class MetadataCopy {
   #writing: Promise<void> = Promise.resolve();
   #isOpen = false;
 
-  constructor(options: MetadataCopyOptions) {
+  constructor(options: SnapshotsOptions) {
     this.#options = options;
     this.#files = new MetadataFiles(options, noStoredMetadata());
   }
 
-  /** Reads the files. A controller's own log is refused; a damaged copy is begun again. */
+  /** Reads the files. A damaged copy is begun again. */
   async read(): Promise<StoredMetadata> {
-    const { runtime, logger, folder, nodeId } = this.#options;
+    const { runtime, logger, folder } = this.#options;
     if (runtime.disk.stat(folder) === undefined) return noStoredMetadata();
-    const state = readQuorumState(runtime.disk, folder);
-    if (state?.leaderId === nodeId) throw ownController(folder);
     const stored = await readStoredMetadata(runtime.disk, folder, logger).catch((error: unknown) =>
       this.#afterDamage(error),
     );
-    const voterIds = stored.quorum.voters?.map(({ voterId }) => voterId) ?? state?.voterIds ?? [];
-    if (state !== undefined && voterIds.includes(nodeId)) throw ownController(folder);
     this.#files = new MetadataFiles(this.#options, stored);
     // The snapshot at offset 0 of a formatted folder is no part of the controller's log.
     return stored.end.offset === 0 ? noStoredMetadata() : stored;
@@ -155,12 +146,4 @@ export class MetadataCopy {
     this.#files = new MetadataFiles(this.#options, await readStoredMetadata(disk, folder, logger));
     this.#restart = undefined;
   }
-}
-
-function ownController(folder: string): DataFolderError {
-  return new DataFolderError(
-    "WRONG_OWNER",
-    `${folder}: found the log of a controller, expected a broker's copy. ` +
-      "Start this folder without --controllers, or choose another.",
-  );
 }

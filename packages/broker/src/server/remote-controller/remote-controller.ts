@@ -1,56 +1,54 @@
 import type { ApiCall, BrokerConnection } from "@naru/connection";
-import { chooseVersion } from "@naru/connection";
-import {
-  apis,
-  errorByCode,
-  ProtocolError,
-  Reader,
-  requestHeaderVersion,
-  responseHeaderVersion,
-  Writer,
-} from "@naru/protocol";
-import { apiCall } from "@naru/connection";
-import { encodeDefaultPrincipalData } from "@naru/protocol/messages/default-principal-data";
-import { decodeEnvelopeResponse, encodeEnvelopeRequest } from "@naru/protocol/messages/envelope";
-import { encodeRequestHeader } from "@naru/protocol/messages/request-header";
-import { decodeResponseHeader } from "@naru/protocol/messages/response-header";
+import { codeOf, isProtocolError, ProtocolError } from "@naru/protocol";
+import { deferred, messageOf, type Clock } from "@naru/runtime";
+import type { BrokerConfig } from "../../config/broker-config.ts";
 import { controllerApiOf } from "../../controller/controller-apis.ts";
-import { controllerCalls } from "../../controller/controller-calls.ts";
 import type { ControllerChannel, RequestOrigin } from "../../controller/controller-channel.ts";
-import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import type { MetadataDelta } from "../../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import { addressBytes } from "../../security/addresses.ts";
 import { KeptConnection } from "../kept-connection.ts";
 import type { ControllerAddress } from "./controller-address.ts";
+import { describeQuorum } from "./find-quorum.ts";
 import type { FollowedMetadata } from "./followed-metadata.ts";
+import { forward } from "./forward.ts";
 
-const envelopeCall = apiCall(apis.Envelope, encodeEnvelopeRequest, decodeEnvelopeResponse);
-const PRINCIPAL_VERSION = 0;
+const RETRY_MS = 100;
+
+export interface RemoteControllerOptions {
+  readonly address: ControllerAddress;
+  readonly metadata: FollowedMetadata;
+  readonly clock: Clock;
+  readonly config: Pick<BrokerConfig, "controllerSocketTimeoutMs" | "requestTimeoutMs">;
+}
 
 /**
  * A controller in another process, reached by Kafka's own requests. What clients ask for goes in an
  * Envelope, and is answered when this broker's metadata has the change.
  */
 export class RemoteController implements ControllerChannel {
-  readonly #metadata: FollowedMetadata;
-  readonly #connection: KeptConnection;
+  readonly #options: RemoteControllerOptions;
+  /** Two, because a connection serves one request at a time, and heartbeats must not wait. */
+  readonly #own: KeptConnection;
+  readonly #forwarding: KeptConnection;
+  #isClosed = false;
 
-  constructor(address: ControllerAddress, metadata: FollowedMetadata) {
-    this.#metadata = metadata;
-    this.#connection = new KeptConnection(async (signal) => {
+  constructor(options: RemoteControllerOptions) {
+    this.#options = options;
+    const connect = async (signal: AbortSignal): Promise<BrokerConnection> => {
       // A controller that is not followed must not decide anything for this broker either.
-      await metadata.checked();
-      return address.connect(signal);
-    });
+      await options.metadata.checked();
+      return options.address.connect(signal);
+    };
+    this.#own = new KeptConnection(connect);
+    this.#forwarding = new KeptConnection(connect);
   }
 
   get image(): MetadataImage {
-    return this.#metadata.image;
+    return this.#options.metadata.image;
   }
 
   subscribe(listener: (delta: MetadataDelta) => void): () => void {
-    return this.#metadata.subscribe(listener);
+    return this.#options.metadata.subscribe(listener);
   }
 
   async request<RequestDraft, Response>(
@@ -58,69 +56,64 @@ export class RemoteController implements ControllerChannel {
     draft: RequestDraft,
     origin?: RequestOrigin,
   ): Promise<Response> {
-    const connection = await this.#connection.get();
+    const timeoutMs = this.#options.config.controllerSocketTimeoutMs;
     const response = await (origin === undefined
-      ? connection.request(call, draft)
-      : forward(connection, call, draft, origin));
-    if (controllerApiOf(call).isPublished) await this.#untilApplied(connection);
+      ? this.#once((connection) => connection.request(call, draft, { timeoutMs }))
+      : this.#atLeader((connection) => forward(connection, call, draft, { origin, timeoutMs })));
+    // The change is committed, also when this broker cannot learn of it now.
+    if (controllerApiOf(call).isPublished) await this.#untilApplied().catch(() => {});
     return response;
   }
 
   close(): void {
-    this.#connection.close();
+    this.#isClosed = true;
+    this.#own.close();
+    this.#forwarding.close();
+  }
+
+  /** The broker's own requests are repeated by their callers, which know what a repeat means. */
+  async #once<Response>(
+    send: (connection: BrokerConnection) => Promise<Response>,
+  ): Promise<Response> {
+    const response = await send(await this.#own.get());
+    const { errorCode } = response as { readonly errorCode?: number };
+    if (errorCode !== codeOf("NOT_CONTROLLER")) return response;
+    // A leader that resigns may still have written the change, as when its response is lost.
+    throw new ProtocolError("NOT_CONTROLLER", "The quorum is changing its leader.");
+  }
+
+  /** Repeats a request through an election, as a Java broker does. */
+  async #atLeader<Response>(
+    send: (connection: BrokerConnection) => Promise<Response>,
+  ): Promise<Response> {
+    const { address, clock, config } = this.#options;
+    const deadlineMs = clock.monotonicMs() + config.requestTimeoutMs;
+    for (;;) {
+      let connection: BrokerConnection | undefined;
+      try {
+        connection = await this.#forwarding.get();
+        return await send(connection);
+      } catch (error) {
+        const hasMoved = isProtocolError(error) && error.code === "NOT_CONTROLLER";
+        if (connection?.isOpen === true && !hasMoved) throw error;
+        if (this.#isClosed || !address.hasSeveral || clock.monotonicMs() >= deadlineMs) {
+          throw new ProtocolError(
+            "REQUEST_TIMED_OUT",
+            `No controller can be reached. ${messageOf(error)}`,
+          );
+        }
+      }
+      await clock.after(RETRY_MS);
+    }
   }
 
   /** The answer names no offset: what was committed by now includes what it speaks of. */
-  async #untilApplied(connection: BrokerConnection): Promise<void> {
-    const partitions = [{ partitionIndex: 0 }];
-    const { topics } = await connection.request(controllerCalls.describeQuorum, {
-      topics: [{ topicName: CLUSTER_METADATA_TOPIC, partitions }],
-    });
-    await this.#metadata.applied(topics[0]?.partitions[0]?.highWatermark ?? 0);
+  async #untilApplied(): Promise<void> {
+    const { metadata, clock, config } = this.#options;
+    const { highWatermark } = await this.#atLeader(describeQuorum);
+    const late = deferred<void>();
+    const timer = clock.schedule(config.requestTimeoutMs, late.resolve);
+    await Promise.race([metadata.applied(highWatermark), late.promise]);
+    timer.cancel();
   }
-}
-
-/** Sends a request as if the client had asked the controller itself (KIP-590). */
-async function forward<RequestDraft, Response>(
-  connection: BrokerConnection,
-  call: ApiCall<RequestDraft, Response>,
-  draft: RequestDraft,
-  { principal, clientHost, clientId, apiVersion }: RequestOrigin,
-): Promise<Response> {
-  const newest = chooseVersion(call.api, connection.versions) ?? call.api.maxStableVersion;
-  const version = Math.min(apiVersion ?? newest, newest);
-  const writer = new Writer();
-  const header = {
-    requestApiKey: call.api.key,
-    requestApiVersion: version,
-    correlationId: 0,
-    clientId,
-  };
-  encodeRequestHeader(writer, header, requestHeaderVersion(call.api, version));
-  call.encode(writer, draft, version);
-  const { responseData, errorCode } = await connection.request(envelopeCall, {
-    requestData: Buffer.concat(writer.finish()),
-    requestPrincipal: principalBytes(principal),
-    clientHostAddress: addressBytes(clientHost),
-  });
-  if (errorCode !== 0 || responseData === null) {
-    const error = errorByCode(errorCode);
-    throw new ProtocolError(error, `The controller answered ${call.api.name} with ${error}.`);
-  }
-  const reader = new Reader(responseData);
-  decodeResponseHeader(reader, responseHeaderVersion(call.api, version));
-  return call.decode(reader, version);
-}
-
-function principalBytes(principal: string): Uint8Array {
-  const colon = principal.indexOf(":");
-  const writer = new Writer();
-  writer.int16(PRINCIPAL_VERSION);
-  const data = {
-    type: principal.slice(0, colon),
-    name: principal.slice(colon + 1),
-    tokenAuthenticated: false,
-  };
-  encodeDefaultPrincipalData(writer, data, PRINCIPAL_VERSION);
-  return Buffer.concat(writer.finish());
 }

@@ -1,0 +1,36 @@
+// RemoveRaftVoter, api key 81, version 0 (KIP-853).
+import { codeOf } from "@naru/protocol";
+import {
+  decodeRemoveRaftVoterRequest,
+  encodeRemoveRaftVoterResponse,
+  type RemoveRaftVoterRequest,
+  type RemoveRaftVoterResponseDraft,
+} from "@naru/protocol/messages/remove-raft-voter";
+
+import { checkedByController } from "../controller/controller-apis.ts";
+import { controllerCalls } from "../controller/controller-calls.ts";
+import type { Api } from "./api.ts";
+import type { ApiBroker } from "./api-broker.ts";
+
+/** Asks the quorum to remove one of its voters. */
+export function removeRaftVoterApi(
+  broker: Pick<ApiBroker, "controller">,
+): Api<RemoveRaftVoterRequest, RemoveRaftVoterResponseDraft> {
+  return {
+    key: 81,
+    name: "RemoveRaftVoter",
+    minVersion: 0,
+    maxVersion: 0,
+    gaps: ["Under Naru's own controller, which is the only voter, it is refused."],
+    needs: checkedByController(controllerCalls.removeRaftVoter),
+    decode: decodeRemoveRaftVoterRequest,
+    handle: (request, context) =>
+      broker.controller.request(controllerCalls.removeRaftVoter, request, context),
+    encode: encodeRemoveRaftVoterResponse,
+    failed: (_request, error, errorMessage) => ({
+      throttleTimeMs: 0,
+      errorCode: codeOf(error),
+      errorMessage,
+    }),
+  };
+}

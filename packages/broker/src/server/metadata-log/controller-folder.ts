@@ -1,0 +1,89 @@
+/** What `naru quorum start` does to the folder of a controller that is not running. */
+import { silentLogger, type Runtime } from "@naru/runtime";
+import { replaceFile } from "../../log/checkpoint-file.ts";
+import type { VoterEndpoint } from "../data-folder/format-folder.ts";
+import {
+  formatMetaProperties,
+  META_PROPERTIES,
+  parseMetaProperties,
+  type MetaProperties,
+} from "../data-folder/meta-properties.ts";
+import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { kraftVoters } from "./control-records.ts";
+import { encodeControlBatch } from "./metadata-batch.ts";
+import { newSegment } from "./metadata-segments.ts";
+import { QUORUM_STATE } from "./quorum-state.ts";
+import { readStoredMetadata } from "./stored-metadata.ts";
+
+/** A controller as its quorum knows it (KIP-853). */
+export interface Voter {
+  readonly voterId: number;
+  readonly voterDirectoryId: string;
+  readonly endpoints: readonly VoterEndpoint[];
+}
+
+const META_BYTES_MAX = 65_536;
+
+/** The `meta.properties` of a folder; undefined when it is not formatted. */
+export function readIdentity({ disk }: Runtime, path: string): MetaProperties | undefined {
+  const file = `${path}/${META_PROPERTIES}`;
+  if (disk.stat(file) === undefined) return undefined;
+  return parseMetaProperties(new TextDecoder().decode(disk.readWhole(file, META_BYTES_MAX)), file);
+}
+
+/** Formats a folder for a controller that fetches its metadata, or has a copy of it already. */
+export async function writeIdentity(
+  { disk }: Runtime,
+  path: string,
+  identity: MetaProperties,
+): Promise<void> {
+  disk.makeFolder(path);
+  await replaceFile(
+    disk,
+    `${path}/${META_PROPERTIES}`,
+    Buffer.from(formatMetaProperties(identity)),
+  );
+}
+
+/**
+ * The nodes that the metadata in a folder names; no voters with kraft.version 0. A torn end of the
+ * log is cut off.
+ */
+export async function readNodes(
+  { disk }: Runtime,
+  path: string,
+): Promise<{ readonly voters: readonly Voter[]; readonly brokerIds: readonly number[] }> {
+  const { quorum, image } = await readStoredMetadata(
+    disk,
+    `${path}/${METADATA_FOLDER}`,
+    silentLogger,
+  );
+  const brokerIds = Array.from(image.brokers.values(), ({ id }) => id);
+  return { voters: quorum.isInLog ? (quorum.voters ?? []) : [], brokerIds };
+}
+
+/**
+ * Appends to a log with one voter what Kafka's leader would: the successor joins, then the old
+ * voter leaves. Two steps, because Kafka refuses sets of voters whose majorities do not overlap.
+ */
+export async function handOverQuorum(
+  { disk, clock }: Runtime,
+  path: string,
+  successor: Voter,
+): Promise<void> {
+  const folder = `${path}/${METADATA_FOLDER}`;
+  const { quorum, end } = await readStoredMetadata(disk, folder, silentLogger);
+  const joining = {
+    ...successor,
+    kRaftVersionFeature: { minSupportedVersion: 0, maxSupportedVersion: 1 },
+  };
+  const leaving = (quorum.voters ?? []).filter(({ voterId }) => voterId !== successor.voterId);
+  const batches = [[...leaving, joining], [joining]].map((voters, index) => {
+    const place = { baseOffset: end.offset + index, epoch: end.epoch, timestampMs: clock.nowMs() };
+    return encodeControlBatch([kraftVoters(voters)], place);
+  });
+  // The state names the old voter as the leader.
+  const state = `${folder}/${QUORUM_STATE}`;
+  if (disk.stat(state) !== undefined) await disk.unlink(state);
+  await replaceFile(disk, newSegment(folder, end.offset).path, Buffer.concat(batches));
+}

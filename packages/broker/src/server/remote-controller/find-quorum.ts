@@ -1,0 +1,84 @@
+import { apiCall, apiVersionsCall, SOFTWARE, type BrokerConnection } from "@naru/connection";
+import { apis, errorByCode, ProtocolError } from "@naru/protocol";
+import {
+  decodeDescribeClusterResponse,
+  encodeDescribeClusterRequest,
+} from "@naru/protocol/messages/describe-cluster";
+import type { DescribeQuorumResponse } from "@naru/protocol/messages/describe-quorum";
+import { controllerCalls } from "../../controller/controller-calls.ts";
+import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
+import { checkFeatures } from "./check-cluster.ts";
+import { serverOf, type ControllerAddress } from "./controller-address.ts";
+
+const describeClusterCall = apiCall(
+  { ...apis.DescribeCluster, minVersion: 1 },
+  encodeDescribeClusterRequest,
+  decodeDescribeClusterResponse,
+);
+const CONTROLLERS = 2;
+
+/** A quorum as its leader describes it. */
+export interface LedQuorum {
+  readonly highWatermark: number;
+  readonly voterIds: readonly number[];
+  readonly nodes: DescribeQuorumResponse["nodes"];
+}
+
+/**
+ * One attempt to find the quorum's leader; a controller that does not lead names it for the next.
+ * Rejects with a DataFolderError for a cluster whose metadata this broker could not even read.
+ */
+export async function findQuorum(
+  address: ControllerAddress,
+): Promise<LedQuorum & { readonly clusterId: string; readonly server: string }> {
+  const connection = await address.connect();
+  const server = serverOf(connection.address);
+  try {
+    const { finalizedFeatures } = await connection.request(apiVersionsCall, SOFTWARE);
+    const levels = new Map(
+      finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]),
+    );
+    const { clusterId, controllerId, brokers, errorCode, errorMessage } = await connection.request(
+      describeClusterCall,
+      {
+        includeClusterAuthorizedOperations: false,
+        endpointType: CONTROLLERS,
+      },
+    );
+    if (errorCode !== 0) {
+      // Below metadata.version 15 controllers do not describe themselves.
+      checkFeatures(levels, undefined);
+      const error = errorByCode(errorCode);
+      throw new ProtocolError(error, `${server}: ${errorMessage ?? error}`);
+    }
+    const leader = brokers.find(({ brokerId }) => brokerId === controllerId);
+    if (leader !== undefined) address.found(leader);
+    const quorum = await describeQuorum(connection);
+    checkFeatures(levels, server);
+    address.found(connection.address);
+    await address.learn(quorum.nodes.map(({ listeners }) => listeners));
+    return { ...quorum, clusterId, server };
+  } catch (error) {
+    address.lost(connection.address);
+    throw error;
+  } finally {
+    connection.close();
+  }
+}
+
+/** Rejects unless this controller leads, and knows what is committed. */
+export async function describeQuorum(connection: BrokerConnection): Promise<LedQuorum> {
+  const { topics, nodes, errorCode } = await connection.request(controllerCalls.describeQuorum, {
+    topics: [{ topicName: CLUSTER_METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }],
+  });
+  const partition = topics[0]?.partitions[0];
+  if (partition?.errorCode !== 0 || partition.highWatermark < 0) {
+    const error = errorCode === 0 ? "NOT_CONTROLLER" : errorByCode(errorCode);
+    throw new ProtocolError(
+      error,
+      `${serverOf(connection.address)} did not describe its quorum: ${error}.`,
+    );
+  }
+  const voterIds = partition.currentVoters.map(({ replicaId }) => replicaId);
+  return { highWatermark: partition.highWatermark, voterIds, nodes };
+}

@@ -1,0 +1,68 @@
+import { apiCall, chooseVersion, type ApiCall, type BrokerConnection } from "@naru/connection";
+import {
+  apis,
+  errorByCode,
+  ProtocolError,
+  Reader,
+  requestHeaderVersion,
+  responseHeaderVersion,
+  Writer,
+} from "@naru/protocol";
+import { encodeDefaultPrincipalData } from "@naru/protocol/messages/default-principal-data";
+import { decodeEnvelopeResponse, encodeEnvelopeRequest } from "@naru/protocol/messages/envelope";
+import { encodeRequestHeader } from "@naru/protocol/messages/request-header";
+import { decodeResponseHeader } from "@naru/protocol/messages/response-header";
+import type { RequestOrigin } from "../../controller/controller-channel.ts";
+import { addressBytes } from "../../security/addresses.ts";
+
+const envelopeCall = apiCall(apis.Envelope, encodeEnvelopeRequest, decodeEnvelopeResponse);
+const PRINCIPAL_VERSION = 0;
+
+/** Sends a request as if the client had asked the controller itself (KIP-590). */
+export async function forward<RequestDraft, Response>(
+  connection: BrokerConnection,
+  call: ApiCall<RequestDraft, Response>,
+  draft: RequestDraft,
+  { origin, timeoutMs }: { readonly origin: RequestOrigin; readonly timeoutMs: number },
+): Promise<Response> {
+  const newest = chooseVersion(call.api, connection.versions) ?? call.api.maxStableVersion;
+  // The fields and the rules of a request depend on the version in which its client sent it.
+  const version = Math.min(origin.apiVersion ?? newest, newest);
+  const writer = new Writer();
+  const header = {
+    requestApiKey: call.api.key,
+    requestApiVersion: version,
+    correlationId: 0,
+    clientId: origin.clientId,
+  };
+  encodeRequestHeader(writer, header, requestHeaderVersion(call.api, version));
+  call.encode(writer, draft, version);
+  const envelope = {
+    requestData: Buffer.concat(writer.finish()),
+    requestPrincipal: principalBytes(origin.principal),
+    clientHostAddress: addressBytes(origin.clientHost),
+  };
+  const { responseData, errorCode } = await connection.request(envelopeCall, envelope, {
+    timeoutMs,
+  });
+  if (errorCode !== 0 || responseData === null) {
+    const error = errorByCode(errorCode);
+    throw new ProtocolError(error, `The controller answered ${call.api.name} with ${error}.`);
+  }
+  const reader = new Reader(responseData);
+  decodeResponseHeader(reader, responseHeaderVersion(call.api, version));
+  return call.decode(reader, version);
+}
+
+function principalBytes(principal: string): Uint8Array {
+  const colon = principal.indexOf(":");
+  const writer = new Writer();
+  writer.int16(PRINCIPAL_VERSION);
+  const data = {
+    type: principal.slice(0, colon),
+    name: principal.slice(colon + 1),
+    tokenAuthenticated: false,
+  };
+  encodeDefaultPrincipalData(writer, data, PRINCIPAL_VERSION);
+  return Buffer.concat(writer.finish());
+}

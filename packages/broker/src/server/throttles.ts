@@ -1,0 +1,27 @@
+import type { Clock } from "@naru/runtime";
+import { ReplicationThrottle } from "../partition/replication-throttle.ts";
+import type { ClusterConfigs } from "./cluster-configs.ts";
+
+/** The throttle of what a broker sends as a leader, or fetches as a follower. */
+export function throttleOf(
+  side: "leader" | "follower",
+  { clock, configs }: { readonly clock: Clock; readonly configs: ClusterConfigs },
+): ReplicationThrottle {
+  const keys = {
+    leader: {
+      rate: () => configs.broker.leaderReplicationThrottledRate,
+      replicasOf: (topic: string) => configs.topic(topic).leaderReplicationThrottledReplicas,
+    },
+    follower: {
+      rate: () => configs.broker.followerReplicationThrottledRate,
+      replicasOf: (topic: string) => configs.topic(topic).followerReplicationThrottledReplicas,
+    },
+  };
+  return new ReplicationThrottle({
+    ...keys[side],
+    clock,
+    nodeId: configs.broker.nodeId,
+    sampleSeconds: configs.broker.replicationQuotaWindowSizeSeconds,
+    sampleCount: configs.broker.replicationQuotaWindowNum,
+  });
+}

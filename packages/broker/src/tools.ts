@@ -1,0 +1,18 @@
+/** What the command line needs beyond the public interface. It may change with any version. */
+export { isLoopbackHost } from "./config/listeners.ts";
+export { placeReplicas } from "./controller/place-replicas.ts";
+export { replaceFile } from "./log/checkpoint-file.ts";
+export {
+  ELIGIBLE_LEADER_REPLICAS,
+  METADATA_VERSION,
+  METADATA_VERSION_CORDONS,
+} from "./metadata/feature-levels.ts";
+export { BOOTSTRAP_CHECKPOINT } from "./server/data-folder/format-folder.ts";
+export { METADATA_FOLDER } from "./server/data-folder/partition-folders.ts";
+export {
+  handOverQuorum,
+  readIdentity,
+  readNodes,
+  writeIdentity,
+} from "./server/metadata-log/controller-folder.ts";
+export type { Voter } from "./server/metadata-log/controller-folder.ts";
