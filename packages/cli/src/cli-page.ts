@@ -6,6 +6,7 @@ import { flags as configsFlags } from "./kafka-configs/flags.ts";
 import { flags as consumerGroupsFlags } from "./kafka-consumer-groups/flags.ts";
 import { flags as getOffsetsFlags } from "./kafka-get-offsets/flags.ts";
 import { flags as leaderElectionFlags } from "./kafka-leader-election/flags.ts";
+import { flags as reassignFlags } from "./kafka-reassign-partitions/flags.ts";
 import { flags as groupsFlags } from "./kafka-groups/flags.ts";
 import type { Flag } from "./kafka-tool/flag.ts";
 import { globalFlags, subcommands } from "./kafka-transactions/subcommands.ts";
@@ -172,6 +173,19 @@ const lookAlikes: readonly LookAlike[] = [
     text: ["What fails is told on standard error, with exit code 1."],
     flags: getOffsetsFlags,
     examples: ["--topic orders", "--topic-partitions orders:0-2 --time earliest"],
+  },
+  {
+    name: "kafka-reassign-partitions",
+    text: [
+      "Moves replicas by a plan in a file; `naru topic alter` and `naru broker drain` need none.",
+      "What fails is told as Kafka's tool does, with exit code 1. Throttles leave out brokers that are down.",
+    ],
+    flags: reassignFlags,
+    examples: [
+      "--generate --topics-to-move-json-file topics.json --broker-list 1,2,4",
+      "--execute --reassignment-json-file plan.json --throttle 50000000",
+      "--verify --reassignment-json-file plan.json",
+    ],
   },
   {
     name: "kafka-leader-election",

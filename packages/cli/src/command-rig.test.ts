@@ -1,7 +1,7 @@
 // What the tests of the commands share: a whole broker in a simulated world, and a terminal made of
 // arrays. No port, no file, no waiting: a minute of the simulated clock takes none.
 import assert from "node:assert/strict";
-import { startBroker } from "@naru/broker";
+import { startBroker, startController, type Broker } from "@naru/broker";
 import { clusterOf, Kafka } from "@naru/client/tools";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
@@ -21,7 +21,9 @@ export interface Said {
 export class CommandRig {
   readonly sim: SimulatedRuntime;
   readonly files = new Map<string, string>();
-  readonly stop = new AbortController();
+  /** Of a cluster, by node id. */
+  readonly brokers = new Map<number, Broker>();
+  stop = new AbortController();
   /** Nobody reads standard output any more. */
   readonly outputEnd = new AbortController();
   /** A person types what is read. */
@@ -35,6 +37,34 @@ export class CommandRig {
     const sim = simulatedRuntime({ seed: 7 });
     await sim.run(startBroker({ runtime: sim, host: "localhost", port: 9092 }));
     return new CommandRig(sim);
+  }
+
+  /**
+   * A controller, and a broker for each letter of `racks`: 1 on port 9092, 2 on 9094, and so on.
+   */
+  static async startCluster(racks: string): Promise<CommandRig> {
+    const rig = new CommandRig(simulatedRuntime({ seed: 7 }));
+    const { sim } = rig;
+    const place = { runtime: sim, host: "localhost" };
+    await sim.run(startController({ ...place, port: 9093, config: { "node.id": 100 } }));
+    for (const [index, rack] of racks.split("").entries()) {
+      const config = {
+        "node.id": index + 1,
+        "broker.rack": rack,
+        "process.roles": "broker",
+        "controller.quorum.bootstrap.servers": "localhost:9093",
+        "offsets.topic.num.partitions": 2,
+        "offsets.topic.replication.factor": 1,
+      };
+      const broker = startBroker({
+        ...place,
+        port: 9092 + 2 * index,
+        dataDir: `/broker-${index + 1}`,
+        config,
+      });
+      rig.brokers.set(index + 1, await sim.run(broker));
+    }
+    return rig;
   }
 
   /** Runs `naru` with these words, as main does. */

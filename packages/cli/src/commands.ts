@@ -1,3 +1,4 @@
+import * as broker from "./broker/broker-options.ts";
 import { command, type Command } from "./command.ts";
 import { consumeDeclaration } from "./consume/consume-options.ts";
 import * as dlt from "./dlt/dlt-options.ts";
@@ -6,6 +7,7 @@ import * as group from "./group/group-options.ts";
 import { lagDeclaration } from "./lag/lag-options.ts";
 import { monitorDeclaration } from "./monitor/monitor-options.ts";
 import { produceDeclaration } from "./produce/produce-options.ts";
+import * as quorum from "./quorum/quorum-options.ts";
 import { startDeclaration } from "./start/start-options.ts";
 import * as transaction from "./transaction/transaction-options.ts";
 import {
@@ -61,6 +63,30 @@ export const commands: readonly Command[] = [
   command(
     dlt.discardDeclaration,
     async () => (await import("./dlt/discard-dead-letters.ts")).discardDeadLetters,
+  ),
+  command(
+    broker.listDeclaration,
+    async () => (await import("./broker/list-brokers.ts")).listBrokers,
+  ),
+  command(
+    broker.drainDeclaration,
+    async () => (await import("./broker/drain-broker.ts")).drainBroker,
+  ),
+  command(
+    broker.removeDeclaration,
+    async () => (await import("./broker/remove-broker.ts")).removeBroker,
+  ),
+  command(
+    quorum.startDeclaration,
+    async () => (await import("./quorum/start-quorum.ts")).startQuorum,
+  ),
+  command(
+    quorum.describeDeclaration,
+    async () => (await import("./quorum/describe-quorum.ts")).describeQuorum,
+  ),
+  command(
+    quorum.removeDeclaration,
+    async () => (await import("./quorum/remove-voter.ts")).removeVoter,
   ),
   command(
     feature.describeDeclaration,

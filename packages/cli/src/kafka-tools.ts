@@ -21,6 +21,9 @@ export const kafkaTools = {
     (await import("./kafka-get-offsets/kafka-get-offsets.ts")).kafkaGetOffsets,
   "kafka-leader-election": async (): Promise<KafkaTool> =>
     (await import("./kafka-leader-election/kafka-leader-election.ts")).kafkaLeaderElection,
+  "kafka-reassign-partitions": async (): Promise<KafkaTool> =>
+    (await import("./kafka-reassign-partitions/kafka-reassign-partitions.ts"))
+      .kafkaReassignPartitions,
   "kafka-groups": async (): Promise<KafkaTool> =>
     (await import("./kafka-groups/kafka-groups.ts")).kafkaGroups,
 } as const;

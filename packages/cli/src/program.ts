@@ -100,6 +100,8 @@ const groupSummaries: Readonly<Record<string, string>> = {
   group: "List, describe, reset and delete consumer groups.",
   transaction: "List and describe transactions, find those that hang, abort.",
   dlt: "List, show, redrive and discard dead letters.",
+  broker: "List, drain and remove brokers.",
+  quorum: "Run, describe and change a quorum of Apache Kafka's controllers.",
   feature: "Describe, raise and lower the levels that the cluster runs at.",
 };
 

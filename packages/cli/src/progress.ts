@@ -70,7 +70,8 @@ function grouped(count: number): string {
   return String(count).replaceAll(/\B(?=(\d{3})+$)/g, ",");
 }
 
-function inUnits(bytes: number): string {
+/** 1.5 MiB */
+export function inUnits(bytes: number): string {
   const units = ["bytes", "KiB", "MiB", "GiB", "TiB"];
   let amount = bytes;
   let unit = 0;

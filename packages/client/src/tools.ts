@@ -21,6 +21,7 @@ export { listOffsetsCall } from "./admin/offsets.ts";
 export { fetchBatchesCall } from "./admin/partitions/fetch-batches.ts";
 export type { FetchedBatches } from "./admin/partitions/fetch-batches.ts";
 export { kafkaOptionsOf } from "./config/kafka-options-of.ts";
+export { Admin as PublicAdmin } from "./admin/admin.ts";
 export { ToolAdmin as Admin } from "./admin/tool-admin.ts";
 export type { PartitionDescription, TopicDescription } from "./admin/describe-topic-partitions.ts";
 export type { ClusterFeatures, FeatureDescription, FeatureUpdate } from "./admin/features.ts";

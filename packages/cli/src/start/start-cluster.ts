@@ -38,17 +38,20 @@ export async function startCluster(
     const child = startProcess(name, words, io);
     return { name, words, port, child, hasStarted: hasStarted(child) };
   };
-  const controller = begin("controller", first + 1, ["--role", "controller", "--node-id", "100"]);
-  if (!(await controller.hasStarted)) return 1;
-  const at = ["--controllers", `localhost:${controller.port}`];
+  const controllers: Member[] = [];
+  if (options.controllers === undefined) {
+    controllers.push(begin("controller", first + 1, ["--role", "controller", "--node-id", "100"]));
+    if (!(await controllers[0]!.hasStarted)) return 1;
+  }
+  const at = ["--controllers", options.controllers ?? `localhost:${first + 1}`];
   const members = Array.from({ length: brokers }, (_, index) =>
     begin(`broker-${index + 1}`, first + 2 * index, [...at, "--node-id", String(index + 1)]),
   );
   const isUp = (await Promise.all(members.map((member) => member.hasStarted))).every(Boolean);
-  if (isUp) await serve([controller, ...members], services, io);
-  io.err("Stopping: brokers first, then the controller. A second signal ends all at once.");
+  if (isUp) await serve([...controllers, ...members], services, io);
+  io.err("Stopping, brokers first. A second signal ends all at once.");
   await Promise.all(members.map(({ child }) => end(child)));
-  await end(controller.child);
+  await Promise.all(controllers.map(({ child }) => end(child)));
   return isUp ? 0 : 1;
 }
 
@@ -140,8 +143,10 @@ function greet(members: readonly Member[], { commandName }: Services, io: Io): v
   for (const { name, port, child } of members) {
     io.out(`${name.padEnd(10)}  localhost:${port}  process ${child.pid}`);
   }
-  const brokers = members.slice(1).map(({ port }) => `localhost:${port}`);
-  io.out(WITHOUT_CONTROLLER);
+  const brokers = members
+    .filter(({ name }) => name !== "controller")
+    .map(({ port }) => `localhost:${port}`);
+  if (brokers.length < members.length) io.out(WITHOUT_CONTROLLER);
   io.out("Try in another terminal, and end any broker with kill -9 meanwhile:");
   const at = `--bootstrap-server ${brokers.join()}`;
   io.out(`  ${commandName} topic create greetings --partitions 3 ${at}`);

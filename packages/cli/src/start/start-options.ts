@@ -44,7 +44,7 @@ export const startDeclaration = {
       name: "controllers",
       kind: "text",
       value: "HOST:PORT",
-      doc: "Start a broker whose controller runs elsewhere.",
+      doc: "Start a broker whose controllers run elsewhere; one address is enough. With --brokers: those alone.",
     },
     {
       name: "node-id",

@@ -1,7 +1,8 @@
 import { Admin, type Outcome } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../io.ts";
-import { withCluster, type Services } from "../services.ts";
+import { withCluster, withKafka, type Services } from "../services.ts";
+import { alterReplicationFactor } from "./alter-replication-factor.ts";
 import { keyValues } from "./key-values.ts";
 import { noTopic } from "./no-topic.ts";
 import type { AlterOptions } from "./topic-options.ts";
@@ -12,6 +13,38 @@ export async function alterTopic(
   services: Services,
   io: Io,
 ): Promise<number> {
+  const { replicationFactor: count, throttle } = options;
+  const wrong = wrongFlags(options);
+  if (wrong !== undefined) {
+    io.err(wrong);
+    return 1;
+  }
+  const exitCode = altersInPlace(options) ? await alterInPlace(options, services, io) : 0;
+  if (exitCode !== 0 || count === undefined) return exitCode;
+  const name = options.all ? undefined : options.name;
+  return withKafka(services, options, (kafka) =>
+    alterReplicationFactor({ admin: kafka.admin(), services, io, throttle }, { name, count }),
+  );
+}
+
+function altersInPlace({ partitions, config, deleteConfig }: AlterOptions): boolean {
+  return partitions !== undefined || config.length + deleteConfig.length > 0;
+}
+
+function wrongFlags(options: AlterOptions): string | undefined {
+  const { name, all, replicationFactor: count, throttle } = options;
+  if (all === Boolean(name)) return "topic alter: expected either the name of a topic or --all.";
+  if (all && altersInPlace(options)) return "--all goes with --replication-factor alone.";
+  if (count !== undefined) {
+    return count < 1 ? `--replication-factor: found ${count}, expected at least 1.` : undefined;
+  }
+  if (throttle !== undefined) return "--throttle goes with --replication-factor.";
+  if (altersInPlace(options)) return undefined;
+  return "topic alter: nothing to alter was given. Say --partitions, --replication-factor, --config or --delete-config.";
+}
+
+/** The changes that move no data. */
+async function alterInPlace(options: AlterOptions, services: Services, io: Io): Promise<number> {
   const { name, partitions, deleteConfig } = options;
   const configs = keyValues(options.config);
   if ("wrong" in configs) {
@@ -19,12 +52,6 @@ export async function alterTopic(
     return 1;
   }
   const hasChanges = Object.keys(configs.pairs).length + deleteConfig.length > 0;
-  if (partitions === undefined && !hasChanges) {
-    io.err(
-      "topic alter: nothing to alter was given. Say --partitions, --config or --delete-config.",
-    );
-    return 1;
-  }
   try {
     await withCluster(services, options, async (cluster) => {
       const admin = new Admin(cluster);

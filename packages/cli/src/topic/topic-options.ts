@@ -1,4 +1,5 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
+import { throttleOption } from "../move/throttle-option.ts";
 
 const names = { name: "names", isRest: true, doc: "Names of topics." } as const;
 const config = {
@@ -60,11 +61,25 @@ export const describeDeclaration = {
 
 export const alterDeclaration = {
   words: "topic alter",
-  summary: "Give a topic more partitions, or another configuration.",
-  details: "Records with a key may go to another partition once there are more.",
-  arguments: [{ name: "name", doc: "Name of a topic." }],
+  summary: "Give a topic more partitions, another number of replicas, or another configuration.",
+  details:
+    "Records with a key may go to another partition once there are more. " +
+    "Replicas are placed by racks and copied while clients go on; after Ctrl-C the same line shows the move again.",
+  arguments: [{ name: "name", isOptional: true, doc: "Name of a topic." }],
   options: [
     { name: "partitions", kind: "integer", value: "N", doc: "How many there shall be in all." },
+    {
+      name: "replication-factor",
+      kind: "integer",
+      value: "N",
+      doc: "How many replicas each partition shall have.",
+    },
+    {
+      name: "all",
+      kind: "switch",
+      doc: "With --replication-factor: every topic, internal ones too.",
+    },
+    throttleOption,
     config,
     {
       name: "delete-config",
@@ -76,6 +91,10 @@ export const alterDeclaration = {
   ],
   examples: [
     { line: "naru topic alter orders --partitions 12", doc: "More partitions; never fewer." },
+    {
+      line: "naru topic alter --all --replication-factor 3",
+      doc: "Afterwards any one broker may die.",
+    },
     {
       line: "naru topic alter orders --config retention.ms=-1",
       doc: "Keep records for ever.",

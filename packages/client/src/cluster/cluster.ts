@@ -247,7 +247,10 @@ export class Cluster {
 
   /** Known brokers, then those of `bootstrap.servers`; the ones that failed lately come last. */
   #addresses(): BrokerAddress[] {
-    const known = [...this.metadata.brokers.values(), ...this.#bootstrap];
+    const { brokers, controllerId } = this.metadata;
+    // Among controllers, only the active one answers most requests.
+    const active = this.#isOfControllers ? brokers.get(controllerId) : undefined;
+    const known = [...(active ? [active] : []), ...brokers.values(), ...this.#bootstrap];
     const addresses = [...new Map(known.map((address) => [nameOf(address), address])).values()];
     const hasFailed = (address: BrokerAddress): boolean =>
       this.#silent.has(nameOf(address)) || this.#connections.isResting(address);

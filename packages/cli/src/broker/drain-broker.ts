@@ -1,0 +1,114 @@
+import { METADATA_VERSION, METADATA_VERSION_CORDONS } from "@naru/broker/tools";
+import { messageOf } from "@naru/runtime";
+import type { Io } from "../io.ts";
+import { readLayout, type ClusterLayout } from "../move/cluster-layout.ts";
+import {
+  beginMoves,
+  endThrottle,
+  followMoves,
+  leaderlessText,
+  type Move,
+  type Mover,
+} from "../move/moves.ts";
+import { ReplicaChooser } from "../move/replica-chooser.ts";
+import { addressText, nameOf, nodeIdOf } from "../name-of.ts";
+import { withKafka, type Services } from "../services.ts";
+import type { DrainOptions } from "./broker-options.ts";
+import { noBroker } from "./remove-broker.ts";
+
+/** `broker drain`: 0 when the broker has no replica left. */
+export function drainBroker(options: DrainOptions, services: Services, io: Io): Promise<number> {
+  const id = nodeIdOf(options.id);
+  const { throttle } = options;
+  return withKafka(services, options, (kafka) =>
+    drain({ admin: kafka.admin(), services, io, throttle }, id),
+  );
+}
+
+async function drain(mover: Mover, id: number): Promise<number> {
+  const { admin, io } = mover;
+  let layout = await readLayout(admin);
+  const isKnown =
+    layout.brokers.some(({ nodeId }) => nodeId === id) ||
+    layout.partitions.some(({ replicas }) => replicas.includes(id));
+  if (!isKnown) {
+    io.err(noBroker(id));
+    return 1;
+  }
+  let moves = movesOff(layout, id);
+  const isCordoned = await cordon(mover, layout, id);
+  // Topics that are made meanwhile may get replicas there, so the end is another look.
+  while (moves.length > 0) {
+    await beginMoves(mover, moves);
+    await handOverLeaders(mover, moves, id);
+    const exitCode = await followMoves(mover, moves);
+    if (exitCode !== 0) return exitCode;
+    layout = await readLayout(admin);
+    moves = movesOff(layout, id);
+  }
+  await endThrottle(mover, layout.partitions);
+  const stuck = layout.partitions.filter(({ replicas }) => replicas.includes(id));
+  for (const partition of stuck) io.err(leaderlessText(partition));
+  if (stuck.length > 0) return 1;
+  io.out(
+    `Broker ${id} has no replicas. Once it is stopped, 'naru broker remove ${id}' forgets it.`,
+  );
+  if (!isCordoned) io.err("Until then new topics may get replicas on it.");
+  return 0;
+}
+
+/** The moves of the broker's partitions that have a leader. Throws when one has nowhere to go. */
+function movesOff(layout: ClusterLayout, id: number): Move[] {
+  const chooser = new ReplicaChooser(layout);
+  return layout.partitions
+    .filter(({ replicas, leader }) => replicas.includes(id) && leader !== undefined)
+    .map((partition) => {
+      const { target, topic } = partition;
+      const count = target.length;
+      const targetReplicas = target.includes(id)
+        ? chooser.choose(partition, { count, without: id })
+        : target;
+      if (targetReplicas !== undefined) return { ...partition, targetReplicas };
+      const fewer = `, or keep fewer replicas: naru topic alter ${topic} --replication-factor ${count - 1}`;
+      throw new Error(
+        `${nameOf(partition)}: no other running broker can take its replica from broker ${id}. ` +
+          `Start another broker${count > 1 ? fewer : "."}`,
+      );
+    });
+}
+
+/** Keeps new replicas away, if the broker runs and the cluster's metadata.version has cordons. */
+async function cordon(
+  { admin, io }: Mover,
+  { brokers }: ClusterLayout,
+  id: number,
+): Promise<boolean> {
+  const broker = brokers.find(({ nodeId }) => nodeId === id);
+  if (broker?.sizes === undefined) return false;
+  const { features } = await admin.describeFeatures();
+  const level = features.find(({ name }) => name === METADATA_VERSION)?.finalizedLevel ?? 0;
+  if (level < METADATA_VERSION_CORDONS) return false;
+  await admin.incrementalAlterConfigs([
+    { type: "broker", name: String(id), set: { "cordoned.log.dirs": "*" } },
+  ]);
+  io.err(`Broker ${id} is cordoned: it gets no new replicas. To take that back:`);
+  io.err(
+    `  kafka-configs.sh --bootstrap-server ${addressText(broker)} --alter --broker ${id} --delete-config cordoned.log.dirs`,
+  );
+  return true;
+}
+
+/** The first replica of each target leads from now on, so that the broker serves no clients. */
+async function handOverLeaders(
+  { admin, io }: Mover,
+  moves: readonly Move[],
+  id: number,
+): Promise<void> {
+  const led = moves.filter(
+    ({ leader, isr, targetReplicas }) => leader === id && isr.includes(targetReplicas[0]!),
+  );
+  if (led.length === 0) return;
+  await admin.electLeaders("preferred", led).catch((error: unknown) => {
+    io.err(`Some leaders change only at the end of their move. ${messageOf(error)}`);
+  });
+}

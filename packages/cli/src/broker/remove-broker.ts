@@ -1,0 +1,35 @@
+import type { Io } from "../io.ts";
+import { readLayout, type ClusterLayout } from "../move/cluster-layout.ts";
+import { partitionsText } from "../move/moves.ts";
+import { nodeIdOf } from "../name-of.ts";
+import { withKafka, type Services } from "../services.ts";
+import type { RemoveOptions } from "./broker-options.ts";
+
+/** `broker remove`: 0 when the broker was unregistered. */
+export function removeBroker(options: RemoveOptions, services: Services, io: Io): Promise<number> {
+  const id = nodeIdOf(options.id);
+  return withKafka(services, options, async (kafka) => {
+    const refusal = refusalOf(await readLayout(kafka.admin()), id);
+    if (refusal !== undefined) {
+      io.err(refusal);
+      return 1;
+    }
+    await kafka.admin().unregisterBroker(id);
+    io.out(`Removed broker ${id}.`);
+    return 0;
+  });
+}
+
+function refusalOf({ brokers, partitions }: ClusterLayout, id: number): string | undefined {
+  const broker = brokers.find(({ nodeId }) => nodeId === id);
+  if (broker === undefined) return noBroker(id);
+  const held = partitions.filter(({ replicas }) => replicas.includes(id)).length;
+  if (held > 0) {
+    return `Broker ${id} has replicas of ${partitionsText(held)}. 'naru broker drain ${id}' moves them.`;
+  }
+  return broker.isFenced ? undefined : `Broker ${id} is running. Stop it first.`;
+}
+
+export function noBroker(id: number): string {
+  return `No broker has the id ${id}. 'naru broker list' shows those that exist.`;
+}

@@ -1,0 +1,65 @@
+import { spawn, type ChildProcess } from "node:child_process";
+import type { Writable } from "node:stream";
+
+/** The end of a process's output that is kept for an error message. */
+const OUTPUT_CHARS_MAX = 16_384;
+/**
+ * Runs the command beside a shell that waits for a line on descriptor 3. When our process ends
+ * without writing one, even by kill -9, the shell kills the command.
+ */
+const WATCHED = '(read _ <&3 || kill -9 $$) >/dev/null 2>&1 & exec "$@" 3<&-';
+
+/** A Java process that never outlives this one, and that Ctrl-C reaches only through `stop`. */
+export class JavaProcess {
+  /** Resolves to the exit code, or to the signal or error that ended it. */
+  readonly ended: Promise<number | string>;
+  isRunning = true;
+  readonly #child: ChildProcess;
+  #output = "";
+
+  constructor(java: string, words: readonly string[]) {
+    // On Windows the children of a process end with it.
+    const child =
+      process.platform === "win32"
+        ? spawn(java, words, { stdio: ["ignore", "pipe", "pipe"] })
+        : spawn("/bin/sh", ["-c", WATCHED, "sh", java, ...words], {
+            stdio: ["ignore", "pipe", "pipe", "pipe"],
+            detached: true,
+          });
+    this.#child = child;
+    for (const stream of [child.stdout, child.stderr]) {
+      stream?.setEncoding("utf8").on("data", (text: string) => {
+        this.#output = (this.#output + text).slice(-OUTPUT_CHARS_MAX);
+      });
+    }
+    const watcher = (child.stdio[3] as Writable | undefined)?.on("error", () => {});
+    child.once("exit", () => watcher?.end("\n"));
+    this.ended = new Promise<number | string>((resolve) => {
+      child.once("error", (error) => resolve(error.message));
+      child.once("close", (code, signal) => resolve(code ?? String(signal)));
+    }).finally(() => {
+      this.isRunning = false;
+    });
+  }
+
+  get pid(): number | undefined {
+    return this.#child.pid;
+  }
+
+  /** The last lines of its output, without the frames of stack traces. */
+  get lastWords(): string {
+    const lines = this.#output.split("\n").filter((line) => /^\S/.test(line));
+    return [...new Set(lines)].slice(-5).join("\n");
+  }
+
+  /** SIGTERM, on which Kafka stops cleanly; resolves when it has ended. */
+  async stop(): Promise<void> {
+    this.#child.kill("SIGTERM");
+    await this.ended;
+  }
+
+  async kill(): Promise<void> {
+    this.#child.kill("SIGKILL");
+    await this.ended;
+  }
+}

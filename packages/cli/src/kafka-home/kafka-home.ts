@@ -1,0 +1,121 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { JavaProcess } from "./java-process.ts";
+
+const JAVA_MIN = 17;
+const GET_KAFKA =
+  "Download Apache Kafka 4 from https://kafka.apache.org/downloads, unpack it, and name its " +
+  "folder with --kafka-home or KAFKA_HOME.";
+
+/** An unpacked archive of Apache Kafka, and the Java that runs its classes. */
+export class KafkaHome {
+  /** Such as "4.3.1". */
+  readonly version: string;
+  readonly #java: string;
+  readonly #classPath: string;
+
+  private constructor(java: string, libs: { readonly folder: string; readonly version: string }) {
+    this.#java = java;
+    this.#classPath = path.join(libs.folder, "*");
+    this.version = libs.version;
+  }
+
+  /**
+   * Kafka in this folder or in KAFKA_HOME, and Java in JAVA_HOME or on the PATH. Rejects with all
+   * that is missing, and where to get it.
+   */
+  static async find(home = process.env["KAFKA_HOME"] ?? ""): Promise<KafkaHome> {
+    const javaHome = process.env["JAVA_HOME"] ?? "";
+    const java = javaHome === "" ? "java" : path.join(javaHome, "bin", "java");
+    const libs = libsIn(home);
+    const missing = [await javaProblem(java), libs].filter((each) => typeof each === "string");
+    if (typeof libs === "string" || missing.length > 0) throw new Error(missing.join("\n"));
+    return new KafkaHome(java, libs);
+  }
+
+  /** `kafka-storage.sh format` with these further words, for the node of a properties file. */
+  async format(propertiesFile: string, clusterId: string, words: readonly string[]): Promise<void> {
+    // In one word with its flag, because an id may begin with a minus.
+    const format = ["format", `--cluster-id=${clusterId}`, "--config", propertiesFile, ...words];
+    const tool = this.#run(propertiesFile, [
+      "-XX:TieredStopAtLevel=1",
+      "kafka.tools.StorageTool",
+      ...format,
+    ]);
+    if ((await tool.ended) === 0) return;
+    throw new Error(
+      `Apache Kafka did not format the folder of ${propertiesFile}:\n${tool.lastWords}`,
+    );
+  }
+
+  /**
+   * `kafka-server-start.sh`. As there, KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS and KAFKA_OPTS
+   * go to Java. The log of `node.properties` is `node.log` beside it.
+   */
+  start(propertiesFile: string, { heap = "-Xmx1G" }: { readonly heap?: string } = {}): JavaProcess {
+    const { KAFKA_HEAP_OPTS = heap, KAFKA_OPTS = "" } = process.env;
+    const { KAFKA_JVM_PERFORMANCE_OPTS = "-XX:+UseG1GC -XX:MaxGCPauseMillis=20" } = process.env;
+    const options = `${KAFKA_HEAP_OPTS} ${KAFKA_JVM_PERFORMANCE_OPTS} ${KAFKA_OPTS}`.match(/\S+/g);
+    return this.#run(propertiesFile, [...(options ?? []), "kafka.Kafka", propertiesFile]);
+  }
+
+  #run(propertiesFile: string, words: readonly string[]): JavaProcess {
+    const stem = propertiesFile.replace(/\.properties$/, "");
+    const logging = `${stem}.log4j2.properties`;
+    fs.writeFileSync(logging, propertiesText(loggingTo(`${stem}.log`)));
+    const system = ["-Djava.awt.headless=true", `-Dlog4j2.configurationFile=${logging}`];
+    return new JavaProcess(this.#java, [...system, "-cp", this.#classPath, ...words]);
+  }
+}
+
+/** A Java properties file. Java reads it as ISO 8859-1, so other characters are escaped. */
+export function propertiesText(
+  values: Readonly<Record<string, string | number | boolean>>,
+): string {
+  const escape = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  return Object.entries(values)
+    .map(([key, value]) => `${key}=${String(value).replaceAll(/[^ -~]|\\/g, escape)}\n`)
+    .join("");
+}
+
+/** The folder of Kafka's jars with their version, or why there is none. */
+function libsIn(home: string): { readonly folder: string; readonly version: string } | string {
+  if (home === "") return `Apache Kafka: no folder was given. ${GET_KAFKA}`;
+  const folder = path.resolve(home, "libs");
+  const names = fs.existsSync(folder) ? fs.readdirSync(folder) : [];
+  const [version] = names.flatMap((name) => /^kafka_2\.\d+-([\d.]+)\.jar$/.exec(name)?.[1] ?? []);
+  if (version === undefined) return `${folder}: found no kafka_2.13-*.jar. ${GET_KAFKA}`;
+  if (Number.parseInt(version) >= 4) return { folder, version };
+  return `${folder}: found Apache Kafka ${version}, expected 4.0 or newer. ${GET_KAFKA}`;
+}
+
+async function javaProblem(java: string): Promise<string | undefined> {
+  const asked = new JavaProcess(java, ["-version"]);
+  await asked.ended;
+  const version = /version "(?:1\.)?(\d+)/.exec(asked.lastWords)?.[1];
+  if (Number(version) >= JAVA_MIN) return undefined;
+  return (
+    `${java}: found ${version === undefined ? "no Java" : `Java ${version}`}, expected Java ` +
+    `${JAVA_MIN} or newer, which Apache Kafka needs. Install it, or name its folder in JAVA_HOME.`
+  );
+}
+
+/** Everything goes to files of bounded size; errors also to the output, for `lastWords`. */
+function loggingTo(file: string): Record<string, string> {
+  return {
+    "appender.file.type": "RollingFile",
+    "appender.file.name": "file",
+    "appender.file.fileName": file,
+    "appender.file.filePattern": `${file}.%i`,
+    "appender.file.layout.type": "PatternLayout",
+    "appender.file.layout.pattern": "[%d] %p %m (%c)%n",
+    "appender.file.policy.type": "SizeBasedTriggeringPolicy",
+    "appender.file.policy.size": "10MB",
+    "appender.errors.type": "Console",
+    "appender.errors.name": "errors",
+    "rootLogger.level": "INFO",
+    "rootLogger.appenderRef.file.ref": "file",
+    "rootLogger.appenderRef.errors.ref": "errors",
+    "rootLogger.appenderRef.errors.level": "ERROR",
+  };
+}

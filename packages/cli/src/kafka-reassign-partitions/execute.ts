@@ -1,0 +1,209 @@
+import {
+  PartialFailureError,
+  type NewPartitionReassignment,
+  type PartitionReassignment,
+  type ReplicaLogDir,
+} from "@naru/client/tools";
+import { isProtocolError } from "@naru/protocol";
+import { javaException } from "../kafka-tool/java-exception.ts";
+import {
+  copyOf,
+  LOG_DIR_RATE,
+  runningBrokers,
+  setOnBrokers,
+  setThrottles,
+  type Copy,
+} from "../move/throttles.ts";
+import { nameOf } from "../name-of.ts";
+import { currentPlanText, partitionsOf } from "./current-plan.ts";
+import {
+  duplicatesIn,
+  plural,
+  readPlan,
+  replicaName,
+  TerseError,
+  topicsOf,
+  type Plan,
+  type Reassigner,
+} from "./plan.ts";
+import { clearThrottles } from "./verify.ts";
+
+const TIMEOUT_MS = 10_000;
+const TRY_AGAIN_MS = 100;
+const LONG_MAX = 2 ** 63;
+
+/** --execute */
+export async function execute(tool: Reassigner): Promise<void> {
+  const { admin, given, io } = tool;
+  const plan = await readPlan(tool);
+  const { partitions } = plan;
+  checkPlan(plan);
+  const underWay = await admin.listPartitionReassignments();
+  if (underWay.length > 0 && !given.has("additional")) {
+    throw new TerseError(
+      "Cannot execute because there is an existing partition assignment.  Use --additional to " +
+        "override this and create a new partition assignment in addition to the existing one. The " +
+        "--additional flag can also be used to change the throttle by resubmitting the current reassignment.",
+    );
+  }
+  const running = await runningBrokers(admin);
+  const unknown = partitions
+    .flatMap(({ replicas }) => replicas)
+    .find((id) => !running.includes(id));
+  if (unknown !== undefined) throw new Error(`Unknown broker id ${unknown}`);
+  const found = new Map(
+    (await partitionsOf(admin, topicsOf(partitions))).map((each) => [nameOf(each), each]),
+  );
+  const names = partitions.map(nameOf);
+  const missing = names.filter((name) => !found.has(name)).join(", ");
+  if (missing !== "") {
+    throw new Error(
+      javaException("UNKNOWN_TOPIC_OR_PARTITION", `Unable to find partition: ${missing}`),
+    );
+  }
+  const current = names.map((name) => found.get(name)!);
+  io.out(`Current partition replica assignment\n\n${await currentPlanText(admin, current)}\n`);
+  io.out("Save this to use as the --reassignment-json-file option during rollback");
+  const copies = current.map((each, index) => copyOf(each, partitions[index]!.replicas));
+  await throttle(tool, plan, withOthers(copies, underWay));
+  const failures = await reassign(
+    tool,
+    partitions.map((each) => ({ ...each, targetReplicas: each.replicas })),
+  );
+  if (failures.length > 0)
+    throw new TerseError(`Error reassigning partition(s):\n${failures.join("\n")}`);
+  io.out(`Successfully started partition reassignment${plural(names)} for ${names.join()}`);
+  await moveLogDirs(tool, plan.logDirs);
+}
+
+/** --cancel */
+export async function cancel(tool: Reassigner): Promise<void> {
+  const { admin, io } = tool;
+  const plan = await readPlan(tool);
+  const underWay = new Set((await admin.listPartitionReassignments()).map(nameOf));
+  const active = plan.partitions.filter((each) => underWay.has(nameOf(each)));
+  const failures = await reassign(
+    tool,
+    active.map((each) => ({ ...each, targetReplicas: null })),
+  );
+  if (failures.length > 0) {
+    throw new TerseError(
+      `Error cancelling partition reassignment${plural(failures)} for:\n${failures.join("\n")}`,
+    );
+  }
+  io.out(
+    active.length === 0
+      ? "None of the specified partition reassignments are active."
+      : `Successfully cancelled partition reassignment${plural(active)} for: ${active.map(nameOf).join()}`,
+  );
+  const back = (await admin.describeReplicaLogDirs(plan.logDirs)).flatMap((replica) => {
+    const { currentReplicaLogDir: logDir, futureReplicaLogDir } = replica;
+    return logDir === undefined || futureReplicaLogDir === undefined
+      ? []
+      : [{ ...replica, logDir }];
+  });
+  // Kafka's tool does not end this line.
+  if (back.length === 0)
+    await io.write(Buffer.from("None of the specified partition moves are active."));
+  await moveLogDirs(tool, back);
+  await clearThrottles(tool, plan);
+}
+
+function checkPlan({ partitions }: Plan): void {
+  if (partitions.length === 0) throw new Error("Partition reassignment list cannot be empty");
+  if (partitions.some(({ replicas }) => replicas.length === 0))
+    throw new Error("Partition replica list cannot be empty");
+  const twice = duplicatesIn(partitions.map(nameOf)).join();
+  if (twice !== "")
+    throw new Error(`Partition reassignment contains duplicate topic partitions: ${twice}`);
+  const repeated = partitions.flatMap((each) => {
+    const ids = duplicatesIn(each.replicas).join();
+    return ids === "" ? [] : [`${nameOf(each)} contains multiple entries for ${ids}`];
+  });
+  if (repeated.length === 0) return;
+  throw new Error(
+    `Partition replica lists may not contain duplicate entries: ${repeated.join(". ")}`,
+  );
+}
+
+/** A throttle covers the moves of earlier plans, too. */
+function withOthers(copies: readonly Copy[], underWay: readonly PartitionReassignment[]): Copy[] {
+  const others = underWay.map((move) =>
+    copyOf({ ...move, adding: move.addingReplicas }, move.addingReplicas),
+  );
+  return [...new Map([...others, ...copies].map((copy) => [nameOf(copy), copy])).values()];
+}
+
+async function throttle(
+  { admin, given, io }: Reassigner,
+  { logDirs }: Plan,
+  copies: readonly Copy[],
+): Promise<void> {
+  const rate = given.integer("throttle", LONG_MAX) ?? -1;
+  const logDirRate = given.integer("replica-alter-log-dirs-throttle", LONG_MAX) ?? -1;
+  if (rate < 0 && logDirRate < 0) return;
+  io.out(
+    "Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.",
+  );
+  if (rate >= 0) {
+    await setThrottles(admin, copies, rate);
+    io.out(`The inter-broker throttle limit was set to ${rate} B/s`);
+  }
+  if (logDirRate >= 0) {
+    await setOnBrokers(admin, new Set(logDirs.map(({ brokerId }) => brokerId)), {
+      [LOG_DIR_RATE]: String(logDirRate),
+    });
+    io.out(`The replica-alter-dir throttle limit was set to ${logDirRate} B/s`);
+  }
+}
+
+/** A line for each partition that the controller has refused. */
+async function reassign(
+  { admin, given }: Reassigner,
+  moves: readonly NewPartitionReassignment[],
+): Promise<string[]> {
+  const allowReplicationFactorChange = !given.has("disallow-replication-factor-change");
+  const failures = await failuresOf(
+    admin.alterPartitionReassignments(moves, { allowReplicationFactorChange }),
+  );
+  return Array.from(failures.values(), ({ message }) => message);
+}
+
+/** A broker can move a replica between its folders only once it has heard of that replica. */
+async function moveLogDirs(
+  { admin, given, services, io }: Reassigner,
+  replicas: readonly ReplicaLogDir[],
+): Promise<void> {
+  const { clock } = services.runtime;
+  const deadlineMs = clock.monotonicMs() + (given.integer("timeout", LONG_MAX) ?? TIMEOUT_MS);
+  for (let pending = replicas; ; await clock.after(TRY_AGAIN_MS)) {
+    const failures = await failuresOf(admin.alterReplicaLogDirs(pending));
+    for (const [index, cause] of failures) {
+      if (isProtocolError(cause) && cause.code === "REPLICA_NOT_AVAILABLE") continue;
+      throw new Error(`Failed to alter dir for ${replicaName(pending[index]!)}`, { cause });
+    }
+    for (const replica of pending.filter((_, index) => !failures.has(index))) {
+      const which = `replica ${nameOf(replica)} with broker ${replica.brokerId}`;
+      io.out(`Successfully started moving log directory to ${replica.logDir} for ${which} `);
+    }
+    pending = pending.filter((_, index) => failures.has(index));
+    if (pending.length === 0) return;
+    if (clock.monotonicMs() >= deadlineMs) {
+      const names = pending.map(replicaName).join();
+      throw new TerseError(
+        `Timed out before log directory move${plural(pending)} could be started for: ${names}`,
+      );
+    }
+  }
+}
+
+/** The errors of a call for many items, by their index. */
+async function failuresOf(call: Promise<void>): Promise<ReadonlyMap<number, Error>> {
+  try {
+    await call;
+    return new Map();
+  } catch (error) {
+    if (error instanceof PartialFailureError) return error.failures;
+    throw error;
+  }
+}

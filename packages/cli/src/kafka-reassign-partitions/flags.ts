@@ -1,0 +1,94 @@
+// The flags of Kafka 4.3's kafka-reassign-partitions, declared once.
+import { commandConfig, helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
+import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { withUsage } from "../kafka-tool/tool.ts";
+
+export const flags = {
+  "bootstrap-server": { value: "String: host:port", doc: "The brokers to connect to, by comma." },
+  "bootstrap-controller": {
+    value: "String: host:port",
+    onlyWith: ["cancel", "list"],
+    doc: "A controller, in place of --bootstrap-server.",
+  },
+  generate: { doc: "Print a plan that spreads topics over brokers. Nothing is moved." },
+  execute: { doc: "Begin the moves of a plan." },
+  verify: { doc: "Say how far a plan is. Throttles are taken off once nothing moves." },
+  cancel: { doc: "Call off the moves of a plan." },
+  list: { doc: "List the moves that are under way." },
+  "reassignment-json-file": {
+    value: "String: file",
+    onlyWith: ["execute", "verify", "cancel"],
+    doc:
+      'The plan: {"partitions": [{"topic": "orders", "partition": 1, "replicas": [1, 2]}]}. ' +
+      'An entry may have "log_dirs", with a path or "any" for each replica.',
+  },
+  "topics-to-move-json-file": {
+    value: "String: file",
+    onlyWith: ["generate"],
+    doc: 'The topics to plan for: {"topics": [{"topic": "orders"}]}.',
+  },
+  "broker-list": {
+    value: "String: ids",
+    onlyWith: ["generate"],
+    doc: "The brokers to plan with: 1,2,3.",
+  },
+  "disable-rack-aware": { onlyWith: ["generate"], doc: "Plan as if no broker had a rack." },
+  additional: {
+    onlyWith: ["execute"],
+    doc: "Go ahead while other moves are under way, or change their throttle.",
+  },
+  throttle: { value: "Long: bytes", onlyWith: ["execute"], doc: "Bytes a second between brokers." },
+  "replica-alter-log-dirs-throttle": {
+    value: "Long: bytes",
+    onlyWith: ["execute"],
+    doc: "Bytes a second between the folders of one broker.",
+  },
+  timeout: {
+    value: "Long: ms",
+    onlyWith: ["execute", "cancel"],
+    doc: "How long to wait for moves between folders to begin. Default: 10000.",
+  },
+  "disallow-replication-factor-change": {
+    onlyWith: ["execute"],
+    doc: "Refuse moves that change the number of replicas.",
+  },
+  "preserve-throttles": { onlyWith: ["verify", "cancel"], doc: "Leave the throttles as they are." },
+  "command-config": commandConfig,
+  ...helpAndVersion,
+} as const satisfies Record<string, Flag>;
+
+export type Given = GivenFlags<keyof typeof flags>;
+
+/** The modes of the tool, with the flags that each needs. */
+const required = {
+  generate: ["topics-to-move-json-file", "broker-list"],
+  execute: ["reassignment-json-file"],
+  verify: ["reassignment-json-file"],
+  cancel: ["reassignment-json-file"],
+  list: [],
+} as const;
+type Action = keyof typeof required;
+
+/** The one mode that the flags ask for. Throws what Kafka's tool says of wrong flags. */
+export function actionOf(given: Given): Action {
+  const actions = Object.keys(required) as Action[];
+  const [action, ...more] = actions.filter((name) => given.has(name));
+  if (action === undefined || more.length > 0) {
+    throw withUsage(
+      `Command must include exactly one action: ${actions.map((name) => `--${name}`).join(", ")}`,
+    );
+  }
+  if (given.has("bootstrap-server") === given.has("bootstrap-controller")) {
+    throw withUsage(
+      given.has("bootstrap-server")
+        ? "Please don't specify both --bootstrap-server and --bootstrap-controller"
+        : "Please specify either --bootstrap-server or --bootstrap-controller",
+    );
+  }
+  const missing = required[action].find((name) => !given.has(name));
+  if (missing !== undefined) throw withUsage(`Missing required argument "[${missing}]"`);
+  const table: Readonly<Record<string, Flag>> = flags;
+  const foreign = given.order.find((name) => table[name]?.onlyWith?.includes(action) === false);
+  if (foreign === undefined) return action;
+  throw withUsage(`Option "[${foreign}]" can't be used with action "[${action}]"`);
+}

@@ -1,0 +1,48 @@
+import { placeReplicas } from "@naru/broker/tools";
+import { groupBy } from "@naru/runtime";
+import { currentPlanText, partitionsOf } from "./current-plan.ts";
+import { duplicatesIn, entriesIn, planText, type Reassigner } from "./plan.ts";
+
+/** --generate: places the topics as the controller would place new ones. */
+export async function generate(tool: Reassigner): Promise<void> {
+  const { admin, services, io } = tool;
+  const brokers = await listedBrokers(tool);
+  const topics = (await entriesIn(tool, "topics-to-move-json-file", "topics")).map(({ topic }) =>
+    String(topic),
+  );
+  const twice = duplicatesIn(topics).join(", ");
+  if (twice !== "")
+    throw new Error(`List of topics to reassign contains duplicate entries: [${twice}]`);
+  const current = await partitionsOf(admin, topics);
+  const proposed = [...groupBy(current, ({ topic }) => topic)].flatMap(([topic, ofTopic]) => {
+    const placement = { partitions: ofTopic.length, replicationFactor: ofTopic[0]!.target.length };
+    const placed = placeReplicas(placement, brokers, services.runtime.random);
+    if (typeof placed === "string") throw new Error(placed);
+    return placed.map((replicas, partition) => ({ topic, partition, replicas }));
+  });
+  io.out(`Current partition replica assignment\n${await currentPlanText(admin, current)}\n`);
+  io.out("Proposed partition reassignment configuration");
+  io.out(planText({ partitions: proposed, logDirs: [] }));
+}
+
+/** The running brokers of --broker-list. */
+async function listedBrokers({
+  admin,
+  given,
+}: Reassigner): Promise<Parameters<typeof placeReplicas>[1]> {
+  const words = given.text("broker-list")!.split(",");
+  const wrong = words.find((word) => !/^[+-]?\d+$/.test(word));
+  if (wrong !== undefined) throw new Error(`For input string: "${wrong}"`);
+  const ids = words.map(Number);
+  const twice = duplicatesIn(ids).join(", ");
+  if (twice !== "") throw new Error(`Broker list contains duplicate entries: [${twice}]`);
+  const usesRacks = !given.has("disable-rack-aware");
+  const brokers = (await admin.describeCluster()).nodes
+    .filter(({ nodeId }) => ids.includes(nodeId))
+    .map(({ nodeId, rack }) => ({ id: nodeId, rack: usesRacks ? rack : null, fenced: false }));
+  if (new Set(brokers.map(({ rack }) => rack === null)).size < 2) return brokers;
+  throw new Error(
+    "Not all brokers have rack information. Add --disable-rack-aware in command line to make " +
+      "replica assignment without rack information.",
+  );
+}

@@ -1,0 +1,36 @@
+import { PublicAdmin } from "@naru/client/tools";
+import type { Io } from "../io.ts";
+import { bareFailure, runTool, settingsOf } from "../kafka-tool/tool.ts";
+import type { Services } from "../services.ts";
+import { cancel, execute } from "./execute.ts";
+import { actionOf, flags } from "./flags.ts";
+import { generate } from "./generate.ts";
+import { TerseError } from "./plan.ts";
+import { list, verify } from "./verify.ts";
+
+const about = "This tool helps to move topic partitions between replicas.";
+const actions = { generate, execute, verify, cancel, list };
+
+/** Apache Kafka's kafka-reassign-partitions: moves replicas by a plan in a file. */
+export function kafkaReassignPartitions(
+  words: readonly string[],
+  services: Services,
+  io: Io,
+): Promise<number> {
+  return runTool({ flags, about, aboutWithoutWords: about }, { words, io }, async (given) => {
+    const action = actions[actionOf(given)];
+    const settings = await settingsOf(given.text("command-config"), { services, io });
+    const endpoints = given.has("bootstrap-controller") ? "controllers" : "brokers";
+    const servers = given.text("bootstrap-controller") ?? given.text("bootstrap-server")!;
+    const cluster = await services.connect(servers, { ...settings, endpoints });
+    try {
+      await action({ admin: new PublicAdmin(cluster), given, services, io });
+      return 0;
+    } catch (error) {
+      io.out(error instanceof TerseError ? error.message : `Error: ${bareFailure(error)}`);
+      return 1;
+    } finally {
+      cluster.close();
+    }
+  });
+}

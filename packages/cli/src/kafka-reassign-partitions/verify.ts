@@ -1,0 +1,89 @@
+import type { ReplicaLogDirInfo } from "@naru/client";
+import { readPartitions, type PlacedPartition } from "../move/cluster-layout.ts";
+import { clearBrokerThrottles, clearTopicThrottles, runningBrokers } from "../move/throttles.ts";
+import { nameOf } from "../name-of.ts";
+import {
+  byPartition,
+  plural,
+  readPlan,
+  replicaName,
+  topicsOf,
+  type Assignment,
+  type Plan,
+  type Reassigner,
+} from "./plan.ts";
+
+/** --list */
+export async function list({ admin, io }: Reassigner): Promise<void> {
+  const moves = (await admin.listPartitionReassignments()).toSorted(byPartition);
+  io.out(
+    moves.length === 0 ? "No partition reassignments found." : "Current partition reassignments:",
+  );
+  for (const move of moves) {
+    const lists = {
+      replicas: move.replicas,
+      adding: move.addingReplicas,
+      removing: move.removingReplicas,
+    };
+    const parts = Object.entries(lists).filter(([, ids]) => ids.length > 0);
+    io.out(`${nameOf(move)}: ${parts.map(([name, ids]) => `${name}: ${ids.join()}.`).join(" ")}`);
+  }
+}
+
+/** --verify: throttles stay while anything in the cluster moves, in this plan or another. */
+export async function verify(tool: Reassigner): Promise<void> {
+  const { admin, io } = tool;
+  const plan = await readPlan(tool);
+  const moves = await admin.listPartitionReassignments();
+  const found = await readPartitions(admin, topicsOf(plan.partitions));
+  const byName = new Map(found.map((each) => [nameOf(each), each]));
+  io.out("Status of partition reassignment:");
+  for (const wanted of plan.partitions) io.out(partitionState(wanted, byName.get(nameOf(wanted))));
+  const replicas = await admin.describeReplicaLogDirs(plan.logDirs);
+  io.out(
+    replicas.map((replica, index) => replicaState(replica, plan.logDirs[index]!.logDir)).join("\n"),
+  );
+  const areSettled = replicas.every(
+    (each) => each.currentReplicaLogDir !== undefined && each.futureReplicaLogDir === undefined,
+  );
+  if (moves.length === 0 && areSettled) await clearThrottles(tool, plan);
+}
+
+/** Takes the throttles off all running brokers and the plan's topics, unless they are to stay. */
+export async function clearThrottles({ admin, given, io }: Reassigner, plan: Plan): Promise<void> {
+  if (given.has("preserve-throttles")) return;
+  if (given.has("bootstrap-controller")) {
+    throw new Error(
+      "Controllers do not list brokers. Clear the throttles by --verify with --bootstrap-server.",
+    );
+  }
+  const brokers = await runningBrokers(admin);
+  io.out(`Clearing broker-level throttles on broker${plural(brokers)} ${brokers.join()}`);
+  await clearBrokerThrottles(admin, brokers);
+  const topics = topicsOf(plan.partitions);
+  io.out(`Clearing topic-level throttles on topic${plural(topics)} ${topics.join()}`);
+  await clearTopicThrottles(admin, topics);
+}
+
+function partitionState(wanted: Assignment, found: PlacedPartition | undefined): string {
+  const name = nameOf(wanted);
+  if (found?.isMoving === true) return `Reassignment of partition ${name} is still in progress.`;
+  const [has, target] = [found?.replicas.join() ?? "", wanted.replicas.join()];
+  if (has === target) return `Reassignment of partition ${name} is completed.`;
+  return `There is no active reassignment of partition ${name}, but replica set is ${has} rather than ${target}.`;
+}
+
+function replicaState(replica: ReplicaLogDirInfo, target: string): string {
+  const { brokerId, currentReplicaLogDir: current, futureReplicaLogDir: future } = replica;
+  const partition = `Partition ${nameOf(replica)}`;
+  if (current === undefined) {
+    return `${partition} is not found in any live log dir on broker ${brokerId}. There is likely an offline log directory on the broker.`;
+  }
+  if ((future ?? current) === target) {
+    const state = future === undefined ? "completed successfully" : "is still in progress";
+    return `Reassignment of replica ${replicaName(replica)} ${state}.`;
+  }
+  return future === undefined
+    ? `${partition} on broker ${brokerId} is not being moved from log dir ${current} to ${target}.`
+    : `${partition} on broker ${brokerId} is being moved to log dir ${future} instead of ${target}.`;
+}

@@ -1,0 +1,146 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Kafka } from "@naru/client";
+import { CommandRig } from "../command-rig.test.ts";
+import { readPartitions, type PlacedPartition } from "./cluster-layout.ts";
+
+const AT = "--bootstrap-server localhost:9092";
+
+async function clusterWith(racks: string, assignment: string): Promise<CommandRig> {
+  const rig = await CommandRig.startCluster(racks);
+  await rig.kafkaTopics(`${AT} --create --topic orders --replica-assignment ${assignment}`);
+  for (let batch = 0; batch < 6; batch += 1)
+    await succeeds(rig, "produce orders --partition 0", "x".repeat(930));
+  return rig;
+}
+
+async function succeeds(rig: CommandRig, line: string, input = ""): Promise<string> {
+  const { code, out, err } = await rig.line(line, input);
+  assert.equal(code, 0, err);
+  return out;
+}
+
+async function fails(rig: CommandRig, line: string): Promise<string> {
+  const { code, err } = await rig.line(line);
+  assert.equal(code, 1, err);
+  return err;
+}
+
+async function interrupted(rig: CommandRig, line: string): Promise<void> {
+  rig.sim.clock.schedule(1_000, () => rig.stop.abort("SIGINT"));
+  const { code, err } = await rig.line(line);
+  assert.equal(code, 130, err);
+  assert.match(err, /The moves go on/);
+  rig.stop = new AbortController();
+}
+
+function partitionsOf({ sim }: CommandRig): Promise<PlacedPartition[]> {
+  return sim.run(async () => {
+    await using kafka = new Kafka({ bootstrapServers: "localhost:9092", runtime: sim });
+    return await readPartitions(kafka.admin());
+  });
+}
+
+test("more replicas go to other racks and even out the brokers, for internal topics too", async () => {
+  const rig = await clusterWith("aabb", "1,1,1,1");
+  await succeeds(rig, "group reset-offsets readers --topic orders --to earliest");
+  await succeeds(rig, "topic alter --all --replication-factor 2");
+  const partitions = await partitionsOf(rig);
+  assert.deepEqual(
+    partitions.map(({ isr }) =>
+      isr
+        .map((id) => "aabb"[id - 1]!)
+        .toSorted()
+        .join(""),
+    ),
+    Array(6).fill("ab"),
+  );
+  assert.match(
+    await succeeds(rig, "broker list"),
+    /^ +3 +localhost:9096 +b +\d +3 +3 .* running$/m,
+  );
+});
+
+test("fewer replicas drop the one that is down", async () => {
+  const rig = await clusterWith("abc", "2:1:3");
+  await rig.sim.run(rig.brokers.get(2)!.close());
+  await succeeds(rig, "topic alter orders --replication-factor 2");
+  assert.deepEqual((await partitionsOf(rig))[0]?.replicas, [1, 3]);
+  assert.match(await fails(rig, "topic alter orders --replication-factor 3"), /expected at most 2/);
+});
+
+test("a drain hands over leaders first, goes on after Ctrl-C, and takes its throttle off", async () => {
+  const rig = await clusterWith("abc", "3:1");
+  await interrupted(rig, "broker drain 3 --throttle 1000");
+  const [moving] = await partitionsOf(rig);
+  assert.deepEqual([moving?.leader, moving?.adding], [1, [2]]);
+  assert.match(await fails(rig, "broker remove 3"), /has replicas of 1 partition/);
+  await succeeds(rig, "broker drain 3 --throttle 1000");
+  assert.deepEqual((await partitionsOf(rig))[0]?.replicas, [1, 2]);
+  assert.doesNotMatch(await succeeds(rig, "topic describe orders"), /throttled/);
+  assert.match(await fails(rig, "broker remove 3"), /is running/);
+  await rig.sim.run(rig.brokers.get(3)!.close());
+  await succeeds(rig, "broker remove 3");
+  assert.doesNotMatch(await succeeds(rig, "broker list"), /9096/);
+});
+
+test("a drain without cordons also moves a topic that was made meanwhile", async () => {
+  const rig = await clusterWith("abc", "3");
+  await rig.together(["broker drain 3 --throttle 1000", "topic create late --partitions 3"], {
+    apartMs: 1_000,
+  });
+  const partitions = await partitionsOf(rig);
+  assert.deepEqual(
+    partitions.map(({ replicas }) => replicas.includes(3)),
+    [false, false, false, false],
+  );
+});
+
+test("a drained broker is cordoned with metadata.version 30, until the printed line is run", async () => {
+  const rig = await clusterWith("abc", "3");
+  await succeeds(rig, "feature upgrade metadata.version=4.3");
+  const { err } = await rig.line("broker drain 3");
+  assert.match(await succeeds(rig, "broker list"), /9096 .* cordoned/);
+  assert.match(await fails(rig, "topic create wide --replication-factor 3"), /cordoned/);
+  await rig.kafkaTool("kafka-configs", /kafka-configs.sh (.*)/.exec(err)![1]!);
+  await rig.sim.clock.advance(100);
+  await succeeds(rig, "topic create wide --replication-factor 3");
+});
+
+test("a dead broker is drained, throttled or not, but for partitions that only it has", async () => {
+  const rig = await clusterWith("abc", "3:1");
+  await rig.kafkaTopics(`${AT} --create --topic lone --replica-assignment 3`);
+  await rig.sim.run(rig.brokers.get(3)!.close());
+  assert.match(
+    await fails(rig, "broker drain 3 --throttle 100000"),
+    /lone-0 stays: its only replica is on broker 3/,
+  );
+  assert.deepEqual(
+    (await partitionsOf(rig)).map(({ replicas }) => replicas),
+    [[3], [1, 2]],
+  );
+});
+
+test("a move to a broker that dies is redirected by draining that broker", async () => {
+  const rig = await clusterWith("abc", "1");
+  await interrupted(rig, "topic alter orders --replication-factor 2 --throttle 1000");
+  await rig.sim.run(rig.brokers.get(2)!.close());
+  await succeeds(rig, "broker drain 2");
+  assert.deepEqual((await partitionsOf(rig))[0]?.isr, [1, 3]);
+});
+
+test("lines that cannot be served say what to do", async () => {
+  const rig = await clusterWith("ab", "1:2");
+  for (const [line, said] of [
+    ["broker drain 2", /Start another broker, or keep fewer replicas/],
+    ["broker drain 9", /No broker has the id 9/],
+    ["broker remove two", /expected a whole number/],
+    ["topic alter --replication-factor 2", /name of a topic or --all/],
+    ["topic alter nobody --replication-factor 2", /No topic is named/],
+    ["quorum remove 100", /0 of 0 voters would run/],
+    ["quorum describe --controllers localhost:1", /No controller answers/],
+  ] as const) {
+    assert.match(await fails(rig, line), said);
+  }
+  assert.match(await succeeds(rig, "quorum describe"), /100 +leader +localhost:9093/);
+});

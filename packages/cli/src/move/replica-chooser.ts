@@ -1,0 +1,87 @@
+import type { PlacedBroker, PlacedPartition } from "./cluster-layout.ts";
+
+type Broker = Pick<PlacedBroker, "nodeId" | "rack" | "isFenced" | "isCordoned">;
+type Partition = Pick<PlacedPartition, "target" | "isr" | "leader">;
+
+/**
+ * Chooses the brokers of partitions, one after the other. Replicas stay where they are if they can.
+ * A new one goes to the rack with the fewest of its partition, and there to the emptiest broker.
+ */
+export class ReplicaChooser {
+  readonly #brokers: ReadonlyMap<number, Broker>;
+  readonly #replicaCounts = new Map<number, number>();
+  readonly #leaderCounts = new Map<number, number>();
+
+  constructor(layout: {
+    readonly brokers: readonly Broker[];
+    readonly partitions: readonly Partition[];
+  }) {
+    this.#brokers = new Map(layout.brokers.map((broker) => [broker.nodeId, broker]));
+    for (const { target } of layout.partitions) this.#count(target, 1);
+  }
+
+  /** So many replicas, the preferred leader first; undefined when too few brokers take them. */
+  choose(
+    partition: Partition,
+    { count, without }: { readonly count: number; readonly without?: number },
+  ): number[] | undefined {
+    const { target, isr, leader } = partition;
+    let chosen = target.filter((id) => id !== without);
+    const inRack = (id: number): number =>
+      chosen.filter((each) => this.#rackOf(each) === this.#rackOf(id)).length;
+    const load = (id: number): number => this.#replicaCounts.get(id) ?? 0;
+    while (chosen.length > count) {
+      const dropped = lowest(chosen, (id) => [
+        isr.includes(id),
+        this.#isOpen(id),
+        -inRack(id),
+        id === leader,
+        -load(id),
+      ]);
+      chosen = chosen.filter((id) => id !== dropped);
+    }
+    while (chosen.length < count) {
+      const open = [...this.#brokers.keys()].filter(
+        (id) => this.#isOpen(id) && id !== without && !chosen.includes(id),
+      );
+      if (open.length === 0) return undefined;
+      chosen.push(lowest(open, (id) => [inRack(id), load(id)]));
+    }
+    this.#count(target, -1);
+    // A drained leader hands over at once, which takes a first replica that is in sync.
+    const cannotLead = (id: number): boolean => without !== undefined && !isr.includes(id);
+    const first = lowest(chosen, (id) => [cannotLead(id), this.#leaderCounts.get(id) ?? 0]);
+    chosen = [first, ...chosen.filter((id) => id !== first)];
+    this.#count(chosen, 1);
+    return chosen;
+  }
+
+  #isOpen(id: number): boolean {
+    const broker = this.#brokers.get(id);
+    return broker !== undefined && !broker.isFenced && !broker.isCordoned;
+  }
+
+  #rackOf(id: number): string {
+    return this.#brokers.get(id)?.rack ?? "";
+  }
+
+  #count(replicas: readonly number[], change: 1 | -1): void {
+    for (const id of replicas) {
+      this.#replicaCounts.set(id, (this.#replicaCounts.get(id) ?? 0) + change);
+      if (id === replicas[0])
+        this.#leaderCounts.set(id, (this.#leaderCounts.get(id) ?? 0) + change);
+    }
+  }
+}
+
+/** The first id with the lowest ranks. Later ranks break ties, and false is lower than true. */
+function lowest(
+  ids: readonly number[],
+  ranksOf: (id: number) => readonly (number | boolean)[],
+): number {
+  return ids.reduce((best, id) => {
+    const ranks = ranksOf(best);
+    const differences = ranksOf(id).map((rank, index) => Number(rank) - Number(ranks[index]));
+    return (differences.find((each) => each !== 0) ?? 0) < 0 ? id : best;
+  });
+}

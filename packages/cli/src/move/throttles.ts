@@ -1,0 +1,88 @@
+import type { Admin, TopicPartition } from "@naru/client";
+import { groupBy } from "@naru/runtime";
+
+/** A partition that is copied from some brokers to others. */
+export interface Copy extends TopicPartition {
+  readonly sources: readonly number[];
+  readonly destinations: readonly number[];
+}
+
+export const LOG_DIR_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
+const LEADER_RATE = "leader.replication.throttled.rate";
+const FOLLOWER_RATE = "follower.replication.throttled.rate";
+const LEADER_REPLICAS = "leader.replication.throttled.replicas";
+const FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
+
+/** The copy that brings a partition to these replicas. */
+export function copyOf(
+  {
+    topic,
+    partition,
+    replicas,
+    adding,
+  }: TopicPartition & Record<"replicas" | "adding", readonly number[]>,
+  target: readonly number[],
+): Copy {
+  const sources = replicas.filter((id) => !adding.includes(id));
+  return { topic, partition, sources, destinations: target.filter((id) => !sources.includes(id)) };
+}
+
+/** Limits what each broker sends and fetches for these copies, in bytes a second (KIP-73). */
+export async function setThrottles(
+  admin: Admin,
+  copies: readonly Copy[],
+  rate: number,
+): Promise<void> {
+  const topics = Array.from(
+    groupBy(copies, ({ topic }) => topic),
+    ([name, ofTopic]) => {
+      const list = (side: "sources" | "destinations"): string =>
+        ofTopic
+          .flatMap((copy) => copy[side].map((id) => `${copy.partition}:${id}`))
+          .toSorted()
+          .join();
+      const set = { [LEADER_REPLICAS]: list("sources"), [FOLLOWER_REPLICAS]: list("destinations") };
+      return { type: "topic", name, set } as const;
+    },
+  );
+  await admin.incrementalAlterConfigs(topics);
+  const involved = new Set(
+    copies.flatMap(({ sources, destinations }) => [...sources, ...destinations]),
+  );
+  await setOnBrokers(admin, involved, {
+    [LEADER_RATE]: String(rate),
+    [FOLLOWER_RATE]: String(rate),
+  });
+}
+
+/** A broker's own keys are set through it, so those that are down are left out (KAFKA-13392). */
+export async function setOnBrokers(
+  admin: Admin,
+  ids: ReadonlySet<number>,
+  set: Readonly<Record<string, string>>,
+): Promise<void> {
+  const running = (await runningBrokers(admin)).filter((id) => ids.has(id));
+  await admin.incrementalAlterConfigs(
+    running.map((id) => ({ type: "broker", name: String(id), set })),
+  );
+}
+
+export async function runningBrokers(admin: Admin): Promise<number[]> {
+  return (await admin.describeCluster()).nodes
+    .map(({ nodeId }) => nodeId)
+    .toSorted((a, b) => a - b);
+}
+
+export function clearBrokerThrottles(admin: Admin, ids: readonly number[]): Promise<void> {
+  const keys = [LEADER_RATE, FOLLOWER_RATE, LOG_DIR_RATE];
+  return admin.incrementalAlterConfigs(
+    ids.map((id) => ({ type: "broker", name: String(id), delete: keys })),
+  );
+}
+
+export function clearTopicThrottles(admin: Admin, topics: readonly string[]): Promise<void> {
+  const keys = [LEADER_REPLICAS, FOLLOWER_REPLICAS];
+  return admin.incrementalAlterConfigs(
+    topics.map((name) => ({ type: "topic", name, delete: keys })),
+  );
+}

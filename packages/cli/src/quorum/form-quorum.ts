@@ -1,0 +1,55 @@
+import { ELIGIBLE_LEADER_REPLICAS } from "@naru/broker/tools";
+import { voterOf, type KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
+import type { LocalController } from "./quorum-folder.ts";
+
+/**
+ * Makes running controllers voters, one at a time, and gives a new cluster its settings. Returns
+ * false when a controller of another machine has joined under the same node id first.
+ */
+export async function formQuorum(site: QuorumSite, running: KafkaControllers): Promise<boolean> {
+  const { folder, io, properties } = site;
+  for (const controller of folder.plan.controllers) {
+    const { nodeId, hasJoined } = controller;
+    if (!running.running.has(nodeId)) continue;
+    if (await becomesVoter(site, running, controller)) {
+      const controllers = folder.plan.controllers.map((each) =>
+        each.nodeId === nodeId ? { ...each, hasJoined: true } : each,
+      );
+      if (!hasJoined) await folder.save({ controllers });
+      continue;
+    }
+    if (!hasJoined && site.join !== undefined) return false;
+    io.err(`Controller ${nodeId} was removed from the quorum, and is stopped.`);
+    await running.running.get(nodeId)?.stop();
+    running.running.delete(nodeId);
+  }
+  if (folder.plan.stage === "configured") return true;
+  await running.atLeader("the cluster's settings", async ({ admin }) => {
+    const set = { "min.insync.replicas": properties["min.insync.replicas"]! };
+    await admin.incrementalAlterConfigs([{ type: "broker", name: "", set }]);
+    await admin.updateFeatures([{ name: ELIGIBLE_LEADER_REPLICAS, level: 1, type: "upgrade" }]);
+  });
+  await folder.save({ stage: "configured" });
+  return true;
+}
+
+function becomesVoter(
+  site: QuorumSite,
+  running: KafkaControllers,
+  controller: LocalController,
+): Promise<boolean> {
+  const voter = voterOf(site, controller);
+  const { clusterId } = site.folder.plan;
+  const what = controller.hasJoined ? "a leader" : `controller ${voter.voterId} to join`;
+  return running.atLeader(what, async ({ admin, quorum }) => {
+    const known = quorum.voters.find(({ replicaId }) => replicaId === voter.voterId);
+    if (known !== undefined) return known.replicaDirectoryId === voter.voterDirectoryId;
+    if (controller.hasJoined) return false;
+    // A voter counts for the majority at once, so it must be fetching already.
+    if (!quorum.observers.some((each) => each.replicaDirectoryId === voter.voterDirectoryId)) {
+      throw new Error("It has not reached the leader yet.");
+    }
+    await admin.addRaftVoter(voter, { clusterId });
+    return true;
+  });
+}

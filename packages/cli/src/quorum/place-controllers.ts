@@ -1,0 +1,87 @@
+import { once } from "node:events";
+import { createServer, type AddressInfo } from "node:net";
+import { writeIdentity } from "@naru/broker/tools";
+import { randomUuid } from "@naru/protocol";
+import { messageOf } from "@naru/runtime";
+import { boundHost, type QuorumSite } from "./kafka-controllers.ts";
+import type { LocalController } from "./quorum-folder.ts";
+import type { StartOptions } from "./quorum-options.ts";
+
+const FIRST_NODE_ID = 100;
+const FIRST_PORT = 9093;
+const PORTS_APART = 100;
+/** The controllers of a command that was killed need a moment to follow it. */
+const PORT_ATTEMPTS = 10;
+const PORT_PAUSE_MS = 200;
+
+/** What a cluster has before its new controllers come. */
+export interface Neighbours {
+  readonly clusterId: string;
+  readonly takenIds: readonly number[];
+  /** A controller whose place the first new one takes. */
+  readonly kept?: { readonly nodeId: number; readonly port: number } | undefined;
+}
+
+/** Chooses ids and ports, notes them in the plan, and formats the folders of those that join. */
+export async function placeControllers(
+  site: QuorumSite,
+  options: Pick<StartOptions, "host" | "join" | "port">,
+  { clusterId, takenIds, kept }: Neighbours,
+): Promise<LocalController> {
+  const { host = "localhost", join, port = kept?.port ?? FIRST_PORT } = options;
+  const count = options.host === undefined && join === undefined ? 3 : 1;
+  const controllers = freeIds(count, takenIds, kept?.nodeId).map((nodeId, index) => ({
+    nodeId,
+    port: port + index * PORTS_APART,
+    hasJoined: index === 0 && join === undefined,
+  }));
+  await site.folder.save({ clusterId, host, controllers });
+  await checkPorts(site, controllers);
+  const { runtime } = site.services;
+  for (const { nodeId } of controllers.filter(({ hasJoined }) => !hasJoined)) {
+    const identity = { clusterId, nodeId, directoryId: randomUuid(runtime.random) };
+    await writeIdentity(runtime, site.folder.dataDirOf({ nodeId }), identity);
+  }
+  return controllers[0]!;
+}
+
+function freeIds(count: number, takenIds: readonly number[], first: number | undefined): number[] {
+  const ids = new Set(first === undefined ? [] : [first]);
+  for (let id = FIRST_NODE_ID; ids.size < count; id += 1) if (!takenIds.includes(id)) ids.add(id);
+  return [...ids];
+}
+
+/** Throws unless every controller can listen: else this command would talk to a stranger. */
+export async function checkPorts(
+  { folder, services }: QuorumSite,
+  controllers: readonly LocalController[],
+): Promise<void> {
+  for (const { nodeId, port } of controllers) {
+    for (let attempts = 1; ; attempts += 1) {
+      try {
+        await freePort(folder.plan.host, port);
+        break;
+      } catch (error) {
+        if (attempts === PORT_ATTEMPTS) {
+          const advice = "Stop what listens there, or choose another --port or --host.";
+          const message = `controller ${nodeId} cannot listen on port ${port} (${messageOf(error)}).`;
+          throw new Error(`${message} ${advice}`, { cause: error });
+        }
+        await services.runtime.clock.after(PORT_PAUSE_MS);
+      }
+    }
+  }
+}
+
+/** Listens for a moment, and returns the port: any free one for 0. */
+export async function freePort(host: string, wanted: number): Promise<number> {
+  // Java takes the IPv4 address of localhost.
+  const server = createServer().listen(
+    wanted,
+    host === "localhost" ? "127.0.0.1" : boundHost(host),
+  );
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  server.close();
+  return port;
+}

@@ -1,0 +1,72 @@
+import { ELIGIBLE_LEADER_REPLICAS } from "@naru/broker/tools";
+import { randomUuid } from "@naru/protocol";
+import { KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
+import { placeControllers } from "./place-controllers.ts";
+import type { StartOptions } from "./quorum-options.ts";
+import { completeTakeOver, oldNodeIn, takeOver } from "./take-over.ts";
+
+/** Makes the folders of this machine's controllers, unless an earlier start has. */
+export async function prepareQuorum(site: QuorumSite, options: StartOptions): Promise<void> {
+  const { folder } = site;
+  await completeTakeOver(site);
+  if (folder.plan.stage !== "preparing") return checkSameLine(site, options);
+  await folder.clear();
+  if (options.join !== undefined) return prepareJoining(site, options);
+  if (options.from === undefined) return prepareNewCluster(site, options);
+  await takeOver(site, options, options.from);
+  await completeTakeOver(site);
+}
+
+async function prepareNewCluster(site: QuorumSite, options: StartOptions): Promise<void> {
+  const { kafka, folder, services } = site;
+  const clusterId = randomUuid(services.runtime.random);
+  const first = await placeControllers(site, options, { clusterId, takenIds: [] });
+  // Naru brokers serve neither share groups nor groups of streams, which are on from 4.2.
+  const words = /^4\.[01]\./.test(kafka.version)
+    ? ["--feature", `${ELIGIBLE_LEADER_REPLICAS}=1`]
+    : ["--feature", "share.version=0", "--feature", "streams.version=0"];
+  // Nor can they read the metadata of later releases.
+  if (!/^4\.[0-3]\./.test(kafka.version)) words.push("--release-version", "4.3");
+  const file = new KafkaControllers(site, [first]).writeProperties(first);
+  await kafka.format(file, clusterId, ["--standalone", ...words]);
+  await folder.save({ stage: "prepared" });
+}
+
+async function prepareJoining(site: QuorumSite, options: StartOptions): Promise<void> {
+  site.io.err(`Asking the quorum at ${site.join} for a node id.`);
+  const others = new KafkaControllers(site, []);
+  const { clusterId, quorum, takesVoters } = await others.atLeader(
+    "that quorum",
+    (leader) => leader,
+  );
+  if (!takesVoters) {
+    throw new Error(
+      `${site.join}: found Naru's own controller or a quorum with kraft.version 0, expected one that ` +
+        "takes more voters. Move the first into Apache Kafka's with 'naru quorum start --from DIR'; " +
+        "raise the other with 'kafka-features.sh upgrade --feature kraft.version=1'.",
+    );
+  }
+  const takenIds = [...quorum.voters, ...quorum.observers].map(({ replicaId }) => replicaId);
+  await placeControllers(site, options, { clusterId, takenIds });
+  await site.folder.save({ stage: "configured" });
+}
+
+/** Refuses flags that ask for another quorum than the one in the folder. */
+function checkSameLine({ folder, services }: QuorumSite, options: StartOptions): void {
+  const { runtime } = services;
+  const { clusterId, host, controllers } = folder.plan;
+  const refuse = (found: string, expected: string): never => {
+    throw new Error(
+      `${folder.path}: found ${found}, expected ${expected}. Start it by the line that made it, ` +
+        "or choose another --data-dir.",
+    );
+  };
+  const { port } = controllers[0]!;
+  const wanted = `${options.host ?? host}:${options.port ?? port}`;
+  if (wanted !== `${host}:${port}`) refuse(`a controller at ${host}:${port}`, wanted);
+  // The old folder may be gone by now, with the broker that had it.
+  const old = options.from === undefined ? undefined : oldNodeIn(runtime, options.from);
+  if (old !== undefined && old.clusterId !== clusterId) {
+    refuse(`the quorum of cluster ${clusterId}`, `${old.clusterId} as in ${options.from}`);
+  }
+}

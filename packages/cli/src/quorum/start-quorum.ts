@@ -1,0 +1,145 @@
+import { once } from "node:events";
+import { isLoopbackHost, readIdentity } from "@naru/broker/tools";
+import type { Io } from "../io.ts";
+import { KafkaHome } from "../kafka-home/kafka-home.ts";
+import { addressText } from "../name-of.ts";
+import type { Services } from "../services.ts";
+import { keyValues } from "../topic/key-values.ts";
+import { formQuorum } from "./form-quorum.ts";
+import { KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
+import { checkPorts } from "./place-controllers.ts";
+import { prepareQuorum } from "./prepare-quorum.ts";
+import { QuorumFolder, type LocalController } from "./quorum-folder.ts";
+import type { StartOptions } from "./quorum-options.ts";
+
+const defaults = { "default.replication.factor": "3", "min.insync.replicas": "2" };
+/** The plan in the quorum's folder decides these. */
+const ownKeys = new Set([
+  "process.roles",
+  "node.id",
+  "log.dir",
+  "log.dirs",
+  "metadata.log.dir",
+  "listeners",
+  "advertised.listeners",
+  "controller.listener.names",
+  "controller.quorum.voters",
+]);
+
+/**
+ * `quorum start`: runs until it is told to stop (0), or until all its controllers have ended (1).
+ */
+export async function startQuorum(
+  options: StartOptions,
+  services: Services,
+  io: Io,
+): Promise<number> {
+  const properties = { ...defaults, ...checkedFlags(options) };
+  const kafka = await KafkaHome.find(options.kafkaHome);
+  const folder = new QuorumFolder(services.runtime.disk, options.dataDir);
+  const site = { services, io, kafka, folder, properties, settings: {}, join: options.join };
+  try {
+    if (folder.plan.stage !== "preparing") checkHost(folder.plan.host, options);
+    for (;;) {
+      await prepareQuorum(site, options);
+      const exitCode = await run(site, options);
+      if (exitCode !== undefined) return exitCode;
+      io.err("Another controller has joined under the same node id. This one takes the next.");
+      await folder.clear();
+    }
+  } catch (error) {
+    if (services.stop.aborted && error === services.stop.reason) return 0;
+    throw error;
+  } finally {
+    folder.release();
+  }
+}
+
+/** The keys of --set. Throws for flags that cannot be served. */
+function checkedFlags(options: StartOptions): Readonly<Record<string, string>> {
+  const { from, join, host = "localhost", port = 1 } = options;
+  if (from !== undefined && join !== undefined) {
+    throw new Error(
+      "--from and --join: found both, expected --from on the first machine and --join on the others.",
+    );
+  }
+  if (port < 1)
+    throw new Error(`--port: found ${port}, expected a port that the controller keeps.`);
+  checkHost(host, options);
+  const set = keyValues(options.set);
+  if ("wrong" in set) {
+    throw new Error(`--set: found '${set.wrong}', expected KEY=VALUE, such as num.partitions=3.`);
+  }
+  const own = Object.keys(set.pairs).find((key) => ownKeys.has(key));
+  if (own === undefined) return set.pairs;
+  throw new Error(
+    `--set: found ${own}, which this command sets. See --host, --port and --data-dir.`,
+  );
+}
+
+function checkHost(host: string, { insecureListen }: StartOptions): void {
+  if (isLoopbackHost(host) || insecureListen) return;
+  throw new Error(
+    `--host ${host}: other machines could reach this controller, and do everything without ` +
+      "authentication. Allow that with --insecure-listen.",
+  );
+}
+
+/** The exit code; undefined when the node id was taken. */
+async function run(site: QuorumSite, options: StartOptions): Promise<number | undefined> {
+  const { services, io, folder } = site;
+  const present = folder.plan.controllers.filter((each) => hasFolder(site, each));
+  await checkPorts(site, present);
+  const controllers = new KafkaControllers(site, present);
+  try {
+    if (present.length === 0) return 1;
+    io.err(`Starting Apache Kafka ${site.kafka.version}.`);
+    controllers.start();
+    if (!(await formQuorum(site, controllers))) return undefined;
+    if (controllers.running.size === 0) return 1;
+    greet(site, controllers, options);
+    const ends = Array.from(controllers.running.keys(), async (nodeId) => {
+      const end = await controllers.whenEnded(nodeId);
+      if (!services.stop.aborted) io.err(`${end}\nThe next start of this command starts it again.`);
+    });
+    if (!services.stop.aborted)
+      await Promise.race([Promise.all(ends), once(services.stop, "abort")]);
+    return services.stop.aborted ? 0 : 1;
+  } finally {
+    if (services.stop.aborted) io.err("Stopping. A second signal ends all at once.");
+    await controllers.stop();
+  }
+}
+
+/** A voter that has lost its folder has forgotten its votes, and must not come back as itself. */
+function hasFolder({ services, folder, io }: QuorumSite, { nodeId }: LocalController): boolean {
+  const dataDir = folder.dataDirOf({ nodeId });
+  if (readIdentity(services.runtime, dataDir) !== undefined) return true;
+  io.err(
+    `Controller ${nodeId} is not started: ${dataDir} is lost. Replace it by 'naru quorum remove ` +
+      `${nodeId}' and 'naru quorum start --join HOST:PORT' with another --data-dir.`,
+  );
+  return false;
+}
+
+function greet(
+  { services, folder, io }: QuorumSite,
+  { running }: KafkaControllers,
+  { from }: StartOptions,
+): void {
+  const { host, controllers, clusterId } = folder.plan;
+  const voters = controllers.filter(({ nodeId }) => running.has(nodeId));
+  for (const { nodeId, port } of voters) {
+    io.out(
+      `controller-${nodeId}  ${addressText({ host, port })}  process ${running.get(nodeId)?.pid}`,
+    );
+  }
+  io.out(`The quorum of cluster ${clusterId} is ready. Its data and logs are in ${folder.path}.`);
+  io.out("Start brokers in other terminals. New topics are refused until three have joined:");
+  const start = `  ${services.commandName} start --controllers ${addressText({ host, port: voters[0]!.port })}`;
+  const old = from === undefined ? undefined : readIdentity(services.runtime, from);
+  if (old !== undefined && !running.has(old.nodeId)) {
+    io.out(`${start} --node-id ${old.nodeId} --data-dir ${from}`);
+  }
+  io.out(`${start} --node-id ID --port PORT --data-dir DIR`);
+}

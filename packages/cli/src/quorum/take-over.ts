@@ -1,0 +1,163 @@
+/**
+ * `quorum start --from`: the metadata of a stopped node becomes that of a new quorum.
+ *
+ *   1. The old folder is locked, and its metadata is copied and synced.
+ *   2. Apache Kafka leads a throwaway copy, on a port that no broker knows.
+ *   3. The old __cluster_metadata-0 is renamed. This one step decides which of the two goes on.
+ *   4. The plan notes that, and the renamed folder is deleted.
+ *
+ * Before 3 the old node starts as ever, and the next attempt begins anew, since it may have written
+ * more. After 3 it is refused without --controllers. No broker can reach the quorum before 4.
+ */
+import * as fs from "node:fs";
+import * as path from "node:path";
+import {
+  BOOTSTRAP_CHECKPOINT,
+  handOverQuorum,
+  METADATA_FOLDER,
+  readIdentity,
+  readNodes,
+  writeIdentity,
+  type Voter,
+} from "@naru/broker/tools";
+import { randomUuid } from "@naru/protocol";
+import type { Disk, Runtime } from "@naru/runtime";
+import { KafkaControllers, voterOf, type QuorumSite } from "./kafka-controllers.ts";
+import { freePort, placeControllers } from "./place-controllers.ts";
+import type { LocalController } from "./quorum-folder.ts";
+import type { StartOptions } from "./quorum-options.ts";
+
+/** The node that --from names. */
+export interface OldNode {
+  readonly path: string;
+  readonly clusterId: string;
+  readonly nodeId: number;
+}
+
+/** The node in a folder, or the controller in that of `naru start --brokers`. */
+export function oldNodeIn(runtime: Runtime, from: string): OldNode | undefined {
+  for (const folder of [path.resolve(from), path.resolve(from, "controller")]) {
+    const identity = readIdentity(runtime, folder);
+    if (identity !== undefined) return { ...identity, path: folder };
+  }
+  return undefined;
+}
+
+/** Steps 1 to 3. */
+export async function takeOver(
+  site: QuorumSite,
+  options: StartOptions,
+  from: string,
+): Promise<void> {
+  const { folder, services, io } = site;
+  const { disk, random } = services.runtime;
+  const old = oldNodeIn(services.runtime, from);
+  if (old === undefined) {
+    throw new Error(
+      `${path.resolve(from)}: found no meta.properties, expected the data folder of a node. ` +
+        "Without --from a new cluster begins.",
+    );
+  }
+  const lock = disk.lock(`${old.path}/.lock`);
+  try {
+    const { voter, brokerIds } = await copyOldMetadata(site, old);
+    const { clusterId, nodeId } = old;
+    const port = voter.endpoints[0]?.port;
+    const kept = brokerIds.includes(nodeId) || port === undefined ? undefined : { nodeId, port };
+    const first = await placeControllers(site, options, { clusterId, takenIds: brokerIds, kept });
+    const directoryId = kept === undefined ? randomUuid(random) : voter.voterDirectoryId;
+    io.err(`Trying Apache Kafka ${site.kafka.version} on a copy of the metadata of ${old.path}.`);
+    const trial = { ...first, port: await freePort(folder.plan.host, 0) };
+    await makeFirstFolder(site, trial, directoryId);
+    await tryOut(site, trial);
+    await disk.removeFolder(folder.dataDirOf(trial));
+    await makeFirstFolder(site, first, directoryId);
+    // Kafka's own name for a log that is being deleted.
+    const unique = Buffer.from(random.bytes(new Uint8Array(16))).toString("hex");
+    const retired = `${old.path}/${METADATA_FOLDER}.${unique}-delete`;
+    await folder.save({ retired });
+    // With this file and without metadata, a folder would look newly formatted.
+    fs.rmSync(`${old.path}/${BOOTSTRAP_CHECKPOINT}`, { force: true });
+    await disk.syncFolder(old.path);
+    disk.rename(`${old.path}/${METADATA_FOLDER}`, retired);
+  } finally {
+    lock.release();
+  }
+}
+
+/** Step 4, when step 3 has happened, now or before a crash. */
+export async function completeTakeOver({ folder, services, io }: QuorumSite): Promise<void> {
+  const { disk } = services.runtime;
+  const { retired, stage } = folder.plan;
+  if (retired === undefined || disk.stat(retired) === undefined) return;
+  await disk.syncFolder(path.dirname(retired));
+  if (stage === "preparing") await folder.save({ stage: "prepared" });
+  await disk.removeFolder(retired);
+  io.err(`The metadata of ${path.dirname(retired)} has moved to ${folder.path}.`);
+}
+
+async function copyOldMetadata(
+  { folder, services }: QuorumSite,
+  old: OldNode,
+): Promise<{ readonly voter: Voter; readonly brokerIds: readonly number[] }> {
+  const { runtime } = services;
+  const expected = `expected node ${old.nodeId} as the only voter of its quorum`;
+  if (runtime.disk.stat(`${old.path}/${METADATA_FOLDER}`) === undefined) {
+    throw new Error(
+      `${old.path}: found no ${METADATA_FOLDER}, ${expected}. If it has moved into a quorum, ` +
+        "name that one's folder: naru quorum start --data-dir DIR",
+    );
+  }
+  await copyMetadata(runtime.disk, { from: old.path, to: folder.path });
+  const { voters, brokerIds } = await readNodes(runtime, folder.path);
+  const ids = voters.map(({ voterId }) => voterId).join(", ");
+  if (ids === String(old.nodeId)) return { voter: voters[0]!, brokerIds };
+  throw new Error(
+    ids === ""
+      ? `${old.path}: found no voters in its metadata, ${expected}. Start the node on Apache Kafka ` +
+          "4.1 or newer once, for: kafka-features.sh upgrade --feature kraft.version=1"
+      : `${old.path}: found the voters ${ids}, ${expected}. Name the folder of the only controller, ` +
+          "or add one to theirs: naru quorum start --join HOST:PORT",
+  );
+}
+
+/** A data folder with the old metadata, in which this controller is the only voter. */
+async function makeFirstFolder(
+  site: QuorumSite,
+  controller: LocalController,
+  directoryId: string,
+): Promise<void> {
+  const { folder } = site;
+  const { runtime } = site.services;
+  const dataDir = folder.dataDirOf(controller);
+  await copyMetadata(runtime.disk, { from: folder.path, to: dataDir });
+  const { clusterId } = folder.plan;
+  await writeIdentity(runtime, dataDir, { clusterId, nodeId: controller.nodeId, directoryId });
+  await handOverQuorum(runtime, dataDir, voterOf(site, controller));
+}
+
+async function tryOut(site: QuorumSite, controller: LocalController): Promise<void> {
+  const trial = new KafkaControllers(site, [controller]);
+  trial.start();
+  try {
+    // Only a controller that has replayed all records and is active answers this.
+    await trial.atLeader("Apache Kafka to read the metadata", ({ admin }) =>
+      admin.listPartitionReassignments(),
+    );
+  } finally {
+    await trial.running.get(controller.nodeId)?.kill();
+  }
+}
+
+async function copyMetadata(
+  disk: Disk,
+  { from, to }: { readonly from: string; readonly to: string },
+): Promise<void> {
+  const copy = `${to}/${METADATA_FOLDER}`;
+  await fs.promises.cp(`${from}/${METADATA_FOLDER}`, copy, { recursive: true, dereference: true });
+  for (const { name } of disk.list(copy)) {
+    const file = disk.open(`${copy}/${name}`, { mode: "existing" });
+    await file.sync().finally(() => file.close());
+  }
+  await disk.syncFolder(copy);
+}

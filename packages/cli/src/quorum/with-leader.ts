@@ -1,0 +1,47 @@
+import { PublicAdmin, type KafkaOptions, type QuorumInfo } from "@naru/client/tools";
+import { apis, ZERO_UUID } from "@naru/protocol";
+import { isErrorNamed, silentLogger } from "@naru/runtime";
+import type { Services } from "../services.ts";
+
+/** One call to the leader. A longer one would wait for a controller that leads no more. */
+const CALL_TIMEOUT_MS = 10_000;
+
+/** The leader of a metadata quorum. */
+export interface QuorumLeader {
+  readonly admin: PublicAdmin;
+  readonly clusterId: string;
+  readonly quorum: QuorumInfo;
+  /** False for Naru's own controller, and for static voters, which have no directory ids. */
+  readonly takesVoters: boolean;
+}
+
+/** Finds the leader through any of these controllers, and runs `use`. Rejects when none leads. */
+export async function withLeader<T>(
+  services: Services,
+  { controllers, settings }: { readonly controllers: string; readonly settings: KafkaOptions },
+  use: (leader: QuorumLeader) => T | Promise<T>,
+): Promise<T> {
+  const timeouts = { defaultApiTimeoutMs: CALL_TIMEOUT_MS, requestTimeoutMs: CALL_TIMEOUT_MS };
+  const options = { ...timeouts, ...settings, logger: silentLogger };
+  const cluster = await services.connect(controllers, { ...options, endpoints: "controllers" });
+  try {
+    const { clusterId, controllerId } = await cluster.refresh([]).catch((error: unknown) => {
+      if (!isErrorNamed(error, "ConnectionError")) throw error;
+      const advice = "'naru quorum start' starts controllers; --controllers names others.";
+      throw new Error(`No controller answers at ${controllers}. ${advice}`, { cause: error });
+    });
+    if (controllerId < 0) {
+      throw new Error(
+        `The quorum at ${controllers} has no leader. More than half of its voters must run.`,
+      );
+    }
+    const admin = new PublicAdmin(cluster);
+    const quorum = await admin.describeMetadataQuorum();
+    const { versions } = await cluster.connection(controllerId);
+    const takesVoters =
+      versions.has(apis.Vote.key) && quorum.voters[0]?.replicaDirectoryId !== ZERO_UUID;
+    return await use({ admin, clusterId: clusterId ?? "", quorum, takesVoters });
+  } finally {
+    cluster.close();
+  }
+}
