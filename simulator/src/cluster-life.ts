@@ -1,6 +1,7 @@
 import { messageOf, type Logger } from "@naru/runtime";
 import type { Findings } from "./checkers.ts";
 import { nemesis, shuffledBrokers } from "./nemesis.ts";
+import { operator } from "./operator.ts";
 import { differingReplicas } from "./replica-logs.ts";
 import { CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 import { Commits } from "./workloads/commits.ts";
@@ -16,8 +17,12 @@ const CALM_MS = 240_000;
 const LIFE_MS_MAX = 1_800_000;
 /** Longer than a broker's session, and than the markers of a transaction take. */
 const SETTLE_MS = 12_000;
+const INTERNAL = ["__consumer_offsets", "__transaction_state"];
 /** Their replicas must be equal byte for byte. No run is long enough to clean the internal ones. */
-const COMPARED = ["numbers", "copies", "transfers", "__consumer_offsets", "__transaction_state"];
+const COMPARED = ["numbers", "copies", "transfers", ...INTERNAL];
+const NEAREST = {
+  "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
+};
 
 export interface LifeOptions {
   readonly seed: number;
@@ -43,9 +48,17 @@ export async function clusterLife({
   config = {},
   tell = () => {},
 }: LifeOptions): Promise<Life> {
-  const cluster = new SimulatedCluster(seed, { config, ...(logger && { logger }) });
+  // In every third run replicas move, and consumers read from the broker in their rack.
+  const hasMoves = seed % 3 === 1;
+  const cluster = new SimulatedCluster(seed, {
+    config: { ...(hasMoves && NEAREST), ...config },
+    ...(logger && { logger }),
+  });
   const { clock } = cluster.sim;
-  const life = live(cluster, (line) => tell(`${Math.round(clock.monotonicMs())} ms: ${line}`));
+  const life = live(cluster, {
+    hasMoves,
+    tell: (line) => tell(`${Math.round(clock.monotonicMs())} ms: ${line}`),
+  });
   const hang = clock.after(LIFE_MS_MAX).then(() => ["hang: the run did not end."]);
   const findings = await cluster.sim
     .run(Promise.race([life, hang]))
@@ -53,7 +66,10 @@ export async function clusterLife({
   return { findings: [...cluster.failures, ...findings], livedMs: clock.monotonicMs() };
 }
 
-async function live(cluster: SimulatedCluster, tell: Stage["tell"]): Promise<Findings> {
+async function live(
+  cluster: SimulatedCluster,
+  { tell, hasMoves }: Pick<Stage, "tell"> & { readonly hasMoves: boolean },
+): Promise<Findings> {
   const { clock } = cluster.sim;
   const [calm, over] = [new AbortController(), new AbortController()];
   const stage = { cluster, tell, calm: calm.signal, over: over.signal };
@@ -77,7 +93,10 @@ async function live(cluster: SimulatedCluster, tell: Stage["tell"]): Promise<Fin
     calm.abort();
     clock.schedule(CALM_MS, () => over.abort());
   };
-  await Promise.all([trouble(), ...workloads.map((workload) => workload.run())]);
+  const moves = hasMoves
+    ? [operator(stage, [...topics, ...INTERNAL.map((name) => ({ name }))])]
+    : [];
+  await Promise.all([trouble(), ...moves, ...workloads.map((workload) => workload.run())]);
   await cluster.startAll();
   await cluster.inSync(kafka, [...new Set([...topics.map(({ name }) => name), ...COMPARED])]);
   await clock.after(SETTLE_MS);

@@ -3,6 +3,7 @@
 // checker that it is meant for speaks up.
 import assert from "node:assert/strict";
 import { describe, test, type TestContext } from "node:test";
+import { controllerCalls } from "../../packages/broker/src/controller/controller-calls.ts";
 import { EmbeddedController } from "../../packages/broker/src/controller/embedded-controller.ts";
 import { InSyncReplicas } from "../../packages/broker/src/partition/in-sync-replicas.ts";
 import { Partition } from "../../packages/broker/src/partition/partition.ts";
@@ -82,6 +83,34 @@ describe("a planted fault is found", () => {
     plant(context, [InSyncReplicas.prototype, "take"], (_, take) => (image, epoch) => {
       take(image, epoch && { ...epoch, startOffset: 0 });
     });
+    await assertFound(context, LOSS);
+  });
+
+  test("a reassignment completes before its new replicas are in sync", async (context) => {
+    plant(
+      context,
+      [EmbeddedController.prototype, "request"],
+      (controller, request) => async (call, draft) => {
+        const response = await request(call, draft);
+        const { topics, brokers } = controller.image;
+        const { id: topicId = "", partitions = [] } = topics.byName("numbers") ?? {};
+        for (const [
+          partitionIndex,
+          { adding, leader, isr, leaderEpoch, partitionEpoch },
+        ] of partitions) {
+          if (adding.length === 0) continue;
+          const newIsr = [...new Set([...isr, ...adding])];
+          await request(controllerCalls.alterPartition, {
+            brokerId: leader,
+            brokerEpoch: brokers.get(leader)?.epoch ?? -1,
+            topics: [
+              { topicId, partitions: [{ partitionIndex, leaderEpoch, partitionEpoch, newIsr }] },
+            ],
+          });
+        }
+        return response;
+      },
+    );
     await assertFound(context, LOSS);
   });
 

@@ -156,7 +156,12 @@ export class SimulatedCluster {
   #startBroker(name: string): Promise<Broker> {
     return startBroker({
       ...this.#placed(name, 9092),
-      config: { ...BROKER_CONFIG, "node.id": Number(name.slice(1)), ...this.#config },
+      config: {
+        ...BROKER_CONFIG,
+        "node.id": Number(name.slice(1)),
+        "broker.rack": name,
+        ...this.#config,
+      },
     });
   }
 

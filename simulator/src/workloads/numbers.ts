@@ -151,6 +151,7 @@ export class Numbers implements Workload {
       const kafka = cluster.kafka("reader", patient);
       const consumer = kafka.consumer({
         groupId: "workers",
+        clientRack: "b2",
         groupProtocol: random.integer(2) === 0 ? "classic" : "consumer",
         topics: [TOPIC],
         autoOffsetReset: "earliest",
@@ -173,6 +174,7 @@ export class Numbers implements Workload {
     const kafka = cluster.kafka("copier", patient);
     const consumer = kafka.consumer({
       groupId: "copier",
+      clientRack: "b3",
       topics: [TOPIC],
       enableAutoCommit: false,
       autoOffsetReset: "earliest",

@@ -52,6 +52,7 @@ export async function follow(
     topics: [topic],
     autoOffsetReset: "earliest",
     isolationLevel: "read_committed",
+    clientRack: "b1",
     fetchMaxWaitMs: 3_000,
   });
   calm.addEventListener("abort", () => consumer.stop());

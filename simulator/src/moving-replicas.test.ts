@@ -1,0 +1,121 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Kafka } from "@naru/client";
+import type { Clock } from "@naru/runtime";
+import { startCluster, type Cluster } from "@naru/testing";
+
+const ORDERS = { topic: "orders", partition: 0 };
+const RATE = 20_000;
+/** With the header of its batch about 10,000 bytes. */
+const VALUE = "x".repeat(9_930);
+
+interface Scene {
+  readonly cluster: Cluster;
+  readonly kafka: Kafka;
+  readonly clock: Clock;
+}
+
+/** Three brokers with min.insync.replicas=2, and ten seconds of RATE on these replicas. */
+async function withOrders(
+  replicas: readonly number[],
+  play: (scene: Scene) => Promise<void>,
+): Promise<void> {
+  await using cluster = await startCluster({ time: "virtual", seed: 3 });
+  await cluster.createTopic("orders", { replicasAssignments: [replicas] });
+  const runtime = cluster.runtime("shop");
+  await cluster.run(async () => {
+    await using kafka = new Kafka({ bootstrapServers: cluster.bootstrapServers, runtime });
+    await write(kafka, 20);
+    await play({ cluster, kafka, clock: runtime.clock });
+  });
+}
+
+async function write(kafka: Kafka, count: number): Promise<void> {
+  await using producer = kafka.producer();
+  for (let sent = 0; sent < count; sent += 1) await producer.send({ ...ORDERS, value: VALUE });
+}
+
+async function throttle(
+  { kafka }: Scene,
+  side: string,
+  rate: number,
+  replicas = "*",
+): Promise<void> {
+  await kafka.admin().incrementalAlterConfigs([
+    { type: "broker", name: "", set: { [`${side}.replication.throttled.rate`]: String(rate) } },
+    {
+      type: "topic",
+      name: "orders",
+      set: { [`${side}.replication.throttled.replicas`]: replicas },
+    },
+  ]);
+}
+
+function move({ kafka }: Scene, targetReplicas: readonly number[] | null): Promise<void> {
+  return kafka.admin().alterPartitionReassignments([{ ...ORDERS, targetReplicas }]);
+}
+
+/** The virtual seconds until no move is under way; at most 60. */
+async function secondsOfMove({ kafka, clock }: Scene): Promise<number> {
+  let seconds = 0;
+  for (
+    ;
+    seconds < 60 && (await kafka.admin().listPartitionReassignments()).length > 0;
+    seconds += 1
+  ) {
+    await clock.after(1_000);
+  }
+  return seconds;
+}
+
+for (const [side, listed] of [
+  ["leader", "0:1"],
+  ["follower", "0:2"],
+] as const) {
+  test(`the ${side}'s throttle keeps its rate, for the replicas that are listed`, () =>
+    withOrders([1], async (scene) => {
+      await throttle(scene, side, RATE, listed);
+      await move(scene, [2]);
+      const seconds = await secondsOfMove(scene);
+      assert.ok(seconds >= 9 && seconds <= 11, `${seconds} s`);
+      await move(scene, [3]);
+      assert.ok((await secondsOfMove(scene)) <= 2);
+      assert.equal((await scene.cluster.values("orders")).length, 20);
+    }));
+
+  test(`the ${side}'s throttle never holds back a replica in sync, and ends when it is raised`, () =>
+    withOrders([1, 2], async (scene) => {
+      await throttle(scene, side, 1);
+      await move(scene, [1, 2, 3]);
+      await write(scene.kafka, 20);
+      assert.deepEqual(
+        (await scene.kafka.admin().describeTopic("orders")).partitions[0]?.isr,
+        [1, 2],
+      );
+      await throttle(scene, side, 100 * RATE);
+      assert.ok((await secondsOfMove(scene)) <= 2);
+    }));
+}
+
+test("a lone replica takes acks=all while it is copied, and a cancelled move leaves no log", () =>
+  withOrders([1], async (scene) => {
+    await throttle(scene, "leader", 1);
+    await move(scene, [1, 2, 3]);
+    await write(scene.kafka, 1);
+    await move(scene, null);
+    await scene.clock.after(1_000);
+    const brokers = await scene.kafka.admin().describeLogDirs([1, 2, 3]);
+    assert.deepEqual(
+      brokers.map(({ logDirs }) => logDirs[0]?.replicas.length),
+      [1, 0, 0],
+    );
+  }));
+
+test("deleted records do not come back with the next leader, nor with a new replica", () =>
+  withOrders([1, 2], async (scene) => {
+    await scene.kafka.admin().deleteRecords([{ ...ORDERS, beforeOffset: 15 }]);
+    await scene.cluster.brokers[0]!.kill();
+    await move(scene, [3]);
+    await secondsOfMove(scene);
+    assert.equal((await scene.cluster.values("orders")).length, 5);
+  }));

@@ -1,0 +1,114 @@
+// Reading from followers (KIP-392), by single requests. Broker 1 leads; the racks are a, b and c.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startBroker } from "@naru/broker";
+import { Kafka } from "@naru/client";
+import { apiCall, openConnection } from "@naru/connection";
+import { apis, batchesIn, errorByCode } from "@naru/protocol";
+import { decodeFetchResponse, encodeFetchRequest } from "@naru/protocol/messages/fetch";
+import { silentLogger } from "@naru/runtime";
+import { startCluster, type Cluster } from "@naru/testing";
+
+const WAIT_MS = 5_000;
+const config = {
+  "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
+  // A high watermark that came only with the end of a follower's wait would come too late.
+  "replica.fetch.wait.max.ms": 2 * WAIT_MS,
+};
+
+async function withOneRecord(
+  play: (cluster: Cluster, kafka: Kafka) => Promise<void>,
+): Promise<void> {
+  await using cluster = await startCluster({ time: "virtual", racks: ["a", "b", "c"], config });
+  await cluster.createTopic("orders", { replicasAssignments: [[1, 2, 3]] });
+  await cluster.run(async () => {
+    await using kafka = new Kafka({
+      bootstrapServers: cluster.bootstrapServers,
+      runtime: cluster.runtime("shop"),
+      logger: silentLogger,
+    });
+    await kafka.producer().send({ topic: "orders", value: "book" });
+    await play(cluster, kafka);
+  });
+}
+
+/** What a broker answers, and whether it has let the whole wait pass. */
+async function fetchFrom(
+  cluster: Cluster,
+  nodeId: number,
+  { rackId = "b", fetchOffset = 0, version = 12 } = {},
+): Promise<string> {
+  const runtime = cluster.runtime("shop");
+  const [host = "", port] = cluster.clientSettings().brokers[nodeId - 1]!.split(":");
+  const options = {
+    runtime,
+    clientId: "test",
+    connectTimeoutMs: WAIT_MS,
+    requestTimeoutMs: 2 * WAIT_MS,
+  };
+  const connection = await openConnection({ host, port: Number(port) }, options);
+  const call = apiCall(
+    { ...apis.Fetch, maxVersion: version, maxStableVersion: version },
+    encodeFetchRequest,
+    decodeFetchResponse,
+  );
+  const topics = [
+    { topic: "orders", partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 1_000 }] },
+  ];
+  const startMs = runtime.clock.monotonicMs();
+  const { responses } = await connection.request(call, {
+    maxWaitMs: WAIT_MS,
+    minBytes: 1,
+    rackId,
+    topics,
+  });
+  connection.close();
+  const { errorCode, preferredReadReplica, records } = responses[0]!.partitions[0]!;
+  if (runtime.clock.monotonicMs() - startMs >= WAIT_MS) return "waited";
+  if (errorCode !== 0) return errorByCode(errorCode);
+  if (preferredReadReplica >= 0) return `go to ${preferredReadReplica}`;
+  return `offsets ${Array.from(batchesIn(records!), ({ baseOffset }) => baseOffset).join()}`;
+}
+
+test("the leader sends a consumer to its rack at once (KAFKA-13767), a follower never (KAFKA-13778)", () =>
+  withOneRecord(async (cluster) => {
+    assert.equal(await fetchFrom(cluster, 1), "go to 2");
+    assert.equal(await fetchFrom(cluster, 3), "offsets 0");
+    for (const rackId of ["a", "elsewhere", ""])
+      assert.equal(await fetchFrom(cluster, 1, { rackId }), "offsets 0");
+  }));
+
+test("a follower wakes a long poll as soon as the high watermark moves", () =>
+  withOneRecord(async (cluster, kafka) => {
+    const waiting = fetchFrom(cluster, 2, { fetchOffset: 1 });
+    await kafka.producer({ lingerMs: 100 }).send({ topic: "orders", value: "pen" });
+    assert.equal(await waiting, "offsets 1");
+  }));
+
+test("a follower serves nothing above the high watermark, and refuses what it cannot serve", () =>
+  withOneRecord(async (cluster, kafka) => {
+    cluster.disconnect([3], [1]);
+    await kafka
+      .producer({ acks: 1, enableIdempotence: false })
+      .send({ topic: "orders", value: "pen" });
+    assert.equal(await fetchFrom(cluster, 2, { fetchOffset: 1 }), "waited");
+    assert.equal(await fetchFrom(cluster, 2, { fetchOffset: 2 }), "waited");
+    assert.equal(await fetchFrom(cluster, 2, { fetchOffset: 3 }), "OFFSET_OUT_OF_RANGE");
+    assert.equal(await fetchFrom(cluster, 1, { fetchOffset: 3 }), "OFFSET_OUT_OF_RANGE");
+    assert.equal(await fetchFrom(cluster, 2, { version: 10 }), "NOT_LEADER_OR_FOLLOWER");
+  }));
+
+test("a follower that falls out of sync sends its consumers back, and gets no more (KAFKA-14372)", () =>
+  withOneRecord(async (cluster, kafka) => {
+    cluster.disconnect([2], [1]);
+    await kafka.producer().send({ topic: "orders", value: "pen" });
+    assert.equal(await fetchFrom(cluster, 2, { fetchOffset: 1 }), "NOT_LEADER_OR_FOLLOWER");
+    assert.equal(await fetchFrom(cluster, 1, { fetchOffset: 1 }), "offsets 1");
+  }));
+
+test("another selector class is refused with the name of the one that is served", async () => {
+  await assert.rejects(
+    startBroker({ config: { "replica.selector.class": "com.example.Nearest" } }),
+    /RackAwareReplicaSelector/,
+  );
+});

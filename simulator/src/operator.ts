@@ -1,0 +1,101 @@
+import type { Admin, NewTopic, TopicPartition } from "@naru/client";
+import { messageOf, type Random } from "@naru/runtime";
+import { shuffledBrokers } from "./nemesis.ts";
+import { PARTITIONS, patient, type Stage } from "./workloads/workload.ts";
+
+const PAUSE_MS_MAX = 8_000;
+/** An operator gives up soon while the cluster is in trouble, and does something else. */
+const SOON = { timeoutMs: 5_000 };
+/** In bytes a second. At the lower rates a move lasts through several faults. */
+const RATES = [1_000, 10_000, 1_000_000];
+const NO_THROTTLE = 1_000_000_000;
+
+interface Desk {
+  readonly admin: Admin;
+  readonly random: Random;
+  readonly partitions: readonly TopicPartition[];
+}
+
+/** Each partition keeps at least two replicas, so every promise of min.insync.replicas=2 stands. */
+const actions: Readonly<Record<string, (desk: Desk) => Promise<unknown>>> = {
+  move: (desk) => {
+    const partitions = desk.partitions.filter(() => desk.random.integer(3) === 0);
+    return reassign({ ...desk, partitions }, () => shuffledIds(desk).slice(desk.random.integer(2)));
+  },
+  drain: async (desk) => {
+    const [drained] = shuffledIds(desk);
+    await reassign(desk, () => shuffledIds(desk).filter((id) => id !== drained));
+    await desk.admin.electLeaders("preferred", undefined, SOON);
+  },
+  cancel: async (desk) => {
+    const partitions = await desk.admin.listPartitionReassignments(undefined, SOON);
+    await reassign({ ...desk, partitions }, () => null);
+  },
+  throttle: (desk) => throttle(desk, RATES[desk.random.integer(RATES.length)]!),
+};
+
+/** Moves replicas and drains brokers until the faults end. Then every broker gets all again. */
+export async function operator(
+  { cluster, calm, tell }: Stage,
+  topics: readonly NewTopic[],
+): Promise<void> {
+  const { clock } = cluster.sim;
+  const random = cluster.sim.random.fork("operator");
+  await using kafka = cluster.kafka("operator", patient);
+  const partitions = topics.flatMap(({ name: topic, numPartitions }) =>
+    PARTITIONS.slice(0, numPartitions).map((partition) => ({ topic, partition })),
+  );
+  const desk = { admin: kafka.admin(), random, partitions };
+  const choices = Object.entries(actions);
+  while (!calm.aborted) {
+    const [name, act] = choices[random.integer(choices.length)]!;
+    const outcome = await act(desk).then(() => "done", messageOf);
+    tell(`operator: ${name}, ${outcome}`);
+    await clock.after(random.integer(PAUSE_MS_MAX));
+  }
+  // A request that was given up may still arrive, so the result is looked at some time later.
+  for (let isHome = false; !isHome;) {
+    try {
+      await throttle(desk, NO_THROTTLE);
+      await reassign(desk, () => shuffledIds(desk));
+      await clock.after(PAUSE_MS_MAX);
+      const described = (await desk.admin.describeTopics(topics.map(({ name }) => name))).flatMap(
+        (topic) => topic.partitions,
+      );
+      isHome = described.every(({ isr }) => isr.length === 3);
+    } catch (error) {
+      tell(`operator: ${messageOf(error)}`);
+      await clock.after(PAUSE_MS_MAX);
+    }
+  }
+}
+
+function reassign(
+  { admin, partitions }: Desk,
+  targetOf: () => readonly number[] | null,
+): Promise<void> {
+  return admin.alterPartitionReassignments(
+    partitions.map((each) => ({ ...each, targetReplicas: targetOf() })),
+    SOON,
+  );
+}
+
+function throttle({ admin, partitions }: Desk, rate: number): Promise<void> {
+  const both = (key: string, value: string): Record<string, string> => ({
+    [`leader.replication.throttled.${key}`]: value,
+    [`follower.replication.throttled.${key}`]: value,
+  });
+  const names = new Set(partitions.map(({ topic }) => topic));
+  const topics = Array.from(
+    names,
+    (name) => ({ type: "topic", name, set: both("replicas", "*") }) as const,
+  );
+  return admin.incrementalAlterConfigs(
+    [{ type: "broker", name: "", set: both("rate", String(rate)) }, ...topics],
+    SOON,
+  );
+}
+
+function shuffledIds({ random }: Desk): number[] {
+  return shuffledBrokers(random).map((name) => Number(name.slice(1)));
+}
