@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import * as timers from "node:timers/promises";
+import { Kafka } from "@naru/client";
 import { Dice } from "../differential/dice.ts";
 import type { SuiteContext } from "../runner/suite.ts";
 import { until } from "../runner/waiting.ts";
@@ -77,4 +78,19 @@ async function killAround(
     if (dice.chance(0.8)) await broker.killAndStart();
   }
   await done;
+}
+
+/** The input: in each partition the numbers from 0 on. */
+export async function makeNumbers(bootstrapServers: string, count: number): Promise<void> {
+  await using kafka = new Kafka({ bootstrapServers });
+  for (const name of [SOURCE, ...TARGETS]) {
+    await kafka.admin().createTopic({ name, numPartitions: PARTITIONS });
+  }
+  await kafka.producer().send(
+    Array.from({ length: count }, (_, index) => ({
+      topic: SOURCE,
+      partition: index % PARTITIONS,
+      value: String(Math.floor(index / PARTITIONS)),
+    })),
+  );
 }

@@ -47,6 +47,11 @@ import { lookAlikeConsole } from "./look-alike-console.ts";
 import { lookAlikeTransactions } from "./look-alike-transactions.ts";
 import { lookAlike } from "./look-alike.ts";
 import { mirrorMakerSuite } from "./mirror-maker.ts";
+import { anyQuorum } from "./any-quorum.ts";
+import { intoTheQuorum } from "./into-the-quorum.ts";
+import { mixedKills } from "./mixed-kills.ts";
+import { replacingBrokers } from "./replacing-brokers.ts";
+import { sideBySide } from "./side-by-side.ts";
 import { mixedCluster } from "./mixed-cluster.ts";
 import { monitorExporters } from "./monitor-exporters.ts";
 import { monitor } from "./monitor.ts";
@@ -98,6 +103,11 @@ export const suites: readonly Suite[] = [
   kafkaAdminTools,
   mirrorMakerSuite,
   mixedCluster,
+  intoTheQuorum,
+  anyQuorum,
+  sideBySide,
+  replacingBrokers,
+  mixedKills,
   lookAlike,
   lookAlikeConsole,
   lookAlikeTransactions,

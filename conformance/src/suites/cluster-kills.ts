@@ -1,6 +1,5 @@
 import * as path from "node:path";
-import { Kafka } from "@naru/client";
-import { copyUnderKills, PARTITIONS, SOURCE, TARGETS } from "../exactly-once/copy-under-kills.ts";
+import { copyUnderKills, makeNumbers } from "../exactly-once/copy-under-kills.ts";
 import { confluentKafka } from "../members/installs.ts";
 import { MortalCluster } from "../naru/mortal-cluster.ts";
 import { apacheKafka, command } from "../runner/needs.ts";
@@ -47,18 +46,3 @@ export const clusterKills: Suite = {
     );
   },
 };
-
-/** The input: in each partition the numbers from 0 on. */
-async function makeNumbers(bootstrapServers: string, count: number): Promise<void> {
-  await using kafka = new Kafka({ bootstrapServers });
-  for (const name of [SOURCE, ...TARGETS]) {
-    await kafka.admin().createTopic({ name, numPartitions: PARTITIONS });
-  }
-  await kafka.producer().send(
-    Array.from({ length: count }, (_, index) => ({
-      topic: SOURCE,
-      partition: index % PARTITIONS,
-      value: String(Math.floor(index / PARTITIONS)),
-    })),
-  );
-}

@@ -1,0 +1,118 @@
+import assert from "node:assert/strict";
+import * as path from "node:path";
+import { Kafka } from "@naru/client";
+import { javaWords } from "../kafka/installation.ts";
+import { newFolder } from "../runner/folders.ts";
+import { RunningProcess } from "../runner/processes.ts";
+import { eventually, PATIENCE_MS, writeProperties } from "./mixed-nodes.ts";
+
+/** A line of Kafka's verifiable producer or consumer. */
+interface Event {
+  readonly name: string;
+  readonly timestamp: number;
+  readonly partition: number;
+  readonly value: string;
+}
+
+const RECORDS_A_SECOND = 100;
+
+/** Kafka's verifiable producer with acks=all, and a group of each given protocol, on one topic. */
+export class JavaLoad implements Disposable {
+  readonly #bootstrap: string;
+  readonly #topic: string;
+  readonly #producer: RunningProcess;
+  readonly #groups: readonly { readonly child: RunningProcess; readonly read: Set<string> }[];
+  readonly #acknowledged: string[] = [];
+  readonly #failures: Event[] = [];
+  readonly #lastMs = new Map<number, number>();
+  #gapMs = 0;
+
+  constructor(bootstrap: string, topic: string, protocols: readonly ("classic" | "consumer")[]) {
+    this.#bootstrap = bootstrap;
+    this.#topic = topic;
+    const file = writeProperties(path.join(newFolder("load"), "producer.properties"), {
+      "enable.idempotence": "true",
+      retries: 1_000_000,
+      "delivery.timeout.ms": 3 * PATIENCE_MS,
+      "max.block.ms": 3 * PATIENCE_MS,
+    });
+    const words = `--throughput ${RECORDS_A_SECOND} --repeating-keys 12 --command-config ${file}`;
+    this.#producer = this.#run("VerifiableProducer", words, (event) => this.#sent(event));
+    this.#groups = protocols.map((protocol) => {
+      const read = new Set<string>();
+      const flags = `--verbose --enable-autocommit --group-id ${topic}-${protocol} --group-protocol ${protocol}`;
+      const child = this.#run("VerifiableConsumer", flags, ({ name, value }) => {
+        if (name === "record_data") read.add(value);
+      });
+      return { child, read };
+    });
+  }
+
+  /** Waits for more acknowledgements, and until each group has read all up to them. */
+  async goesOn(): Promise<void> {
+    const count = this.#acknowledged.length + RECORDS_A_SECOND / 2;
+    await eventually("more acknowledgements", () =>
+      assert.ok(this.#acknowledged.length >= count, this.#producer.stderr),
+    );
+    await this.#untilRead([...this.#acknowledged]);
+  }
+
+  /** The longest time between two acknowledgements of one partition, since the last call. */
+  takeLongestGapMs(): number {
+    const gapMs = this.#gapMs;
+    this.#gapMs = 0;
+    return gapMs;
+  }
+
+  /** Stops the producer. Every record must be acknowledged, stored once, and read by each group. */
+  async finish(): Promise<number> {
+    await this.goesOn();
+    this.#producer.signal("SIGTERM");
+    await this.#producer.exited;
+    assert.deepEqual(this.#failures, []);
+    await this.#untilRead(this.#acknowledged);
+    this[Symbol.dispose]();
+    await using kafka = new Kafka({ bootstrapServers: this.#bootstrap });
+    const consumer = kafka.consumer({ topics: [this.#topic], autoOffsetReset: "earliest" });
+    const stored: string[] = [];
+    for await (const { value } of consumer.records({ until: "end" })) stored.push(String(value));
+    assert.deepEqual(stored.toSorted(), this.#acknowledged.toSorted());
+    return stored.length;
+  }
+
+  [Symbol.dispose](): void {
+    this.#producer.signal("SIGKILL");
+    for (const { child } of this.#groups) child.signal("SIGKILL");
+  }
+
+  async #untilRead(values: readonly string[]): Promise<void> {
+    for (const { child, read } of this.#groups) {
+      await eventually("all records in each group", () =>
+        assert.ok(
+          values.every((value) => read.has(value)),
+          child.stderr,
+        ),
+      );
+    }
+  }
+
+  #sent(event: Event): void {
+    const { name, timestamp, partition, value } = event;
+    // The tool may try one more record while it closes its producer.
+    const isClosing = /has been closed|closed while/.test(JSON.stringify(event));
+    if (name === "producer_send_error" && !isClosing) this.#failures.push(event);
+    if (name !== "producer_send_success") return;
+    this.#acknowledged.push(value);
+    this.#gapMs = Math.max(this.#gapMs, timestamp - (this.#lastMs.get(partition) ?? timestamp));
+    this.#lastMs.set(partition, timestamp);
+  }
+
+  #run(tool: string, flags: string, onEvent: (event: Event) => void): RunningProcess {
+    const main = `org.apache.kafka.tools.${tool} --bootstrap-server ${this.#bootstrap} --topic ${this.#topic} ${flags}`;
+    return new RunningProcess("java", javaWords(main.split(" "), { logLevel: "ERROR" }), {
+      onLine: (line, stream) => {
+        if (stream === "stdout" && line.startsWith("{")) onEvent(JSON.parse(line) as Event);
+      },
+    });
+  }
+}

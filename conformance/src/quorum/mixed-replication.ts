@@ -1,0 +1,154 @@
+// Brokers 1 and 3 are Java's, 2 and 4 ours. Each topic here has a partition that Java leads and we
+// follow, and one the other way round.
+import assert from "node:assert/strict";
+import { Kafka } from "@naru/client";
+import type { KafkaTools } from "../kafka/tools.ts";
+import { run } from "../runner/processes.ts";
+import type { Check } from "../runner/suite.ts";
+import { equalReplicas, segmentsOf } from "./equal-replicas.ts";
+import { eventually, untilInSync, type MixedNodes } from "./mixed-nodes.ts";
+
+const BOTH_WAYS = [
+  [1, 2],
+  [2, 1],
+];
+const CODECS = ["none", "gzip", "snappy", "lz4", "zstd"];
+
+export async function mixedReplication(
+  check: Check,
+  nodes: MixedNodes,
+  tools: KafkaTools,
+): Promise<void> {
+  await check(
+    "batches of all codecs, idempotent and in transactions, are equal on both",
+    async () => {
+      await createEverywhere(nodes, "codecs", BOTH_WAYS);
+      for (const codec of CODECS) {
+        const client = `bootstrap.servers=${nodes.bootstrap} compression.type=${codec} batch.size=2000`;
+        const line = `--topic codecs --num-records 500 --record-size 100 --throughput -1 --command-property ${client}`;
+        for (const more of ["", ` --transactional-id ${codec} --transaction-duration-ms 100`]) {
+          assert.match(
+            await tools.output("kafka-producer-perf-test", (line + more).split(" ")),
+            /^500 records sent/m,
+          );
+        }
+      }
+      await equalReplicas(nodes, ["codecs", "__transaction_state"]);
+    },
+  );
+  await check("DeleteRecords is answered when the follower has deleted, too", async () => {
+    const asked = [0, 1].map((partition) => ({ topic: "codecs", partition, beforeOffset: 7 }));
+    const deleted = await nodes.admin.deleteRecords(asked);
+    assert.deepEqual(
+      deleted.map(({ lowWatermark }) => lowWatermark),
+      [7, 7],
+    );
+  });
+  await check("librdkafka is sent to the follower in its rack, and reads all there", () =>
+    nearestReplica(nodes),
+  );
+  await check("compacted replicas have the same records, also those that are copied later", () =>
+    compaction(nodes, tools),
+  );
+}
+
+/** Creates a topic, and waits until every broker knows it. */
+export async function createEverywhere(
+  nodes: MixedNodes,
+  name: string,
+  replicasAssignments: readonly (readonly number[])[],
+  configs: Readonly<Record<string, string>> = {},
+): Promise<void> {
+  await nodes.admin.createTopic({ name, replicasAssignments, configs });
+  await untilMetadataArrived(nodes);
+}
+
+/** Waits until every running broker has applied the metadata that is committed now. */
+export async function untilMetadataArrived(nodes: MixedNodes): Promise<void> {
+  const { highWatermark } = await nodes.admin.describeMetadataQuorum();
+  for (const nodeId of nodes.brokerIds.filter((id) => nodes.kinds.has(id))) {
+    await eventually(`metadata on broker ${nodeId}`, async () => {
+      assert.ok((await nodes.admin.describeFeatures({ nodeId })).epoch >= highWatermark - 1);
+    });
+  }
+}
+
+async function nearestReplica(nodes: MixedNodes): Promise<void> {
+  await createEverywhere(nodes, "near", BOTH_WAYS);
+  for (const [partition, [, follower]] of BOTH_WAYS.entries()) {
+    await nodes.kafka
+      .producer()
+      .send(["a", "b"].map((value) => ({ topic: "near", partition, value })));
+    const line = `-b ${nodes.bootstrap} -C -t near -p ${partition} -o 0 -c 2 -d fetch -X client.rack=rack-${follower}`;
+    const { stdout, stderr } = await run("kcat", line.split(" "));
+    assert.equal(stdout, "a\nb\n");
+    assert.match(stderr, new RegExp(`/${follower}: Enqueue \\d message`));
+  }
+}
+
+async function compaction(nodes: MixedNodes, tools: KafkaTools): Promise<void> {
+  const topic = "compacted";
+  const configs = {
+    "cleanup.policy": "compact",
+    "segment.ms": "1000",
+    "min.cleanable.dirty.ratio": "0",
+  };
+  await createEverywhere(nodes, topic, BOTH_WAYS, configs);
+  const producer = nodes.kafka.producer({ compressionType: "lz4" });
+  // Segments roll by the times of their records, on every replica alike.
+  const startMs = Date.now() - 60_000;
+  for (const [round, keys] of ["abc", "ab", "a", "z"].entries()) {
+    const timestamp = startMs + round * 10_000;
+    await producer.send(
+      [0, 1].flatMap((partition) =>
+        keys
+          .split("")
+          .map((key) => ({ topic, partition, key, value: `${key}${round}`, timestamp })),
+      ),
+    );
+  }
+  const areCompacted = async (ids: readonly number[]): Promise<void> => {
+    for (const files of ids.flatMap((id) =>
+      [0, 1].map((index) => segmentsOf(nodes, id, `${topic}-${index}`)),
+    )) {
+      const dump = await tools.output("kafka-dump-log", [
+        "--print-data-log",
+        "--files",
+        files.join(),
+      ]);
+      assert.deepEqual(dump.match(/(?<=payload: )\w+/g), ["c0", "b1", "a2", "z3"], files.join());
+    }
+  };
+  await eventually("compaction", () => areCompacted([1, 2]));
+  const moves = BOTH_WAYS.map((ids, partition) => ({
+    topic,
+    partition,
+    targetReplicas: [...ids, 3, 4],
+  }));
+  await nodes.admin.alterPartitionReassignments(moves);
+  await eventually("copies of compacted logs", () => areCompacted([3, 4]));
+}
+
+/** A leader takes records that its follower never gets, and comes back as that one's follower. */
+export async function truncation(
+  nodes: MixedNodes,
+  { leader, follower }: Record<"leader" | "follower", number>,
+): Promise<void> {
+  const topic = `truncated-${leader}`;
+  await createEverywhere(nodes, topic, [[leader, follower]], { "min.insync.replicas": "1" });
+  const send = async (id: number, value: string): Promise<number> => {
+    await using kafka = new Kafka({ bootstrapServers: nodes.address(id) });
+    return (await kafka.producer({ acks: 1, enableIdempotence: false }).send({ topic, value }))
+      .offset;
+  };
+  nodes.process(follower).signal("SIGSTOP");
+  await send(leader, "answers the fetch that waits");
+  await send(leader, "may follow it");
+  const lost = await send(leader, "is lost");
+  await nodes.end(leader, "SIGKILL");
+  nodes.process(follower).signal("SIGCONT");
+  assert.ok((await send(follower, "takes its place")) <= lost);
+  await nodes.start(leader);
+  await untilInSync(nodes.admin);
+  await equalReplicas(nodes, [topic]);
+}

@@ -1,0 +1,110 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import type { ToolName } from "../kafka/tools.ts";
+import { newFolder } from "../runner/folders.ts";
+import type { Finished } from "../runner/processes.ts";
+import { inNoOrder, withoutNumbers } from "../same-output/plainly.ts";
+import { eventually, type MixedNodes } from "./mixed-nodes.ts";
+import { createEverywhere, untilMetadataArrived } from "./mixed-replication.ts";
+
+export type RunTool = (tool: ToolName, words: readonly string[]) => Promise<Finished>;
+type Step = readonly [tool: ToolName, line: string, plain?: (text: string) => string];
+
+const TOPIC = "moved";
+const REASSIGN = "kafka-reassign-partitions";
+const plan = (name: string): string => `--reassignment-json-file ${name}.json`;
+
+/** A step with --execute or --cancel changes the metadata; the next one waits for that. */
+const whileThrottled: readonly Step[] = [
+  [REASSIGN, "--generate --topics-to-move-json-file topics.json --broker-list 3"],
+  [REASSIGN, "--generate --topics-to-move-json-file topics.json --broker-list 3,3"],
+  ...["nobody", "twice", "beyond", "empty"].map((name): Step => [
+    REASSIGN,
+    `--execute ${plan(name)}`,
+  ]),
+  [REASSIGN, `--execute ${plan("wider")} --disallow-replication-factor-change`],
+  [REASSIGN, `--execute ${plan("away")} --throttle 1 --replica-alter-log-dirs-throttle 9`],
+  [REASSIGN, `--execute ${plan("away")}`],
+  [REASSIGN, "--list"],
+  [REASSIGN, "--list --throttle 1"],
+  [REASSIGN, `--verify ${plan("away")}`],
+  ["kafka-configs", `--describe --topic ${TOPIC}`, inNoOrder],
+  [REASSIGN, `--cancel ${plan("away")}`],
+  [REASSIGN, `--verify ${plan("away")} --preserve-throttles`],
+  [REASSIGN, `--execute ${plan("wider")}`],
+];
+
+const afterwards: readonly Step[] = [
+  [REASSIGN, `--verify ${plan("wider")}`],
+  ["kafka-leader-election", `--election-type preferred --topic ${TOPIC} --partition 0`],
+  ["kafka-log-dirs", `--describe --topic-list ${TOPIC}`],
+  ["kafka-metadata-quorum", "describe --status", withoutNumbers],
+  ["kafka-metadata-quorum", "remove-controller -i 7 -d AAAAAAAAAAAAAAAAAAABAQ"],
+  ["kafka-features", "describe", finalizedLevels],
+  ["kafka-features", "downgrade --feature transaction.version=1 --dry-run"],
+  [
+    "kafka-configs",
+    "--alter --broker 3 --add-config cordoned.log.dirs=/nowhere",
+    (text) => text.split("\n")[0]!,
+  ],
+  ["kafka-cluster", "unregister --id 7"],
+];
+
+/** What the tools print while an operator moves a partition from broker 1 to broker 3. */
+export async function operatorSession(nodes: MixedNodes, run: RunTool): Promise<string[]> {
+  const folder = writePlans(nodes);
+  const printed: string[] = [];
+  const ask = async ([tool, line, plain = (text) => text]: Step): Promise<void> => {
+    const words = line
+      .split(" ")
+      .map((word) => (word.endsWith(".json") ? path.join(folder, word) : word));
+    const server = ["--bootstrap-server", nodes.address(1)];
+    const { code, stdout, stderr } = await run(
+      tool,
+      tool === "kafka-cluster" ? [...words, ...server] : [...server, ...words],
+    );
+    const withoutTrace = stdout.replace(/^(Error: .*\n)[^]*/m, "$1");
+    printed.push(`${tool} ${line}: ${code}\n${plain(withoutTrace)}${stderr.split("\n")[0]}`);
+    if (code === 0 && /--execute|--cancel/.test(line)) await untilMetadataArrived(nodes);
+  };
+  await createEverywhere(nodes, TOPIC, [[1]]);
+  // Java's throttle lets a megabyte pass every eleven seconds, however low it is.
+  const producer = nodes.kafka.producer();
+  for (let batch = 0; batch < 20; batch += 1)
+    await producer.send({ topic: TOPIC, value: "x".repeat(900_000) });
+  for (const step of whileThrottled) await ask(step);
+  await eventually("the end of the move", async () =>
+    assert.deepEqual(await nodes.admin.listPartitionReassignments(), []),
+  );
+  await untilMetadataArrived(nodes);
+  for (const step of afterwards) await ask(step);
+  await nodes.admin.deleteTopics([TOPIC]);
+  await untilMetadataArrived(nodes);
+  return printed;
+}
+
+function writePlans(nodes: MixedNodes): string {
+  const to = (replicas: readonly number[], more = {}): object => ({
+    partitions: [{ topic: TOPIC, partition: 0, replicas, ...more }],
+  });
+  const files = {
+    topics: { topics: [{ topic: TOPIC }] },
+    away: to([3]),
+    wider: to([3, 1], { log_dirs: [nodes.dataDir(3), "any"] }),
+    nobody: to([9]),
+    twice: to([1, 1]),
+    beyond: to([1], { partition: 5 }),
+    empty: {},
+  };
+  const folder = newFolder("plans");
+  for (const [name, data] of Object.entries(files))
+    fs.writeFileSync(path.join(folder, `${name}.json`), JSON.stringify(data));
+  return folder;
+}
+
+/** Each kind of broker names its own supported ranges. The levels that are on must be the same. */
+function finalizedLevels(text: string): string {
+  const levels = text.matchAll(/Feature: (\S+).*FinalizedVersionLevel: ([1-9]\S*)/g);
+  return Array.from(levels, ([, name, level]) => `${name}=${level}`).join("\n");
+}

@@ -1,0 +1,107 @@
+import assert from "node:assert/strict";
+import { randomInt } from "node:crypto";
+import { once } from "node:events";
+import * as net from "node:net";
+import * as path from "node:path";
+import { javaWords, librariesFolder } from "../kafka/installation.ts";
+import { naruCommand } from "../naru/broker.ts";
+import { newFolder } from "../runner/folders.ts";
+import { lastLines, output, run, RunningProcess, type RunOptions } from "../runner/processes.ts";
+import { HopelessError, until } from "../runner/waiting.ts";
+import { PATIENCE_MS } from "./mixed-nodes.ts";
+
+/** Lines of `naru` as a person types them, in one working folder, with KAFKA_HOME set. */
+export class Terminals implements AsyncDisposable {
+  readonly folder = newFolder("terminals");
+  readonly #running: RunningProcess[] = [];
+  readonly #options: RunOptions;
+
+  constructor(kafkaVersion?: string) {
+    const env = {
+      KAFKA_HOME: path.dirname(librariesFolder(kafkaVersion)),
+      KAFKA_JVM_PERFORMANCE_OPTS: javaWords([], { version: kafkaVersion })
+        .filter((word) => word.startsWith("-X"))
+        .join(" "),
+    };
+    this.#options = { cwd: this.folder, env };
+  }
+
+  /** A line that must succeed; its standard output. */
+  run(line: string): Promise<string> {
+    return output(naruCommand, line.split(" "), { ...this.#options, limitMs: PATIENCE_MS });
+  }
+
+  /** A line that must fail; its standard error. */
+  async refused(line: string, env = this.#options.env ?? {}): Promise<string> {
+    const { code, stdout, stderr } = await run(naruCommand, line.split(" "), {
+      ...this.#options,
+      env,
+    });
+    assert.equal(code, 1, stdout + stderr);
+    return stderr;
+  }
+
+  launch(line: string): RunningProcess {
+    const child = new RunningProcess(naruCommand, line.split(" "), this.#options);
+    this.#running.push(child);
+    return child;
+  }
+
+  /** A line that goes on running. Resolves when it has greeted. */
+  start(line: string): Promise<RunningProcess> {
+    const child = this.launch(line);
+    return until(line, PATIENCE_MS, () => {
+      if (!child.isRunning) throw new HopelessError(`${line}: ended.\n${lastLines(child.output)}`);
+      assert.match(child.stdout, /other terminal/, child.stderr);
+      return child;
+    });
+  }
+
+  /** The node ids of a quorum's voters, by `quorum describe`, and that of their leader. */
+  quorum(controllers: string): Promise<{ readonly leaderId: number; readonly voters: number[] }> {
+    return until("a leader", PATIENCE_MS, async () => {
+      const text = await this.run(`quorum describe --json --controllers ${controllers}`);
+      const { leaderId, members } = JSON.parse(text) as {
+        leaderId: number;
+        members: { nodeId: number; role: string }[];
+      };
+      const voters = members.filter(({ role }) => role !== "observer");
+      return { leaderId, voters: voters.map(({ nodeId }) => nodeId) };
+    });
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all(this.#running.map(kill));
+  }
+}
+
+/** Ctrl-C, which must end the command well. */
+export async function interrupt(child: RunningProcess): Promise<void> {
+  child.signal("SIGINT");
+  assert.equal((await child.exited).code, 0, child.output);
+}
+
+export async function kill(child: RunningProcess): Promise<void> {
+  child.signal("SIGKILL");
+  await child.exited;
+}
+
+/** The process id that a command has printed for one of its nodes. */
+export function pidOf({ stdout }: RunningProcess, name: string): number {
+  const pid = new RegExp(`^${name} .* process (\\d+)`, "m").exec(stdout)?.[1];
+  assert.ok(pid !== undefined, stdout);
+  return Number(pid);
+}
+
+/** A port that stands for 9093: those that stand for 9092 to 9096, 9193 and 9293 are free, too. */
+export function quorumPort(): Promise<number> {
+  return until("free ports", PATIENCE_MS, async () => {
+    const port = randomInt(7_000, 8_500);
+    for (const offset of [-1, 0, 1, 2, 3, 100, 200]) {
+      const server = net.createServer().listen(port + offset, "127.0.0.1");
+      await once(server, "listening");
+      server.close();
+    }
+    return port;
+  });
+}

@@ -1,0 +1,143 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import { apacheKafkaMissing, kafkaVersion } from "../kafka/installation.ts";
+import { KafkaTools } from "../kafka/tools.ts";
+import { eventually, MixedNodes, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
+import { interrupt, quorumPort, Terminals } from "../quorum/terminals.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import { SkipError, type Suite } from "../runner/suite.ts";
+
+const OLDER_VERSIONS = ["4.0.2", "4.1.2", "4.2.1"];
+/** The second broker is only there to be refused. */
+const TWO_BROKERS = { controllers: 1, brokers: 2 };
+
+export const anyQuorum: Suite = {
+  name: "any-quorum",
+  about: "a broker of ours registers with quorums that Apache Kafka 4.0 to 4.3 formatted",
+  targets: ["naru"],
+  needs: [apacheKafka],
+  limitMs: 10 * PATIENCE_MS,
+  checkLimitMs: 2 * PATIENCE_MS,
+  async run({ check, isLong, note }) {
+    using tools = new KafkaTools();
+    await check(`${kafkaVersion}: the refusal's own line lets the broker in`, async () => {
+      await using nodes = await MixedNodes.create({ ...TWO_BROKERS, format: [] });
+      await followAdvice(nodes, tools, /share\.version=1, streams\.version=1.*share groups/is);
+      await serves(nodes, "orders");
+    });
+    if (!isLong)
+      return note(
+        `--all adds: ${OLDER_VERSIONS.join(", ")}, static voters, snapshots, an old cluster`,
+      );
+    for (const version of OLDER_VERSIONS) {
+      await check(`${version}: a node moves into its quorum, and a new cluster begins`, () =>
+        runsUnder(version),
+      );
+    }
+    await check("a cluster that began with 3.3 is joined once it is raised to 4.0", async () => {
+      const format = ["--release-version", "3.3-IV3"];
+      await using nodes = await MixedNodes.create({ ...TWO_BROKERS, isStatic: true, format });
+      await nodes.start(1, "java");
+      await write(nodes, "old");
+      await followAdvice(nodes, tools, /metadata\.version=7/);
+      await nodes.end(1, "SIGTERM");
+      await serves(nodes, "orders");
+      assert.deepEqual(await valuesOf(nodes, "old"), ["old"]);
+    });
+    await check(
+      "static voters are learned from one address, and followed through pauses",
+      staticVoters,
+    );
+    await check("a broker that was away while the log was cut reads a snapshot", snapshots);
+  },
+};
+
+/** The start must be refused. The line of kafka-features.sh in its message is then run. */
+async function followAdvice(nodes: MixedNodes, tools: KafkaTools, expected: RegExp): Promise<void> {
+  const refused = nodes.launch(2, "naru");
+  assert.equal((await refused.exited).code, 1);
+  assert.match(refused.stderr, expected);
+  await tools.output(
+    "kafka-features",
+    /kafka-features\.sh (.*)$/m
+      .exec(refused.stderr)![1]!
+      .replace("BROKER", nodes.address(1))
+      .split(" "),
+  );
+}
+
+async function serves(nodes: MixedNodes, topic: string, flags?: readonly string[]): Promise<void> {
+  await nodes.start(1, "naru", flags);
+  await write(nodes, topic);
+  assert.deepEqual(await valuesOf(nodes, topic), [topic]);
+}
+
+async function write({ admin, kafka }: MixedNodes, topic: string): Promise<void> {
+  await admin.createTopic({ name: topic });
+  await kafka.producer().send({ topic, value: topic });
+}
+
+async function valuesOf({ kafka }: MixedNodes, topic: string): Promise<string[]> {
+  await using consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
+  const values = [];
+  for await (const { value } of consumer.records({ until: "end" })) values.push(String(value));
+  return values;
+}
+
+async function runsUnder(version: string): Promise<void> {
+  const missing = await apacheKafkaMissing(version);
+  if (missing !== undefined) throw new SkipError(missing);
+  for (const from of ["--from ./naru-data", "--host localhost"]) {
+    await using naru = new Terminals(version);
+    const port = await quorumPort();
+    const at = `--bootstrap-server localhost:${port - 1}`;
+    if (from.startsWith("--from")) await interrupt(await naru.start(`start --port ${port - 1}`));
+    await naru.start(`quorum start ${from} --port ${port}`);
+    await naru.start(`start --controllers localhost:${port} --port ${port - 1}`);
+    await naru.run(`topic create orders --replication-factor 1 ${at}`);
+    await naru.start(
+      `start --controllers localhost:${port} --node-id 2 --port ${port + 1} --memory`,
+    );
+    await eventually("a move", () => naru.run(`broker drain 1 ${at}`));
+  }
+}
+
+async function staticVoters(): Promise<void> {
+  await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1, isStatic: true });
+  const flags = ["--controllers", nodes.address(100), "--set", "controller.quorum.voters="];
+  await serves(nodes, "first", flags);
+  const leader = nodes.process((await nodes.admin.describeMetadataQuorum()).leaderId);
+  leader.signal("SIGSTOP");
+  await write(nodes, "second");
+  leader.signal("SIGCONT");
+  await nodes.end(100, "SIGKILL");
+  await write(nodes, "third");
+  await nodes.end(1, "SIGKILL");
+  await serves(nodes, "fourth", flags);
+  assert.match(nodes.process(1).stderr, /broker\.session\.timeout\.ms/);
+  assert.doesNotMatch(nodes.process(101).output + nodes.process(102).output, /UNCLEAN/);
+}
+
+async function snapshots(): Promise<void> {
+  const settings = {
+    "metadata.log.max.record.bytes.between.snapshots": 500,
+    "metadata.log.segment.ms": 1_000,
+    "metadata.max.retention.ms": 1_000,
+  };
+  await using nodes = await MixedNodes.create({ ...TWO_BROKERS, settings });
+  await serves(nodes, "before");
+  await nodes.end(1, "SIGTERM");
+  const offsetsOn = (id: number): number[] =>
+    fs
+      .readdirSync(`${nodes.dataDir(id)}/__cluster_metadata-0`)
+      .filter((name) => name.endsWith(".log"))
+      .map((name) => Number.parseInt(name));
+  // Kafka looks for old segments once a minute.
+  await eventually("a cut log", () =>
+    assert.ok(Math.min(...offsetsOn(100)) > Math.max(...offsetsOn(1)) + 20),
+  );
+  await serves(nodes, "after");
+  await nodes.end(1, "SIGTERM");
+  await nodes.start(1, "java");
+  assert.deepEqual(await valuesOf(nodes, "before"), ["before"]);
+}

@@ -1,0 +1,189 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { Kafka } from "@naru/client";
+import { JavaLoad } from "../quorum/java-load.ts";
+import { eventually, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
+import { interrupt, kill, pidOf, quorumPort, Terminals } from "../quorum/terminals.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import type { Suite, SuiteContext } from "../runner/suite.ts";
+
+const METADATA = "__cluster_metadata-0";
+
+/** The lines of docs/operating/cluster.md, with other ports. */
+export const intoTheQuorum: Suite = {
+  name: "into-the-quorum",
+  about: "a node under load moves into Apache Kafka's quorum and grows to three brokers",
+  targets: ["naru"],
+  needs: [apacheKafka],
+  limitMs: 10 * PATIENCE_MS,
+  checkLimitMs: 3 * PATIENCE_MS,
+  async run(context) {
+    const { check, isLong, note } = context;
+    await check("without Java and Kafka the command names both", async () => {
+      await using naru = new Terminals();
+      const said = await naru.refused("quorum start", { KAFKA_HOME: "", JAVA_HOME: naru.folder });
+      assert.match(said, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);
+      assert.deepEqual(fs.readdirSync(naru.folder), []);
+    });
+    await check("a single node becomes a cluster, and loses nothing", () => fromOneNode(context));
+    if (!isLong)
+      return note("--all adds: kill -9 at every step, brokers that run on, three machines");
+    await check(
+      "after kill -9 at any step the old node starts, or the move completes",
+      killedAtEachStep,
+    );
+    await check("brokers run on while their controller moves", () => fromOwnController(context));
+    await check("three machines form a quorum, and replace a controller", onThreeMachines);
+  },
+};
+
+async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
+  await using naru = new Terminals();
+  const port = await quorumPort();
+  const bootstrapServers = [port - 1, port + 1, port + 3].map((each) => `localhost:${each}`).join();
+  const at = `--bootstrap-server ${bootstrapServers}`;
+  const alone = `start --port ${port - 1} --set group.initial.rebalance.delay.ms=0`;
+  const controllers = `--controllers localhost:${port}`;
+  const move = `quorum start --from ./naru-data --port ${port}`;
+  const node = await naru.start(alone);
+  await naru.run(`topic create orders --partitions 3 ${at}`);
+  using load = new JavaLoad(bootstrapServers, "orders", ["classic"]);
+  await load.goesOn();
+  assert.match(await naru.refused(move), /\.lock: held by/);
+  await interrupt(node);
+  assert.match(await naru.refused(`${alone} ${controllers}`), /naru quorum start --from/);
+  const quorum = await naru.start(move);
+  assert.ok(fs.existsSync(path.join(naru.folder, "naru-quorum", METADATA)));
+  assert.match(await naru.refused(alone), /naru start --controllers/);
+  const first = await naru.start(`${alone} ${controllers}`);
+  await load.goesOn();
+  note(`longest gap of the move into the quorum: ${load.takeLongestGapMs()} ms`);
+  assert.match(await naru.refused(`topic create early ${at}`), /replication factor of 3/);
+  for (const id of [2, 3]) {
+    await naru.start(
+      `start ${controllers} --node-id ${id} --port ${port + 2 * id - 3} --data-dir ./broker-${id}`,
+    );
+  }
+  await eventually("three brokers", async () =>
+    assert.equal((await naru.run(`broker list ${at}`)).match(/running/g)?.length, 3),
+  );
+  await naru.run(`topic alter --all --replication-factor 3 ${at}`);
+  await load.goesOn();
+  note(`longest gap while replicas were copied: ${load.takeLongestGapMs()} ms`);
+  const { leaderId, voters } = await naru.quorum(`localhost:${port + 200}`);
+  assert.deepEqual(voters, [100, 101, 102]);
+  process.kill(pidOf(quorum, `controller-${leaderId}`), "SIGKILL");
+  await naru.run(`topic create later ${at}`);
+  await hasSafeSettings(bootstrapServers);
+  await (isLong ? kill(first) : interrupt(first));
+  note(
+    `${await load.finish()} records; longest gap after the end of broker 1: ${load.takeLongestGapMs()} ms`,
+  );
+  assert.match(await naru.refused(alone), /naru start --controllers localhost:\d+/);
+  // The one address that the broker is given may be that of the dead controller.
+  await naru.start(`${alone} ${controllers}`);
+}
+
+async function hasSafeSettings(bootstrapServers: string): Promise<void> {
+  await using kafka = new Kafka({ bootstrapServers });
+  const { features } = await kafka.admin().describeFeatures();
+  assert.equal(features.find(({ name }) => name.startsWith("eligible."))?.finalizedLevel, 1);
+  const [config] = await kafka.admin().describeConfigs([{ type: "topic", name: "orders" }]);
+  assert.equal(config?.entries.get("min.insync.replicas")?.value, "2");
+}
+
+/** Method: the command is killed as soon as the files show a step, and is then typed again. */
+async function killedAtEachStep(): Promise<void> {
+  await using naru = new Terminals();
+  const port = await quorumPort();
+  const [alone, at] = [`start --port ${port - 1}`, `--bootstrap-server localhost:${port - 1}`];
+  const move = `quorum start --from ./naru-data --port ${port}`;
+  const has = (name: string): boolean => fs.existsSync(path.join(naru.folder, name));
+  const plan = (): string =>
+    fs.readFileSync(path.join(naru.folder, "naru-quorum/quorum.json"), "utf8");
+  const steps = [
+    () => has("naru-quorum/quorum.json"),
+    () => has(`naru-quorum/${METADATA}`),
+    () => has("naru-quorum/controller-100"),
+    () => has("naru-quorum/controller-100.log"),
+    () => plan().includes("retired"),
+    () => !has(`naru-data/${METADATA}`),
+    () => has("naru-quorum/controller-102.log"),
+    () => plan().split("true").length > 2,
+    () => plan().split("true").length > 3,
+  ];
+  const topics: string[] = [];
+  for (const isReached of steps) {
+    if (topics.length === 0 || has(`naru-data/${METADATA}`)) {
+      const node = await naru.start(alone);
+      topics.push(`topic-${topics.length}`);
+      await naru.run(`topic create ${topics.at(-1)} ${at}`);
+      await kill(node);
+    } else assert.match(await naru.refused(alone), /--controllers/);
+    const child = naru.launch(move);
+    while (!isReached()) {
+      assert.ok(child.isRunning, child.output);
+      await new Promise((resolve) => setTimeout(resolve, 1));
+    }
+    await kill(child);
+  }
+  const quorum = await naru.start(move);
+  assert.deepEqual((await naru.quorum(`localhost:${port}`)).voters, [100, 101, 102]);
+  await naru.start(`${alone} --controllers localhost:${port}`);
+  assert.deepEqual((await naru.run(`topic list ${at}`)).match(/topic-\d/g), topics);
+  await interrupt(quorum);
+}
+
+async function fromOwnController({ note }: SuiteContext): Promise<void> {
+  await using naru = new Terminals();
+  const port = await quorumPort();
+  const bootstrap = `localhost:${port - 1}`;
+  const three = `start --brokers 3 --data-dir ./cluster --port ${port - 1}`;
+  const cluster = await naru.start(three);
+  await naru.run(`topic create orders --partitions 3 --bootstrap-server ${bootstrap}`);
+  using load = new JavaLoad(bootstrap, "orders", ["consumer"]);
+  await load.goesOn();
+  load.takeLongestGapMs();
+  process.kill(pidOf(cluster, "controller"), "SIGTERM");
+  await eventually("the controller's end", () =>
+    assert.match(cluster.stderr, /controller has ended/),
+  );
+  await naru.start("quorum start --from ./cluster");
+  assert.deepEqual((await naru.quorum(`localhost:${port}`)).voters, [100, 101, 102]);
+  await naru.run(`topic create later --bootstrap-server ${bootstrap}`);
+  await load.goesOn();
+  note(`longest gap while the controller moved: ${load.takeLongestGapMs()} ms`);
+  await interrupt(cluster);
+  assert.match(await naru.refused(three), /--controllers/);
+  await naru.start(`${three} --controllers localhost:${port}`);
+  await load.finish();
+}
+
+/** Three addresses of loopback stand for the machines, which start at the same time. */
+async function onThreeMachines(): Promise<void> {
+  await using naru = new Terminals();
+  const port = await quorumPort();
+  const a = `127.0.0.1:${port}`;
+  const on = (machine: number): string =>
+    `quorum start --host 127.0.0.${machine} --port ${port} --data-dir ./machine-${machine}`;
+  assert.match(await naru.refused("quorum start --host a"), /--insecure-listen/);
+  const machines = await Promise.all(
+    [on(1), `${on(2)} --join ${a}`, `${on(3)} --join ${a}`].map((line) => naru.start(line)),
+  );
+  assert.deepEqual((await naru.quorum(a)).voters, [100, 101, 102]);
+  await kill(machines.find(({ stdout }) => stdout.includes("controller-102"))!);
+  await eventually("a silent voter", async () =>
+    assert.match(
+      await naru.run(`quorum describe --controllers ${a}`),
+      /102 +voter .* (([3-9]|\d\d+)\.\d s ago|-)$/m,
+    ),
+  );
+  assert.match(
+    await naru.refused(`quorum remove 101 --controllers ${a}`),
+    /1 of 2 voters would run/,
+  );
+  await naru.run(`quorum remove 102 --controllers ${a}`);
+  await naru.start(`${on(4)} --join ${a}`);
+  assert.equal((await naru.quorum(a)).voters.length, 3);
+}

@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import { Kafka } from "@naru/client";
+import {
+  copyUnderKills,
+  makeNumbers,
+  TARGETS,
+  type Mortal,
+} from "../exactly-once/copy-under-kills.ts";
+import { confluentKafka } from "../members/installs.ts";
+import { equalReplicas } from "../quorum/equal-replicas.ts";
+import { eventually, MixedNodes, PATIENCE_MS, untilInSync } from "../quorum/mixed-nodes.ts";
+import { apacheKafka, command } from "../runner/needs.ts";
+import { seedOfRun } from "../runner/seed.ts";
+import { bothTargets, SkipError, type Suite } from "../runner/suite.ts";
+
+const RECORDS = 100_000;
+const settings = {
+  "default.replication.factor": 3,
+  "min.insync.replicas": 2,
+  "broker.session.timeout.ms": 4_000,
+  "broker.heartbeat.interval.ms": 500,
+  "transaction.abort.timed.out.transaction.cleanup.interval.ms": 1_000,
+};
+
+/** With `--target apache-kafka` all four brokers are Java's: what fails there is not our fault. */
+export const mixedKills: Suite = {
+  name: "mixed-kills",
+  about: "100,000 records copied in transactions on two Java brokers and two of ours, under faults",
+  targets: bothTargets,
+  needs: [apacheKafka, confluentKafka, command("kcat")],
+  limitMs: 8 * PATIENCE_MS,
+  checkLimitMs: 5 * PATIENCE_MS,
+  async run(context) {
+    const { check, note, isLong, target } = context;
+    if (!isLong) throw new SkipError("it runs with --all");
+    const seed = seedOfRun();
+    note(`seed ${seed}`);
+    await using nodes = await MixedNodes.create({ controllers: 3, brokers: 4, settings });
+    const ours = target.name === "naru" ? "naru" : "java";
+    await Promise.all(nodes.brokerIds.map((id) => nodes.start(id, id % 2 === 0 ? ours : "java")));
+    await makeNumbers(nodes.bootstrap, RECORDS);
+    const plan = { seed, records: RECORDS, killsMax: 10, transactionTimeoutMs: 20_000 };
+    await check("output equals input, in order", () =>
+      copyUnderKills(context, faultsOf(nodes, note), plan),
+    );
+    await check("the replicas are equal, byte for byte", () =>
+      equalReplicas(nodes, [...TARGETS, "__consumer_offsets", "__transaction_state"]),
+    );
+  },
+};
+
+/** In turn: kill -9 and SIGSTOP of a broker of each kind, and the loss of the quorum's leader. */
+function faultsOf(nodes: MixedNodes, note: (text: string) => void): Mortal {
+  const kill = async (id: number): Promise<void> => {
+    note(`kill -9 of broker ${id} (${nodes.kinds.get(id)})`);
+    await nodes.end(id, "SIGKILL");
+    await nodes.start(id);
+  };
+  const pause = async (id: number): Promise<void> => {
+    note(`SIGSTOP of broker ${id} (${nodes.kinds.get(id)})`);
+    await using other = new Kafka({ bootstrapServers: nodes.address(1) });
+    nodes.process(id).signal("SIGSTOP");
+    await eventually("its fencing", async () => {
+      const cluster = await other.admin().describeCluster();
+      assert.ok(cluster.nodes.every(({ nodeId }) => nodeId !== id));
+    });
+    nodes.process(id).signal("SIGCONT");
+  };
+  const killLeader = async (): Promise<void> => {
+    const { leaderId } = await nodes.admin.describeMetadataQuorum();
+    note(`kill -9 of the quorum's leader ${leaderId}`);
+    await nodes.end(leaderId, "SIGKILL");
+    nodes.launch(leaderId);
+  };
+  const faults = [() => kill(2), () => pause(3), killLeader, () => pause(4), () => kill(1)];
+  const mortal = {
+    bootstrap: nodes.bootstrap,
+    kills: 0,
+    async killAndStart() {
+      await untilInSync(nodes.admin);
+      await eventually("preferred leaders", () => nodes.admin.electLeaders("preferred"));
+      await faults[mortal.kills++ % faults.length]!();
+    },
+  };
+  return mortal;
+}

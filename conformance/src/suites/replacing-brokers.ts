@@ -1,0 +1,40 @@
+import { equalReplicas } from "../quorum/equal-replicas.ts";
+import { JavaLoad } from "../quorum/java-load.ts";
+import { MixedNodes, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
+import { replaceBrokers } from "../quorum/replace-brokers.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import { SkipError, type Suite } from "../runner/suite.ts";
+
+const rounds = [
+  { kind: "java", name: "Java by Java, as the control" },
+  { kind: "naru", name: "Java by Naru" },
+  { kind: "java", name: "Naru by Java" },
+] as const;
+
+/** docs/operating/replace-brokers.md */
+export const replacingBrokers: Suite = {
+  name: "replacing-brokers",
+  about: "three Java brokers become Naru brokers and Java again, under Java clients",
+  targets: ["naru"],
+  needs: [apacheKafka],
+  limitMs: 8 * PATIENCE_MS,
+  checkLimitMs: 2 * PATIENCE_MS,
+  async run({ check, note, isLong }) {
+    if (!isLong) throw new SkipError("it runs with --all; side-by-side replaces two brokers");
+    const settings = { "min.insync.replicas": 2 };
+    await using nodes = await MixedNodes.create({ controllers: 1, brokers: 3, settings });
+    const ids = nodes.brokerIds;
+    await Promise.all(ids.map((id) => nodes.start(id, "java")));
+    await nodes.admin.createTopic({ name: "orders", numPartitions: 3, replicationFactor: 3 });
+    using load = new JavaLoad(nodes.bootstrap, "orders", ["classic", "consumer"]);
+    for (const { kind, name } of rounds) {
+      await check(name, async () =>
+        note(`${name}: longest gap ${await replaceBrokers(nodes, load, { ids, kind })} ms`),
+      );
+    }
+    await check("every record is there once, and the replicas are equal", async () => {
+      note(`${await load.finish()} records`);
+      await equalReplicas(nodes, ["orders", "__consumer_offsets"]);
+    });
+  },
+};

@@ -1,0 +1,74 @@
+import assert from "node:assert/strict";
+import { KafkaTools } from "../kafka/tools.ts";
+import { naruCommand } from "../naru/broker.ts";
+import { equalReplicas } from "../quorum/equal-replicas.ts";
+import { JavaLoad } from "../quorum/java-load.ts";
+import { MixedNodes, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
+import { createEverywhere, mixedReplication, truncation } from "../quorum/mixed-replication.ts";
+import { operatorSession, type RunTool } from "../quorum/operator-session.ts";
+import { replaceBrokers } from "../quorum/replace-brokers.ts";
+import { apacheKafka, command } from "../runner/needs.ts";
+import { run } from "../runner/processes.ts";
+import type { Suite } from "../runner/suite.ts";
+
+const settings = {
+  "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
+  "replica.fetch.backoff.ms": 100,
+  "replica.fetch.wait.max.ms": 100,
+  "log.cleaner.backoff.ms": 200,
+  "auto.leader.rebalance.enable": "false",
+};
+
+export const sideBySide: Suite = {
+  name: "side-by-side",
+  about: "Java brokers and ours under Kafka's controller: the same output of tools, the same logs",
+  targets: ["naru"],
+  needs: [apacheKafka, command("kcat")],
+  limitMs: 8 * PATIENCE_MS,
+  checkLimitMs: 2 * PATIENCE_MS,
+  async run({ check, note, isLong }) {
+    using tools = new KafkaTools();
+    await using nodes = await MixedNodes.create({ controllers: 1, brokers: 4, settings });
+    const theirs: RunTool = (tool, words) => tools.run(tool, words);
+    const ours: RunTool = (tool, words) =>
+      tool === "kafka-reassign-partitions"
+        ? run(naruCommand, [tool, ...words])
+        : theirs(tool, words);
+    // Kafka's tools choose their broker themselves, so the same folders serve as one kind at a
+    // time.
+    await Promise.all([1, 3].map((id) => nodes.start(id, "naru")));
+    const throughOurs = await operatorSession(nodes, theirs);
+    await check("our kafka-reassign-partitions prints what Kafka's does", async () => {
+      assert.deepEqual(await operatorSession(nodes, ours), throughOurs);
+    });
+    await Promise.all([1, 3].map((id) => nodes.end(id, "SIGTERM")));
+    await Promise.all([1, 3].map((id) => nodes.start(id, "java")));
+    await check("Kafka's tools print the same through our brokers as through Java's", async () => {
+      assert.deepEqual(throughOurs, await operatorSession(nodes, theirs));
+    });
+    await Promise.all([2, 4].map((id) => nodes.start(id, "naru")));
+    await mixedReplication(check, nodes, tools);
+    if (isLong) {
+      await check("Java truncates to our log after a fail-over", () =>
+        truncation(nodes, { leader: 1, follower: 2 }),
+      );
+      await check("we truncate to Java's log after a fail-over", () =>
+        truncation(nodes, { leader: 2, follower: 1 }),
+      );
+    }
+    await check(
+      "the Java brokers are replaced by ours under groups of both protocols",
+      async () => {
+        await createEverywhere(nodes, "orders", [
+          [1, 2, 3],
+          [2, 3, 4],
+          [3, 4, 1],
+        ]);
+        using load = new JavaLoad(nodes.bootstrap, "orders", ["classic", "consumer"]);
+        note(`longest gap: ${await replaceBrokers(nodes, load, { ids: [1, 3], kind: "naru" })} ms`);
+        await load.finish();
+        await equalReplicas(nodes, ["orders", "__consumer_offsets"]);
+      },
+    );
+  },
+};
