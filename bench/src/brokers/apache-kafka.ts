@@ -34,6 +34,11 @@ export function toolWords(className: string, words: readonly string[]): string[]
   return javaWords(TOOL_HEAP, [className, ...words]);
 }
 
+/** The same for a node with these properties. */
+export function serverWords(properties: string): string[] {
+  return javaWords(SERVER_HEAP, ["kafka.Kafka", properties]);
+}
+
 function javaWords(heap: readonly string[], main: readonly string[]): string[] {
   const logging = ["-Dkafka.log.level=WARN", `-Dlog4j2.configurationFile=${loggingFile}`];
   return [...heap, ...JVM_FLAGS, ...logging, "-cp", path.join(librariesFolder(), "*"), ...main];
@@ -55,7 +60,7 @@ async function spawnKafka(options: StartOptions = {}): Promise<MeasuredBroker> {
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
   fs.writeFileSync(properties, lines.join(""));
   if (!fs.existsSync(path.join(folder, "meta.properties"))) await format(properties);
-  const words = javaWords(SERVER_HEAP, ["kafka.Kafka", properties]);
+  const words = serverWords(properties);
   return spawnBroker(["java", ...words], { port, folder });
 }
 

@@ -9,6 +9,7 @@ import { produceQuestion } from "./produce.ts";
 import { logAppendQuestion, networkEchoQuestion } from "./scripts.ts";
 import { startQuestion } from "./start.ts";
 import { transactionsQuestion } from "./transactions.ts";
+import { moveQuestion, quorumQuestion } from "./quorum.ts";
 
 export const questions: readonly Question[] = [
   startQuestion,
@@ -18,6 +19,8 @@ export const questions: readonly Question[] = [
   listenerQuestion,
   transactionsQuestion,
   groupsQuestion,
+  quorumQuestion,
+  moveQuestion,
   memoryQuestion,
   inProcessQuestion,
   networkEchoQuestion,
