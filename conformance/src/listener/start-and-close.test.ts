@@ -248,3 +248,12 @@ async function committed(kafka: Kafka): Promise<number[]> {
   const offsets = await kafka.admin().listConsumerGroupOffsets("g");
   return offsets.map(({ offset }) => offset);
 }
+
+test("a listener that is closed while its retry topics are made does not start afterwards", () =>
+  besideBroker(1, async (_, kafka) => {
+    const listeners = new KafkaListeners(kafka);
+    listeners.listen("t", { groupId: "g", retryableTopic: { attempts: 2 } }, () => {});
+    const refused = assert.rejects(listeners.start(), /closed before it had started/);
+    await listeners.close();
+    await refused;
+  }));

@@ -29,6 +29,7 @@ export class Listener {
   readonly #source: ListenerContainer;
   readonly #processes: Processes;
   readonly #retries: RetryContainers | undefined;
+  #stopCount = 0;
 
   constructor(kafka: Kafka, settings: ListenerSettings, handler: AnyHandler | URL) {
     const { topics, consumer, groupId, retry, batch: isBatch = false } = settings;
@@ -100,12 +101,19 @@ export class Listener {
 
   /** Resolves when it has joined its groups, and the topics of its chain are there. */
   async start(): Promise<void> {
+    const stopCount = this.#stopCount;
+    const throwIfStopped = (): void => {
+      if (this.#stopCount === stopCount) return;
+      throw new Error(`listener ${this.settings.id}: closed before it had started.`);
+    };
     if (this.settings.missingTopicsFatal) await this.#findTopics();
+    throwIfStopped();
     await Promise.all([
       this.#module?.start(),
       this.#retries?.prepare(),
       this.#processes.transactions?.check(),
     ]);
+    throwIfStopped();
     this.#watch.start();
     await Promise.all([this.#source.start(), this.#retries?.start()]);
   }
@@ -116,6 +124,7 @@ export class Listener {
   }
 
   async stop(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+    this.#stopCount += 1;
     await Promise.all(this.#containers.map((each) => each.close(options)));
     this.#watch.stop();
     await Promise.all([this.#module?.close(), this.#processes.close()]);

@@ -20,7 +20,22 @@ export interface TopicsToPrepare {
  * Creates what is missing of a chain, its source included, and resolves to the number of partitions
  * of each topic. Rejects with the commands for it where topics may not be created.
  */
-export async function prepareTopics(chain: TopicsToPrepare): Promise<Map<string, number>> {
+export function prepareTopics(chain: TopicsToPrepare): Promise<Map<string, number>> {
+  const prepared = (lastChains.get(chain.kafka) ?? Promise.resolve()).then(() => prepare(chain));
+  lastChains.set(
+    chain.kafka,
+    prepared.catch(() => {}),
+  );
+  return prepared;
+}
+
+/**
+ * The chains of one `Kafka` take turns, as their requests do on its connection. Twenty at once make
+ * V8 double its space for new objects, and the idle process keeps those 12 MB.
+ */
+const lastChains = new WeakMap<Kafka, Promise<unknown>>();
+
+async function prepare(chain: TopicsToPrepare): Promise<Map<string, number>> {
   const { kafka, sources, suffixes, options } = chain;
   const { numPartitions, replicationFactor } = options;
   const copies = sources.flatMap((source) =>
