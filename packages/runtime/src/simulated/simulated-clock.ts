@@ -1,7 +1,7 @@
 import { assert } from "../assert.ts";
 import type { Clock, Timer } from "../clock.ts";
 import { EndOfTurn } from "../end-of-turn.ts";
-import { microtasksDone } from "../node/microtasks.ts";
+import { microtasksDone, microtasksDrained } from "../node/microtasks.ts";
 import type { Random } from "../random.ts";
 import { EventQueue } from "./event-queue.ts";
 import type { QueuedEvent } from "./event-queue.ts";
@@ -12,12 +12,15 @@ import type { Trace } from "./trace.ts";
 const START_MS = 1_767_225_600_000;
 /** A run of more events than this is taken for one that will not end. */
 const EVENT_COUNT_MAX = 10_000_000;
+const FAST_EVENTS_PER_TURN = 1_000;
 
 export interface SimulatedClockOptions {
   readonly random?: Random;
   readonly trace?: Trace;
   /** Wall time at the start. */
   readonly startMs?: number;
+  /** The event loop turns rarely, and not after each event. */
+  readonly isFast?: boolean;
 }
 
 /**
@@ -34,11 +37,13 @@ export class SimulatedClock implements Clock {
   #wallOffsetMs: number;
   #eventCount = 0;
   readonly #endOfTurn = new EndOfTurn();
+  readonly #eventsPerTurn: number;
   #isDriven = false;
 
   constructor(options: SimulatedClockOptions = {}) {
     this.#random = (options.random ?? new SimulatedRandom("clock")).fork("order");
     this.#trace = options.trace;
+    this.#eventsPerTurn = options.isFast === true ? FAST_EVENTS_PER_TURN : 1;
     this.#wallOffsetMs = options.startMs ?? START_MS;
   }
 
@@ -147,7 +152,7 @@ export class SimulatedClock implements Clock {
     this.#isDriven = true;
     try {
       for (let count = 0; ; count += 1) {
-        await microtasksDone();
+        await (count % this.#eventsPerTurn === 0 ? microtasksDone() : microtasksDrained());
         if (next() === "done") return;
         if (count === EVENT_COUNT_MAX) {
           throw new Error(`simulated clock: ${count} events did not bring the end.`);

@@ -134,7 +134,9 @@ export class SimulatedConnection implements Connection {
     const target = own ?? shared;
     const landed = target.subarray(0, Math.min(bytes.byteLength, target.byteLength));
     landed.set(bytes.subarray(0, landed.byteLength));
-    this.#note(`received ${landed.byteLength} ${fingerprint([landed])}`);
+    if (this.#options.trace !== undefined) {
+      this.#note(`received ${landed.byteLength} ${fingerprint([landed])}`);
+    }
     receiver.received(landed);
     if (own === undefined) landed.fill(STALE_BYTE);
     return landed.byteLength;

@@ -246,3 +246,11 @@ test("open, list, read whole and remove answer as a disk does", async () => {
   assert.equal(disk.stat("/a/b/c"), undefined);
   assert.equal(disk.usedBytes, 0);
 });
+
+test("a name that a killed process made is durable once the next one syncs its folder", async () => {
+  const first = new SimulatedDisk();
+  first.open("/made", { mode: "new" });
+  const second = first.kill();
+  await second.syncFolder("/");
+  assert.equal(second.crash().stat("/made")?.kind, "file");
+});

@@ -57,7 +57,7 @@ export class SimulatedDisk implements Disk {
   readonly #locked = new Set<string>();
 
   /** `root` is what an earlier disk left: see `crash`. */
-  constructor(options: SimulatedDiskOptions = {}, root?: SimulatedFolder) {
+  constructor(options: SimulatedDiskOptions = {}, root?: SimulatedFolder | SimulatedTree) {
     this.#options = options;
     this.#core = new SimulatedDiskCore(options);
     const { isVolatile = false } = options;
@@ -121,7 +121,7 @@ export class SimulatedDisk implements Disk {
     this.#core.faults.crash();
     this.#core.note("kill", "/");
     const random = this.#core.random.fork("after a kill");
-    return new SimulatedDisk({ ...this.#options, random }, this.#tree.root);
+    return new SimulatedDisk({ ...this.#options, random }, this.#tree);
   }
 
   open(path: string, options: OpenOptions): DiskFile {

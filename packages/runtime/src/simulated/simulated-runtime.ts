@@ -18,6 +18,8 @@ export interface SimulatedRuntimeOptions {
   readonly diskWriteBackMs?: number | undefined;
   /** How long bytes travel: between none and this. */
   readonly networkLatencyMsMax?: number;
+  /** For long runs of programs that use nothing but their runtime. `trace` stays empty. */
+  readonly isFast?: boolean;
   /** Sees each event, to find the first one that differs between two runs. */
   readonly onEvent?: (event: string) => void;
 }
@@ -40,16 +42,19 @@ export interface SimulatedRuntime extends Runtime {
 export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRuntime {
   const random = new SimulatedRandom(options.seed);
   const trace = new Trace(options.onEvent);
+  const { isFast = false } = options;
+  const traced = isFast ? {} : { trace };
   const { startMs, networkLatencyMsMax, diskCapacityBytes, diskLatencyMsMax = 5 } = options;
   const clock = new SimulatedClock({
     random,
-    trace,
+    isFast,
+    ...traced,
     ...(startMs === undefined ? {} : { startMs }),
   });
   const links = new SimulatedNetwork({
     clock,
     random: random.fork("network"),
-    trace,
+    ...traced,
     ...(networkLatencyMsMax === undefined ? {} : { latencyMsMax: networkLatencyMsMax }),
   });
   const counts = new Map<string, number>();
@@ -61,7 +66,7 @@ export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRun
     const disk = new SimulatedDisk({
       random: ownRandom.fork("disk"),
       clock,
-      trace,
+      ...traced,
       latencyMsMax: diskLatencyMsMax,
       writeBackMs: options.diskWriteBackMs,
       ...(diskCapacityBytes === undefined ? {} : { capacityBytes: diskCapacityBytes }),

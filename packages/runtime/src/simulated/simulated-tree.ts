@@ -10,11 +10,16 @@ export class SimulatedTree {
   readonly root: SimulatedFolder;
   readonly #unsynced: UnsyncedNames;
 
-  constructor(core: SimulatedDiskCore, root: SimulatedFolder, options: { isVolatile: boolean }) {
+  /** `left` is the root after a crash, or the tree of a killed process with its unsynced names. */
+  constructor(
+    core: SimulatedDiskCore,
+    left: SimulatedFolder | SimulatedTree,
+    options: { isVolatile: boolean },
+  ) {
     this.#core = core;
-    this.root = root;
-    this.#unsynced = new UnsyncedNames(options);
-    countBytes(root, core);
+    this.root = left instanceof SimulatedTree ? left.root : left;
+    this.#unsynced = left instanceof SimulatedTree ? left.#unsynced : new UnsyncedNames(options);
+    countBytes(this.root, core);
   }
 
   /** The number of the newest change of a name. */
