@@ -162,6 +162,8 @@ class BrokerStart {
     await lifecycle.assignReplicas(data.folder.directoryId);
     await Promise.all([
       lifecycle.unfence(),
+      // So that new producers can write while the controller is away.
+      isBrokerAlone(configs.broker) ? producerIds.atHand() : undefined,
       createFirstUsers({ runtime, controller, config: configs.broker }, how.users),
     ]);
     await publisher.whenPublished(data.controller.image.offset);
