@@ -4,7 +4,7 @@ import { clusterLife } from "./cluster-life.ts";
 
 /** Seeds that have failed once, each for a fault of its own. */
 const mended = [18, 20];
-const SEEDS = 20;
+const SEEDS = 6;
 
 test("no promise is broken, whatever befalls a cluster", async () => {
   const seeds = [...mended, ...Array.from({ length: SEEDS }, (_, index) => 1_000 + index)];

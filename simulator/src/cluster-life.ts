@@ -24,7 +24,7 @@ const NEAREST = {
   "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
 };
 
-export interface LifeOptions {
+export interface LifeOptions extends Pick<Stage, "faults"> {
   readonly seed: number;
   readonly logger?: Logger;
   readonly config?: Readonly<Record<string, string>>;
@@ -46,6 +46,7 @@ export async function clusterLife({
   seed,
   logger,
   config = {},
+  faults,
   tell = () => {},
 }: LifeOptions): Promise<Life> {
   // In every third run replicas move, and consumers read from the broker in their rack.
@@ -57,6 +58,7 @@ export async function clusterLife({
   const { clock } = cluster.sim;
   const life = live(cluster, {
     hasMoves,
+    faults,
     tell: (line) => tell(`${Math.round(clock.monotonicMs())} ms: ${line}`),
   });
   const hang = clock.after(LIFE_MS_MAX).then(() => ["hang: the run did not end."]);
@@ -68,11 +70,11 @@ export async function clusterLife({
 
 async function live(
   cluster: SimulatedCluster,
-  { tell, hasMoves }: Pick<Stage, "tell"> & { readonly hasMoves: boolean },
+  { tell, faults, hasMoves }: Pick<Stage, "tell" | "faults"> & { readonly hasMoves: boolean },
 ): Promise<Findings> {
   const { clock } = cluster.sim;
   const [calm, over] = [new AbortController(), new AbortController()];
-  const stage = { cluster, tell, calm: calm.signal, over: over.signal };
+  const stage = { cluster, tell, faults, calm: calm.signal, over: over.signal };
   await cluster.startAll();
   const numbers = new Numbers(stage);
   const workloads: Workload[] = [

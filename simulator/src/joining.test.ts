@@ -125,3 +125,16 @@ story(
     );
   },
 );
+
+story("a broker that comes back at another address is followed there", async (cluster) => {
+  await cluster.startAll();
+  const kafka = cluster.kafka("app");
+  await kafka.admin().createTopic({ name: "t", replicasAssignments: [[1, 2, 3]] });
+  cluster.kill("b1");
+  await join(cluster, "b1", { port: 19_092 });
+  await cluster.inSync(kafka, ["t"]);
+  await kafka.admin().electLeaders("preferred");
+  await kafka.producer().send({ topic: "t", value: "on all" });
+  const { partitions } = await kafka.admin().describeTopic("t");
+  assert.deepEqual([partitions[0]?.leader, partitions[0]?.isr.length], [1, 3]);
+});

@@ -85,20 +85,28 @@ const faults: Readonly<Record<string, (harm: Harm) => void | Promise<void>>> = {
     undo(cluster.disk(one).slowBy(200));
     start(cluster, one);
   },
-  "disk replaced": ({ cluster, brokers: [one] }) => {
+  "disk replaced": ({ cluster, brokers: [one], undo }) => {
     cluster.replaceDisk(one);
+    // It fetches, and for a while has no room for the records.
+    const disk = cluster.disk(one);
+    undo(
+      disk.failAt(
+        ({ kind, path }) => kind === "append" && /^\/data\/[a-z].*\.log$/.test(path),
+        "ENOSPC",
+      ),
+    );
     start(cluster, one);
   },
 };
 
 /** Does harm for a time, one or two faults at a time, and heals all in the end. */
 export async function nemesis(
-  { cluster, tell }: Stage,
+  { cluster, tell, faults: chosen = /./ }: Stage,
   { forMs, acknowledgement }: { readonly forMs: number } & Pick<Harm, "acknowledgement">,
 ): Promise<void> {
   const { clock, links } = cluster.sim;
   const random = cluster.sim.random.fork("nemesis");
-  const names = new Set(Object.keys(faults));
+  const names = new Set(Object.keys(faults).filter((name) => chosen.test(name)));
   const ends: (() => void)[] = [];
   const tools = {
     cluster,

@@ -1,6 +1,7 @@
 // Goal: a run without findings means something.
 // Method: each fault is planted into the broker by replacing a method, and seeds run until the
-// checker that it is meant for speaks up.
+// checker that it is meant for speaks up. To save time the nemesis is held to faults that can show
+// it; NARU_ALL_FAULTS=1 lifts that.
 import assert from "node:assert/strict";
 import { describe, test, type TestContext } from "node:test";
 import { controllerCalls } from "../../packages/broker/src/controller/controller-calls.ts";
@@ -13,9 +14,10 @@ import { clusterLife } from "./cluster-life.ts";
 const SEEDS = 300;
 const LOSS = /unsafe replica|lost write|inconsistent offset|taken back/;
 
-async function assertFound(context: TestContext, expected: RegExp): Promise<void> {
+async function assertFound(context: TestContext, expected: RegExp, showing: RegExp): Promise<void> {
+  const faults = process.env["NARU_ALL_FAULTS"] === undefined ? showing : undefined;
   for (let seed = 1; seed <= SEEDS; seed += 1) {
-    const { findings } = await clusterLife({ seed });
+    const { findings } = await clusterLife({ seed, faults });
     const finding = findings.find((each) => expected.test(each));
     if (finding !== undefined) return context.diagnostic(`seed ${seed}: ${finding}`);
   }
@@ -42,7 +44,7 @@ function plant<Target extends object, Name extends keyof Target>(
 describe("a planted fault is found", () => {
   test("a leader acknowledges before its followers have the records", async (context) => {
     plant(context, [InSyncReplicas.prototype, "highWatermark"], () => (own) => own);
-    await assertFound(context, LOSS);
+    await assertFound(context, LOSS, /slow disk/);
   });
 
   test("a follower truncates to its high watermark", async (context) => {
@@ -50,7 +52,7 @@ describe("a planted fault is found", () => {
       await release(partition);
       if (partition.isFollower) await partition.log.truncateTo(partition.highWatermark);
     });
-    await assertFound(context, LOSS);
+    await assertFound(context, LOSS, /slow disk|^kill/);
   });
 
   test("a follower counts what is not synced", async (context) => {
@@ -58,12 +60,12 @@ describe("a planted fault is found", () => {
       if (!isAllCounted) log.syncSoon(() => {});
       return true;
     });
-    await assertFound(context, LOSS);
+    await assertFound(context, LOSS, /slow disk/);
   });
 
   test("a leader counts what is not synced", async (context) => {
     plant(context, [Partition.prototype, "countedEndOffset"], ({ log }) => log.writtenEndOffset);
-    await assertFound(context, LOSS);
+    await assertFound(context, LOSS, /slow disk/);
   });
 
   test("a replica is let in by the offset of its earlier life", async (context) => {
@@ -76,14 +78,14 @@ describe("a planted fault is found", () => {
       offsets[fetch.replicaId] = offset;
       fetched({ ...fetch, offset }, end);
     });
-    await assertFound(context, LOSS);
+    await assertFound(context, LOSS, /disk replaced|reset/);
   });
 
   test("a replica is let in before it has reached the start of the leader's epoch", async (context) => {
     plant(context, [InSyncReplicas.prototype, "take"], (_, take) => (image, epoch) => {
       take(image, epoch && { ...epoch, startOffset: 0 });
     });
-    await assertFound(context, LOSS);
+    await assertFound(context, LOSS, /two killed/);
   });
 
   test("a reassignment completes before its new replicas are in sync", async (context) => {
@@ -118,7 +120,7 @@ describe("a planted fault is found", () => {
     plant(context, [Partition.prototype, "append"], ({ topic }, append) => (request) => {
       append(topic === "__consumer_offsets" ? { ...request, requiredAcks: 1 } : request);
     });
-    await assertFound(context, /lost commit|eos copy/);
+    await assertFound(context, /lost commit|eos copy/, /cut off/);
   });
 
   test("a broker that lost power loses its place in the ELR", async (context) => {
@@ -131,6 +133,6 @@ describe("a planted fault is found", () => {
           call.api.name === "BrokerRegistration" ? { ...draft, previousBrokerEpoch: -1 } : draft,
         ),
     );
-    await assertFound(context, /unavailable/);
+    await assertFound(context, /unavailable/, /reset/);
   });
 });

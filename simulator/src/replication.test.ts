@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SimulatedCluster } from "./simulated-cluster.ts";
+import type { Kafka } from "@naru/client";
+import { CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 
 test("what acks=all has acknowledged is there when a broker loses power", async () => {
   const cluster = new SimulatedCluster(1);
@@ -32,4 +33,80 @@ test("what acks=all has acknowledged is there when a broker loses power", async 
     await kafka.close();
     await cluster.close();
   });
+});
+
+/** A cluster with the topic "t": one partition on the brokers 1, 2 and 3, led by 1. */
+function story(
+  name: string,
+  tell: (cluster: SimulatedCluster, kafka: Kafka) => Promise<void>,
+): void {
+  test(name, async () => {
+    const cluster = new SimulatedCluster(1, { config: { "broker.session.timeout.ms": 60_000 } });
+    await cluster.run(async () => {
+      await cluster.startAll();
+      const kafka = cluster.kafka("app", { bootstrapServers: "b1:9092" });
+      await kafka.admin().createTopic({ name: "t", replicasAssignments: [[1, 2, 3]] });
+      await tell(cluster, kafka);
+    });
+  });
+}
+
+story(
+  "a leader waits for a replica that it has proposed, though the answer was lost",
+  async (cluster, kafka) => {
+    const { clock, links } = cluster.sim;
+    const producer = kafka.producer();
+    await producer.send({ topic: "t", value: "pen" });
+    await cluster.stop("b3");
+    links.partition(["b3"], ["b1"]);
+    await cluster.start("b3");
+    await clock.after(100);
+    links.heal();
+    links.block(CONTROLLER, "b1");
+    await clock.after(100);
+    // The controller has let broker 3 in. From now on every attempt to ask it fails at once.
+    cluster.kill(CONTROLLER);
+    links.cut(CONTROLLER, "b1");
+    links.heal();
+    cluster.kill("b3");
+    const sends = [];
+    for (let count = 0; count < 20; count += 1) {
+      sends.push(producer.send({ topic: "t", value: "book" }));
+      await clock.after(70);
+    }
+    assert.equal(await Promise.race([...sends, clock.after(1_000)]), undefined);
+  },
+);
+
+story(
+  "a former leader counts as a follower only when its tail is synced",
+  async (cluster, kafka) => {
+    const { clock } = cluster.sim;
+    await cluster.stop("b1");
+    await cluster.start("b1");
+    await cluster.inSync(kafka, ["t"]);
+    const healDisk = cluster.disk("b2").slowBy(10_000);
+    await kafka
+      .producer({ acks: "1", enableIdempotence: false })
+      .send({ topic: "t", value: "pen" });
+    healDisk();
+    await clock.after(100);
+    await kafka.admin().electLeaders("preferred", [{ topic: "t", partition: 0 }]);
+    const consumer = kafka.consumer({ topics: ["t"], autoOffsetReset: "earliest" });
+    const reading = consumer[Symbol.asyncIterator]().next();
+    assert.equal(await Promise.race([reading, clock.after(5_000)]), undefined);
+    assert.equal((await reading).done, false);
+  },
+);
+
+story("a slow follower gets back in sync under steady load", async (cluster, kafka) => {
+  await cluster.stop("b3");
+  cluster.disk("b3").slowBy(100);
+  const producer = kafka.producer();
+  const starting = cluster.start("b3").then(() => cluster.inSync(kafka, ["t"]));
+  const write = async (): Promise<void> => {
+    for (let count = 0; count < 500; count += 1) await producer.send({ topic: "t", value: "pen" });
+    assert.fail("it is not in sync while the load lasts");
+  };
+  await Promise.race([starting, write()]);
 });

@@ -33,6 +33,13 @@ const BROKER_CONFIG: Config = {
   "initial.broker.registration.timeout.ms": 600_000,
 };
 
+interface WorldOptions {
+  readonly config?: Config;
+  readonly logger?: Logger;
+  /** By default the seed decides. */
+  readonly latencies?: { readonly diskLatencyMsMax: number; readonly networkLatencyMsMax: number };
+}
+
 /** Three brokers and a controller in a world of their own, each on a machine that may fail. */
 export class SimulatedCluster {
   readonly sim: SimulatedRuntime;
@@ -44,16 +51,15 @@ export class SimulatedCluster {
   /** Programs that ended without a fault of the simulation. */
   readonly failures: string[] = [];
 
-  constructor(
-    seed: number,
-    { config = {}, logger = silentLogger }: { config?: Config; logger?: Logger } = {},
-  ) {
+  constructor(seed: number, { config = {}, logger = silentLogger, latencies }: WorldOptions = {}) {
     // On some seeds everything takes its time: then more is under way when something fails.
     const isSlow = seed % 2 === 0;
     this.sim = simulatedRuntime({
       seed,
+      isFast: true,
       diskLatencyMsMax: isSlow ? 200 : 5,
       networkLatencyMsMax: isSlow ? 50 : 2,
+      ...latencies,
     });
     this.#config = config;
     this.#logger = logger;
@@ -138,7 +144,7 @@ export class SimulatedCluster {
       if (this.sim.clock.monotonicMs() > deadlineMs) {
         throw new Error(`not in sync: ${JSON.stringify(partitions)}`);
       }
-      await this.sim.clock.after(500);
+      await this.sim.clock.after(100);
     }
   }
 

@@ -16,6 +16,8 @@ export interface Stage {
   readonly calm: AbortSignal;
   /** Aborts so long after it that unfinished work counts as missing. */
   readonly over: AbortSignal;
+  /** The names of the faults that may come; undefined for all. */
+  readonly faults?: RegExp | undefined;
   readonly tell: (line: string) => void;
 }
 

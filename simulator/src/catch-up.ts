@@ -1,0 +1,48 @@
+import { SimulatedCluster } from "./simulated-cluster.ts";
+
+export interface CatchUp {
+  /** `num.replica.fetchers` */
+  readonly fetchers: number;
+  readonly partitions: number;
+  readonly partitionBytes: number;
+}
+
+const RECORD_BYTES = 262_144;
+
+/** The simulated milliseconds in which a follower copies its leader over a link of up to 20 ms. */
+export async function catchUpMs({
+  fetchers,
+  partitions,
+  partitionBytes,
+}: CatchUp): Promise<number> {
+  const config = { "num.replica.fetchers": fetchers, "min.insync.replicas": 1 };
+  const cluster = new SimulatedCluster(1, {
+    config,
+    latencies: { diskLatencyMsMax: 0, networkLatencyMsMax: 20 },
+  });
+  const { sim } = cluster;
+  return sim.run(async () => {
+    await cluster.startAll();
+    const kafka = cluster.kafka("app");
+    await kafka.admin().createTopic({
+      name: "large",
+      replicasAssignments: Array.from({ length: partitions }, () => [1, 2]),
+    });
+    await cluster.stop("b2");
+    const producer = kafka.producer();
+    const value = new Uint8Array(RECORD_BYTES);
+    for (let bytes = 0; bytes < partitionBytes; bytes += RECORD_BYTES) {
+      await producer.send(
+        Array.from({ length: partitions }, (_, partition) => ({
+          topic: "large",
+          partition,
+          value,
+        })),
+      );
+    }
+    await cluster.start("b2");
+    const startMs = sim.clock.monotonicMs();
+    await cluster.inSync(kafka, ["large"]);
+    return sim.clock.monotonicMs() - startMs;
+  });
+}
