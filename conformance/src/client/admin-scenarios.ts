@@ -46,10 +46,10 @@ async function topics(admin: Admin): Promise<void> {
   const byName = await admin.describeTopic("admin-topic", { includeAuthorizedOperations: true });
   assert.equal(byName.topicId, made.topicId);
   assert.deepEqual(
-    byName.partitions.map(({ partition, leader, isr }) => [partition, [leader], isr]),
+    byName.partitions.map(({ partition, leader, isr }) => [partition, leader, isr]),
     [0, 1, 2].map((partition) => {
       const { replicas: all } = byName.partitions[partition]!;
-      return [partition, all, all];
+      return [partition, all[0], all];
     }),
   );
   assert.ok(byName.authorizedOperations?.includes("describeConfigs"));

@@ -123,3 +123,15 @@ export function clientCopier(work: CopyWork, member: number): Copier {
     String(seed + start),
   ]);
 }
+
+/** A copier of all partitions by KafkaJS; its transactions are of version 1. */
+export function kafkaJsCopier({
+  bootstrap,
+  source,
+  target,
+  transactionTimeoutMs,
+}: CopyWork): Copier {
+  const program = path.join(import.meta.dirname, "kafkajs-copier.ts");
+  const words = [program, bootstrap, source, target, String(transactionTimeoutMs)];
+  return new Copier("the copier of KafkaJS", process.execPath, () => words);
+}

@@ -5,7 +5,13 @@ import { Dice } from "../differential/dice.ts";
 import type { SuiteContext } from "../runner/suite.ts";
 import { until } from "../runner/waiting.ts";
 import { CommittedReader } from "./committed-reader.ts";
-import { clientCopier, type Copier, javaCopier, librdkafkaCopier } from "./copier.ts";
+import {
+  clientCopier,
+  type Copier,
+  javaCopier,
+  kafkaJsCopier,
+  librdkafkaCopier,
+} from "./copier.ts";
 
 export const SOURCE = "numbers";
 /** What the copiers write. */
@@ -27,6 +33,8 @@ export interface KillingPlan {
   readonly records: number;
   readonly killsMax: number;
   readonly transactionTimeoutMs: number;
+  /** A further topic, which KafkaJS copies to. */
+  readonly kafkaJsTarget?: string;
 }
 
 /**
@@ -36,11 +44,12 @@ export interface KillingPlan {
 export async function copyUnderKills(
   { note }: Pick<SuiteContext, "note">,
   broker: Mortal,
-  { seed, records, killsMax, transactionTimeoutMs }: KillingPlan,
+  { seed, records, killsMax, transactionTimeoutMs, kafkaJsTarget }: KillingPlan,
 ): Promise<void> {
   const work = { bootstrap: broker.bootstrap, source: SOURCE, transactionTimeoutMs, seed };
   using readers = new DisposableStack();
-  const outputs = TARGETS.map((topic) =>
+  const more = kafkaJsTarget === undefined ? [] : [kafkaJsTarget];
+  const outputs = [...TARGETS, ...more].map((topic) =>
     readers.use(new CommittedReader(broker.bootstrap, topic, PARTITIONS)),
   );
   const copiers = [
@@ -49,6 +58,7 @@ export async function copyUnderKills(
     librdkafkaCopier({ ...work, target: "by-librdkafka" }),
     clientCopier({ ...work, target: "by-naru" }, 0),
     clientCopier({ ...work, target: "by-naru" }, 1),
+    ...more.map((target) => kafkaJsCopier({ ...work, target })),
   ];
   await killAround(broker, copiers, { kills: killsMax, dice: new Dice(seed) });
   for (const reader of outputs) {
@@ -81,9 +91,13 @@ async function killAround(
 }
 
 /** The input: in each partition the numbers from 0 on. */
-export async function makeNumbers(bootstrapServers: string, count: number): Promise<void> {
+export async function makeNumbers(
+  bootstrapServers: string,
+  count: number,
+  moreTargets: readonly string[] = [],
+): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers });
-  for (const name of [SOURCE, ...TARGETS]) {
+  for (const name of [SOURCE, ...TARGETS, ...moreTargets]) {
     await kafka.admin().createTopic({ name, numPartitions: PARTITIONS });
   }
   await kafka.producer().send(

@@ -1,8 +1,10 @@
 import * as timers from "node:timers/promises";
+import { until } from "../runner/waiting.ts";
 import { calls } from "../wire/calls.ts";
 import { type Address, WireConnection } from "../wire/connection.ts";
 import type { PartitionName } from "../wire/topic.ts";
 
+const FIND_LIMIT_MS = 30_000;
 const PAUSE_MS = 250;
 const OFFSET_FETCH_VERSION = 7;
 
@@ -27,7 +29,12 @@ export class CommitWatch {
   }
 
   static async start(address: Address, options: WatchOptions): Promise<CommitWatch> {
-    const watch = new CommitWatch(await WireConnection.open(address), options);
+    using first = await WireConnection.open(address);
+    const coordinator = await until("the group's coordinator", FIND_LIMIT_MS, async () => {
+      const found = await first.response(calls.findCoordinator, 3, { key: options.group });
+      return found.errorCode === 0 ? found : undefined;
+    });
+    const watch = new CommitWatch(await WireConnection.open(coordinator), options);
     watch.#running = watch.#run().catch((error: unknown) => watch.faults.push(String(error)));
     return watch;
   }

@@ -1,86 +1,128 @@
 import * as path from "node:path";
 import { startBrokerProcess } from "../runner/broker-process.ts";
+import { newFolder } from "../runner/folders.ts";
 import { freePort } from "../runner/ports.ts";
 import { RunningProcess } from "../runner/processes.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
+import type { RunningBroker, StartOptions, Target } from "../runner/target.ts";
 import { naruCommand } from "./broker.ts";
+import type { Links } from "./links.ts";
 
-const BROKERS = [1, 2, 3];
-const START_LIMIT_MS = 30_000;
+export const BROKERS = [1, 2, 3];
+export const CONTROLLER = 100;
 
-/**
- * A controller and three brokers, each a process of its own, as one starts them by hand. One broker
- * after the other is killed and started again while clients go on.
- */
+type Settings = Readonly<Record<string, string>>;
+
+export interface ClusterOptions extends StartOptions {
+  /** The nodes reach each other through these. Clients go straight to the brokers. */
+  readonly links?: Links;
+}
+
+/** How a node is started, each time. */
+interface Place {
+  readonly port: number;
+  readonly folder: string;
+  readonly words: readonly string[];
+}
+
+const replicated: Settings = { "default.replication.factor": "3", "min.insync.replicas": "2" };
+
+/** A controller and three brokers, each a process of its own, as one starts them by hand. */
 export class MortalCluster implements AsyncDisposable {
   readonly bootstrap: string;
-  kills = 0;
-  readonly #folder: string;
-  readonly #settings: Readonly<Record<string, string>>;
-  readonly #controller: RunningProcess;
-  readonly #controllerPort: number;
-  readonly #ports: readonly number[];
+  readonly controller: RunningProcess;
+  readonly #places: readonly Place[];
   readonly #running = new Map<number, RunningBroker>();
 
-  private constructor(
-    options: { readonly folder: string; readonly settings: Readonly<Record<string, string>> },
-    [controllerPort, ...ports]: readonly [number, ...number[]],
-  ) {
-    this.#folder = options.folder;
-    this.#settings = options.settings;
-    this.#controllerPort = controllerPort;
-    this.#ports = ports;
-    this.bootstrap = ports.map((port) => `127.0.0.1:${port}`).join();
-    const place = ["--port", String(controllerPort), "--data-dir", this.#folderOf("controller")];
-    const words = ["start", "--role", "controller", ...place, ...this.#set()];
-    this.#controller = new RunningProcess(naruCommand, words);
+  private constructor(controller: RunningProcess, places: readonly Place[]) {
+    this.controller = controller;
+    this.#places = places;
+    this.bootstrap = places.map(({ port }) => `127.0.0.1:${port}`).join();
   }
 
-  static async start(options: {
-    readonly folder: string;
-    readonly settings: Readonly<Record<string, string>>;
-  }): Promise<MortalCluster> {
-    const ports: number[] = [];
-    for (const _ of BROKERS) ports.push(await freePort());
-    const cluster = new MortalCluster(options, [await freePort(), ...ports]);
-    await Promise.all(BROKERS.map((nodeId) => cluster.#start(nodeId)));
+  /** `port` is that of broker 1. */
+  static async start(options: ClusterOptions = {}): Promise<MortalCluster> {
+    const { folder = newFolder("cluster"), links } = options;
+    const place = async (
+      nodeId: number,
+      name: string,
+      own: Settings,
+      port = 0,
+    ): Promise<Place & { reached: string }> => {
+      const inner = await freePort();
+      const reached = `127.0.0.1:${(await links?.proxy(nodeId, inner)) ?? inner}`;
+      const forClients = port === 0 ? "" : `PLAINTEXT://127.0.0.1:${port},`;
+      const settings = {
+        ...replicated,
+        ...options.settings,
+        ...own,
+        "node.id": String(nodeId),
+        "log.dirs": path.join(folder, `node-${nodeId}`),
+        listeners: `${forClients}${name}://127.0.0.1:${inner}`,
+        "advertised.listeners": `${forClients}${name}://${reached}`,
+        "listener.security.protocol.map":
+          "PLAINTEXT:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT",
+      };
+      const words = Object.entries(settings).flatMap(([key, value]) => [
+        "--set",
+        `${key}=${value}`,
+      ]);
+      return { port, reached, folder: settings["log.dirs"], words: ["start", ...words] };
+    };
+    const controller = await place(CONTROLLER, "CONTROLLER", { "process.roles": "controller" });
+    const ofBrokers = {
+      "process.roles": "broker",
+      "controller.quorum.bootstrap.servers": controller.reached,
+      "inter.broker.listener.name": "BROKERS",
+    };
+    const places = [];
+    for (const nodeId of BROKERS) {
+      const port = (nodeId === 1 ? options.port : undefined) ?? (await freePort());
+      places.push(await place(nodeId, "BROKERS", ofBrokers, port));
+    }
+    const cluster = new MortalCluster(new RunningProcess(naruCommand, controller.words), places);
+    await Promise.all(BROKERS.map((nodeId) => cluster.startBroker(nodeId)));
     return cluster;
   }
 
-  /** SIGKILL to the next broker; resolves when it answers again. */
-  async killAndStart(): Promise<void> {
-    const nodeId = BROKERS[this.kills % BROKERS.length]!;
-    this.kills += 1;
-    await this.#running.get(nodeId)?.kill();
-    await this.#start(nodeId);
+  /** The process that this broker has, or had last. */
+  broker(nodeId: number): RunningBroker {
+    return this.#running.get(nodeId)!;
   }
 
-  async #start(nodeId: number): Promise<void> {
-    const port = this.#ports[nodeId - 1]!;
-    const folder = this.#folderOf(`broker-${nodeId}`);
-    const controllers = `127.0.0.1:${this.#controllerPort}`;
-    const place = ["--node-id", String(nodeId), "--port", String(port), "--data-dir", folder];
-    const words = ["start", "--controllers", controllers, ...place, ...this.#set()];
+  /** Resolves when it answers. */
+  async startBroker(nodeId: number): Promise<void> {
     this.#running.set(
       nodeId,
-      await startBrokerProcess({ command: naruCommand, words, port, folder }),
+      await startBrokerProcess({ command: naruCommand, ...this.#places[nodeId - 1]! }),
     );
   }
 
-  #set(): string[] {
-    return Object.entries(this.#settings).flatMap(([key, value]) => ["--set", `${key}=${value}`]);
+  /** Ends the brokers, then the controller. */
+  async end(how: "stop" | "kill"): Promise<void> {
+    await Promise.all([...this.#running.values()].map((broker) => broker[how]()));
+    this.controller.signal(how === "stop" ? "SIGTERM" : "SIGKILL");
+    await this.controller.exited;
   }
 
-  #folderOf(name: string): string {
-    return path.join(this.#folder, name);
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([...this.#running.values()].map((broker) => broker.kill()));
-    this.#controller.signal("SIGKILL");
-    await until("the end of the controller", START_LIMIT_MS, () =>
-      this.#controller.isRunning ? undefined : true,
-    );
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.end("kill");
   }
 }
+
+/** A cluster in the place of one broker: clients begin at broker 1, and all nodes end together. */
+export const clusterTarget: Target = {
+  name: "naru",
+  brokerIds: BROKERS,
+  async start(options = {}) {
+    const { folder = newFolder("cluster") } = options;
+    const cluster = await MortalCluster.start({ ...options, folder });
+    const kill = (): Promise<void> => cluster.end("kill");
+    return {
+      ...cluster.broker(1),
+      folder,
+      stop: () => cluster.end("stop"),
+      kill,
+      [Symbol.asyncDispose]: kill,
+    };
+  },
+};

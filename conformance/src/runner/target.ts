@@ -30,5 +30,7 @@ export interface RunningBroker extends AsyncDisposable {
 
 export interface Target {
   readonly name: TargetName;
+  /** Of a cluster; left out for broker 1 alone. */
+  readonly brokerIds?: readonly number[];
   start(options?: StartOptions): Promise<RunningBroker>;
 }

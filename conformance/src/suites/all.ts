@@ -46,6 +46,7 @@ import { losingABroker } from "./losing-a-broker.ts";
 import { lookAlikeConsole } from "./look-alike-console.ts";
 import { lookAlikeTransactions } from "./look-alike-transactions.ts";
 import { lookAlike } from "./look-alike.ts";
+import { manyKills } from "./many-kills.ts";
 import { mirrorMakerSuite } from "./mirror-maker.ts";
 import { anyQuorum } from "./any-quorum.ts";
 import { intoTheQuorum } from "./into-the-quorum.ts";
@@ -56,6 +57,7 @@ import { mixedCluster } from "./mixed-cluster.ts";
 import { monitorExporters } from "./monitor-exporters.ts";
 import { monitor } from "./monitor.ts";
 import { nestjs } from "./nestjs.ts";
+import { onThreeBrokers } from "./on-three-brokers.ts";
 import { ordersAndPayments } from "./orders-and-payments.ts";
 import { packedClient } from "./packed-client.ts";
 import { packedPackages } from "./packed-packages.ts";
@@ -68,6 +70,7 @@ import { sameScenario } from "./same-scenario.ts";
 import { shortTransactions } from "./short-transactions.ts";
 import { springBootSettings } from "./spring-boot.ts";
 import { springRetryTopics } from "./spring-retry-topics.ts";
+import { startBrokers } from "./start-brokers.ts";
 import { testRunners } from "./test-runners.ts";
 import { transactionRecords } from "./transaction-records.ts";
 import { transactionSwap } from "./transaction-swap.ts";
@@ -141,6 +144,24 @@ export const suites: readonly Suite[] = [
   transactionRecords,
   exactlyOnce,
   clusterKills,
+  manyKills,
+  startBrokers,
+  onThreeBrokers(shortTransactions, "always"),
+  ...[
+    client,
+    kcat,
+    kafkajs,
+    kafkaTs,
+    kafkaPythonSuite,
+    platformatic,
+    consumerGroups,
+    groupLife,
+    groupFifty,
+    groupMixed,
+    clientGroups,
+    exactlyOnce,
+    ordersAndPayments,
+  ].map((suite) => onThreeBrokers(suite, "with --all")),
   clientConfigs,
   springBootSettings,
   requestAndReply,

@@ -21,7 +21,7 @@ export const client: Suite = {
     } finally {
       await broker[Symbol.asyncDispose]();
     }
-    if (target.name !== "naru") return;
+    if (target.name !== "naru" || target.brokerIds !== undefined) return;
     await using inMemory = await startBroker({ memory: true });
     for (const { name, run } of clientScenarios) {
       await check(`${name}, in memory`, () => run(inMemory.bootstrapServers));

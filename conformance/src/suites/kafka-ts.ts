@@ -96,7 +96,11 @@ async function checkProducer(
 
 async function checkRest(check: Check, cluster: Cluster): Promise<void> {
   await check("LIST_OFFSETS, CREATE_PARTITIONS, DESCRIBE_CLUSTER, DELETE_TOPICS", async () => {
-    const offsets = await cluster.sendRequest(API.LIST_OFFSETS, {
+    const { topics } = await cluster.sendRequest(API.METADATA, {
+      topics: [{ id: null, name: "parcels" }],
+    });
+    const { leaderId } = topics[0]!.partitions.find(({ partitionIndex }) => partitionIndex === 0)!;
+    const offsets = await cluster.sendRequestToNode(leaderId)(API.LIST_OFFSETS, {
       replicaId: -1,
       isolationLevel: 0,
       topics: [

@@ -24,7 +24,7 @@ export const kafkajs: Suite = {
     const admin = kafka.admin();
     await admin.connect();
     try {
-      await checkTopics(check, admin);
+      await checkTopics(check, admin, target.brokerIds);
       await checkProducer(check, kafka, connection);
       await checkDelivery(check, kafka, connection);
       await checkOffsets(check, admin);
@@ -36,14 +36,18 @@ export const kafkajs: Suite = {
   },
 };
 
-async function checkTopics(check: Check, admin: Admin): Promise<void> {
-  await check("describeCluster names the one broker, its controller", async () => {
+async function checkTopics(
+  check: Check,
+  admin: Admin,
+  brokerIds: readonly number[] = [1],
+): Promise<void> {
+  await check("describeCluster names the brokers, and one as the controller", async () => {
     const cluster = await admin.describeCluster();
     assert.deepEqual(
       cluster.brokers.map(({ nodeId }) => nodeId),
-      [1],
+      brokerIds,
     );
-    assert.equal(cluster.controller, 1);
+    assert.ok(brokerIds.includes(cluster.controller!));
     assert.match(cluster.clusterId, /^\S{22}$/);
   });
   await check("createTopics says true for a new topic and false for one that exists", async () => {
@@ -51,7 +55,7 @@ async function checkTopics(check: Check, admin: Admin): Promise<void> {
     const topics = [{ topic: "orders", numPartitions: 2, configEntries: entries }];
     assert.equal(await admin.createTopics({ topics, waitForLeaders: true }), true);
     assert.equal(await admin.createTopics({ topics }), false);
-    assert.deepEqual(await admin.listTopics(), ["orders"]);
+    await untilListed(admin, "orders");
   });
   await check("createTopics refuses a wrong name and a wrong setting", async () => {
     await assert.rejects(admin.createTopics({ topics: [{ topic: "wrong name" }] }), (error) => {
@@ -70,15 +74,10 @@ async function checkTopics(check: Check, admin: Admin): Promise<void> {
       const found = topics[0]!.partitions.toSorted((a, b) => a.partitionId - b.partitionId);
       return found.length === 4 ? found : undefined;
     });
-    assert.deepEqual(
-      partitions.map(({ partitionId, leader, isr, replicas }) => ({
-        partitionId,
-        leader,
-        isr,
-        replicas,
-      })),
-      [0, 1, 2, 3].map((partitionId) => ({ partitionId, leader: 1, isr: [1], replicas: [1] })),
-    );
+    for (const [index, { partitionId, leader, isr, replicas }] of partitions.entries()) {
+      assert.deepEqual([partitionId, leader, isr], [index, replicas[0], replicas]);
+      assert.deepEqual(new Set(replicas), new Set(brokerIds));
+    }
   });
   await check("fewer partitions than there are is an error", async () => {
     await assert.rejects(
@@ -251,6 +250,15 @@ async function checkConfigs(check: Check, admin: Admin): Promise<void> {
 async function checkEnd(check: Check, admin: Admin): Promise<void> {
   await check("deleteTopics, after which the topic is not listed", async () => {
     await admin.deleteTopics({ topics: ["orders"] });
-    assert.deepEqual(await admin.listTopics(), ["made-by-use"]);
+    await untilListed(admin, "made-by-use");
   });
+}
+
+/** KafkaJS asks any broker, which may learn of a change a little later. */
+async function untilListed(admin: Admin, topic: string): Promise<void> {
+  await until(
+    `${topic} alone`,
+    5000,
+    async () => (await admin.listTopics()).join() === topic || undefined,
+  );
 }

@@ -33,7 +33,7 @@ export const kcat: Suite = {
       output("kcat", ["-b", broker.bootstrap, ...words], { input, limitMs: 30_000 });
 
     const catted = { check, kcat, folder, bootstrap: broker.bootstrap };
-    await checkListing(catted);
+    await checkListing(catted, target.brokerIds?.length);
     await checkCodecs(catted);
     await checkPlaces(catted);
     await checkValues(catted);
@@ -41,12 +41,16 @@ export const kcat: Suite = {
   },
 };
 
-async function checkListing({ check, kcat }: Catted): Promise<void> {
+async function checkListing({ check, kcat }: Catted, brokers = 1): Promise<void> {
   await check("-L lists the broker, the topics and their partitions", async () => {
     const text = await kcat(["-L"]);
-    assert.match(text, /1 brokers:\n\s+broker 1 at \S+/);
+    assert.match(text, new RegExp(String.raw`${brokers} brokers:\n\s+broker \d at \S+`));
     assert.match(text, /topic "letters" with 3 partitions:/);
-    assert.match(text, /partition 2, leader 1, replicas: 1, isrs: 1/);
+    const all = `[1-${brokers}](,\\d){${brokers - 1}}`;
+    assert.match(
+      text,
+      new RegExp(`partition 2, leader [1-${brokers}], replicas: ${all}, isrs: ${all}\n`),
+    );
     assert.match(text, /topic "pictures" with 1 partitions:/);
   });
   await check("-L of one topic names no other", async () => {

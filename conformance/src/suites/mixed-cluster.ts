@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { startBroker, startController, type Broker, type Controller } from "@naru/broker";
+import { startController, type Controller } from "@naru/broker";
 import { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
 import { javaWords } from "../kafka/installation.ts";
+import { startNaru } from "../naru/broker.ts";
 import { startBrokerProcess } from "../runner/broker-process.ts";
 import { newFolder } from "../runner/folders.ts";
 import { apacheKafka } from "../runner/needs.ts";
@@ -22,68 +24,83 @@ export const mixedCluster: Suite = {
   about: "a broker of Apache Kafka joins our controller, leads and follows next to ours",
   targets: ["naru"],
   needs: [apacheKafka],
-  limitMs: 240_000,
+  limitMs: 400_000,
+  checkLimitMs: 2 * LIMIT_MS,
   async run({ check }) {
-    const controllerPort = await freePort();
-    const config = { "default.replication.factor": 2, "offsets.topic.replication.factor": 2 };
     await using controller = await startController({
-      port: controllerPort,
-      config: { "node.id": 100, ...config },
+      port: await freePort(),
+      config: { "node.id": 100 },
     });
-    const port = await freePort();
-    await using ours = await startOurs({ controllerPort, port });
-    await using theirs = await startTheirs(controller);
-    await using kafka = new Kafka({ bootstrapServers: ours.bootstrapServers });
+    const settings = {
+      "process.roles": "broker",
+      "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
+    };
+    const ours = { settings, folder: newFolder("naru"), port: await freePort() };
+    const starts = [() => startNaru(ours), await formatTheirs(controller)];
+    await using running = new AsyncDisposableStack();
+    const brokers = await Promise.all(starts.map(async (start) => running.use(await start())));
+    await using kafka = new Kafka({
+      bootstrapServers: brokers.map(({ bootstrap }) => bootstrap),
+      logger: silentLogger,
+    });
     const admin = kafka.admin();
-    await check("it is registered and unfenced", async () => {
-      await until("both brokers", LIMIT_MS, async () => {
-        const { nodes } = await admin.describeCluster();
-        return nodes.length === 2 ? true : undefined;
+    const producer = kafka.producer();
+    const records = Array.from({ length: RECORDS }, (_, number) => ({
+      topic: "orders",
+      partition: number % 2,
+      value: `order ${number}`,
+    }));
+    const untilInSync = (leaders: readonly number[]): Promise<boolean> =>
+      until("both in sync", LIMIT_MS, async () => {
+        const { partitions } = await admin.describeTopic("orders");
+        assert.deepEqual(
+          partitions.map(({ leader, isr }) => [leader, isr.length]),
+          leaders.map((leader) => [leader, 2]),
+        );
+        return true;
       });
-    });
-    await check("both lead and follow, and each gets what the other has acknowledged", async () => {
-      await admin.createTopic({ name: "orders", numPartitions: 4, replicationFactor: 2 });
-      const producer = kafka.producer();
-      const records = Array.from({ length: RECORDS }, (_, number) => ({
-        topic: "orders",
-        partition: number % 4,
-        value: `order ${number}`,
-      }));
+    await check("both are unfenced, lead and follow", async () => {
+      await admin.createTopic({
+        name: "orders",
+        replicasAssignments: [
+          [1, 2],
+          [2, 1],
+        ],
+      });
       await producer.send(records);
-      const { partitions } = await admin.describeTopic("orders");
-      assert.deepEqual(new Set(partitions.map(({ leader }) => leader)), new Set([1, 2]));
-      assert.ok(partitions.every(({ isr }) => isr.length === 2));
+      await untilInSync([1, 2]);
     });
-    await check("the other goes on when one of them is killed", async () => {
-      await theirs.kill();
-      const reader = kafka.consumer({ topics: ["orders"], autoOffsetReset: "earliest" });
-      let count = 0;
-      for await (const _record of reader.records({ until: "end" })) count += 1;
-      assert.equal(count, RECORDS);
+    for (const [index, name] of ["ours", "Apache Kafka's"].entries()) {
+      await check(
+        `${name} is killed: the other leads, and it catches up when it is back`,
+        async () => {
+          await brokers[index]!.kill();
+          await producer.send(records);
+          running.use(await starts[index]!());
+          await untilInSync([2 - index, 2 - index]);
+        },
+      );
+    }
+    await check("every record is there once, and the logs are equal", async () => {
+      for (const partition of [0, 1]) {
+        const [end] = await admin.listOffsets([{ topic: "orders", partition }]);
+        assert.equal(end?.offset, (3 * RECORDS) / 2);
+        const segment = `orders-${partition}/00000000000000000000.log`;
+        const [one, other] = brokers.map(({ folder }) =>
+          fs.readFileSync(path.join(folder, segment)),
+        );
+        assert.ok(one!.equals(other!), segment);
+      }
     });
   },
 };
 
-function startOurs(at: {
-  readonly controllerPort: number;
-  readonly port: number;
-}): Promise<Broker> {
-  return startBroker({
-    port: at.port,
-    dataDir: newFolder("naru-broker"),
-    config: {
-      "node.id": 1,
-      "process.roles": "broker",
-      "controller.quorum.bootstrap.servers": `127.0.0.1:${at.controllerPort}`,
-    },
-  });
-}
-
-async function startTheirs({
+/** Formats the folder of a Java broker, and returns how it is started. */
+async function formatTheirs({
   host,
   port: controllerPort,
   clusterId,
-}: Controller): Promise<RunningBroker> {
+}: Controller): Promise<() => Promise<RunningBroker>> {
   const folder = newFolder("apache-kafka");
   const port = await freePort();
   const properties = path.join(newFolder("properties"), "server.properties");
@@ -102,5 +119,5 @@ async function startTheirs({
   const format = javaWords(["kafka.tools.StorageTool", ...words], {});
   await output("java", format, { limitMs: LIMIT_MS });
   const start = javaWords(["kafka.Kafka", properties], { heap: "-Xms256M -Xmx1G" });
-  return startBrokerProcess({ command: "java", words: start, port, folder });
+  return () => startBrokerProcess({ command: "java", words: start, port, folder });
 }

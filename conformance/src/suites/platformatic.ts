@@ -26,7 +26,7 @@ export const platformatic: Suite = {
     const base = { clientId: "conformance", bootstrapBrokers: [broker.bootstrap], strict: true };
     const admin = new Admin(base);
     try {
-      await checkTopics(check, admin);
+      await checkTopics(check, admin, target.brokerIds);
       await checkProducer(check, broker, base);
       await checkRest(check, admin);
     } finally {
@@ -35,7 +35,11 @@ export const platformatic: Suite = {
   },
 };
 
-async function checkTopics(check: Check, admin: Admin): Promise<void> {
+async function checkTopics(
+  check: Check,
+  admin: Admin,
+  brokerIds: readonly number[] = [1],
+): Promise<void> {
   await check("createTopics answers with counts, id and configuration", async () => {
     const [topic] = await admin.createTopics({
       topics: ["crates"],
@@ -53,7 +57,7 @@ async function checkTopics(check: Check, admin: Admin): Promise<void> {
     assert.deepEqual(await admin.listTopics(), ["crates"]);
     const metadata = await admin.metadata({ topics: ["crates"] });
     assert.equal(metadata.topics.get("crates")?.partitionsCount, 2);
-    assert.deepEqual([...metadata.brokers.keys()], [1]);
+    assert.deepEqual([...metadata.brokers.keys()], brokerIds);
   });
   await check("createPartitions adds partitions", async () => {
     await admin.createPartitions({ topics: [{ name: "crates", count: 6 }] });

@@ -34,7 +34,7 @@ export const shortTransactions: Suite = {
       await using broker = await context.target.start();
       await runProducer(context, broker, "on a folder");
     }
-    if (context.target.name !== "naru") return;
+    if (context.target.name !== "naru" || context.target.brokerIds !== undefined) return;
     await using broker = await startNaruInMemory();
     await runProducer(context, broker, "in memory");
   },

@@ -8,6 +8,7 @@ import {
   type RecordToWrite,
 } from "@naru/protocol";
 import { until } from "../runner/waiting.ts";
+import { askLeader } from "./ask-leader.ts";
 import { calls } from "./calls.ts";
 import type { WireConnection } from "./connection.ts";
 
@@ -45,7 +46,7 @@ export async function createTopic(
   const topic = {
     name,
     numPartitions: options.partitions ?? 1,
-    replicationFactor: 1,
+    replicationFactor: -1,
     assignments: [],
     configs,
   };
@@ -99,16 +100,18 @@ export async function produce(
   options: { acks?: number; version?: number; transactionalId?: string } = {},
 ): Promise<Appended | undefined> {
   const version = options.version ?? PRODUCE_VERSION;
-  const response = await connection.ask(calls.produce, version, {
-    transactionalId: options.transactionalId ?? null,
-    acks: options.acks ?? -1,
-    timeoutMs: TIMEOUT_MS,
-    topicData: [{ name: at.topic, partitionData: [{ index: at.partition, records }] }],
+  return askLeader(connection, at, async (leader) => {
+    const response = await leader.ask(calls.produce, version, {
+      transactionalId: options.transactionalId ?? null,
+      acks: options.acks ?? -1,
+      timeoutMs: TIMEOUT_MS,
+      topicData: [{ name: at.topic, partitionData: [{ index: at.partition, records }] }],
+    });
+    const partition = response?.responses[0]?.partitionResponses[0];
+    if (partition === undefined) return undefined;
+    const { errorCode, baseOffset, errorMessage } = partition;
+    return { error: nameOf(errorCode), baseOffset, errorMessage };
   });
-  const partition = response?.responses[0]?.partitionResponses[0];
-  if (partition === undefined) return undefined;
-  const { errorCode, baseOffset, errorMessage } = partition;
-  return { error: nameOf(errorCode), baseOffset, errorMessage };
 }
 
 /** The name of an error code, as Kafka spells it. */
@@ -124,7 +127,7 @@ export async function readAll(
 ): Promise<LogRecord[]> {
   const records: LogRecord[] = [];
   for (let next = from; ;) {
-    const read = await fetchBytes(connection, at, next);
+    const read = await askLeader(connection, at, (leader) => fetchBytes(leader, at, next));
     if (read.error !== "NONE") throw new Error(`${at.topic}-${at.partition}: ${read.error}`);
     const before = next;
     for (const batch of batchesIn(read.bytes)) {
@@ -185,11 +188,14 @@ export function offsetAt(
 ): Promise<number> {
   return until(`an offset of ${at.topic}-${at.partition}`, TIMEOUT_MS, async () => {
     const partitions = [{ partitionIndex: at.partition, timestamp }];
-    const response = await connection.response(calls.listOffsets, 5, {
-      replicaId: -1,
-      topics: [{ name: at.topic, partitions }],
+    const found = await askLeader(connection, at, async (leader) => {
+      const response = await leader.response(calls.listOffsets, 5, {
+        replicaId: -1,
+        topics: [{ name: at.topic, partitions }],
+      });
+      const { errorCode, offset } = response.topics[0]!.partitions[0]!;
+      return { error: nameOf(errorCode), offset };
     });
-    const { errorCode, offset } = response.topics[0]!.partitions[0]!;
-    return errorCode === 0 ? offset : undefined;
+    return found.error === "NONE" ? found.offset : undefined;
   });
 }

@@ -1,0 +1,70 @@
+// Copies a topic to another with KafkaJS, a transaction for each batch that it reads:
+//
+//   kafkajs-copier.ts SERVERS FROM TO TIMEOUT_MS
+//
+// Ends with 0 when all is copied that FROM held at the start, and with 1 at any error: its next
+// life aborts the open transaction.
+import kafkaJs, { type Batch } from "kafkajs";
+
+const [servers = "", source = "", target = "", timeout] = process.argv.slice(2);
+const kafka = new kafkaJs.Kafka({
+  brokers: servers.split(","),
+  logLevel: kafkaJs.logLevel.NOTHING,
+  retry: { retries: 30, maxRetryTime: 500 },
+});
+const producer = kafka.producer({
+  transactionalId: target,
+  transactionTimeout: Number(timeout),
+  idempotent: true,
+  maxInFlightRequests: 1,
+  retry: { retries: 30 },
+});
+const consumer = kafka.consumer({
+  groupId: target,
+  sessionTimeout: 6_000,
+  heartbeatInterval: 1_000,
+  maxBytesPerPartition: 1,
+  maxWaitTimeInMs: 500,
+});
+const admin = kafka.admin();
+
+function fail(error: unknown): never {
+  console.error(String(error));
+  process.exit(1);
+}
+process.on("uncaughtException", fail);
+
+await Promise.all([producer.connect(), consumer.connect(), admin.connect()]);
+// KafkaJS cannot ask for stable offsets. They are, once the earlier life's transaction has ended.
+await (await producer.transaction()).abort();
+const ends = await admin.fetchTopicOffsets(source);
+const [committed] = await admin.fetchOffsets({ groupId: target, topics: [source] });
+const next = new Map(
+  committed!.partitions.map(({ partition, offset }) => [partition, Number(offset)]),
+);
+
+function endWhenCopied(): void {
+  if (ends.every(({ partition, high }) => next.get(partition) === Number(high))) process.exit(0);
+}
+
+async function copy({ partition, messages }: Batch): Promise<void> {
+  // After a rebalance it may begin at an offset whose successor is committed and not yet stable.
+  const fresh = messages.filter(({ offset }) => Number(offset) >= next.get(partition)!);
+  if (fresh.length === 0) return;
+  const offset = Number(fresh.at(-1)!.offset) + 1;
+  const transaction = await producer.transaction();
+  await transaction.send({
+    topic: target,
+    messages: fresh.map(({ value }) => ({ partition, value })),
+  });
+  const topics = [{ topic: source, partitions: [{ partition, offset: String(offset) }] }];
+  await transaction.sendOffsets({ consumerGroupId: target, topics });
+  await transaction.commit();
+  next.set(partition, offset);
+  endWhenCopied();
+}
+
+endWhenCopied();
+consumer.on(consumer.events.CRASH, ({ payload }) => fail(payload.error));
+await consumer.subscribe({ topics: [source], fromBeginning: true });
+await consumer.run({ autoCommit: false, eachBatch: ({ batch }) => copy(batch).catch(fail) });

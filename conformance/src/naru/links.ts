@@ -1,0 +1,72 @@
+import { once } from "node:events";
+import * as net from "node:net";
+
+/** Where the client id begins in the first frame of a connection. */
+const CLIENT_ID_AT = 14;
+
+interface Link {
+  readonly nodeIds: readonly number[];
+  readonly sockets: readonly net.Socket[];
+}
+
+/**
+ * Proxies between the nodes of a cluster, which can be cut as a cable can: bytes wait, and nobody
+ * is told. The calling node is known by its client id, `broker-N...`.
+ */
+export class Links implements Disposable {
+  readonly #servers: net.Server[] = [];
+  readonly #links = new Set<Link>();
+  #cutOff: number | undefined;
+
+  /** Returns the port by which other nodes reach this port of a node. */
+  async proxy(nodeId: number, port: number): Promise<number> {
+    const server = net.createServer({ noDelay: true }, (caller) => {
+      caller.on("error", () => {});
+      caller.once("data", (first: Buffer) => this.#join(caller, first, { nodeId, port }));
+    });
+    this.#servers.push(server);
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    return (server.address() as net.AddressInfo).port;
+  }
+
+  /** Holds all that goes between this node and the others. */
+  cut(nodeId: number): void {
+    this.#cutOff = nodeId;
+    for (const link of this.#links) this.#steer(link);
+  }
+
+  heal(): void {
+    this.#cutOff = undefined;
+    for (const link of this.#links) this.#steer(link);
+  }
+
+  [Symbol.dispose](): void {
+    for (const server of this.#servers) server.close();
+    for (const { sockets } of this.#links) for (const socket of sockets) socket.destroy();
+  }
+
+  #join(caller: net.Socket, first: Buffer, to: { nodeId: number; port: number }): void {
+    const from = Number(/^broker-(\d+)/.exec(first.toString("latin1", CLIENT_ID_AT))?.[1]);
+    const called = net.connect({ host: "127.0.0.1", port: to.port, noDelay: true });
+    called.on("error", () => {});
+    const link = { nodeIds: [from, to.nodeId], sockets: [caller, called] };
+    caller.pause().unshift(first);
+    for (const [one, other] of [
+      [caller, called],
+      [called, caller],
+    ] as const) {
+      one.on("data", (bytes) => other.write(bytes));
+      one.on("close", () => {
+        this.#links.delete(link);
+        other.destroy();
+      });
+    }
+    this.#links.add(link);
+    this.#steer(link);
+  }
+
+  #steer({ nodeIds, sockets }: Link): void {
+    const isCut = nodeIds.some((nodeId) => nodeId === this.#cutOff);
+    for (const socket of sockets) socket[isCut ? "pause" : "resume"]();
+  }
+}

@@ -1,0 +1,76 @@
+import assert from "node:assert/strict";
+import * as timers from "node:timers/promises";
+import { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { Dice } from "../differential/dice.ts";
+import { CommittedReader } from "../exactly-once/committed-reader.ts";
+import { BROKERS, MortalCluster } from "../naru/mortal-cluster.ts";
+import { command } from "../runner/needs.ts";
+import { seedOfRun } from "../runner/seed.ts";
+import type { Suite } from "../runner/suite.ts";
+import { until } from "../runner/waiting.ts";
+
+const PARTITIONS = [0, 1, 2];
+const PAUSE_MS = 50;
+const PATIENCE_MS = 120_000;
+const LIMIT_MS = 1_800_000;
+
+/** Kills without a rest between them, of one broker, two or all, while a producer writes on. */
+export const manyKills: Suite = {
+  name: "many-kills",
+  about: "one, two or all of three brokers are killed under load: 6 kills, with --all 200",
+  targets: ["naru"],
+  needs: [command("kcat")],
+  limitMs: LIMIT_MS,
+  checkLimitMs: LIMIT_MS,
+  async run({ check, note, isLong }) {
+    const seed = seedOfRun();
+    const dice = new Dice(seed);
+    note(`seed ${seed}`);
+    await using cluster = await MortalCluster.start();
+    await using kafka = new Kafka({ bootstrapServers: cluster.bootstrap, logger: silentLogger });
+    await kafka.admin().createTopic({ name: "numbers", numPartitions: PARTITIONS.length });
+    const producer = kafka.producer();
+    let [written, kills, isOver] = [0, 0, false];
+    const write = async (): Promise<void> => {
+      await producer.send(
+        PARTITIONS.map((partition) => ({ topic: "numbers", partition, value: `${written}` })),
+      );
+      written += 1;
+    };
+    const load = async (): Promise<void> => {
+      for (;;) {
+        await write();
+        if (isOver) return;
+        await timers.setTimeout(PAUSE_MS);
+      }
+    };
+    const kill = async (): Promise<void> => {
+      while (kills < (isLong ? 200 : 6)) {
+        const before = written;
+        await until("an acknowledgement", PATIENCE_MS, () => written > before || undefined);
+        const victims = BROKERS.filter(() => dice.chance(0.5));
+        await Promise.all(victims.map((nodeId) => cluster.broker(nodeId).kill()));
+        await Promise.all(victims.map((nodeId) => cluster.startBroker(nodeId)));
+        kills += victims.length;
+      }
+      isOver = true;
+    };
+    await check(
+      "kcat reads each acknowledged record once and in order, meanwhile and after",
+      async () => {
+        await write();
+        using meanwhile = new CommittedReader(cluster.bootstrap, "numbers", PARTITIONS.length);
+        await until("the first record", PATIENCE_MS, () => meanwhile.count > 0 || undefined);
+        await Promise.all([load(), kill()]);
+        using after = new CommittedReader(cluster.bootstrap, "numbers", PARTITIONS.length);
+        const records = written * PARTITIONS.length;
+        note(`${kills} kills, ${records} records`);
+        for (const reader of [after, meanwhile]) {
+          await until("all records", PATIENCE_MS, () => reader.count >= records || reader.fault);
+          assert.deepEqual([reader.fault, reader.count], [undefined, records]);
+        }
+      },
+    );
+  },
+};

@@ -1,0 +1,16 @@
+import { clusterTarget } from "../naru/mortal-cluster.ts";
+import { SkipError, type Suite } from "../runner/suite.ts";
+
+/** A suite that was written for one broker, against a cluster with three replicas of everything. */
+export function onThreeBrokers(suite: Suite, when: "always" | "with --all"): Suite {
+  return {
+    ...suite,
+    name: `${suite.name}-on-three`,
+    about: `the suite ${suite.name} against three brokers (${when})`,
+    targets: ["naru"],
+    async run(context) {
+      if (when !== "always" && !context.isLong) throw new SkipError("it runs with --all only");
+      await suite.run({ ...context, target: clusterTarget, isLong: false });
+    },
+  };
+}

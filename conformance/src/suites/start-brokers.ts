@@ -1,0 +1,121 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { naruCommand, repository } from "../naru/broker.ts";
+import { freePort } from "../runner/ports.ts";
+import { output, RunningProcess } from "../runner/processes.ts";
+import type { Suite } from "../runner/suite.ts";
+import { until } from "../runner/waiting.ts";
+
+const LIMIT_MS = 45_000;
+
+/** The commands of docs/operating/cluster.md, as a person types them. */
+export const startBrokers: Suite = {
+  name: "start-brokers",
+  about: "naru start --brokers 3: a kill, the printed line, leaders home, a lost controller",
+  targets: ["naru"],
+  needs: [],
+  async run({ check, folder }) {
+    const port = await freePortsInARow(5);
+    const file = path.join(folder, "server.properties");
+    fs.writeFileSync(file, "num.partitions=3\n");
+    const words = ["start", "--brokers", "3", ...placeOf(port, folder), "--config", file];
+    const tool = (name: string, line: string, input = ""): Promise<string> =>
+      output(
+        path.join(repository, "bin", name),
+        [...line.split(" "), "--bootstrap-server", `localhost:${port}`],
+        { input },
+      );
+    const untilDescribed = (flags: string, expected: RegExp): Promise<unknown> =>
+      until(
+        `${expected}`,
+        LIMIT_MS,
+        async () =>
+          expected.exec(await tool("kafka-topics.sh", `--describe ${flags}`)) ?? undefined,
+      );
+    const cluster = new RunningProcess(naruCommand, words);
+    const pids = await pidsOf(cluster);
+    await check(
+      "a killed broker leaves partitions under-replicated, and writing goes on",
+      async () => {
+        await tool("kafka-topics.sh", "--create --topic greetings");
+        process.kill(pids.at(-1)!, "SIGKILL");
+        await untilDescribed(
+          "--under-replicated-partitions",
+          /^(.*Replicas: \d,\d,\d\tIsr: [12],[12]\t.*\n){3}$/,
+        );
+        await tool("naru", "produce greetings", "hello\n");
+      },
+    );
+    await check(
+      "the printed line starts it again, and an election brings its leaders home",
+      async () => {
+        const [, line] = await said(cluster, /To start it again:\n\s+\S+ (.*)\n/);
+        const again = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
+        await said(again, /listens on/);
+        await untilDescribed("--under-replicated-partitions", /^$/);
+        await tool("kafka-leader-election.sh", "--election-type preferred --all-topic-partitions");
+        await untilDescribed("--topic greetings", /Leader: 3\tReplicas: 3/);
+        await stop(again);
+      },
+    );
+    await check("a second cluster on the same folder ends with an error", async () => {
+      assert.equal((await new RunningProcess(naruCommand, words).exited).code, 1);
+    });
+    await check("Ctrl-C stops all", async () => {
+      await stop(cluster);
+      for (const pid of pids) assert.throws(() => process.kill(pid, 0), { code: "ESRCH" });
+    });
+    await check(
+      "a lost controller is restored from the brokers, and the record is there",
+      async () => {
+        fs.rmSync(`${folder}/controller`, { recursive: true });
+        await restoreController(port + 1, folder);
+        const again = new RunningProcess(naruCommand, words);
+        await pidsOf(again);
+        assert.equal(
+          await tool("naru", "consume greetings --from-beginning --max-messages 1"),
+          "hello\n",
+        );
+        await stop(again);
+      },
+    );
+  },
+};
+
+function placeOf(port: number, folder: string): string[] {
+  return ["--port", String(port), "--data-dir", folder];
+}
+
+async function restoreController(port: number, folder: string): Promise<void> {
+  const from = [1, 2, 3].flatMap((id) => ["--restore-from", `${folder}/broker-${id}`]);
+  const words = ["start", "--role", "controller", ...placeOf(port, `${folder}/controller`)];
+  const restored = new RunningProcess(naruCommand, [...words, ...from]);
+  await said(restored, /listens on/);
+  await stop(restored);
+}
+
+/** The first of so many free ports. */
+async function freePortsInARow(count: number): Promise<number> {
+  const ports = [await freePort()];
+  while (ports.at(-count) !== ports.at(-1)! - count + 1) ports.push(await freePort());
+  return ports.at(-count)!;
+}
+
+function said(child: RunningProcess, pattern: RegExp): Promise<RegExpExecArray> {
+  return until(
+    `${pattern}`,
+    LIMIT_MS,
+    () => pattern.exec(child.output) ?? assert.fail(child.output),
+  );
+}
+
+async function pidsOf(cluster: RunningProcess): Promise<number[]> {
+  await said(cluster, /Try in another/);
+  return Array.from(cluster.output.matchAll(/process (\d+)/g), ([, pid]) => Number(pid));
+}
+
+async function stop(child: RunningProcess): Promise<void> {
+  child.signal("SIGINT");
+  assert.equal((await child.exited).code, 0, child.output);
+}
