@@ -28,6 +28,7 @@ const JVM_FLAGS = [
 const SERVER_HEAP = ["-Xms256M", "-Xmx1G"];
 const TOOL_HEAP = ["-Xmx512M"];
 const FORMAT_LIMIT_MS = 60_000;
+const CLUSTER_ID = randomBytes(16).toString("base64url");
 
 /** The words after `java` that run one of Kafka's tools. */
 export function toolWords(className: string, words: readonly string[]): string[] {
@@ -47,26 +48,26 @@ function javaWords(heap: readonly string[], main: readonly string[]): string[] {
 /** One KRaft node, broker and controller in one. */
 export const apacheKafka: Contestant = {
   name: "Apache Kafka",
-  version: `Apache Kafka ${kafkaVersion}: one KRaft node, ${SERVER_HEAP.join(" ")}, the flags of its own script; acks=all means page cache`,
+  version: `Apache Kafka ${kafkaVersion}: KRaft, ${SERVER_HEAP.join(" ")}, the flags of its own script; acks=all means page cache`,
   missing: apacheKafkaMissing,
   spawn: spawnKafka,
 };
 
 async function spawnKafka(options: StartOptions = {}): Promise<MeasuredBroker> {
-  const folder = options.folder ?? newFolder("bench-kafka");
-  const port = await freePort();
+  const { folder = newFolder("bench-kafka"), port = await freePort() } = options;
   const properties = path.join(newFolder("bench-properties"), "server.properties");
   const settings = { ...serverSettings(folder, port, await freePort()), ...options.settings };
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
   fs.writeFileSync(properties, lines.join(""));
-  if (!fs.existsSync(path.join(folder, "meta.properties"))) await format(properties);
+  if (!fs.existsSync(path.join(folder, "meta.properties"))) {
+    await format(properties, settings["process.roles"] === "broker" ? [] : ["--standalone"]);
+  }
   const words = serverWords(properties);
   return spawnBroker(["java", ...words], { port, folder });
 }
 
-async function format(properties: string): Promise<void> {
-  const clusterId = randomBytes(16).toString("base64url");
-  const words = ["format", "--standalone", "--cluster-id", clusterId, "--config", properties];
+async function format(properties: string, flags: readonly string[]): Promise<void> {
+  const words = ["format", ...flags, `--cluster-id=${CLUSTER_ID}`, "--config", properties];
   await output("java", toolWords("kafka.tools.StorageTool", words), { limitMs: FORMAT_LIMIT_MS });
 }
 

@@ -3,6 +3,8 @@ import type { Address } from "../../../conformance/src/wire/connection.ts";
 export interface StartOptions {
   /** A new one when left out. */
   readonly folder?: string;
+  /** A free one when left out. */
+  readonly port?: number;
   readonly settings?: Readonly<Record<string, string>>;
 }
 

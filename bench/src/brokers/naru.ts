@@ -22,7 +22,7 @@ export function naru(
     async spawn(options = {}) {
       bundle(checkout);
       const folder = options.folder ?? newFolder("bench-naru");
-      const port = await freePort();
+      const port = options.port ?? (await freePort());
       const words = ["start", "--data-dir", folder, "--port", String(port)];
       for (const [key, value] of Object.entries({ ...settings, ...options.settings })) {
         words.push("--set", `${key}=${value}`);

@@ -1,13 +1,17 @@
 import type { Question } from "../question.ts";
 import { clientsQuestion } from "./clients.ts";
 import { consumeQuestion } from "./consume.ts";
+import { fetchersQuestion } from "./fetchers.ts";
 import { groupsQuestion } from "./groups.ts";
 import { inProcessQuestion } from "./in-process.ts";
 import { listenerQuestion } from "./listener.ts";
 import { memoryQuestion } from "./memory.ts";
 import { produceQuestion } from "./produce.ts";
+import { recoveryQuestion } from "./recovery.ts";
+import { replicationQuestion } from "./replication.ts";
 import { logAppendQuestion, networkEchoQuestion } from "./scripts.ts";
 import { startQuestion } from "./start.ts";
+import { testClusterQuestion } from "./test-cluster.ts";
 import { transactionsQuestion } from "./transactions.ts";
 import { moveQuestion, quorumQuestion } from "./quorum.ts";
 
@@ -23,6 +27,10 @@ export const questions: readonly Question[] = [
   moveQuestion,
   memoryQuestion,
   inProcessQuestion,
+  testClusterQuestion,
+  replicationQuestion,
+  fetchersQuestion,
+  recoveryQuestion,
   networkEchoQuestion,
   logAppendQuestion,
 ];

@@ -1,0 +1,65 @@
+import { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { newFolder } from "../../../conformance/src/runner/folders.ts";
+import { freePort } from "../../../conformance/src/runner/ports.ts";
+import { until } from "../../../conformance/src/runner/waiting.ts";
+import { apacheKafka } from "./apache-kafka.ts";
+import type { Contestant, MeasuredBroker, StartOptions } from "./measured-broker.ts";
+
+const START_LIMIT_MS = 180_000;
+
+export interface ThreeBrokers {
+  readonly name: string;
+  /** The brokers 1, 2 and 3; then Naru's controller. Kafka's is inside its node 1. */
+  readonly processes: readonly MeasuredBroker[];
+  readonly kafka: Kafka;
+  /** Starts broker 3 again after its kill. */
+  restartThird(): Promise<void>;
+}
+
+/** Three replicas, two of them in sync, and otherwise the defaults. */
+export async function startThreeBrokers(contestant: Contestant): Promise<ThreeBrokers> {
+  const places = await placesOf(contestant);
+  const processes = await Promise.all(places.map((place) => contestant.spawn(place)));
+  const kafka = new Kafka({ bootstrapServers: processes[0]!.bootstrap, logger: silentLogger });
+  const untilThree = (): Promise<unknown> =>
+    until(
+      "three brokers",
+      START_LIMIT_MS,
+      async () => (await kafka.admin().describeCluster()).nodes[2],
+    );
+  await untilThree();
+  const restartThird = async (): Promise<void> => {
+    processes[2] = await contestant.spawn(places[2]);
+    await untilThree();
+  };
+  return { name: contestant.name, processes, kafka, restartThird };
+}
+
+async function placesOf(contestant: Contestant): Promise<StartOptions[]> {
+  const controllerPort = await freePort();
+  const common = {
+    "default.replication.factor": "3",
+    "min.insync.replicas": "2",
+    "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
+  };
+  const places: StartOptions[] = [];
+  for (const nodeId of ["1", "2", "3"]) {
+    const port = await freePort();
+    const listeners = `PLAINTEXT://127.0.0.1:${port}`;
+    const role =
+      contestant === apacheKafka && nodeId === "1"
+        ? { listeners: `${listeners},CONTROLLER://127.0.0.1:${controllerPort}` }
+        : { listeners, "process.roles": "broker" };
+    places.push({
+      port,
+      folder: newFolder("bench-node"),
+      settings: { ...common, ...role, "node.id": nodeId },
+    });
+  }
+  if (contestant === apacheKafka) return places;
+  return [
+    ...places,
+    { port: controllerPort, settings: { ...common, "process.roles": "controller" } },
+  ];
+}

@@ -1,0 +1,20 @@
+// What a test process does, and nothing else, so that its memory can be measured. Prints one line
+// of JSON: the resident MB with the first cluster, and the milliseconds of each to its first
+// record.
+import { Kafka } from "@naru/client";
+import { startCluster } from "@naru/testing";
+
+const CLUSTERS = 20;
+
+const timesMs = [];
+let megabytes = 0;
+for (let count = 0; count < CLUSTERS; count += 1) {
+  const startMs = performance.now();
+  await using cluster = await startCluster();
+  await using kafka = new Kafka({ bootstrapServers: cluster.bootstrapServers });
+  await cluster.createTopic("orders");
+  await kafka.producer().send({ topic: "orders", value: "book" });
+  timesMs.push(performance.now() - startMs);
+  megabytes ||= process.memoryUsage.rss() / 2 ** 20;
+}
+console.log(JSON.stringify({ megabytes, timesMs }));

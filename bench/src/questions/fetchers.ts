@@ -1,0 +1,18 @@
+import { catchUpMs } from "../../../simulator/src/catch-up.ts";
+import type { Question } from "../question.ts";
+
+export const fetchersQuestion: Question = {
+  name: "fetchers",
+  about: "simulated seconds for a follower to copy 64 partitions of 10 MB over a link of 20 ms",
+  async ask(report) {
+    report.line(
+      "A connection has 256 KB under way. The time is simulated, so one round is enough.",
+    );
+    const rows = [["num.replica.fetchers", "s"]];
+    for (const fetchers of [1, 2]) {
+      const ms = await catchUpMs({ fetchers, partitions: 64, partitionBytes: 10 * 2 ** 20 });
+      rows.push([String(fetchers), (ms / 1000).toFixed(1)]);
+    }
+    report.table(rows);
+  },
+};
