@@ -113,7 +113,7 @@ describe("a planted fault is found", () => {
         return response;
       },
     );
-    await assertFound(context, LOSS);
+    await assertFound(context, LOSS, /./);
   });
 
   test("a coordinator answers before the high watermark", async (context) => {

@@ -3,14 +3,13 @@ import { test } from "node:test";
 import { withShop } from "./shop-rig.test.ts";
 
 test("without the controller a new producer writes, and a topic is made once it is back", () =>
-  withShop({}, async ({ cluster, kafka, order }) => {
+  withShop({}, async ({ cluster, order }) => {
     await cluster.controller.kill();
     await order("book");
     assert.deepEqual(await cluster.values("orders"), ["book"]);
-    const creating = kafka.admin().createTopic({ name: "later" });
-    assert.equal(await Promise.race([creating, cluster.advance(3_000)]), undefined);
+    await assert.rejects(cluster.createTopic("later"), /No controller can be reached/);
     await cluster.controller.start();
-    await creating;
+    await cluster.createTopic("later");
   }));
 
 test("a broker that dies without the controller stops acks=all until the controller is back", () =>
