@@ -23,6 +23,8 @@ export class LogTail {
   readonly #hot: HotTail;
   readonly #chunks: TailChunk[] = [];
   #stagedBytes = 0;
+  /** The first chunk may still hold batches below it, which the cleaner has replaced. */
+  #cleanedOffset = 0;
 
   constructor(hot: HotTail) {
     this.#hot = hot;
@@ -34,7 +36,7 @@ export class LogTail {
 
   /** The first offset that can be read from the tail; `logEndOffset` when the tail is empty. */
   startOffset(logEndOffset: number): number {
-    return this.#chunks[0]?.startOffset ?? logEndOffset;
+    return Math.max(this.#chunks[0]?.startOffset ?? logEndOffset, this.#cleanedOffset);
   }
 
   /** Copies a batch to the end and returns the chunk that has it, as its last batch. */
@@ -74,11 +76,13 @@ export class LogTail {
   /** Drops everything, after a truncation. */
   clear(): void {
     assert(this.#stagedBytes === 0, "a tail is cleared only when all of it is written");
+    this.#cleanedOffset = 0;
     for (const chunk of this.#chunks.splice(0)) this.#hot.remove(chunk);
   }
 
   /** Drops the bytes below `offset`, which the cleaner has replaced in the files. */
   forgetBelow(offset: number): void {
+    this.#cleanedOffset = Math.max(this.#cleanedOffset, offset);
     while (this.#chunks.length > 1 && this.#chunks[1]!.startOffset <= offset) {
       this.#hot.remove(this.#chunks.shift()!);
     }

@@ -56,9 +56,7 @@ test("a reader does not get records from memory that were cleaned away", async (
   rig.log.roll();
   await put(rig, pairs(fillers));
   await clean(rig);
-  const count = (await rig.batches()).length;
-  // The newest chunk of the hot tail may still have its records.
-  assert.ok(count < 60, `${count} batches`);
+  assert.equal((await rig.batches()).length, 4);
 });
 
 // Goal: what stays is what Apache Kafka 4.3.1 left of the same records (seen there, with
