@@ -113,9 +113,11 @@ test("a lone replica takes acks=all while it is copied, and a cancelled move lea
 
 test("deleted records do not come back with the next leader, nor with a new replica", () =>
   withOrders([1, 2], async (scene) => {
-    await scene.kafka.admin().deleteRecords([{ ...ORDERS, beforeOffset: 15 }]);
+    // The new log start lies inside this batch (KAFKA-6975).
+    await scene.kafka.producer().send(["a", "b"].map((value) => ({ ...ORDERS, value })));
+    await scene.kafka.admin().deleteRecords([{ ...ORDERS, beforeOffset: 21 }]);
     await scene.cluster.brokers[0]!.kill();
     await move(scene, [3]);
-    await secondsOfMove(scene);
-    assert.equal((await scene.cluster.values("orders")).length, 5);
+    assert.ok((await secondsOfMove(scene)) <= 2);
+    assert.deepEqual(await scene.cluster.values("orders"), ["b"]);
   }));

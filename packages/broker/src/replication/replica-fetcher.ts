@@ -6,7 +6,7 @@ import {
   type SecurityOptions,
 } from "@naru/connection";
 import type { BrokerConnection, FetchedFrom } from "@naru/connection";
-import { apis, batchesIn, errorByCode } from "@naru/protocol";
+import { apis, batchesIn, errorByCode, type ErrorName } from "@naru/protocol";
 import {
   decodeFetchResponse,
   encodeFetchRequest,
@@ -17,7 +17,7 @@ import {
   encodeListOffsetsRequest,
 } from "@naru/protocol/messages/list-offsets";
 import { messageOf, type Logger, type Runtime, type Timer } from "@naru/runtime";
-import type { Partition } from "../partition/partition.ts";
+import type { LeaderOffsets, Partition } from "../partition/partition.ts";
 import { afterFetch, afterOutOfRange } from "./follower-rules.ts";
 import type { ThrottledFetches } from "./throttled-fetches.ts";
 
@@ -292,7 +292,7 @@ export class ReplicaFetcher {
     const step = afterFetch(log, { error, diverging });
     if (step.kind === "append") {
       const records = ofEpoch(answer.records ?? NOTHING, partition.leaderEpoch);
-      const appending = partition.appendAsFollower(records, { highWatermark, logStartOffset });
+      const appending = this.#append(partition, records, { highWatermark, logStartOffset });
       const outcome = await (followed.working = appending);
       this.#options.throttled.fetched(partition, { bytes: records.length, highWatermark });
       if (outcome === "NONE") followed.backoffMs = 0;
@@ -301,6 +301,21 @@ export class ReplicaFetcher {
       await (followed.working = this.#truncate(partition, step.offset));
     else if (step.kind === "find-start") await this.#findStart(followed, connection);
     else this.#backOff(followed, undefined);
+  }
+
+  async #append(
+    partition: Partition,
+    records: Uint8Array,
+    leader: LeaderOffsets,
+  ): Promise<ErrorName> {
+    const { logStartOffset, logEndOffset } = partition.log;
+    if (logStartOffset === logEndOffset) {
+      // After DeleteRecords the leader's log may begin inside a batch, which is copied whole.
+      const [first] = batchesIn(records);
+      if (first !== undefined && first.baseOffset < logEndOffset)
+        await this.#restart(partition, first.baseOffset);
+    }
+    return partition.appendAsFollower(records, leader);
   }
 
   async #truncate(partition: Partition, offset: number): Promise<void> {
