@@ -12,6 +12,10 @@ function batch(): NumberedBatch {
 // the oldest, which may be written, as out of order until the delivery time is over.
 test("a new batch waits while the leader would forget the oldest without a response", () => {
   const sequences = new PartitionSequences();
+  const first = batch();
+  sequences.number(first, identity);
+  assert.equal(sequences.mayLeave(batch(), identity), false, "the very first batch travels alone");
+  sequences.acknowledged(first);
   const [oldest, ...others] = Array.from({ length: 5 }, batch);
   for (const each of [oldest!, ...others]) {
     assert.equal(sequences.mayLeave(each, identity), true);
