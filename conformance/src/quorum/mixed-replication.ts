@@ -36,6 +36,31 @@ export async function mixedReplication(
       await equalReplicas(nodes, ["codecs", "__transaction_state"]);
     },
   );
+  await check(
+    "a log of many responses is copied, though Java ends each inside a batch",
+    async () => {
+      await createEverywhere(nodes, "large", [[1], [2]]);
+      const value = "x".repeat(300_000);
+      await nodes.kafka
+        .producer()
+        .send(
+          Array.from({ length: 20 }, (_, index) => ({
+            topic: "large",
+            partition: index % 2,
+            value,
+          })),
+        );
+      await nodes.admin.alterPartitionReassignments(
+        BOTH_WAYS.map((targetReplicas, partition) => ({
+          topic: "large",
+          partition,
+          targetReplicas,
+        })),
+      );
+      await untilMetadataArrived(nodes);
+      await equalReplicas(nodes, ["large"]);
+    },
+  );
   await check("DeleteRecords is answered when the follower has deleted, too", async () => {
     const asked = [0, 1].map((partition) => ({ topic: "codecs", partition, beforeOffset: 7 }));
     const deleted = await nodes.admin.deleteRecords(asked);

@@ -110,8 +110,8 @@ async function killedAtEachStep(): Promise<void> {
     () => plan().includes("retired"),
     () => !has(`naru-data/${METADATA}`),
     () => has("naru-quorum/controller-102.log"),
-    () => plan().split("true").length > 2,
-    () => plan().split("true").length > 3,
+    () => plan().split('"voter"').length > 2,
+    () => plan().split('"voter"').length > 3,
   ];
   const topics: string[] = [];
   for (const isReached of steps) {

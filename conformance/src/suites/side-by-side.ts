@@ -3,12 +3,17 @@ import { KafkaTools } from "../kafka/tools.ts";
 import { naruCommand } from "../naru/broker.ts";
 import { equalReplicas } from "../quorum/equal-replicas.ts";
 import { JavaLoad } from "../quorum/java-load.ts";
-import { MixedNodes, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
-import { createEverywhere, mixedReplication, truncation } from "../quorum/mixed-replication.ts";
+import { eventually, MixedNodes, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
+import {
+  createEverywhere,
+  mixedReplication,
+  truncation,
+  untilMetadataArrived,
+} from "../quorum/mixed-replication.ts";
 import { operatorSession, type RunTool } from "../quorum/operator-session.ts";
 import { replaceBrokers } from "../quorum/replace-brokers.ts";
 import { apacheKafka, command } from "../runner/needs.ts";
-import { run } from "../runner/processes.ts";
+import { output, run } from "../runner/processes.ts";
 import type { Suite } from "../runner/suite.ts";
 
 const settings = {
@@ -70,5 +75,22 @@ export const sideBySide: Suite = {
         await equalReplicas(nodes, ["orders", "__consumer_offsets"]);
       },
     );
+    await check("a broker is cordoned, drained and removed under Kafka's controller", () =>
+      giveUp(nodes, 4),
+    );
   },
 };
+
+async function giveUp(nodes: MixedNodes, id: number): Promise<void> {
+  const naru = (line: string): Promise<string> =>
+    output(naruCommand, `${line} --bootstrap-server ${nodes.address(1)}`.split(" "), {
+      limitMs: PATIENCE_MS,
+    });
+  await naru("topic alter compacted --replication-factor 3");
+  await untilMetadataArrived(nodes);
+  await naru(`broker drain ${id}`);
+  await assert.rejects(nodes.admin.createTopic({ name: "wide", replicationFactor: 4 }), /cordoned/);
+  await nodes.end(id, "SIGTERM");
+  await eventually("its removal", () => naru(`broker remove ${id}`));
+  await equalReplicas(nodes, ["orders"]);
+}

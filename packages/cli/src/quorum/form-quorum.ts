@@ -9,16 +9,14 @@ import type { LocalController } from "./quorum-folder.ts";
 export async function formQuorum(site: QuorumSite, running: KafkaControllers): Promise<boolean> {
   const { folder, io, properties } = site;
   for (const controller of folder.plan.controllers) {
-    const { nodeId, hasJoined } = controller;
+    const { nodeId, state } = controller;
     if (!running.running.has(nodeId)) continue;
     if (await becomesVoter(site, running, controller)) {
-      const controllers = folder.plan.controllers.map((each) =>
-        each.nodeId === nodeId ? { ...each, hasJoined: true } : each,
-      );
-      if (!hasJoined) await folder.save({ controllers });
+      if (state === "joining") await folder.saveState(nodeId, "voter");
       continue;
     }
-    if (!hasJoined && site.join !== undefined) return false;
+    if (state === "joining" && site.join !== undefined) return false;
+    await folder.saveState(nodeId, "removed");
     io.err(`Controller ${nodeId} was removed from the quorum, and is stopped.`);
     await running.running.get(nodeId)?.stop();
     running.running.delete(nodeId);
@@ -40,11 +38,11 @@ function becomesVoter(
 ): Promise<boolean> {
   const voter = voterOf(site, controller);
   const { clusterId } = site.folder.plan;
-  const what = controller.hasJoined ? "a leader" : `controller ${voter.voterId} to join`;
+  const what = controller.state === "voter" ? "a leader" : `controller ${voter.voterId} to join`;
   return running.atLeader(what, async ({ admin, quorum }) => {
     const known = quorum.voters.find(({ replicaId }) => replicaId === voter.voterId);
     if (known !== undefined) return known.replicaDirectoryId === voter.voterDirectoryId;
-    if (controller.hasJoined) return false;
+    if (controller.state === "voter") return false;
     // A voter counts for the majority at once, so it must be fetching already.
     if (!quorum.observers.some((each) => each.replicaDirectoryId === voter.voterDirectoryId)) {
       throw new Error("It has not reached the leader yet.");

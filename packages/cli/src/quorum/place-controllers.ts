@@ -30,15 +30,17 @@ export async function placeControllers(
 ): Promise<LocalController> {
   const { host = "localhost", join, port = kept?.port ?? FIRST_PORT } = options;
   const count = options.host === undefined && join === undefined ? 3 : 1;
-  const controllers = freeIds(count, takenIds, kept?.nodeId).map((nodeId, index) => ({
-    nodeId,
-    port: port + index * PORTS_APART,
-    hasJoined: index === 0 && join === undefined,
-  }));
+  const controllers = freeIds(count, takenIds, kept?.nodeId).map(
+    (nodeId, index): LocalController => ({
+      nodeId,
+      port: port + index * PORTS_APART,
+      state: index === 0 && join === undefined ? "voter" : "joining",
+    }),
+  );
   await site.folder.save({ clusterId, host, controllers });
   await checkPorts(site, controllers);
   const { runtime } = site.services;
-  for (const { nodeId } of controllers.filter(({ hasJoined }) => !hasJoined)) {
+  for (const { nodeId } of controllers.filter(({ state }) => state === "joining")) {
     const identity = { clusterId, nodeId, directoryId: randomUuid(runtime.random) };
     await writeIdentity(runtime, site.folder.dataDirOf({ nodeId }), identity);
   }

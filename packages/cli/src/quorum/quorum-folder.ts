@@ -16,8 +16,8 @@ import type { Disk, DiskLock } from "@naru/runtime";
 export interface LocalController {
   readonly nodeId: number;
   readonly port: number;
-  /** Whether it was ever a voter. One that was removed since does not join again. */
-  readonly hasJoined: boolean;
+  /** A voter that was removed from the quorum is not started again. */
+  readonly state: "joining" | "voter" | "removed";
 }
 
 export interface QuorumPlan {
@@ -69,6 +69,13 @@ export class QuorumFolder {
     this.plan = { ...this.plan, ...change };
     const text = `${JSON.stringify(this.plan, undefined, 2)}\n`;
     await replaceFile(this.#disk, `${this.path}/${PLAN}`, Buffer.from(text));
+  }
+
+  saveState(nodeId: number, state: LocalController["state"]): Promise<void> {
+    const controllers = this.plan.controllers.map((each) =>
+      each.nodeId === nodeId ? { ...each, state } : each,
+    );
+    return this.save({ controllers });
   }
 
   /** Throws away what an earlier preparation has left. */

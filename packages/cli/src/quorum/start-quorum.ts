@@ -88,7 +88,7 @@ function checkHost(host: string, { insecureListen }: StartOptions): void {
 /** The exit code; undefined when the node id was taken. */
 async function run(site: QuorumSite, options: StartOptions): Promise<number | undefined> {
   const { services, io, folder } = site;
-  const present = folder.plan.controllers.filter((each) => hasFolder(site, each));
+  const present = folder.plan.controllers.filter((each) => mayStart(site, each));
   await checkPorts(site, present);
   const controllers = new KafkaControllers(site, present);
   try {
@@ -111,8 +111,17 @@ async function run(site: QuorumSite, options: StartOptions): Promise<number | un
   }
 }
 
-/** A voter that has lost its folder has forgotten its votes, and must not come back as itself. */
-function hasFolder({ services, folder, io }: QuorumSite, { nodeId }: LocalController): boolean {
+function mayStart(
+  { services, folder, io }: QuorumSite,
+  { nodeId, state }: LocalController,
+): boolean {
+  if (state === "removed") {
+    io.err(
+      `Controller ${nodeId} is not started: it was removed. A new one joins with another --data-dir.`,
+    );
+    return false;
+  }
+  // A voter that has lost its folder has forgotten its votes, and must not come back as itself.
   const dataDir = folder.dataDirOf({ nodeId });
   if (readIdentity(services.runtime, dataDir) !== undefined) return true;
   io.err(
