@@ -3,13 +3,15 @@
 //   node tools/bundle.mjs
 //
 // Writes packages/cli/dist/bundle/naru.mjs, its chunks, and each `*.job.ts` (what a worker thread
-// runs) as an entry of its own beside them. Does nothing when no source has changed.
-// Plain JavaScript: it runs before the project's own Node is sure to be the one that is called.
+// runs) as an entry of its own beside them, and the console's page. Does nothing when no source has
+// changed. Plain JavaScript: it runs before the project's own Node is sure to be the one that is
+// called.
 import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { pageFolder, pageSources, writePage } from "./console-page.mjs";
 import { jobEntries, sourceFiles } from "./job-entries.mjs";
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
@@ -35,7 +37,7 @@ function stampOf(files) {
 }
 
 function isFresh(stamp) {
-  if (!fs.existsSync(path.join(outFolder, "naru.mjs"))) return false;
+  if (!fs.existsSync(path.join(outFolder, "naru.mjs")) || !fs.existsSync(pageFolder)) return false;
   return fs.existsSync(stampFile) && fs.readFileSync(stampFile, "utf8") === stamp;
 }
 
@@ -73,11 +75,12 @@ function removeOldChunks(written) {
 const files = fs
   .readdirSync(packagesFolder)
   .flatMap((name) => sourceFiles(path.join(packagesFolder, name, "src")));
-const stamp = stampOf(files);
+const stamp = stampOf([...files, ...pageSources()]);
 if (isFresh(stamp)) {
   // bin/naru compares times alone, and a new test has made its folder newer than the bundle.
   fs.utimesSync(path.join(outFolder, "naru.mjs"), new Date(), new Date());
 } else {
   removeOldChunks([...(await bundle(files)), ".stamp"]);
+  await writePage();
   fs.writeFileSync(stampFile, stamp);
 }

@@ -5,6 +5,7 @@
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { writePage } from "./console-page.mjs";
 
 const root = path.dirname(import.meta.dirname);
 const folder = process.cwd();
@@ -25,6 +26,7 @@ run(path.join(root, "node_modules/typescript/bin/tsc"), "-b", "tsconfig.build.js
 if (Object.values(exports).some((target) => target.require !== undefined)) {
   run(path.join(root, "tools/commonjs.mjs"), path.basename(folder));
 }
+if ("./page/*" in exports) await writePage();
 if (bin !== undefined) run(path.join(root, "tools/bundle.mjs"));
 for (const name of ["LICENSE", "NOTICE"]) {
   fs.copyFileSync(path.join(root, name), path.join(folder, name));

@@ -19,6 +19,7 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
   "@naru/listener": [...belowBrokerAndClient, "@naru/client"],
   "@naru/nestjs": [...belowBrokerAndClient, "@naru/client", "@naru/listener"],
   "@naru/monitor": [...belowBrokerAndClient, "@naru/client"],
+  "@naru/console": [...belowBrokerAndClient, "@naru/client", "@naru/listener", "@naru/monitor"],
   "@naru/testing": [...belowBrokerAndClient, "@naru/broker", "@naru/client"],
   naru: [
     ...belowBrokerAndClient,
@@ -26,6 +27,7 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
     "@naru/client",
     "@naru/listener",
     "@naru/monitor",
+    "@naru/console",
     "@naru/testing",
   ],
 };

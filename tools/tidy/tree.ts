@@ -43,7 +43,7 @@ export function plant(files: Readonly<Record<string, string>>): Tree {
 
 /** TypeScript that a person wrote. */
 export function isSource(file: TreeFile): boolean {
-  return /\.(ts|mts|mjs)$/.test(file.path) && !isGenerated(file.path);
+  return /\.(tsx?|mts|mjs)$/.test(file.path) && !isGenerated(file.path);
 }
 
 /** Written by a program, read by nobody line by line. */

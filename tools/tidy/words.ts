@@ -10,7 +10,7 @@ interface BannedWord {
   readonly applies?: (name: string) => boolean;
 }
 
-const isCode = (name: string): boolean => /\.(ts|mts|mjs|sh)$/.test(name);
+const isCode = (name: string): boolean => /\.(tsx?|mts|mjs|sh)$/.test(name);
 // The command line is a process of its own, with one copy of everything.
 const isLibrary = (name: string): boolean =>
   /^packages\/(?!cli\/).*\/src\/.*\.ts$/.test(name) && !isTest(name);

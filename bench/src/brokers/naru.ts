@@ -35,7 +35,7 @@ export function naru(
 const bundled = new Set<string>();
 
 /** What is measured is what the sources say now. */
-function bundle(checkout: string): void {
+export function bundle(checkout = repository): void {
   if (bundled.has(checkout)) return;
   execFileSync(process.execPath, [path.join(checkout, "tools", "bundle.mjs")]);
   bundled.add(checkout);

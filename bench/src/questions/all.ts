@@ -6,6 +6,9 @@ import { groupsQuestion } from "./groups.ts";
 import { inProcessQuestion } from "./in-process.ts";
 import { listenerQuestion } from "./listener.ts";
 import { memoryQuestion } from "./memory.ts";
+import { consoleCostQuestion } from "./console-cost.ts";
+import { consoleQuestion } from "./console.ts";
+import { monitorQuestion } from "./monitor.ts";
 import { produceQuestion } from "./produce.ts";
 import { recoveryQuestion } from "./recovery.ts";
 import { replicationQuestion } from "./replication.ts";
@@ -21,6 +24,9 @@ export const questions: readonly Question[] = [
   consumeQuestion,
   clientsQuestion,
   listenerQuestion,
+  monitorQuestion,
+  consoleQuestion,
+  consoleCostQuestion,
   transactionsQuestion,
   groupsQuestion,
   quorumQuestion,

@@ -12,6 +12,7 @@ const BUILD_MS = 600_000;
 
 export interface Served extends AsyncDisposable {
   readonly url: string;
+  readonly process: RunningProcess;
 }
 
 /**
@@ -32,6 +33,7 @@ export async function serve(
   });
   return {
     url,
+    process: running,
     async [Symbol.asyncDispose]() {
       running.signal("SIGTERM");
       await running.exited;

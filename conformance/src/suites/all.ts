@@ -54,6 +54,7 @@ import { mixedKills } from "./mixed-kills.ts";
 import { replacingBrokers } from "./replacing-brokers.ts";
 import { sideBySide } from "./side-by-side.ts";
 import { mixedCluster } from "./mixed-cluster.ts";
+import { consoleSuite } from "./console.ts";
 import { monitorExporters } from "./monitor-exporters.ts";
 import { monitor } from "./monitor.ts";
 import { nestjs } from "./nestjs.ts";
@@ -85,6 +86,7 @@ export const suites: readonly Suite[] = [
   listener,
   monitor,
   monitorExporters,
+  consoleSuite,
   kcat,
   kafkajs,
   kafkaTs,

@@ -89,13 +89,13 @@ export const monitorExporters: Suite = {
   },
 };
 
-/** `orders` is eight behind, of which three are gone; the odd group has read all. */
+/** `orders` is eight behind, of which three are gone; the other groups have read all. */
 async function loseRecords(bootstrapServers: string): Promise<void> {
   await using stage = new LagStage(new Kafka({ bootstrapServers, logger: silentLogger }), "orders");
   await stage.create(2);
   await stage.write(10);
   await stage.commit(2);
-  await stage.commit(10, { groupId: ODD_GROUP });
+  for (const groupId of [ODD_GROUP, "audit"]) await stage.commit(10, { groupId });
   await stage.admin.deleteRecords([{ topic: "orders", partition: 0, beforeOffset: 5 }]);
 }
 

@@ -5,7 +5,7 @@ import * as dlt from "./dlt/dlt-options.ts";
 import * as feature from "./feature/feature-options.ts";
 import * as group from "./group/group-options.ts";
 import { lagDeclaration } from "./lag/lag-options.ts";
-import { monitorDeclaration } from "./monitor/monitor-options.ts";
+import { consoleDeclaration, monitorDeclaration } from "./monitor/monitor-options.ts";
 import { produceDeclaration } from "./produce/produce-options.ts";
 import * as quorum from "./quorum/quorum-options.ts";
 import { startDeclaration } from "./start/start-options.ts";
@@ -47,6 +47,7 @@ export const commands: readonly Command[] = [
     async () => (await import("./group/delete-groups.ts")).deleteGroups,
   ),
   command(lagDeclaration, async () => (await import("./lag/lag.ts")).lag),
+  command(consoleDeclaration, async () => (await import("./monitor/console.ts")).runConsole),
   command(monitorDeclaration, async () => (await import("./monitor/monitor.ts")).monitor),
   command(
     dlt.listDeclaration,

@@ -1,7 +1,8 @@
 export type { Backoff } from "./backoff.ts";
 export type { ListenerBatch } from "./batches/listener-batch.ts";
 export type { DeadLetterFilter } from "./dead-letters/choose.ts";
-export type { DeadLetter, Origin } from "./dead-letters/dead-letter.ts";
+export { DeadLetter } from "./dead-letters/dead-letter.ts";
+export type { Origin } from "./dead-letters/dead-letter.ts";
 export { DeadLettersError } from "./dead-letters/dead-letters-error.ts";
 export { deadLetters } from "./dead-letters/dead-letters.ts";
 export type { DeadLetters } from "./dead-letters/dead-letters.ts";

@@ -175,6 +175,18 @@ export function worstFirst(a: LagFigures, b: LagFigures): number {
   );
 }
 
+/**
+ * `recentLags` from 0 to 1. The top is at least a minute of arrivals, so that the saw-tooth between
+ * the commits of a group that keeps up stays flat.
+ */
+export function sparklineOf({
+  recentLags,
+  recordsPerSecond,
+}: Pick<GroupSummary, "recentLags" | "recordsPerSecond">): number[] {
+  const top = Math.max(1, 60 * (recordsPerSecond?.in ?? 0), ...recentLags);
+  return recentLags.map((lag) => lag / top);
+}
+
 /** Whether a health brings an alert when it lasts. */
 export function isTrouble(health: Health): health is "losing" | "down" | "stalled" | "behind" {
   return healths.indexOf(health) <= healths.indexOf("behind");

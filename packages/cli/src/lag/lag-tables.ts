@@ -1,6 +1,7 @@
 import {
   countText,
   english,
+  sparklineOf,
   waitingText,
   type GroupLag,
   type GroupSummary,
@@ -21,12 +22,9 @@ function count(value: number | null | undefined): string {
   return value === null || value === undefined ? "-" : countText(value);
 }
 
-function sparkline({ recentLags }: GroupSummary): string {
-  const lags = recentLags.slice(-SPARKLINE_LOOKS);
-  const most = Math.max(1, ...lags);
-  return lags.length < 2
-    ? "-"
-    : lags.map((lag) => BARS[Math.round((lag / most) * (BARS.length - 1))]).join("");
+function sparkline(group: GroupSummary): string {
+  const bars = sparklineOf(group).map((height) => BARS[Math.round(height * (BARS.length - 1))]);
+  return bars.length < 2 ? "-" : bars.slice(-SPARKLINE_LOOKS).join("");
 }
 
 const figures: readonly Column<LagFigures>[] = [

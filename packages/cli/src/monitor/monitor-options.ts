@@ -108,3 +108,29 @@ export const monitorDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export type MonitorFlagValues = OptionsOf<typeof monitorDeclaration>;
+
+export const consoleDeclaration = {
+  words: "console",
+  summary: "Serve a web console for a cluster: topics, records, brokers, lag over time.",
+  details:
+    "It does all that 'naru monitor' does, too. Everybody who opens it acts as the user of --command-config.",
+  arguments: [],
+  options: [
+    ...options,
+    {
+      name: "schema-registry",
+      kind: "text",
+      value: "URL",
+      doc: "For records in Avro, Protobuf or JSON Schema. It may have user:password@ in it; @FILE holds such a URL.",
+    },
+  ],
+  examples: [
+    { line: "naru console", doc: "At http://localhost:8092, for the broker on this machine." },
+    {
+      line: "naru console --command-config msk.properties --read-only",
+      doc: "For a cluster elsewhere, to look only.",
+    },
+  ],
+} as const satisfies CommandDeclaration;
+
+export type ConsoleFlagValues = OptionsOf<typeof consoleDeclaration>;

@@ -13,6 +13,8 @@ function entries(options: Partial<StartOptions>, text = file): Promise<string[]>
     brokers: undefined,
     role: undefined,
     restoreFrom: [],
+    console: false,
+    consolePort: undefined,
     controllers: undefined,
     nodeId: undefined,
     config: "file",

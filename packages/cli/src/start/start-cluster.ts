@@ -4,6 +4,7 @@ import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
 import { configEntries } from "./config-entries.ts";
 import { WITHOUT_CONTROLLER } from "./controller.ts";
+import { mentionConsole, startConsole } from "./start-console.ts";
 import type { StartOptions } from "./start-options.ts";
 
 const DEFAULT_DATA_DIR = "naru-cluster";
@@ -48,7 +49,11 @@ export async function startCluster(
     begin(`broker-${index + 1}`, first + 2 * index, [...at, "--node-id", String(index + 1)]),
   );
   const isUp = (await Promise.all(members.map((member) => member.hasStarted))).every(Boolean);
-  if (isUp) await serve([...controllers, ...members], services, io);
+  if (isUp) {
+    const bootstrapServers = members.map(({ port }) => `localhost:${port}`);
+    startConsole(options, { client: { bootstrapServers } }, services, io);
+    await serve([...controllers, ...members], options, services, io);
+  }
   io.err("Stopping, brokers first. A second signal ends all at once.");
   await Promise.all(members.map(({ child }) => end(child)));
   await Promise.all(controllers.map(({ child }) => end(child)));
@@ -74,7 +79,12 @@ async function sharedWords(options: StartOptions, { readText }: Services): Promi
 }
 
 /** Until a signal comes, says of each process that ends how it is started again. */
-async function serve(members: readonly Member[], services: Services, io: Io): Promise<void> {
+async function serve(
+  members: readonly Member[],
+  options: StartOptions,
+  services: Services,
+  io: Io,
+): Promise<void> {
   const { stop, commandName, runtime } = services;
   for (const { name, words, child } of members) {
     child.once("exit", (code, signal) => {
@@ -83,7 +93,7 @@ async function serve(members: readonly Member[], services: Services, io: Io): Pr
       io.err(`  ${commandName} ${words.map(forShell).join(" ")}`);
     });
   }
-  greet(members, services, io);
+  greet(members, options, services, io);
   const keeper = runtime.clock.keepAlive();
   if (!stop.aborted) await once(stop, "abort");
   keeper.cancel();
@@ -139,7 +149,12 @@ async function end(child: ChildProcess): Promise<void> {
   await ended;
 }
 
-function greet(members: readonly Member[], { commandName }: Services, io: Io): void {
+function greet(
+  members: readonly Member[],
+  options: StartOptions,
+  { commandName }: Services,
+  io: Io,
+): void {
   for (const { name, port, child } of members) {
     io.out(`${name.padEnd(10)}  localhost:${port}  process ${child.pid}`);
   }
@@ -147,6 +162,7 @@ function greet(members: readonly Member[], { commandName }: Services, io: Io): v
     .filter(({ name }) => name !== "controller")
     .map(({ port }) => `localhost:${port}`);
   if (brokers.length < members.length) io.out(WITHOUT_CONTROLLER);
+  mentionConsole(options, io);
   io.out("Try in another terminal, and end any broker with kill -9 meanwhile:");
   const at = `--bootstrap-server ${brokers.join()}`;
   io.out(`  ${commandName} topic create greetings --partitions 3 ${at}`);

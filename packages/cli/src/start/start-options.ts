@@ -58,6 +58,17 @@ export const startDeclaration = {
       doc: "Keep everything in memory: nothing is left when it stops.",
     },
     {
+      name: "console",
+      kind: "switch",
+      doc: "Serve the web console, too: on this machine only, on a thread of its own.",
+    },
+    {
+      name: "console-port",
+      kind: "integer",
+      value: "N",
+      doc: "Serve the console on this port; 0 takes a free one. Default with --console: 8092.",
+    },
+    {
       name: "config",
       kind: "text",
       value: "FILE",

@@ -96,6 +96,8 @@ test("a signal that comes during the start stops the broker once it is complete"
     brokers: undefined,
     role: undefined,
     restoreFrom: [],
+    console: false,
+    consolePort: undefined,
     controllers: undefined,
     nodeId: undefined,
     config: undefined,

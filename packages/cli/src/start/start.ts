@@ -8,6 +8,7 @@ import { version } from "../version.ts";
 import { configEntries, namesFolder, namesListeners } from "./config-entries.ts";
 import { clusterEntries, controller, isController, WITHOUT_CONTROLLER } from "./controller.ts";
 import { startCluster } from "./start-cluster.ts";
+import { mentionConsole, startConsole, wantsConsole } from "./start-console.ts";
 import { untilStopped } from "./until-stopped.ts";
 import type { StartOptions } from "./start-options.ts";
 
@@ -18,6 +19,7 @@ const clashes = [
   ["--brokers", "--role"],
   ["--brokers", "--node-id"],
   ["--role", "--controllers"],
+  ["--role", "--console"],
 ] as const;
 
 /** `start`: runs until it is told to stop, or until its disk fails. */
@@ -48,13 +50,15 @@ export async function start(options: StartOptions, services: Services, io: Io): 
     logger: nodeLogger(options.logLevel, (line) => process.stderr.write(line)),
   });
   services.stop.removeEventListener("abort", stopLater);
-  greet(broker, services, io);
+  greet(broker, options, services, io);
+  startConsole(options, { client: { bootstrapServers: broker.bootstrapServers } }, services, io);
   return untilStopped(broker, services, io);
 }
 
 /** The refusal of flags that do not go together. */
 function clashOf(options: StartOptions): string | undefined {
   const isGiven = {
+    "--console": wantsConsole(options),
     "--memory": options.memory,
     "--data-dir": options.dataDir !== undefined,
     "--brokers": options.brokers !== undefined,
@@ -79,7 +83,7 @@ function placeOf(
   return namesListeners(entries) ? {} : { port: DEFAULT_PORT };
 }
 
-function greet(broker: Broker, { commandName }: Services, io: Io): void {
+function greet(broker: Broker, options: StartOptions, { commandName }: Services, io: Io): void {
   const where =
     broker.dataDir === undefined ? "in memory, and gone when it stops" : `in ${broker.dataDir}`;
   const port = broker.endpoints[0]?.port ?? DEFAULT_PORT;
@@ -98,6 +102,7 @@ function greet(broker: Broker, { commandName }: Services, io: Io): void {
     );
     io.out(`The controller stops with this node. ${WITHOUT_CONTROLLER}`);
   }
+  mentionConsole(options, io);
   io.out("Try in another terminal:");
   io.out(`  ${commandName} topic create greetings --partitions 3${there}`);
   io.out(`  echo hello | ${commandName} produce greetings${there}`);

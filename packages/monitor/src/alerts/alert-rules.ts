@@ -140,7 +140,8 @@ export class AlertRules {
     if (summary.cause.kind === "recordsLost")
       return this.#lasting({ ...subject, rank: LOST_RANK, dueMs: nowMs });
     // A standstill is not told later because it also threatens a loss.
-    const waitMs = standsStill(summary, life) ? lastsMs.stalled : lastsMs[health];
+    const waitMs =
+      health === "losing" && standsStill(summary, life) ? lastsMs.stalled : lastsMs[health];
     return this.#lasting({ ...subject, rank, dueMs: since[health]! + waitMs });
   }
 

@@ -42,7 +42,7 @@ const recordsLost: Rule = ({ positions }) => {
 };
 
 const noMembers: Rule = ({ group, figures, nowMs }, worst) =>
-  !group.hasMembers && nowMs - worst.committedMs > patienceMs(worst)
+  !group.hasMembers && nowMs - worst.committedMs > patienceMs(worst, MINUTE_MS)
     ? { kind: "noMembers", waitingMs: figures.waitingMs ?? 0 }
     : undefined;
 
@@ -67,7 +67,7 @@ const rebalances: Rule = ({ group, nowMs }) => {
 
 const standsStill: Rule = ({ group, nowMs }, worst) => {
   const forMs = Math.min(nowMs - worst.movedMs, worst.found.waitingMs ?? 0);
-  if (forMs <= patienceMs(worst)) return undefined;
+  if (forMs <= patienceMs(worst, MINUTE_MS)) return undefined;
   return {
     kind: "standsStill",
     partition: worst.log.name,
@@ -75,7 +75,9 @@ const standsStill: Rule = ({ group, nowMs }, worst) => {
     forMs,
     member: worst.member && nameOf(worst.member),
     commits:
-      group.followedSinceMs === undefined ? null : nowMs - worst.committedMs <= patienceMs(worst),
+      group.followedSinceMs === undefined
+        ? null
+        : nowMs - worst.committedMs <= patienceMs(worst, MINUTE_MS),
   };
 };
 

@@ -69,11 +69,20 @@ export class RecordReader {
     return part(this.#cursor.bytes, this.#cursor.valueAt, this.#cursor.valueLength);
   }
 
+  get headerCount(): number {
+    return this.#cursor.headerCount;
+  }
+
   get headers(): readonly RecordHeader[] {
+    return this.firstHeaders(this.#cursor.headerCount);
+  }
+
+  /** At most so many: a header takes two bytes in a record, and a hundred as an object. */
+  firstHeaders(countMax: number): readonly RecordHeader[] {
     const { bytes, headersAt, headerCount } = this.#cursor;
     if (headerCount === 0) return NO_HEADERS;
     const varints = new VarintCursor(bytes, headersAt);
-    return Array.from({ length: headerCount }, () => {
+    return Array.from({ length: Math.min(headerCount, countMax) }, () => {
       const key = takePart(varints)!;
       return { key: textDecoder.decode(key), value: takePart(varints) };
     });

@@ -1,0 +1,82 @@
+import assert from "node:assert/strict";
+import { Kafka } from "@naru/client";
+import { launchChromium } from "../../../conformance/src/console/browser.ts";
+import { ConsoleClient } from "../../../conformance/src/console/console-client.ts";
+import { createManyTopics, writeVisits } from "../../../conformance/src/console/haystacks.ts";
+import { serve } from "../../../conformance/src/monitor/judges.ts";
+import { naruCommand, startNaruInMemory } from "../../../conformance/src/naru/broker.ts";
+import { bundle } from "../brokers/naru.ts";
+import { cpuSecondsOf } from "../measure/process-usage.ts";
+import { Spread } from "../measure/spread.ts";
+import type { Question } from "../question.ts";
+
+const RECORDS = 500_000;
+const searches = [
+  ["text", "seoul"],
+  ["cel", 'record.value.city == "Seoul"'],
+] as const;
+
+/**
+ * In the page: the time of the frame after the first row of a table, and the kB that came until
+ * then.
+ */
+const UNTIL_DRAWN = `window.drawn = new Promise((resolve) => {
+  const bytes = () => performance.getEntries().reduce((sum, e) => sum + (e.transferSize ?? 0), 0);
+  const done = () => resolve([performance.now(), bytes() / 1000]);
+  const look = () => requestAnimationFrame(document.querySelector("tbody tr") ? done : look);
+  look();
+})`;
+
+export const consoleQuestion: Question = {
+  name: "console",
+  about:
+    "how fast the console's first view is drawn, with an empty cache, and how fast it searches records of 110 bytes",
+  async ask(report, { rounds }) {
+    bundle();
+    await using broker = await startNaruInMemory();
+    await using kafka = new Kafka({ bootstrapServers: broker.bootstrap });
+    await writeVisits(kafka, RECORDS);
+    await using served = await serve(
+      naruCommand,
+      ["console", `--bootstrap-server=${broker.bootstrap}`, "--no-history", "--listen"],
+      "/burrow/admin/ready",
+    );
+    const client = new ConsoleClient(served.url);
+    const row = async (name: string, measure: () => Promise<number[]>): Promise<string[]> => {
+      const spreads = (await measure()).map(() => new Spread());
+      for (let round = 0; round < rounds; round += 1) {
+        for (const [index, value] of (await measure()).entries()) spreads[index]!.add(value);
+      }
+      return [name, ...spreads.map((spread) => spread.toString())];
+    };
+    const searched = [["search", "records/s", "records/CPU-second"]];
+    for (const [mode, filter] of searches) {
+      const search = async (): Promise<number[]> => {
+        const [beganMs, cpuSeconds] = [performance.now(), cpuSecondsOf(served.process.pid)];
+        assert.equal((await client.search({ topic: "visits", mode, filter })).records.length, 1);
+        return [
+          (1_000 * RECORDS) / (performance.now() - beganMs),
+          RECORDS / (cpuSecondsOf(served.process.pid) - cpuSeconds),
+        ];
+      };
+      searched.push(await row(filter, search));
+    }
+    report.table(searched);
+    await using browser = await launchChromium();
+    const draw = async (view: string): Promise<number[]> => {
+      await using page = await browser.newPage();
+      await page.addInitScript(UNTIL_DRAWN);
+      await page.goto(`${served.url}/#/${view}`);
+      return await page.evaluate("window.drawn");
+    };
+    const few = await row("overview", () => draw(""));
+    await createManyTopics(kafka, { count: 10_000 });
+    // A change has the console look at once.
+    await client.post("createTopic", { topic: "last" });
+    report.table([
+      ["first view", "ms", "kB"],
+      few,
+      await row("list of 10,000 topics", () => draw("topics")),
+    ]);
+  },
+};

@@ -1,0 +1,167 @@
+// Who gets in, and what each may see and do.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { request, type IncomingMessage } from "node:http";
+import { after, test } from "node:test";
+import { startBroker } from "@naru/broker";
+import { Kafka } from "@naru/client";
+import { startConsole, type ConsoleOptions, type RunningConsole } from "@naru/console";
+import { startMonitor } from "@naru/monitor";
+import { silentLogger } from "@naru/runtime";
+import { ConsoleClient } from "./console-client.ts";
+
+const broker = await startBroker({
+  memory: true,
+  security: {
+    users: { alice: "wonderland" },
+    acls: [
+      { user: "alice", allow: ["READ"], topic: "orders" },
+      { user: "alice", allow: ["DESCRIBE"], topic: "prices" },
+      { user: "alice", allow: ["DESCRIBE"], group: "billing" },
+    ],
+  },
+});
+const kafka = new Kafka({ ...broker.clientOptions(), logger: silentLogger });
+after(() => kafka.close().then(() => broker.close()));
+const admin = kafka.admin();
+for (const topic of ["orders", "prices", "secret-topic"]) {
+  await admin.createTopic({ name: topic });
+  await kafka.producer().send({ topic, value: "x" });
+  for (const groupId of ["billing", "secret-group"])
+    await admin.alterConsumerGroupOffsets(groupId, [{ topic, partition: 0, offset: 0 }]);
+}
+
+function start(options: ConsoleOptions): Promise<RunningConsole> {
+  return startConsole(kafka, { listen: "localhost:0", ...options });
+}
+
+test("a foreign Host or Origin, a plain form and ../ in a path get nothing", async () => {
+  await using running = await start({ publicUrl: "https://lag.example" });
+  const own = { origin: running.url, "x-naru-console": "1" };
+  const cases = [
+    ["GET /api/overview", { host: "evil.example" }, 403],
+    ["GET /metrics", { host: "localhost.evil.example" }, 403],
+    ["GET /api/overview", { host: "lag.example" }, 200],
+    ["GET /api/overview", { host: "[::1]:8092" }, 200],
+    ["GET /../package.json", {}, 404],
+    ["GET /main.js/..%2f..%2fpackage.json", {}, 404],
+    ["GET /api/createTopic?topic=made", own, 404],
+    ["OPTIONS /api/createTopic", { origin: "http://evil.example" }, 403],
+    ["DELETE /v3/kafka/default/consumer/billing", { origin: "http://evil.example" }, 403],
+    ["POST /api/createTopic", { origin: running.url, "content-type": "text/plain" }, 403],
+    ["POST /api/createTopic", { ...own, origin: "http://localhost:1" }, 403],
+    ["POST /api/createTopic", { "x-naru-console": "1" }, 403],
+    ["POST /api/deleteTopic", own, 400],
+    ["POST /api/createTopic", own, 200],
+  ] as const;
+  for (const [line, headers, status] of cases) {
+    const [method, path] = line.split(" ");
+    const sent = request(running.url, { method, path, headers, agent: false }).end(
+      method === "POST" ? '{"topic":"made"}' : undefined,
+    );
+    const [response] = (await once(sent, "response")) as [IncomingMessage];
+    assert.equal(response.resume().statusCode, status, `${line} ${JSON.stringify(headers)}`);
+    assert.match(String(response.headers["content-security-policy"]), /^default-src 'none'/);
+  }
+});
+
+test("other machines need a token, a session ends with its logout, and read-only changes nothing", async () => {
+  await assert.rejects(start({ listen: "0.0.0.0:0" }), /Add --token-file/);
+  const token = "sixteen-or-more-letters";
+  await using running = await start({ token, readOnly: true });
+  const page = new ConsoleClient(running.url);
+  const statuses = async (): Promise<number[]> =>
+    (
+      await Promise.all([
+        page.get("/api/groups"),
+        page.get("/metrics"),
+        page.post("records", { topic: "orders" }),
+        page.post("produce", { topic: "orders" }),
+      ])
+    ).map(({ status }) => status);
+  assert.equal((await page.post("logIn", { password: "wrong" })).status, 401);
+  assert.deepEqual(await statuses(), [401, 401, 401, 401]);
+  await page.logIn("", token);
+  assert.deepEqual(await statuses(), [200, 200, 200, 403]);
+  await page.post("logOut", {});
+  assert.deepEqual(await statuses(), [401, 401, 401, 401]);
+});
+
+test("a monitor names the rights that it lacks, and shows the rest", async () => {
+  await using monitor = await startMonitor({
+    ...broker.clientOptions("alice"),
+    logger: silentLogger,
+  });
+  assert.deepEqual(
+    monitor.groups().map(({ groupId, lag }) => [groupId, lag]),
+    [["billing", 2]],
+  );
+  assert.deepEqual(monitor.status.notices.map(({ subject }) => subject).sort(), [
+    "DESCRIBE_CONFIGS on topic orders",
+    "DESCRIBE_CONFIGS on topic prices",
+    "READ on topic __consumer_offsets",
+    "READ on topic prices",
+  ]);
+});
+
+test("a Kafka user sees and does only what Kafka allows, lag and history included", async () => {
+  // With this right Kafka lists every group to her.
+  await admin.createAcls([
+    {
+      principal: "User:alice",
+      host: "*",
+      operation: "describe",
+      permissionType: "allow",
+      resourceType: "cluster",
+      resourceName: "kafka-cluster",
+      patternType: "literal",
+    },
+  ]);
+  const { bootstrapServers } = broker;
+  await using running = await start({
+    logIn: (username, password) => ({
+      bootstrapServers,
+      sasl: { mechanism: "SCRAM-SHA-512", username, password },
+    }),
+  });
+  const page = new ConsoleClient(running.url);
+  assert.equal((await page.post("logIn", { user: "alice", password: "wrong" })).status, 401);
+  assert.equal((await page.get("/metrics")).status, 401);
+  await page.logIn("alice", "wonderland");
+  const seen = [
+    "/api/overview",
+    "/api/topics?limit=9",
+    "/api/topic?topic=orders",
+    "/api/group?group=billing",
+    "/v3/kafka/default/consumer/billing/lag",
+  ];
+  const scrape = fetch(`${running.url}/metrics`, {
+    headers: { authorization: `Basic ${btoa("alice:wonderland")}` },
+  });
+  for (const response of await Promise.all([scrape, ...seen.map((path) => page.get(path))])) {
+    const text = await response.text();
+    assert.ok(
+      response.ok && text.includes("orders") && !text.includes("secret"),
+      `${response.url}: ${text}`,
+    );
+  }
+  assert.equal((await page.ask("group", { group: "billing" })).lag, 2);
+  const histories = {
+    "billing&topic=orders": 200,
+    billing: 403,
+    "billing&topic=secret-topic": 403,
+    "secret-group&topic=orders": 404,
+  };
+  for (const [asked, status] of Object.entries(histories))
+    assert.equal((await page.get(`/api/history?spanMs=1&group=${asked}`)).status, status, asked);
+  assert.deepEqual((await page.search({ topic: "orders" })).values, ["x"]);
+  assert.match(
+    (await page.search({ topic: "prices" })).said,
+    /needs the right READ on topic prices/,
+  );
+  assert.match(
+    await (await page.post("produce", { topic: "orders" })).text(),
+    /needs the right WRITE on topic orders/,
+  );
+  assert.equal((await page.post("deleteTopic", { topic: "orders", typed: "orders" })).status, 403);
+});

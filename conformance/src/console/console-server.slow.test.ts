@@ -1,0 +1,245 @@
+// The console's server over real sockets and threads: what it finds, and what it withstands.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { after, test } from "node:test";
+import { startBroker } from "@naru/broker";
+import { Kafka, type ProducerRecord } from "@naru/client";
+import { startConsole } from "@naru/console";
+import { silentLogger } from "@naru/runtime";
+import { freePort } from "../runner/ports.ts";
+import { ConsoleClient } from "./console-client.ts";
+
+const HUGE = 104_000_000;
+const registered: Record<string, object> = {
+  "/schemas/ids/1": {
+    schema: '{"type":"record","name":"R","fields":[{"name":"city","type":"City"}]}',
+    references: [{ subject: "a/b", version: 2 }],
+  },
+  "/subjects/a%2Fb/versions/2?deleted=true": {
+    schema: '{"type":"enum","name":"City","symbols":["Oslo","Seoul"]}',
+  },
+  "/schemas/ids/2": {
+    schemaType: "PROTOBUF",
+    schema: 'syntax = "proto3"; message R { string city = 1; }',
+  },
+  "/schemas/ids/3": { schemaType: "JSON", schema: "{}" },
+};
+const registry = createServer(({ url = "", headers }, response) => {
+  const found =
+    headers.authorization === `Basic ${btoa("me:SECRET")}` ? registered[url] : undefined;
+  response.writeHead(found === undefined ? 404 : 200).end(JSON.stringify(found));
+});
+const registryPort = await freePort();
+await once(registry.listen(registryPort, "127.0.0.1"), "listening");
+const broker = await startBroker({
+  memory: true,
+  config: { "message.max.bytes": HUGE, "offsets.topic.num.partitions": 1 },
+});
+const kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, logger: silentLogger });
+const running = await startConsole(kafka, {
+  listen: "localhost:0",
+  schemaRegistry: `http://me:SECRET@127.0.0.1:${registryPort}`,
+});
+const page = new ConsoleClient(running.url);
+after(async () => {
+  for (const each of [running, kafka, broker, registry]) await each[Symbol.asyncDispose]();
+});
+
+async function fill(
+  topic: string,
+  records: Omit<ProducerRecord, "topic">[],
+  compressionType: "none" | "gzip" = "none",
+): Promise<void> {
+  await kafka.admin().createTopic({ name: topic, numPartitions: 3 });
+  await using producer = kafka.producer({
+    maxRequestSize: HUGE,
+    bufferMemory: 2 * HUGE,
+    compressionType,
+  });
+  await producer.send(records.map((record) => ({ topic, partition: 0, ...record })));
+}
+
+async function allPages(search: Parameters<ConsoleClient["search"]>[0]): Promise<number[]> {
+  const { values, rest } = await page.search(search);
+  return [
+    ...values.map((value) => Number.parseInt(value!, 10)),
+    ...(rest.length > 0 ? await allPages({ ...search, rest }) : []),
+  ];
+}
+
+const numbers = Array.from({ length: 400 }, (_, number) => number);
+
+test("pages follow each other by time over all partitions, from either end, an offset or a time", async () => {
+  const startMs = Date.now() - 1_000;
+  await fill(
+    "paged",
+    numbers.map((number) => ({
+      partition: (number % 7) % 3,
+      timestamp: startMs + number,
+      value: String(number).padEnd(3_000),
+    })),
+  );
+  assert.deepEqual(await allPages({ topic: "paged", from: "oldest" }), numbers);
+  assert.deepEqual(await allPages({ topic: "paged" }), numbers.toReversed());
+  assert.deepEqual(
+    await allPages({ topic: "paged", filter: "7" }),
+    numbers.filter((number) => String(number).includes("7")).reverse(),
+  );
+  assert.deepEqual(await allPages({ topic: "paged", from: "time", at: startMs + 398 }), [398, 399]);
+  assert.deepEqual(
+    await allPages({ topic: "paged", from: "offset", at: 112, partition: "1" }),
+    [393, 396],
+  );
+});
+
+test("pages neither skip nor repeat where timestamps are in no order", async () => {
+  await fill(
+    "jumbled",
+    numbers.map((number) => ({
+      partition: number % 3,
+      timestamp: Date.now() - ((number * 7_919) % 1_009),
+      value: String(number),
+    })),
+    "gzip",
+  );
+  for (const from of ["newest", "oldest"] as const)
+    assert.deepEqual(
+      (await allPages({ topic: "jumbled", from })).sort((a, b) => a - b),
+      numbers,
+    );
+});
+
+test("texts are found in key, value and headers, and expressions have kafbat's names", async () => {
+  await fill("cities", [
+    { key: '{"id":7}', value: '{"city":"Seoul","n":5}', headers: { trace: "a.c" } },
+    { key: "SEOUL", value: null },
+    { value: "abc 서울" },
+  ]);
+  const offsetsOf = async (filter: string, mode: "text" | "cel"): Promise<string> =>
+    (await page.search({ topic: "cities", from: "oldest", mode, filter })).records
+      .map(({ offset }) => offset)
+      .join();
+  for (const [text, offsets] of Object.entries({ seoul: "0,1", "a.c": "0", 서울: "2" }))
+    assert.equal(await offsetsOf(text, "text"), offsets, text);
+  const expressions = {
+    'record.value.city == "Seoul" && record.value.n == 5 && record.key.id > 6': "0",
+    'record.headers["trace"] == "a.c" && record.headers.size() == 1': "0",
+    "!has(record.valueAsText)": "1",
+    'record.keyAsText.matches("^S") || record.value.contains("서울")': "1,2",
+    "record.partition == 0 && record.offset % 2 == 0 && record.timestampMs > 0": "0,2",
+  };
+  for (const [expression, offsets] of Object.entries(expressions))
+    assert.equal(await offsetsOf(expression, "cel"), offsets, expression);
+});
+
+test("schemas come from the registry, and what cannot be decoded is shown with the reason", async () => {
+  const hexes = [
+    "000000000102",
+    "0000000002000a0553656f756c",
+    `0000000003${Buffer.from('{"city":"Seoul"}').toString("hex")}`,
+    "000000000902",
+    "61ff62",
+    "000000000000002a",
+  ];
+  await fill(
+    "typed",
+    hexes.map((hex) => ({ value: Buffer.from(hex, "hex") })),
+  );
+  const found = await page.search({
+    topic: "typed",
+    from: "oldest",
+    mode: "cel",
+    filter: 'record.value.city == "Seoul"',
+  });
+  assert.deepEqual(
+    found.records.map(({ value }) => value!.format),
+    ["avro", "protobuf", "json"],
+  );
+  const { records } = await page.search({ topic: "typed", from: "offset", at: 3 });
+  assert.deepEqual(
+    records.map(({ value }) => [value!.text, value!.fault]),
+    [
+      [
+        "000000000902",
+        "The registry does not give schema 9: it answered with status 404, expected 200.",
+      ],
+      ["61ff62", "It is no valid UTF-8."],
+      ["42", undefined],
+    ],
+  );
+  await page.post("produceAgain", { topic: "typed", partition: 0, offset: 0 });
+  assert.equal((await page.search({ topic: "typed", valueFormat: "hex" })).values[0], hexes[0]);
+});
+
+test("records of aborted and open transactions are marked, and Kafka's own topics decoded", async () => {
+  await fill("deals", []);
+  const producer = kafka.producer({ transactionalId: "dealer" });
+  for (const end of ["abort", "commit", undefined] as const) {
+    const open = await producer.beginTransaction();
+    await open.send({ topic: "deals", partition: 0, value: "x" });
+    if (end !== undefined) await open[end]();
+  }
+  assert.deepEqual(
+    (await page.search({ topic: "deals" })).records.map(({ transaction }) => transaction),
+    ["open", null, "aborted"],
+  );
+  await kafka.admin().alterConsumerGroupOffsets("g", [{ topic: "deals", partition: 0, offset: 3 }]);
+  assert.match(
+    (
+      await page.search({
+        topic: "__consumer_offsets",
+        mode: "cel",
+        filter: 'record.key.group == "g"',
+      })
+    ).values[0]!,
+    /"offset":3/,
+  );
+  assert.match(
+    (await page.search({ topic: "__transaction_state", filter: "dealer" })).values[0]!,
+    /"deals"/,
+  );
+  const plan = await page.ask("resetPlan", { group: "g", to: "shift", value: -9 });
+  assert.deepEqual(plan, [{ topic: "deals", partition: 0, committed: 3, offset: 0, endOffset: 5 }]);
+});
+
+test("100 MB, a million headers and a decompression bomb are shown as far as they go", async () => {
+  const value = Buffer.alloc(100_000_000, "a");
+  await fill("large", [
+    { value },
+    {
+      partition: 1,
+      value: "x",
+      headers: Array.from({ length: 1_000_000 }, () => ["h", ""] as const),
+    },
+  ]);
+  const large = (await page.ask("record", { topic: "large", partition: 0, offset: 0 })).value!;
+  assert.deepEqual([large.bytes, large.text.length, large.isCut], [value.length, 262_144, true]);
+  const { headers, headerCount } = await page.ask("record", {
+    topic: "large",
+    partition: 1,
+    offset: 0,
+  });
+  assert.deepEqual([headers.length, headerCount], [1_000, 1_000_000]);
+  await fill("bomb", [{ value }], "gzip");
+  await kafka.producer().send({ topic: "bomb", partition: 0, value: "after" });
+  const { values, said } = await page.search({ topic: "bomb" });
+  assert.deepEqual(values, ["after"]);
+  assert.match(said, /^Partition 0: record batch at offset 0 .*67108864/);
+});
+
+test("searches that are left free their place and their thread, also when a pattern never ends", async () => {
+  await fill("slow", [{ value: `${"a".repeat(64)}!` }]);
+  const endless = { mode: "cel", filter: 'record.valueAsText.matches("(a+)+$")' };
+  for (const search of [
+    endless,
+    endless,
+    ...Array.from({ length: 20 }, () => ({ from: "live" })),
+  ]) {
+    const leaving = new AbortController();
+    await page.post("records", { topic: "slow", ...search }, leaving.signal);
+    await running.monitor.refresh();
+    leaving.abort();
+  }
+  assert.equal((await page.search({ topic: "slow" })).values.length, 1);
+});

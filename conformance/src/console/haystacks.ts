@@ -1,0 +1,35 @@
+import type { Kafka } from "@naru/client";
+
+const AT_ONCE = 250;
+
+/** Topics `topic-0` and so on. */
+export async function createManyTopics(
+  kafka: Kafka,
+  { count, numPartitions = 1 }: { count: number; numPartitions?: number },
+): Promise<void> {
+  const topics = Array.from({ length: count }, (_, index) => ({
+    name: `topic-${index}`,
+    numPartitions,
+  }));
+  while (topics.length > 0)
+    await kafka.admin().createTopics(topics.splice(0, AT_ONCE), { timeoutMs: 300_000 });
+}
+
+/** A topic `visits` of JSON records, 110 bytes each. Only number 777 is from Seoul. */
+export async function writeVisits(kafka: Kafka, count: number): Promise<void> {
+  await kafka.admin().createTopic({ name: "visits", numPartitions: 4 });
+  await using producer = kafka.producer({ batchSize: 131_072 });
+  function* visits(): Generator<{ topic: string; key: string; value: string }> {
+    for (let id = 0; id < count; id += 1) {
+      const visit = {
+        id,
+        city: id === 777 ? "Seoul" : "Lisbon",
+        path: `/articles/${id % 977}`,
+        agent: "Mozilla/5.0 (X11; Linux)",
+        ms: id % 500,
+      };
+      yield { topic: "visits", key: `user-${id % 1_000}`, value: JSON.stringify(visit) };
+    }
+  }
+  await producer.sendAll(visits());
+}

@@ -1,0 +1,170 @@
+// What a person does at the console, in this order, on one cluster that is empty at first.
+import assert from "node:assert/strict";
+import type { Kafka } from "@naru/client";
+import { LagStage } from "../monitor/lag-stage.ts";
+import type { Visitor } from "./browser.ts";
+import { createManyTopics, writeVisits } from "./haystacks.ts";
+
+const MARKUP = "<img src=x onerror=alert(1)>";
+
+export const visits: Readonly<
+  Record<string, (visitor: Visitor, kafka: Kafka, size: { isLong: boolean }) => Promise<void>>
+> = {
+  async "an empty cluster shows the first steps; a topic is made, widened, configured and deleted"(
+    visitor,
+    kafka,
+  ) {
+    await visitor.open("");
+    await visitor.sees("naru topic create greetings");
+    await visitor.audit("first-steps");
+    await visitor.press("button", "Create a topic");
+    await visitor.find("textbox", "Name").fill("draft");
+    await visitor.press("button", "Create");
+    await visitor.press("link", "Partitions");
+    await visitor.press("button", "Add partitions");
+    await visitor.press("button", "Add");
+    await visitor.page.getByRole("row").nth(2).waitFor();
+    await visitor.press("link", "Configuration");
+    await visitor.search("retention");
+    await visitor.press("button", "Change: retention.ms");
+    await visitor.find("textbox", "Value").fill("5400000");
+    await visitor.press("button", "Save");
+    await visitor.sees("1 h 30 min");
+    await visitor.audit("configuration");
+    await visitor.press("button", "Delete the topic");
+    assert.ok(await visitor.find("button", "Delete for good").isDisabled());
+    await visitor.find("textbox", "Type the topic's name").fill("draft");
+    await visitor.press("button", "Delete for good");
+    await visitor.sees("There are no topics yet.");
+    assert.deepEqual(await kafka.admin().listTopics(), []);
+  },
+
+  async "one record among many is found by text and by expression, and the URL holds the search"(
+    visitor,
+    kafka,
+    { isLong },
+  ) {
+    await writeVisits(kafka, isLong ? 1_000_000 : 50_000);
+    await visitor.open("topics/visits");
+    await visitor.press("button", "Show more");
+    await visitor.sees("Shown: 100");
+    await visitor.search("seoul");
+    await visitor.sees(/^Shown: 1$/);
+    await visitor.audit("records");
+    await visitor.choose("Search by", "Expression");
+    await visitor.search('record.valeu.city == "Seoul"');
+    await visitor.sees("Column 8: no field is named 'valeu'");
+    await visitor.search('record.value.city == "Seoul"');
+    await visitor.page.reload();
+    await visitor.sees('{"id":777,');
+  },
+
+  async "a record is produced, produced again and seen live; a dead letter tells its story"(
+    visitor,
+    kafka,
+  ) {
+    await kafka.admin().createTopic({ name: "mail.dlt" });
+    await visitor.open("topics/mail.dlt?from=live");
+    await visitor.sees("Listening");
+    await visitor.press("button", "Produce a record");
+    await visitor.find("textbox", "Value").fill('{"id":9007199254740993}');
+    await visitor
+      .find("textbox", "Headers, one name=value a line")
+      .fill("kafka_dlt-original-topic=mail\nkafka_dlt-exception-message=mailbox is full");
+    await visitor.audit("produce");
+    await visitor.press("button", "Produce");
+    for (const text of [
+      '"id": 9007199254740993',
+      "Error: mailbox is full",
+      "naru dlt redrive mail.dlt --at 0:0",
+    ])
+      await visitor.sees(text);
+    await visitor.audit("record");
+    await visitor.press("button", "Produce again");
+    await visitor.press("button", "Produce");
+    await visitor.sees("--at 0:1");
+    await visitor.page.keyboard.press("Escape");
+    await visitor.find("link", "Partition 0, offset 1").waitFor();
+    await visitor.press("button", "Stop");
+    await visitor.sees("Stopped. Shown: 2");
+  },
+
+  async "lag grows and shrinks; offsets are reset after a preview, once the group is empty"(
+    visitor,
+    kafka,
+  ) {
+    const stage = new LagStage(kafka, "billing");
+    await stage.create();
+    await stage.commit(0);
+    await visitor.open("groups/billing");
+    await visitor.sees("from 0 to 0, at most 0");
+    await stage.write(1_200);
+    await visitor.sees("from 0 to 1,200, at most 1,200");
+    await stage.commit(900);
+    await visitor.sees("from 0 to 300, at most 1,200");
+    await visitor.page.getByText("As a table").first().press("Enter");
+    await visitor.audit("group");
+    const member = await stage.join();
+    await visitor.press("button", "Reset offsets");
+    await visitor.sees("Stop its consumers first.");
+    await member.close();
+    await visitor.press("button", "Preview");
+    await visitor.sees("Read again: 900.");
+    await visitor.audit("reset");
+    const committed = async (): Promise<number> =>
+      (await stage.admin.listConsumerGroupOffsets("billing"))[0]!.offset;
+    assert.equal(await committed(), 900);
+    await visitor.press("button", "Commit these offsets");
+    await visitor.page.getByRole("dialog").waitFor({ state: "detached" });
+    assert.equal(await committed(), 0);
+    await visitor.sees(/rebalances: [1-9]/);
+  },
+
+  async "markup in the name of a topic or a group, and in a record, is shown as text"(
+    visitor,
+    kafka,
+  ) {
+    const { partition, offset } = await kafka
+      .producer()
+      .send({ topic: "visits", key: MARKUP, value: MARKUP, headers: { [MARKUP]: MARKUP } });
+    await kafka
+      .admin()
+      .alterConsumerGroupOffsets(`../${MARKUP}?#%`, [{ topic: "visits", partition, offset }]);
+    for (const view of [
+      `topics/${encodeURIComponent(MARKUP)}`,
+      `topics/visits?record=${partition}:${offset}`,
+      "groups",
+    ]) {
+      await visitor.open(view);
+      await visitor.sees(MARKUP);
+      assert.equal(await visitor.page.locator("main img").count(), 0);
+    }
+    await visitor.audit("groups");
+    await visitor.press("link", `../${MARKUP}?#%`);
+    await visitor.sees(`visits-${partition}`);
+  },
+
+  async "a broker shows its configuration with the source of each value"(visitor) {
+    await visitor.open("brokers");
+    await visitor.press("link", "Broker 1");
+    await visitor.search("group.initial");
+    await visitor.sees("Set at start");
+    await visitor.audit("broker");
+  },
+};
+
+/** Last of all, for it makes the cluster slow to start. */
+export async function findTopicAmongMany(
+  visitor: Visitor,
+  kafka: Kafka,
+  count: number,
+): Promise<void> {
+  await createManyTopics(kafka, { count });
+  await visitor.open("topics?search=topic-");
+  await visitor.sees(`100 of ${count.toLocaleString("en")}`);
+  await visitor.search(`c-${count - 1}`);
+  await visitor.page.getByRole("row").nth(2).waitFor({ state: "detached" });
+  await visitor.audit("topics");
+  await visitor.press("link", `topic-${count - 1}`);
+  await visitor.sees("No records were found.");
+}

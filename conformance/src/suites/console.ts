@@ -1,0 +1,120 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { launchChromium, Visitor } from "../console/browser.ts";
+import { ConsoleClient } from "../console/console-client.ts";
+import { findTopicAmongMany, visits } from "../console/visits.ts";
+import { serve, WAIT_MS } from "../monitor/judges.ts";
+import { naruCommand } from "../naru/broker.ts";
+import { command } from "../runner/needs.ts";
+import { RunningProcess } from "../runner/processes.ts";
+import { bothTargets, type Suite } from "../runner/suite.ts";
+import { until } from "../runner/waiting.ts";
+
+const TOKEN = "a-token-of-some-length";
+const settings = { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.partitions": "3" };
+
+export const consoleSuite: Suite = {
+  name: "console",
+  about:
+    "the web console in Chromium, judged by axe-core; with --all, 10,000 topics and a million records",
+  targets: bothTargets,
+  needs: [command("chromium")],
+  limitMs: 1_200_000,
+  checkLimitMs: 600_000,
+  async run({ target, check, folder, isLong }) {
+    await using broker = await target.start({ settings });
+    await using kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
+    fs.writeFileSync(`${folder}/token`, TOKEN);
+    const flags = [
+      `--bootstrap-server=${broker.bootstrap}`,
+      `--interval=${isLong ? 5 : 1}s`,
+      "--late-after=1s",
+      `--history=${folder}/history`,
+      `--token-file=${folder}/token`,
+    ];
+    await using served = await serve(
+      naruCommand,
+      ["console", ...flags, "--listen"],
+      "/burrow/admin/ready",
+    );
+    await using browser = await launchChromium();
+    const visitor = await Visitor.arrive(browser, served.url);
+    await check("a person logs in with the token", async () => {
+      await visitor.open("");
+      await logIn(visitor, "wrong");
+      await visitor.sees("The login is wrong.");
+      await visitor.audit("login");
+      await logIn(visitor, TOKEN);
+      await visitor.sees("Connected");
+    });
+    for (const [name, visit] of Object.entries(visits))
+      await check(name, () => visit(visitor, kafka, { isLong }));
+    await check("a Korean browser gets Korean, the reason included", async () => {
+      const korean = await Visitor.arrive(browser, served.url, "ko-KR");
+      await korean.open("");
+      await logIn(korean, TOKEN);
+      for (const text of ["확인이 필요합니다", /커밋됩니다|대기 중입니다/]) await korean.sees(text);
+      await korean.page.close();
+    });
+    await check("without its broker the console shows the last data with its age", async () => {
+      await visitor.open("");
+      await broker.stop();
+      for (const text of [/What you see is .* old/, "billing"]) await visitor.sees(text);
+      await visitor.audit("outage");
+    });
+    await using again = await target.start({ settings, folder: broker.folder, port: broker.port });
+    await check("the console finds its broker again", () => visitor.sees(/^Connected/));
+    await check("one topic among many is found", () =>
+      findTopicAmongMany(visitor, kafka, isLong ? 10_000 : 120),
+    );
+    await again.kill();
+    await check("axe-core found nothing, no script failed, and nothing came from elsewhere", () =>
+      assert.deepEqual(visitor.faults, []),
+    );
+    if (target.name === "naru")
+      await check(
+        "naru start --console serves the page, and runs on when its port is taken",
+        startsWithConsole,
+      );
+  },
+};
+
+async function logIn({ page }: Visitor, token: string): Promise<void> {
+  await page.locator("[type=password]").fill(token);
+  await page.keyboard.press("Enter");
+}
+
+async function startsWithConsole(): Promise<void> {
+  const start = (port: string): RunningProcess =>
+    new RunningProcess(naruCommand, [
+      "start",
+      "--memory",
+      "--port=0",
+      "--console",
+      `--console-port=${port}`,
+    ]);
+  const first = start("0");
+  const url = await until(
+    "the console's address",
+    WAIT_MS,
+    () => /console is at (\S+)\./.exec(first.stdout)?.[1],
+  );
+  const page = new ConsoleClient(url);
+  assert.match(await (await page.get("/")).text(), /<title>Naru/);
+  for (const change of ["createTopic", "produce"])
+    await page.post(change, { topic: "t", value: "hello" });
+  assert.deepEqual((await page.search({ topic: "t" })).values, ["hello"]);
+  const second = start(new URL(url).port);
+  await until(
+    "the refusal",
+    WAIT_MS,
+    () => /runs on without the console: .* taken/.exec(second.stderr)?.[0],
+  );
+  for (const each of [first, second]) {
+    assert.ok(each.isRunning);
+    each.signal("SIGTERM");
+    assert.equal((await each.exited).code, 0, each.output);
+  }
+}

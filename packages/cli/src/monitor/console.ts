@@ -1,0 +1,35 @@
+import { registryProblemsOf, startConsole } from "@naru/console";
+import type { Io } from "../io.ts";
+import { MonitorFlags } from "../lag/monitor-flags.ts";
+import type { Services } from "../services.ts";
+import type { ConsoleFlagValues } from "./monitor-options.ts";
+import { watch } from "./monitor.ts";
+
+/** `console`: runs until it is told to stop. */
+export async function runConsole(
+  values: ConsoleFlagValues,
+  services: Services,
+  io: Io,
+): Promise<number> {
+  const given = values.schemaRegistry;
+  const schemaRegistry =
+    given?.startsWith("@") === true ? (await services.readText(given.slice(1))).trim() : given;
+  const flags = new MonitorFlags();
+  flags.problems.push(...registryProblemsOf(schemaRegistry));
+  return watch(
+    values,
+    { services, io, flags },
+    async (kafka, { watching, serving }, untilStopped) => {
+      // Without --public-url, links in alerts work on this machine at least.
+      const publicUrl = watching.publicUrl ?? `http://${values.listen}`;
+      await using running = await startConsole(kafka, {
+        ...watching,
+        ...serving,
+        publicUrl,
+        schemaRegistry,
+      });
+      io.out(`The console is at ${running.url}, with /metrics and Burrow's /v3/kafka.`);
+      await untilStopped();
+    },
+  );
+}

@@ -1,0 +1,26 @@
+// What the console's thread runs. Each line that it has for the user is a message to its parent,
+// and any message from there ends it.
+import { once } from "node:events";
+import { parentPort, workerData } from "node:worker_threads";
+import { startConsole, type ConsoleOptions } from "@naru/console";
+import { silentLogger } from "@naru/runtime";
+import type { ConsoleLine, ConsoleOrder } from "./start-console.ts";
+
+const { client, users, port, isInMemory } = workerData as ConsoleOrder;
+const say = (line: ConsoleLine): void => parentPort!.postMessage(line, []);
+const tell = (text: string): void => say({ to: "err", text: `console: ${text}` });
+const logIn: ConsoleOptions["logIn"] =
+  users &&
+  ((username, password) => ({
+    ...users,
+    sasl: { mechanism: "SCRAM-SHA-512", username, password },
+  }));
+
+const running = await startConsole(
+  { ...client, logger: { ...silentLogger, warn: tell, error: tell } },
+  { listen: `localhost:${port}`, history: isInMemory ? ":memory:" : true, logIn },
+);
+say({ to: "out", text: `The console is at ${running.url}.` });
+await once(parentPort!, "message");
+await running.close();
+process.exit();

@@ -1,0 +1,63 @@
+import { Worker } from "node:worker_threads";
+import type { KafkaOptions } from "@naru/client";
+import { locateModule } from "@naru/runtime/node";
+import type { Io } from "../io.ts";
+import type { Services } from "../services.ts";
+import type { StartOptions } from "./start-options.ts";
+
+const DEFAULT_PORT = 8092;
+
+/** How the console reaches its brokers. Both go to another thread, so they hold no functions. */
+export interface ConsoleClients {
+  /** The monitor's; without `users`, everybody's. */
+  readonly client: KafkaOptions;
+  /** Has people log in by SCRAM-SHA-512, with these options and their own name and password. */
+  readonly users?: KafkaOptions | undefined;
+}
+
+export interface ConsoleOrder extends ConsoleClients {
+  readonly port: number;
+  readonly isInMemory: boolean;
+}
+
+export interface ConsoleLine {
+  readonly to: "out" | "err";
+  readonly text: string;
+}
+
+export function wantsConsole(options: StartOptions): boolean {
+  return options.console || options.consolePort !== undefined;
+}
+
+/** The greeting's line for those who do not know the flag. */
+export function mentionConsole(options: StartOptions, io: Io): void {
+  if (!wantsConsole(options)) io.out("With --console, a web page shows topics, records and lag.");
+}
+
+/**
+ * With --console, runs the console on a thread of its own until the command is told to stop.
+ * The console is a plain client: whatever becomes of it, the brokers run on.
+ */
+export function startConsole(
+  options: StartOptions,
+  clients: ConsoleClients,
+  { stop }: Services,
+  io: Io,
+): void {
+  if (!wantsConsole(options) || stop.aborted) return;
+  const workerData: ConsoleOrder = {
+    ...clients,
+    port: options.consolePort ?? DEFAULT_PORT,
+    isInMemory: options.memory,
+  };
+  const entry = locateModule(new URL("./console-thread.job.ts", import.meta.url).href)!;
+  const thread = new Worker(new URL(entry), { workerData });
+  thread.on("message", ({ to, text }: ConsoleLine) => {
+    if (!stop.aborted) io[to](text);
+  });
+  thread.on("error", (error: NodeJS.ErrnoException) => {
+    const next = error.code === "EADDRINUSE" ? " --console-port names another." : "";
+    io.err(`The broker runs on without the console: ${error.message}${next}`);
+  });
+  stop.addEventListener("abort", () => thread.postMessage("stop", []));
+}

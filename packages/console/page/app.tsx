@@ -1,0 +1,121 @@
+import type { VNode } from "preact";
+import type { Session } from "../src/api.ts";
+import { duration, lagWords, t } from "./language/language.ts";
+import { Field, Form, MayChange } from "./parts/forms.tsx";
+import { Icon } from "./parts/icon.tsx";
+import { Failure } from "./parts/layout.tsx";
+import { link, place, useRoute } from "./route.ts";
+import { logIn, logOut, useAnswer } from "./server.ts";
+import { Broker, Brokers } from "./views/brokers.tsx";
+import { Group } from "./views/group.tsx";
+import { Groups } from "./views/groups.tsx";
+import { Overview } from "./views/overview.tsx";
+import { Topic } from "./views/topic.tsx";
+import { Topics } from "./views/topics.tsx";
+
+type Inside = NonNullable<Session["inside"]>;
+
+const sections = [
+  { path: "", title: "Overview", icon: "overview", All: Overview, One: Overview },
+  { path: "topics", title: "Topics", icon: "topics", All: Topics, One: Topic },
+  { path: "groups", title: "Groups", icon: "groups", All: Groups, One: Group },
+  { path: "brokers", title: "Brokers", icon: "brokers", All: Brokers, One: Broker },
+] as const;
+
+export function App(): VNode {
+  useRoute();
+  const { data: session, error } = useAnswer("session", {});
+  if (session === undefined) return <Failure error={error} />;
+  const { inside, login } = session;
+  if (inside === null) return <Login asksForUser={login === "user"} />;
+  const [path, name] = place();
+  const section = sections.find((each) => each.path === path) ?? sections[0];
+  return (
+    <MayChange.Provider value={!inside.readOnly}>
+      <header class="side">
+        <a class="brand" href="#/">
+          <img src="icon.svg" alt="" width="30" height="30" />
+          Naru
+        </a>
+        <nav aria-label={t("Sections")}>
+          {sections.map((each) => (
+            <a href={link(each.path)} aria-current={each === section && "page"}>
+              <Icon name={each.icon} />
+              {t(each.title)}
+            </a>
+          ))}
+        </nav>
+        <Connection
+          inside={inside}
+          isUp={inside.status.isUp && error === undefined}
+          mayLogOut={login !== "none"}
+        />
+      </header>
+      <main>
+        <Outage {...inside} />
+        {name === "" ? <section.All /> : <section.One key={name} name={name} />}
+        {inside.status.notices.map(({ kind, subject }) => (
+          <p class="hint">{lagWords.notices[kind](subject)}</p>
+        ))}
+      </main>
+    </MayChange.Provider>
+  );
+}
+
+function Connection({
+  inside,
+  isUp,
+  mayLogOut,
+}: {
+  inside: Inside;
+  isUp: boolean;
+  mayLogOut: boolean;
+}): VNode {
+  return (
+    <div class="connection">
+      <span class={isUp ? "pulse" : "pulse off"}>{t(isUp ? "Connected" : "Not connected")}</span>
+      <small>
+        {[t("Cluster {0}", inside.clusterName), inside.user, inside.readOnly && t("read-only")]
+          .filter(Boolean)
+          .join(" · ")}
+      </small>
+      {mayLogOut && <button onClick={() => void logOut()}>{t("Log out")}</button>}
+    </div>
+  );
+}
+
+function Outage({ status, nowMs }: Inside): VNode | null {
+  if (status.isUp) return null;
+  return (
+    <div class="note bad">
+      <strong role="alert">{t("No broker answers. The console keeps trying.")}</strong>{" "}
+      {status.updatedMs !== null &&
+        t("What you see is {0} old.", duration(nowMs - status.updatedMs))}
+      <small>{status.failure}</small>
+    </div>
+  );
+}
+
+function Login({ asksForUser }: { asksForUser: boolean }): VNode {
+  return (
+    <main class="login">
+      <div class="card">
+        <img src="icon.svg" alt="" width="44" height="44" />
+        <h1>{t("Log in to Naru")}</h1>
+        <Form
+          action="Log in"
+          onSubmit={(field) => logIn({ user: field("user"), password: field("password") })}
+        >
+          {asksForUser && (
+            <Field label="Kafka user">
+              <input name="user" autocomplete="username" required />
+            </Field>
+          )}
+          <Field label={asksForUser ? "Password" : "Token"}>
+            <input name="password" type="password" autocomplete="current-password" required />
+          </Field>
+        </Form>
+      </div>
+    </main>
+  );
+}

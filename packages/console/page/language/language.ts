@@ -1,0 +1,58 @@
+import {
+  countText,
+  durationText,
+  english,
+  waitingText,
+  type LagFigures,
+} from "@naru/monitor/words";
+import { koreanDuration, koreanLagWords } from "./korean-lag.ts";
+import { korean } from "./korean.ts";
+
+const isKorean =
+  navigator.languages.find((each) => /^(en|ko)\b/.test(each))?.startsWith("ko") === true;
+export const language = isKorean ? "ko" : "en";
+export const lagWords = isKorean ? koreanLagWords : english;
+export const duration: (ms: number) => string = isKorean ? koreanDuration : durationText;
+
+/** A text of the page, in English. One without a translation does not compile. */
+export type Text = keyof typeof korean;
+
+/** The text in the browser's language; `{0}` stands for the first value. */
+export function t(text: Text, ...values: (string | number)[]): string {
+  return (isKorean ? korean[text] : text).replace(/\{(\d)\}/g, (_, index: string) =>
+    String(values[Number(index)]),
+  );
+}
+
+export const NONE = "–";
+
+export function count(value: number | null | undefined): string {
+  return value === null || value === undefined ? NONE : countText(value);
+}
+
+export function waiting(figures: LagFigures): string {
+  return figures.waitingMs === null ? NONE : waitingText(figures, duration);
+}
+
+export function size(bytes: number | null): string {
+  if (bytes === null) return NONE;
+  const power = Math.min(5, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
+  return `${countText(bytes / 1_000 ** power)} ${["B", "kB", "MB", "GB", "TB", "PB"][power]}`;
+}
+
+/** `2026-12-24 18:30:05.120` in the browser's zone. A record's timestamp may be any number. */
+export function exactTime(ms: number): string {
+  const local = new window.Date(ms - new window.Date(ms).getTimezoneOffset() * 60_000);
+  return ms < 0 || Number.isNaN(local.getTime())
+    ? NONE
+    : local.toISOString().replace("T", " ").slice(0, -1);
+}
+
+export function time(ms: number): string {
+  return exactTime(ms).replace(/\.\d+$/, "");
+}
+
+/** Of the value of a field for date and time. */
+export function timeMsOf(text: string): number {
+  return window.Date.parse(text);
+}

@@ -1,0 +1,187 @@
+import { createContext, type ComponentChildren, type VNode } from "preact";
+import { useContext, useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Pair } from "../../src/api.ts";
+import { t, type Text } from "../language/language.ts";
+import { adjust, setting } from "../route.ts";
+import { Icon } from "./icon.tsx";
+import { Failure, type Children } from "./layout.tsx";
+
+/** False with --read-only: nothing that changes something is offered. */
+export const MayChange = createContext(false);
+
+/** The text of a form's field by its name. */
+export type FieldOf = (name: string) => string;
+
+export function fieldsOf(form: HTMLFormElement): FieldOf {
+  const data = new FormData(form);
+  return (name) => (data.get(name) as string | null) ?? "";
+}
+
+/** Of lines such as `name=value`. */
+export function pairsOf(lines: string): Pair[] {
+  return Array.from(lines.matchAll(/^ *([^=\n]+)=?(.*)$/gm), ([, name = "", value = ""]) => ({
+    name: name.trim(),
+    value,
+  }));
+}
+
+export function Field({ label, children }: Children & { label: Text }): VNode {
+  return (
+    <label class="field">
+      <span>{t(label)}</span>
+      {children}
+    </label>
+  );
+}
+
+interface SelectProps {
+  readonly label: Text;
+  readonly name: string;
+  readonly choices: readonly (readonly [value: string, title: string])[];
+  readonly value?: string;
+  readonly onChange?: (value: string) => void;
+}
+
+export function Select({ label, name, choices, value, onChange }: SelectProps): VNode {
+  return (
+    <Field label={label}>
+      <select
+        name={name}
+        value={value}
+        onChange={({ currentTarget }) => onChange?.(currentTarget.value)}
+      >
+        {choices.map(([choice, title]) => (
+          <option key={choice} value={choice}>
+            {title}
+          </option>
+        ))}
+      </select>
+    </Field>
+  );
+}
+
+export function titled(choices: Readonly<Record<string, Text>>): [string, string][] {
+  return Object.entries(choices).map(([value, title]) => [value, t(title)]);
+}
+
+/** Each by its own name, after one choice for all of them. */
+export function allOr(names: readonly (string | number)[]): [string, string][] {
+  return [["", t("All")], ...names.map((name): [string, string] => [String(name), String(name)])];
+}
+
+/** The setting `search`, as it is typed. */
+export function SearchBox({ label }: { label: Text }): VNode {
+  return (
+    <input
+      type="search"
+      aria-label={t(label)}
+      aria-keyshortcuts="/"
+      placeholder={t(label)}
+      value={setting("search")}
+      onInput={({ currentTarget }) => adjust({ search: currentTarget.value })}
+    />
+  );
+}
+
+export function isSearched(name: string): boolean {
+  return name.toLowerCase().includes(setting("search").toLowerCase());
+}
+
+interface FormProps extends Children {
+  readonly action: Text;
+  readonly onSubmit: (field: FieldOf) => Promise<unknown>;
+  readonly isDangerous?: boolean;
+  readonly isReady?: boolean;
+}
+
+/** A form that is sent once at a time, and shows why it was refused. */
+export function Form({
+  action,
+  onSubmit,
+  isDangerous = false,
+  isReady = true,
+  children,
+}: FormProps): VNode {
+  const [state, setState] = useState<{ isBusy?: true; error?: string }>({});
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (state.isBusy) return;
+    setState({ isBusy: true });
+    onSubmit(fieldsOf(event.currentTarget as HTMLFormElement)).then(
+      () => setState({}),
+      (error: Error) => setState({ error: error.message }),
+    );
+  };
+  return (
+    <form class="form" onSubmit={submit}>
+      {children}
+      <Failure error={state.error} />
+      <button
+        class={isDangerous ? "primary danger" : "primary"}
+        disabled={!isReady}
+        aria-disabled={state.isBusy}
+      >
+        {t(action)}
+      </button>
+    </form>
+  );
+}
+
+/** The browser's own modal dialog: it keeps the focus inside, and Escape closes it. */
+export function Dialog({
+  title,
+  onClose,
+  look,
+  children,
+}: Children & { title: string; onClose: () => void; look?: "drawer" }): VNode {
+  const dialog = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const element = dialog.current!;
+    element.showModal();
+    element.querySelector<HTMLElement>("input, select, textarea")?.focus();
+    // Closing gives the focus back to where it was.
+    return () => element.close();
+  }, []);
+  return (
+    <dialog
+      ref={dialog}
+      class={look}
+      aria-label={title}
+      onClose={({ currentTarget }) => currentTarget.isConnected && onClose()}
+    >
+      <div class="card-head">
+        <h2>{title}</h2>
+        <button class="plain" aria-label={t("Close")} onClick={onClose}>
+          <Icon name="close" />
+        </button>
+      </div>
+      <div class="dialog-body">{children}</div>
+    </dialog>
+  );
+}
+
+/** A button that opens a dialog in which something is changed. */
+export function Action(props: {
+  title: Text;
+  subject?: string;
+  look?: string;
+  children: (close: () => void) => ComponentChildren;
+}): VNode | null {
+  const [isOpen, setOpen] = useState(false);
+  const close = (): void => setOpen(false);
+  const title =
+    props.subject === undefined ? t(props.title) : `${t(props.title)}: ${props.subject}`;
+  if (!useContext(MayChange)) return null;
+  return (
+    <>
+      <button class={props.look} aria-label={title} onClick={() => setOpen(true)}>
+        {t(props.title)}
+      </button>
+      {isOpen && (
+        <Dialog title={title} onClose={close}>
+          {props.children(close)}
+        </Dialog>
+      )}
+    </>
+  );
+}

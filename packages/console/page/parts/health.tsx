@@ -1,0 +1,62 @@
+import { sparklineOf, type Health, type LagFigures } from "@naru/monitor/words";
+import type { VNode } from "preact";
+import type { GroupRow } from "../../src/api.ts";
+import { count, t, waiting, type Text } from "../language/language.ts";
+import type { Column } from "./table.tsx";
+
+const looks: Readonly<Record<Health, readonly [Text, string]>> = {
+  losing: ["Losing", "bad"],
+  down: ["Down", "bad"],
+  stalled: ["Stalled", "bad"],
+  behind: ["Behind", "warn"],
+  unknown: ["Unknown", "quiet"],
+  catchingUp: ["Catching up", "info"],
+  ok: ["OK", "good"],
+  abandoned: ["Abandoned", "quiet"],
+};
+
+function toneOf(health: Health): string {
+  return looks[health][1];
+}
+
+export function HealthBadge({ health }: { health: Health }): VNode {
+  return <span class={`badge ${toneOf(health)}`}>{t(looks[health][0])}</span>;
+}
+
+export function Sparkline(group: GroupRow): VNode | null {
+  const { recentLags: lags, health } = group;
+  if (lags.length < 2) return null;
+  const line = sparklineOf(group)
+    .map((height, index) => `${(96 * index) / (lags.length - 1)},${26 - 24 * height}`)
+    .join(" ");
+  return (
+    <svg
+      class={`sparkline ${toneOf(health)}`}
+      viewBox="0 0 96 28"
+      role="img"
+      aria-label={t("From {0} to {1}", count(lags[0]), count(lags.at(-1)))}
+    >
+      <polygon points={`0,28 ${line} 96,28`} />
+      <polyline points={line} />
+    </svg>
+  );
+}
+
+/** The columns that groups, readers and partitions have alike. */
+export function lagColumns<Row extends LagFigures>(): Column<Row>[] {
+  return [
+    { title: "Health", cell: ({ health }) => <HealthBadge health={health} /> },
+    { title: "Lag", look: "number", sort: "lag", cell: ({ lag }) => count(lag) },
+    { title: "Waiting", look: "number minor", sort: "waitingMs", cell: waiting },
+    {
+      title: "In/s",
+      look: "number minor",
+      cell: ({ recordsPerSecond }) => count(recordsPerSecond?.in),
+    },
+    {
+      title: "Out/s",
+      look: "number minor",
+      cell: ({ recordsPerSecond }) => count(recordsPerSecond?.out),
+    },
+  ];
+}

@@ -1,0 +1,148 @@
+import type { ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { t, type Text } from "../language/language.ts";
+import { link, linkWith, place } from "../route.ts";
+import type { Answer } from "../server.ts";
+import { Icon } from "./icon.tsx";
+
+export interface Children {
+  readonly children?: ComponentChildren;
+}
+
+/** A view's title and actions. It takes the focus, so that the keyboard goes on from here. */
+export function Heading({
+  title,
+  above,
+  children,
+}: Children & { title: string; above?: Text }): VNode {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useLayoutEffect(() => {
+    document.title = `${title} · Naru`;
+    scrollTo(0, 0);
+    heading.current!.focus();
+  }, [title]);
+  return (
+    <div class="heading">
+      <div>
+        {above !== undefined && (
+          <a class="above" href={link(place()[0])}>
+            {t(above)}
+          </a>
+        )}
+        <h1 ref={heading} tabIndex={-1}>
+          {title}
+        </h1>
+      </div>
+      <div class="tools">{children}</div>
+    </div>
+  );
+}
+
+export function Card({
+  title,
+  tools,
+  children,
+}: Children & { title: Text; tools?: ComponentChildren }): VNode {
+  return (
+    <section class="card">
+      <div class="card-head">
+        <h2>{t(title)}</h2>
+        <div class="tools">{tools}</div>
+      </div>
+      {children}
+    </section>
+  );
+}
+
+export function Figures({
+  figures,
+}: {
+  figures: readonly (readonly [Text, ComponentChildren])[];
+}): VNode {
+  return (
+    <dl class="figures">
+      {figures.map(([name, value]) => (
+        <div>
+          <dt>{t(name)}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** Links that choose one value of a setting. */
+export function Tabs(props: {
+  name: string;
+  label: Text;
+  current: string;
+  choices: Readonly<Record<string, Text>>;
+  look?: "segments";
+}): VNode {
+  return (
+    <nav class={props.look ?? "tabs"} aria-label={t(props.label)}>
+      {Object.entries(props.choices).map(([value, title]) => (
+        <a href={linkWith({ [props.name]: value })} aria-current={value === props.current}>
+          {t(title)}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+export function Failure({ error }: { error: string | undefined }): VNode | null {
+  return error === undefined ? null : (
+    <p class="note bad" role="alert">
+      {error}
+    </p>
+  );
+}
+
+/** Shows an answer once it is there, and why the last question failed. */
+export function Loaded<Data>({
+  answer,
+  children,
+}: {
+  answer: Answer<Data>;
+  children: (data: Data) => ComponentChildren;
+}): VNode {
+  const { data, error } = answer;
+  return (
+    <>
+      <Failure error={error} />
+      {data === undefined
+        ? error === undefined && (
+            <p class="empty" aria-busy="true">
+              {t("Loading…")}
+            </p>
+          )
+        : children(data)}
+    </>
+  );
+}
+
+/** Browsers give the clipboard only to pages on localhost or with TLS. */
+export function Copy({ text }: { text: string }): VNode | null {
+  const [isCopied, setCopied] = useState(false);
+  if (!isSecureContext) return null;
+  return (
+    <button
+      type="button"
+      class="plain"
+      aria-label={t(isCopied ? "Copied" : "Copy")}
+      onBlur={() => setCopied(false)}
+      onClick={() => void navigator.clipboard.writeText(text).then(() => setCopied(true))}
+    >
+      <Icon name={isCopied ? "check" : "copy"} />
+    </button>
+  );
+}
+
+export function CommandLine({ line }: { line: string }): VNode {
+  return (
+    <div class="command">
+      <code>{line}</code>
+      <Copy text={line} />
+    </div>
+  );
+}

@@ -1,0 +1,53 @@
+import type { ComponentChild, VNode } from "preact";
+import type { Shown } from "../../src/api.ts";
+import { size, t, type Text } from "../language/language.ts";
+import { Copy } from "../parts/layout.tsx";
+
+const TOKEN = /"(?:[^"\\]|\\.)*"(?:\s*:)?|\{\}|\[\]|[{}[\],]|[^\s{}[\],"]+/g;
+const INDENT_LEVELS_MAX = 20;
+const structured: ReadonlySet<Shown["format"]> = new Set(["json", "avro", "protobuf", "kafka"]);
+
+/** A key or a value in full. */
+export function Payload({ title, shown }: { title: Text; shown: Shown | null }): VNode {
+  return (
+    <section class="payload">
+      <div class="tools">
+        <h3>{t(title)}</h3>
+        {shown && (
+          <>
+            <span class="tag">{shown.format}</span>
+            <small>{size(shown.bytes)}</small>
+            <Copy text={shown.text} />
+          </>
+        )}
+      </div>
+      {shown?.fault !== undefined && <p class="note warn">{shown.fault}</p>}
+      {shown?.isCut === true && (
+        <p class="note warn">{t("Only the beginning of {0} is shown.", size(shown.bytes))}</p>
+      )}
+      {shown === null ? <i class="hint">null</i> : <pre tabIndex={0}>{laidOut(shown)}</pre>}
+    </section>
+  );
+}
+
+function laidOut({ format, text, isCut }: Shown): ComponentChild {
+  if (format === "hex") return text.replace(/../g, "$& ");
+  return structured.has(format) && !isCut ? indented(text) : text;
+}
+
+/** Token by token, and never through `JSON.parse`, which would round 9007199254740993. */
+function indented(json: string): ComponentChild[] {
+  let depth = 0;
+  const newLine = (step: number): string =>
+    `\n${"  ".repeat(Math.min(INDENT_LEVELS_MAX, (depth += step)))}`;
+  return Array.from(json.matchAll(TOKEN), ([token]) => {
+    if (token === "{" || token === "[") return token + newLine(1);
+    if (token === "}" || token === "]") return newLine(-1) + token;
+    if (token === ",") return token + newLine(0);
+    return token.endsWith(":") ? (
+      `${token} `
+    ) : (
+      <span class={token.startsWith('"') ? "string" : "literal"}>{token}</span>
+    );
+  });
+}

@@ -1,0 +1,85 @@
+import type { VNode } from "preact";
+import type { RecordDetail, RecordPlace, Shown } from "../../src/api.ts";
+import { t } from "../language/language.ts";
+import { Field, Form, pairsOf, Select, titled, type FieldOf } from "../parts/forms.tsx";
+import { adjust } from "../route.ts";
+import { change } from "../server.ts";
+import { PRODUCED } from "./use-search.ts";
+
+/** Whether the form's fields can hold the record without changing a byte of it. */
+export function isEditable({ key, value, headers, headerCount }: RecordDetail): boolean {
+  const fits = (shown: Shown | null, forbidden: RegExp): boolean =>
+    shown !== null &&
+    ["text", "json"].includes(shown.format) &&
+    !forbidden.test(shown.text) &&
+    new TextEncoder().encode(shown.text).length === shown.bytes;
+  return (
+    (key === null || fits(key, /^$|[\r\n]/)) &&
+    fits(value, /\r/) &&
+    headers.length === headerCount &&
+    headers.every((header) => /^[^=\s]+$/.test(header.name) && fits(header.value, /[\r\n]/))
+  );
+}
+
+/** Opens the record that was just written. */
+export function showProduced({ partition, offset }: RecordPlace): void {
+  document.dispatchEvent(new Event(PRODUCED));
+  adjust({ tab: "", record: `${partition}:${offset}` });
+}
+
+export function ProduceForm({
+  topic,
+  old,
+  onDone,
+}: {
+  topic: string;
+  old?: RecordDetail;
+  onDone: () => void;
+}): VNode {
+  const send = async (field: FieldOf): Promise<void> => {
+    const value = field("tombstone") === "" ? field("value") : null;
+    const place = await change("produce", {
+      topic,
+      partition: field("partition"),
+      encoding: field("encoding"),
+      key: field("key") || null,
+      value,
+      headers: pairsOf(field("headers")),
+    });
+    onDone();
+    showProduced(place);
+  };
+  const headers = old?.headers.map(({ name, value }) => `${name}=${value!.text}`).join("\n");
+  return (
+    <Form action="Produce" onSubmit={send}>
+      <Field label="Key">
+        <input
+          name="key"
+          autocomplete="off"
+          defaultValue={old?.key?.text ?? ""}
+          placeholder={t("None")}
+        />
+      </Field>
+      <Field label="Value">
+        <textarea name="value" rows={7} spellcheck={false} defaultValue={old?.value?.text ?? ""} />
+      </Field>
+      <label class="check">
+        <input type="checkbox" name="tombstone" />
+        {t("A tombstone: no value at all")}
+      </label>
+      <Field label="Headers, one name=value a line">
+        <textarea name="headers" rows={2} spellcheck={false} defaultValue={headers ?? ""} />
+      </Field>
+      <div class="pair">
+        <Field label="Partition">
+          <input name="partition" type="number" min="0" placeholder={t("Automatic")} />
+        </Field>
+        <Select
+          label="Key and value are"
+          name="encoding"
+          choices={titled({ text: "Text", hex: "Hex" })}
+        />
+      </div>
+    </Form>
+  );
+}

@@ -1,0 +1,122 @@
+import type { VNode } from "preact";
+import type { Formats, RecordDetail, RecordPlace, ShownRecord } from "../../src/api.ts";
+import { count, exactTime, t } from "../language/language.ts";
+import { Action, Dialog, Form } from "../parts/forms.tsx";
+import { CommandLine, Loaded } from "../parts/layout.tsx";
+import { adjust, link } from "../route.ts";
+import { change, useAnswer } from "../server.ts";
+import { Payload } from "./payload.tsx";
+import { isEditable, ProduceForm, showProduced } from "./produce-form.tsx";
+
+export function TransactionBadge({ transaction }: ShownRecord): VNode | null {
+  return (
+    transaction && (
+      <span class="badge warn">{t(transaction === "aborted" ? "Aborted" : "Not stable yet")}</span>
+    )
+  );
+}
+
+export function RecordDrawer(asked: RecordPlace & Formats): VNode {
+  const answer = useAnswer("record", asked, { once: true });
+  return (
+    <Dialog
+      title={t("Partition {0}, offset {1}", asked.partition, asked.offset)}
+      look="drawer"
+      onClose={() => adjust({ record: "" })}
+    >
+      <Loaded answer={answer}>
+        {(record) => (
+          <>
+            <p class="tools hint">
+              {asked.topic} · {exactTime(record.timestampMs)}
+              <TransactionBadge {...record} />
+            </p>
+            {record.deadLetter && <DeadLetter {...record.deadLetter} />}
+            <Payload title="Key" shown={record.key} />
+            <Payload title="Value" shown={record.value} />
+            {record.headerCount > 0 && <Headers {...record} />}
+            <div class="tools">
+              <Action title="Produce again">
+                {() => (
+                  <Form
+                    action="Produce"
+                    onSubmit={() => change("produceAgain", asked).then(showProduced)}
+                  >
+                    <p>
+                      {t(
+                        "The same bytes go to the same partition, and every group reads them again.",
+                      )}
+                    </p>
+                  </Form>
+                )}
+              </Action>
+              {isEditable(record) && (
+                <Action title="Edit and produce">
+                  {(close) => <ProduceForm topic={asked.topic} old={record} onDone={close} />}
+                </Action>
+              )}
+            </div>
+          </>
+        )}
+      </Loaded>
+    </Dialog>
+  );
+}
+
+function Headers({ headers, headerCount }: RecordDetail): VNode {
+  return (
+    <section class="payload">
+      <h3>{t("Headers")}</h3>
+      {headers.length < headerCount && (
+        <p class="note warn">{t("{0} of {1}", count(headers.length), count(headerCount))}</p>
+      )}
+      <dl class="facts code">
+        {headers.map(({ name, value }) => (
+          <>
+            <dt>{name}</dt>
+            <dd>
+              {value?.text ?? <i>null</i>}
+              {value?.isCut === true && "…"}
+            </dd>
+          </>
+        ))}
+      </dl>
+    </section>
+  );
+}
+
+function DeadLetter({
+  topic,
+  partition,
+  offset,
+  groupId,
+  error,
+  redrive,
+}: NonNullable<RecordDetail["deadLetter"]>): VNode {
+  const record = partition === undefined || offset === undefined ? "" : `${partition}:${offset}`;
+  return (
+    <section class="payload dead-letter">
+      <h3>{t("Dead letter")}</h3>
+      <dl class="facts">
+        <dt>{t("Came from")}</dt>
+        <dd>
+          <a href={link("topics", topic, { record })}>
+            {topic} {record}
+          </a>
+        </dd>
+        {groupId !== undefined && (
+          <>
+            <dt>{t("Group")}</dt>
+            <dd>
+              <a href={link("groups", groupId)}>{groupId}</a>
+            </dd>
+          </>
+        )}
+        <dt>{t("Failed with")}</dt>
+        <dd>{error ?? t("Unknown")}</dd>
+      </dl>
+      <small>{t("To have it tried again:")}</small>
+      <CommandLine line={redrive} />
+    </section>
+  );
+}

@@ -1,0 +1,135 @@
+import type { VNode } from "preact";
+import { beginnings, formats, type Shown, type ShownRecord } from "../../src/api.ts";
+import { count, t, time } from "../language/language.ts";
+import { Failure } from "../parts/layout.tsx";
+import { Table, type Column } from "../parts/table.tsx";
+import { chosen, linkWith, setting } from "../route.ts";
+import { RecordDrawer, TransactionBadge } from "./record-drawer.tsx";
+import { SearchForm } from "./search-form.tsx";
+import { useSearch, type Searching } from "./use-search.ts";
+
+const placeOf = ({ partition, offset }: ShownRecord): string => `${partition}:${offset}`;
+
+const columns: Column<ShownRecord>[] = [
+  {
+    title: "Time",
+    look: "minor",
+    cell: ({ timestampMs }) => <span class="hint">{time(timestampMs)}</span>,
+  },
+  { title: "Partition", look: "number minor", cell: ({ partition }) => partition },
+  {
+    title: "Offset",
+    look: "number",
+    cell: (record) => (
+      <a
+        class="whole-row"
+        href={linkWith({ record: placeOf(record) })}
+        aria-label={t("Partition {0}, offset {1}", record.partition, record.offset)}
+      >
+        {record.offset}
+      </a>
+    ),
+  },
+  { title: "Key", look: "key", cell: ({ key }) => <Line shown={key} /> },
+  {
+    title: "Value",
+    look: "value",
+    cell: (record) => (
+      <>
+        <TransactionBadge {...record} /> <Line shown={record.value} />
+      </>
+    ),
+  },
+];
+
+function Line({ shown }: { shown: Shown | null }): VNode {
+  if (shown === null) return <i class="hint">null</i>;
+  return (
+    <>
+      {shown.format !== "text" && shown.format !== "json" && (
+        <span class="tag">{shown.format}</span>
+      )}{" "}
+      <code>{shown.text}</code>
+    </>
+  );
+}
+
+export function Records({
+  topic,
+  partitions,
+}: {
+  topic: string;
+  partitions: readonly number[];
+}): VNode {
+  const read = {
+    keyFormat: chosen("keyFormat", formats),
+    valueFormat: chosen("valueFormat", formats),
+  };
+  const search = {
+    topic,
+    ...read,
+    partition: setting("partition"),
+    from: chosen("from", beginnings),
+    at: Number(setting("at")),
+    mode: chosen("mode", ["text", "cel"] as const),
+    filter: setting("filter"),
+  };
+  const searching = useSearch(search);
+  const { records, state, rest } = searching;
+  const [partition = 0, offset] = setting("record").split(":").map(Number);
+  const waits = search.from === "live" ? "Waiting for new records…" : "Loading…";
+  return (
+    <div class="card">
+      <SearchForm search={search} partitions={partitions} onSame={searching.run} />
+      <Progress {...searching} isLive={search.from === "live"} />
+      <Failure error={searching.error} />
+      {searching.warnings.map((warning) => (
+        <p class="note warn">{warning}</p>
+      ))}
+      <Table
+        label="Records"
+        columns={columns}
+        rows={records}
+        keyOf={placeOf}
+        rowsAtFirst={Infinity}
+        empty={state === "running" ? waits : "No records were found."}
+      />
+      {rest.length > 0 && (
+        <div class="card-foot">
+          <button onClick={() => searching.run(rest)}>{t("Show more")}</button>
+        </div>
+      )}
+      {offset !== undefined && (
+        <RecordDrawer key={setting("record")} {...{ topic, partition, offset }} {...read} />
+      )}
+    </div>
+  );
+}
+
+function Progress({
+  state,
+  records,
+  progress,
+  stop,
+  isLive,
+}: Searching & { isLive: boolean }): VNode {
+  const isRunning = state === "running";
+  return (
+    <div class="progress">
+      <span role="status" class={isRunning ? "pulse" : ""}>
+        {isRunning
+          ? t(isLive && progress ? "Listening" : "Searching")
+          : t(state === "done" ? "Shown: {0}" : "Stopped. Shown: {0}", count(records.length))}
+      </span>
+      {progress && <span>{t("{0} of {1} read", count(progress.done), count(progress.total))}</span>}
+      {isRunning && !isLive && progress && (
+        <progress aria-label={t("Searching")} value={progress.done} max={progress.total} />
+      )}
+      {isRunning && (
+        <button class="plain" onClick={stop}>
+          {t("Stop")}
+        </button>
+      )}
+    </div>
+  );
+}

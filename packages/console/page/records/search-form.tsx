@@ -1,0 +1,99 @@
+import type { VNode } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import type { Format, Search } from "../../src/api.ts";
+import { t, time, timeMsOf, type Text } from "../language/language.ts";
+import { allOr, Field, fieldsOf, Select, titled } from "../parts/forms.tsx";
+import { adjust } from "../route.ts";
+
+const beginnings: Record<Search["from"], Text> = {
+  newest: "Newest",
+  oldest: "Oldest",
+  offset: "An offset",
+  time: "A time",
+  live: "Live",
+};
+const modes: Record<Search["mode"], Text> = { text: "Text", cel: "Expression" };
+const formats: Record<Format, Text> = {
+  auto: "Automatic",
+  text: "Text",
+  json: "JSON",
+  integer: "Integer",
+  float: "Float",
+  hex: "Hex",
+  registry: "Schema",
+};
+const FIRST_LOOK_BACK_MS = 3_600_000;
+
+interface Props {
+  readonly search: Omit<Search, "rest">;
+  readonly partitions: readonly number[];
+  /** The form was sent as it is. */
+  readonly onSame: () => void;
+}
+
+/** Choices take effect at once, and what is typed with Enter. All of it stands in the URL. */
+export function SearchForm({ search, partitions, onSame }: Props): VNode {
+  const { from, at, mode, filter } = search;
+  const typed = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => void (typed.current!.value = filter), [filter]);
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const field = fieldsOf(event.currentTarget as HTMLFormElement);
+    const before = location.hash;
+    adjust({ filter: field("filter"), at: from === "time" ? timeMsOf(field("at")) : field("at") });
+    if (location.hash === before) onSame();
+  };
+  const choose = (
+    label: Text,
+    name: "from" | "partition" | "mode" | "keyFormat" | "valueFormat",
+    choices: [string, string][],
+  ): VNode => (
+    <Select
+      {...{ label, name, choices }}
+      value={search[name]}
+      onChange={(value) => adjust({ ...resetBy(name, value), [name]: value })}
+    />
+  );
+  return (
+    <form class="search" role="search" onSubmit={submit}>
+      {choose("From", "from", titled(beginnings))}
+      {from === "offset" && (
+        <Field label="Offset">
+          <input name="at" type="number" min="0" defaultValue={String(at)} required />
+        </Field>
+      )}
+      {from === "time" && (
+        <Field label="Time">
+          <input name="at" type="datetime-local" step="1" defaultValue={time(at)} required />
+        </Field>
+      )}
+      {choose("Partition", "partition", allOr(partitions))}
+      {choose("Key as", "keyFormat", titled(formats))}
+      {choose("Value as", "valueFormat", titled(formats))}
+      {choose("Search by", "mode", titled(modes))}
+      <div class="query">
+        <input
+          ref={typed}
+          name="filter"
+          type="search"
+          spellcheck={false}
+          aria-label={t("Search")}
+          aria-keyshortcuts="/"
+          placeholder={
+            mode === "cel" ? 'record.value.city == "Seoul"' : t("Text in key, value or headers")
+          }
+        />
+        <button>{t("Search")}</button>
+      </div>
+    </form>
+  );
+}
+
+/** A text is no expression, and an offset no time. */
+function resetBy(name: string, value: string): Record<string, string | number> {
+  if (name === "mode") return { filter: "" };
+  if (name !== "from") return {};
+  return {
+    at: value === "time" ? window.Date.now() - FIRST_LOOK_BACK_MS : value === "offset" ? 0 : "",
+  };
+}

@@ -1,0 +1,85 @@
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { OffsetRange, Search, SearchEvent, ShownRecord } from "../../src/api.ts";
+import { searchEvents } from "../server.ts";
+
+const LIVE_RECORDS_MAX = 200;
+const WARNINGS_MAX = 5;
+/** On `document`: the list is read again. */
+export const PRODUCED = "naru-produced";
+
+export interface Found {
+  readonly state: "running" | "stopped" | "done";
+  readonly records: readonly ShownRecord[];
+  readonly progress: SearchEvent["progress"];
+  readonly warnings: readonly string[];
+  readonly rest: readonly OffsetRange[];
+  readonly error: string | undefined;
+}
+
+export interface Searching extends Found {
+  /** From the start; with `rest`, the next page. */
+  readonly run: (rest?: readonly OffsetRange[]) => void;
+  readonly stop: () => void;
+}
+
+const BEGUN: Found = {
+  state: "running",
+  records: [],
+  progress: undefined,
+  warnings: [],
+  rest: [],
+  error: undefined,
+};
+
+/**
+ * Runs a search whenever it changes. Leaving it ends the request, and with that the server's work.
+ */
+export function useSearch(search: Omit<Search, "rest">): Searching {
+  const [found, setFound] = useState(BEGUN);
+  const running = useRef(new AbortController());
+  const isLive = search.from === "live";
+  const read = async (rest: readonly OffsetRange[]): Promise<void> => {
+    running.current.abort();
+    const { signal } = (running.current = new AbortController());
+    const take = (event: SearchEvent): void =>
+      setFound((before) => (signal.aborted ? before : withEvent(before, event, { isLive })));
+    setFound(({ records }) => ({ ...BEGUN, records: rest.length === 0 ? [] : records }));
+    try {
+      for await (const event of searchEvents({ ...search, rest }, signal)) take(event);
+    } catch (error) {
+      take({ error: (error as Error).message });
+    }
+  };
+  const run: Searching["run"] = (rest = []) => void read(rest);
+  useLayoutEffect(() => {
+    const again = (): void => run();
+    run();
+    if (!isLive) document.addEventListener(PRODUCED, again);
+    return () => {
+      running.current.abort();
+      document.removeEventListener(PRODUCED, again);
+    };
+  }, [JSON.stringify(search)]);
+  const stop = (): void => {
+    running.current.abort();
+    setFound((before) => ({ ...before, state: "stopped" }));
+  };
+  return { ...found, run, stop };
+}
+
+function withEvent(
+  before: Found,
+  { records = [], progress, warning, rest, error }: SearchEvent,
+  { isLive }: { isLive: boolean },
+): Found {
+  return {
+    state: error === undefined ? (rest === undefined ? "running" : "done") : "stopped",
+    records: isLive
+      ? [...records, ...before.records].slice(0, LIVE_RECORDS_MAX)
+      : [...before.records, ...records],
+    progress: progress ?? before.progress,
+    warnings: [...new Set(before.warnings.concat(warning ?? []))].slice(0, WARNINGS_MAX),
+    rest: rest ?? [],
+    error,
+  };
+}

@@ -1,0 +1,116 @@
+import { useLayoutEffect, useState } from "preact/hooks";
+import type { Changes, Questions, Search, SearchEvent, Session } from "../src/api.ts";
+import { t } from "./language/language.ts";
+
+const SESSION_KEY = "naru-session";
+const ASK_AGAIN_MS = 3_000;
+/** On `document`: all that is shown is asked for again. */
+const CHANGED = "naru-changed";
+
+async function request(
+  path: string,
+  body?: object,
+  signal: AbortSignal | null = null,
+): Promise<Response> {
+  const session = localStorage.getItem(SESSION_KEY);
+  const headers = {
+    "x-naru-console": "1",
+    ...(session === null ? {} : { authorization: `Bearer ${session}` }),
+  };
+  const sent = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
+  const response = await fetch(`api/${path}`, { headers, signal, ...sent }).catch(
+    (cause: unknown) => {
+      throw new Error(t("The console's server does not answer."), { cause });
+    },
+  );
+  if (response.ok) return response;
+  const text = await response.text();
+  throw new Error(
+    text.startsWith("{") ? (JSON.parse(text) as { error: string }).error : text.slice(0, 300),
+  );
+}
+
+type Asked = Questions & { session: [object, Session] };
+
+export async function ask<Name extends keyof Asked>(
+  name: Name,
+  input: Asked[Name][0],
+): Promise<Asked[Name][1]> {
+  return (
+    await request(`${name}?${new URLSearchParams(input as Record<string, string>).toString()}`)
+  ).json();
+}
+
+export async function change<Name extends keyof Changes>(
+  name: Name,
+  input: Changes[Name][0],
+): Promise<Changes[Name][1]> {
+  const response = await request(name, input);
+  document.dispatchEvent(new Event(CHANGED));
+  return response.json();
+}
+
+export async function logIn(login: { user: string; password: string }): Promise<void> {
+  localStorage.setItem(SESSION_KEY, await (await request("logIn", login)).json());
+  document.dispatchEvent(new Event(CHANGED));
+}
+
+export async function logOut(): Promise<void> {
+  await request("logOut", {}).finally(() => localStorage.removeItem(SESSION_KEY));
+  document.dispatchEvent(new Event(CHANGED));
+}
+
+export async function* searchEvents(
+  search: Search,
+  signal: AbortSignal,
+): AsyncGenerator<SearchEvent> {
+  const reader = (await request("records", search, signal))
+    .body!.pipeThrough(new TextDecoderStream())
+    .getReader();
+  let rest = "";
+  for (let read = await reader.read(); !read.done; read = await reader.read()) {
+    const lines = (rest + read.value).split("\n");
+    rest = lines.pop()!;
+    for (const line of lines) yield JSON.parse(line) as SearchEvent;
+  }
+}
+
+/** The last answer stays while the next is on its way, and when that fails. */
+export interface Answer<Data> {
+  readonly data?: Data;
+  readonly error?: string;
+}
+
+/** Asks now and after each change; and every few seconds while the page is seen, unless `once`. */
+export function useAnswer<Name extends keyof Asked>(
+  name: Name,
+  input: Asked[Name][0],
+  { once = false } = {},
+): Answer<Asked[Name][1]> {
+  const [answer, setAnswer] = useState<Answer<Asked[Name][1]>>({});
+  useLayoutEffect(() => {
+    const left = new AbortController();
+    let timer = 0;
+    let latest = 0;
+    const again = async (): Promise<void> => {
+      window.clearTimeout(timer);
+      const own = (latest += 1);
+      const next: typeof answer = await ask(name, input).then(
+        (data) => ({ data }),
+        (error: Error) => ({ error: error.message }),
+      );
+      if (left.signal.aborted || own !== latest) return;
+      setAnswer((before) => ("data" in next ? next : { ...before, ...next }));
+      if (!document.hidden && (!once || "error" in next))
+        timer = window.setTimeout(() => void again(), ASK_AGAIN_MS);
+    };
+    for (const event of [CHANGED, "visibilitychange"])
+      document.addEventListener(event, () => void again(), { signal: left.signal });
+    void again();
+    return () => {
+      left.abort();
+      window.clearTimeout(timer);
+    };
+  }, [name, JSON.stringify(input)]);
+  return answer;
+}

@@ -1,0 +1,72 @@
+import type { VNode } from "preact";
+import type { BrokerRow } from "../../src/api.ts";
+import { count, NONE, size, t } from "../language/language.ts";
+import { Figures, Heading, Loaded } from "../parts/layout.tsx";
+import { Table, type Column } from "../parts/table.tsx";
+import { link } from "../route.ts";
+import { useAnswer } from "../server.ts";
+import { Configs } from "./configs.tsx";
+
+const figures: Column<BrokerRow>[] = [
+  { title: "Rack", look: "minor", cell: ({ rack }) => rack ?? NONE },
+  { title: "Leaders", look: "number", sort: "leaders", cell: ({ leaders }) => count(leaders) },
+  {
+    title: "Replicas",
+    look: "number minor",
+    sort: "replicas",
+    cell: ({ replicas }) => count(replicas),
+  },
+  { title: "On disk", look: "number", sort: "bytes", cell: ({ bytes }) => size(bytes) },
+  {
+    title: "Free space",
+    look: "number minor",
+    sort: "usableBytes",
+    cell: ({ usableBytes }) => size(usableBytes),
+  },
+];
+
+const columns: Column<BrokerRow>[] = [
+  {
+    title: "Broker",
+    look: "main",
+    cell: ({ nodeId, address, failure }) => (
+      <>
+        <a class="name" href={link("brokers", nodeId)}>
+          {t("Broker {0}", nodeId)}
+        </a>
+        <small>{address}</small>
+        <small>{failure}</small>
+      </>
+    ),
+  },
+  ...figures,
+];
+
+export function Brokers(): VNode {
+  const answer = useAnswer("brokers", {});
+  return (
+    <>
+      <Heading title={t("Brokers")} />
+      <Loaded answer={answer}>
+        {(rows) => (
+          <div class="card">
+            <Table label="Brokers" columns={columns} rows={rows} keyOf={({ nodeId }) => nodeId} />
+          </div>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+export function Broker({ name }: { name: string }): VNode {
+  const row = useAnswer("brokers", {}).data?.find(({ nodeId }) => String(nodeId) === name);
+  return (
+    <>
+      <Heading title={t("Broker {0}", name)} above="Brokers">
+        {row && <span class="tag">{row.address}</span>}
+      </Heading>
+      {row && <Figures figures={figures.map(({ title, cell }) => [title, cell(row)])} />}
+      <Configs type="broker" name={name} />
+    </>
+  );
+}

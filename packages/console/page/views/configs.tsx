@@ -1,0 +1,103 @@
+import type { VNode } from "preact";
+import { useContext } from "preact/hooks";
+import type { ConfigRow } from "../../src/api.ts";
+import { duration, NONE, size, t, type Text } from "../language/language.ts";
+import { Action, Field, Form, isSearched, MayChange, SearchBox } from "../parts/forms.tsx";
+import { Card, Loaded } from "../parts/layout.tsx";
+import { Table, type Column } from "../parts/table.tsx";
+import { change, useAnswer } from "../server.ts";
+
+const sources: Readonly<Record<string, Text>> = {
+  topicConfig: "This topic",
+  dynamicBrokerConfig: "This broker",
+  dynamicDefaultBrokerConfig: "The cluster",
+  staticBrokerConfig: "Set at start",
+  defaultConfig: "Default",
+};
+
+const columns: Column<ConfigRow>[] = [
+  {
+    title: "Name",
+    look: "wrap",
+    cell: ({ name, documentation }) => <code title={documentation ?? ""}>{name}</code>,
+  },
+  {
+    title: "Value",
+    look: "wrap",
+    cell: (row) => (
+      <span class="tools">
+        <code>{row.isSensitive ? t("(secret)") : (row.value ?? NONE)}</code>
+        <small>{inWords(row)}</small>
+      </span>
+    ),
+  },
+  {
+    title: "Source",
+    cell: ({ source }) => (
+      <span class={source === "defaultConfig" ? "hint" : "badge info"}>
+        {t(sources[source] ?? "Unknown")}
+      </span>
+    ),
+  },
+];
+
+/** `7 d` beside 604800000. */
+function inWords({ name, value }: ConfigRow): string {
+  const number = Number(value);
+  if (!Number.isSafeInteger(number) || number < 1_000) return "";
+  return name.endsWith(".ms") ? duration(number) : name.endsWith(".bytes") ? size(number) : "";
+}
+
+export function Configs(resource: { type: "topic" | "broker"; name: string }): VNode {
+  const answer = useAnswer("configs", resource, { once: resource.type === "broker" });
+  const editing: Column<ConfigRow> = {
+    title: "Change",
+    look: "number",
+    cell: (row) => <Edit topic={resource.name} row={row} />,
+  };
+  const all = useContext(MayChange) && resource.type === "topic" ? [...columns, editing] : columns;
+  return (
+    <Card title="Configuration" tools={<SearchBox label="Find a key" />}>
+      <Loaded answer={answer}>
+        {(rows) => (
+          <Table
+            label="Configuration"
+            columns={all}
+            rows={rows.filter(({ name }) => isSearched(name))}
+            keyOf={({ name }) => name}
+          />
+        )}
+      </Loaded>
+    </Card>
+  );
+}
+
+function Edit({ topic, row }: { topic: string; row: ConfigRow }): VNode {
+  return (
+    <Action title="Change" subject={row.name} look="plain">
+      {(close) => (
+        <Form
+          action="Save"
+          onSubmit={(field) =>
+            change("configureTopic", {
+              topic,
+              key: row.name,
+              value: field("reset") === "" ? field("value") : null,
+            }).then(close)
+          }
+        >
+          <p class="hint">{row.documentation}</p>
+          <Field label="Value">
+            <input name="value" defaultValue={row.value ?? ""} />
+          </Field>
+          {row.source === "topicConfig" && (
+            <label class="check">
+              <input type="checkbox" name="reset" />
+              {t("Go back to the default")}
+            </label>
+          )}
+        </Form>
+      )}
+    </Action>
+  );
+}

@@ -1,0 +1,225 @@
+import {
+  DAY_MS,
+  HOUR_MS,
+  MINUTE_MS,
+  type GroupLag,
+  type LagHistory,
+  type Member,
+  type PartitionLag,
+} from "@naru/monitor/words";
+import type { VNode } from "preact";
+import { count, duration, NONE, t, waiting } from "../language/language.ts";
+import { Chart } from "../parts/chart.tsx";
+import { Action, allOr, Select } from "../parts/forms.tsx";
+import { lagColumns } from "../parts/health.tsx";
+import { Card, Figures, Heading, Loaded, Tabs } from "../parts/layout.tsx";
+import { Table, type Column } from "../parts/table.tsx";
+import { adjust, chosen, link, setting } from "../route.ts";
+import { useAnswer } from "../server.ts";
+import { Verdict } from "./groups.tsx";
+import { ResetOffsets } from "./reset-offsets.tsx";
+
+const spansMs = {
+  "2h": 2 * HOUR_MS,
+  "15m": 15 * MINUTE_MS,
+  day: DAY_MS,
+  week: 7 * DAY_MS,
+  month: 31 * DAY_MS,
+  year: 366 * DAY_MS,
+};
+const spanTitles = {
+  "15m": "15 min",
+  "2h": "2 h",
+  day: "Day",
+  week: "Week",
+  month: "Month",
+  year: "Year",
+} as const;
+
+const partitionColumns: Column<PartitionLag>[] = [
+  {
+    title: "Partition",
+    look: "main",
+    cell: ({ topic, partition }) => (
+      <a class="name" href={link("topics", topic, { partition })}>
+        {topic}-{partition}
+      </a>
+    ),
+  },
+  ...lagColumns<PartitionLag>(),
+  {
+    title: "Committed",
+    look: "number minor",
+    cell: ({ topic, partition, committedOffset: at }) =>
+      at === null ? (
+        NONE
+      ) : (
+        <a
+          href={link("topics", topic, { partition, from: "offset", at })}
+          title={t("Show the unread records")}
+        >
+          {at}
+        </a>
+      ),
+  },
+  { title: "End", look: "number minor", cell: ({ endOffset }) => endOffset ?? NONE },
+  { title: "Member", look: "minor", cell: ({ member }) => member?.clientId ?? NONE },
+];
+
+export function Group({ name }: { name: string }): VNode {
+  const answer = useAnswer("group", { group: name });
+  const { data } = answer;
+  return (
+    <>
+      <Heading title={name} above="Groups">
+        {data && (
+          <Action title="Reset offsets">
+            {(close) => <ResetOffsets group={data} onDone={close} />}
+          </Action>
+        )}
+      </Heading>
+      <Loaded answer={answer}>
+        {(group) => (
+          <>
+            <div class="card">
+              <Verdict group={group} />
+            </div>
+            <Figures
+              figures={[
+                ["Lag", count(group.lag)],
+                ["Waiting time", waiting(group)],
+                ["Records in/s", count(group.recordsPerSecond?.in)],
+                ["Committed/s", count(group.recordsPerSecond?.out)],
+                ["Members", group.memberCount],
+                ["Records lost", count(group.lostRecords)],
+              ]}
+            />
+            <History {...group} />
+            <Card title="Partitions">
+              <Table
+                label="Partitions"
+                columns={partitionColumns}
+                rows={group.partitions}
+                keyOf={({ topic, partition }) => `${topic}-${partition}`}
+                empty="The group has no offsets."
+              />
+            </Card>
+            <Members {...group} />
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function History({ groupId, topics }: GroupLag): VNode {
+  const span = chosen("span", Object.keys(spansMs) as (keyof typeof spansMs)[]);
+  const topic = topics.length === 1 ? topics[0]!.topic : setting("topic");
+  const answer = useAnswer(
+    "history",
+    { group: groupId, topic, spanMs: spansMs[span] },
+    { once: spansMs[span] > DAY_MS },
+  );
+  const tools = (
+    <>
+      {topics.length > 1 && (
+        <Select
+          label="Topic"
+          name="topic"
+          value={topic}
+          choices={allOr(topics.map((each) => each.topic))}
+          onChange={(topic) => adjust({ topic })}
+        />
+      )}
+      <Tabs name="span" label="Span of time" look="segments" current={span} choices={spanTitles} />
+    </>
+  );
+  return (
+    <Card title="History" tools={tools}>
+      <Loaded answer={answer}>{(history) => <Charts history={history} />}</Loaded>
+    </Card>
+  );
+}
+
+function Charts({ history }: { history: LagHistory }): VNode {
+  return history.points.length < 2 ? (
+    <p class="empty">{t("Charts appear after the first looks, unless --no-history is set.")}</p>
+  ) : (
+    <div class="charts">
+      <Chart
+        title="Lag"
+        history={history}
+        format={count}
+        lines={[{ label: "Lag", field: "lag", colour: "--first-line" }]}
+      />
+      <Chart
+        title="Waiting time"
+        history={history}
+        format={(ms) => duration(ms ?? 0)}
+        lines={[{ label: "Waiting", field: "waitingMs", colour: "--second-line" }]}
+      />
+      <Chart
+        title="Records a second"
+        history={history}
+        format={count}
+        lines={[
+          { label: "In/s", field: "inPerSecond", colour: "--third-line" },
+          { label: "Out/s", field: "outPerSecond", colour: "--first-line" },
+        ]}
+      />
+      <Chart
+        title="Members"
+        history={history}
+        format={count}
+        lines={[{ label: "Members", field: "members", colour: "--third-line" }]}
+      />
+      <p class="hint">
+        {t(
+          "Dashed lines mark rebalances: {0} in this time.",
+          count(history.points.reduce((sum, { rebalances }) => sum + rebalances, 0)),
+        )}
+      </p>
+    </div>
+  );
+}
+
+function Members({ members, partitions, state }: GroupLag): VNode {
+  const held = Map.groupBy(partitions, ({ member }) => member?.memberId);
+  const columns: Column<Member>[] = [
+    {
+      title: "Member",
+      look: "main",
+      cell: ({ clientId, memberId }) => (
+        <>
+          {clientId}
+          <small>{memberId}</small>
+        </>
+      ),
+    },
+    { title: "Host", look: "minor", cell: ({ host }) => host.replace(/^\//, "") },
+    {
+      title: "Partitions",
+      look: "number",
+      cell: ({ memberId }) => held.get(memberId)?.length ?? 0,
+    },
+    {
+      title: "Lag",
+      look: "number",
+      cell: ({ memberId }) => {
+        const lags = (held.get(memberId) ?? []).flatMap(({ lag }) => lag ?? []);
+        return lags.length === 0 ? NONE : count(lags.reduce((sum, lag) => sum + lag));
+      },
+    },
+  ];
+  return (
+    <Card title="Members" tools={<span class="tag">{state}</span>}>
+      <Table
+        label="Members"
+        columns={columns}
+        rows={members}
+        keyOf={({ memberId }) => memberId}
+        empty="The group has no members."
+      />
+    </Card>
+  );
+}

@@ -1,0 +1,106 @@
+import { reasonText } from "@naru/monitor/words";
+import type { VNode } from "preact";
+import type { GroupRow } from "../../src/api.ts";
+import { lagWords, t, time, waiting } from "../language/language.ts";
+import { isSearched, SearchBox } from "../parts/forms.tsx";
+import { HealthBadge, lagColumns, Sparkline } from "../parts/health.tsx";
+import { Heading, Loaded } from "../parts/layout.tsx";
+import { Table, type Column } from "../parts/table.tsx";
+import { link, setting } from "../route.ts";
+import { useAnswer } from "../server.ts";
+
+export function Groups(): VNode {
+  const answer = useAnswer("groups", {});
+  return (
+    <>
+      <Heading title={t("Groups")}>
+        <SearchBox label="Find a group" />
+      </Heading>
+      <Loaded answer={answer}>
+        {(rows) => (
+          <div class="card">
+            <GroupTable rows={rows.filter(({ groupId }) => isSearched(groupId))} hasReasons />
+          </div>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+export function GroupLink({ groupId }: { groupId: string }): VNode {
+  return (
+    <a class="name" href={link("groups", groupId)}>
+      {groupId}
+    </a>
+  );
+}
+
+export function GroupTable({
+  rows,
+  hasReasons = false,
+}: {
+  rows: readonly GroupRow[];
+  hasReasons?: boolean;
+}): VNode {
+  const columns: Column<GroupRow>[] = [
+    {
+      title: "Group",
+      look: "main",
+      cell: (group) => (
+        <>
+          <GroupLink {...group} />
+          {hasReasons && group.cause.kind !== "keepsUp" && (
+            <small class="minor">{reasonText(group, lagWords)}</small>
+          )}
+        </>
+      ),
+    },
+    ...lagColumns<GroupRow>(),
+    {
+      title: "Members",
+      look: "number minor",
+      sort: "memberCount",
+      cell: ({ memberCount }) => memberCount,
+    },
+    {
+      title: "Trend",
+      look: "minor",
+      cell: (group) => <Sparkline {...group} />,
+    },
+  ];
+  const empty = setting("search") === "" ? "No consumer group reads here yet." : "Nothing matches.";
+  return (
+    <Table
+      label="Groups"
+      columns={columns}
+      rows={rows}
+      keyOf={({ groupId }) => groupId}
+      empty={empty}
+    />
+  );
+}
+
+/** How a group does, since when, why, and what to do first. */
+export function Verdict({ group, isNamed = false }: { group: GroupRow; isNamed?: boolean }): VNode {
+  const { health, cause } = group;
+  const firstStep = health === "catchingUp" ? undefined : lagWords.firstSteps[cause.kind];
+  return (
+    <div class="verdict">
+      <div>
+        <div class="tools">
+          <HealthBadge health={health} />
+          {isNamed && <GroupLink {...group} />}
+          <small>{t("seen since {0}", time(group.sinceMs))}</small>
+        </div>
+        <p>{reasonText(group, lagWords)}</p>
+        {firstStep !== undefined && <p class="first-step">{firstStep}</p>}
+      </div>
+      {isNamed && (
+        <p class="waited minor">
+          <strong>{waiting(group)}</strong>
+          <small>{t("Waiting time")}</small>
+        </p>
+      )}
+    </div>
+  );
+}

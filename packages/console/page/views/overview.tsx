@@ -1,0 +1,112 @@
+import { isTrouble } from "@naru/monitor/words";
+import type { VNode } from "preact";
+import { serverFlag, type GroupRow, type Overview as Facts } from "../../src/api.ts";
+import { count, t } from "../language/language.ts";
+import { Icon } from "../parts/icon.tsx";
+import { Card, CommandLine, Figures, Heading, Loaded } from "../parts/layout.tsx";
+import { Table } from "../parts/table.tsx";
+import { link } from "../route.ts";
+import { useAnswer } from "../server.ts";
+import { GroupTable, Verdict } from "./groups.tsx";
+import { CreateTopic } from "./topic-actions.tsx";
+import { topicColumns, TopicName } from "./topics.tsx";
+
+export function Overview(): VNode {
+  const answer = useAnswer("overview", {});
+  return (
+    <>
+      <Heading title={t("Overview")} />
+      <Loaded answer={answer}>
+        {(facts) =>
+          facts.brokers > 0 &&
+          (facts.topics === 0 ? <FirstSteps {...facts} /> : <Cluster {...facts} />)
+        }
+      </Loaded>
+    </>
+  );
+}
+
+function needsPerson({ health, cause }: GroupRow): boolean {
+  return isTrouble(health) || (health === "unknown" && cause.kind !== "noCommit");
+}
+
+function Cluster(facts: Facts): VNode {
+  const troubled = facts.worstGroups.filter(needsPerson);
+  const columns = topicColumns.filter(({ sort }) => sort !== "bytes");
+  return (
+    <>
+      {troubled.length + facts.ailingTopics.length === 0 ? (
+        <p class="note good all-well">
+          <Icon name="check" />
+          {t("Nothing needs you: no group is in trouble, and all replicas are in sync.")}
+        </p>
+      ) : (
+        <Card title="Needs attention">
+          {troubled.map((group) => (
+            <Verdict key={group.groupId} group={group} isNamed />
+          ))}
+          {facts.ailingTopics.map((topic) => (
+            <div class="verdict">
+              <p>
+                <TopicName {...topic} />
+              </p>
+            </div>
+          ))}
+        </Card>
+      )}
+      <Figures
+        figures={[
+          ["Records in/s", count(facts.inPerSecond)],
+          ["Unread records", count(facts.unread)],
+          ["Topics", count(facts.topics)],
+          ["Partitions", count(facts.partitions)],
+          ["Groups", count(facts.groups)],
+          ["Brokers", facts.brokers],
+        ]}
+      />
+      <Card title="Groups" tools={<a href={link("groups")}>{t("All groups")}</a>}>
+        <GroupTable rows={facts.worstGroups} />
+      </Card>
+      <Card title="Busiest topics" tools={<a href={link("topics")}>{t("All topics")}</a>}>
+        <Table
+          label="Busiest topics"
+          columns={columns}
+          rows={facts.busiestTopics}
+          keyOf={({ name }) => name}
+        />
+      </Card>
+    </>
+  );
+}
+
+function FirstSteps({ bootstrapServers }: Facts): VNode {
+  const there = serverFlag(bootstrapServers);
+  const steps = [
+    ["Create a topic", "naru topic create greetings --partitions 3"],
+    ["Write a record", "echo hello | naru produce greetings"],
+    [
+      "Read it in a group, and see that group's lag here",
+      "naru consume greetings --group first --from-beginning",
+    ],
+  ] as const;
+  return (
+    <Card title="First steps" tools={<CreateTopic />}>
+      <div class="padded">
+        <p>
+          {t(
+            "The cluster runs, and has no topics yet. Any Kafka client reaches it at {0}.",
+            bootstrapServers,
+          )}
+        </p>
+        <ol class="steps">
+          {steps.map(([what, line]) => (
+            <li>
+              <strong>{t(what)}</strong>
+              <CommandLine line={line + there} />
+            </li>
+          ))}
+        </ol>
+      </div>
+    </Card>
+  );
+}

@@ -1,0 +1,105 @@
+import type { GroupLag } from "@naru/monitor/words";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { PlannedOffset } from "../../src/api.ts";
+import { count, NONE, t, timeMsOf } from "../language/language.ts";
+import { allOr, Field, Form, Select, titled, type FieldOf } from "../parts/forms.tsx";
+import { Table, type Column } from "../parts/table.tsx";
+import { ask, change } from "../server.ts";
+
+const targets = {
+  earliest: "The beginning",
+  latest: "The end",
+  time: "A time",
+  offset: "An offset",
+  shift: "Forward or back",
+} as const;
+
+const columns: Column<PlannedOffset>[] = [
+  { title: "Partition", look: "main", cell: ({ topic, partition }) => `${topic}-${partition}` },
+  { title: "Committed", look: "number", cell: ({ committed }) => committed ?? NONE },
+  { title: "New offset", look: "number", cell: ({ offset }) => <strong>{offset}</strong> },
+  { title: "New lag", look: "number", cell: ({ offset, endOffset }) => count(endOffset - offset) },
+];
+
+/** Two steps: the new offsets are shown, and exactly those are committed. */
+export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () => void }): VNode {
+  const [to, setTo] = useState("earliest");
+  const [plan, setPlan] = useState<PlannedOffset[]>();
+  if (group.memberCount > 0)
+    return (
+      <p class="note warn">
+        {t("Offsets can be reset only while the group is empty. Stop its consumers first.")}
+      </p>
+    );
+  const submit = async (field: FieldOf): Promise<void> => {
+    if (plan !== undefined)
+      return change("resetOffsets", { group: group.groupId, offsets: plan }).then(onDone);
+    const value = to === "time" ? timeMsOf(field("time")) : Number(field("value"));
+    setPlan(
+      await ask("resetPlan", {
+        group: group.groupId,
+        topic: field("topic"),
+        partition: field("partition"),
+        to,
+        value,
+      }),
+    );
+  };
+  return (
+    <Form
+      action={plan === undefined ? "Preview" : "Commit these offsets"}
+      isDangerous={plan !== undefined}
+      onSubmit={submit}
+    >
+      <div class="pair" onInput={() => setPlan(undefined)}>
+        <Select
+          label="Topic"
+          name="topic"
+          choices={allOr(group.topics.map(({ topic }) => topic))}
+        />
+        <Field label="Partition">
+          <input name="partition" type="number" min="0" placeholder={t("All")} />
+        </Field>
+        <Select label="Move to" name="to" choices={titled(targets)} onChange={setTo} />
+        {to === "time" && (
+          <Field label="Time">
+            <input name="time" type="datetime-local" step="1" required />
+          </Field>
+        )}
+        {(to === "offset" || to === "shift") && (
+          <Field label={to === "offset" ? "Offset" : "Records; negative goes back"}>
+            <input name="value" type="number" required />
+          </Field>
+        )}
+      </div>
+      {plan && <Plan plan={plan} />}
+    </Form>
+  );
+}
+
+function Plan({ plan }: { plan: readonly PlannedOffset[] }): VNode {
+  const moved = (sign: number): string =>
+    count(
+      plan.reduce(
+        (sum, { offset, committed }) => sum + Math.max(0, sign * (offset - (committed ?? offset))),
+        0,
+      ),
+    );
+  return (
+    <>
+      <div class="card">
+        <Table
+          label="Preview"
+          columns={columns}
+          rows={plan}
+          keyOf={({ topic, partition }) => `${topic}-${partition}`}
+          rowsAtFirst={12}
+        />
+      </div>
+      <p class="note warn" role="status">
+        {t("Records that will be skipped: {0}. Read again: {1}.", moved(1), moved(-1))}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,98 @@
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { TopicRow } from "../../src/api.ts";
+import { count, t } from "../language/language.ts";
+import { Action, Field, Form, pairsOf, type FieldOf } from "../parts/forms.tsx";
+import { link } from "../route.ts";
+import { change } from "../server.ts";
+
+async function create(field: FieldOf): Promise<void> {
+  const topic = field("topic").trim();
+  await change("createTopic", {
+    topic,
+    partitions: field("partitions"),
+    replicas: field("replicas"),
+    configs: pairsOf(field("configs")),
+  });
+  location.hash = link("topics", topic);
+}
+
+export function CreateTopic(): VNode {
+  return (
+    <Action title="Create a topic" look="primary">
+      {() => (
+        <Form action="Create" onSubmit={create}>
+          <Field label="Name">
+            <input name="topic" autocomplete="off" required />
+          </Field>
+          <div class="pair">
+            <Field label="Partitions">
+              <input name="partitions" type="number" min="1" placeholder={t("Default")} />
+            </Field>
+            <Field label="Replicas">
+              <input name="replicas" type="number" min="1" placeholder={t("Default")} />
+            </Field>
+          </div>
+          <Field label="Configuration, one name=value a line">
+            <textarea name="configs" rows={3} placeholder="retention.ms=86400000" />
+          </Field>
+        </Form>
+      )}
+    </Action>
+  );
+}
+
+export function AddPartitions({ name, partitions }: TopicRow): VNode {
+  return (
+    <Action title="Add partitions">
+      {(close) => (
+        <Form
+          action="Add"
+          onSubmit={(field) =>
+            change("addPartitions", { topic: name, partitions: field("partitions") }).then(close)
+          }
+        >
+          <Field label="Partitions in all">
+            <input
+              name="partitions"
+              type="number"
+              min={partitions + 1}
+              defaultValue={String(partitions + 1)}
+              required
+            />
+          </Field>
+          <p class="note warn">
+            {t("Keys go to other partitions afterwards, and partitions cannot be removed.")}
+          </p>
+        </Form>
+      )}
+    </Action>
+  );
+}
+
+export function DeleteTopic(row: TopicRow): VNode {
+  return <Action title="Delete the topic">{() => <DeleteForm {...row} />}</Action>;
+}
+
+function DeleteForm({ name, records, readers }: TopicRow): VNode {
+  const [typed, setTyped] = useState("");
+  const remove = async (): Promise<void> => {
+    await change("deleteTopic", { topic: name, typed });
+    location.hash = link("topics");
+  };
+  return (
+    <Form action="Delete for good" isDangerous isReady={typed === name} onSubmit={remove}>
+      <p class="note bad">
+        {t(
+          "{0} will be gone for good. Its records: {1}. Groups that read it: {2}.",
+          name,
+          count(records),
+          readers,
+        )}
+      </p>
+      <Field label="Type the topic's name">
+        <input autocomplete="off" onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
+      </Field>
+    </Form>
+  );
+}

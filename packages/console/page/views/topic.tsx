@@ -1,0 +1,129 @@
+import type { VNode } from "preact";
+import type { PartitionRow, TopicDetail } from "../../src/api.ts";
+import { count, NONE, size, t } from "../language/language.ts";
+import { Action } from "../parts/forms.tsx";
+import { lagColumns } from "../parts/health.tsx";
+import { Card, Figures, Heading, Loaded, Tabs } from "../parts/layout.tsx";
+import { Table, type Column } from "../parts/table.tsx";
+import { ProduceForm } from "../records/produce-form.tsx";
+import { Records } from "../records/records.tsx";
+import { chosen, link } from "../route.ts";
+import { useAnswer } from "../server.ts";
+import { Configs } from "./configs.tsx";
+import { GroupLink } from "./groups.tsx";
+import { AddPartitions, DeleteTopic } from "./topic-actions.tsx";
+
+type Reader = TopicDetail["readers"][number];
+
+const tabs = {
+  records: "Records",
+  partitions: "Partitions",
+  readers: "Readers",
+  configuration: "Configuration",
+} as const;
+
+const readerColumns: Column<Reader>[] = [
+  { title: "Group", look: "main", cell: (reader) => <GroupLink {...reader} /> },
+  ...lagColumns<Reader>(),
+];
+
+const partitionColumns: Column<PartitionRow>[] = [
+  { title: "Partition", cell: ({ index }) => index },
+  {
+    title: "Leader",
+    cell: ({ leaderId }) =>
+      leaderId < 0 ? (
+        <span class="badge bad">{t("None")}</span>
+      ) : (
+        <a href={link("brokers", leaderId)}>{t("Broker {0}", leaderId)}</a>
+      ),
+  },
+  {
+    title: "Replicas",
+    cell: ({ replicas, isr }) => (
+      <span class="tools">
+        {replicas.map((id) =>
+          isr.includes(id) ? (
+            <span class="tag">{id}</span>
+          ) : (
+            <span class="badge warn">{t("{0} out of sync", id)}</span>
+          ),
+        )}
+      </span>
+    ),
+  },
+  { title: "Start", look: "number minor", cell: ({ startOffset }) => startOffset },
+  { title: "End", look: "number", sort: "endOffset", cell: ({ endOffset }) => endOffset ?? NONE },
+  { title: "Size", look: "number minor", sort: "bytes", cell: ({ bytes }) => size(bytes) },
+  {
+    title: "In/s",
+    look: "number minor",
+    sort: "inPerSecond",
+    cell: ({ inPerSecond }) => count(inPerSecond),
+  },
+];
+
+export function Topic({ name }: { name: string }): VNode {
+  const answer = useAnswer("topic", { topic: name });
+  const tab = chosen("tab", Object.keys(tabs));
+  return (
+    <>
+      <Heading title={name} above="Topics">
+        {answer.data && (
+          <>
+            <DeleteTopic {...answer.data.row} />
+            <Action title="Produce a record" look="primary">
+              {(close) => <ProduceForm topic={name} onDone={close} />}
+            </Action>
+          </>
+        )}
+      </Heading>
+      <Loaded answer={answer}>
+        {({ row, partitions, readers }) => (
+          <>
+            <Figures
+              figures={[
+                ["Records", count(row.records)],
+                ["Size", size(row.bytes)],
+                ["Records in/s", count(row.inPerSecond)],
+                ["Partitions", count(row.partitions)],
+                ["Replicas", row.replicas],
+                ["Highest lag", count(row.lag)],
+              ]}
+            />
+            <Tabs name="tab" label="Topic" current={tab} choices={tabs} />
+            {tab === "records" && (
+              <Records topic={name} partitions={partitions.map(({ index }) => index)} />
+            )}
+            {tab === "partitions" && (
+              <Card title="Partitions" tools={<AddPartitions {...row} />}>
+                <Table
+                  label="Partitions"
+                  columns={partitionColumns}
+                  rows={partitions}
+                  keyOf={({ index }) => index}
+                />
+              </Card>
+            )}
+            {tab === "readers" && <Readers readers={readers} />}
+            {tab === "configuration" && <Configs type="topic" name={name} />}
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function Readers({ readers }: Pick<TopicDetail, "readers">): VNode {
+  return (
+    <div class="card">
+      <Table
+        label="Readers"
+        columns={readerColumns}
+        rows={readers}
+        keyOf={({ groupId }) => groupId}
+        empty="No consumer group reads here yet."
+      />
+    </div>
+  );
+}

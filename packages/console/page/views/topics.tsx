@@ -1,0 +1,82 @@
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { TopicRow } from "../../src/api.ts";
+import { count, size, t } from "../language/language.ts";
+import { SearchBox } from "../parts/forms.tsx";
+import { Heading, Loaded } from "../parts/layout.tsx";
+import { ROWS_AT_FIRST, Table, type Column } from "../parts/table.tsx";
+import { adjust, link, setting } from "../route.ts";
+import { useAnswer } from "../server.ts";
+import { CreateTopic } from "./topic-actions.tsx";
+
+export const topicColumns: readonly Column<TopicRow>[] = [
+  { title: "Topic", look: "main", cell: (row) => <TopicName {...row} /> },
+  {
+    title: "Partitions",
+    look: "number minor",
+    sort: "partitions",
+    cell: ({ partitions }) => count(partitions),
+  },
+  { title: "Records", look: "number", sort: "records", cell: ({ records }) => count(records) },
+  { title: "Size", look: "number minor", sort: "bytes", cell: ({ bytes }) => size(bytes) },
+  {
+    title: "In/s",
+    look: "number minor",
+    sort: "inPerSecond",
+    cell: ({ inPerSecond }) => count(inPerSecond),
+  },
+  { title: "Readers", look: "number minor", sort: "readers", cell: ({ readers }) => readers },
+  { title: "Highest lag", look: "number", sort: "lag", cell: ({ lag }) => count(lag) },
+];
+
+export function TopicName({ name, leaderless, underReplicated }: TopicRow): VNode {
+  return (
+    <span class="tools">
+      <a class="name" href={link("topics", name)}>
+        {name}
+      </a>
+      {leaderless > 0 && (
+        <span class="badge bad">{t("Partitions without a leader: {0}", leaderless)}</span>
+      )}
+      {underReplicated > 0 && (
+        <span class="badge warn">{t("Under-replicated partitions: {0}", underReplicated)}</span>
+      )}
+    </span>
+  );
+}
+
+export function Topics(): VNode {
+  const [limit, setLimit] = useState(ROWS_AT_FIRST);
+  const [search, internal] = [setting("search"), setting("internal")];
+  const answer = useAnswer("topics", { search, internal, sort: setting("sort"), limit });
+  return (
+    <>
+      <Heading title={t("Topics")}>
+        <SearchBox label="Find a topic" />
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={internal !== ""}
+            onChange={() => adjust({ internal: internal === "" ? "yes" : "" })}
+          />
+          {t("Internal topics")}
+        </label>
+        <CreateTopic />
+      </Heading>
+      <Loaded answer={answer}>
+        {(found) => (
+          <div class="card">
+            <Table
+              label="Topics"
+              columns={topicColumns}
+              {...found}
+              keyOf={({ name }) => name}
+              onMore={setLimit}
+              empty={search === "" ? "There are no topics yet." : "Nothing matches."}
+            />
+          </div>
+        )}
+      </Loaded>
+    </>
+  );
+}

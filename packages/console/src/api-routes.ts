@@ -1,0 +1,203 @@
+import type { Monitor } from "@naru/monitor";
+import { Hono, type Context } from "hono";
+import { bodyLimit } from "hono/body-limit";
+import type { Changes, Questions, SearchEvent, Session } from "./api.ts";
+import type { Call } from "./call.ts";
+import { failureOf } from "./failure-of.ts";
+import { brokers, configs } from "./handlers/brokers.ts";
+import { group, groups, history, resetOffsets, resetPlan } from "./handlers/groups.ts";
+import { produce, produceAgain, record, RECORD_BYTES_MAX } from "./handlers/records.ts";
+import { search } from "./handlers/search.ts";
+import {
+  addPartitions,
+  configureTopic,
+  createTopic,
+  deleteTopic,
+  overview,
+  topic,
+  topics,
+} from "./handlers/topics.ts";
+import { Input, refusal } from "./input.ts";
+import type { Logins } from "./logins.ts";
+
+const LOGIN_BYTES_MAX = 4_096;
+const SEARCHES_MAX = 16;
+/** While a page is open, a small cluster is looked at more often: in 2 % of the time at most. */
+const EAGER = { afterMs: 2_500, lookFactor: 50 };
+
+/** For each name its handler, and the right that Kafka asks for; `$topic` stands for that field. */
+type Table<Api extends Record<keyof Api, [unknown, unknown]>> = {
+  readonly [Name in keyof Api]: readonly [
+    (call: Call) => Api[Name][1] | Promise<Api[Name][1]>,
+    string?,
+  ];
+};
+
+const READ_TOPIC = "READ on topic $topic";
+
+const questions: Table<Questions> = {
+  overview: [overview],
+  topics: [topics],
+  topic: [topic],
+  brokers: [brokers],
+  groups: [groups],
+  group: [group],
+  history: [history],
+  configs: [configs, "DESCRIBE_CONFIGS for $type $name"],
+  resetPlan: [resetPlan, "DESCRIBE on group $group and its topics"],
+  record: [record, READ_TOPIC],
+};
+
+const changes: Table<Changes> = {
+  createTopic: [createTopic, "CREATE on topic $topic"],
+  addPartitions: [addPartitions, "ALTER on topic $topic"],
+  configureTopic: [configureTopic, "ALTER_CONFIGS on topic $topic"],
+  deleteTopic: [deleteTopic, "DELETE on topic $topic"],
+  produce: [produce, "WRITE on topic $topic"],
+  produceAgain: [produceAgain, "READ and WRITE on topic $topic"],
+  resetOffsets: [resetOffsets, "READ on group $group and its topics"],
+};
+
+export interface ApiParts extends Pick<Call, "sieves"> {
+  readonly monitor: Monitor;
+  readonly logins: Logins;
+  readonly readOnly: boolean;
+}
+
+/** All below `/api`. Every answer is JSON; one that is no success has `error`, a sentence. */
+export function apiRoutes(parts: ApiParts): Hono {
+  const app = new Hono();
+  app.onError((error, c) => failed(c, failureOf(error)));
+  addSessions(app, parts);
+  // Before the body is read.
+  app.use(
+    (c, next) => (parts.logins.callerOf(c) === undefined ? Promise.reject(noLogin()) : next()),
+    limitTo(RECORD_BYTES_MAX),
+  );
+  for (const [name, [handle, right]] of Object.entries(questions)) {
+    app.get(`/${name}`, async (c) => answer(c, await callOf(c, parts), right, handle));
+  }
+  for (const [name, [handle, right]] of Object.entries(changes)) {
+    app.post(`/${name}`, async (c) => {
+      if (parts.readOnly)
+        throw refusal(403, "This console changes nothing: it was started with --read-only.");
+      return answer(c, await callOf(c, parts), right, async (call) => {
+        const result = await handle(call);
+        // The page that asks next shall see its own change.
+        call.caller.forgetSight();
+        await parts.monitor.refresh();
+        return result;
+      });
+    });
+  }
+  addSearch(app, parts);
+  return app;
+}
+
+function addSessions(app: Hono, { logins, monitor, readOnly }: ApiParts): void {
+  let looking: Promise<void> | undefined;
+  app.get("/session", (c) => {
+    const caller = logins.callerOf(c);
+    if (caller === undefined) return c.json<Session>({ login: logins.kind, inside: null });
+    const { user } = caller;
+    const nowMs = monitor.clock.nowMs();
+    // Notices name topics and files that a Kafka user need not be allowed to know.
+    const status = user === null ? monitor.status : { ...monitor.status, notices: [] };
+    if (
+      nowMs - (status.updatedMs ?? 0) >
+      Math.max(EAGER.afterMs, EAGER.lookFactor * status.lookMs)
+    ) {
+      looking ??= monitor.refresh().finally(() => (looking = undefined));
+    }
+    return c.json<Session>({
+      login: logins.kind,
+      inside: { user, clusterName: monitor.settings.clusterName, readOnly, status, nowMs },
+    });
+  });
+  app.post("/logIn", limitTo(LOGIN_BYTES_MAX), async (c) => {
+    const input = await inputOf(c);
+    const id = await logins.logIn({ user: input.text("user"), password: input.text("password") });
+    if (id === undefined) throw refusal(401, "The login is wrong.");
+    return c.json(id);
+  });
+  app.post("/logOut", async (c) => c.json(await logins.logOut(c).then(() => null)));
+}
+
+function addSearch(app: Hono, parts: ApiParts): void {
+  let searchCount = 0;
+  const lineOf = (event: SearchEvent): Buffer => Buffer.from(`${JSON.stringify(event)}\n`);
+  async function* linesOf(call: Call): AsyncGenerator<Buffer> {
+    searchCount += 1;
+    try {
+      if (searchCount > SEARCHES_MAX)
+        throw refusal(429, `${SEARCHES_MAX} searches are running already. Stop one of them.`);
+      for await (const event of search(call)) yield lineOf(event);
+    } catch (error) {
+      if (!call.signal.aborted)
+        yield lineOf({ error: failureOf(error, rightOf(READ_TOPIC, call)).message });
+    } finally {
+      searchCount -= 1;
+    }
+  }
+  app.post("/records", async (c) => {
+    const call = await callOf(c, parts);
+    const lines = linesOf(call);
+    call.signal.addEventListener("abort", () => void lines.return(undefined));
+    // nginx would hold back the lines until there are many.
+    return c.body(ReadableStream.from(lines), 200, {
+      "content-type": "application/x-ndjson",
+      "x-accel-buffering": "no",
+    });
+  });
+}
+
+async function callOf(c: Context, { logins, monitor, sieves }: ApiParts): Promise<Call> {
+  const { signal } = c.req.raw;
+  const admitted = await logins.admit(c);
+  if (admitted === undefined) throw noLogin();
+  return {
+    input: await inputOf(c),
+    caller: admitted.caller,
+    view: monitor.view(admitted.sight),
+    monitor,
+    sieves,
+    signal,
+  };
+}
+
+async function inputOf({ req }: Context): Promise<Input> {
+  return new Input(req.method === "POST" ? await req.json().catch(() => null) : req.query());
+}
+
+async function answer(
+  c: Context,
+  call: Call,
+  right: string | undefined,
+  handle: (call: Call) => unknown,
+): Promise<Response> {
+  try {
+    return c.json(await handle(call));
+  } catch (error) {
+    return failed(c, failureOf(error, right && rightOf(right, call)));
+  }
+}
+
+function rightOf(right: string, { input }: Call): string {
+  return right.replace(/\$(\w+)/g, (_, name: string) => input.text(name));
+}
+
+function failed(c: Context, { status, message }: ReturnType<typeof failureOf>): Response {
+  return c.json({ error: message }, status);
+}
+
+function limitTo(maxSize: number): ReturnType<typeof bodyLimit> {
+  return bodyLimit({
+    maxSize,
+    onError: (c) =>
+      failed(c, { status: 413, message: `The request has more than ${maxSize} bytes.` }),
+  });
+}
+
+function noLogin(): Error {
+  return refusal(401, "The request has no valid login.");
+}

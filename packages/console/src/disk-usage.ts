@@ -1,0 +1,72 @@
+import type { Kafka } from "@naru/client";
+import { failureOf } from "./failure-of.ts";
+
+const FRESH_MS = 10_000;
+/** A page does not wait longer for sizes: it has them when it asks again. */
+const WAIT_MS = 300;
+
+interface BrokerDisk {
+  readonly bytes: number | null;
+  readonly usableBytes: number | null;
+  readonly failure: string | null;
+  /** By names such as `orders-3`. */
+  readonly replicaBytes: ReadonlyMap<string, number>;
+}
+
+const UNKNOWN: BrokerDisk = {
+  bytes: null,
+  usableBytes: null,
+  failure: null,
+  replicaBytes: new Map(),
+};
+
+/**
+ * What the brokers' disks hold, as one user may know it. It is asked for only while a page shows
+ * it.
+ */
+export class DiskUsage {
+  readonly #kafka: Kafka;
+  readonly #disks = new Map<number, BrokerDisk>();
+  #freshUntilMs = -Infinity;
+
+  constructor(kafka: Kafka) {
+    this.#kafka = kafka;
+  }
+
+  of(nodeId: number): BrokerDisk {
+    return this.#disks.get(nodeId) ?? UNKNOWN;
+  }
+
+  async update(nodeIds: Iterable<number>): Promise<void> {
+    const { clock } = this.#kafka.runtime;
+    if (clock.monotonicMs() < this.#freshUntilMs) return;
+    this.#freshUntilMs = clock.monotonicMs() + FRESH_MS;
+    const asked = Array.from(nodeIds, async (nodeId) => {
+      const disk = await this.#ask(nodeId).catch((error: unknown) => ({
+        ...UNKNOWN,
+        failure: failureOf(error, "DESCRIBE on the cluster").message,
+      }));
+      this.#disks.set(nodeId, disk);
+    });
+    await Promise.race([Promise.all(asked), clock.after(WAIT_MS)]);
+  }
+
+  async #ask(nodeId: number): Promise<BrokerDisk> {
+    const { logDirs } = (
+      await this.#kafka.admin().describeLogDirs([nodeId], { timeoutMs: FRESH_MS })
+    )[0]!;
+    const replicas = logDirs.flatMap((folder) => folder.replicas);
+    const usable = logDirs.flatMap(({ usableBytes }) => usableBytes ?? []);
+    return {
+      bytes: replicas.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+      // The fullest folder is the one that stops the broker.
+      usableBytes: usable.length === 0 ? null : Math.min(...usable),
+      failure: logDirs.find(({ error }) => error !== undefined)?.error?.message ?? null,
+      replicaBytes: new Map(
+        replicas
+          .filter(({ isFuture }) => !isFuture)
+          .map(({ topic, partition, sizeBytes }) => [`${topic}-${partition}`, sizeBytes]),
+      ),
+    };
+  }
+}

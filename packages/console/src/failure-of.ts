@@ -1,0 +1,20 @@
+import { isErrorNamed, messageOf } from "@naru/runtime";
+import { HTTPException } from "hono/http-exception";
+
+/** The status and the sentence for what a request has thrown. `right` is what Kafka asks of it. */
+export function failureOf(
+  thrown: unknown,
+  right?: string,
+): Pick<HTTPException, "status" | "message"> {
+  if (thrown instanceof HTTPException) return { status: thrown.status, message: thrown.message };
+  const error = isErrorNamed(thrown, "PartialFailureError") ? thrown.cause : thrown;
+  const { code, retriable } = error as { code?: unknown; retriable?: boolean };
+  const message = messageOf(error);
+  if (String(code).endsWith("AUTHORIZATION_FAILED")) {
+    return {
+      status: 403,
+      message: right === undefined ? message : `Kafka refuses this: it needs the right ${right}.`,
+    };
+  }
+  return { status: code === undefined ? 500 : retriable === true ? 503 : 400, message };
+}

@@ -1,0 +1,40 @@
+import type { BrokerRow, ConfigRow } from "../api.ts";
+import type { Call } from "../call.ts";
+import { IN_TIME } from "../caller.ts";
+
+export async function brokers({ view, caller }: Call): Promise<BrokerRow[]> {
+  await caller.disks.update(view.brokers.keys());
+  const partitions = view.topics().flatMap(({ logs }) => logs.map((log) => log.view));
+  return Array.from(view.brokers.values(), ({ nodeId, host, port, rack }) => {
+    const { bytes, usableBytes, failure } = caller.disks.of(nodeId);
+    return {
+      nodeId,
+      address: `${host}:${port}`,
+      rack,
+      bytes,
+      usableBytes,
+      failure,
+      leaders: partitions.filter(({ leaderId }) => leaderId === nodeId).length,
+      replicas: partitions.filter(({ replicas }) => replicas.includes(nodeId)).length,
+    };
+  }).sort((a, b) => a.nodeId - b.nodeId);
+}
+
+/** Of a topic or a broker: those that somebody has set come first. */
+export async function configs({ input, caller }: Call): Promise<ConfigRow[]> {
+  const resource = { type: input.choice("type", ["topic", "broker"]), name: input.text("name") };
+  const [config] = await caller.admin.describeConfigs([resource], {
+    includeDocumentation: true,
+    ...IN_TIME,
+  });
+  return [...config!.entries.values()]
+    .sort((a, b) => Number(a.isDefault) - Number(b.isDefault) || (a.name < b.name ? -1 : 1))
+    .map(({ name, value, source, isSensitive, documentation }) => ({
+      name,
+      source,
+      isSensitive,
+      value: isSensitive ? null : value,
+      // Apache Kafka's has HTML, which the page would show as it is written.
+      documentation: documentation?.replace(/<\/?[a-z][^<>]*>/g, "") ?? null,
+    }));
+}

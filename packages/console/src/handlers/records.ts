@@ -1,0 +1,104 @@
+import type { ProducerRecord } from "@naru/client";
+import { clusterBehind } from "@naru/client/tools";
+import { formats, type Formats, type RecordDetail, type RecordPlace } from "../api.ts";
+import type { Call } from "../call.ts";
+import { IN_TIME } from "../caller.ts";
+import { refusal, type Input } from "../input.ts";
+import { fetchChunk } from "../records/fetch-chunk.ts";
+import type { Opened } from "../records/shown-record.ts";
+
+/** The topic's own limit decides; this one only bounds the console's memory. */
+export const RECORD_BYTES_MAX = 16 * 1_048_576;
+
+export function formatsOf(input: Input): Formats {
+  return {
+    keyFormat: input.choice("keyFormat", formats),
+    valueFormat: input.choice("valueFormat", formats),
+  };
+}
+
+export async function record(call: Call): Promise<RecordDetail> {
+  const { shown, headers, raw } = await open(call);
+  const { deadLetterOf } = await import("../records/dead-letter-of.ts");
+  const bootstrapServers = clusterBehind(call.caller.kafka).bootstrapServers;
+  return {
+    ...shown,
+    headers,
+    deadLetter: deadLetterOf(call.input.place(), raw.headers, bootstrapServers),
+  };
+}
+
+export function produce(call: Call): Promise<RecordPlace> {
+  const { input } = call;
+  const isHex = input.choice("encoding", ["text", "hex"]) === "hex";
+  const bytesOf = (name: string): string | Buffer | null => {
+    const text = input.textOrNull(name);
+    if (text === null || !isHex) return text;
+    const digits = text.replace(/\s/g, "");
+    if (/[^\da-f]/i.test(digits) || digits.length % 2 === 1)
+      throw refusal(400, `The ${name} is no hex, expected pairs such as 00 ff.`);
+    return Buffer.from(digits, "hex");
+  };
+  return send(call, {
+    topic: input.text("topic"),
+    partition: input.optionalInteger("partition"),
+    key: bytesOf("key"),
+    value: bytesOf("value"),
+    headers: input.pairs("headers"),
+  });
+}
+
+/** The same bytes to the same partition, whatever the page could show of them. */
+export async function produceAgain(call: Call): Promise<RecordPlace> {
+  const { topic, partition } = call.input.place();
+  const {
+    shown,
+    raw: { key, value, headers },
+  } = await open(call);
+  if (headers.length < shown.headerCount)
+    throw refusal(
+      400,
+      `The record has ${shown.headerCount} headers, more than the console copies.`,
+    );
+  return send(call, {
+    topic,
+    partition,
+    key,
+    value,
+    headers: headers.map((header) => [header.key, header.value] as const),
+  });
+}
+
+async function open({ input, caller, sieves, signal }: Call): Promise<Opened> {
+  const place = input.place();
+  const range = { partition: place.partition, low: place.offset, high: place.offset + 1 };
+  const chunk = await fetchChunk(caller.kafka, { topic: place.topic, range, maxBytes: 1, signal });
+  const order = {
+    ...formatsOf(input),
+    topic: place.topic,
+    mode: "text",
+    filter: "",
+    keeps: "whole",
+    limit: 1,
+  } as const;
+  const { opened, warnings } = await (await sieves()).sift(order, chunk, signal);
+  if (opened !== undefined) return opened;
+  throw refusal(
+    404,
+    warnings[0] ??
+      `${place.topic}-${place.partition} has no record at offset ${place.offset}: it may have been deleted.`,
+  );
+}
+
+async function send({ caller }: Call, sent: ProducerRecord): Promise<RecordPlace> {
+  // A producer would create a missing topic, and wait for a missing partition.
+  const { length } = (await caller.admin.describeTopic(sent.topic, IN_TIME)).partitions;
+  if ((sent.partition ?? 0) >= length)
+    throw refusal(400, `The partition is ${sent.partition}, expected 0 to ${length - 1}.`);
+  await using producer = caller.kafka.producer({
+    maxRequestSize: RECORD_BYTES_MAX,
+    maxBlockMs: IN_TIME.timeoutMs,
+  });
+  const { topic, partition, offset } = await producer.send(sent);
+  return { topic, partition, offset };
+}

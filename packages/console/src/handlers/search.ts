@@ -1,0 +1,98 @@
+import type { OffsetQuery } from "@naru/client";
+import { beginnings, type OffsetRange, type SearchEvent, type ShownRecord } from "../api.ts";
+import type { Call } from "../call.ts";
+import { IN_TIME } from "../caller.ts";
+import { refusal } from "../input.ts";
+import { scan, type Scan } from "../records/scan.ts";
+import { formatsOf } from "./records.ts";
+
+const PAGE_RECORDS = 50;
+const LIVE_EVERY_MS = 500;
+
+/** One page of a topic's records, or with `live` all that come until the caller goes. */
+export async function* search(call: Call): AsyncGenerator<SearchEvent> {
+  const { input, caller, signal } = call;
+  const from = input.choice("from", beginnings);
+  const order = {
+    ...formatsOf(input),
+    topic: input.text("topic"),
+    mode: input.choice("mode", ["text", "cel"]),
+    filter: input.text("filter"),
+    keeps: from === "newest" || from === "live" ? "last" : "first",
+    limit: PAGE_RECORDS,
+  } as const;
+  const parts = { order, kafka: caller.kafka, sieves: await call.sieves(), signal };
+  parts.sieves.check(order);
+  const rest = input.list("rest").map((each) => ({
+    partition: each.integer("partition"),
+    low: each.integer("low"),
+    high: each.integer("high"),
+  }));
+  if (rest.length > 0) return yield* scan(parts, rest);
+  const { ranges, leaderless } = await rangesOf(call, from);
+  if (leaderless.length > 0)
+    yield { warning: `Partitions without a leader are left out: ${leaderless.join(", ")}.` };
+  yield* from === "live" ? follow(call, parts, ranges) : scan(parts, ranges);
+}
+
+async function rangesOf(
+  { input, caller: { admin } }: Call,
+  from: (typeof beginnings)[number],
+): Promise<{ ranges: OffsetRange[]; leaderless: number[] }> {
+  const topic = input.text("topic");
+  const only = input.optionalInteger("partition");
+  const at = Math.max(0, input.optionalInteger("at") ?? 0);
+  const all = (await admin.describeTopic(topic, IN_TIME)).partitions.filter(
+    ({ partition }) => partition === (only ?? partition),
+  );
+  if (all.length === 0) throw refusal(404, `Topic ${topic} has no partition ${only}.`);
+  const led = all.filter(({ leader }) => leader !== undefined);
+  const offsetsAt = (spec: OffsetQuery["spec"]): ReturnType<typeof admin.listOffsets> =>
+    admin.listOffsets(
+      led.map(({ partition }) => ({ topic, partition, spec })),
+      IN_TIME,
+    );
+  const lows = await offsetsAt(from === "time" ? { timestamp: at } : "earliest");
+  const ranges = (await offsetsAt("latest")).map(({ partition, offset: high }, index) => {
+    const { offset } = lows[index]!;
+    return {
+      partition,
+      high,
+      low: offset < 0 ? high : Math.min(high, Math.max(offset, from === "offset" ? at : 0)),
+    };
+  });
+  return {
+    ranges,
+    leaderless: all.filter(({ leader }) => leader === undefined).map(({ partition }) => partition),
+  };
+}
+
+/** Twice a second the newest page of what has come since, newest first. */
+async function* follow(
+  call: Call,
+  parts: Scan,
+  first: readonly OffsetRange[],
+): AsyncGenerator<SearchEvent> {
+  const ends = new Map(first.map(({ partition, high }) => [partition, high]));
+  let total = 0;
+  for (;;) {
+    yield { progress: { done: total, total } };
+    await call.monitor.clock.after(LIVE_EVERY_MS, call.signal);
+    const ranges = (await rangesOf(call, "live")).ranges.map((range) => ({
+      ...range,
+      low: Math.min(range.high, ends.get(range.partition) ?? range.low),
+    }));
+    for (const { partition, low, high } of ranges) {
+      ends.set(partition, high);
+      total += high - low;
+    }
+    const records: ShownRecord[] = [];
+    for await (const { records: found = [], warning, rest = [] } of scan(parts, ranges)) {
+      records.push(...found);
+      if (warning !== undefined) yield { warning };
+      if (rest.length > 0)
+        yield { warning: "More records come than can be shown: some are skipped." };
+    }
+    yield { records };
+  }
+}

@@ -1,0 +1,171 @@
+import { clusterBehind } from "@naru/client/tools";
+import type { LagView } from "@naru/monitor";
+import { MINUTE_MS } from "@naru/monitor/words";
+import type { Overview, PartitionRow, TopicDetail, TopicRow } from "../api.ts";
+import type { Call } from "../call.ts";
+import { IN_TIME } from "../caller.ts";
+import { refusal } from "../input.ts";
+import { groups } from "./groups.ts";
+
+type Topic = NonNullable<ReturnType<LagView["topic"]>>;
+
+const OVERVIEW_ROWS = 8;
+const orders = ["name", "partitions", "records", "bytes", "inPerSecond", "readers", "lag"] as const;
+
+export function overview(call: Call): Overview {
+  const { view, caller } = call;
+  const all = rowsOf(call, view.topics());
+  const own = all.filter(({ name }) => !isInternal(name));
+  const groupRows = groups(call);
+  return {
+    bootstrapServers: clusterBehind(caller.kafka).bootstrapServers,
+    brokers: view.brokers.size,
+    topics: own.length,
+    partitions: sum(own, (row) => row.partitions),
+    inPerSecond: sum(own, (row) => row.inPerSecond),
+    groups: groupRows.length,
+    unread: sum(groupRows, (row) => (row.health === "abandoned" ? 0 : row.unread)),
+    worstGroups: groupRows.slice(0, OVERVIEW_ROWS),
+    ailingTopics: all
+      .filter((row) => row.leaderless + row.underReplicated > 0)
+      .sort((a, b) => b.leaderless - a.leaderless)
+      .slice(0, OVERVIEW_ROWS),
+    busiestTopics: own
+      .sort((a, b) => b.inPerSecond - a.inPerSecond || b.records - a.records)
+      .slice(0, OVERVIEW_ROWS),
+  };
+}
+
+/** Searched, sorted and cut here, so that ten thousand topics never travel. */
+export async function topics(call: Call): Promise<{ total: number; rows: TopicRow[] }> {
+  const { input, view, caller } = call;
+  await caller.disks.update(view.brokers.keys());
+  const search = input.text("search").toLowerCase();
+  const showsInternal = input.text("internal") !== "";
+  const order = input.choice("sort", orders);
+  const found = view
+    .topics()
+    .filter(
+      ({ name }) => name.toLowerCase().includes(search) && (showsInternal || !isInternal(name)),
+    );
+  const rows = rowsOf(call, found).sort((a, b) => (a.name < b.name ? -1 : 1));
+  if (order !== "name") rows.sort((a, b) => (b[order] ?? -1) - (a[order] ?? -1));
+  return { total: rows.length, rows: rows.slice(0, input.integer("limit")) };
+}
+
+export async function topic(call: Call): Promise<TopicDetail> {
+  const name = call.input.text("topic");
+  const found = call.view.topic(name);
+  if (found === undefined)
+    throw refusal(404, `No topic is named '${name}', or you lack the right DESCRIBE on it.`);
+  await call.caller.disks.update(call.view.brokers.keys());
+  return {
+    row: rowsOf(call, [found])[0]!,
+    partitions: partitionsOf(call, found),
+    readers: readersOf(call.view).get(name) ?? [],
+  };
+}
+
+export async function createTopic({ input, caller }: Call): Promise<null> {
+  const asked = {
+    name: input.text("topic"),
+    numPartitions: input.optionalInteger("partitions"),
+    replicationFactor: input.optionalInteger("replicas"),
+    configs: Object.fromEntries(input.pairs("configs")),
+  };
+  await caller.admin.createTopic(asked, IN_TIME);
+  return null;
+}
+
+export async function addPartitions({ input, caller }: Call): Promise<null> {
+  await caller.admin.createPartitions(
+    [{ name: changeable(input.text("topic")), totalCount: input.integer("partitions") }],
+    IN_TIME,
+  );
+  return null;
+}
+
+export async function configureTopic({ input, caller }: Call): Promise<null> {
+  const [key, value] = [input.text("key"), input.textOrNull("value")];
+  const change = value === null ? { delete: [key] } : { set: { [key]: value } };
+  await caller.admin.incrementalAlterConfigs(
+    [{ type: "topic", name: input.text("topic"), ...change }],
+    IN_TIME,
+  );
+  return null;
+}
+
+export async function deleteTopic({ input, caller }: Call): Promise<null> {
+  const name = changeable(input.text("topic"));
+  if (input.text("typed") !== name)
+    throw refusal(400, `The name that was typed is another, expected '${name}'.`);
+  await caller.admin.deleteTopic(name, IN_TIME);
+  return null;
+}
+
+/** Kafka would do it, and every group would lose its offsets. */
+function changeable(name: string): string {
+  if (isInternal(name))
+    throw refusal(
+      403,
+      `${name} is Kafka's own: the console neither deletes it nor adds partitions.`,
+    );
+  return name;
+}
+
+function isInternal(name: string): boolean {
+  return ["__consumer_offsets", "__transaction_state", "__share_group_state"].includes(name);
+}
+
+function readersOf(view: LagView): Map<string, TopicDetail["readers"]> {
+  return Map.groupBy(
+    view.summaries().flatMap(({ groupId, topics }) => topics.map((each) => ({ ...each, groupId }))),
+    (each) => each.topic,
+  );
+}
+
+function partitionsOf({ caller, monitor }: Call, { logs }: Topic): PartitionRow[] {
+  const nowMs = monitor.status.updatedMs ?? 0;
+  return logs.map(
+    ({ view: { index, leaderId, replicas, isr }, name, startOffset, endOffset, ends }) => ({
+      index,
+      leaderId,
+      replicas,
+      isr,
+      startOffset,
+      endOffset,
+      bytes: caller.disks.of(leaderId).replicaBytes.get(name) ?? null,
+      inPerSecond: ends.perSecond(nowMs - MINUTE_MS, nowMs),
+    }),
+  );
+}
+
+function rowsOf(call: Call, found: readonly Topic[]): TopicRow[] {
+  const readersByTopic = readersOf(call.view);
+  return found.map((each) => {
+    const partitions = partitionsOf(call, each);
+    const readers = readersByTopic.get(each.name) ?? [];
+    const lags = readers.flatMap(({ lag }) => lag ?? []);
+    return {
+      name: each.name,
+      partitions: partitions.length,
+      replicas: partitions[0]?.replicas.length ?? 0,
+      leaderless: sum(partitions, ({ leaderId }) => Number(leaderId < 0)),
+      underReplicated: sum(partitions, ({ isr, replicas }) => Number(isr.length < replicas.length)),
+      records: sum(
+        partitions,
+        ({ startOffset, endOffset }) => (endOffset ?? startOffset) - startOffset,
+      ),
+      bytes: partitions.every(({ bytes }) => bytes === null)
+        ? null
+        : sum(partitions, ({ bytes }) => bytes),
+      inPerSecond: sum(partitions, ({ inPerSecond }) => inPerSecond),
+      readers: readers.length,
+      lag: lags.length === 0 ? null : Math.max(...lags),
+    };
+  });
+}
+
+function sum<Row>(rows: readonly Row[], figureOf: (row: Row) => number | null): number {
+  return rows.reduce((all, row) => all + (figureOf(row) ?? 0), 0);
+}

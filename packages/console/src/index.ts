@@ -1,0 +1,2 @@
+export { registryProblemsOf, startConsole } from "./start-console.ts";
+export type { ConsoleOptions, RunningConsole } from "./start-console.ts";

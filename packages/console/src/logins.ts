@@ -1,0 +1,156 @@
+import { createHmac, randomBytes } from "node:crypto";
+import { Kafka, type KafkaOptions } from "@naru/client";
+import type { Sight } from "@naru/monitor";
+import { bearerOf, isSameSecret } from "@naru/monitor/server";
+import { HOUR_MS } from "@naru/monitor/words";
+import type { Timer } from "@naru/runtime";
+import type { Context } from "hono";
+import type { Session } from "./api.ts";
+import { Caller } from "./caller.ts";
+import { refusal } from "./input.ts";
+
+const SESSION_MS = 12 * HOUR_MS;
+/** The oldest ends when there are more. */
+const SESSIONS_MAX = 200;
+const LOGINS_AT_ONCE_MAX = 8;
+
+export interface LoginOptions {
+  readonly token?: string | undefined;
+  /**
+   * Has people log in as Kafka users: returns the client's options for a name and its password.
+   * Each then sees and does only what Kafka allows that user, lag and history included.
+   */
+  readonly logIn?: ((user: string, password: string) => KafkaOptions) | undefined;
+}
+
+/**
+ * Who is behind a request. A session is a bearer token and no cookie: a browser sends the cookies
+ * of `localhost` to every port there, and so to every other program that listens.
+ */
+export class Logins {
+  readonly kind: Session["login"];
+  readonly #own: Caller;
+  readonly #options: LoginOptions;
+  readonly #sessions = new Map<string, { readonly caller: Caller; readonly expiry: Timer }>();
+  readonly #basicKey = randomBytes(32);
+  #loginCount = 0;
+
+  constructor(kafka: Kafka, options: LoginOptions) {
+    this.#own = new Caller(kafka, null);
+    this.#options = options;
+    this.kind =
+      options.logIn === undefined ? (options.token === undefined ? "none" : "token") : "user";
+  }
+
+  /** The caller of a request, without asking Kafka; undefined for one who has not logged in. */
+  callerOf(c: Context): Caller | undefined {
+    return this.kind === "none" || this.#isToken(bearerOf(c))
+      ? this.#own
+      : this.#sessions.get(this.#idOf(c))?.caller;
+  }
+
+  /** The caller with his sight. Programs such as Prometheus may send a user as a basic login. */
+  async admit(c: Context): Promise<{ caller: Caller; sight: Sight | undefined } | undefined> {
+    const basic = basicOf(c);
+    if (basic !== undefined && this.callerOf(c) === undefined)
+      await this.logIn(basic, this.#idOf(c));
+    const caller = this.callerOf(c);
+    try {
+      return caller && { caller, sight: await caller.sight() };
+    } catch (error) {
+      if (!isRefusedLogin(error)) throw error;
+      // The user was deleted, or has another password.
+      await this.logOut(c);
+      return undefined;
+    }
+  }
+
+  /** Begins a session and returns its id; undefined when the login is wrong. */
+  async logIn(
+    login: { user: string; password: string },
+    id = randomBytes(32).toString("base64url"),
+  ): Promise<string | undefined> {
+    const byToken = this.#isToken(login.password) ? this.#own : undefined;
+    const caller = this.kind === "user" ? await this.#asUser(login) : byToken;
+    if (caller === undefined) return undefined;
+    void this.#end(id);
+    this.#sessions.set(id, {
+      caller,
+      expiry: caller.kafka.runtime.clock.schedule(SESSION_MS, () => void this.#end(id)),
+    });
+    if (this.#sessions.size > SESSIONS_MAX) await this.#end(this.#sessions.keys().next().value!);
+    return id;
+  }
+
+  logOut(c: Context): Promise<void> {
+    return this.#end(this.#idOf(c));
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(Array.from(this.#sessions.keys(), (id) => this.#end(id)));
+  }
+
+  async #asUser({
+    user,
+    password,
+  }: {
+    user: string;
+    password: string;
+  }): Promise<Caller | undefined> {
+    if (user === "" || password === "") return undefined;
+    if (this.#loginCount >= LOGINS_AT_ONCE_MAX)
+      throw refusal(429, "Too many logins are under way. Try again in a moment.");
+    const { runtime, logger } = this.#own.kafka;
+    const caller = new Caller(
+      new Kafka({
+        runtime,
+        logger,
+        clientId: "naru-console",
+        ...this.#options.logIn!(user, password),
+      }),
+      user,
+    );
+    this.#loginCount += 1;
+    try {
+      await caller.sight();
+      return caller;
+    } catch (error) {
+      await caller.kafka.close();
+      if (isRefusedLogin(error)) return undefined;
+      throw error;
+    } finally {
+      this.#loginCount -= 1;
+    }
+  }
+
+  async #end(id: string): Promise<void> {
+    const session = this.#sessions.get(id);
+    this.#sessions.delete(id);
+    session?.expiry.cancel();
+    if (session?.caller !== this.#own) await session?.caller.kafka.close();
+  }
+
+  #idOf(c: Context): string {
+    return (
+      bearerOf(c) ||
+      createHmac("sha256", this.#basicKey)
+        .update(c.req.header("authorization") ?? "")
+        .digest("hex")
+    );
+  }
+
+  #isToken(given: string): boolean {
+    return this.#options.token !== undefined && isSameSecret(given, this.#options.token);
+  }
+}
+
+function basicOf({ req }: Context): { user: string; password: string } | undefined {
+  const encoded = /^Basic +(.+)$/i.exec(req.header("authorization") ?? "")?.[1] ?? "";
+  const [, user, password = ""] =
+    /^([^:]*):(.*)$/s.exec(Buffer.from(encoded, "base64").toString()) ?? [];
+  return user === undefined ? undefined : { user, password };
+}
+
+function isRefusedLogin(error: unknown): boolean {
+  return (error as { code?: string }).code === "SASL_AUTHENTICATION_FAILED";
+}

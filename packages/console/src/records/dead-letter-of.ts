@@ -1,0 +1,25 @@
+import type { ConsumerRecord } from "@naru/client";
+import { recordHeaders } from "@naru/client/tools";
+import { DeadLetter } from "@naru/listener";
+import type { RecordHeader } from "@naru/protocol";
+import { serverFlag, type RecordDetail, type RecordPlace } from "../api.ts";
+
+const TEXT_LENGTH = 2_000;
+
+/** Where a record came from and why, as its headers tell; null for one that is no dead letter. */
+export function deadLetterOf(
+  place: RecordPlace,
+  headers: readonly RecordHeader[],
+  bootstrapServers: string,
+): RecordDetail["deadLetter"] {
+  // Both are read from the headers alone.
+  const { origin, failure } = new DeadLetter({ headers: recordHeaders(headers) } as ConsumerRecord);
+  // Records in retry topics have the same headers, and are not given up yet.
+  if (origin === undefined || /[.-]retry(-\d+)*$/.test(place.topic)) return null;
+  const there = serverFlag(bootstrapServers);
+  return {
+    ...origin,
+    error: failure && `${failure.name}: ${failure.message}`.slice(0, TEXT_LENGTH),
+    redrive: `naru dlt redrive ${place.topic} --at ${place.partition}:${place.offset}${there}`,
+  };
+}

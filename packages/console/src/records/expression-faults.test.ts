@@ -1,0 +1,20 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { expressionFaults } from "./expression-faults.ts";
+
+test("all unknown names of an expression are told, with their columns and the nearest names", () => {
+  assert.deepEqual(expressionFaults('record.partiton == 1 && recort.key.startWith("a")'), [
+    "Column 8: no field is named 'partiton'. Did you mean 'partition'?",
+    "Column 25: no variable is named 'recort'. Did you mean 'record'?",
+    "Column 36: no function is named 'startWith'. Did you mean 'startsWith'?",
+  ]);
+});
+
+test("an expression must be well formed, and give true or false", () => {
+  assert.match(expressionFaults("record.key = 1")[0]!, /^Column 12: /);
+  assert.match(expressionFaults("1 + 1")[0]!, /type int, expected true or false/);
+  assert.deepEqual(
+    expressionFaults("has(record.key) && record.value.items.exists(i, type(i) == string)"),
+    [],
+  );
+});

@@ -1,0 +1,64 @@
+import type { ASTNode } from "@marcbachmann/cel-js";
+import { nearestKey } from "@naru/config";
+import { celEnvironment, recordFields } from "./record-filter.ts";
+
+const LENGTH_MAX = 4_000;
+const macros = ["all", "exists", "exists_one", "map", "filter", "bind"];
+const definitions = celEnvironment.getDefinitions();
+const known = {
+  field: Object.keys(recordFields),
+  variable: definitions.variables.map(({ name }) => name),
+  function: [...definitions.functions.map(({ name }) => name), ...macros, "has"],
+};
+
+/** All that is wrong with a CEL expression, each with its column and the nearest known name. */
+export function expressionFaults(expression: string): string[] {
+  if (expression.length > LENGTH_MAX)
+    return [`The expression has ${expression.length} characters, expected at most ${LENGTH_MAX}.`];
+  const { error, type } = celEnvironment.check(expression);
+  // The library stops at the first fault, and knows nothing of a record's fields.
+  const faults =
+    error?.name === "ParseError"
+      ? []
+      : unknownNames(celEnvironment.parse(expression).ast, known.variable);
+  if (faults.length > 0) return faults;
+  if (error !== undefined) return [`Column ${(error.range?.start ?? 0) + 1}: ${error.summary}.`];
+  return type === "bool" || type === "dyn"
+    ? []
+    : [`The expression gives a value of type ${type}, expected true or false.`];
+}
+
+function unknownNames(node: ASTNode, variables: readonly string[]): string[] {
+  if (node.op === "id") return unknown("variable", node.args, node.start, variables);
+  const children = [node.args]
+    .flat(2)
+    .filter((each): each is ASTNode => typeof each === "object" && each !== null && "op" in each);
+  // The first argument of a macro names a variable of its own.
+  const bound = node.op === "rcall" && macros.includes(node.args[0]) ? node.args[2][0] : undefined;
+  const inner = bound?.op === "id" ? [...variables, bound.args] : variables;
+  return [...children.flatMap((child) => unknownNames(child, inner)), ...ownFaults(node)];
+}
+
+function ownFaults(node: ASTNode): string[] {
+  if (node.op === "call") return unknown("function", node.args[0], node.start);
+  if (node.op === "rcall") return unknown("function", node.args[0], node.args[1].end + 1);
+  const isField = node.op === "." && node.args[0].args === "record";
+  return isField ? unknown("field", node.args[1], node.args[0].end + 1) : [];
+}
+
+function unknown(
+  kind: keyof typeof known,
+  name: string,
+  at: number,
+  names: readonly string[] = known[kind],
+): string[] {
+  if (names.includes(name)) return [];
+  const nearest = nearestKey(name, names);
+  const others =
+    kind === "function"
+      ? ""
+      : ` There are ${known.field.map((field) => `record.${field}`).join(", ")}.`;
+  return [
+    `Column ${at + 1}: no ${kind} is named '${name}'.${nearest === undefined ? others : ` Did you mean '${nearest}'?`}`,
+  ];
+}

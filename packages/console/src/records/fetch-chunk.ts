@@ -1,0 +1,97 @@
+import type { Kafka } from "@naru/client";
+import {
+  clusterBehind,
+  fetchBatchesCall,
+  type Cluster,
+  type FetchedBatches,
+} from "@naru/client/tools";
+import { ProtocolError, type RecordBatch } from "@naru/protocol";
+import type { OffsetRange, RecordPlace, ShownRecord } from "../api.ts";
+import { IN_TIME } from "../caller.ts";
+
+/** A connection of its own, so that the monitor's requests never wait behind megabytes. */
+const LANE = { lane: "console", ...IN_TIME };
+
+/** Unopened batches, which cover a range of offsets. It survives structured clone. */
+export interface Chunk extends OffsetRange {
+  readonly bytes: Uint8Array;
+  /** Those with records, by their position in `bytes`. */
+  readonly batches: readonly {
+    readonly position: number;
+    readonly transaction: ShownRecord["transaction"];
+  }[];
+}
+
+interface ChunkRequest {
+  readonly topic: string;
+  readonly range: OffsetRange;
+  /** The first batch comes whole, however large it is. */
+  readonly maxBytes: number;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * The beginning of a range, by one Fetch. A consumer would open the batches on this thread, stop at
+ * one that is damaged, and hide aborted records or show them like all others.
+ */
+export async function fetchChunk(
+  kafka: Kafka,
+  { topic, range, maxBytes, signal }: ChunkRequest,
+): Promise<Chunk> {
+  const cluster = clusterBehind(kafka);
+  const { partition, low, high } = range;
+  const ask = (how: { isCommitted: boolean }): Promise<FetchedBatches> =>
+    cluster.withRetries(
+      `${topic}-${partition}`,
+      () => fetchOnce(cluster, { topic, partition, offset: low }, { ...how, maxBytes }),
+      { signal, ...IN_TIME },
+    );
+  const stable = await ask({ isCommitted: true });
+  if (stable.error === "OFFSET_OUT_OF_RANGE") {
+    // Retention was faster, or the log has become shorter.
+    const { offset } = (
+      await kafka.admin().listOffsets([{ topic, partition, spec: "earliest" }], IN_TIME)
+    )[0]!;
+    return {
+      ...range,
+      high: offset > low ? Math.min(offset, high) : high,
+      bytes: new Uint8Array(),
+      batches: [],
+    };
+  }
+  const isOpen = low >= stable.lastStableOffset;
+  const { batches, aborted } = isOpen ? await ask({ isCommitted: false }) : stable;
+  const stateOf = (batch: RecordBatch): ShownRecord["transaction"] =>
+    aborted.has(batch) ? "aborted" : isOpen && batch.isTransactional ? "open" : null;
+  const wanted = batches.filter((batch) => !batch.isControl && batch.baseOffset < high);
+  return {
+    ...range,
+    // No batch at all: compaction has emptied the rest.
+    high: Math.min(high, Math.max(low + 1, batches.at(-1)?.nextOffset ?? high)),
+    bytes: wanted[0]?.bytes ?? new Uint8Array(),
+    batches: wanted.map((batch) => ({ position: batch.position, transaction: stateOf(batch) })),
+  };
+}
+
+async function fetchOnce(
+  cluster: Cluster,
+  place: RecordPlace,
+  how: { maxBytes: number; isCommitted: boolean },
+): Promise<FetchedBatches> {
+  const { topic, partition } = place;
+  try {
+    const leader = cluster.metadata.leaderOf(topic, partition);
+    const request = { places: [place], partitionMaxBytes: how.maxBytes, ...how };
+    const [fetched] =
+      leader === undefined
+        ? []
+        : await cluster.requestNode(leader, fetchBatchesCall, request, LANE);
+    // A broker that throttles leaves the partition out.
+    const error = fetched?.error ?? cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
+    if (error === "NONE" || error === "OFFSET_OUT_OF_RANGE") return fetched!;
+    throw new ProtocolError(error, `${topic}-${partition} cannot be read: ${error}.`);
+  } catch (error) {
+    await cluster.refresh([topic]);
+    throw error;
+  }
+}

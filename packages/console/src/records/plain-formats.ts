@@ -1,0 +1,88 @@
+import { isUtf8 } from "node:buffer";
+import { messageOf } from "@naru/runtime";
+import type { Format, Shown } from "../api.ts";
+
+/** No more of a key or a value is read, also by a search. */
+export const DECODED_BYTES_MAX = 16 * 1_048_576;
+/** Its hex is longer than a page shows. */
+const HEX_BYTES_MAX = 131_073;
+/** A control character other than a tab or the end of a line. */
+const BINARY = /[^\t\n\r -\uffff]/;
+
+export type Decoded = Pick<Shown, "format" | "text" | "fault">;
+
+/**
+ * Reads bytes without a schema. Those that do not fit the format are shown otherwise, with the
+ * reason.
+ */
+export function decodePlain(bytes: Uint8Array, format: Exclude<Format, "registry">): Decoded {
+  const buffer = bufferOf(bytes);
+  try {
+    return decoders[format](buffer);
+  } catch (error) {
+    return { ...decoders.auto(buffer), fault: messageOf(error) };
+  }
+}
+
+export function bufferOf(bytes: Uint8Array): Buffer {
+  return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+}
+
+/** Invalid UTF-8 becomes U+FFFD. */
+export function textOf(bytes: Uint8Array): string {
+  return bufferOf(bytes).toString("utf8", 0, DECODED_BYTES_MAX);
+}
+
+const decoders: Readonly<Record<Exclude<Format, "registry">, (bytes: Buffer) => Decoded>> = {
+  auto(bytes) {
+    const text = isUtf8(bytes) ? textOf(bytes) : undefined;
+    if (text !== undefined && !BINARY.test(text)) return { format: "text", text };
+    if (bytes.length === 4 || bytes.length === 8) return decoders.integer(bytes);
+    return {
+      ...decoders.hex(bytes),
+      fault: text === undefined ? "It is no valid UTF-8." : "It has control characters.",
+    };
+  },
+  text: (bytes) => ({
+    format: "text",
+    text: textOf(bytes),
+    ...(isUtf8(bytes) ? {} : { fault: "It is no valid UTF-8." }),
+  }),
+  json(bytes) {
+    // The text stays as it is: parsing would round integers beyond 2^53.
+    const text = textOf(bytes);
+    JSON.parse(text);
+    return { format: "json", text };
+  },
+  integer(bytes) {
+    expectLength(bytes, [1, 2, 4, 8]);
+    return {
+      format: "integer",
+      text: String(bytes.length === 8 ? bytes.readBigInt64BE() : bytes.readIntBE(0, bytes.length)),
+    };
+  },
+  float(bytes) {
+    expectLength(bytes, [4, 8]);
+    return {
+      format: "float",
+      text: String(bytes.length === 8 ? bytes.readDoubleBE() : bytes.readFloatBE()),
+    };
+  },
+  hex: (bytes) => ({ format: "hex", text: bytes.toString("hex", 0, HEX_BYTES_MAX) }),
+};
+
+function expectLength({ length }: Buffer, lengths: readonly number[]): void {
+  if (!lengths.includes(length))
+    throw new RangeError(`It has ${length} bytes, expected ${lengths.join(" or ")} for a number.`);
+}
+
+/** JSON in which bytes are base64, and numbers that JSON would change are text. */
+export function jsonOf(value: unknown): string {
+  return JSON.stringify(value, function (this: Record<string, unknown>, key, plain: unknown) {
+    const own = this[key];
+    if (own instanceof Uint8Array) return bufferOf(own).toString("base64");
+    if (typeof own === "bigint")
+      return Number.isSafeInteger(Number(own)) ? Number(own) : String(own);
+    return typeof own === "number" && !Number.isFinite(own) ? String(own) : plain;
+  });
+}

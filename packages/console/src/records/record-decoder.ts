@@ -1,0 +1,96 @@
+import type { RecordHeader } from "@naru/protocol";
+import { decodeGroupRecord } from "@naru/protocol/messages/group-records";
+import { decodeTransactionRecord } from "@naru/protocol/messages/transaction-records";
+import { messageOf } from "@naru/runtime";
+import type { Formats, ShownRecord } from "../api.ts";
+import { bufferOf, DECODED_BYTES_MAX, decodePlain, jsonOf, type Decoded } from "./plain-formats.ts";
+import type { SchemaDecoder } from "./schema-decoders.ts";
+
+/** Confluent's wire format: a zero, and the schema's id in four bytes. */
+const SCHEMA_PREFIX_BYTES = 5;
+/** Other binary data may begin with a zero, too, and would name another schema each time. */
+const MISSING_SCHEMAS_MAX = 32;
+
+const internalTopics = new Map<
+  string,
+  (key: Uint8Array, value: Uint8Array | null) => { type: string; key: unknown; value: unknown }
+>([
+  ["__consumer_offsets", decodeGroupRecord],
+  ["__transaction_state", decodeTransactionRecord],
+]);
+
+export interface RawRecord extends Omit<ShownRecord, "key" | "value"> {
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  /** The first of them. */
+  readonly headers: readonly RecordHeader[];
+}
+
+/**
+ * Turns the keys and values of one topic into text. It never throws: a fault is part of the result.
+ */
+export class RecordDecoder {
+  readonly missingSchemaIds = new Set<number>();
+  readonly #order: Formats & { readonly topic: string };
+  readonly #schemas: ReadonlyMap<number, SchemaDecoder> | undefined;
+
+  constructor(
+    order: Formats & { readonly topic: string },
+    schemas: ReadonlyMap<number, SchemaDecoder> | undefined,
+  ) {
+    this.#order = order;
+    this.#schemas = schemas;
+  }
+
+  decode(record: RawRecord, part: "key" | "value"): Decoded | null {
+    const bytes = record[part];
+    if (bytes === null) return null;
+    const format = part === "key" ? this.#order.keyFormat : this.#order.valueFormat;
+    try {
+      if (format === "registry") return this.#bySchema(bufferOf(bytes));
+      return (
+        (format === "auto" ? this.#recognized(record, part) : undefined) ??
+        decodePlain(bytes, format)
+      );
+    } catch (error) {
+      return { ...decodePlain(bytes, "auto"), fault: messageOf(error) };
+    }
+  }
+
+  #recognized(record: RawRecord, part: "key" | "value"): Decoded | undefined {
+    const internal =
+      record.key && internalTopics.get(this.#order.topic)?.(record.key, record.value);
+    if (internal)
+      return {
+        format: "kafka",
+        text: jsonOf(
+          part === "key" ? { type: internal.type, ...(internal.key as object) } : internal.value,
+        ),
+      };
+    const bytes = bufferOf(record[part]!);
+    // Eight bytes that begin with a zero are mostly a Java long.
+    if (!hasSchemaId(bytes) || (bytes.length === 8 && this.#schemas === undefined))
+      return undefined;
+    return this.#bySchema(bytes);
+  }
+
+  #bySchema(bytes: Buffer): Decoded {
+    if (!hasSchemaId(bytes))
+      throw new Error("It does not begin with a zero and the id of a schema.");
+    const id = bytes.readInt32BE(1);
+    if (this.#schemas === undefined)
+      throw new Error(
+        `It seems to have schema ${id}; 'naru console --schema-registry URL' reads that.`,
+      );
+    if (bytes.length > DECODED_BYTES_MAX)
+      throw new Error(`It has more than the ${DECODED_BYTES_MAX} bytes that are decoded.`);
+    const decode = this.#schemas.get(id);
+    if (decode !== undefined) return decode(bytes.subarray(SCHEMA_PREFIX_BYTES));
+    if (this.missingSchemaIds.size < MISSING_SCHEMAS_MAX) this.missingSchemaIds.add(id);
+    throw new Error(`Schema ${id} was not asked for: these records name too many schemas.`);
+  }
+}
+
+function hasSchemaId(bytes: Buffer): boolean {
+  return bytes.length >= SCHEMA_PREFIX_BYTES && bytes[0] === 0 && bytes.readInt32BE(1) > 0;
+}

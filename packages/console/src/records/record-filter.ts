@@ -1,0 +1,108 @@
+import { Environment } from "@marcbachmann/cel-js";
+import type { Search } from "../api.ts";
+import { DECODED_BYTES_MAX, textOf, type Decoded } from "./plain-formats.ts";
+import type { RawRecord, RecordDecoder } from "./record-decoder.ts";
+
+/** The fields of `record` in an expression: kafbat's. */
+export const recordFields: Readonly<
+  Record<string, (record: RawRecord, decoder: RecordDecoder) => unknown>
+> = {
+  partition: ({ partition }) => BigInt(partition),
+  offset: ({ offset }) => BigInt(offset),
+  timestampMs: ({ timestampMs }) => BigInt(timestampMs),
+  keyAsText: (record, decoder) => decoder.decode(record, "key")?.text,
+  valueAsText: (record, decoder) => decoder.decode(record, "value")?.text,
+  key: (record, decoder) => objectOrText(decoder.decode(record, "key")),
+  value: (record, decoder) => objectOrText(decoder.decode(record, "value")),
+  headers: ({ headers }) =>
+    new Map(headers.map(({ key, value }) => [key, value === null ? "" : textOf(value)])),
+};
+
+export const celEnvironment = new Environment({
+  homogeneousAggregateLiterals: false,
+}).registerVariable("record", "map");
+
+type Filter = (record: RawRecord) => boolean;
+
+/** Whether a record matches a search. `warn` is told why some could not be judged. */
+export function filterOf(
+  { mode, filter }: Pick<Search, "mode" | "filter">,
+  decoder: RecordDecoder,
+  warn: (warning: string) => void,
+): Filter {
+  if (filter === "") return () => true;
+  const matches = mode === "cel" ? byExpression(filter, decoder, warn) : byText(filter, decoder);
+  return (record) => {
+    if (
+      (record.value?.length ?? 0) > DECODED_BYTES_MAX ||
+      record.headers.length < record.headerCount
+    ) {
+      warn(
+        `Partition ${record.partition}: the record at offset ${record.offset} is so large that only its beginning was searched.`,
+      );
+    }
+    return matches(record);
+  };
+}
+
+/** Anywhere in key, value or headers, in any case. */
+function byText(text: string, decoder: RecordDecoder): Filter {
+  const pattern = new RegExp(text.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&"), "i");
+  const isIn = (record: RawRecord, part: "key" | "value"): boolean => {
+    const decoded = decoder.decode(record, part);
+    // Binary formats mostly have their texts in the clear.
+    return (
+      decoded !== null &&
+      (pattern.test(decoded.text) ||
+        (decoded.format === "hex" && pattern.test(textOf(record[part]!))))
+    );
+  };
+  return (record) =>
+    isIn(record, "value") ||
+    isIn(record, "key") ||
+    record.headers.some(
+      ({ key, value }) => pattern.test(key) || (value !== null && pattern.test(textOf(value))),
+    );
+}
+
+function byExpression(
+  expression: string,
+  decoder: RecordDecoder,
+  warn: (warning: string) => void,
+): Filter {
+  const evaluate = celEnvironment.parse(expression);
+  // Only what the expression names is decoded.
+  const named = Object.entries(recordFields).filter(([name]) =>
+    new RegExp(`\\b${name}\\b`).test(expression),
+  );
+  return (raw) => {
+    const record: Record<string, unknown> = {};
+    for (const [name, fieldOf] of named) record[name] = fieldOf(raw, decoder);
+    // A field that most records lack throws each time, and stacks would take most of the search.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
+    try {
+      const result: unknown = evaluate({ record });
+      if (typeof result !== "boolean")
+        warn("The expression gives neither true nor false for some records, which are left out.");
+      return result === true;
+    } catch (error) {
+      warn(
+        `The expression fails on some records, which are left out: ${(error as Error).message.split("\n", 1)[0]!.slice(0, 200)}`,
+      );
+      return false;
+    } finally {
+      Error.stackTraceLimit = stackTraceLimit;
+    }
+  };
+}
+
+/** A JSON object is a map; everything else is its text. */
+function objectOrText(decoded: Decoded | null): unknown {
+  if (decoded === null || !/^\s*\{/.test(decoded.text)) return decoded?.text;
+  try {
+    return JSON.parse(decoded.text);
+  } catch {
+    return decoded.text;
+  }
+}

@@ -1,0 +1,134 @@
+import type { Kafka } from "@naru/client";
+import type { OffsetRange, SearchEvent, ShownRecord } from "../api.ts";
+import { fetchChunk } from "./fetch-chunk.ts";
+import type { SieveOrder } from "./sieve.job.ts";
+import type { Sieves } from "./sieves.ts";
+
+const PARTITIONS_AT_ONCE = 4;
+const FIRST_FETCH_BYTES = 65_536;
+const FETCH_BYTES_MAX = 1_048_576;
+/** A window grows fourfold until it takes so many fetches. */
+const WINDOW_FETCHES = 3;
+
+export interface Scan {
+  readonly kafka: Kafka;
+  readonly sieves: Sieves;
+  /** With `keeps: "last"` the scan goes from the newest record back. */
+  readonly order: SieveOrder;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * One page of the records that match, merged by time from all ranges. A record is handed out once
+ * every partition has been read past its time, and each partition's come in the order of their
+ * offsets: so pages neither skip nor repeat, whatever the timestamps are.
+ */
+export async function* scan(
+  parts: Scan,
+  ranges: readonly OffsetRange[],
+): AsyncGenerator<SearchEvent> {
+  const all = ranges.map((range) => new PartitionScan(parts, range));
+  const unread = (): number => all.reduce((sum, each) => sum + each.unreadCount, 0);
+  const inOrder = (): PartitionScan[] =>
+    all.filter(({ rest }) => rest.low < rest.high).sort((a, b) => a.rank - b.rank);
+  const total = unread();
+  let wanted = parts.order.limit;
+  for (let open = inOrder(); open.length > 0 && wanted > 0;) {
+    parts.signal.throwIfAborted();
+    const reading = open.filter(({ found }) => found.length === 0).slice(0, PARTITIONS_AT_ONCE);
+    for (const warning of new Set((await Promise.all(reading.map((each) => each.read()))).flat()))
+      yield { warning };
+    const records: ShownRecord[] = [];
+    for (open = inOrder(); wanted > 0 && open[0]?.found[0] !== undefined; open = inOrder()) {
+      records.push(open[0].found.shift()!);
+      wanted -= 1;
+    }
+    yield { records, progress: { done: total - unread(), total } };
+  }
+  yield { rest: inOrder().map(({ rest }) => rest) };
+}
+
+/**
+ * Reads one range from one end. Kafka reads forwards only, so backwards it goes window by window.
+ */
+class PartitionScan {
+  /** Matches that are not handed out yet, the next one first. */
+  found: ShownRecord[] = [];
+  readonly #parts: Scan;
+  readonly #isBackwards: boolean;
+  #unread: OffsetRange;
+  /** The timestamp at the edge of what was read. */
+  #reachedMs: number | undefined;
+  #windowOffsets: number;
+  #fetchBytes = FIRST_FETCH_BYTES;
+
+  constructor(parts: Scan, range: OffsetRange) {
+    this.#parts = parts;
+    this.#unread = range;
+    this.#isBackwards = parts.order.keeps === "last";
+    this.#windowOffsets = parts.order.limit;
+  }
+
+  get unreadCount(): number {
+    return this.#unread.high - this.#unread.low;
+  }
+
+  /** The lowest is next. */
+  get rank(): number {
+    const timeMs = this.found[0]?.timestampMs ?? this.#reachedMs;
+    return timeMs === undefined ? Number.MIN_SAFE_INTEGER : this.#isBackwards ? -timeMs : timeMs;
+  }
+
+  /** All that is not handed out yet. */
+  get rest(): OffsetRange {
+    const offset = this.found[0]?.offset;
+    if (offset === undefined) return this.#unread;
+    return { ...this.#unread, ...(this.#isBackwards ? { high: offset + 1 } : { low: offset }) };
+  }
+
+  /** Reads on, and returns warnings. */
+  read(): Promise<readonly string[]> {
+    return this.#isBackwards ? this.#readBackwards() : this.#readForwards();
+  }
+
+  async #readForwards(): Promise<readonly string[]> {
+    const { records, high, lastMs, warnings } = await this.#sift(this.#unread);
+    this.found = records;
+    this.#reachedMs = lastMs;
+    this.#unread = { ...this.#unread, low: this.#isFull ? records.at(-1)!.offset + 1 : high };
+    return warnings;
+  }
+
+  async #readBackwards(): Promise<readonly string[]> {
+    const from = Math.max(this.#unread.low, this.#unread.high - this.#windowOffsets);
+    const warnings: string[] = [];
+    let fetchCount = 0;
+    for (let low = from; low < this.#unread.high; fetchCount += 1) {
+      const sifted = await this.#sift({ ...this.#unread, low });
+      if (low === from) this.#reachedMs = sifted.firstMs;
+      this.found = [...sifted.records.reverse(), ...this.found].slice(0, this.#parts.order.limit);
+      warnings.push(...sifted.warnings);
+      low = sifted.high;
+    }
+    if (fetchCount < WINDOW_FETCHES) this.#windowOffsets *= 4;
+    this.#unread = { ...this.#unread, high: this.#isFull ? this.found.at(-1)!.offset : from };
+    return warnings;
+  }
+
+  /** Then there may be more matches than were kept. */
+  get #isFull(): boolean {
+    return this.found.length === this.#parts.order.limit;
+  }
+
+  async #sift(range: OffsetRange): Promise<Awaited<ReturnType<Sieves["sift"]>> & { high: number }> {
+    const { kafka, sieves, order, signal } = this.#parts;
+    const chunk = await fetchChunk(kafka, {
+      topic: order.topic,
+      range,
+      maxBytes: this.#fetchBytes,
+      signal,
+    });
+    if (chunk.high < range.high) this.#fetchBytes = FETCH_BYTES_MAX;
+    return { ...(await sieves.sift(order, chunk, signal)), high: chunk.high };
+  }
+}

@@ -1,0 +1,44 @@
+// Builds the console's page from packages/console/page: one script, one style sheet, and what they
+// stand in. Plain JavaScript, like the bundler that calls it.
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
+
+const folder = fileURLToPath(new URL("../packages/console", import.meta.url));
+const sources = path.join(folder, "page");
+export const pageFolder = path.join(folder, "dist/page");
+
+export function pageSources() {
+  return fs
+    .readdirSync(sources, { recursive: true, encoding: "utf8" })
+    .map((name) => path.join(sources, name));
+}
+
+/** The texts of the page's files, by name. */
+export async function buildPage() {
+  const { outputFiles } = await build({
+    entryPoints: ["main.tsx", "main.css", "index.html", "icon.svg"].map((name) =>
+      path.join(sources, name),
+    ),
+    loader: { ".html": "copy", ".svg": "copy" },
+    outdir: pageFolder,
+    write: false,
+    bundle: true,
+    minify: true,
+    format: "esm",
+    charset: "utf8",
+    target: "es2023",
+    conditions: ["@naru/source"],
+    banner: {
+      js: "/*! With Preact, (c) Jason Miller, and uPlot, (c) Leon Sorokin: MIT License. */",
+    },
+    logLevel: "warning",
+  });
+  return new Map(outputFiles.map((file) => [path.basename(file.path), file.text]));
+}
+
+export async function writePage() {
+  fs.mkdirSync(pageFolder, { recursive: true });
+  for (const [name, text] of await buildPage()) fs.writeFileSync(path.join(pageFolder, name), text);
+}
