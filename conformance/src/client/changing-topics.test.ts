@@ -80,6 +80,15 @@ test("a producer asks the cluster before it refuses a partition that it does not
   });
 });
 
+test("a send to a topic that was deleted creates it again, as the first send did", async () => {
+  await besideBroker(1, async (sim, kafka) => {
+    const producer = clientOn(sim.node("writer")).producer();
+    await producer.send({ topic: "t", value: "a" });
+    await kafka.admin().deleteTopic("t");
+    assert.equal((await producer.send({ topic: "t", value: "b" })).offset, 0);
+  });
+});
+
 async function nextValues(consumer: Consumer): Promise<string[]> {
   return (await consumer.poll({ timeoutMs: 20_000 })).map(({ value }) => String(value));
 }

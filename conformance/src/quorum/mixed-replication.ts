@@ -41,15 +41,13 @@ export async function mixedReplication(
     async () => {
       await createEverywhere(nodes, "large", [[1], [2]]);
       const value = "x".repeat(300_000);
-      await nodes.kafka
-        .producer()
-        .send(
-          Array.from({ length: 20 }, (_, index) => ({
-            topic: "large",
-            partition: index % 2,
-            value,
-          })),
-        );
+      await nodes.kafka.producer().send(
+        Array.from({ length: 20 }, (_, index) => ({
+          topic: "large",
+          partition: index % 2,
+          value,
+        })),
+      );
       await nodes.admin.alterPartitionReassignments(
         BOTH_WAYS.map((targetReplicas, partition) => ({
           topic: "large",

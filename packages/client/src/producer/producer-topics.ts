@@ -40,13 +40,15 @@ export class ProducerTopics {
 
   /** Takes over what the cluster's metadata says now. */
   refresh(): void {
-    const { metadata, runtime } = this.#options.cluster;
+    const { metadata, runtime, updates } = this.#options.cluster;
     const idleSinceMs = runtime.clock.monotonicMs() - IDLE_MS;
     for (const [name, topic] of this.#known) {
       const view = metadata.topic(name);
       if (view !== undefined) topic.update(view);
       const isIdle = view === undefined || topic.usedMs < idleSinceMs;
       if (isIdle && !topic.isInUse) this.#known.delete(name);
+      // Batches wait for a topic that was deleted: the broker may create it, as for the first send.
+      else if (view === undefined) void updates.update([name], { allowAutoTopicCreation: true });
     }
   }
 
