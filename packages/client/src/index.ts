@@ -34,6 +34,7 @@ export type { ProducerOptions } from "./producer/producer-options.ts";
 export type { Producer } from "./producer/producer.ts";
 export { PartialFailureError } from "./partial-failure-error.ts";
 export type { ConsumerRecord, RecordOf } from "./records/consumer-record.ts";
+export { recordHeaders } from "./records/headers.ts";
 export type { HeadersInit, RecordHeaders } from "./records/headers.ts";
 export type { SendOptions, SendRecords } from "./producer/send-records.ts";
 export type { BatchReport, PartitionReport, TopicReport } from "./producer/producer-report.ts";

@@ -308,11 +308,17 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    * Ends the loop after what is in hand, commits what is done, and leaves the group. Ends within
    * `timeoutMs` (30,000), whatever brokers and the user's code do. Inside a loop, `break` or
    * `stop()` ends it: a loop that awaits `close` waits for its own record in hand.
+   *
+   * A static member keeps its place until its session is over, unless `leaveGroup` is set
+   * (KIP-1092).
    */
-  async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+  async close(
+    options: { readonly timeoutMs?: number; readonly leaveGroup?: true } = {},
+  ): Promise<void> {
+    const { timeoutMs = CLOSE_TIMEOUT_MS, leaveGroup: isForGood = false } = options;
     this.stop();
     this.#giveBackPoll();
-    await this.#membership.close(options.timeoutMs ?? CLOSE_TIMEOUT_MS);
+    await this.#membership.close({ timeoutMs, isForGood });
     this.#cluster.clients.delete(this);
   }
 

@@ -9,6 +9,7 @@ import { fetchCommitted, type CommittedOffset } from "./group/committed-offsets.
 import type {
   GroupMember,
   GroupMetadata,
+  LeaveOptions,
   PartitionOwner,
   Subscription,
 } from "./group/group-member.ts";
@@ -185,14 +186,15 @@ export class Membership implements PartitionOwner {
     this.reading.fail(error);
   }
 
-  async close(timeoutMs: number): Promise<void> {
+  async close(options: Omit<LeaveOptions, "reason">): Promise<void> {
+    const { timeoutMs } = options;
     if (this.reading.isClosed) return;
     const late = new AbortController();
     const timer = this.#clock.schedule(timeoutMs, () => late.abort());
     const isLate = new Promise<void>((resolve) => {
       late.signal.addEventListener("abort", () => resolve(), { once: true });
     });
-    this.#left ??= this.#leave(timeoutMs);
+    this.#left ??= this.#leave(options);
     await Promise.race([this.#left, isLate]);
     timer.cancel();
     if (!this.reading.assignment.inHand.isEmpty) {
@@ -253,8 +255,8 @@ export class Membership implements PartitionOwner {
     if (this.reading.isAwaited) this.polled();
   }
 
-  async #leave(timeoutMs: number): Promise<void> {
-    await this.#member.leave({ timeoutMs, reason: "the consumer is being closed" });
+  async #leave(options: Omit<LeaveOptions, "reason">): Promise<void> {
+    await this.#member.leave({ ...options, reason: "the consumer is being closed" });
     // These were not the group's to give: `assign` chose them.
     const partitions = [...this.reading.assignment.partitions];
     await this.reading.assignment.inHand.released(partitions);

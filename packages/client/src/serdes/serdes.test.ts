@@ -20,7 +20,9 @@ describe("serdes", () => {
     assert.equal(await written(serdes.string, "é", "é"), "c3a9");
     assert.equal(await written(serdes.short, -2, -2), "fffe");
     assert.equal(await written(serdes.integer, 258, 258), "00000102");
-    assert.equal(await written(serdes.long, 258, 258n), "0000000000000102");
+    assert.equal(await written(serdes.bigint, 258, 258n), "0000000000000102");
+    assert.equal(await written(serdes.long, -(2 ** 40) - 1, -(2 ** 40) - 1), "fffffeffffffffff");
+    assert.throws(() => serdes.long.deserialize(Buffer.alloc(8, 0x7f), context), /serdes.bigint/);
     assert.equal(await written(serdes.float, 1.5, 1.5), "3fc00000");
     assert.equal(await written(serdes.double, 1.5, 1.5), "3ff8000000000000");
     assert.equal(await written(serdes.bytes, Buffer.of(255, 0), Buffer.of(255, 0)), "ff00");

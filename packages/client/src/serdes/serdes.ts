@@ -24,7 +24,7 @@ const bytes: Serde<Payload, Buffer> = {
   deserialize: (value) => value,
 };
 
-const long: Serde<bigint | number, bigint> = {
+const bigint: Serde<bigint | number, bigint> = {
   serialize: (value) => {
     const written = Buffer.allocUnsafe(8);
     written.writeBigInt64BE(BigInt(value));
@@ -35,6 +35,28 @@ const long: Serde<bigint | number, bigint> = {
     return written.readBigInt64BE();
   },
 };
+
+const long: Serde<number> = {
+  serialize: (value) => {
+    if (!Number.isSafeInteger(value)) throw beyondNumber(value);
+    const written = Buffer.allocUnsafe(8);
+    written.writeInt32BE(Math.floor(value / 2 ** 32));
+    written.writeUInt32BE(value >>> 0, 4);
+    return written;
+  },
+  deserialize: (written) => {
+    checkLength(written, 8);
+    const value = written.readInt32BE() * 2 ** 32 + written.readUInt32BE(4);
+    if (!Number.isSafeInteger(value)) throw beyondNumber(written.readBigInt64BE());
+    return value;
+  },
+};
+
+function beyondNumber(found: number | bigint): RangeError {
+  return new RangeError(
+    `serdes.long: found ${found}, expected a whole number within 2^53 of zero. serdes.bigint has all 64 bits.`,
+  );
+}
 
 function json<T>(schema?: StandardSchema<T>): Serde<T> {
   return {
@@ -61,8 +83,10 @@ export const serdes = {
   short: fixed(2, "writeInt16BE", "readInt16BE"),
   /** A 32-bit number, as Java's IntegerSerializer writes it. */
   integer: fixed(4, "writeInt32BE", "readInt32BE"),
-  /** A 64-bit whole number, as Java's LongSerializer writes it. */
+  /** A whole number, as Java's LongSerializer writes it. Throws a RangeError beyond 2^53. */
   long,
+  /** The same eight bytes as `long`, read as a bigint. */
+  bigint,
   /** A 32-bit number with a fraction, as Java's FloatSerializer writes it. */
   float: fixed(4, "writeFloatBE", "readFloatBE"),
   /** A 64-bit number with a fraction, as Java's DoubleSerializer writes it. */

@@ -42,6 +42,13 @@ export interface PartitionAssignor {
   }): Uint8Array | null;
   /** Called on the group's leader. */
   assign(group: GroupToAssign): GroupAssignment;
+  /** Called on the leader after `assign`: bytes that go to this member with its partitions. */
+  assignmentUserData?(memberId: string): Uint8Array | null;
+  /** Called on every member with the leader's decision, before partitions are revoked or added. */
+  onAssignment?(assignment: {
+    readonly partitions: readonly TopicPartition[];
+    readonly userData: Uint8Array | null;
+  }): void;
 }
 
 /** An assignor that writes and reads subscriptions itself: they need not have Java's format. */

@@ -229,8 +229,15 @@ export class ClassicMember implements GroupMember {
       { waitsMs: maxPollIntervalMs, signal },
     );
     const error = errorByCode(response.errorCode);
-    if (error === "NONE") this.#rules.synced(readAssignment(response.assignment));
-    else this.#rules.syncRefused(error);
+    if (error !== "NONE") {
+      this.#rules.syncRefused(error);
+      return;
+    }
+    const assignment = readAssignment(response.assignment);
+    const { assignors } = this.#options.settings;
+    const assignor = assignors.find(({ name }) => name === joined.protocolName);
+    if (assignor !== undefined && "onAssignment" in assignor) assignor.onAssignment(assignment);
+    this.#rules.synced(assignment.partitions);
   }
 
   async #beat(): Promise<void> {

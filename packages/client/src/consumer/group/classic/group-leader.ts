@@ -59,7 +59,10 @@ export class GroupLeader {
     if (assignor.isCooperative === true) checkCooperation(assignor.name, members, assignment);
     return members.map(({ memberId }) => ({
       memberId,
-      assignment: assignmentBytes(assignment.get(memberId) ?? []),
+      assignment: assignmentBytes(
+        assignment.get(memberId) ?? [],
+        assignor.assignmentUserData?.(memberId),
+      ),
     }));
   }
 

@@ -45,19 +45,24 @@ export function readSubscription(member: {
 }
 
 /** What the group's leader tells a member in SyncGroup. */
-export function assignmentBytes(partitions: readonly TopicPartition[]): Uint8Array {
-  const draft = { assignedPartitions: byTopic(partitions) };
+export function assignmentBytes(
+  partitions: readonly TopicPartition[],
+  userData: Uint8Array | null = null,
+): Uint8Array {
+  const draft = { assignedPartitions: byTopic(partitions), userData };
   return withVersion((writer) => encodeConsumerProtocolAssignment(writer, draft, VERSION));
 }
 
 /** No bytes are no partitions: so a member hears that its leader left it out. */
-export function readAssignment(bytes: Uint8Array): TopicPartition[] {
-  if (bytes.length === 0) return [];
+export function readAssignment(bytes: Uint8Array): {
+  partitions: TopicPartition[];
+  userData: Uint8Array | null;
+} {
+  if (bytes.length === 0) return { partitions: [], userData: null };
   const reader = new Reader(bytes);
   const version = reader.int16("version");
-  return flat(
-    decodeConsumerProtocolAssignment(reader, Math.min(version, VERSION)).assignedPartitions,
-  );
+  const read = decodeConsumerProtocolAssignment(reader, Math.min(version, VERSION));
+  return { partitions: flat(read.assignedPartitions), userData: read.userData };
 }
 
 interface TopicPartitions {
