@@ -15,7 +15,8 @@ const runtimeProperties = [
   { object: "AbortSignal", property: "timeout", message: takeRuntime },
 ];
 /** Where Node 20 is served; the build (`lib` in tsconfig.base.json) refuses the rest of ES2024. */
-const clientPackages = "packages/{runtime,protocol,config,connection,client,listener,nestjs}/**";
+const clientPackages =
+  "packages/{runtime,protocol,config,connection,client,streams,listener,nestjs}/**";
 const newerThanNode20 = [
   { object: "Promise", property: "withResolvers", instead: "deferred" },
   { object: "Map", property: "groupBy", instead: "groupBy" },

@@ -10,6 +10,7 @@ const errorsPage = () => import("../packages/protocol/src/errors-page.ts");
 const configPages = () => import("../packages/broker/src/config/reference-page.ts");
 const clientOptions = () => import("../packages/client/src/options/options-source.ts");
 const clientPages = () => import("../packages/client/src/options/reference-page.ts");
+const streamsTexts = () => import("../packages/streams/src/options/generated-texts.ts");
 const commandLine = () => import("../packages/cli/src/cli-page.ts");
 const permissions = () => import("../packages/broker/src/apis/permissions-page.ts");
 const compatibility = () => import("../packages/broker/src/apis/compatibility-page.ts");
@@ -47,6 +48,14 @@ const generatedPages: readonly GeneratedPage[] = [
   {
     path: "docs/reference/configs-consumer.md",
     render: async () => (await clientPages()).consumerConfigsPage(),
+  },
+  {
+    path: "packages/streams/src/generated/options.ts",
+    render: async () => (await streamsTexts()).optionsSource(),
+  },
+  {
+    path: "docs/reference/configs-streams.md",
+    render: async () => (await streamsTexts()).streamsConfigsPage(),
   },
   {
     path: "docs/reference/configs-broker.md",

@@ -16,6 +16,7 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
   "@naru/connection": ["@naru/runtime", "@naru/protocol", "@naru/config"],
   "@naru/broker": belowBrokerAndClient,
   "@naru/client": belowBrokerAndClient,
+  "@naru/streams": [...belowBrokerAndClient, "@naru/client"],
   "@naru/listener": [...belowBrokerAndClient, "@naru/client"],
   "@naru/nestjs": [...belowBrokerAndClient, "@naru/client", "@naru/listener"],
   "@naru/monitor": [...belowBrokerAndClient, "@naru/client"],
@@ -28,6 +29,7 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
     "@naru/listener",
     "@naru/monitor",
     "@naru/console",
+    "@naru/streams",
     "@naru/testing",
   ],
 };
@@ -82,6 +84,7 @@ export const nodeFolders: readonly string[] = [
   "packages/protocol/src/compression",
   "packages/protocol/codegen",
   "packages/monitor/src/node",
+  "packages/streams/src/node",
   "packages/console",
   "packages/cli",
   ...freeFolders,

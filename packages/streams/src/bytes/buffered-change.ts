@@ -1,0 +1,55 @@
+/**
+ * A value in the changelog of `suppress`, version 3 (header `v`). Fields in brackets stand behind
+ * their length in four bytes, -1 for null:
+ *
+ *   timestamp(8) offset(8) [topic] partition(4) count(4) { [header name] [header value] }
+ *   [prior value] [old value, or length -2: as the prior one] [new value] end of the window(8)
+ */
+import { recordHeaders } from "@naru/client";
+import type { StreamRecord } from "../stream-record.ts";
+import { BytesReader } from "./bytes-reader.ts";
+import { bufferOf, bytesOf, int32, int64, sized, type Bytes } from "./bytes.ts";
+
+/** The newest change of a window that is still open. */
+export interface BufferedChange extends Omit<StreamRecord, "key" | "value"> {
+  /** The value that nodes below `suppress` saw last. */
+  readonly priorValue: Bytes | null;
+  readonly oldValue: Bytes | null;
+  readonly newValue: Bytes | null;
+}
+
+export const BUFFERED_CHANGE_HEADERS = recordHeaders([{ key: "v", value: "\x03" }]);
+const AS_PRIOR = -2;
+
+export function encodeBufferedChange(change: BufferedChange, windowEnd: number): Bytes {
+  const { timestamp, headers, priorValue, oldValue, newValue } = change;
+  const { topic, partition, offset } = change.origin ?? { topic: "", partition: -1, offset: -1 };
+  return [
+    int64(timestamp) + int64(offset) + sized(topic) + int32(partition) + int32(headers.length),
+    ...headers.map(([name, value]) => sized(bytesOf(name)) + sized(value && bytesOf(value))),
+    sized(priorValue),
+    oldValue !== null && oldValue === priorValue ? int32(AS_PRIOR) : sized(oldValue),
+    sized(newValue),
+    int64(windowEnd),
+  ].join("");
+}
+
+export function decodeBufferedChange(bytes: Bytes): BufferedChange {
+  const reader = new BytesReader(bytes);
+  const timestamp = reader.int64();
+  const place = { offset: reader.int64(), topic: reader.sized() ?? "", partition: reader.int32() };
+  const headers = reader.list(() => {
+    const [name, value] = [reader.sized() ?? "", reader.sized()];
+    return { key: bufferOf(name).toString(), value: value === null ? null : bufferOf(value) };
+  });
+  const priorValue = reader.sized();
+  const oldLength = reader.int32();
+  return {
+    timestamp,
+    headers: recordHeaders(headers),
+    origin: place.offset < 0 ? undefined : { ...place, input: undefined },
+    priorValue,
+    oldValue: oldLength === AS_PRIOR ? priorValue : reader.sized(oldLength),
+    newValue: reader.sized(),
+  };
+}

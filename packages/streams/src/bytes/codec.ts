@@ -1,0 +1,67 @@
+import { serdes, type Payload, type Serde, type SerdeContext } from "@naru/client";
+import { NO_HEADERS } from "../stream-record.ts";
+import { invalid } from "../streams-error.ts";
+import { bufferOf, bytesOf, int64, int64At, isAscii, type Bytes } from "./bytes.ts";
+
+export type AnySerde = Serde<unknown>;
+
+export interface Serdes {
+  readonly key: AnySerde;
+  readonly value: AnySerde;
+}
+
+/** The serde of a new value that names none. */
+export const defaultJson: AnySerde = serdes.json();
+
+/** Turns the keys or the values of one store into bytes and back. */
+export interface Codec {
+  encode(value: unknown): Bytes;
+  decode(bytes: Bytes): unknown;
+}
+
+/** Text and counts, which most stores hold, are converted without a Buffer in between. */
+export function codecOf(serde: AnySerde, of: Omit<SerdeContext, "headers">): Codec {
+  const context = { ...of, headers: NO_HEADERS };
+  const encode = (value: unknown): Bytes => bytesOf(serializeNow(serde, value, context));
+  const decode = (bytes: Bytes): unknown => serde.deserialize(bufferOf(bytes), context);
+  if (serde === serdes.string) {
+    return { encode, decode: (bytes) => (isAscii(bytes) ? bytes : decode(bytes)) };
+  }
+  if (serde !== serdes.long) return { encode, decode };
+  return {
+    encode: (value) => (Number.isSafeInteger(value) ? int64(value as number) : encode(value)),
+    decode: (bytes) => {
+      const value = int64At(bytes, 0);
+      return bytes.length === 8 && Number.isSafeInteger(value) ? value : decode(bytes);
+    },
+  };
+}
+
+/** Serializes for a store or a repartition topic, where nothing can be awaited. */
+export function serializeNow(serde: AnySerde, value: unknown, context: SerdeContext): Payload {
+  const payload = serde.serialize(value, context);
+  if (typeof payload === "string" || ArrayBuffer.isView(payload)) return payload;
+  const part = context.isKey ? "key" : "value";
+  if (isPromise(payload)) {
+    payload.catch(() => {});
+    refuseAsyncSerde(context.topic, part);
+  }
+  throw new TypeError(
+    `${context.topic}: its serde made no bytes of a ${part} of type ${typeof value}. Name ` +
+      `a serde for it: { ${part}: ... }.`,
+  );
+}
+
+export function refuseAsyncSerde(subject: string, part: keyof Serdes): never {
+  invalid(
+    `${subject}: the serde of its ${part}s returns promises, which only source and target ` +
+      `topics can wait for. ` +
+      `Name a synchronous one there, such as { ${part}: serdes.json() }.`,
+  );
+}
+
+export function isPromise(value: unknown): value is Promise<unknown> {
+  return (
+    typeof value === "object" && typeof (value as Promise<unknown> | null)?.then === "function"
+  );
+}

@@ -1,0 +1,66 @@
+import type { Serde } from "@naru/client";
+import { bufferOf, bytesOf, int64, int64At, type Bytes } from "./bytes.ts";
+import { serializeNow, type AnySerde } from "./codec.ts";
+
+/**
+ * Milliseconds since 1970. Tumbling and hopping windows exclude their end; the others include it.
+ */
+export interface Window {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The key of a windowed aggregate. */
+export interface Windowed<K> {
+  readonly key: K;
+  readonly window: Window;
+}
+
+/** Java's `WindowedSerdes`, for topics whose keys are windowed. */
+export const windowedSerdes = {
+  /** The key, then the window's start in eight bytes. `sizeMs` gives the end back. */
+  time<K>(inner: Serde<K>, sizeMs: number): Serde<Windowed<K>> {
+    return windowed(
+      inner,
+      8,
+      ({ start }) => int64(start),
+      (bytes) => ({ start: int64At(bytes, 0), end: int64At(bytes, 0) + sizeMs }),
+    );
+  },
+  /** The key, then the session's end and start in eight bytes each. */
+  session<K>(inner: Serde<K>): Serde<Windowed<K>> {
+    return windowed(
+      inner,
+      16,
+      ({ start, end }) => int64(end) + int64(start),
+      (bytes) => ({ start: int64At(bytes, 8), end: int64At(bytes, 0) }),
+    );
+  },
+};
+
+/** The number of bytes that a serde puts behind the key for its window; 0 for other serdes. */
+export function windowBytesOf(serde: AnySerde): number {
+  return "windowBytes" in serde ? Number(serde.windowBytes) : 0;
+}
+
+function windowed<K>(
+  inner: Serde<K>,
+  windowBytes: number,
+  write: (window: Window) => Bytes,
+  read: (bytes: Bytes) => Window,
+): Serde<Windowed<K>> & { readonly windowBytes: number } {
+  return {
+    windowBytes,
+    serialize: ({ key, window }, to) =>
+      bufferOf(bytesOf(serializeNow(inner, key, to)) + write(window)),
+    deserialize: (bytes, from) => {
+      if (bytes.length < windowBytes) {
+        throw new RangeError(
+          `a windowed key has ${bytes.length} bytes, expected ${windowBytes} or more.`,
+        );
+      }
+      const key = inner.deserialize(bytes.subarray(0, -windowBytes), from) as K;
+      return { key, window: read(bytesOf(bytes.subarray(-windowBytes))) };
+    },
+  };
+}

@@ -1,0 +1,162 @@
+import type { RecordHeaders } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { asBuffer } from "../bytes/bytes.ts";
+import { isPromise } from "../bytes/codec.ts";
+import { MemoryStorage } from "../state/storage.ts";
+import type { StoreSpec } from "../state/store-spec.ts";
+import type { Store } from "../state/store.ts";
+import { TaskMarks } from "../state/task-marks.ts";
+import { NO_HEADERS, type OutputRecord } from "../stream-record.ts";
+import { Failures } from "../task/failures.ts";
+import { SourceReader } from "../task/source-reader.ts";
+import { createStore, noMetrics, type TaskHost } from "../task/task-host.ts";
+import { Task } from "../task/task.ts";
+import { subTopologyOf, topicsOf } from "../topology/plan.ts";
+
+/** A record in a topic of the test driver. */
+export interface LoopedRecord {
+  readonly key: Buffer | null;
+  readonly value: Buffer | null;
+  readonly timestamp: number;
+  readonly headers: RecordHeaders;
+  /** Key and value themselves, where a serde returns promises, which nobody can await here. */
+  readonly decoded?: { readonly key: unknown; readonly value: unknown };
+}
+
+/**
+ * A whole topology as one task with one partition of each topic, as in Java's test driver. It
+ * commits after each record, and reads at once what it writes to a topic of its own.
+ */
+export class Loopback {
+  readonly host: TaskHost;
+  readonly task: Task;
+  readonly stores = new Map<string, Store>();
+  /** The records that were written and not read yet, by topic. */
+  readonly written = new Map<string, LoopedRecord[]>();
+  readonly #sent: OutputRecord[] = [];
+  readonly #nextOffsets = new Map<string, number>();
+
+  constructor(options: Pick<TaskHost, "plan" | "settings" | "nowMs" | "wrapSerde">) {
+    const { plan, settings } = options;
+    const send = (record: OutputRecord): void => void this.#sent.push(record);
+    this.host = {
+      ...options,
+      send,
+      logger: silentLogger,
+      metrics: noMetrics(),
+      globalStores: new Map(),
+    };
+    const marks = new TaskMarks();
+    const open = (spec: StoreSpec): Store => {
+      const store = createStore(this.host, {
+        spec,
+        marks,
+        partition: 0,
+        storage: new MemoryStorage(),
+      });
+      this.stores.set(spec.name, store);
+      return store;
+    };
+    const all = plan.subTopologies();
+    const globals = all.filter(({ isGlobal }) => isGlobal);
+    for (const topic of topicsOf(
+      settings.applicationId,
+      all.flatMap(({ sources }) => sources),
+    ))
+      this.#nextOffsets.set(topic, 0);
+    for (const spec of globals.flatMap(({ stores }) => stores))
+      this.host.globalStores.set(spec.name, open(spec));
+    const subTopology = subTopologyOf(
+      0,
+      [...plan.nodes.values()].filter((node) => !globals.some(({ nodes }) => nodes.includes(node))),
+    );
+    this.task = new Task(this.host, {
+      id: "0_0",
+      subTopology,
+      stores: subTopology.stores.map(open),
+      marks,
+    });
+  }
+
+  /** Processes a record and all that follows from it. */
+  pipe(topic: string, record: LoopedRecord): void {
+    if (!this.#nextOffsets.has(topic)) {
+      throw new RangeError(
+        `The topology does not read topic ${topic}. It reads ${[...this.#nextOffsets.keys()].join(", ")}.`,
+      );
+    }
+    this.settle(() => this.#append(topic, record));
+  }
+
+  /** Does something to the task, and processes all that follows from it. */
+  settle(work: () => void): void {
+    try {
+      work();
+      this.#flush();
+      while (this.task.process() !== undefined) {
+        this.#flush();
+        this.host.metrics["commit-total"] += 1;
+      }
+    } finally {
+      // The dead letter of a failure is among these.
+      for (const output of this.#sent.splice(0)) this.#keep(output);
+    }
+  }
+
+  recordsOf(topic: string): LoopedRecord[] {
+    return this.written.get(topic) ?? [];
+  }
+
+  #flush(): void {
+    Array.from(this.task.flush());
+    for (const output of this.#sent.splice(0)) this.#append(output.topic, this.#keep(output));
+  }
+
+  #keep({
+    topic,
+    key,
+    value,
+    timestamp = this.host.nowMs(),
+    headers = NO_HEADERS,
+    record,
+  }: OutputRecord): LoopedRecord {
+    const looped = loopedRecord(
+      { key, value },
+      { key: record?.key, value: record?.value, timestamp, headers },
+    );
+    this.written.set(topic, this.recordsOf(topic));
+    this.recordsOf(topic).push(looped);
+    return looped;
+  }
+
+  #append(topic: string, record: LoopedRecord): void {
+    const offset = this.#nextOffsets.get(topic);
+    if (offset === undefined) return;
+    this.#nextOffsets.set(topic, offset + 1);
+    const input = { ...record, topic, partition: 0, offset };
+    if (this.task.queues.has(topic)) return this.task.add(topic, [input]);
+    const [name, source] = [...this.host.plan.restoredFrom].find(
+      ([, { topics }]) => topics[0]!.name === topic,
+    )!;
+    const failures = new Failures(this.host, "global");
+    new SourceReader({ source, topic: source.topics[0]!, failures }).restore(
+      this.stores.get(name)!,
+      input,
+    );
+  }
+}
+
+/** A record from its serialized parts; where one is a promise, from the plain ones. */
+export function loopedRecord(
+  { key, value }: Pick<OutputRecord, "key" | "value">,
+  {
+    timestamp,
+    headers,
+    ...decoded
+  }: { key: unknown; value: unknown; timestamp: number; headers: RecordHeaders },
+): LoopedRecord {
+  const bytes = (part: OutputRecord["key"]): Buffer | null =>
+    part === null ? null : asBuffer(isPromise(part) ? "" : part);
+  const record = { key: bytes(key), value: bytes(value), timestamp, headers };
+  return isPromise(key) || isPromise(value) ? { ...record, decoded } : record;
+}

@@ -1,0 +1,180 @@
+import type { HeadersInit, Topic } from "@naru/client";
+import { headersOf } from "../bytes/bytes.ts";
+import type { AnySerde } from "../bytes/codec.ts";
+import type { ProcessorRecord } from "../processors/user-processor.ts";
+import { loopedRecord, type Loopback, type LoopedRecord } from "./loopback.ts";
+
+/** A record for an input topic. Without a timestamp it gets the topic's time. */
+export interface TestRecord<K, V> {
+  readonly key?: K | null;
+  readonly value: V | null;
+  readonly timestamp?: number | undefined;
+  readonly headers?: HeadersInit;
+}
+
+/** The timestamps of records that bring none. */
+export interface TestTimes {
+  /** That of the first one, in milliseconds since 1970. */
+  readonly startMs?: number;
+  /** The step from one to the next. Default: 0. */
+  readonly advanceMs?: number;
+}
+
+/** Each call returns when all results of its records are written, or throws a StreamsError. */
+export class TestInputTopic<K, V> {
+  readonly #loopback: Loopback;
+  readonly #topic: Topic;
+  readonly #advanceMs: number;
+  #timeMs: number;
+
+  constructor(
+    loopback: Loopback,
+    topic: Topic,
+    { startMs = loopback.host.nowMs(), advanceMs = 0 }: TestTimes,
+  ) {
+    this.#loopback = loopback;
+    this.#topic = topic;
+    this.#timeMs = startMs;
+    this.#advanceMs = advanceMs;
+  }
+
+  /** With one argument, a value without a key. */
+  pipeInput(
+    ...given: [value: V | null] | [key: K | null, value: V | null, timestamp?: number]
+  ): void {
+    this.pipeRecord(
+      given.length === 1
+        ? { value: given[0] }
+        : { key: given[0], value: given[1], timestamp: given[2] },
+    );
+  }
+
+  pipeRecord({ key = null, value, timestamp, headers: given = [] }: TestRecord<K, V>): void {
+    const plain = { key, value, timestamp: timestamp ?? this.#timeMs, headers: headersOf(given) };
+    if (timestamp === undefined) this.advanceTime(this.#advanceMs);
+    const { name } = this.#topic;
+    const serialize = (part: "key" | "value") => {
+      const serde = this.#loopback.host.wrapSerde(this.#topic[part]);
+      return plain[part] === null
+        ? null
+        : serde.serialize(plain[part], {
+            topic: name,
+            isKey: part === "key",
+            headers: plain.headers,
+          });
+    };
+    this.#loopback.pipe(
+      name,
+      loopedRecord({ key: serialize("key"), value: serialize("value") }, plain),
+    );
+  }
+
+  pipeRecordList(records: Iterable<TestRecord<K, V>>): void {
+    for (const record of records) this.pipeRecord(record);
+  }
+
+  pipeKeyValueList(pairs: readonly (readonly [K | null, V | null])[], times?: TestTimes): void {
+    const { startMs = this.#timeMs, advanceMs = 0 } = times ?? {};
+    this.pipeRecordList(
+      pairs.map(([key, value], index) => ({
+        key,
+        value,
+        timestamp: times && startMs + index * advanceMs,
+      })),
+    );
+  }
+
+  pipeValueList(values: readonly (V | null)[], times?: TestTimes): void {
+    this.pipeKeyValueList(
+      values.map((value) => [null, value]),
+      times,
+    );
+  }
+
+  /** Moves the time of later records. Stream time follows with the next record. */
+  advanceTime(ms: number): void {
+    this.#timeMs += forward(ms);
+  }
+}
+
+/** Reading takes records out. Reading one from an empty topic throws a RangeError. */
+export class TestOutputTopic<K, V> {
+  readonly #loopback: Loopback;
+  readonly #topic: Topic;
+
+  constructor(loopback: Loopback, topic: Topic) {
+    this.#loopback = loopback;
+    this.#topic = topic;
+  }
+
+  readRecord(): ProcessorRecord<K | null, V | null> {
+    const record = this.#queue.shift();
+    if (record === undefined)
+      throw new RangeError(`Topic ${this.#topic.name} is empty, expected a record.`);
+    return this.#deserialize(record);
+  }
+
+  readKeyValue(): [K | null, V | null] {
+    const { key, value } = this.readRecord();
+    return [key, value];
+  }
+
+  readValue(): V | null {
+    return this.readRecord().value;
+  }
+
+  readRecordsToList(): ProcessorRecord<K | null, V | null>[] {
+    return this.#queue.splice(0).map((record) => this.#deserialize(record));
+  }
+
+  readKeyValuesToList(): [K | null, V | null][] {
+    return this.readRecordsToList().map(({ key, value }) => [key, value]);
+  }
+
+  readValuesToList(): (V | null)[] {
+    return this.readRecordsToList().map(({ value }) => value);
+  }
+
+  /** The last value of each key. Keys with equal bytes are one key, also when they are objects. */
+  readKeyValuesToMap(): Map<K | null, V | null> {
+    const records = this.#queue.splice(0);
+    const last = new Map(
+      records.map((record) => [
+        JSON.stringify(record.decoded?.key ?? record.key),
+        this.#deserialize(record),
+      ]),
+    );
+    return new Map(Array.from(last.values(), ({ key, value }) => [key, value]));
+  }
+
+  getQueueSize(): number {
+    return this.#queue.length;
+  }
+
+  isEmpty(): boolean {
+    return this.#queue.length === 0;
+  }
+
+  get #queue(): LoopedRecord[] {
+    return this.#loopback.recordsOf(this.#topic.name);
+  }
+
+  #deserialize(record: LoopedRecord): ProcessorRecord<K | null, V | null> {
+    const { timestamp, headers, decoded } = record;
+    const read = (part: "key" | "value"): unknown => {
+      const [bytes, serde] = [record[part], this.#topic[part] as AnySerde];
+      return (
+        decoded?.[part] ??
+        (bytes &&
+          serde.deserialize(bytes, { topic: this.#topic.name, isKey: part === "key", headers }))
+      );
+    };
+    return { key: read("key") as K | null, value: read("value") as V | null, timestamp, headers };
+  }
+}
+
+/** Checks a step of time. */
+export function forward(ms: number): number {
+  if (ms >= 0) return ms;
+  throw new RangeError(`Time cannot advance by ${ms} ms, expected 0 or more.`);
+}

@@ -1,0 +1,183 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { serdes, topic, type Serde } from "@naru/client";
+import { stores, StreamsBuilder } from "../index.ts";
+import { TopologyTestDriver } from "../testing.ts";
+
+const text = { key: serdes.string, value: serdes.string };
+const [input, output] = [
+  topic("in", text),
+  topic("out", { ...text, value: serdes.json<unknown>() }),
+];
+
+function mapping(mapper: (value: string | null) => unknown): StreamsBuilder {
+  const builder = new StreamsBuilder();
+  builder.stream(input).mapValues(mapper, { name: "mapper" }).to(output);
+  return builder;
+}
+
+test("input topics give records their times, and output topics are read in every form", () => {
+  using driver = new TopologyTestDriver(mapping(String));
+  const [records, results] = [
+    driver.inputTopic(input, { startMs: 100, advanceMs: 10 }),
+    driver.outputTopic(output),
+  ];
+  records.pipeInput("a");
+  records.advanceTime(5);
+  records.pipeValueList(["b"]);
+  records.pipeValueList(["c", "d"], { startMs: 7, advanceMs: 1 });
+  assert.deepEqual(
+    results.readRecordsToList().map(({ timestamp }) => timestamp),
+    [100, 115, 7, 8],
+  );
+  records.pipeKeyValueList([
+    ["k", "1"],
+    ["k", "2"],
+    ["k", "3"],
+  ]);
+  assert.deepEqual(
+    [results.readKeyValue(), results.getQueueSize(), results.readKeyValuesToMap()],
+    [["k", "1"], 2, new Map([["k", "3"]])],
+  );
+  assert.throws(() => results.readValue(), /Topic out is empty/);
+  assert.throws(() => driver.inputTopic(output).pipeInput(1), /does not read topic out/);
+});
+
+test("values that JSON would change are refused, and so are promises", () => {
+  const refusals: [unknown, RegExp][] = [
+    [{ tags: [new Set()] }, /value\.tags\[0\] is a Set/],
+    [{ mean: Number.NaN }, /value\.mean is NaN/],
+    [Promise.resolve(), /functions in a topology are synchronous/],
+  ];
+  for (const [value, message] of refusals) {
+    assert.throws(
+      () => new TopologyTestDriver(mapping(() => value)).inputTopic(input).pipeInput("a"),
+      message,
+    );
+  }
+});
+
+test("serdes that return promises are never called", () => {
+  const value: Serde<string> = {
+    async: true,
+    serialize: () => assert.fail(),
+    deserialize: () => assert.fail(),
+  };
+  const [from, to, builder] = [
+    topic("from", { value }),
+    topic("to", { value }),
+    new StreamsBuilder(),
+  ];
+  builder
+    .stream(from)
+    .mapValues((each) => `${each}!`)
+    .to(to);
+  using driver = new TopologyTestDriver(builder);
+  driver.inputTopic(from).pipeInput("a");
+  assert.equal(driver.outputTopic(to).readValue(), "a!");
+});
+
+test("an exception handler is asked once, with the place of the failure", () => {
+  const asked: unknown[] = [];
+  using driver = new TopologyTestDriver(
+    mapping((value) => assert.fail(value!)),
+    {
+      processingExceptionHandler: ({ message }, { processorNodeId, offset }) => {
+        asked.push([message, processorNodeId, offset]);
+        return message === "mild" ? "continue" : "fail";
+      },
+    },
+  );
+  assert.throws(() => driver.inputTopic(input).pipeValueList(["mild", "grave"]), {
+    code: "PROCESSING_FAILED",
+  });
+  assert.deepEqual(asked, [
+    ["mild", "mapper", 0],
+    ["grave", "mapper", 1],
+  ]);
+  assert.equal(driver.metrics()["dropped-records-total"], 1);
+});
+
+test("stores are read by their tables, with times from a timestampExtractor", () => {
+  const builder = new StreamsBuilder();
+  const grouped = builder
+    .stream(input, { timestampExtractor: ({ value }) => Number(value) })
+    .groupByKey();
+  const [all, windows, sessions] = [
+    grouped.count(),
+    grouped.windowedBy({ sizeMs: 10, graceMs: 0 }).count(),
+    grouped.windowedBy({ inactivityGapMs: 5, graceMs: 0 }).count(),
+  ];
+  using driver = new TopologyTestDriver(builder);
+  for (const time of ["8", "-1", "12"]) driver.inputTopic(input).pipeInput("k", time);
+  assert.deepEqual(driver.getTimestampedKeyValueStore(all).get("k"), { value: 2, timestamp: 12 });
+  assert.deepEqual(driver.getWindowStore(windows).fetch("k", 0, 10), [
+    [0, 1],
+    [10, 1],
+  ]);
+  assert.deepEqual(driver.getSessionStore(sessions).fetch("k"), [
+    [{ key: "k", window: { start: 8, end: 12 } }, 2],
+  ]);
+  assert.throws(() => driver.getSessionStore(windows), /it is a window store/);
+});
+
+test("a punctuator on the wall clock is called once for missed intervals, until it is cancelled", () => {
+  const [builder, rows] = [new StreamsBuilder(), stores.keyValue("rows")];
+  builder
+    .stream(input)
+    .process(
+      (context) => {
+        const schedule = context.schedule(10, "wallClockTime", (now) =>
+          context.forward({ key: String(now), value: context.getStateStore(rows).get("k") }),
+        );
+        return { process: () => schedule.cancel() };
+      },
+      { stores: [rows] },
+    )
+    .to(output);
+  using driver = new TopologyTestDriver(builder);
+  driver.getKeyValueStore(rows).put("k", "filled");
+  for (const ms of [9, 26, 5]) driver.advanceWallClockTime(ms);
+  driver.inputTopic(input).pipeInput("stop");
+  driver.advanceWallClockTime(100);
+  assert.deepEqual(driver.outputTopic(output).readKeyValuesToList(), [
+    ["35", "filled"],
+    ["40", "filled"],
+  ]);
+});
+
+test("a left join gives each of many unmatched records once, and none before its window closes", () => {
+  const builder = new StreamsBuilder();
+  builder
+    .stream(input)
+    .leftJoin(builder.stream(topic("other", text)), (time) => Number(time), {
+      withinMs: 200,
+      graceMs: 0,
+    })
+    .to(output);
+  using driver = new TopologyTestDriver(builder);
+  const times = Array.from({ length: 600 }, (_, time) => time);
+  for (const time of [...times, 1_000]) {
+    driver.inputTopic(input).pipeInput("k", String(time), time);
+    assert.ok(driver.outputTopic(output).getQueueSize() <= Math.max(0, time - 200));
+  }
+  assert.deepEqual(driver.outputTopic(output).readValuesToList(), times);
+});
+
+test("wrong options are named all at once", () => {
+  const options = {
+    numStreamThreads: 4,
+    numStandbyReplicas: 1,
+    groupProtocol: "streams",
+    topologyOptimization: "most",
+    consumer: { groupId: "g" },
+  };
+  assert.throws(
+    () => new TopologyTestDriver(mapping(String), options as never),
+    /found 5 problems.*start more processes/s,
+  );
+  assert.throws(
+    () => new TopologyTestDriver(mapping(String).build(), { topologyOptimization: "all" }),
+    /was built with 'none'/,
+  );
+});

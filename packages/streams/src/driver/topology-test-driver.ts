@@ -1,0 +1,167 @@
+import type { Topic } from "@naru/client";
+import type { AnySerde } from "../bytes/codec.ts";
+import type { Windowed } from "../bytes/windowed-serdes.ts";
+import type { GlobalKTable, KTable } from "../dsl/kstream.ts";
+import type { Read, Written } from "../dsl/options.ts";
+import { storeNameFor, unknownStore } from "../dsl/stores.ts";
+import { topologyOf, type StreamsBuilder } from "../dsl/streams-builder.ts";
+import { streamsSettings, type StreamsOptions } from "../options/streams-options.ts";
+import type { StoreBuilder } from "../processors/user-processor.ts";
+import {
+  stateStoreOf,
+  type KeyValueStore,
+  type SessionStore,
+  type ValueAndTimestamp,
+  type WindowStore,
+} from "../state/state-stores.ts";
+import type { StoreShape } from "../state/store-spec.ts";
+import { NO_HEADERS } from "../stream-record.ts";
+import { notYet, StreamsError } from "../streams-error.ts";
+import type { StreamsMetrics } from "../task/task-host.ts";
+import type { Topology } from "../topology/topology.ts";
+import { refusingJsonLoss } from "./json-check.ts";
+import { Loopback } from "./loopback.ts";
+import { forward, TestInputTopic, TestOutputTopic, type TestTimes } from "./test-topics.ts";
+
+/** The application's own options. `applicationId` is "test" unless it is set. */
+export interface TestDriverOptions extends Partial<StreamsOptions> {
+  /** The driver's wall clock at the start, in milliseconds since 1970. Default: 0. */
+  readonly initialWallClockMs?: number;
+}
+
+/** By their methods, since under `require` this entry has declarations of its own. */
+type BuilderOrTopology = { build(): { describe(): string } } | { describe(): string };
+type KeyValueHandle<K, V> =
+  | KTable<K, V>
+  | GlobalKTable<K, V>
+  | StoreBuilder<KeyValueStore<K, V>>
+  | string;
+type WindowedHandle<K, V, S> = KTable<Windowed<K>, V> | StoreBuilder<S> | string;
+
+/**
+ * Runs a topology without a broker: synchronously, on virtual time, with one partition of each
+ * topic and all stores in memory. It refuses values that JSON would change, such as a Date. Serdes
+ * with `async: true` are never called: their values pass as they are.
+ */
+export class TopologyTestDriver implements Disposable {
+  readonly #loopback: Loopback;
+  #nowMs: number;
+
+  constructor(
+    topology: BuilderOrTopology,
+    { initialWallClockMs = 0, ...options }: TestDriverOptions = {},
+  ) {
+    this.#nowMs = initialWallClockMs;
+    this.#loopback = new Loopback({
+      settings: streamsSettings({ applicationId: "test", ...options }),
+      plan: topologyOf(topology as StreamsBuilder | Topology, options).plan,
+      nowMs: () => this.#nowMs,
+      wrapSerde: (serde) => (serde.async ? bypass : refusingJsonLoss(serde)),
+    });
+  }
+
+  /** Java's `createInputTopic`. Its time starts at the wall clock unless `times` say otherwise. */
+  inputTopic<T extends Topic>(
+    topic: T,
+    times: TestTimes = {},
+  ): TestInputTopic<Written<T["key"]>, Written<T["value"]>> {
+    return new TestInputTopic(this.#loopback, topic, times);
+  }
+
+  /** Java's `createOutputTopic`. Internal topics can be read by their whole names. */
+  outputTopic<T extends Topic>(topic: T): TestOutputTopic<Read<T["key"]>, Read<T["value"]>> {
+    return new TestOutputTopic(this.#loopback, topic);
+  }
+
+  /** Calls the punctuators on the wall clock that become due. Stream time does not move. */
+  advanceWallClockTime(ms: number): void {
+    this.#nowMs += forward(ms);
+    this.#loopback.settle(() => this.#loopback.task.wallClock.run(this.#nowMs));
+  }
+
+  /** The topics that got a record so far, internal ones too. */
+  producedTopicNames(): Set<string> {
+    return new Set(this.#loopback.written.keys());
+  }
+
+  getAllStateStores(): Map<string, unknown> {
+    return new Map(
+      Array.from(this.#loopback.stores.keys(), (name) => [name, this.getStateStore(name)]),
+    );
+  }
+
+  /** A store of any kind, to read or to fill. Throws UNKNOWN_STORE, as the methods below do. */
+  getStateStore<S>(store: StoreBuilder<S> | string): S {
+    return this.#store(store) as S;
+  }
+
+  getKeyValueStore<K, V>(store: KeyValueHandle<K, V>): KeyValueStore<K, V> {
+    return this.#store(store, "keyValue") as KeyValueStore<K, V>;
+  }
+
+  getTimestampedKeyValueStore<K, V>(
+    store: KeyValueHandle<K, V>,
+  ): KeyValueStore<K, ValueAndTimestamp<V>> {
+    return this.#store(store, "keyValue", { isTimestamped: true }) as KeyValueStore<
+      K,
+      ValueAndTimestamp<V>
+    >;
+  }
+
+  getWindowStore<K, V>(store: WindowedHandle<K, V, WindowStore<K, V>>): WindowStore<K, V> {
+    return this.#store(store, "window") as WindowStore<K, V>;
+  }
+
+  getTimestampedWindowStore<K, V>(
+    store: WindowedHandle<K, V, WindowStore<K, V>>,
+  ): WindowStore<K, ValueAndTimestamp<V>> {
+    return this.#store(store, "window", { isTimestamped: true }) as WindowStore<
+      K,
+      ValueAndTimestamp<V>
+    >;
+  }
+
+  getSessionStore<K, V>(store: WindowedHandle<K, V, SessionStore<K, V>>): SessionStore<K, V> {
+    return this.#store(store, "session") as SessionStore<K, V>;
+  }
+
+  /** Throws NOT_YET. */
+  getVersionedKeyValueStore(_name: string): never {
+    return notYet("A versioned store", "Use getTimestampedKeyValueStore.");
+  }
+
+  metrics(): StreamsMetrics {
+    return { ...this.#loopback.host.metrics };
+  }
+
+  /** Closes the processors. */
+  close(): void {
+    this.#loopback.task.close();
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
+  #store(
+    handle: object | string,
+    kind?: StoreShape["kind"],
+    options?: { isTimestamped: boolean },
+  ): unknown {
+    const [name, { stores }] = [storeNameFor(handle), this.#loopback];
+    const store = stores.get(name) ?? unknownStore(name, stores.keys());
+    const found = store.options.spec.shape.kind;
+    if (found !== (kind ?? found))
+      throw new StreamsError(
+        "UNKNOWN_STORE",
+        `store ${name}: it is a ${found} store, expected a ${kind} store.`,
+      );
+    return stateStoreOf(
+      store,
+      () => ({ timestamp: 0, headers: NO_HEADERS, origin: undefined }),
+      options,
+    );
+  }
+}
+
+const bypass: AnySerde = { serialize: () => Promise.resolve(null), deserialize: () => null };

@@ -1,0 +1,117 @@
+import type { Serdes } from "../bytes/codec.ts";
+import type { Lookup, NodeFactory } from "../processors/node-context.ts";
+import type { StoreShape, StoreSpec } from "../state/store-spec.ts";
+import { invalid, notYet } from "../streams-error.ts";
+import { checkedName, type Graph, type GraphNode } from "../topology/graph.ts";
+import type { Stored } from "./options.ts";
+
+/** A `KStream` without its types. */
+export interface StreamFlow {
+  readonly kind: "stream";
+  readonly graph: Graph;
+  readonly node: GraphNode;
+  /** Whether a key may have changed since the last topic. */
+  readonly needsRepartition: boolean;
+  /** The repartition that its unnamed joins share. */
+  joinRepartition?: GraphNode;
+}
+
+/** A `KTable` or `GlobalKTable` without its types. Operators below may still ask it for more. */
+export interface TableFlow {
+  readonly kind: "table" | "globalTable";
+  readonly graph: Graph;
+  readonly node: GraphNode;
+  readonly state: TableState;
+  /** Asks for old values in its changes. Unless it `must`, no store is added for that. */
+  sendOldValues(need: "must" | "may"): boolean;
+  /** Asks for its rows, which gives a source a store. */
+  view(): { readonly stores: readonly StoreSpec[]; readonly lookup: Lookup };
+}
+
+export interface TableState {
+  store: StoreSpec | undefined;
+  sendsOldValues: boolean;
+}
+
+export type AnyStored = Partial<Serdes> & Pick<Stored<unknown, unknown>, "name" | "store">;
+
+/**
+ * The property under which a stream or table has its flow; the same in each copy of the package.
+ */
+export const FLOW = Symbol.for("naru.streams.flow");
+
+export function flowOf(given: unknown): StreamFlow | TableFlow {
+  const flow = (given as { [FLOW]?: StreamFlow | TableFlow } | undefined)?.[FLOW];
+  return (
+    flow ??
+    invalid(
+      "An operator got no stream or table where it needs one. Make it with builder.stream or builder.table.",
+    )
+  );
+}
+
+/** Adds an operator of one node. */
+export function addProcessor(
+  graph: Graph,
+  node: Omit<GraphNode, "write">,
+  create: NodeFactory,
+  {
+    stores = [],
+    withoutEffects,
+  }: { stores?: readonly StoreSpec[]; withoutEffects?: NodeFactory | undefined } = {},
+): GraphNode {
+  const { name } = node;
+  return graph.add({
+    ...node,
+    write: ({ plan, parents }) =>
+      plan.add({ kind: "processor", name, parents, stores, create, withoutEffects }),
+  });
+}
+
+/** The serdes that options name, else those that flow down. */
+export function serdesOf(
+  given: { [Part in keyof Serdes]?: Serdes[Part] | undefined },
+  flowing: Serdes,
+): Serdes {
+  return { key: given.key ?? flowing.key, value: given.value ?? flowing.value };
+}
+
+export function storeNameOf({ store }: AnyStored): string | undefined {
+  return typeof store === "string" ? store : store?.name;
+}
+
+/** Whether Java would need a `Materialized` for these options, which moves its counter. */
+export function isMaterialized({ store, key, value }: AnyStored): boolean {
+  return (store ?? key ?? value) !== undefined;
+}
+
+export function storeSpec(
+  name: string,
+  { store }: AnyStored,
+  { key, value }: Serdes,
+  shape: StoreShape = { kind: "keyValue" },
+): StoreSpec {
+  const {
+    type,
+    caching = true,
+    logging = {},
+    retentionMs,
+  } = typeof store === "object" ? store : {};
+  if (String(type) === "versioned")
+    notYet("A versioned store", "A join sees the newest row of a table.");
+  if (![undefined, "disk", "memory"].includes(type))
+    invalid(`store ${name}: its type is ${type}, expected disk or memory.`);
+  const spec = { name: checkedName(name), key, value, shape, type, caching, logging };
+  if (retentionMs === undefined) return spec;
+  if (!("retentionMs" in shape))
+    invalid(`store ${name}: it has no windows, so retentionMs does not apply. Leave it out.`);
+  return {
+    ...spec,
+    shape: { ...shape, retentionMs: whole("retentionMs", retentionMs, shape.retentionMs) },
+  };
+}
+
+export function whole(name: string, value: number | undefined, min: number): number {
+  if (value !== undefined && Number.isSafeInteger(value) && value >= min) return value;
+  return invalid(`${name} is ${value}, expected a whole number of at least ${min}.`);
+}

@@ -1,0 +1,224 @@
+// The objects behind the interfaces of `kstream.ts`. Each method hands its arguments to an
+// operator.
+import { printRecord } from "../node/machine.ts";
+import type { UserFunction } from "../processors/node-context.ts";
+import { synchronous, type AnySupplier } from "../processors/user-processor.ts";
+import type { JoinKind } from "../processors/window-join.ts";
+import { invalid, notYet } from "../streams-error.ts";
+import { isGenerated } from "../topology/graph.ts";
+import { FLOW, flowOf, type AnyStored, type StreamFlow, type TableFlow } from "./flow.ts";
+import { groupStream, groupTable, type AggregateCall, type Grouping } from "./groupings.ts";
+import {
+  joinGlobalTable,
+  joinStreams,
+  joinTable,
+  joinTables,
+  type JoinOptions,
+} from "./join-operators.ts";
+import type { KStream, KTable } from "./kstream.ts";
+import type { Named, Suppressed, Windows } from "./options.ts";
+import {
+  merge,
+  processWith,
+  repartition,
+  split,
+  stateless,
+  to,
+  type SerdeOptions,
+  type StatelessOperator,
+} from "./stream-operators.ts";
+import { derivedTable, suppress, toStream, toTable } from "./table-operators.ts";
+import { NO_WINDOWS, windowingOf } from "./windowing.ts";
+
+type Methods<Interface> = Record<
+  keyof Interface | "transformValues",
+  (...given: never[]) => unknown
+>;
+
+const transformValues = (): never => notYet("transformValues", "Use processValues of a stream.");
+
+export function kstream(flow: StreamFlow): object {
+  const plain = (operator: StatelessOperator) => (given: UserFunction, options?: SerdeOptions) =>
+    kstream(stateless(flow, operator, given, options));
+  const join =
+    (kind: JoinKind) =>
+    (other: unknown, ...rest: unknown[]) =>
+      kstream(joinAny(flow, kind, flowOf(other), rest));
+  const methods: Methods<KStream<unknown, unknown>> = {
+    filter: plain("filter"),
+    filterNot: plain("filterNot"),
+    selectKey: plain("selectKey"),
+    map: plain("map"),
+    flatMap: plain("flatMap"),
+    mapValues: plain("mapValues"),
+    flatMapValues: plain("flatMapValues"),
+    peek: plain("peek"),
+    foreach: (action: UserFunction, options?: Named) =>
+      void stateless(flow, "foreach", action, options),
+    print({ label = flow.node.name, ...options }: Named & { label?: string } = {}) {
+      stateless(flow, "print", (key, value) => printRecord(label, key, value), options);
+    },
+    split: (branches: Record<string, UserFunction>, options?: Named) =>
+      Object.fromEntries(
+        split(flow, branches, options).map(([name, branch]) => [name, kstream(branch)]),
+      ),
+    merge: (other: unknown, options?: SerdeOptions) =>
+      kstream(merge(flow, ofKind("stream", other) as StreamFlow, options)),
+    repartition: (options?: SerdeOptions) => kstream(repartition(flow, options)),
+    to: to.bind(undefined, flow),
+    toTable: (options?: AnyStored) => ktable(toTable(flow, options)),
+    groupBy: (selector: UserFunction, options?: SerdeOptions) =>
+      groupedStream(groupStream(stateless(flow, "groupBy", selector, options), "groupBy", options)),
+    groupByKey: (options?: SerdeOptions) => groupedStream(groupStream(flow, "groupByKey", options)),
+    join: join("join"),
+    leftJoin: join("leftJoin"),
+    outerJoin: join("outerJoin"),
+    process: (supplier: AnySupplier, options?: SerdeOptions) =>
+      kstream(processWith(flow, "process", supplier, options)),
+    processValues: (supplier: AnySupplier, options?: SerdeOptions) =>
+      kstream(processWith(flow, "processValues", supplier, options)),
+    transformValues,
+  };
+  return { ...methods, [FLOW]: flow };
+}
+
+export function ktable(flow: TableFlow): object {
+  const queryableStoreName = (): string | null => {
+    const { store } = flow.state;
+    return store === undefined || isGenerated(store.name) ? null : store.name;
+  };
+  if (flow.kind === "globalTable") return { isGlobal: true, queryableStoreName, [FLOW]: flow };
+  const derived =
+    (operator: "filter" | "filterNot" | "mapValues") =>
+    (given: UserFunction, options?: AnyStored) =>
+      ktable(derivedTable(flow, operator, given, options));
+  const join = (kind: JoinKind) => (other: unknown, joiner: UserFunction, options?: AnyStored) => {
+    if (typeof options === "function")
+      notYet(
+        "A foreign-key join",
+        "Join a stream with a global table, or group by the foreign key.",
+      );
+    return ktable(
+      joinTables(
+        flow,
+        ofKind("table", other) as TableFlow,
+        { kind, joiner: synchronous(joiner) },
+        options,
+      ),
+    );
+  };
+  const methods: Methods<KTable<unknown, unknown>> = {
+    filter: derived("filter"),
+    filterNot: derived("filterNot"),
+    mapValues: derived("mapValues"),
+    toStream(first?: Named | UserFunction, options: SerdeOptions = {}) {
+      if (typeof first !== "function") return kstream(toStream(flow, first));
+      const { name: _, ...serdes } = options;
+      return kstream(
+        stateless(toStream(flow, options), "selectKey", first as UserFunction, serdes),
+      );
+    },
+    groupBy: (selector: UserFunction, options?: SerdeOptions) =>
+      groupedTable(groupTable(flow, synchronous(selector), options)),
+    join: join("join"),
+    leftJoin: join("leftJoin"),
+    outerJoin: join("outerJoin"),
+    suppress: (options: Suppressed) => ktable(suppress(flow, options)),
+    queryableStoreName,
+    transformValues,
+  };
+  return { ...methods, [FLOW]: flow };
+}
+
+function groupedStream(grouping: Grouping, windowing = NO_WINDOWS): object {
+  const table = (call: AggregateCall, options: AnyStored = {}): object =>
+    ktable(grouping(call, options, windowing));
+  return {
+    count: (options?: AnyStored) => table(counting, options),
+    reduce: (reducer: UserFunction, options?: AnyStored) => table(reducing(reducer), options),
+    aggregate:
+      windowing.shape.kind === "session"
+        ? (
+            initializer: UserFunction,
+            adder: UserFunction,
+            merger: UserFunction,
+            options?: AnyStored,
+          ) => table({ ...aggregating(initializer, adder), merge: synchronous(merger) }, options)
+        : (initializer: UserFunction, adder: UserFunction, options?: AnyStored) =>
+            table(aggregating(initializer, adder), options),
+    windowedBy: (windows: Windows) => groupedStream(grouping, windowingOf(windows)),
+    cogroup: () => notYet("cogroup", "Merge the streams, then aggregate."),
+    emitStrategy: () => notYet("emitStrategy", `Use suppress({ until: "windowCloses" }).`),
+  };
+}
+
+function groupedTable(grouping: Grouping): object {
+  const table = (call: AggregateCall, options: AnyStored = {}): object =>
+    ktable(grouping(call, options, NO_WINDOWS));
+  return {
+    count: (options?: AnyStored) => table(counting, options),
+    reduce: (adder: UserFunction, subtractor: UserFunction, options?: AnyStored) =>
+      table({ ...reducing(adder), subtract: reducing(subtractor).add }, options),
+    aggregate: (
+      initializer: UserFunction,
+      adder: UserFunction,
+      subtractor: UserFunction,
+      options?: AnyStored,
+    ) => table({ ...aggregating(initializer, adder), subtract: synchronous(subtractor) }, options),
+  };
+}
+
+const counting: AggregateCall = {
+  operator: "count",
+  initialize: () => 0,
+  add: (_key, _value, count) => Number(count) + 1,
+  subtract: (_key, _value, count) => Number(count) - 1,
+  merge: (_key, one, other) => Number(one) + Number(other),
+};
+
+function reducing(given: UserFunction): AggregateCall {
+  const reducer = synchronous(given);
+  const add: UserFunction = (_key, value, sum) =>
+    sum === null ? value : (reducer(sum, value) ?? null);
+  return {
+    operator: "reduce",
+    initialize: () => null,
+    add,
+    merge: (key, one, other) => add(key, other, one),
+  };
+}
+
+function aggregating(initializer: UserFunction, adder: UserFunction): AggregateCall {
+  return { operator: "aggregate", initialize: synchronous(initializer), add: synchronous(adder) };
+}
+
+function joinAny(
+  from: StreamFlow,
+  kind: JoinKind,
+  other: StreamFlow | TableFlow,
+  rest: unknown[],
+): StreamFlow {
+  from.graph.checkOwn(other.node);
+  const [joiner, options] = rest.slice(other.kind === "globalTable" ? 1 : 0) as [
+    UserFunction,
+    JoinOptions?,
+  ];
+  const join = { kind, joiner: synchronous(joiner) };
+  if (other.kind === "stream") return joinStreams(from, other, join, options);
+  if (kind === "outerJoin")
+    invalid("outerJoin of a stream got a table, expected a stream. Use leftJoin.");
+  if (other.kind === "table") return joinTable(from, other, join, options);
+  return joinGlobalTable(
+    from,
+    other,
+    { ...join, keySelector: synchronous(rest[0] as UserFunction) },
+    options,
+  );
+}
+
+function ofKind(kind: "stream" | "table", given: unknown): StreamFlow | TableFlow {
+  const flow = flowOf(given);
+  return flow.kind === kind
+    ? flow
+    : invalid(`${flow.node.name} is a ${flow.kind}, expected a ${kind}.`);
+}

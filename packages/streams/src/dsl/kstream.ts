@@ -1,0 +1,269 @@
+import type { Topic } from "@naru/client";
+import type { Windowed } from "../bytes/windowed-serdes.ts";
+import type {
+  NoPromise,
+  ProcessorRecord,
+  ProcessorSupplier,
+} from "../processors/user-processor.ts";
+import type {
+  Grouped,
+  Joined,
+  Keyed,
+  Named,
+  Now,
+  Processed,
+  Produced,
+  Repartitioned,
+  SessionWindows,
+  SlidingWindows,
+  Stored,
+  StreamJoined,
+  Suppressed,
+  TimeWindows,
+  TopicFor,
+  WithKey,
+  WithValue,
+} from "./options.ts";
+
+type Some<T> = NonNullable<T>;
+/** New keys of this type need no serde. */
+type TextKey = string | null | undefined;
+type Widened<K> = K extends string ? string : null;
+type Pair<K, V> = readonly [key: K, value: V];
+type Predicate<K, V> = (key: K, value: V) => boolean;
+type Joiner<V, W, K, R> = (left: V, right: W, key: K) => Now<R>;
+type Aggregator<K, V, R> = (key: K, value: V, aggregate: R) => Now<NoInfer<R>>;
+
+/**
+ * Records in the order of each partition. After an operator that may change keys, the next grouping
+ * or join sends them through a repartition topic. A function's undefined counts as null.
+ */
+export interface KStream<K, V> {
+  filter<S extends V>(predicate: (key: K, value: V) => value is S, options?: Named): KStream<K, S>;
+  filter(predicate: Predicate<K, V>, options?: Named): KStream<K, V>;
+  filterNot(predicate: Predicate<K, V>, options?: Named): KStream<K, V>;
+  selectKey<R extends TextKey>(
+    mapper: (key: K, value: V) => R,
+    options?: WithKey<string>,
+  ): KStream<Widened<R>, V>;
+  selectKey<R>(mapper: (key: K, value: V) => Now<R>, options: Keyed<R>): KStream<R, V>;
+  map<L extends TextKey, R>(
+    mapper: (key: K, value: V) => Pair<L, Now<R>>,
+    options?: WithValue<R> & WithKey<string>,
+  ): KStream<Widened<L>, R>;
+  map<L, R>(
+    mapper: (key: K, value: V) => Pair<Now<L>, Now<R>>,
+    options: WithValue<R> & Keyed<L>,
+  ): KStream<L, R>;
+  flatMap<L extends TextKey, R>(
+    mapper: (key: K, value: V) => Iterable<Pair<L, Now<R>>>,
+    options?: WithValue<R> & WithKey<string>,
+  ): KStream<Widened<L>, R>;
+  flatMap<L, R>(
+    mapper: (key: K, value: V) => Iterable<Pair<Now<L>, Now<R>>>,
+    options: WithValue<R> & Keyed<L>,
+  ): KStream<L, R>;
+  mapValues<R>(mapper: (value: V, key: K) => Now<R>, options?: WithValue<R>): KStream<K, R>;
+  flatMapValues<R>(
+    mapper: (value: V, key: K) => Iterable<Now<R>>,
+    options?: WithValue<R>,
+  ): KStream<K, R>;
+  /** Its effects are outside of exactly-once: after a crash a record may be seen again. */
+  peek(action: (key: K, value: V) => NoPromise, options?: Named): KStream<K, V>;
+  foreach(action: (key: K, value: V) => NoPromise, options?: Named): void;
+  /** Writes `[label]: key, value` to standard output. The default label is the node's name. */
+  print(options?: Named & { readonly label?: string }): void;
+  /** Hands each record to the first branch that takes it; "rest" takes all, and comes last. */
+  split<B extends string>(
+    branches: Readonly<Record<B, Predicate<K, V> | "rest">>,
+    options?: Named,
+  ): Record<B, KStream<K, V>>;
+  /** The records of both streams, with this one's serdes. */
+  merge<L extends K, W extends V>(other: KStream<L, W>, options?: Grouped<K, V>): KStream<K, V>;
+  /** Sends the records through a repartition topic now. No optimizer moves it. */
+  repartition(options?: Repartitioned<K, V>): KStream<K, V>;
+  /** Writes with the topic's serdes. */
+  to<T extends Topic>(topic: TopicFor<T, K, V>, options?: Produced<K, V>): void;
+  to<T extends Topic>(
+    extractor: (key: K, value: V, record: ProcessorRecord<K, V>) => TopicFor<T, K, V>,
+    options?: Produced<K, V>,
+  ): void;
+  /** Each record replaces its key's row, and a null value deletes it. */
+  toTable(options?: Stored<K, V>): KTable<Some<K>, Some<V>>;
+  groupBy(
+    selector: (key: K, value: V) => TextKey,
+    options?: WithValue<V> & WithKey<string>,
+  ): KGroupedStream<string, Some<V>, V>;
+  groupBy<R>(
+    selector: (key: K, value: V) => Now<R>,
+    options: WithValue<V> & Keyed<R>,
+  ): KGroupedStream<Some<R>, Some<V>, V>;
+  groupByKey(options?: Grouped<K, V>): KGroupedStream<Some<K>, Some<V>, V>;
+
+  /** A result for each two records with equal keys within the window. Nulls are dropped. */
+  join<L extends K | null, W, R>(
+    other: KStream<L, W>,
+    joiner: Joiner<Some<V>, Some<W>, Some<K>, R>,
+    options: StreamJoined<K, V, NoInfer<W>, R>,
+  ): KStream<Some<K>, R>;
+  /** A result for each record whose key has a row at that moment. */
+  join<W, R>(
+    table: KTable<Some<K>, W>,
+    joiner: Joiner<Some<V>, W, Some<K>, R>,
+    options?: Joined<K, V, R>,
+  ): KStream<Some<K>, R>;
+  /** Looks up any key, without a repartition. */
+  join<L, W, R>(
+    table: GlobalKTable<L, W>,
+    keySelector: (key: K, value: Some<V>) => NoInfer<L> | null,
+    joiner: Joiner<Some<V>, W, K, R>,
+    options?: WithValue<R>,
+  ): KStream<K, R>;
+  /** A record without a partner gives its result when stream time has closed its window. */
+  leftJoin<L extends K | null, W, R>(
+    other: KStream<L, W>,
+    joiner: Joiner<Some<V>, W | null, K, R>,
+    options: StreamJoined<K, V, NoInfer<W>, R>,
+  ): KStream<K, R>;
+  leftJoin<W, R>(
+    table: KTable<Some<K>, W>,
+    joiner: Joiner<Some<V>, W | null, K, R>,
+    options?: Joined<K, V, R>,
+  ): KStream<K, R>;
+  leftJoin<L, W, R>(
+    table: GlobalKTable<L, W>,
+    keySelector: (key: K, value: Some<V>) => NoInfer<L> | null,
+    joiner: Joiner<Some<V>, W | null, K, R>,
+    options?: WithValue<R>,
+  ): KStream<K, R>;
+  outerJoin<L extends K | null, W, R>(
+    other: KStream<L, W>,
+    joiner: Joiner<V | null, W | null, K | null, R>,
+    options: StreamJoined<K, V, NoInfer<W>, R>,
+  ): KStream<K | null, R>;
+
+  /** The Processor API. Name the types that it forwards: `process<string, Alert>(...)`. */
+  process<L extends string | null = string, R = unknown>(
+    supplier: ProcessorSupplier<K, V, L, R>,
+    options?: Processed<R>,
+  ): KStream<L, R>;
+  process<L, R = unknown>(
+    supplier: ProcessorSupplier<K, V, L, R>,
+    options: Processed<R> & Keyed<L>,
+  ): KStream<L, R>;
+  /** As `process`, but keys stay, so no repartition follows. Forwarding another key is an error. */
+  processValues<R = V>(
+    supplier: ProcessorSupplier<K, V, K, R>,
+    options?: Processed<R>,
+  ): KStream<K, R>;
+}
+
+/** The newest value of each key. With a store, it is the handle for `streams.store(table)`. */
+export interface KTable<K, V> {
+  /** A row that stops passing is deleted below. */
+  filter<S extends V>(
+    predicate: (key: K, value: V) => value is S,
+    options?: Stored<K, V>,
+  ): KTable<K, S>;
+  filter(predicate: Predicate<K, V>, options?: Stored<K, V>): KTable<K, V>;
+  filterNot(predicate: Predicate<K, V>, options?: Stored<K, V>): KTable<K, V>;
+  /** Without a store, `mapper` also runs for old values and for each lookup of a join. */
+  mapValues<R>(mapper: (value: V, key: K) => Now<R>, options?: Stored<K, R>): KTable<K, Some<R>>;
+  toStream<R extends TextKey>(
+    mapper: (key: K, value: V | null) => R,
+    options?: WithKey<string>,
+  ): KStream<Widened<R>, V | null>;
+  toStream<R>(mapper: (key: K, value: V | null) => Now<R>, options: Keyed<R>): KStream<R, V | null>;
+  /** Its changes. A null value says that the row was deleted. */
+  toStream(options?: Named): KStream<K, V | null>;
+  groupBy<R>(
+    selector: (key: K, value: V) => Pair<TextKey, Now<R>>,
+    options?: WithValue<R> & WithKey<string>,
+  ): KGroupedTable<string, Some<R>>;
+  groupBy<L, R>(
+    selector: (key: K, value: V) => Pair<Now<L>, Now<R>>,
+    options: WithValue<R> & Keyed<L>,
+  ): KGroupedTable<Some<L>, Some<R>>;
+  join<W, R>(
+    other: KTable<K, W>,
+    joiner: Joiner<V, W, K, R>,
+    options?: Stored<K, R>,
+  ): KTable<K, Some<R>>;
+  leftJoin<W, R>(
+    other: KTable<K, W>,
+    joiner: Joiner<V, W | null, K, R>,
+    options?: Stored<K, R>,
+  ): KTable<K, Some<R>>;
+  outerJoin<W, R>(
+    other: KTable<K, W>,
+    joiner: Joiner<V | null, W | null, K, R>,
+    options?: Stored<K, R>,
+  ): KTable<K, Some<R>>;
+  /** Of windows: one result each, when a later record of the same task has closed it. */
+  suppress(
+    options: [K] extends [Windowed<unknown>] ? Suppressed : ["suppress needs windowedBy above it"],
+  ): KTable<K, V>;
+  /** The name that its store was given; null without one. */
+  queryableStoreName(): string | null;
+}
+
+/** A table of which every instance holds all partitions. */
+export interface GlobalKTable<K, V> {
+  readonly isGlobal: true;
+  /** Carries the types; it has no value. */
+  readonly rowType?: Pair<K, V>;
+  queryableStoreName(): string | null;
+}
+
+/** The aggregates of a stream, by key or by windowed key `T`. A null result deletes the row. */
+export interface Aggregates<K, V, T> {
+  /** Its serde is `serdes.long`. */
+  count(options?: Stored<K, number>): KTable<T, number>;
+  reduce(
+    reducer: (aggregate: Some<V>, value: V) => V | null,
+    options?: Stored<K, V>,
+  ): KTable<T, Some<V>>;
+  aggregate<R>(
+    initializer: () => Now<R>,
+    aggregator: Aggregator<K, V, R>,
+    options?: Stored<K, R>,
+  ): KTable<T, Some<R>>;
+}
+
+/**
+ * Records with a null key are dropped. Those with a null value are, too, but as in Java they reach
+ * tumbling, hopping and session windows, whose values have the type `All`.
+ */
+export interface KGroupedStream<K, V, All = V> extends Aggregates<K, V, K> {
+  windowedBy(windows: TimeWindows): TimeWindowedKStream<K, All>;
+  windowedBy(windows: SlidingWindows): TimeWindowedKStream<K, V>;
+  windowedBy(windows: SessionWindows): SessionWindowedKStream<K, All>;
+}
+
+export type TimeWindowedKStream<K, V> = Aggregates<K, V, Windowed<K>>;
+
+export interface SessionWindowedKStream<K, V> extends Omit<TimeWindowedKStream<K, V>, "aggregate"> {
+  /** `merger` combines the aggregates of two sessions that a record has connected. */
+  aggregate<R>(
+    initializer: () => Now<R>,
+    aggregator: Aggregator<K, V, R>,
+    merger: Aggregator<K, R, R>,
+    options?: Stored<K, R>,
+  ): KTable<Windowed<K>, Some<R>>;
+}
+
+/** When a row changes, its old value is subtracted from its group and the new one is added. */
+export interface KGroupedTable<K, V> {
+  count(options?: Stored<K, number>): KTable<K, number>;
+  reduce(
+    adder: (aggregate: V, value: V) => V | null,
+    subtractor: (aggregate: V, value: V) => V | null,
+    options?: Stored<K, V>,
+  ): KTable<K, V>;
+  aggregate<R>(
+    initializer: () => Now<R>,
+    adder: Aggregator<K, V, R>,
+    subtractor: Aggregator<K, V, R>,
+    options?: Stored<K, R>,
+  ): KTable<K, Some<R>>;
+}

@@ -1,0 +1,278 @@
+import { serdes as builtIn, type Topic } from "@naru/client";
+import { defaultJson, type Serdes } from "../bytes/codec.ts";
+import type { NodeFactory, Process, UserFunction } from "../processors/node-context.ts";
+import { synchronous, userProcessor, type AnySupplier } from "../processors/user-processor.ts";
+import { derive, type StreamRecord } from "../stream-record.ts";
+import { invalid } from "../streams-error.ts";
+import { checkedName, type GraphNode } from "../topology/graph.ts";
+import { passThrough, repartitionNode, type Repartition } from "../topology/repartition-node.ts";
+import { addProcessor, serdesOf, whole, type StreamFlow } from "./flow.ts";
+import type { Named, Processed } from "./options.ts";
+
+export type SerdeOptions = Named & Partial<Serdes>;
+type Pair = readonly [key: unknown, value: unknown];
+
+interface Stateless {
+  /** The middle of Java's name for its node. */
+  readonly prefix: string;
+  /** The parts of a record that it makes anew, with their default serdes. */
+  readonly makes?: Partial<Serdes>;
+  readonly hasEffects?: true;
+  readonly run: (given: UserFunction, record: StreamRecord, forward: Process) => void;
+}
+
+export const NEW_SERDES: Serdes = { key: builtIn.string, value: defaultJson };
+
+const selectKey: Stateless = {
+  prefix: "KEY-SELECT",
+  makes: { key: builtIn.string },
+  run: (mapper, record, forward) =>
+    forward(derive(record, mapper(record.key, record.value), record.value)),
+};
+
+const peek: Stateless = {
+  prefix: "PEEK",
+  hasEffects: true,
+  run(action, record, forward) {
+    action(record.key, record.value);
+    forward(record);
+  },
+};
+
+const statelessOperators = {
+  filter: {
+    prefix: "FILTER",
+    run(predicate, record, forward) {
+      if (predicate(record.key, record.value)) forward(record);
+    },
+  },
+  filterNot: {
+    prefix: "FILTER",
+    run(predicate, record, forward) {
+      if (!predicate(record.key, record.value)) forward(record);
+    },
+  },
+  selectKey,
+  groupBy: selectKey,
+  map: {
+    prefix: "MAP",
+    makes: NEW_SERDES,
+    run(mapper, record, forward) {
+      const [key, value] = mapper(record.key, record.value) as Pair;
+      forward(derive(record, key, value));
+    },
+  },
+  flatMap: {
+    prefix: "FLATMAP",
+    makes: NEW_SERDES,
+    run(mapper, record, forward) {
+      for (const [key, value] of mapper(record.key, record.value) as Pair[])
+        forward(derive(record, key, value));
+    },
+  },
+  mapValues: {
+    prefix: "MAPVALUES",
+    makes: { value: defaultJson },
+    run: (mapper, record, forward) =>
+      forward(derive(record, record.key, mapper(record.value, record.key))),
+  },
+  flatMapValues: {
+    prefix: "FLATMAPVALUES",
+    makes: { value: defaultJson },
+    run(mapper, record, forward) {
+      for (const value of mapper(record.value, record.key) as unknown[])
+        forward(derive(record, record.key, value));
+    },
+  },
+  peek,
+  foreach: { ...peek, prefix: "FOREACH" },
+  print: { ...peek, prefix: "PRINTER" },
+} satisfies Record<string, Stateless>;
+
+export type StatelessOperator = keyof typeof statelessOperators;
+
+export function stateless(
+  from: StreamFlow,
+  operator: StatelessOperator,
+  given: UserFunction,
+  options: SerdeOptions = {},
+): StreamFlow {
+  const { prefix, makes, hasEffects, run }: Stateless = statelessOperators[operator];
+  const call = synchronous(given);
+  const create: NodeFactory =
+    ({ forward }) =>
+    (record) =>
+      run(call, record, forward);
+  const node = nodeBelow(from, { operator, prefix, makes }, options);
+  return streamAt(
+    from,
+    addProcessor(from.graph, node, create, { withoutEffects: hasEffects && passThrough }),
+  );
+}
+
+export function processWith(
+  from: StreamFlow,
+  operator: "process" | "processValues",
+  supplier: AnySupplier,
+  options: SerdeOptions & Pick<Processed<unknown>, "stores"> = {},
+): StreamFlow {
+  const { graph } = from;
+  const keepsKey = operator === "processValues";
+  const stores = (options.stores ?? []).map((store) =>
+    typeof store === "string"
+      ? (graph.addedStores.get(store) ??
+        invalid(`${operator}: store ${store} is unknown. Call builder.addStateStore first.`))
+      : store.spec,
+  );
+  const mayUse = (store: string): boolean =>
+    graph.globalStores.has(store) || stores.some(({ name }) => name === store);
+  const kind = keepsKey
+    ? { prefix: "PROCESSVALUES", makes: { value: defaultJson } }
+    : { prefix: "PROCESSOR", makes: NEW_SERDES };
+  const node = nodeBelow(from, { operator, ...kind }, options);
+  return streamAt(
+    from,
+    addProcessor(graph, node, userProcessor(supplier, { keepsKey, mayUse }), {
+      stores,
+      withoutEffects: () => () => {},
+    }),
+  );
+}
+
+export function split(
+  from: StreamFlow,
+  branches: Readonly<Record<string, UserFunction | "rest">>,
+  options: Named = {},
+): [string, StreamFlow][] {
+  const { graph } = from;
+  const given = Object.entries(branches);
+  if (given.slice(0, -1).some(([, predicate]) => predicate === "rest")) {
+    invalid(`split: a branch follows "rest", and would get no record. Put "rest" last.`);
+  }
+  const node = nodeBelow(from, { operator: "split", prefix: "BRANCH" }, options);
+  const splitter = addProcessor(graph, node, ({ children }) => {
+    const ways = given.map(([branch, predicate]) => ({
+      takes: predicate === "rest" ? () => true : synchronous(predicate),
+      child: node.name + branch,
+    }));
+    return (record) => {
+      const way = ways.find(({ takes }) => takes(record.key, record.value));
+      if (way !== undefined) children.get(way.child)!(record);
+    };
+  });
+  return given.map(([branch]) => {
+    const name = graph.name("", node.name, branch);
+    return [
+      branch,
+      streamAt(
+        from,
+        addProcessor(
+          graph,
+          { ...node, name, operator: "branch", parents: [splitter] },
+          passThrough,
+        ),
+      ),
+    ];
+  });
+}
+
+export function merge(from: StreamFlow, other: StreamFlow, options: SerdeOptions = {}): StreamFlow {
+  const node = {
+    ...nodeBelow(from, { operator: "merge", prefix: "MERGE" }, options),
+    parents: [from.node, other.node],
+  };
+  return streamAt(
+    other.needsRepartition ? other : from,
+    addProcessor(from.graph, node, passThrough),
+  );
+}
+
+export function to(
+  from: StreamFlow,
+  target: Topic | UserFunction<Topic>,
+  options: Named & Pick<Repartition, "partitioner"> = {},
+): void {
+  const node = nodeBelow(from, { operator: "to", prefix: "SINK" }, options);
+  const topic = typeof target === "function" ? target : checkedTopic(target);
+  const { partitioner } = options;
+  from.graph.add({
+    ...node,
+    write: ({ plan, parents }) =>
+      plan.add({ kind: "sink", name: node.name, parents, topic, partitioner }),
+  });
+}
+
+export function repartition(
+  from: StreamFlow,
+  options: SerdeOptions & Pick<Repartition, "partitioner" | "numberOfPartitions"> = {},
+): StreamFlow {
+  whole("numberOfPartitions", options.numberOfPartitions ?? 1, 1);
+  const name = options.name ?? from.graph.name("KSTREAM-REPARTITION");
+  const serdes = serdesOf(options, from.node.serdes);
+  return streamAt(
+    from,
+    from.graph.add(newRepartition(from, name, { ...options, operator: "repartition", serdes })),
+  );
+}
+
+/**
+ * A repartition that is not yet in the graph. It takes three numbers even if it never gets there.
+ */
+export function newRepartition(
+  { graph, node }: StreamFlow,
+  name: string,
+  options: Omit<Repartition, "topic">,
+): GraphNode {
+  const names = {
+    sink: graph.name("KSTREAM-SINK"),
+    filter: graph.name("KSTREAM-FILTER"),
+    source: graph.name("KSTREAM-SOURCE"),
+  };
+  const topic = checkedName(name.endsWith("-repartition") ? name : `${name}-repartition`);
+  return repartitionNode(node, {
+    ...options,
+    topic,
+    names: /^KSTREAM.*-\d{10}$/.test(name) ? names : undefined,
+  });
+}
+
+/** The stream of a node that follows another stream. */
+export function streamAt(
+  { graph, needsRepartition: before }: StreamFlow,
+  node: GraphNode,
+): StreamFlow {
+  return {
+    kind: "stream",
+    graph,
+    node,
+    needsRepartition: node.changes === "key" || (before && node.repartition === undefined),
+  };
+}
+
+export function checkedTopic(topic: Topic): Topic {
+  if (typeof topic.name === "string") return topic;
+  return invalid(
+    `${JSON.stringify(topic)} is no topic with serdes. Make one with topic(name, { key, ` +
+      `value }) of @naru/client.`,
+  );
+}
+
+function nodeBelow(
+  { graph, node }: StreamFlow,
+  {
+    operator,
+    prefix,
+    makes,
+  }: { operator: string; prefix: string; makes?: Partial<Serdes> | undefined },
+  options: SerdeOptions,
+): Omit<GraphNode, "write"> {
+  // A processor with a name takes no number in Java; every other operator does.
+  const own = prefix.startsWith("PROCESS") ? options.name : undefined;
+  return {
+    name: own === undefined ? graph.name(`KSTREAM-${prefix}`, options.name) : checkedName(own),
+    operator,
+    parents: [node],
+    serdes: serdesOf(options, { ...node.serdes, ...makes }),
+    changes: makes && (makes.key === undefined ? "value" : "key"),
+  };
+}

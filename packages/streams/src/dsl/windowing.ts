@@ -1,0 +1,61 @@
+import type { AnySerde } from "../bytes/codec.ts";
+import { windowedSerdes } from "../bytes/windowed-serdes.ts";
+import {
+  aggregateSessions,
+  aggregateStream,
+  aggregateTimeWindows,
+  type Aggregate,
+} from "../processors/aggregates.ts";
+import { aggregateSlidingWindows } from "../processors/sliding-windows.ts";
+import type { StoreShape } from "../state/store-spec.ts";
+import { whole } from "./flow.ts";
+import type { Windows } from "./options.ts";
+
+/** All that depends on the kind of an aggregate's windows. */
+export interface Windowing {
+  readonly aggregate: Aggregate;
+  readonly shape: StoreShape;
+  /** How long behind its end a window still changes. */
+  readonly closeAfterMs?: number;
+  readonly isSliding?: true;
+  keySerde(inner: AnySerde): AnySerde;
+}
+
+export const NO_WINDOWS: Windowing = {
+  aggregate: aggregateStream,
+  shape: { kind: "keyValue" },
+  keySerde: (inner) => inner,
+};
+
+export function windowingOf(windows: Windows): Windowing {
+  const graceMs = whole("graceMs", windows.graceMs, 0);
+  if ("inactivityGapMs" in windows) {
+    const closeAfterMs = whole("inactivityGapMs", windows.inactivityGapMs, 0) + graceMs;
+    const shape = { kind: "session", retentionMs: closeAfterMs } as const;
+    return {
+      aggregate: aggregateSessions(windows),
+      shape,
+      closeAfterMs,
+      keySerde: (inner) => windowedSerdes.session(inner),
+    };
+  }
+  const timed = (aggregate: Aggregate, sizeMs: number, retentionMs: number): Windowing => ({
+    aggregate,
+    shape: { kind: "window", sizeMs, retentionMs, retainDuplicates: false },
+    closeAfterMs: graceMs,
+    keySerde: (inner) => windowedSerdes.time(inner, sizeMs),
+  });
+  if ("differenceMs" in windows) {
+    const sizeMs = whole("differenceMs", windows.differenceMs, 1);
+    return {
+      ...timed(aggregateSlidingWindows(windows), sizeMs, 2 * sizeMs + graceMs),
+      isSliding: true,
+    };
+  }
+  const sizeMs = whole("sizeMs", windows.sizeMs, whole("advanceMs", windows.advanceMs ?? 1, 1));
+  return timed(
+    aggregateTimeWindows({ sizeMs, advanceMs: windows.advanceMs ?? sizeMs, graceMs }),
+    sizeMs,
+    sizeMs + graceMs,
+  );
+}

@@ -1,0 +1,155 @@
+import type { Consumer, OffsetToCommit, TopicPartition } from "@naru/client";
+import { toError } from "@naru/runtime";
+import type { Storage } from "../state/storage.ts";
+import type { StoreSpec } from "../state/store-spec.ts";
+import type { Store } from "../state/store.ts";
+import { TaskMarks } from "../state/task-marks.ts";
+import { createStore } from "../task/task-host.ts";
+import type { TaskLayout } from "../topics/topic-layout.ts";
+import { consumerOf, type InstanceParts } from "./instance-parts.ts";
+import { Retries, unlessAborted } from "./retries.ts";
+import { RunningTask, type RestoredTask } from "./running-task.ts";
+import { StoreRestore } from "./store-restore.ts";
+
+export interface AssignedTaskOptions extends InstanceParts {
+  readonly consumer: Consumer;
+  /** Runs the reading of a changelog when it is its turn. */
+  readonly inTurn: (read: () => Promise<void>) => Promise<void>;
+  readonly onRestored: () => void;
+}
+
+/**
+ * A task of this instance.
+ *
+ *   suspended ── advance ──> restoring, in the background ──> restored ── advance ──> running
+ *       ^─────────────────────────────── suspend ───────────────────────────────────────┘
+ *
+ * An abort is a suspension: only the storages stay, and they hold nothing uncommitted.
+ */
+export class AssignedTask {
+  readonly layout: TaskLayout;
+  running: RunningTask | undefined;
+  readonly #options: AssignedTaskOptions;
+  readonly #storages = new Map<string, Storage>();
+  /**
+   * The offsets that `autoOffsetReset` gave, by topic: an abort before the first commit goes back
+   * there.
+   */
+  readonly #resetOffsets = new Map<string, number>();
+  #restore: { readonly controller: AbortController; readonly done: Promise<void> } | undefined;
+  #outcome: RestoredTask | Error | undefined;
+
+  constructor(layout: TaskLayout, options: AssignedTaskOptions) {
+    this.layout = layout;
+    this.#options = options;
+  }
+
+  /** Takes the next step towards running. Throws the failure of its restore. */
+  advance(): void {
+    if (this.#restore === undefined) {
+      const controller = new AbortController();
+      this.#restore = { controller, done: this.#restoreInBackground(controller.signal) };
+    }
+    if (this.running !== undefined || this.#outcome === undefined) return;
+    if (!("offsets" in this.#outcome)) throw this.#outcome;
+    this.running = new RunningTask(this.#options, this.#options.consumer, this.#outcome);
+  }
+
+  /** Forgets all that was not committed to its storages, and closes their files. */
+  async suspend(): Promise<void> {
+    this.#options.consumer.pause(...this.layout.partitions);
+    this.running?.task.close();
+    this.running = undefined;
+    this.#restore?.controller.abort();
+    await this.#restore?.done;
+    this.#restore = undefined;
+    this.#outcome = undefined;
+    for (const storage of this.#storages.values()) storage.close();
+  }
+
+  async #restoreInBackground(signal: AbortSignal): Promise<void> {
+    const { kafka, host, consumer, onRestored } = this.#options;
+    const { id, subTopology, partitions } = this.layout;
+    const attempt = async (): Promise<RestoredTask> => {
+      // First: it waits for the last owner's transaction, so the changelogs then have all of it.
+      const committed = await unlessAborted(consumer.committed(partitions), signal);
+      const offsets = await Promise.all(
+        partitions.map(
+          async (each) =>
+            committed.find(({ topic }) => topic === each.topic) ?? this.#reset(each, signal),
+        ),
+      );
+      const task = {
+        id,
+        subTopology,
+        offsets,
+        marks: new TaskMarks(committed),
+        stores: [] as Store[],
+      };
+      for (const spec of subTopology.stores)
+        task.stores.push(await this.#restoreStore(spec, task, signal));
+      return task;
+    };
+    this.#outcome = await new Retries(kafka, host.settings.taskTimeoutMs, signal)
+      .run(attempt)
+      .catch(toError);
+    onRestored();
+  }
+
+  async #restoreStore(
+    spec: StoreSpec,
+    { id, marks, offsets }: RestoredTask,
+    signal: AbortSignal,
+  ): Promise<Store> {
+    const { host, folder, layout, inTurn } = this.#options;
+    const { partition } = this.layout;
+    const storage = await folder.open(id, spec, this.#storages.get(spec.name));
+    this.#storages.set(spec.name, storage);
+    const store = createStore(host, { spec, storage, partition, marks });
+    if (layout.topic(store.options.topic)?.partitions[partition] === undefined) return store;
+    const restore = new StoreRestore(this.#options, store, { signal });
+    await restore.plan(
+      [partition],
+      offsets.find(({ topic }) => topic === store.options.topic)?.offset,
+    );
+    if (restore.isDone) return store;
+    let reading: Promise<void> | undefined;
+    const read = async (): Promise<void> => {
+      signal.throwIfAborted();
+      // Also at least once: the application may have run exactly once before.
+      await using consumer = consumerOf(
+        this.#options,
+        store.options.send === undefined ? {} : { isolationLevel: "read_committed" },
+      );
+      await restore.run(consumer);
+    };
+    // A suspension waits for a reading that has begun, but not for its turn.
+    try {
+      await unlessAborted(
+        inTurn(() => (reading = read())),
+        signal,
+      );
+    } finally {
+      await reading;
+    }
+    return store;
+  }
+
+  async #reset({ topic, partition }: TopicPartition, signal: AbortSignal): Promise<OffsetToCommit> {
+    const { consumer, host } = this.#options;
+    if (!this.#resetOffsets.has(topic)) {
+      const source = this.layout.subTopology.sources.find(({ topics }) =>
+        topics.some(({ name }) => name === topic),
+      );
+      const isLatest =
+        source !== undefined &&
+        (source.autoOffsetReset ?? host.settings.autoOffsetReset) === "latest";
+      const [found] = await consumer[isLatest ? "endOffsets" : "beginningOffsets"](
+        [{ topic, partition }],
+        { signal },
+      );
+      this.#resetOffsets.set(topic, found!.offset);
+    }
+    return { topic, partition, offset: this.#resetOffsets.get(topic)! };
+  }
+}

@@ -1,0 +1,113 @@
+import type { Store } from "../state/store.ts";
+import { CHECKPOINT_INTERVAL_MS, PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
+import type { LocalTasks } from "./local-tasks.ts";
+import type { RecordCollector } from "./record-collector.ts";
+import type { RunningTask } from "./running-task.ts";
+
+/**
+ * Behind a repartition, more is on its way while other tasks have a backlog: flushes are this far
+ * apart.
+ */
+const BUSY_FLUSH_INTERVAL_MS = 1_000;
+
+/**
+ * Decides when writes leave the record cache, and commits. The order of a commit is the guarantee:
+ *
+ *   1. caches are flushed, into changelogs and results
+ *   2. all records are acknowledged
+ *   3. offsets are committed; exactly once, with the transaction
+ *   4. stores commit their rows together with their changelogs' offsets
+ */
+export class Committer {
+  readonly #parts: InstanceParts;
+  readonly #local: LocalTasks;
+  readonly #collector: RecordCollector;
+  #committedMs: number;
+  #checkpointMs: number;
+
+  constructor(parts: InstanceParts, local: LocalTasks, collector: RecordCollector) {
+    this.#parts = parts;
+    this.#local = local;
+    this.#collector = collector;
+    this.#committedMs = this.#checkpointMs = this.#nowMs;
+  }
+
+  /**
+   * The time until the next commit; 0 or less when it is due, Infinity when nothing waits for one.
+   */
+  dueInMs(tasks: readonly RunningTask[]): number {
+    const pendingBytes = pendingBytesOf(tasks);
+    if (pendingBytes > PENDING_BYTES_MAX || tasks.some(({ task }) => task.isCommitRequested))
+      return 0;
+    if (tasks.some(({ needsCommit }) => needsCommit))
+      return this.#committedMs + this.#parts.host.settings.commitIntervalMs - this.#nowMs;
+    return pendingBytes > 0 ? this.#checkpointMs + CHECKPOINT_INTERVAL_MS - this.#nowMs : Infinity;
+  }
+
+  /**
+   * Commits all running tasks: they share one transaction. With `isLast`, some are about to close.
+   */
+  async commit({ isLast }: { readonly isLast: boolean }): Promise<void> {
+    const tasks = this.#local.running;
+    for (const task of tasks) await this.#flush(task);
+    const changed = tasks
+      .filter(({ needsCommit }) => needsCommit)
+      .map((task) => ({ task, offsets: task.offsets() }));
+    if (changed.length > 0) {
+      await this.#collector.commit(
+        changed.flatMap(({ offsets }) => offsets),
+        this.#local.consumer,
+      );
+      for (const { task, offsets } of changed) task.committed(offsets);
+      this.#parts.host.metrics["commit-total"] += 1;
+      this.#committedMs = this.#nowMs;
+    }
+    const isDue =
+      isLast ||
+      pendingBytesOf(tasks) > PENDING_BYTES_MAX ||
+      this.#nowMs >= this.#checkpointMs + CHECKPOINT_INTERVAL_MS;
+    for (const task of tasks) await task.checkpoint({ isDue });
+    if (isDue) this.#checkpointMs = this.#nowMs;
+  }
+
+  /** Flushes the tasks that have nothing left to read, and keeps the cache within its size. */
+  async relieveCaches(tasks: readonly RunningTask[]): Promise<void> {
+    const idle = tasks.filter(({ hasBacklog }) => !hasBacklog);
+    for (const task of idle.filter(({ hasDirtyCache }) => hasDirtyCache)) {
+      const expectsMore = task.readsRepartition && idle.length < tasks.length;
+      if (!expectsMore || this.#nowMs >= task.flushedMs + BUSY_FLUSH_INTERVAL_MS)
+        await this.#flush(task);
+    }
+    const stores = tasks.flatMap(({ task }) => task.stores);
+    while (
+      stores.reduce((sum, store) => sum + cachedBytesOf(store), 0) >
+      this.#parts.host.settings.statestoreCacheMaxBytes
+    ) {
+      const largest = stores.reduce((a, b) => (cachedBytesOf(a) >= cachedBytesOf(b) ? a : b));
+      // Clean entries go first, a quarter at a time.
+      if (largest.logged.cleanBytes > 0)
+        largest.logged.shrink(cachedBytesOf(largest) * 0.75 - largest.dirtyBytes);
+      else await this.#parts.pacer.run(largest.flush(), () => this.#collector.drain());
+    }
+  }
+
+  get #nowMs(): number {
+    return this.#parts.kafka.runtime.clock.monotonicMs();
+  }
+
+  async #flush(running: RunningTask): Promise<void> {
+    if (!running.hasDirtyCache) return;
+    await this.#parts.pacer.run(running.task.flush(), () => this.#collector.drain());
+    running.flushedMs = this.#nowMs;
+  }
+}
+
+function pendingBytesOf(tasks: readonly RunningTask[]): number {
+  return tasks
+    .flatMap(({ task }) => task.stores)
+    .reduce((sum, { logged }) => sum + logged.pendingBytes, 0);
+}
+
+function cachedBytesOf({ dirtyBytes, logged }: Store): number {
+  return dirtyBytes + logged.cleanBytes;
+}

@@ -1,0 +1,60 @@
+import { deferred } from "@naru/runtime";
+import type { Storage } from "../state/storage.ts";
+import type { StoreSpec } from "../state/store-spec.ts";
+import { TaskMarks } from "../state/task-marks.ts";
+import { Failures } from "../task/failures.ts";
+import { createStore } from "../task/task-host.ts";
+import { CHECKPOINT_INTERVAL_MS, consumerOf, type InstanceParts } from "./instance-parts.ts";
+import { Retries } from "./retries.ts";
+import { StoreRestore } from "./store-restore.ts";
+
+/** Keeps the store of a global table up to date with all partitions of its topic. */
+export class GlobalTable {
+  readonly #restored = deferred<void>();
+  readonly #parts: InstanceParts;
+  readonly #spec: StoreSpec;
+  #storage: Storage | undefined;
+
+  constructor(parts: InstanceParts, spec: StoreSpec) {
+    this.#parts = parts;
+    this.#spec = spec;
+  }
+
+  /** Resolves when it holds all that its topic had at the start. */
+  get restored(): Promise<void> {
+    return this.#restored.promise;
+  }
+
+  /** Rejects when the signal aborts, or with a failure. The store can be read until `close`. */
+  async run(signal: AbortSignal): Promise<never> {
+    const parts = this.#parts;
+    const { kafka, host, folder, layout } = parts;
+    const spec = this.#spec;
+    // Each instance reads the same bad record, so none writes a dead letter.
+    const failures = new Failures({ ...host, send: () => {} }, "global");
+    await using consumer = consumerOf(parts);
+    const retries = new Retries(kafka, host.settings.taskTimeoutMs, signal);
+    return await retries.run(async () => {
+      this.#storage = await folder.open("global", spec, this.#storage);
+      const store = createStore(host, {
+        spec,
+        storage: this.#storage,
+        partition: 0,
+        marks: new TaskMarks(),
+      });
+      const attempt = new StoreRestore(parts, store, { signal, failures });
+      await attempt.plan(
+        layout.topic(store.options.topic)!.partitions.map(({ partition }) => partition),
+      );
+      await attempt.run(consumer);
+      host.globalStores.set(spec.name, store);
+      this.#restored.resolve();
+      retries.succeeded();
+      return attempt.follow(consumer, CHECKPOINT_INTERVAL_MS);
+    });
+  }
+
+  close(): void {
+    this.#storage?.close();
+  }
+}

@@ -1,0 +1,85 @@
+import { messageOf } from "@naru/runtime";
+import { isStreamsError } from "../streams-error.ts";
+import type { InstanceParts } from "./instance-parts.ts";
+import type { LocalTasks } from "./local-tasks.ts";
+
+const WATCH_INTERVAL_MS = 15_000;
+const INTERVAL_MS_MIN = 100;
+
+/**
+ * The chores beside the loop. Each promise rejects when the signal aborts, or with a StreamsError.
+ */
+export function housekeeping(
+  parts: InstanceParts,
+  local: LocalTasks,
+  signal: AbortSignal,
+): Promise<never>[] {
+  const { settings, logger } = parts.host;
+  const every = async (
+    intervalMs: number,
+    subject: string,
+    chore: () => Promise<void>,
+  ): Promise<never> => {
+    for (let hasFailed = false; ;) {
+      await parts.kafka.runtime.clock.after(Math.max(intervalMs, INTERVAL_MS_MIN), signal);
+      try {
+        await chore();
+        hasFailed = false;
+      } catch (error) {
+        signal.throwIfAborted();
+        // Only the second time counts: a broker that has just started may not know a topic yet.
+        if (hasFailed && isStreamsError(error)) throw error;
+        if (!hasFailed)
+          logger.warn(`streams: ${subject} failed, and is tried again. ${messageOf(error)}`);
+        hasFailed = true;
+      }
+    }
+  };
+  return [
+    every(
+      settings.repartitionPurgeIntervalMs,
+      "purging repartition topics",
+      purging(parts, local, signal),
+    ),
+    every(
+      settings.stateCleanupDelayMs / 10,
+      "deleting the files of moved tasks",
+      cleaning(parts, local),
+    ),
+    every(WATCH_INTERVAL_MS, "checking the topics", async () => {
+      const before = local.assignor.layout;
+      await parts.layout.refresh();
+      if (local.assignor.layout !== before) local.layoutChanged();
+    }),
+  ];
+}
+
+function purging(
+  { kafka, layout }: InstanceParts,
+  local: LocalTasks,
+  signal: AbortSignal,
+): () => Promise<void> {
+  let purged = "[]";
+  return async () => {
+    const done = local.running
+      .flatMap(({ committedOffsets }) => committedOffsets)
+      .filter(
+        ({ topic, offset }) => offset > 0 && layout.internal.some(({ name }) => name === topic),
+      )
+      .map(({ topic, partition, offset }) => ({ topic, partition, beforeOffset: offset }));
+    if (JSON.stringify(done) !== purged) await kafka.admin().deleteRecords(done, { signal });
+    purged = JSON.stringify(done);
+  };
+}
+
+function cleaning({ kafka, host, folder }: InstanceParts, local: LocalTasks): () => Promise<void> {
+  const ownedMs = new Map<string, number>();
+  return async () => {
+    const nowMs = kafka.runtime.clock.monotonicMs();
+    for (const id of folder.storedTasks()) {
+      if (local.tasks.has(id) || !local.isSettled || !ownedMs.has(id)) ownedMs.set(id, nowMs);
+      else if (nowMs >= ownedMs.get(id)! + host.settings.stateCleanupDelayMs)
+        await folder.remove(id);
+    }
+  };
+}

@@ -1,0 +1,200 @@
+import type { Kafka } from "@naru/client";
+import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
+import type { StreamsSettings } from "../options/streams-options.ts";
+import { codeOf, StreamsError } from "../streams-error.ts";
+import { noMetrics, type TaskHost } from "../task/task-host.ts";
+import { TopicLayout } from "../topics/topic-layout.ts";
+import type { Plan } from "../topology/plan.ts";
+import { GlobalTable } from "./global-table.ts";
+import { housekeeping } from "./housekeeping.ts";
+import type { InstanceParts } from "./instance-parts.ts";
+import type { LocalTasks } from "./local-tasks.ts";
+import { Pacer } from "./pacer.ts";
+import { RecordCollector } from "./record-collector.ts";
+import { Retries, unlessAborted } from "./retries.ts";
+import { StateFolder } from "./state-folder.ts";
+import type { QueriedInstance } from "./store-queries.ts";
+import { StreamLoop } from "./stream-loop.ts";
+
+export interface CloseOptions {
+  /** The longest time that it takes, whatever brokers do. Default: 30,000. */
+  readonly timeoutMs?: number;
+  /** False keeps its tasks reserved for `sessionTimeoutMs`, for a restart. Default: true. */
+  readonly leaveGroup?: boolean;
+}
+
+const CLOSE_TIMEOUT_MS = 30_000;
+/** Brokers may need so long to learn of new internal topics. */
+const PREPARE_TIMEOUT_MS = 30_000;
+
+/** The life of one instance: it puts the parts together, runs them, and takes them apart. */
+export class Instance implements QueriedInstance {
+  readonly host: TaskHost;
+  readonly layout: TopicLayout;
+  readonly pacer: Pacer;
+  phase: "created" | "running" | "stopping" | "ended" = "created";
+  /** undefined until the global tables are restored, and for a topology of those alone. */
+  local: LocalTasks | undefined;
+  /** The first error that has stopped it. */
+  failure: Error | undefined;
+  readonly #kafka: Kafka;
+  readonly #collector: RecordCollector;
+  readonly #stopping = new AbortController();
+  /** Aborts when stopping has taken too long. */
+  readonly #late = new AbortController();
+  #deadline: { readonly atMs: number; readonly timer: Timer } | undefined;
+  #leavesGroup = true;
+  #hasOnlyGlobals = false;
+  #news: Deferred<void> | undefined;
+
+  constructor(kafka: Kafka, plan: Plan, settings: StreamsSettings) {
+    const {
+      logger,
+      runtime: { clock },
+    } = kafka;
+    this.#kafka = kafka;
+    this.#collector = new RecordCollector(kafka, settings);
+    const { send } = this.#collector;
+    this.host = {
+      plan,
+      settings,
+      logger,
+      send,
+      metrics: noMetrics(),
+      globalStores: new Map(),
+      nowMs: () => clock.nowMs(),
+      wrapSerde: (serde) => serde,
+    };
+    this.layout = new TopicLayout(this.host, kafka.admin());
+    this.pacer = new Pacer(clock);
+  }
+
+  /** Whether it has its tasks, and their state is restored. */
+  get isReady(): boolean {
+    return this.local?.areAllRunning ?? this.#hasOnlyGlobals;
+  }
+
+  /** Resolves when all is closed again; `failure` says why, unless `stop` was called. */
+  async run(): Promise<void> {
+    const { host, layout, pacer } = this;
+    const kafka = this.#kafka;
+    const alive = kafka.runtime.clock.keepAlive();
+    this.phase = "running";
+    let folder: StateFolder | undefined;
+    try {
+      folder = new StateFolder(
+        kafka.runtime,
+        host.settings,
+        layout.subTopologies.flatMap(({ stores }) => stores),
+      );
+      const { signal } = this.#stopping;
+      await new Retries(kafka, PREPARE_TIMEOUT_MS, signal).run(() =>
+        unlessAborted(layout.prepare(), signal),
+      );
+      await this.#runParts({ kafka, host, layout, folder, pacer });
+    } catch (error) {
+      this.#fail(error);
+    }
+    folder?.release();
+    this.#deadline?.timer.cancel();
+    alive.cancel();
+    this.phase = "ended";
+  }
+
+  stop({ timeoutMs = CLOSE_TIMEOUT_MS, leaveGroup = this.#leavesGroup }: CloseOptions = {}): void {
+    const { clock } = this.#kafka.runtime;
+    if (this.phase === "created") this.phase = "ended";
+    if (this.phase === "ended" || timeoutMs >= this.#leftMs) return;
+    this.phase = "stopping";
+    this.#leavesGroup = leaveGroup;
+    this.#deadline?.timer.cancel();
+    this.#deadline = {
+      atMs: clock.monotonicMs() + timeoutMs,
+      timer: clock.schedule(timeoutMs, () => this.#late.abort()),
+    };
+    this.#stopping.abort();
+    this.#announce();
+  }
+
+  async until<Result>(
+    attempt: (local: LocalTasks | undefined) => Result | undefined,
+  ): Promise<Result> {
+    while (this.phase === "running") {
+      try {
+        const result = attempt(this.local);
+        if (result !== undefined) return result;
+      } catch (error) {
+        // A query may be the first to meet a damaged file. It waits for the restore.
+        if (codeOf(error) !== "STORE_DAMAGED" || this.local === undefined) throw error;
+        this.local.interrupt(toError(error));
+      }
+      await (this.#news ??= deferred()).promise;
+    }
+    const found = this.phase === "created" ? "has not started. Call start() first" : "has stopped";
+    throw new StreamsError(
+      "NOT_RUNNING",
+      `This instance of ${this.host.settings.applicationId} ${found}.`,
+      { cause: this.failure },
+    );
+  }
+
+  get #leftMs(): number {
+    return Math.max(
+      0,
+      (this.#deadline?.atMs ?? Infinity) - this.#kafka.runtime.clock.monotonicMs(),
+    );
+  }
+
+  async #runParts(parts: InstanceParts): Promise<void> {
+    const { signal } = this.#stopping;
+    const tables = this.layout.subTopologies
+      .filter(({ isGlobal }) => isGlobal)
+      .map(({ stores }) => new GlobalTable(parts, stores[0]!));
+    const restored = unlessAborted(Promise.all(tables.map((table) => table.restored)), signal);
+    const work = [
+      ...tables.map((table) => table.run(signal)),
+      restored.then(() => this.#runTasks(parts)),
+    ];
+    await Promise.all(
+      work.map((each) =>
+        unlessAborted(each, this.#late.signal).catch((error: unknown) => this.#fail(error)),
+      ),
+    );
+    await this.local?.suspend();
+    // The transaction ends first, so that the next owner of the tasks need not wait for it.
+    await this.#collector.close(this.#leftMs);
+    await this.local?.close({
+      timeoutMs: this.#leftMs,
+      ...(this.#leavesGroup && { leaveGroup: true }),
+    });
+    for (const table of tables) table.close();
+  }
+
+  async #runTasks(parts: InstanceParts): Promise<void> {
+    const { signal } = this.#stopping;
+    this.#hasOnlyGlobals = this.layout.tasks.length === 0;
+    if (this.#hasOnlyGlobals) return this.#announce();
+    const loop = new StreamLoop(parts, this.#collector, signal);
+    this.local = loop.local;
+    for (const chore of housekeeping(parts, loop.local, signal))
+      chore.catch((error: unknown) => this.#fail(error));
+    await loop.run(() => this.#announce());
+  }
+
+  #fail(error: unknown): void {
+    if (this.#stopping.signal.aborted && error === this.#stopping.signal.reason) return;
+    if (this.#late.signal.aborted) {
+      this.host.logger.warn(
+        "streams: closing has timed out. Records behind the last commit come again at the next start.",
+      );
+      return;
+    }
+    this.failure ??= toError(error);
+    this.stop();
+  }
+
+  #announce(): void {
+    this.#news?.resolve();
+    this.#news = undefined;
+  }
+}

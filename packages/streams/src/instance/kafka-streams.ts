@@ -1,0 +1,138 @@
+import type { Kafka } from "@naru/client";
+import { deferred } from "@naru/runtime";
+import type { Windowed } from "../bytes/windowed-serdes.ts";
+import type { GlobalKTable, KTable } from "../dsl/kstream.ts";
+import { storeNameFor, unknownStore } from "../dsl/stores.ts";
+import { topologyOf, type StreamsBuilder } from "../dsl/streams-builder.ts";
+import { streamsSettings, type StreamsOptions } from "../options/streams-options.ts";
+import type { StoreBuilder } from "../processors/user-processor.ts";
+import type { KeyValueStore, SessionStore, WindowStore } from "../state/state-stores.ts";
+import { StreamsError } from "../streams-error.ts";
+import type { StreamsMetrics } from "../task/task-host.ts";
+import type { Topology } from "../topology/topology.ts";
+import { Instance, type CloseOptions } from "./instance.ts";
+import {
+  StoreQueries,
+  type ReadOnlyKeyValueStore,
+  type ReadOnlyWindowStore,
+} from "./store-queries.ts";
+
+/** Java's states. REBALANCING: tasks are on their way, or restore. */
+export type StreamsState =
+  | "CREATED"
+  | "REBALANCING"
+  | "RUNNING"
+  | "PENDING_SHUTDOWN"
+  | "PENDING_ERROR"
+  | "NOT_RUNNING"
+  | "ERROR";
+
+/**
+ * One instance of an application. Instances with the same `applicationId` divide its tasks.
+ *
+ *     await using streams = new KafkaStreams(kafka, builder, { applicationId: "word-count" });
+ *     await streams.start();
+ */
+export class KafkaStreams implements AsyncDisposable {
+  readonly #instance: Instance;
+  readonly #ended = deferred<void>();
+  #life: Promise<void> | undefined;
+  #hasStarted = false;
+
+  /** Throws a ConfigError that names every wrong option, or a StreamsError for the topology. */
+  constructor(kafka: Kafka, topology: StreamsBuilder | Topology, options: StreamsOptions) {
+    const settings = streamsSettings(options);
+    this.#instance = new Instance(kafka, topologyOf(topology, options).plan, settings);
+  }
+
+  /**
+   * Resolves after `close`. Rejects with the error that has stopped the instance; when nobody
+   * awaits it, that is an unhandled rejection, and ends the process.
+   */
+  get ended(): Promise<void> {
+    return this.#ended.promise;
+  }
+
+  /**
+   * Resolves when the instance has its tasks and their state is restored. Before it writes anything
+   * it rejects with MISSING_SOURCE_TOPIC, WRONG_PARTITION_COUNT, NAMES_SHIFTED or NO_SQLITE.
+   */
+  async start(): Promise<void> {
+    const instance = this.#instance;
+    if (instance.phase !== "created")
+      throw new StreamsError(
+        "NOT_RUNNING",
+        "An instance starts only once. Make a new KafkaStreams.",
+      );
+    this.#life = instance.run().then(() => {
+      if (instance.failure === undefined) return this.#ended.resolve();
+      // `start` throws it.
+      if (!this.#hasStarted) this.ended.catch(() => {});
+      this.#ended.reject(instance.failure);
+    });
+    try {
+      this.#hasStarted = await instance.until(() => instance.isReady || undefined);
+    } catch (error) {
+      await this.#life;
+      throw instance.failure ?? error;
+    }
+  }
+
+  /** Queries the store of a table or of processors. Throws UNKNOWN_STORE when there is none. */
+  store<K, V>(
+    table: KTable<K, V>,
+  ): [K] extends [Windowed<infer Inner>]
+    ? ReadOnlyWindowStore<Inner, V>
+    : ReadOnlyKeyValueStore<K, V>;
+  store<K, V>(
+    store: GlobalKTable<K, V> | StoreBuilder<KeyValueStore<K, V>> | string,
+  ): ReadOnlyKeyValueStore<K, V>;
+  store<K, V>(
+    store: StoreBuilder<WindowStore<K, V>> | StoreBuilder<SessionStore<K, V>>,
+  ): ReadOnlyWindowStore<K, V>;
+  store(handle: object | string): unknown {
+    const name = storeNameFor(handle);
+    const all = this.#instance.layout.subTopologies.flatMap(({ stores }) => stores);
+    return new StoreQueries(
+      this.#instance,
+      all.find((each) => each.name === name) ??
+        unknownStore(
+          name,
+          all.map((each) => each.name),
+        ),
+    );
+  }
+
+  state(): StreamsState {
+    const { phase, failure, isReady } = this.#instance;
+    if (failure !== undefined) return phase === "ended" ? "ERROR" : "PENDING_ERROR";
+    return (
+      {
+        created: "CREATED",
+        running: isReady ? "RUNNING" : "REBALANCING",
+        stopping: "PENDING_SHUTDOWN",
+        ended: "NOT_RUNNING",
+      } as const
+    )[phase];
+  }
+
+  /** The ids of this instance's tasks: sub-topology and partition, as in "0_3". */
+  tasks(): string[] {
+    return [...(this.#instance.local?.tasks.keys() ?? [])].sort();
+  }
+
+  metrics(): StreamsMetrics {
+    return { ...this.#instance.host.metrics };
+  }
+
+  /** Commits, closes the stores and leaves the group. Call it before the `Kafka` is closed. */
+  async close(options?: CloseOptions): Promise<void> {
+    this.#instance.stop(options);
+    if (this.#life === undefined) this.#ended.resolve();
+    await this.#life;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.close();
+  }
+}

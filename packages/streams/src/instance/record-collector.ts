@@ -1,0 +1,251 @@
+import type {
+  Consumer,
+  Kafka,
+  OffsetToCommit,
+  PartialFailureError,
+  Producer,
+  ProducerRecord,
+  SentRecords,
+  Transaction,
+} from "@naru/client";
+import { ProtocolError } from "@naru/protocol";
+import { isErrorNamed, toError } from "@naru/runtime";
+import { isPromise } from "../bytes/codec.ts";
+import type { StreamsSettings } from "../options/streams-options.ts";
+import type { OutputRecord } from "../stream-record.ts";
+import { codeOf, StreamsError } from "../streams-error.ts";
+import { mayPass } from "./retries.ts";
+
+/** Processing waits while so much is sent and not acknowledged. */
+const IN_FLIGHT_BYTES_MAX = 4 * 1024 * 1024;
+/** The same while the changelog records of so many slices wait for their results. */
+const HELD_COUNT_MAX = 64;
+/** The memory of a record beside its value. */
+const RECORD_BYTES = 200;
+const PARTITION_COUNT_AGE_MS_MAX = 300_000;
+
+/** Sends the records of all tasks, and commits them together with the offsets. */
+export class RecordCollector {
+  readonly #kafka: Kafka;
+  readonly #settings: StreamsSettings;
+  #producer: Producer | undefined;
+  #transaction: Transaction | undefined;
+  #outbox: OutputRecord[] = [];
+  /**
+   * At least once, changelog records wait for the results before them. Else a crash could keep the
+   * note that a window or a duplicate is dealt with, and lose its result.
+   */
+  #held: { readonly records: readonly OutputRecord[]; isFree: boolean }[] = [];
+  readonly #inFlight = new Set<Promise<void>>();
+  #inFlightBytes = 0;
+  #failures: [record: OutputRecord, error: Error][] = [];
+  /** A refused record aborts its transaction. When it comes again, its handler is asked at once. */
+  readonly #refused = new Map<string, Error>();
+  readonly #partitionCounts = new Map<string, { count: number; atMs: number }>();
+
+  constructor(kafka: Kafka, settings: StreamsSettings) {
+    this.#kafka = kafka;
+    this.#settings = settings;
+  }
+
+  readonly send = (record: OutputRecord): void => void this.#outbox.push(record);
+
+  /** Makes a new producer. Exactly once, that ends the transaction which the last one left open. */
+  async open(instanceId: string): Promise<void> {
+    const { isExactlyOnce, transactionTimeoutMs, producer } = this.#settings;
+    this.#producer = this.#kafka.producer({
+      batchSize: this.#kafka.defaults.producer?.batchSize ?? 131_072,
+      ...producer,
+      ...(isExactlyOnce && { transactionalId: instanceId, transactionTimeoutMs }),
+      acks: "all",
+      partitionerClass: "default",
+      partitionerIgnoreKeys: false,
+    });
+    await this.#writer();
+  }
+
+  /** Hands the outbox to the producer. Throws when an earlier record has failed. */
+  async drain(): Promise<void> {
+    if (this.#failures.length > 0) await this.#settle();
+    while (this.#outbox.length > 0) await this.#sendOutbox();
+    while (this.#held[0]?.isFree === true && this.#failures.length === 0) {
+      this.#send(this.#held.shift()!.records);
+    }
+    while (this.#inFlightBytes > IN_FLIGHT_BYTES_MAX) await Promise.race(this.#inFlight);
+    if (this.#held.length > HELD_COUNT_MAX) await this.#settle();
+  }
+
+  /** Resolves when all records are acknowledged. */
+  async flush(): Promise<void> {
+    do {
+      await this.drain();
+      await this.#settle();
+    } while (this.#outbox.length > 0 || this.#held.length > 0);
+  }
+
+  /** After a failure: sends results and dead letters, but no trace of the record in a store. */
+  flushResults(): Promise<void> {
+    this.#held = [];
+    this.#outbox = this.#outbox.filter(({ changelog }) => changelog === undefined);
+    return this.flush();
+  }
+
+  /** Commits the offsets; exactly once, with all records since the last commit. */
+  async commit(offsets: readonly OffsetToCommit[], consumer: Consumer): Promise<void> {
+    await this.flush();
+    const writer = await this.#writer();
+    const member = consumer.groupMetadata();
+    // The coordinator would take offsets without a generation as those of a tool.
+    if (member.generationId < 0) throw tasksLost();
+    if (!("commit" in writer)) return consumer.commit(offsets);
+    await writer.sendOffsets(offsets, member);
+    await writer.commit();
+    this.#transaction = undefined;
+  }
+
+  /** Drops the outbox, and aborts the open transaction. */
+  async close(timeoutMs: number): Promise<void> {
+    await this.#producer?.close({ timeoutMs });
+    await Promise.all(this.#inFlight);
+    this.#transaction = undefined;
+    this.#outbox = [];
+    this.#held = [];
+    this.#failures = [];
+  }
+
+  async #sendOutbox(): Promise<void> {
+    await this.#writer();
+    const changelogs: OutputRecord[] = [];
+    const results: OutputRecord[] = [];
+    for (const record of this.#outbox.splice(0)) {
+      if (record.changelog !== undefined) changelogs.push(record);
+      else if (this.#isComplete(record) || (await this.#complete(record))) results.push(record);
+    }
+    if (results.length > 0) this.#send(results);
+    if (changelogs.length === 0) return;
+    const held = { records: changelogs, isFree: this.#settings.isExactlyOnce };
+    this.#held.push(held);
+    if (!held.isFree) void Promise.all(this.#inFlight).then(() => (held.isFree = true));
+  }
+
+  async #writer(): Promise<Producer | Transaction> {
+    if (!this.#settings.isExactlyOnce) return this.#producer!;
+    return (this.#transaction ??= await this.#producer!.beginTransaction());
+  }
+
+  #isComplete({ key, value, partition }: OutputRecord): boolean {
+    return (
+      this.#refused.size === 0 &&
+      typeof partition !== "function" &&
+      !isPromise(key) &&
+      !isPromise(value)
+    );
+  }
+
+  /** Awaits serdes and asks the partitioner. Returns false when the record is dropped. */
+  async #complete(output: OutputRecord): Promise<boolean> {
+    const { topic, partition, sink, record } = output;
+    if (sink === undefined) return true;
+    const count = typeof partition === "function" ? await this.#partitionCount(topic) : 0;
+    try {
+      [output.key, output.value] = [await output.key, await output.value];
+      if (typeof partition === "function")
+        output.partition = checkedPartition(partition(count), count);
+      const refusal = this.#refused.get(identityOf(output));
+      if (refusal !== undefined) throw refusal;
+      return true;
+    } catch (error) {
+      sink.failed(toError(error), record!);
+      return false;
+    }
+  }
+
+  async #partitionCount(topic: string): Promise<number> {
+    const [known, atMs] = [
+      this.#partitionCounts.get(topic),
+      this.#kafka.runtime.clock.monotonicMs(),
+    ];
+    if (known !== undefined && atMs < known.atMs + PARTITION_COUNT_AGE_MS_MAX) return known.count;
+    const { length: count } = await this.#producer!.partitionsFor(topic);
+    this.#partitionCounts.set(topic, { count, atMs });
+    return count;
+  }
+
+  #send(records: readonly OutputRecord[]): void {
+    const sending = (this.#transaction ?? this.#producer!).send(records as ProducerRecord[]);
+    const bytes = records.reduce((sum, record) => sum + RECORD_BYTES + valueBytes(record), 0);
+    const acknowledged = (sent: SentRecords): void => {
+      for (const [index, { changelog }] of records.entries()) {
+        if (changelog === undefined || changelog === records[index + 1]?.changelog) continue;
+        changelog.nextOffset = Math.max(changelog.nextOffset, sent.at(index)!.offset + 1);
+      }
+    };
+    const failed = (error: Error | PartialFailureError): void => {
+      for (const [index, each] of "failures" in error ? error.failures : new Map([[0, error]]))
+        this.#failures.push([records[index]!, each]);
+    };
+    const settled = sending.then(acknowledged, failed).then(() => {
+      this.#inFlight.delete(settled);
+      this.#inFlightBytes -= bytes;
+    });
+    this.#inFlight.add(settled);
+    this.#inFlightBytes += bytes;
+  }
+
+  /** Waits for all records in flight, and deals with those that have failed. */
+  async #settle(): Promise<void> {
+    await Promise.all([this.#producer!.flush(), ...this.#inFlight]);
+    const failures = this.#failures.splice(0);
+    const refusals = failures.filter(([, error]) => isRefusal(error));
+    for (const [output, error] of refusals) {
+      const { topic, sink, record } = output;
+      if (sink === undefined) {
+        const text = `topic ${topic}: a record was refused, which no handler may pass over here: ${error.message}`;
+        throw new StreamsError("PRODUCTION_FAILED", text, { cause: error });
+      }
+      if (this.#settings.isExactlyOnce) this.#refused.set(identityOf(output), error);
+      else sink.failed(error, record!);
+    }
+    if (this.#settings.isExactlyOnce && refusals.length > 0) {
+      throw new ProtocolError(
+        "TRANSACTION_ABORTABLE",
+        `A result was refused: ${refusals[0]![1].message}`,
+      );
+    }
+    const other = failures.find(([, error]) => !isRefusal(error));
+    if (other !== undefined) throw other[1];
+  }
+}
+
+export function tasksLost(): ProtocolError {
+  return new ProtocolError("ILLEGAL_GENERATION", "The group went on without this instance.");
+}
+
+/** Whether the error is about the record itself, and not about the producer or its rights. */
+function isRefusal(error: Error): boolean {
+  return (
+    !mayPass(error) &&
+    !isErrorNamed(error, "TransactionError") &&
+    !/AUTH|CLOSED/.test(String(codeOf(error)))
+  );
+}
+
+function identityOf(output: OutputRecord): string {
+  const origin = output.record?.origin;
+  return [
+    output.sink?.name,
+    origin?.topic,
+    origin?.partition,
+    origin?.offset,
+    valueBytes(output),
+  ].join(" ");
+}
+
+function valueBytes({ value }: OutputRecord): number {
+  return (value as { length?: number } | null)?.length ?? 0;
+}
+
+function checkedPartition(partition: number, count: number): number {
+  if (Number.isInteger(partition) && partition >= 0 && partition < count) return partition;
+  throw new RangeError(`the partitioner gave ${partition}, expected 0 to ${count - 1}.`);
+}

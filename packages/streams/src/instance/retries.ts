@@ -1,0 +1,99 @@
+import type { Kafka } from "@naru/client";
+import { messageOf, toError } from "@naru/runtime";
+import { codeOf, StreamsError } from "../streams-error.ts";
+
+/**
+ * The group or a transaction went on without this instance. A new producer and a rejoin mend it.
+ */
+const MIGRATION_CODES: ReadonlySet<unknown> = new Set([
+  "ILLEGAL_GENERATION",
+  "UNKNOWN_MEMBER_ID",
+  "REBALANCE_IN_PROGRESS",
+  "PRODUCER_FENCED",
+  "INVALID_PRODUCER_EPOCH",
+  "INVALID_PRODUCER_ID_MAPPING",
+  "INVALID_TXN_STATE",
+  "TRANSACTION_ABORTABLE",
+  "OUT_OF_ORDER_SEQUENCE_NUMBER",
+  "UNKNOWN_PRODUCER_ID",
+  "TIMED_OUT",
+]);
+const BACKOFF_MS_MIN = 20;
+const BACKOFF_MS_MAX = 1_000;
+
+/** Whether starting again from the last commit may succeed. */
+export function mayPass(error: unknown): boolean {
+  return (
+    (error as { retriable?: unknown } | null)?.retriable === true ||
+    MIGRATION_CODES.has(codeOf(error))
+  );
+}
+
+/** Bears errors that may pass, for `task.timeout.ms` in a row. */
+export class Retries {
+  readonly #kafka: Kafka;
+  readonly #timeoutMs: number;
+  readonly #signal: AbortSignal;
+  #sinceMs = 0;
+  #count = 0;
+  #lastWarning = "";
+
+  constructor(kafka: Kafka, timeoutMs: number, signal: AbortSignal) {
+    this.#kafka = kafka;
+    this.#timeoutMs = timeoutMs;
+    this.#signal = signal;
+  }
+
+  /** Repeats work until it succeeds. */
+  async run<Result>(work: () => Promise<Result>): Promise<Result> {
+    for (;;) {
+      try {
+        return await work();
+      } catch (error) {
+        this.#signal.throwIfAborted();
+        if (!mayPass(error)) throw error;
+        await this.wait(error, messageOf(error));
+      }
+    }
+  }
+
+  /** Warns, and backs off. Throws TASK_TIMED_OUT when errors have gone on for too long. */
+  async wait(cause: unknown, warning: string): Promise<void> {
+    const {
+      runtime: { clock },
+      logger,
+    } = this.#kafka;
+    if (this.#count === 0) this.#sinceMs = clock.monotonicMs();
+    if (clock.monotonicMs() - this.#sinceMs > this.#timeoutMs) {
+      throw new StreamsError(
+        "TASK_TIMED_OUT",
+        `The instance made no progress for ${this.#timeoutMs} ms (taskTimeoutMs): ${warning}`,
+        { cause },
+      );
+    }
+    if (this.#count === 0 || warning !== this.#lastWarning) logger.warn(`streams: ${warning}`);
+    this.#lastWarning = warning;
+    this.#count += 1;
+    await clock.after(
+      Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN * 2 ** (this.#count - 1)),
+      this.#signal,
+    );
+  }
+
+  succeeded(): void {
+    this.#count = 0;
+  }
+}
+
+/** Stops waiting for a promise when the signal aborts. */
+export function unlessAborted<Result>(
+  promise: Promise<Result>,
+  signal: AbortSignal,
+): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    const abort = (): void => reject(toError(signal.reason));
+    if (signal.aborted) abort();
+    signal.addEventListener("abort", abort, { once: true });
+    promise.finally(() => signal.removeEventListener("abort", abort)).then(resolve, reject);
+  });
+}

@@ -1,0 +1,106 @@
+/**
+ * The folder of one process. It takes the first number that no living process has locked.
+ *
+ *   <stateDir>/<applicationId>/<number>/.lock
+ *                                       process-id   in group.instance.id and transactional.id
+ *                                       <task>/<store>.sqlite
+ *                                       global/<store>.sqlite
+ */
+import { isDiskError, type Disk, type DiskLock, type Runtime } from "@naru/runtime";
+import { defaultStateDir } from "../node/machine.ts";
+import { sqliteOpener } from "../node/sqlite-storage.ts";
+import type { StreamsSettings } from "../options/streams-options.ts";
+import { MemoryStorage, type Storage } from "../state/storage.ts";
+import type { StoreSpec } from "../state/store-spec.ts";
+import { isInMemory } from "../task/task-host.ts";
+
+const PROCESS_COUNT_MAX = 1_024;
+const ID_BYTES = 16;
+
+export class StateFolder {
+  readonly processId: string;
+  /** Whether an earlier process had this id, whose place in the group may still be there. */
+  readonly isInherited: boolean;
+  readonly #disk: Disk;
+  readonly #settings: StreamsSettings;
+  readonly #path: string;
+  readonly #lock: DiskLock;
+  readonly #openFile: ((path: string) => Storage) | undefined;
+  /** Folders that are being deleted, by task. */
+  readonly #removals = new Map<string, Promise<void>>();
+
+  constructor({ disk, random }: Runtime, settings: StreamsSettings, stores: readonly StoreSpec[]) {
+    // SQLite cannot write to a simulated disk: there, stores stay in memory.
+    const needsSqlite =
+      disk.outlivesProcess === true && stores.some((store) => !isInMemory(store, settings));
+    this.#openFile = settings.openStorage ?? (needsSqlite ? sqliteOpener() : undefined);
+    this.#disk = disk;
+    this.#settings = settings;
+    [this.#path, this.#lock] = lockFreeFolder(
+      disk,
+      `${settings.stateDir ?? defaultStateDir()}/${settings.applicationId}`,
+    );
+    const path = `${this.#path}/process-id`;
+    try {
+      this.isInherited = disk.stat(path)?.bytes === 2 * ID_BYTES;
+      if (!this.isInherited)
+        writeText(disk, path, Buffer.from(random.bytes(new Uint8Array(ID_BYTES))).toString("hex"));
+      this.processId = Buffer.from(disk.readWhole(path, 2 * ID_BYTES)).toString();
+    } catch (error) {
+      this.release();
+      throw error;
+    }
+  }
+
+  /** The ids of the tasks that have files here. */
+  storedTasks(): string[] {
+    if (this.#disk.stat(this.#path) === undefined) return [];
+    return this.#disk
+      .list(this.#path)
+      .map(({ name }) => name)
+      .filter((name) => /^\d+_\d+$/.test(name));
+  }
+
+  /** `kept` is the storage that the store had before an abort; one in memory is used again. */
+  async open(taskId: string, store: StoreSpec, kept?: Storage): Promise<Storage> {
+    if (this.#openFile === undefined || isInMemory(store, this.#settings))
+      return kept ?? new MemoryStorage();
+    kept?.close();
+    await this.#removals.get(taskId);
+    this.#disk.makeFolder(`${this.#path}/${taskId}`);
+    return this.#openFile(`${this.#path}/${taskId}/${store.name}.sqlite`);
+  }
+
+  async remove(taskId: string): Promise<void> {
+    const removal = this.#disk.removeFolder(`${this.#path}/${taskId}`);
+    this.#removals.set(taskId, removal);
+    await removal.finally(() => this.#removals.delete(taskId));
+  }
+
+  release(): void {
+    this.#lock.release();
+  }
+}
+
+function lockFreeFolder(disk: Disk, parent: string): [path: string, lock: DiskLock] {
+  for (let number = 1; ; number += 1) {
+    const path = `${parent}/${number}`;
+    disk.makeFolder(path);
+    try {
+      return [path, disk.lock(`${path}/.lock`)];
+    } catch (error) {
+      if (!isDiskError(error) || error.code !== "LOCKED" || number === PROCESS_COUNT_MAX)
+        throw error;
+    }
+  }
+}
+
+function writeText(disk: Disk, path: string, text: string): void {
+  const file = disk.open(path, { mode: "any" });
+  try {
+    file.truncate(0);
+    file.append([Buffer.from(text)]);
+  } finally {
+    file.close();
+  }
+}

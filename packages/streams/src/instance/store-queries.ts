@@ -1,0 +1,151 @@
+import { bufferOf, partitionOf, successor } from "../bytes/bytes.ts";
+import { codecOf } from "../bytes/codec.ts";
+import type { Windowed } from "../bytes/windowed-serdes.ts";
+import type { SegmentedStore } from "../state/segmented-store.ts";
+import type { KeyRange } from "../state/sorted-map.ts";
+import { changelogTopic, type StoreSpec } from "../state/store-spec.ts";
+import type { Store } from "../state/store.ts";
+import { firstRows } from "../state/write-layer.ts";
+import { StreamsError } from "../streams-error.ts";
+import type { TaskHost } from "../task/task-host.ts";
+import type { TopicLayout } from "../topics/topic-layout.ts";
+import type { LocalTasks } from "./local-tasks.ts";
+import type { Pacer } from "./pacer.ts";
+
+/**
+ * The rows of this instance's tasks, uncommitted ones too. A query waits while those tasks restore,
+ * and rejects with NOT_RUNNING before `start` and after the end.
+ */
+export interface ReadOnlyKeyValueStore<K, V> {
+  /** null when there is no row. Rejects with KEY_ELSEWHERE, which names the `applicationServer`. */
+  get(key: K): Promise<V | null>;
+  /** In the order of the keys' bytes. Both ends are included; null leaves one open. */
+  range(from: K | null, to: K | null): AsyncIterable<[K, V]>;
+  all(): AsyncIterable<[K, V]>;
+}
+
+/** The same for windows and sessions. */
+export interface ReadOnlyWindowStore<K, V> extends Omit<
+  ReadOnlyKeyValueStore<Windowed<K>, V>,
+  "range"
+> {
+  /**
+   * A key's windows that start between two times, or its sessions that overlap them. Default: all.
+   */
+  fetch(key: K, fromMs?: number, toMs?: number): AsyncIterable<[Windowed<K>, V]>;
+}
+
+export interface QueriedInstance {
+  readonly host: TaskHost;
+  readonly layout: TopicLayout;
+  readonly pacer: Pacer;
+  /** Calls `attempt` whenever the tasks have changed, until it gives a result. */
+  until<Result>(attempt: (local: LocalTasks | undefined) => Result | undefined): Promise<Result>;
+}
+
+type Entry = [key: unknown, value: unknown];
+const PAGE_ROWS = 256;
+
+export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
+  readonly #instance: QueriedInstance;
+  readonly #spec: StoreSpec;
+
+  constructor(instance: QueriedInstance, spec: StoreSpec) {
+    this.#instance = instance;
+    this.#spec = spec;
+  }
+
+  async get(key: unknown): Promise<unknown> {
+    const plain = "retentionMs" in this.#spec.shape ? (key as Windowed<unknown>).key : key;
+    const [found] = await this.#ofKey(plain, (store) =>
+      [store.get(key)].filter((row) => row !== undefined),
+    );
+    return found?.value ?? null;
+  }
+
+  async *fetch(key: unknown, fromMs = 0, toMs = Infinity): AsyncIterable<Entry> {
+    const lastMs = this.#spec.shape.kind === "session" ? Infinity : toMs;
+    const entries = await this.#ofKey(key, (store) =>
+      (store as SegmentedStore).fetch(key, fromMs, lastMs).map((row) => store.entryOf(row)),
+    );
+    yield* entries.filter(([windowed]) => (windowed as Windowed<unknown>).window.start <= toMs);
+  }
+
+  all(): AsyncIterable<Entry> {
+    return this.range(null, null);
+  }
+
+  async *range(from: unknown, to: unknown): AsyncIterable<Entry> {
+    const { pacer } = this.#instance;
+    let range: KeyRange | undefined;
+    const readPage = (store: Store) =>
+      firstRows(store.scan((range ??= store.between(from, to))), PAGE_ROWS).map((row) => ({
+        store,
+        row,
+      }));
+    for (;;) {
+      const pages = await this.#instance.until((local) => this.#stores(local)?.map(readPage));
+      // Behind the end of the first full page, that task may have rows which were not read yet.
+      const [last] = pages.flatMap((page) => page[PAGE_ROWS - 1]?.row.key ?? []).sort();
+      const found = pages.flat().filter(({ row }) => last === undefined || row.key <= last);
+      for (const { store, row } of found.sort((a, b) => (a.row.key < b.row.key ? -1 : 1)))
+        yield store.entryOf(row);
+      if (last === undefined) return;
+      range = { ...range, from: successor(last) };
+      if (pacer.isSpent()) await pacer.pause();
+    }
+  }
+
+  /**
+   * Asks the task that the key's hash names, then the others: a producer may hash in another way.
+   */
+  #ofKey<Item>(key: unknown, read: (store: Store) => Item[]): Promise<Item[]> {
+    const { name } = this.#spec;
+    return this.#instance.until((local) => {
+      const home = this.#homeOf(key);
+      const store = local?.tasks.get(home)?.running?.task.store(name);
+      const atHome = store === undefined ? [] : read(store);
+      const found = atHome.length > 0 ? atHome : this.#stores(local)?.flatMap(read);
+      if (found?.length !== 0 || store !== undefined || home === "") return found;
+      throw elsewhere(name, home, local);
+    });
+  }
+
+  /** The id of a key's task; empty for a global table. */
+  #homeOf(key: unknown): string {
+    const { host, layout } = this.#instance;
+    const tasks = layout.tasks.filter(({ subTopology }) => subTopology.stores.includes(this.#spec));
+    if (tasks.length === 0) return "";
+    const keys = codecOf(this.#spec.key, {
+      topic: changelogTopic(host.settings.applicationId, this.#spec),
+      isKey: true,
+    });
+    return tasks[partitionOf(bufferOf(keys.encode(key)), tasks.length)]!.id;
+  }
+
+  /** All local parts of the store; undefined while any is on its way. */
+  #stores(local: LocalTasks | undefined): Store[] | undefined {
+    const { name } = this.#spec;
+    const ofGlobalTable = this.#instance.host.globalStores.get(name);
+    if (ofGlobalTable !== undefined) return [ofGlobalTable];
+    if (local?.isSettled !== true) return undefined;
+    const tasks = [...local.tasks.values()].filter(({ layout }) =>
+      layout.subTopology.stores.includes(this.#spec),
+    );
+    const stores = tasks.map(({ running }) => running?.task.store(name));
+    return stores.every((store) => store !== undefined) ? stores : undefined;
+  }
+}
+
+function elsewhere(store: string, taskId: string, local: LocalTasks | undefined): StreamsError {
+  const applicationServer = local?.assignor.roster.servers?.[taskId] ?? undefined;
+  const where =
+    applicationServer === undefined
+      ? "on another instance. Set applicationServer on each to learn which"
+      : `at ${applicationServer}. Ask there`;
+  return new StreamsError(
+    "KEY_ELSEWHERE",
+    `store ${store}: the key belongs to task ${taskId}, which runs ${where}.`,
+    { applicationServer },
+  );
+}

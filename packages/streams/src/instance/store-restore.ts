@@ -1,0 +1,149 @@
+import type { Consumer, TopicPartition } from "@naru/client";
+import type { Store } from "../state/store.ts";
+import type { InputRecord } from "../stream-record.ts";
+import type { Failures } from "../task/failures.ts";
+import { SourceReader } from "../task/source-reader.ts";
+import { PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
+import { unlessAborted } from "./retries.ts";
+
+/** Markers of transactions move the position and end no poll, so polls begin short. */
+const POLL_MS_MIN = 2;
+const POLL_MS_MAX = 200;
+const REPORT_INTERVAL_MS = 30_000;
+
+/** Brings one store from its checkpoint up to date with its topic. */
+export class StoreRestore {
+  readonly #parts: InstanceParts;
+  readonly #store: Store;
+  readonly #signal: AbortSignal;
+  readonly #reader: SourceReader | undefined;
+  #partitions: readonly (TopicPartition & { offset: number; end: number })[] = [];
+
+  constructor(
+    parts: InstanceParts,
+    store: Store,
+    options: { signal: AbortSignal; failures?: Failures },
+  ) {
+    const source = parts.host.plan.restoredFrom.get(store.options.spec.name);
+    this.#parts = parts;
+    this.#store = store;
+    this.#signal = options.signal;
+    this.#reader = source && new SourceReader({ ...options, source, topic: source.topics[0]! });
+  }
+
+  get isDone(): boolean {
+    return this.#partitions.every(({ offset, end }) => offset >= end);
+  }
+
+  /**
+   * Finds out what is to be read, and empties a store whose checkpoint does not fit its topic.
+   *
+   * A source topic is read up to `committedOffset`. A changelog is read up to its high watermark,
+   * for just after a commit the last stable offset can lie before committed records (KAFKA-10167).
+   */
+  async plan(indexes: readonly number[], committedOffset?: number): Promise<void> {
+    const { topic, storage } = this.#store.options;
+    const list = (spec: "earliest" | "latest") =>
+      this.#parts.kafka.admin().listOffsets(
+        indexes.map((partition) => ({ topic, partition, spec })),
+        { signal: this.#signal },
+      );
+    const [starts, ends] = await Promise.all([list("earliest"), list("latest")]);
+    const logs = indexes.map((partition, at) => ({
+      topic,
+      partition,
+      start: starts[at]!.offset,
+      end: Math.min(ends[at]!.offset, committedOffset ?? Infinity),
+    }));
+    const offsetIn = ({ partition, start }: (typeof logs)[number]): number =>
+      storage.checkpoint?.offsets[partition] ?? start;
+    const fits =
+      storage.checkpoint?.topicId === this.#topicId &&
+      logs.every(
+        (log) => Math.min(log.start, log.end) <= offsetIn(log) && offsetIn(log) <= log.end,
+      );
+    if (!fits) storage.clear();
+    this.#partitions = logs.map((log) => ({ ...log, offset: offsetIn(log) }));
+    this.#store.nextOffset = logs[0]!.end;
+  }
+
+  /** Reads up to the ends that `plan` has found. */
+  async run(consumer: Consumer): Promise<void> {
+    await unlessAborted(consumer.assign(this.#partitions), this.#signal);
+    for (const place of this.#partitions) consumer.seek(place);
+    const { clock } = this.#parts.kafka.runtime;
+    let reportMs = clock.monotonicMs() + REPORT_INTERVAL_MS;
+    for (let timeoutMs = POLL_MS_MIN; !this.isDone;) {
+      if (clock.monotonicMs() >= reportMs) {
+        reportMs = clock.monotonicMs() + REPORT_INTERVAL_MS;
+        this.#report();
+      }
+      const count = await this.#poll(consumer, timeoutMs);
+      this.#parts.host.metrics["restore-total"] += count;
+      timeoutMs = count > 0 ? POLL_MS_MIN : Math.min(2 * timeoutMs, POLL_MS_MAX);
+    }
+  }
+
+  /** After `run`: reads on until the signal aborts. */
+  async follow(consumer: Consumer, checkpointIntervalMs: number): Promise<never> {
+    const { clock } = this.#parts.kafka.runtime;
+    for (const place of this.#partitions) {
+      place.end = Infinity;
+      consumer.seek(place);
+    }
+    for (;;) {
+      // Also without changes: it throws when a join or a query has found the file damaged.
+      await this.#checkpoint();
+      const dueMs = clock.monotonicMs() + checkpointIntervalMs;
+      while (clock.monotonicMs() < dueMs) await this.#poll(consumer, checkpointIntervalMs);
+    }
+  }
+
+  #report(): void {
+    const places = this.#partitions.map(
+      (each) => `${each.topic}-${each.partition} at offset ${each.offset} of ${each.end}`,
+    );
+    this.#parts.host.logger.warn(
+      `streams: a store is still restoring: ${places.join(", ")}. ` +
+        `If that stands still, look for an open transaction: 'naru transaction list'.`,
+    );
+  }
+
+  get #topicId(): string {
+    return this.#parts.layout.topic(this.#store.options.topic)!.topicId;
+  }
+
+  async #poll(consumer: Consumer, timeoutMs: number): Promise<number> {
+    const polled = await consumer.poll({ timeoutMs, signal: this.#signal });
+    const end =
+      this.#partitions.find(({ partition }) => partition === polled[0]?.partition)?.end ?? 0;
+    const records = polled.filter(({ offset }) => offset < end);
+    await this.#apply(
+      this.#reader === undefined
+        ? records
+        : await unlessAborted(this.#reader.prepare(records), this.#signal),
+    );
+    for (const place of this.#partitions)
+      place.offset = Math.min(place.end, consumer.position(place) ?? place.offset);
+    if (this.#store.logged.pendingBytes > PENDING_BYTES_MAX) await this.#checkpoint();
+    return records.length;
+  }
+
+  async #apply(records: readonly InputRecord[]): Promise<void> {
+    const { pacer } = this.#parts;
+    for (const record of records) {
+      if (this.#reader === undefined) this.#store.restore(record);
+      else this.#reader.restore(this.#store, record);
+      if (pacer.isSpent()) await pacer.pause();
+    }
+  }
+
+  async #checkpoint(): Promise<void> {
+    const offsets = Object.fromEntries(
+      this.#partitions.map(({ partition, offset }) => [partition, offset]),
+    );
+    await this.#parts.pacer.run(this.#store.checkpoint({ topicId: this.#topicId, offsets }));
+    // The record cache's bound is kept among running tasks only.
+    this.#store.logged.shrink(0);
+  }
+}

@@ -1,0 +1,172 @@
+import { messageOf } from "@naru/runtime";
+import { codeOf } from "../streams-error.ts";
+import { Committer } from "./committer.ts";
+import type { InstanceParts } from "./instance-parts.ts";
+import { LocalTasks } from "./local-tasks.ts";
+import type { RecordCollector } from "./record-collector.ts";
+import { mayPass, Retries, unlessAborted } from "./retries.ts";
+import type { RunningTask } from "./running-task.ts";
+
+/**
+ * A fetch without records ends no poll, though it may end a task's waiting: polls grow from short
+ * to long.
+ */
+const POLL_MS_MIN = 1;
+const WAITING_POLL_MS_MAX = 100;
+const IDLE_POLL_MS = 1_000;
+/** How long the producer of an aborted attempt may deliver, or abort, before it is replaced. */
+const ABORT_MS = 5_000;
+
+/**
+ * Java's `StreamThread`: polls, processes and commits, one after the other.
+ *
+ * There is one way back from every error that may pass: all tasks are suspended, a new producer
+ * ends the old one's transaction, and the tasks are restored from their checkpoints and committed
+ * offsets. So it never matters whether a commit without a response came about.
+ */
+export class StreamLoop {
+  readonly local: LocalTasks;
+  readonly #parts: InstanceParts;
+  readonly #collector: RecordCollector;
+  readonly #committer: Committer;
+  readonly #retries: Retries;
+  readonly #stop: AbortSignal;
+  #woken = new AbortController();
+  #needsRestart = true;
+  #waitingPollMs = POLL_MS_MIN;
+  /** The task that begins the next slice. */
+  #nextIndex = 0;
+
+  constructor(parts: InstanceParts, collector: RecordCollector, stop: AbortSignal) {
+    const wake = (): void => this.#woken.abort();
+    this.local = new LocalTasks(parts, wake);
+    this.#parts = parts;
+    this.#collector = collector;
+    this.#committer = new Committer(parts, this.local, collector);
+    this.#retries = new Retries(parts.kafka, parts.host.settings.taskTimeoutMs, stop);
+    this.#stop = stop;
+    stop.addEventListener("abort", wake);
+  }
+
+  /** Runs until it is stopped, then commits. `onTasks` is called whenever they may have changed. */
+  async run(onTasks: () => void): Promise<void> {
+    while (!this.#stop.aborted) {
+      try {
+        await this.#arrangeTasks();
+        onTasks();
+        await this.#turn();
+      } catch (error) {
+        await this.#recover(error);
+      }
+    }
+    if (this.#needsRestart) return;
+    await this.#committer.commit({ isLast: true }).catch((error: unknown) => {
+      if (!mayPass(error)) throw error;
+      this.#warnOfLastCommit(error);
+    });
+  }
+
+  async #arrangeTasks(): Promise<void> {
+    if (this.#woken.signal.aborted) this.#woken = new AbortController();
+    if (this.local.interruption !== undefined) throw this.local.interruption;
+    if (this.#needsRestart) {
+      await unlessAborted(this.#collector.open(this.local.instanceId), this.#stop);
+      this.#needsRestart = false;
+    }
+    await this.local.rearrange(() => this.#committer.commit({ isLast: true }));
+  }
+
+  async #turn(): Promise<void> {
+    const tasks = this.local.running;
+    const hasProcessed = this.#process(tasks);
+    await this.#committer.relieveCaches(tasks);
+    await this.#collector.drain();
+    if (this.#committer.dueInMs(tasks) <= 0) {
+      await this.#committer.commit({ isLast: false });
+      if (this.local.areAllRunning) this.#retries.succeeded();
+    }
+    this.#waitingPollMs = hasProcessed
+      ? POLL_MS_MIN
+      : Math.min(2 * this.#waitingPollMs, WAITING_POLL_MS_MAX);
+    await this.#parts.pacer.pause();
+    await this.#poll(
+      hasProcessed && tasks.some(({ hasQueued }) => hasQueued) ? 0 : this.#pollMs(tasks),
+    );
+  }
+
+  /** One slice of work. Returns whether any task had a record. */
+  #process(tasks: readonly RunningTask[]): boolean {
+    let hasProcessed = false;
+    for (let left = tasks.length; left > 0; left -= 1) {
+      this.#nextIndex = (this.#nextIndex + 1) % tasks.length;
+      if (!tasks[this.#nextIndex]!.process()) continue;
+      hasProcessed = true;
+      if (this.#parts.pacer.isSpent()) break;
+    }
+    return hasProcessed;
+  }
+
+  #pollMs(tasks: readonly RunningTask[]): number {
+    const isWaiting = tasks.some(({ hasQueued, hasDirtyCache }) => hasQueued || hasDirtyCache);
+    const punctuateInMs =
+      Math.min(...tasks.map(({ task }) => task.wallClock.nextTime)) - this.#parts.host.nowMs();
+    return Math.ceil(
+      Math.min(
+        isWaiting ? this.#waitingPollMs : IDLE_POLL_MS,
+        punctuateInMs,
+        this.#committer.dueInMs(tasks),
+      ),
+    );
+  }
+
+  /** Waits for the first records, then takes all that are fetched, until their queues are full. */
+  async #poll(firstTimeoutMs: number): Promise<void> {
+    const { signal } = this.#woken;
+    const { pacer } = this.#parts;
+    try {
+      for (let timeoutMs = firstTimeoutMs; ; timeoutMs = 0) {
+        const records = await this.local.consumer.poll({ timeoutMs, signal });
+        if (records.length === 0) return;
+        await this.local.taskOf(records[0]!)?.add(records);
+        if (pacer.isSpent()) return;
+      }
+    } catch (error) {
+      if (!signal.aborted || error !== signal.reason) throw error;
+    }
+  }
+
+  async #recover(error: unknown): Promise<void> {
+    const { applicationId, isExactlyOnce } = this.#parts.host.settings;
+    const code = codeOf(error);
+    if (code === "INCONSISTENT_GROUP_PROTOCOL") {
+      return this.#retries.wait(
+        error,
+        `group ${applicationId} has members of another kind, such as Java's Streams, which ` +
+          `stay for 45 s after they have closed. This instance waits until they are gone.`,
+      );
+    }
+    if (mayPass(error)) {
+      this.#needsRestart = true;
+      await this.local.suspend();
+      await this.#collector.close(ABORT_MS);
+      return this.#retries.wait(
+        error,
+        `${messageOf(error)} The tasks go back to their last commit.`,
+      );
+    }
+    try {
+      // A record that cannot be deserialized has touched nothing: all before it can be committed.
+      if (code === "DESERIALIZATION_FAILED") await this.#committer.commit({ isLast: true });
+      else if (!isExactlyOnce && !this.#needsRestart) await this.#collector.flushResults();
+    } catch (cause) {
+      this.#warnOfLastCommit(cause);
+    }
+    throw error;
+  }
+
+  #warnOfLastCommit(error: unknown): void {
+    this.#parts.host.logger.warn(
+      `streams: the last records were not committed, and come again at the next start. ${messageOf(error)}`,
+    );
+  }
+}

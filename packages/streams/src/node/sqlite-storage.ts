@@ -1,0 +1,161 @@
+/**
+ * A store in one SQLite file: a table of rows, and the checkpoint in the same transaction.
+ *
+ * With a write-ahead log and `synchronous=NORMAL`, a power cut may take back the last commits but
+ * leaves the file whole; the changelog gives them again. Pages have no checksums: SQLite notices a
+ * damaged tree, but not a changed byte inside a value.
+ */
+import * as fs from "node:fs";
+import type { DatabaseSync, StatementSync } from "node:sqlite";
+import { messageOf } from "@naru/runtime";
+import { bufferOf, bytesOf, type Bytes } from "../bytes/bytes.ts";
+import type { KeyRange } from "../state/sorted-map.ts";
+import type { Checkpoint, Row, Storage, Write } from "../state/storage.ts";
+import { paged } from "../state/write-layer.ts";
+import { StreamsError } from "../streams-error.ts";
+
+const SCHEMA = `
+  PRAGMA locking_mode = EXCLUSIVE;
+  PRAGMA journal_mode = WAL;
+  PRAGMA synchronous = NORMAL;
+  CREATE TABLE IF NOT EXISTS entries (key BLOB PRIMARY KEY, value BLOB, timestamp INTEGER)
+    WITHOUT ROWID;
+  CREATE TABLE IF NOT EXISTS checkpoint (id INTEGER PRIMARY KEY, json TEXT);`;
+
+const queries = {
+  get: "SELECT value, timestamp FROM entries WHERE key = ?",
+  from: "SELECT * FROM entries WHERE key >= ? ORDER BY key LIMIT ? + 0",
+  // With a bare parameter as its limit, SQLite would plan the query again at each call.
+  between: "SELECT * FROM entries WHERE key >= ? AND key < ? ORDER BY key LIMIT ? + 0",
+  put: "INSERT OR REPLACE INTO entries VALUES (?, ?, ?)",
+  delete: "DELETE FROM entries WHERE key = ?",
+  checkpoint: "INSERT OR REPLACE INTO checkpoint VALUES (0, ?)",
+};
+
+/** SQLITE_CORRUPT and SQLITE_NOTADB. */
+const DAMAGE_CODES: ReadonlySet<number> = new Set([11, 26]);
+/** An empty Buffer without memory behind it would be bound as NULL. */
+const EMPTY = Buffer.allocUnsafeSlow(128).subarray(0, 0);
+
+type Columns = { key: Uint8Array; value: Uint8Array; timestamp: number };
+
+/**
+ * Gives the function that opens a store's file. Throws NO_SQLITE on a Node without `node:sqlite`.
+ */
+export function sqliteOpener(): (path: string) => Storage {
+  const sqlite = process.getBuiltinModule("node:sqlite") as
+    | { DatabaseSync: typeof DatabaseSync }
+    | undefined;
+  if (sqlite !== undefined) return (path) => new SqliteStorage(sqlite.DatabaseSync, path);
+  throw new StreamsError(
+    "NO_SQLITE",
+    `Stores on disk need node:sqlite, which Node ${process.versions.node} does not have. ` +
+      `Use Node 22.13 or newer, or set defaultDslStore: "in_memory".`,
+  );
+}
+
+class SqliteStorage implements Storage {
+  checkpoint: Checkpoint | undefined;
+  readonly #path: string;
+  readonly #statements: Record<keyof typeof queries, StatementSync>;
+  #database: DatabaseSync | undefined;
+  #isWriting = false;
+  /** The first failure. Nothing is read or written after it. */
+  #error: StreamsError | undefined;
+
+  constructor(Database: typeof DatabaseSync, path: string) {
+    this.#path = path;
+    this.#statements = this.#call(() => {
+      const database = (this.#database = new Database(path));
+      database.exec(SCHEMA);
+      const found = database.prepare("SELECT json FROM checkpoint WHERE json_valid(json)").get();
+      this.checkpoint = found && (JSON.parse(String(found["json"])) as Checkpoint);
+      const prepared = Object.entries(queries).map(([name, text]) => [
+        name,
+        database.prepare(text),
+      ]);
+      return Object.fromEntries(prepared) as Record<keyof typeof queries, StatementSync>;
+    });
+  }
+
+  get(key: Bytes): Row | undefined {
+    const found = this.#call(() => this.#statements.get.get(blob(key))) as Columns | undefined;
+    return found && { key, value: bytesOf(found.value), timestamp: found.timestamp };
+  }
+
+  range(range: KeyRange): Iterable<Row> {
+    return paged(({ from, to }, count) => {
+      const found = this.#call(() =>
+        to === undefined
+          ? this.#statements.from.all(blob(from), count)
+          : this.#statements.between.all(blob(from), blob(to), count),
+      ) as Columns[];
+      return found.map(({ key, value, timestamp }) => ({
+        key: bytesOf(key),
+        value: bytesOf(value),
+        timestamp,
+      }));
+    }, range);
+  }
+
+  write({ key, value, timestamp }: Write): void {
+    this.#call(() => {
+      if (!this.#isWriting) this.#database?.exec("BEGIN");
+      this.#isWriting = true;
+      if (value === null) this.#statements.delete.run(blob(key));
+      else this.#statements.put.run(blob(key), blob(value), timestamp);
+    });
+  }
+
+  commit(checkpoint: Checkpoint): void {
+    this.#call(() => {
+      const json = JSON.stringify(checkpoint);
+      if (json !== JSON.stringify(this.checkpoint)) this.#statements.checkpoint.run(json);
+      if (this.#isWriting) this.#database?.exec("COMMIT");
+    });
+    this.#isWriting = false;
+    this.checkpoint = checkpoint;
+  }
+
+  clear(): void {
+    this.#call(() =>
+      this.#database?.exec("BEGIN; DELETE FROM checkpoint; DELETE FROM entries; COMMIT"),
+    );
+    this.checkpoint = undefined;
+  }
+
+  close(): void {
+    this.#database?.close();
+    this.#database = undefined;
+  }
+
+  #call<Result>(work: () => Result): Result {
+    if (this.#error !== undefined) throw this.#error;
+    try {
+      return work();
+    } catch (cause) {
+      this.close();
+      this.#error = this.#failure(cause);
+      throw this.#error;
+    }
+  }
+
+  #failure(cause: unknown): StreamsError {
+    const found = `${this.#path}: ${messageOf(cause)}.`;
+    if (!DAMAGE_CODES.has(Number((cause as { errcode?: number }).errcode) & 255)) {
+      const advice =
+        "The changelog has its rows: make room on the disk, or set another stateDir, and start again.";
+      return new StreamsError("STORE_FAILED", `${found} ${advice}`, { cause });
+    }
+    for (const suffix of ["-wal", ""]) fs.rmSync(this.#path + suffix, { force: true });
+    return new StreamsError(
+      "STORE_DAMAGED",
+      `${found} The file is deleted, and restored from its changelog.`,
+      { cause },
+    );
+  }
+}
+
+function blob(bytes: Bytes): Buffer {
+  return bytes === "" ? EMPTY : bufferOf(bytes);
+}

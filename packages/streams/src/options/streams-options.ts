@@ -1,0 +1,166 @@
+import type { ConsumerKeyOptions, ProducerOptions, RecordHeaders } from "@naru/client";
+import { readOptions, type ConfigCheck, type ConfigValues } from "@naru/config";
+import type { StreamsKeyOptions } from "../generated/options.ts";
+import type { Storage } from "../state/storage.ts";
+import type { RecordMetadata } from "../stream-record.ts";
+import { isValidName } from "../topology/graph.ts";
+import { parseOptimizations, wrongOptimization } from "../topology/optimizations.ts";
+import { streamsConfigs } from "./streams-configs.ts";
+
+/** The place of a failure. Topic, partition and offset are missing for that of a punctuator. */
+export interface ErrorHandlerContext extends Partial<RecordMetadata> {
+  readonly processorNodeId: string;
+  readonly taskId: string;
+  /** The record as the node got it; bytes when it could not be deserialized. */
+  readonly key: unknown;
+  readonly value: unknown;
+  readonly timestamp: number;
+  readonly headers: RecordHeaders;
+}
+
+/** "continue" drops the record and counts it; "fail" ends the instance. */
+export type ExceptionHandler =
+  | "fail"
+  | "continue"
+  | ((error: Error, context: ErrorHandlerContext) => "fail" | "continue");
+
+export type FailureKind = "deserialization" | "processing" | "production";
+type Handlers = Record<`${FailureKind}ExceptionHandler`, ExceptionHandler>;
+
+/** The keys of the clients that Streams sets itself. */
+const reserved = {
+  consumer: [
+    "groupId",
+    "groupProtocol",
+    "enableAutoCommit",
+    "partitionAssignmentStrategy",
+    "autoOffsetReset",
+    "allowAutoCreateTopics",
+  ],
+  producer: ["transactionalId", "partitionerClass", "partitionerIgnoreKeys", "acks"],
+} as const;
+
+export interface StreamsOptions extends Omit<StreamsKeyOptions, keyof Handlers>, Partial<Handlers> {
+  readonly applicationId: string;
+  readonly consumer?: Omit<ConsumerKeyOptions, (typeof reserved.consumer)[number]>;
+  readonly producer?: Omit<ProducerOptions, (typeof reserved.producer)[number]>;
+  /** Configuration of all internal topics, such as `{ "min.insync.replicas": "2" }`. */
+  readonly topic?: Readonly<Record<string, string>>;
+  /**
+   * Opens the file of a store in place of SQLite, for simulations. It may change with any version.
+   */
+  readonly openStorage?: (path: string) => Storage;
+}
+
+type Values = ConfigValues<typeof streamsConfigs>;
+
+/** Options with their defaults. */
+export interface StreamsSettings
+  extends
+    Omit<Values, keyof Handlers>,
+    Handlers,
+    Required<Pick<StreamsOptions, "consumer" | "producer" | "topic">> {
+  readonly applicationId: string;
+  readonly isExactlyOnce: boolean;
+  readonly transactionTimeoutMs: number;
+  readonly openStorage: StreamsOptions["openStorage"];
+}
+
+/** Java's constants, for `{ [StreamsConfig.TOPOLOGY_OPTIMIZATION]: StreamsConfig.OPTIMIZE }`. */
+export const StreamsConfig = {
+  APPLICATION_ID_CONFIG: "applicationId",
+  PROCESSING_GUARANTEE_CONFIG: "processingGuarantee",
+  AT_LEAST_ONCE: "at_least_once",
+  EXACTLY_ONCE_V2: "exactly_once_v2",
+  TOPOLOGY_OPTIMIZATION: "topologyOptimization",
+  TOPOLOGY_OPTIMIZATION_CONFIG: "topologyOptimization",
+  OPTIMIZE: "all",
+  NO_OPTIMIZATION: "none",
+  REUSE_KTABLE_SOURCE_TOPICS: "reuse.ktable.source.topics",
+  MERGE_REPARTITION_TOPICS: "merge.repartition.topics",
+  SINGLE_STORE_SELF_JOIN: "single.store.self.join",
+} as const;
+
+/** Throws a ConfigError that names every wrong option. */
+export function streamsSettings(options: StreamsOptions): StreamsSettings {
+  const { consumer = {}, producer = {}, topic = {}, openStorage, ...rest } = options;
+  const isExactlyOnce = options.processingGuarantee === "exactly_once_v2";
+  const given = Object.entries({
+    ...rest,
+    commitIntervalMs: rest.commitIntervalMs ?? (isExactlyOnce ? 100 : undefined),
+  });
+  const functions = given.filter(
+    ([key, value]) =>
+      /^(deserialization|processing|production)ExceptionHandler$/.test(key) &&
+      typeof value === "function",
+  );
+  const { transactionTimeoutMs = 10_000 } = producer;
+  const commitsInTime = check(
+    "commitIntervalMs",
+    (ms) =>
+      isExactlyOnce &&
+      ms >= transactionTimeoutMs &&
+      `commitIntervalMs is ${ms}, expected less than producer.transactionTimeoutMs, ${transactionTimeoutMs}.`,
+  );
+  const { values } = readOptions(
+    streamsConfigs,
+    Object.fromEntries(given.filter((each) => !functions.includes(each))),
+    {
+      place: "streams options",
+      checks: [...checks, commitsInTime, ...reservedChecks(options)],
+    },
+  );
+  const { applicationId } = options;
+  return {
+    ...values,
+    ...Object.fromEntries(functions),
+    applicationId,
+    consumer,
+    producer,
+    topic,
+    openStorage,
+    isExactlyOnce,
+    transactionTimeoutMs,
+  };
+}
+
+const checks = [
+  check(
+    "applicationId",
+    (id) =>
+      !isValidName(id ?? "") &&
+      `applicationId is ${JSON.stringify(id)}, expected a name of letters, digits, '.', '_' and '-'.`,
+  ),
+  check(
+    "numStreamThreads",
+    (count) =>
+      count !== 1 &&
+      `numStreamThreads is ${count}, expected 1: an instance is one event loop. To use more ` +
+        `cores, start more processes.`,
+  ),
+  check(
+    "topologyOptimization",
+    (text) => parseOptimizations(text) === undefined && wrongOptimization(text),
+  ),
+];
+
+function reservedChecks(options: StreamsOptions): ConfigCheck<Values>[] {
+  const found = (["consumer", "producer"] as const).flatMap((client) =>
+    reserved[client]
+      .filter((key) => key in (options[client] ?? {}))
+      .map((key) => `${client}.${key}`),
+  );
+  const { processingGuarantee, consumer } = options;
+  if (processingGuarantee === "exactly_once_v2" && consumer?.isolationLevel === "read_uncommitted")
+    found.push("consumer.isolationLevel");
+  return found.map((key) =>
+    check(key as keyof Values, () => `${key} is set by Streams itself. Leave it out.`),
+  );
+}
+
+function check<Key extends keyof Values>(
+  key: Key,
+  problem: (value: Values[Key]) => string | false,
+): ConfigCheck<Values> {
+  return { options: [key], broken: (values) => problem(values[key]) || undefined };
+}

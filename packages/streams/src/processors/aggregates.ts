@@ -1,0 +1,143 @@
+import type { Window } from "../bytes/windowed-serdes.ts";
+import type { SegmentedStore } from "../state/segmented-store.ts";
+import type { Store } from "../state/store.ts";
+import type { Change, StreamRecord } from "../stream-record.ts";
+import {
+  observedStreamTime,
+  type NodeContext,
+  type Process,
+  type UserFunction,
+} from "./node-context.ts";
+
+/** `count`, `reduce` and `aggregate` in one form. */
+export interface Aggregation {
+  readonly initialize: () => unknown;
+  /** (key, value, aggregate) */
+  readonly add: UserFunction;
+  /** Of a grouped table: (key, old value, aggregate). */
+  readonly subtract?: UserFunction;
+  /** Of sessions: (key, aggregate, aggregate). */
+  readonly merge?: UserFunction;
+}
+
+/** Makes an aggregating node. It writes to its store, which forwards the changes. */
+export type Aggregate = (aggregation: Aggregation, store: Store, context: NodeContext) => Process;
+
+export const NULL_KEY = "its key is null";
+export const NULL_KEY_OR_VALUE = "its key or value is null";
+export const WINDOW_CLOSED = "its window is closed (graceMs)";
+
+export const aggregateStream: Aggregate =
+  (aggregation, store, { drop }) =>
+  (record) => {
+    if (record.key === null || record.value === null) drop(record, NULL_KEY_OR_VALUE);
+    else addTo(store, record.key, record, aggregation);
+  };
+
+export const aggregateTable: Aggregate =
+  ({ initialize, add, subtract }, store) =>
+  (record) => {
+    const { key } = record;
+    const { newValue, oldValue } = record.value as Change;
+    const old = store.get(key);
+    const before = store.oldValue(key);
+    let result = old?.value;
+    if (oldValue !== null && old !== undefined) result = subtract!(key, oldValue, result);
+    if (newValue !== null) result = add(key, newValue, result ?? initialize());
+    store.update(
+      key,
+      { newValue: result, oldValue: before },
+      record,
+      Math.max(record.timestamp, old?.timestamp ?? -1),
+    );
+  };
+
+/** Tumbling and hopping windows, aligned to 1970. */
+export function aggregateTimeWindows(windows: {
+  sizeMs: number;
+  advanceMs: number;
+  graceMs: number;
+}): Aggregate {
+  const { sizeMs, advanceMs, graceMs } = windows;
+  return (aggregation, store, { task, drop }) => {
+    const time = observedStreamTime(task, store);
+    return (record) => {
+      const { key, timestamp } = record;
+      if (key === null) return drop(record, NULL_KEY);
+      time.value = Math.max(time.value, timestamp);
+      const first = Math.floor(Math.max(0, timestamp - sizeMs + advanceMs) / advanceMs) * advanceMs;
+      for (let start = first; start <= timestamp; start += advanceMs) {
+        const end = start + sizeMs;
+        if (end + graceMs <= time.value) drop(record, WINDOW_CLOSED);
+        else addTo(store, { key, window: { start, end } }, record, aggregation);
+      }
+    };
+  };
+}
+
+/** A record joins all sessions within the gap into one, and the old ones are deleted. */
+export function aggregateSessions(windows: {
+  inactivityGapMs: number;
+  graceMs: number;
+}): Aggregate {
+  const { inactivityGapMs: gapMs, graceMs } = windows;
+  return ({ initialize, add, merge }, plain, { task, drop }) => {
+    const store = plain as SegmentedStore;
+    const time = observedStreamTime(task, store);
+    return (record) => {
+      const { key, value, timestamp } = record;
+      if (key === null) return drop(record, NULL_KEY);
+      time.value = Math.max(time.value, timestamp);
+      const near = store
+        .fetch(key, timestamp - gapMs, Infinity)
+        .map((row) => ({ row, ...store.keyOf(row.key).window }))
+        .filter(({ start }) => start <= timestamp + gapMs)
+        // The changelog lacks the deletion of an expired session, so restoring can bring one back.
+        .filter(
+          (session, _, all) => !all.some((other) => other !== session && contains(other, session)),
+        );
+      const start = Math.min(timestamp, ...near.map((session) => session.start));
+      const end = Math.max(timestamp, ...near.map((session) => session.end));
+      if (end + gapMs + graceMs < time.value) return drop(record, WINDOW_CLOSED);
+      const merged = near.reduce(
+        (sum, { row }) => merge!(key, sum, store.values.decode(row.value)),
+        initialize(),
+      );
+      // The user's function may throw: it runs before any session is deleted.
+      const result = add(key, value, merged);
+      if (start !== end) {
+        for (const { row } of near) {
+          const session = store.keyOf(row.key);
+          store.update(
+            session,
+            { newValue: null, oldValue: store.values.decode(row.value) },
+            record,
+          );
+        }
+      }
+      store.update({ key, window: { start, end } }, { newValue: result, oldValue: null }, record);
+    };
+  };
+}
+
+function addTo(
+  store: Store,
+  key: unknown,
+  record: StreamRecord,
+  { initialize, add }: Aggregation,
+): void {
+  const old = store.get(key);
+  const result = add(record.key, record.value, old === undefined ? initialize() : old.value);
+  // Without a cache, Java gives the initial value as the old one of a new row.
+  const oldValue = old === undefined && store.needsOldValues ? initialize() : store.oldValue(key);
+  store.update(
+    key,
+    { newValue: result, oldValue },
+    record,
+    Math.max(record.timestamp, old?.timestamp ?? -1),
+  );
+}
+
+function contains(outer: Window, inner: Window): boolean {
+  return outer.start <= inner.start && inner.end <= outer.end;
+}

@@ -1,0 +1,65 @@
+import { decodeBufferedChange, encodeBufferedChange } from "../bytes/buffered-change.ts";
+import { int64, int64At, type Bytes } from "../bytes/bytes.ts";
+import type { Store } from "../state/store.ts";
+import type { Change } from "../stream-record.ts";
+import type { Lookup, NodeFactory } from "./node-context.ts";
+
+/**
+ * Holds the changes of a window back until `closeAfterMs` behind its end, then forwards the last.
+ */
+export function suppressUntilClosed(storeName: string, closeAfterMs: number): NodeFactory {
+  return ({ task, forward }) => {
+    const store = task.store(storeName);
+    const time = task.mark(`${storeName} time`);
+    const encode = (value: unknown): Bytes | null =>
+      value === null ? null : store.values.encode(value);
+    /** No window in the store ends before this. */
+    let firstEnd = 0;
+    const emitUpTo = (lastEnd: number): void => {
+      for (const row of store.scan({ from: int64(firstEnd) })) {
+        firstEnd = int64At(row.key, 0);
+        if (firstEnd > lastEnd) return;
+        const { timestamp, headers, origin, newValue, oldValue } = decodeBufferedChange(row.value);
+        const value = { newValue: decode(store, newValue), oldValue: decode(store, oldValue) };
+        const record = { key: store.keyOf(row.key), value, timestamp, headers, origin };
+        // Nobody below has seen the window, so nobody needs its deletion.
+        if (newValue !== null) forward(record);
+        store.write(row.key, null, record);
+      }
+      firstEnd = Infinity;
+    };
+    return (record) => {
+      const change = record.value as Change;
+      const key = store.rowKey(record.key);
+      const [end, buffered] = [int64At(key, 0), store.row(key)];
+      const [newValue, oldValue] = [encode(change.newValue), encode(change.oldValue)];
+      const priorValue =
+        buffered === undefined ? oldValue : decodeBufferedChange(buffered.value).priorValue;
+      store.write(
+        key,
+        encodeBufferedChange({ ...record, priorValue, oldValue, newValue }, end),
+        record,
+      );
+      time.value = Math.max(time.value, record.timestamp);
+      firstEnd = Math.min(firstEnd, end);
+      if (firstEnd + closeAfterMs <= time.value) emitUpTo(time.value - closeAfterMs);
+    };
+  };
+}
+
+/** A join sees a window that is held back as it was before. */
+export function suppressedLookup(storeName: string, parent: Lookup): Lookup {
+  return (context) => {
+    const [store, get] = [context.task.store(storeName), parent(context)];
+    return (key) => {
+      const buffered = store.row(store.rowKey(key));
+      if (buffered === undefined) return get(key);
+      const { priorValue } = decodeBufferedChange(buffered.value);
+      return priorValue === null ? undefined : { value: decode(store, priorValue), timestamp: -1 };
+    };
+  };
+}
+
+function decode(store: Store, bytes: Bytes | null): unknown {
+  return bytes === null ? null : store.values.decode(bytes);
+}

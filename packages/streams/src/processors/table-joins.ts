@@ -1,0 +1,84 @@
+import { derive, type Change } from "../stream-record.ts";
+import { NULL_KEY_OR_VALUE } from "./aggregates.ts";
+import type { Lookup, NodeFactory, UserFunction } from "./node-context.ts";
+import type { Side } from "./unmatched-records.ts";
+import { standsAlone, type JoinKind } from "./window-join.ts";
+
+export interface Join {
+  readonly kind: JoinKind;
+  /** (left, right, key) */
+  readonly joiner: UserFunction;
+}
+
+/** Joins each record of a stream with the row that `rowKeyOf(key, value)` names. */
+export function joinStreamWithTable(
+  { kind, joiner }: Join,
+  lookup: Lookup,
+  rowKeyOf: UserFunction,
+): NodeFactory {
+  return (context) => {
+    const get = lookup(context);
+    return (record) => {
+      const { key, value } = record;
+      if (value === null) return context.drop(record, NULL_KEY_OR_VALUE);
+      const rowKey = rowKeyOf(key, value) ?? null;
+      if (rowKey === null && kind === "join") return context.drop(record, NULL_KEY_OR_VALUE);
+      const row = rowKey === null ? undefined : get(rowKey);
+      if (row === undefined && kind === "join") return;
+      context.forward(derive(record, key, joiner(value, row?.value ?? null, key)));
+    };
+  };
+}
+
+/** One side of a join of two tables: joins each of its changes with the other table's row. */
+export function joinTableWithTable(
+  join: Join,
+  side: Side,
+  other: Lookup,
+  result: { readonly sendsOldValues: boolean },
+): NodeFactory {
+  return (context) => {
+    const get = other(context);
+    return (record) => {
+      const { key } = record;
+      const { newValue, oldValue } = record.value as Change;
+      const row = get(key);
+      if (row === undefined && (!standsAlone(join.kind, side) || (newValue ?? oldValue) === null))
+        return;
+      const { value: partner, timestamp } = row ?? NO_ROW;
+      const joined = (own: unknown): unknown =>
+        side === "left"
+          ? joinedValue(join, key, own, partner)
+          : joinedValue(join, key, partner, own);
+      const change = {
+        newValue: joined(newValue),
+        oldValue: result.sendsOldValues ? joined(oldValue) : null,
+      };
+      context.forward(derive(record, key, change, Math.max(record.timestamp, timestamp)));
+    };
+  };
+}
+
+/** Reads a row of a join that has no store of its own. */
+export function joinedLookup(join: Join, leftLookup: Lookup, rightLookup: Lookup): Lookup {
+  return (context) => {
+    const [getLeft, getRight] = [leftLookup(context), rightLookup(context)];
+    return (key) => {
+      const [left, right] = [getLeft(key) ?? NO_ROW, getRight(key) ?? NO_ROW];
+      const value = joinedValue(join, key, left.value, right.value);
+      return value === null
+        ? undefined
+        : { value, timestamp: Math.max(left.timestamp, right.timestamp) };
+    };
+  };
+}
+
+const NO_ROW = { value: null, timestamp: -1 };
+
+function joinedValue({ kind, joiner }: Join, key: unknown, left: unknown, right: unknown): unknown {
+  const hasResult =
+    left === null
+      ? right !== null && standsAlone(kind, "right")
+      : right !== null || standsAlone(kind, "left");
+  return hasResult ? (joiner(left, right, key) ?? null) : null;
+}

@@ -1,0 +1,161 @@
+import type { HeadersInit, RecordHeaders } from "@naru/client";
+import { headersOf } from "../bytes/bytes.ts";
+import { isPromise } from "../bytes/codec.ts";
+import { stateStoreOf } from "../state/state-stores.ts";
+import type { StoreSpec } from "../state/store-spec.ts";
+import { NO_HEADERS, type RecordMetadata, type StreamRecord } from "../stream-record.ts";
+import { invalid, StreamsError } from "../streams-error.ts";
+import type { Cancellable, NodeFactory, PunctuationType, UserFunction } from "./node-context.ts";
+
+/** The result of a function that is called for its effect: anything but a promise. */
+export type NoPromise = void | null | boolean | number | string | (object & { then?: never });
+
+/** A record as a processor gets it. */
+export interface ProcessorRecord<K, V> {
+  readonly key: K;
+  readonly value: V;
+  /** Milliseconds since 1970. */
+  readonly timestamp: number;
+  readonly headers: RecordHeaders;
+}
+
+/** A record that a processor forwards. It inherits the current record's timestamp and headers. */
+export interface ForwardedRecord<K, V> {
+  readonly key: K;
+  readonly value: V;
+  readonly timestamp?: number;
+  readonly headers?: HeadersInit;
+}
+
+/** Names a store of processors, with its type: see `stores`. */
+export interface StoreBuilder<S> {
+  readonly spec: StoreSpec;
+  /** Carries the type; it has no value. */
+  readonly storeType?: S;
+}
+
+/** A processor's way to its task. `K` and `V` are the types that it forwards. */
+export interface ProcessorContext<K, V> {
+  readonly applicationId: string;
+  /** Sub-topology and partition, as in "0_3". */
+  readonly taskId: string;
+  forward(record: ForwardedRecord<K, V>): void;
+  /** A store among the processor's `stores`, or that of a global table. Else UNKNOWN_STORE. */
+  getStateStore<S>(store: StoreBuilder<S> | string): S;
+  /** Calls `punctuate` between records, every `intervalMs`. Missed intervals give one call. */
+  schedule(
+    intervalMs: number,
+    type: PunctuationType,
+    punctuate: (timestamp: number) => NoPromise,
+  ): Cancellable;
+  /** The place of the input record; undefined in a punctuator. */
+  recordMetadata(): RecordMetadata | undefined;
+  /** The highest timestamp that the task has read; -1 before the first. */
+  currentStreamTimeMs(): number;
+  currentSystemTimeMs(): number;
+  /** Asks for a commit as soon as possible. */
+  commit(): void;
+}
+
+/** Java's `Processor`. A task makes a new one after an abort: keep in stores what must last. */
+export interface Processor<K, V, KOut, VOut> {
+  init?(context: ProcessorContext<KOut, VOut>): NoPromise;
+  process(record: ProcessorRecord<K, V>): NoPromise;
+  close?(): NoPromise;
+}
+
+/** Makes the processor of one task, when the task's stores are restored. */
+export type ProcessorSupplier<K, V, KOut, VOut> = (
+  context: ProcessorContext<KOut, VOut>,
+) => Processor<K, V, KOut, VOut>;
+
+export type AnySupplier = ProcessorSupplier<unknown, unknown, unknown, unknown>;
+
+/** The node of `process` and `processValues`. */
+export function userProcessor(
+  supply: AnySupplier,
+  rules: { readonly keepsKey: boolean; mayUse(store: string): boolean },
+): NodeFactory {
+  return ({ name, task, forward, guard }) => {
+    let current = punctuation(0);
+    const context: ProcessorContext<unknown, unknown> = {
+      applicationId: task.applicationId,
+      taskId: task.id,
+      forward({
+        key = null,
+        value = null,
+        timestamp = current.timestamp,
+        headers: given = current.headers,
+      }) {
+        const { origin } = current;
+        if (rules.keepsKey && origin !== undefined && key !== current.key) {
+          throw new TypeError(
+            "processValues forwarded another key than it got. Use process to change keys.",
+          );
+        }
+        if (!Number.isSafeInteger(timestamp) || timestamp < 0) {
+          throw new RangeError(
+            `a forwarded record has timestamp ${timestamp}, expected a whole number from 0.`,
+          );
+        }
+        forward({
+          key,
+          value,
+          timestamp,
+          headers: given === current.headers ? current.headers : headersOf(given),
+          origin,
+        });
+      },
+      getStateStore<S>(store: StoreBuilder<S> | string) {
+        const storeName = typeof store === "string" ? store : store.spec.name;
+        if (rules.mayUse(storeName)) return stateStoreOf(task.store(storeName), () => current) as S;
+        throw new StreamsError(
+          "UNKNOWN_STORE",
+          `${name}: store ${storeName} is not connected to it. Add it to the processor's { stores: [...] }.`,
+        );
+      },
+      schedule(intervalMs, type, punctuate) {
+        const run = guard((record) => {
+          current = record;
+          refusePromise(punctuate(record.timestamp));
+        });
+        return task.schedule(intervalMs, type, (timestamp) => run(punctuation(timestamp)));
+      },
+      recordMetadata() {
+        const { origin } = current;
+        return (
+          origin && { topic: origin.topic, partition: origin.partition, offset: origin.offset }
+        );
+      },
+      currentStreamTimeMs: () => task.streamTime,
+      currentSystemTimeMs: () => task.nowMs(),
+      commit: () => task.requestCommit(),
+    };
+    const processor = refusePromise(supply(context));
+    refusePromise(processor.init?.(context));
+    task.onClose(() => void processor.close?.());
+    return (record) => {
+      const { key, value, timestamp, headers } = (current = record);
+      refusePromise(processor.process({ key, value, timestamp, headers }));
+    };
+  };
+}
+
+/** Wraps a user's function so that a promise, which plain JavaScript lets through, is an error. */
+export function synchronous<Result>(given: UserFunction<Result>): UserFunction<Result> {
+  if (typeof given !== "function")
+    invalid(`An operator got a value of type ${typeof given}, expected a function.`);
+  return (...values) => refusePromise(given(...values));
+}
+
+function refusePromise<Result>(result: Result): Result {
+  if (!isPromise(result)) return result;
+  result.then(undefined, () => {});
+  throw new TypeError(
+    "the function returned a promise, expected a value: functions in a topology are synchronous.",
+  );
+}
+
+function punctuation(timestamp: number): StreamRecord {
+  return { key: null, value: null, timestamp, headers: NO_HEADERS, origin: undefined };
+}

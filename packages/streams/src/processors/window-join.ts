@@ -1,0 +1,156 @@
+import type { SegmentedStore } from "../state/segmented-store.ts";
+import type { Row } from "../state/storage.ts";
+import { derive } from "../stream-record.ts";
+import { NULL_KEY_OR_VALUE } from "./aggregates.ts";
+import {
+  observedStreamTime,
+  type NodeContext,
+  type NodeFactory,
+  type Process,
+  type TaskContext,
+  type UserFunction,
+} from "./node-context.ts";
+import { UnmatchedRecords, type Side } from "./unmatched-records.ts";
+
+export type JoinKind = "join" | "leftJoin" | "outerJoin";
+
+export interface WindowJoinOptions {
+  readonly kind: JoinKind;
+  /** (left, right, key) */
+  readonly joiner: UserFunction;
+  /** How far behind its own timestamp a record of each side finds partners. */
+  readonly reachMs: Readonly<Record<Side, number>>;
+  readonly graceMs: number;
+  readonly storeNames: Readonly<Record<Side | "unmatched", string>>;
+}
+
+/** Whether a record of this side gives a result without a partner. */
+export function standsAlone(kind: JoinKind, side: Side): boolean {
+  return kind === "outerJoin" || (kind === "leftJoin" && side === "left");
+}
+
+/** The nodes of a join of two streams. Each side keeps its records, and looks among the other's. */
+export class WindowJoin {
+  readonly #options: WindowJoinOptions;
+  readonly #unmatched = new WeakMap<TaskContext, UnmatchedRecords>();
+
+  constructor(options: WindowJoinOptions) {
+    this.#options = options;
+  }
+
+  /** Keeps a record after it was joined, so that it does not find itself. */
+  keep(side: Side): NodeFactory {
+    return ({ task, forward }) => {
+      const store = this.#store(task, side);
+      return (record) => {
+        const { key, value, timestamp } = record;
+        forward(record);
+        if (key !== null) store.put({ key, window: { start: timestamp } }, value, record);
+      };
+    };
+  }
+
+  join(side: Side): NodeFactory {
+    return (context) => {
+      const { task, forward, drop } = context;
+      const time = observedStreamTime(task, this.#store(task, "left"));
+      const unmatched = this.#unmatchedOf(task);
+      const findPartners = this.#findPartners(side, context);
+      return (record) => {
+        time.value = Math.max(time.value, record.timestamp);
+        if (record.key === null || record.value === null) {
+          if (record.value === null || !standsAlone(this.#options.kind, side))
+            return drop(record, NULL_KEY_OR_VALUE);
+          return forward(derive(record, null, this.#joined(side, null, record.value, null)));
+        }
+        if (unmatched !== undefined && record.timestamp === time.value) {
+          for (const closed of unmatched.takeClosed(side, record)) {
+            const value = this.#store(task, closed.side).values.decode(closed.value);
+            forward(
+              derive(
+                record,
+                closed.key,
+                this.#joined(closed.side, closed.key, value, null),
+                closed.timestamp,
+              ),
+            );
+          }
+        }
+        findPartners(record);
+      };
+    };
+  }
+
+  /** Joins a stream with itself on the left store alone (KIP-862). */
+  joinWithItself(): NodeFactory {
+    const { reachMs } = this.#options;
+    return ({ task, forward, drop }) => {
+      const store = this.#store(task, "left");
+      const time = observedStreamTime(task, store);
+      return (record) => {
+        const { key, value, timestamp } = record;
+        if (key === null || value === null) return drop(record, NULL_KEY_OR_VALUE);
+        time.value = Math.max(time.value, timestamp);
+        const emit = (side: Side, rows: readonly Row[]): void => {
+          for (const row of rows) {
+            const joined = this.#joined(side, key, value, store.values.decode(row.value));
+            forward(derive(record, key, joined, Math.max(timestamp, store.timeOf(row.key))));
+          }
+        };
+        emit("left", store.fetch(key, timestamp - reachMs.right, timestamp + reachMs.left));
+        const asRight = store.fetch(key, timestamp - reachMs.left, timestamp + reachMs.right);
+        emit(
+          "right",
+          asRight.filter((row) => store.timeOf(row.key) <= timestamp),
+        );
+        if (timestamp + store.shape.retentionMs > time.value + 1) {
+          forward(derive(record, key, this.#joined("left", key, value, value)));
+        }
+        emit(
+          "right",
+          asRight.filter((row) => store.timeOf(row.key) > timestamp),
+        );
+      };
+    };
+  }
+
+  #findPartners(side: Side, { task, forward }: NodeContext): Process {
+    const { kind, reachMs } = this.#options;
+    const otherSide = side === "left" ? "right" : "left";
+    const [own, other] = [this.#store(task, side), this.#store(task, otherSide)];
+    const time = observedStreamTime(task, this.#store(task, "left"));
+    const unmatched = this.#unmatchedOf(task);
+    return (record) => {
+      const { key, value, timestamp } = record;
+      const toMs = Math.max(0, timestamp + reachMs[side]);
+      const partners = other.fetch(key, timestamp - reachMs[otherSide], toMs);
+      for (const row of partners) {
+        const partnerTime = other.timeOf(row.key);
+        unmatched?.matched(otherSide, partnerTime, record);
+        const joined = this.#joined(side, key, value, other.values.decode(row.value));
+        forward(derive(record, key, joined, Math.max(timestamp, partnerTime)));
+      }
+      if (partners.length > 0 || !standsAlone(kind, side)) return;
+      if (toMs < time.value) forward(derive(record, key, this.#joined(side, key, value, null)));
+      else unmatched?.add(side, record, own.values.encode(value));
+    };
+  }
+
+  #joined(side: Side, key: unknown, own: unknown, other: unknown): unknown {
+    const { joiner } = this.#options;
+    return side === "left" ? joiner(own, other, key) : joiner(other, own, key);
+  }
+
+  #store(task: TaskContext, side: Side): SegmentedStore {
+    return task.store(this.#options.storeNames[side]) as SegmentedStore;
+  }
+
+  #unmatchedOf(task: TaskContext): UnmatchedRecords | undefined {
+    const { kind, reachMs, graceMs, storeNames } = this.#options;
+    if (kind !== "join" && !this.#unmatched.has(task)) {
+      const waitMs = { left: reachMs.left + graceMs, right: reachMs.right + graceMs };
+      this.#unmatched.set(task, new UnmatchedRecords(task, storeNames.unmatched, waitMs));
+    }
+    return this.#unmatched.get(task);
+  }
+}

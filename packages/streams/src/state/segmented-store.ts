@@ -1,0 +1,185 @@
+/**
+ * A store of windows or sessions. Its keys are `Windowed`.
+ *
+ *   changelog   key                              time(8)  rest
+ *   row         segment(8)  escaped key  00 00   time(8)  rest
+ *
+ * Of a window, time is the start and rest a sequence number (4); of a session, time is the end and
+ * rest the start (8). A segment is a span of times, so expired rows are the first in the store. A
+ * 00 in the key is written 00 01, so the rows of one key stand together.
+ */
+import { assert } from "@naru/runtime";
+import { int32, int64, int64At, type Bytes } from "../bytes/bytes.ts";
+import type { Windowed } from "../bytes/windowed-serdes.ts";
+import { NO_HEADERS, type StreamRecord } from "../stream-record.ts";
+import type { Steps } from "./logged-rows.ts";
+import type { KeyRange } from "./sorted-map.ts";
+import type { Checkpoint, Row, Write } from "./storage.ts";
+import type { StoreShape } from "./store-spec.ts";
+import { Store, type Cause, type StoreOptions } from "./store.ts";
+import type { Mark } from "./task-marks.ts";
+
+const SEGMENT_MS_MIN = 60_000;
+
+export class SegmentedStore extends Store {
+  readonly shape: Extract<StoreShape, { retentionMs: number }>;
+  /** Bytes of time and rest. */
+  readonly #tailBytes: number;
+  /** The highest time that was written. Retention counts back from it. */
+  readonly #newest: Mark;
+  #sequence: Mark | undefined;
+  /** The segments that have rows, in order; looked up at the first use. */
+  #knownSegments: number[] | undefined;
+
+  constructor(options: StoreOptions) {
+    super(options);
+    const { shape, name } = options.spec;
+    assert("retentionMs" in shape, "a segmented store has a retention");
+    this.shape = shape;
+    this.#tailBytes = shape.kind === "window" ? 12 : 16;
+    this.#newest = options.marks.get(`${name} newest`);
+  }
+
+  /** The rows of a key whose time lies between two times, both included; oldest first. */
+  fetch(key: unknown, fromMs: number, toMs: number): Row[] {
+    const prefix = escaped(this.keys.encode(key));
+    const [from, to] = [
+      Math.max(0, fromMs, this.#visibleFromMs),
+      Math.min(toMs, Number.MAX_SAFE_INTEGER),
+    ];
+    const rows: Row[] = [];
+    for (const segment of from > to ? [] : this.#segments) {
+      if (segment < this.#segmentOf(from) || segment > this.#segmentOf(to)) continue;
+      const head = int64(segment) + prefix;
+      for (const row of super.scan({ from: head + int64(from), to: head + int64(to + 1) }))
+        rows.push(row);
+    }
+    return rows;
+  }
+
+  timeOf(rowKey: Bytes): number {
+    return int64At(rowKey, rowKey.length - this.#tailBytes);
+  }
+
+  override *scan(range: KeyRange): Iterable<Row> {
+    for (const row of super.scan(range)) if (this.timeOf(row.key) >= this.#visibleFromMs) yield row;
+  }
+
+  override row(key: Bytes): Row | undefined {
+    return this.timeOf(key) < this.#visibleFromMs ? undefined : super.row(key);
+  }
+
+  override write(key: Bytes, value: Bytes | null, cause: Cause, timestamp?: number): void {
+    const [segment, segments] = [int64At(key, 0), this.#segments];
+    if (!segments.includes(segment))
+      this.#knownSegments = [...segments, segment].sort((a, b) => a - b);
+    super.write(
+      this.#retainsDuplicates ? key.slice(0, -4) + this.#nextSequence() : key,
+      value,
+      cause,
+      timestamp,
+    );
+  }
+
+  override checkpoint(checkpoint: Checkpoint): Steps {
+    // A late record reaches back by up to another retention, to a session or a sliding window.
+    const marginMs = this.isCached ? this.shape.retentionMs : 0;
+    const live = this.#segmentOf(Math.max(0, this.#retainedFromMs - marginMs));
+    this.#knownSegments = this.#knownSegments?.filter((segment) => segment >= live);
+    return this.logged.checkpoint(checkpoint, int64(live));
+  }
+
+  override rowKey({ key, window: { start, end } }: Windowed<unknown>): Bytes {
+    const tail = this.shape.kind === "window" ? int64(start) + int32(0) : int64(end) + int64(start);
+    return this.fromChangelogKey(this.keys.encode(key) + tail);
+  }
+
+  override keyOf(rowKey: Bytes): Windowed<unknown> {
+    const time = this.timeOf(rowKey);
+    const window =
+      this.shape.kind === "window"
+        ? { start: time, end: time + this.shape.sizeMs }
+        : { start: int64At(rowKey, rowKey.length - 8), end: time };
+    return { key: this.keys.decode(this.#plainKey(rowKey)), window };
+  }
+
+  protected override fromChangelogKey(key: Bytes): Bytes {
+    const segment = int64(this.#segmentOf(this.timeOf(key)));
+    return segment + escaped(key.slice(0, -this.#tailBytes)) + key.slice(-this.#tailBytes);
+  }
+
+  protected override replacedRow(key: Bytes): Row | undefined {
+    return this.timeOf(key) < this.#retainedFromMs ? undefined : super.replacedRow(key);
+  }
+
+  protected override changeTimestamp({ key, timestamp }: Write): number {
+    return this.shape.kind === "session" ? this.timeOf(key) : timestamp;
+  }
+
+  protected override uncachedChange(record: StreamRecord): StreamRecord {
+    if (this.shape.kind === "window") return record;
+    return {
+      ...record,
+      timestamp: (record.key as Windowed<unknown>).window.end,
+      headers: NO_HEADERS,
+    };
+  }
+
+  protected override log({ key, value, timestamp, headers }: Write & Cause): void {
+    // A null among duplicates moves the time of Java's store in memory, but not of that on disk.
+    if (value !== null || !this.#retainsDuplicates || this.options.isInMemory) {
+      this.#newest.value = Math.max(this.#newest.value, this.timeOf(key));
+    }
+    this.send(
+      this.#plainKey(key) + key.slice(-this.#tailBytes),
+      value,
+      timestamp,
+      this.options.spec.logsHeaders && headers,
+    );
+  }
+
+  get #retainsDuplicates(): boolean {
+    return this.shape.kind === "window" && this.shape.retainDuplicates;
+  }
+
+  get #retainedFromMs(): number {
+    return this.#newest.value - this.shape.retentionMs + 1;
+  }
+
+  /** Java's cache still shows rows whose retention is over, and aggregates build on them. */
+  get #visibleFromMs(): number {
+    return this.isCached ? 0 : this.#retainedFromMs;
+  }
+
+  get #segments(): readonly number[] {
+    if (this.#knownSegments !== undefined) return this.#knownSegments;
+    const found: number[] = [];
+    for (;;) {
+      const [row] = super.scan({ from: int64((found.at(-1) ?? -1) + 1) });
+      if (row === undefined) return (this.#knownSegments = found);
+      found.push(int64At(row.key, 0));
+    }
+  }
+
+  #segmentOf(timeMs: number): number {
+    return Math.floor(timeMs / Math.max(this.shape.retentionMs, SEGMENT_MS_MIN));
+  }
+
+  #plainKey(rowKey: Bytes): Bytes {
+    return rowKey.slice(8, -this.#tailBytes - 2).replaceAll("\x00\x01", "\x00");
+  }
+
+  #nextSequence(): Bytes {
+    // No number in a changelog that Java wrote is higher than the changelog's length.
+    this.#sequence ??= this.options.marks.get(
+      `${this.options.spec.name} sequence`,
+      this.nextOffset,
+    );
+    this.#sequence.value = (this.#sequence.value + 1) & 0x7fff_ffff;
+    return int32(this.#sequence.value);
+  }
+}
+
+function escaped(key: Bytes): Bytes {
+  return `${key.replaceAll("\x00", "\x00\x01")}\x00\x00`;
+}

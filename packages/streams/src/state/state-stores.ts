@@ -1,0 +1,133 @@
+import type { Windowed } from "../bytes/windowed-serdes.ts";
+import type { SegmentedStore } from "./segmented-store.ts";
+import type { Row } from "./storage.ts";
+import type { Cause, Store } from "./store.ts";
+
+/**
+ * A processor's rows by key. Ranges follow the keys' bytes, and may be changed while they are read.
+ */
+export interface KeyValueStore<K, V> {
+  get(key: K): V | null;
+  /** null deletes the row. */
+  put(key: K, value: V | null): void;
+  /** Returns the value that was there, and then changes nothing. */
+  putIfAbsent(key: K, value: V): V | null;
+  /** Returns the value that was there. */
+  delete(key: K): V | null;
+  /** Both ends are included; null leaves one open. */
+  range(from: K | null, to: K | null): Iterable<[K, V]>;
+  all(): Iterable<[K, V]>;
+}
+
+/** A processor's rows by key and window. Times are starts of windows, both ends included. */
+export interface WindowStore<K, V> {
+  /** null deletes the row. */
+  put(key: K, value: V | null, startMs: number): void;
+  fetch(key: K, startMs: number): V | null;
+  fetch(key: K, fromMs: number, toMs: number): [startMs: number, value: V][];
+  fetchAll(fromMs: number, toMs: number): Iterable<[Windowed<K>, V]>;
+  all(): Iterable<[Windowed<K>, V]>;
+}
+
+/** A processor's rows by key and session. */
+export interface SessionStore<K, V> {
+  put(session: Windowed<K>, value: V | null): void;
+  remove(session: Windowed<K>): void;
+  /** All sessions of a key, by their ends. */
+  fetch(key: K): [Windowed<K>, V][];
+  findSessions(key: K, earliestEndMs: number, latestStartMs: number): [Windowed<K>, V][];
+}
+
+/** A value with the time of its row, in milliseconds since 1970. */
+export interface ValueAndTimestamp<V> {
+  readonly value: V;
+  readonly timestamp: number;
+}
+
+interface Access {
+  read(row: Row | undefined): unknown;
+  write(key: unknown, value: unknown): void;
+  entries<K>(rows: Iterable<Row>): Iterable<[K, unknown]>;
+}
+
+/** A store as users see it. `cause` gives the record that is being processed. */
+export function stateStoreOf(
+  store: Store,
+  cause: () => Cause,
+  { isTimestamped = false } = {},
+): unknown {
+  const access: Access = {
+    read(row) {
+      if (row === undefined) return null;
+      const value = store.values.decode(row.value);
+      return isTimestamped ? { value, timestamp: row.timestamp } : value;
+    },
+    write(key, given) {
+      const stamped = given as ValueAndTimestamp<unknown> | null;
+      if (isTimestamped) store.put(key, stamped?.value, cause(), stamped?.timestamp);
+      else store.put(key, given, cause());
+    },
+    *entries<K>(rows: Iterable<Row>) {
+      for (const row of rows) yield [store.keyOf(row.key) as K, access.read(row)];
+    },
+  };
+  const { kind } = store.options.spec.shape;
+  if (kind === "window") return windowStore(store as SegmentedStore, access);
+  return kind === "session"
+    ? sessionStore(store as SegmentedStore, access)
+    : keyValueStore(store, access);
+}
+
+function keyValueStore(store: Store, access: Access): KeyValueStore<unknown, unknown> {
+  const get = (key: unknown): unknown => access.read(store.row(store.rowKey(key)));
+  return {
+    get,
+    put: (key, value) => access.write(key, value),
+    putIfAbsent(key, value) {
+      const old = get(key);
+      if (old === null) access.write(key, value);
+      return old;
+    },
+    delete(key) {
+      const old = get(key);
+      access.write(key, null);
+      return old;
+    },
+    range: (from, to) => access.entries(store.scan(store.between(from, to))),
+    all: () => access.entries(store.scan({ from: "" })),
+  };
+}
+
+function windowStore(store: SegmentedStore, access: Access): WindowStore<unknown, unknown> {
+  const all = (): Iterable<[Windowed<unknown>, unknown]> =>
+    access.entries(store.scan({ from: "" }));
+  const fetch = (key: unknown, fromMs: number, toMs?: number): unknown => {
+    const rows = store.fetch(key, fromMs, toMs ?? fromMs);
+    if (toMs === undefined) return access.read(rows.at(-1));
+    return rows.map((row) => [store.timeOf(row.key), access.read(row)]);
+  };
+  return {
+    all,
+    put: (key, value, start) => access.write({ key, window: { start } }, value),
+    fetch: fetch as WindowStore<unknown, unknown>["fetch"],
+    *fetchAll(fromMs, toMs) {
+      for (const entry of all()) {
+        const { start } = entry[0].window;
+        if (start >= fromMs && start <= toMs) yield entry;
+      }
+    },
+  };
+}
+
+function sessionStore(store: SegmentedStore, access: Access): SessionStore<unknown, unknown> {
+  const ending = (key: unknown, fromMs: number): [Windowed<unknown>, unknown][] => [
+    ...access.entries<Windowed<unknown>>(store.fetch(key, fromMs, Infinity)),
+  ];
+  return {
+    put: (session, value) => access.write(session, value),
+    remove: (session) => access.write(session, null),
+    fetch: (key) => ending(key, 0),
+    findSessions: (key, earliestEndMs, latestStartMs) =>
+      ending(key, earliestEndMs).filter(([{ window }]) => window.start <= latestStartMs),
+  };
+}

@@ -1,0 +1,117 @@
+// Goal: through cache, pending writes and storage, a store reads as a sorted map does.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { serdes } from "@naru/client";
+import fc from "fast-check";
+import { sqliteOpener } from "../node/sqlite-storage.ts";
+import { NO_HEADERS } from "../stream-record.ts";
+import { SegmentedStore } from "./segmented-store.ts";
+import { SortedMap } from "./sorted-map.ts";
+import { MemoryStorage, type Storage } from "./storage.ts";
+import type { StoreShape } from "./store-spec.ts";
+import { Store, type StoreOptions } from "./store.ts";
+import { TaskMarks } from "./task-marks.ts";
+
+const cause = { timestamp: 0, headers: NO_HEADERS, origin: undefined };
+const checkpoint = { topicId: "", offsets: {} };
+
+function optionsOf(storage: Storage, shape: StoreShape): StoreOptions {
+  const spec = {
+    name: "s",
+    shape,
+    key: serdes.string,
+    value: serdes.string,
+    type: undefined,
+    caching: true,
+    logging: {},
+  };
+  return {
+    spec,
+    storage,
+    isInMemory: false,
+    topic: "t",
+    partition: 0,
+    send: undefined,
+    marks: new TaskMarks(),
+    cacheMaxBytes: 1,
+    wrapSerde: (serde) => serde,
+  };
+}
+
+for (const [name, open] of Object.entries({
+  memory: () => new MemoryStorage(),
+  SQLite: () => sqliteOpener()(":memory:"),
+})) {
+  test(`a store in ${name} reads its writes, and an abort leaves those of the last checkpoint`, () => {
+    const text = fc.string({ unit: fc.constantFrom("\0", "a", "b", "é"), maxLength: 2 });
+    const action = fc.constantFrom("put", "put", "put", "put", "flush", "checkpoint", "abort");
+    const property = fc.property(
+      fc.array(fc.tuple(action, text, fc.option(text)), { minLength: 60 }),
+      (steps) => {
+        const options = optionsOf(open(), { kind: "keyValue" });
+        let [store, rows, committed] = [
+          new Store(options),
+          new Map<string, string | null>(),
+          new Map<string, string | null>(),
+        ];
+        for (const [what, key, value] of steps) {
+          assert.equal(store.get(key)?.value ?? null, rows.get(key) ?? null);
+          if (what === "put") {
+            store.put(key, value, cause);
+            rows.set(key, value);
+          } else if (what === "abort") [store, rows] = [new Store(options), new Map(committed)];
+          else Array.from(store.flush());
+          if (what === "checkpoint") {
+            Array.from(store.checkpoint(checkpoint));
+            committed = new Map(rows);
+          }
+          const expected = [...rows]
+            .filter((row) => row[0] <= key && row[1] !== null)
+            .sort(([a], [b]) => (a < b ? -1 : 1));
+          assert.deepEqual(
+            Array.from(store.scan(store.between(null, key)), (row) => store.entryOf(row)),
+            expected,
+          );
+        }
+      },
+    );
+    fc.assert(property, { numRuns: 20 });
+  });
+
+  test(`windows in ${name} are found across segments, and deleted behind their retention`, () => {
+    const options = optionsOf(open(), {
+      kind: "window",
+      sizeMs: 1,
+      retentionMs: 60_000,
+      retainDuplicates: false,
+    });
+    const store = new SegmentedStore(options);
+    for (let start = 0; start <= 600_000; start += 60_000) {
+      for (const key of ["k", "k\0", "k\0\0"]) store.put({ key, window: { start } }, key, cause);
+      Array.from(store.flush());
+      Array.from(store.checkpoint(checkpoint));
+    }
+    const found = new SegmentedStore(options)
+      .fetch("k\0", 0, Infinity)
+      .map((row) => store.entryOf(row));
+    assert.deepEqual(
+      found,
+      [480_000, 540_000, 600_000].map((start) => [
+        { key: "k\0", window: { start, end: start + 1 } },
+        "k\0",
+      ]),
+    );
+    assert.equal([...options.storage.range({ from: "" })].length, 9);
+  });
+}
+
+test("a sorted map keeps its order while runs are split and emptied", () => {
+  const map = new SortedMap<string>();
+  const keys = Array.from({ length: 3_001 }, (_, index) => String((index * 1_237) % 3_001));
+  for (const key of keys) {
+    map.set(key, key);
+    assert.equal(map.range({ from: key }).next().value, key);
+  }
+  for (const key of keys) if (key.startsWith("1")) map.delete(key);
+  assert.deepEqual([...map.range({ from: "" })], keys.filter((key) => !key.startsWith("1")).sort());
+});

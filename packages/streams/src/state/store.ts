@@ -1,0 +1,254 @@
+/**
+ * One store of one task. A write sinks through three layers, and a read looks at them in this
+ * order:
+ *
+ *   record cache   the last write of each key
+ *        │ flush: the write goes to the changelog and to the nodes below
+ *   pending        in memory; lost with an abort
+ *        │ checkpoint: after a commit, together with the changelog's offset
+ *   storage        SQLite, or memory
+ */
+import { bytesOf, payloadOf, successor, type Bytes } from "../bytes/bytes.ts";
+import { codecOf, type AnySerde, type Codec } from "../bytes/codec.ts";
+import type { Change, InputRecord, OutputRecord, StreamRecord } from "../stream-record.ts";
+import { LoggedRows, type Steps } from "./logged-rows.ts";
+import type { KeyRange } from "./sorted-map.ts";
+import { isRow, type Checkpoint, type Row, type Storage, type Write } from "./storage.ts";
+import type { StoreSpec } from "./store-spec.ts";
+import type { TaskMarks } from "./task-marks.ts";
+import { firstRows, paged, WriteLayer } from "./write-layer.ts";
+
+export interface StoreOptions {
+  readonly spec: StoreSpec;
+  readonly storage: Storage;
+  readonly isInMemory: boolean;
+  /** The partition that restores it: of its changelog, or of a source topic that serves as one. */
+  readonly topic: string;
+  readonly partition: number;
+  /** Takes its changelog records; undefined when it writes none. */
+  readonly send: ((record: OutputRecord) => void) | undefined;
+  readonly marks: TaskMarks;
+  readonly cacheMaxBytes: number;
+  readonly wrapSerde: (serde: AnySerde) => AnySerde;
+}
+
+/** The record that causes a write. */
+export type Cause = Omit<StreamRecord, "key" | "value">;
+
+export interface Timestamped {
+  readonly value: unknown;
+  readonly timestamp: number;
+}
+
+interface CachedWrite extends Write, Cause {
+  /** The cache is flushed in the order of each key's last write. */
+  readonly order: number;
+}
+
+export class Store {
+  readonly options: StoreOptions;
+  readonly keys: Codec;
+  readonly values: Codec;
+  readonly logged: LoggedRows;
+  /** The offset behind the last changelog record that was restored or acknowledged. */
+  nextOffset = 0;
+  /** The highest timestamp among the records that were restored. */
+  restoredTimestamp = -1;
+  /** Of a table's store: gets each change when it leaves the cache. */
+  listener:
+    | { readonly sendsOldValues: boolean; readonly forward: (record: StreamRecord) => void }
+    | undefined;
+  protected readonly isCached: boolean;
+  readonly #dirty = new WriteLayer<CachedWrite>();
+  #writeCount = 0;
+
+  constructor(options: StoreOptions) {
+    const { spec, topic, wrapSerde } = options;
+    this.options = options;
+    this.keys = codecOf(wrapSerde(spec.key), { topic, isKey: true });
+    this.values = codecOf(wrapSerde(spec.value), { topic, isKey: false });
+    this.isCached = spec.caching && options.cacheMaxBytes > 0;
+    this.logged = new LoggedRows(options.storage, {
+      cachesReads: this.isCached && !options.isInMemory,
+    });
+  }
+
+  get dirtyBytes(): number {
+    return this.#dirty.sizeBytes;
+  }
+
+  get(key: unknown): Timestamped | undefined {
+    const row = this.row(this.rowKey(key));
+    return row && { value: this.values.decode(row.value), timestamp: this.changeTimestamp(row) };
+  }
+
+  /** A null value deletes the row. */
+  put(key: unknown, value: unknown, cause: Cause, timestamp = cause.timestamp): void {
+    if (value === null || value === undefined) this.write(this.rowKey(key), null, cause);
+    else this.write(this.rowKey(key), this.values.encode(value), cause, timestamp);
+  }
+
+  /** Whether `update` must be told the old value. A cache finds it by itself. */
+  get needsOldValues(): boolean {
+    return !this.isCached && this.listener?.sendsOldValues === true;
+  }
+
+  /**
+   * A row's value, if `update` needs it: a copy of its own, since aggregators may change theirs.
+   */
+  oldValue(key: unknown): unknown {
+    return this.needsOldValues ? this.get(key)?.value : null;
+  }
+
+  /**
+   * Changes a table's row. Without a cache the nodes below get the operator's own change, as in
+   * Java.
+   */
+  update(key: unknown, change: Change, cause: Cause, timestamp = cause.timestamp): void {
+    this.put(key, change.newValue, cause, timestamp);
+    if (this.isCached) return;
+    const { sendsOldValues, forward } = this.listener!;
+    const value = {
+      newValue: change.newValue ?? null,
+      oldValue: sendsOldValues ? (change.oldValue ?? null) : null,
+    };
+    forward(
+      this.uncachedChange({ key, value, timestamp, headers: cause.headers, origin: cause.origin }),
+    );
+  }
+
+  row(key: Bytes): Row | undefined {
+    const found = this.#dirty.get(key) ?? this.logged.get(key);
+    return isRow(found) ? found : undefined;
+  }
+
+  write(key: Bytes, value: Bytes | null, cause: Cause, timestamp = cause.timestamp): void {
+    const { headers, origin } = cause;
+    this.#writeCount += 1;
+    const write = { key, value, timestamp, headers, origin, order: this.#writeCount };
+    if (this.isCached) this.#dirty.put(write);
+    else this.#flush(write);
+  }
+
+  /** The rows of a range, in order. Their reader may write meanwhile. */
+  scan(whole: KeyRange): Iterable<Row> {
+    return paged(
+      (range, count) => firstRows(this.#dirty.over(this.logged.range(range), range), count),
+      whole,
+    );
+  }
+
+  /** The range between two keys, both included; null leaves that end open. */
+  between(from: unknown, to: unknown): KeyRange {
+    return {
+      from: from === null ? "" : this.rowKey(from),
+      to: to === null ? undefined : successor(this.rowKey(to)),
+    };
+  }
+
+  entryOf(row: Row): [key: unknown, value: unknown] {
+    return [this.keyOf(row.key), this.values.decode(row.value)];
+  }
+
+  *flush(): Steps {
+    for (const write of [...this.#dirty.values()].sort((a, b) => a.order - b.order)) {
+      // A processor below may have written the key again.
+      if (this.#dirty.get(write.key) === write) this.#dirty.delete(write.key);
+      this.#flush(write);
+      yield;
+    }
+  }
+
+  /** Applies a record of its changelog. */
+  restore({ key, value, timestamp }: InputRecord): void {
+    if (key === null) return;
+    this.logged.write({
+      key: this.fromChangelogKey(bytesOf(key)),
+      value: value && bytesOf(value),
+      timestamp,
+    });
+    this.restoredTimestamp = Math.max(this.restoredTimestamp, timestamp);
+  }
+
+  checkpoint(checkpoint: Checkpoint): Steps {
+    return this.logged.checkpoint(checkpoint, "");
+  }
+
+  /** The key of the row that holds this key. */
+  rowKey(key: unknown): Bytes {
+    return this.keys.encode(key);
+  }
+
+  keyOf(rowKey: Bytes): unknown {
+    return this.keys.decode(rowKey);
+  }
+
+  protected fromChangelogKey(key: Bytes): Bytes {
+    return key;
+  }
+
+  /** The row that a flushed write replaces. */
+  protected replacedRow(key: Bytes): Row | undefined {
+    return this.logged.get(key);
+  }
+
+  /** The timestamp of a row for the nodes below. */
+  protected changeTimestamp(write: Write): number {
+    return write.timestamp;
+  }
+
+  protected uncachedChange(record: StreamRecord): StreamRecord {
+    return record;
+  }
+
+  protected log({ key, value, timestamp }: Write & Cause): void {
+    this.send(key, value, timestamp);
+  }
+
+  protected send(
+    key: Bytes,
+    value: Bytes | null,
+    timestamp?: number,
+    headers?: Cause["headers"],
+  ): void {
+    const { topic, partition, send } = this.options;
+    send?.({
+      topic,
+      partition,
+      key: payloadOf(key),
+      value: value === null ? null : payloadOf(value),
+      timestamp,
+      headers,
+      changelog: this,
+    });
+  }
+
+  #flush(write: CachedWrite): void {
+    const { key, value, timestamp, headers, origin } = write;
+    const listener = this.isCached ? this.listener : undefined;
+    const old =
+      listener !== undefined && (value === null || listener.sendsOldValues)
+        ? this.replacedRow(key)
+        : undefined;
+    this.logged.write({ key, value, timestamp });
+    if (listener === undefined) return this.log(write);
+    // Java's cache swallows the deletion of a row that never left it.
+    if (value === null && old === undefined) return;
+    this.log(write);
+    const change = {
+      newValue: this.#valueOf(write),
+      oldValue: listener.sendsOldValues ? this.#valueOf(old) : null,
+    };
+    listener.forward({
+      key: this.keyOf(key),
+      value: change,
+      timestamp: this.changeTimestamp(write),
+      headers,
+      origin,
+    });
+  }
+
+  #valueOf(write: Write | undefined): unknown {
+    return isRow(write) ? this.values.decode(write.value) : null;
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * The numbers of a task that must move with its offsets: stream times and sequence numbers. They
+ * travel as the metadata of each committed offset, in Java's format, as base64:
+ *
+ *   02  partition time(8)  count(4) { length(4) name  value(8) }
+ *
+ * The changelog cannot give them back: at least once it runs ahead of the offsets, and its newest
+ * timestamp would make records late that are read again.
+ *
+ * Java copies marks that it does not know into its own commits. So one mark is the sum of the
+ * offsets, and when that does not fit, the others are stale.
+ */
+import type { OffsetToCommit } from "@naru/client";
+import { murmur2 } from "@naru/protocol";
+import { BytesReader } from "../bytes/bytes-reader.ts";
+import { bufferOf, bytesOf, int32, int64, sized } from "../bytes/bytes.ts";
+
+export interface Mark {
+  value: number;
+}
+
+const OFFSET_SUM = "naru";
+/** So many fit into Kafka's default `offset.metadata.max.bytes`. Others begin anew, as in Java. */
+const MARK_COUNT_MAX = 150;
+
+export class TaskMarks {
+  /** The highest timestamp that was processed, by topic. */
+  readonly partitionTimes = new Map<string, number>();
+  readonly #marks = new Map<string, Mark>();
+
+  constructor(committed: readonly OffsetToCommit[] = []) {
+    for (const { topic, metadata } of committed) {
+      const { partitionTime, marks } = decode(metadata ?? "");
+      this.partitionTimes.set(topic, partitionTime);
+      if (marks.get(OFFSET_SUM) !== sumOf(committed)) continue;
+      marks.delete(OFFSET_SUM);
+      for (const [name, value] of marks) this.#marks.set(name, { value });
+    }
+  }
+
+  /** The mark of this name; `initial` is its value when none was committed. */
+  get(name: string, initial = -1): Mark {
+    const short = (murmur2(Buffer.from(name)) >>> 0).toString(36);
+    const mark = this.#marks.get(short) ?? { value: initial };
+    this.#marks.set(short, mark);
+    return mark;
+  }
+
+  /** The offsets of all partitions of the task, with their metadata. */
+  annotate(offsets: readonly (OffsetToCommit & { partitionTime: number })[]): OffsetToCommit[] {
+    const marks = [...this.#marks].slice(0, MARK_COUNT_MAX);
+    marks.push([OFFSET_SUM, { value: sumOf(offsets) }]);
+    const list =
+      int32(marks.length) + marks.map(([name, { value }]) => sized(name) + int64(value)).join("");
+    return offsets.map(({ partitionTime, ...offset }) => ({
+      ...offset,
+      metadata: bufferOf(`\x02${int64(partitionTime)}${list}`).toString("base64"),
+    }));
+  }
+}
+
+function decode(metadata: string): { partitionTime: number; marks: Map<string, number> } {
+  const bytes = bytesOf(Buffer.from(metadata, "base64"));
+  const reader = new BytesReader(bytes);
+  try {
+    if (["\x01", "\x02"].includes(reader.take(1))) {
+      const partitionTime = reader.int64();
+      const read = (): [string, number] => [reader.sized() ?? "", reader.int64()];
+      return { partitionTime, marks: new Map(bytes.length > 9 ? reader.list(read) : []) };
+    }
+  } catch {
+    // A tool has set the offset, with no metadata or with its own.
+  }
+  return { partitionTime: -1, marks: new Map() };
+}
+
+function sumOf(offsets: readonly OffsetToCommit[]): number {
+  return offsets.reduce((sum, { offset }) => sum + offset, 0);
+}

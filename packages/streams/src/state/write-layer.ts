@@ -1,0 +1,66 @@
+import { successor, type Bytes } from "../bytes/bytes.ts";
+import { SortedMap, type KeyRange } from "./sorted-map.ts";
+import { isRow, type Row, type Write } from "./storage.ts";
+
+/** The bytes that an entry counts beside its key and value; about what Java's cache counts. */
+const ENTRY_BYTES = 64;
+const PAGE_ROWS_MAX = 512;
+
+/** Writes in memory that hide the rows of a layer below. */
+export class WriteLayer<Entry extends Write> extends SortedMap<Entry> {
+  sizeBytes = 0;
+
+  put(entry: Entry): void {
+    this.sizeBytes += sizeOf(entry) - sizeOf(this.get(entry.key));
+    this.set(entry.key, entry);
+  }
+
+  override delete(key: Bytes): void {
+    const entry = this.get(key);
+    if (entry === undefined) return;
+    this.sizeBytes -= sizeOf(entry);
+    super.delete(key);
+  }
+
+  /** The rows of `below` in a range, with these writes applied. */
+  over(below: Iterable<Row>, range: KeyRange): Iterable<Row> {
+    return this.size === 0 ? below : merged(this.range(range), below);
+  }
+}
+
+/** The first rows of a range. */
+export function firstRows(rows: Iterable<Row>, count = PAGE_ROWS_MAX): Row[] {
+  const page: Row[] = [];
+  for (const row of rows) if (page.push(row) === count) break;
+  return page;
+}
+
+/** Reads a range in growing pages, so that its reader may write meanwhile or stop early. */
+export function* paged(
+  read: (range: KeyRange, count: number) => Row[],
+  { from, to }: KeyRange,
+): Generator<Row, void> {
+  for (let count = 8; ; count = Math.min(count * 4, PAGE_ROWS_MAX)) {
+    const page = read({ from, to }, count);
+    yield* page;
+    if (page.length < count) return;
+    from = successor(page.at(-1)!.key);
+  }
+}
+
+function* merged(writes: Iterator<Write, void>, below: Iterable<Row>): Generator<Row, void> {
+  let next = writes.next();
+  for (const row of below) {
+    let isHidden = false;
+    for (; next.done !== true && next.value.key <= row.key; next = writes.next()) {
+      isHidden = next.value.key === row.key;
+      if (isRow(next.value)) yield next.value;
+    }
+    if (!isHidden) yield row;
+  }
+  for (; next.done !== true; next = writes.next()) if (isRow(next.value)) yield next.value;
+}
+
+function sizeOf(write: Write | undefined): number {
+  return write === undefined ? 0 : ENTRY_BYTES + write.key.length + (write.value?.length ?? 0);
+}

@@ -1,0 +1,58 @@
+import { NaruError } from "@naru/protocol";
+import { isErrorNamed } from "@naru/runtime";
+
+/** The `code` of a StreamsError. */
+export type StreamsErrorCode =
+  | "INVALID_TOPOLOGY"
+  | "NOT_YET"
+  | "MISSING_SOURCE_TOPIC"
+  | "WRONG_PARTITION_COUNT"
+  | "NAMES_SHIFTED"
+  | "DESERIALIZATION_FAILED"
+  | "PROCESSING_FAILED"
+  | "PRODUCTION_FAILED"
+  | "NO_SQLITE"
+  | "STORE_DAMAGED"
+  | "STORE_FAILED"
+  | "UNKNOWN_STORE"
+  | "KEY_ELSEWHERE"
+  | "NOT_RUNNING"
+  | "TASK_TIMED_OUT";
+
+/** Java's `StreamsException`. Match on `code`; `cause` is the error of a user's function. */
+export class StreamsError extends NaruError {
+  override readonly name = "StreamsError";
+  /**
+   * With KEY_ELSEWHERE: the `applicationServer` of the instance that has the key, if it has one.
+   */
+  readonly applicationServer: string | undefined;
+
+  constructor(
+    code: StreamsErrorCode,
+    message: string,
+    options: { readonly cause?: unknown; readonly applicationServer?: string | undefined } = {},
+  ) {
+    super(message, { code, retriable: code === "STORE_DAMAGED" }, options);
+    this.applicationServer = options.applicationServer;
+  }
+}
+
+/** Whether this package made the error, whichever copy of it. */
+export function isStreamsError(error: unknown): error is StreamsError {
+  return isErrorNamed(error, "StreamsError");
+}
+
+/** Refuses a topology. */
+export function invalid(message: string): never {
+  throw new StreamsError("INVALID_TOPOLOGY", message);
+}
+
+/** Refuses a feature of Java's Streams that is missing here. */
+export function notYet(feature: string, instead: string): never {
+  throw new StreamsError("NOT_YET", `${feature}: not yet supported. ${instead}`);
+}
+
+/** The `code` of any error. */
+export function codeOf(error: unknown): unknown {
+  return (error as { code?: unknown } | null | undefined)?.code;
+}

@@ -1,0 +1,79 @@
+import type { Topic } from "@naru/client";
+import { asBuffer, partitionOf } from "../bytes/bytes.ts";
+import { isPromise, serializeNow } from "../bytes/codec.ts";
+import { windowBytesOf } from "../bytes/windowed-serdes.ts";
+import type { Process } from "../processors/node-context.ts";
+import type { OutputRecord, StreamRecord } from "../stream-record.ts";
+import { topicName, type SinkNode } from "../topology/plan.ts";
+import type { Failures } from "./failures.ts";
+import type { TaskHost } from "./task-host.ts";
+
+/** The node that serializes records for a topic. */
+export function createSink(node: SinkNode, host: TaskHost, failures: Failures): Process {
+  const { name, topic: target } = node;
+  const sink = {
+    name,
+    failed: (error: unknown, record: StreamRecord) =>
+      failures.handle("production", name, record, error),
+  };
+  const writerFor = (topic: Topic): Process => {
+    const fullName = topicName(host.settings.applicationId, node, topic);
+    const serializer = (part: "key" | "value") => {
+      const serde = host.wrapSerde(topic[part]);
+      return (plain: unknown, { headers }: StreamRecord): OutputRecord["key"] => {
+        if (plain === null) return null;
+        const context = { topic: fullName, isKey: part === "key", headers };
+        const payload = node.isInternal
+          ? serializeNow(serde, plain, context)
+          : serde.serialize(plain, context);
+        // It is awaited when the record is sent.
+        if (isPromise(payload)) payload.catch(() => {});
+        return payload;
+      };
+    };
+    const [serializeKey, serializeValue] = [serializer("key"), serializer("value")];
+    const place = partitioning(node, topic, fullName);
+    return (record) => {
+      try {
+        const [key, value] = [
+          serializeKey(record.key, record),
+          serializeValue(record.value, record),
+        ];
+        const headers = record.headers.length === 0 ? undefined : record.headers;
+        host.send({
+          topic: fullName,
+          partition: place?.(record, key),
+          key,
+          value,
+          timestamp: record.timestamp,
+          headers,
+          sink,
+          record,
+        });
+      } catch (error) {
+        sink.failed(error, record);
+      }
+    };
+  };
+  return typeof target === "function"
+    ? (record) => writerFor(target(record.key, record.value, record))(record)
+    : writerFor(target);
+}
+
+function partitioning(
+  { partitioner, isInternal }: SinkNode,
+  topic: Topic,
+  name: string,
+): ((record: StreamRecord, key: unknown) => OutputRecord["partition"]) | undefined {
+  if (partitioner !== undefined)
+    return ({ key, value }) =>
+      (count) =>
+        partitioner(name, key, value, count);
+  const windowBytes = windowBytesOf(topic.key);
+  if (isInternal || windowBytes === 0) return undefined;
+  // All windows of a key go to one partition.
+  return (_, key) =>
+    key === null
+      ? undefined
+      : (count) => partitionOf(asBuffer(key as Uint8Array).subarray(0, -windowBytes), count);
+}

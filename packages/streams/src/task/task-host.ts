@@ -1,0 +1,72 @@
+import type { Logger } from "@naru/runtime";
+import type { AnySerde } from "../bytes/codec.ts";
+import type { StreamsSettings } from "../options/streams-options.ts";
+import { SegmentedStore } from "../state/segmented-store.ts";
+import { changelogTopic, type StoreSpec } from "../state/store-spec.ts";
+import { Store, type StoreOptions } from "../state/store.ts";
+import { SuppressStore } from "../state/suppress-store.ts";
+import type { OutputRecord } from "../stream-record.ts";
+import type { Plan } from "../topology/plan.ts";
+
+/** Counts since the start, over all tasks, under the names of Java's metrics. */
+export interface StreamsMetrics {
+  /** Records that were read from source and repartition topics. */
+  "process-total": number;
+  /** Records with a null key or value, late ones (once a window), and failures that continued. */
+  "dropped-records-total": number;
+  "commit-total": number;
+  /** Records that were read to restore stores. */
+  "restore-total": number;
+  "task-created-total": number;
+}
+
+/** The surroundings of a task: a running instance, or the test driver. */
+export interface TaskHost {
+  readonly plan: Plan;
+  readonly settings: StreamsSettings;
+  readonly logger: Logger;
+  readonly metrics: StreamsMetrics;
+  readonly globalStores: Map<string, Store>;
+  readonly nowMs: () => number;
+  readonly send: (record: OutputRecord) => void;
+  /** Lets the test driver check each value that is written. */
+  readonly wrapSerde: (serde: AnySerde) => AnySerde;
+}
+
+export function noMetrics(): StreamsMetrics {
+  return {
+    "process-total": 0,
+    "dropped-records-total": 0,
+    "commit-total": 0,
+    "restore-total": 0,
+    "task-created-total": 0,
+  };
+}
+
+export function isInMemory({ type }: StoreSpec, { defaultDslStore }: StreamsSettings): boolean {
+  return type === undefined ? defaultDslStore === "in_memory" : type === "memory";
+}
+
+const storeClasses = {
+  keyValue: Store,
+  window: SegmentedStore,
+  session: SegmentedStore,
+  suppress: SuppressStore,
+};
+
+export function createStore(
+  host: TaskHost,
+  options: Pick<StoreOptions, "spec" | "storage" | "partition" | "marks">,
+): Store {
+  const { plan, settings, send, wrapSerde } = host;
+  const { spec } = options;
+  const source = plan.restoredFrom.get(spec.name);
+  return new storeClasses[spec.shape.kind]({
+    ...options,
+    isInMemory: isInMemory(spec, settings),
+    topic: source?.topics[0]!.name ?? changelogTopic(settings.applicationId, spec),
+    send: source === undefined && spec.logging !== false ? send : undefined,
+    cacheMaxBytes: source?.isGlobal === true ? 0 : settings.statestoreCacheMaxBytes,
+    wrapSerde,
+  });
+}

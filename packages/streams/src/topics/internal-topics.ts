@@ -1,0 +1,77 @@
+import type { StreamsSettings } from "../options/streams-options.ts";
+import { changelogTopic, type StoreSpec } from "../state/store-spec.ts";
+import { topicsOf, type Plan, type SubTopology } from "../topology/plan.ts";
+
+/** A topic that the application creates for itself. */
+export interface InternalTopic {
+  readonly name: string;
+  readonly configs: Readonly<Record<string, string>>;
+  /** Of a changelog, which has a partition for each task of this sub-topology. */
+  readonly changelogOf?: SubTopology;
+}
+
+const common = { "message.timestamp.type": "CreateTime" };
+const ofRepartition = {
+  ...common,
+  "cleanup.policy": "delete",
+  "retention.ms": "-1",
+  "segment.bytes": "52428800",
+};
+
+/** Repartition topics and changelogs, with Java's names and configuration. */
+export function internalTopics(plan: Plan, settings: StreamsSettings): InternalTopic[] {
+  const { applicationId } = settings;
+  return plan.subTopologies().flatMap((subTopology) => [
+    ...topicsOf(
+      applicationId,
+      subTopology.sources.filter(({ isInternal }) => isInternal),
+    ).map((name) => ({ name, configs: { ...ofRepartition, ...settings.topic } })),
+    ...subTopology.stores
+      .filter(({ name, logging }) => logging !== false && !plan.restoredFrom.has(name))
+      .map((store) => ({
+        name: changelogTopic(applicationId, store),
+        configs: changelogConfigs(store, settings),
+        changelogOf: subTopology,
+      })),
+  ]);
+}
+
+/**
+ * The internal topics of an application among a cluster's. A topic belongs to the longest group id
+ * that fits: `sales-eu-counts-changelog` is not of `sales` when there is a group `sales-eu`.
+ */
+export function internalTopicsAmong(
+  topics: readonly string[],
+  applicationId: string,
+  groupIds: readonly string[],
+): string[] {
+  const fits = (topic: string, id: string): boolean =>
+    topic.startsWith(`${id}-`) && INTERNAL_NAME.test(topic.slice(id.length + 1));
+  const longer = groupIds.filter(({ length }) => length > applicationId.length);
+  return topics.filter(
+    (topic) => fits(topic, applicationId) && !longer.some((id) => fits(topic, id)),
+  );
+}
+
+/** The last form is that of Java's foreign-key joins. */
+const INTERNAL_NAME =
+  /.-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i;
+
+function changelogConfigs(
+  { shape, logging }: StoreSpec,
+  settings: StreamsSettings,
+): Record<string, string> {
+  const own = logging === false ? {} : logging;
+  if (!("retentionMs" in shape))
+    return { ...common, "cleanup.policy": "compact", ...settings.topic, ...own };
+  const retentionMs = shape.retentionMs + settings.windowstoreChangelogAdditionalRetentionMs;
+  return {
+    ...common,
+    // Duplicates have a key each, so compaction would find nothing.
+    "cleanup.policy":
+      shape.kind === "window" && shape.retainDuplicates ? "delete" : "compact,delete",
+    ...settings.topic,
+    "retention.ms": String(retentionMs),
+    ...own,
+  };
+}

@@ -1,0 +1,63 @@
+import { StreamsError } from "../streams-error.ts";
+import { topicName, topicsOf, type Plan } from "../topology/plan.ts";
+
+/**
+ * The number of partitions of every topic that tasks read, from those of the source topics. As in
+ * Java, a repartition topic has as many as the sub-topology that writes it has tasks, unless it
+ * names a number or is joined with a topic that has another.
+ */
+export function partitionCounts(
+  plan: Plan,
+  applicationId: string,
+  sourceCounts: ReadonlyMap<string, number>,
+): Map<string, number> {
+  const fixed = new Map(sourceCounts);
+  const subTopologies = plan.subTopologies();
+  for (const source of subTopologies.flatMap(({ sources }) => sources)) {
+    if (source.numberOfPartitions !== undefined)
+      fixed.set(topicsOf(applicationId, [source])[0]!, source.numberOfPartitions);
+  }
+  const counts = new Map(fixed);
+  // A sink stands behind at least one of its sources, so that one's count is known by then.
+  for (const node of plan.nodes.values()) {
+    if (node.kind !== "sink" || !node.isInternal || typeof node.topic === "function") continue;
+    const name = topicName(applicationId, node, node.topic);
+    const { sources } = subTopologies.find(({ nodes }) => nodes.includes(node))!;
+    counts.set(name, fixed.get(name) ?? highestCount(topicsOf(applicationId, sources), counts));
+  }
+  for (const group of joinedGroups(plan, applicationId)) {
+    const given = group.filter((name) => fixed.has(name));
+    const count = highestCount(given.length > 0 ? given : group, counts);
+    if (given.some((name) => fixed.get(name) !== count)) {
+      throw new StreamsError(
+        "WRONG_PARTITION_COUNT",
+        `Joined topics need equal numbers of partitions, but ${given.map((name) => `${name} has ${fixed.get(name)}`).join(" and ")}. ` +
+          `Put .repartition({ numberOfPartitions: ... }) before the join, or read a small table ` +
+          `with builder.globalTable.`,
+      );
+    }
+    for (const name of group) counts.set(name, count);
+  }
+  return counts;
+}
+
+export function highestCount(
+  topics: readonly string[],
+  counts: ReadonlyMap<string, number>,
+): number {
+  return Math.max(...topics.map((name) => counts.get(name) ?? 0));
+}
+
+/** Topics that are joined, directly or through others. */
+function joinedGroups(plan: Plan, applicationId: string): string[][] {
+  let groups: string[][] = [];
+  for (const nodes of plan.joined) {
+    const topics = topicsOf(applicationId, plan.sourcesAbove(nodes));
+    const touching = groups.filter((group) => group.some((name) => topics.includes(name)));
+    groups = [
+      ...groups.filter((group) => !touching.includes(group)),
+      [...new Set([...touching.flat(), ...topics])],
+    ];
+  }
+  return groups;
+}

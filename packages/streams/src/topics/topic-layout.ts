@@ -1,0 +1,202 @@
+import type { Admin, TopicDescription, TopicPartition } from "@naru/client";
+import { ProtocolError } from "@naru/protocol";
+import { messageOf } from "@naru/runtime";
+import { codeOf, invalid, StreamsError } from "../streams-error.ts";
+import type { TaskHost } from "../task/task-host.ts";
+import { isGenerated } from "../topology/graph.ts";
+import { topicsOf, type SubTopology } from "../topology/plan.ts";
+import { internalTopics, internalTopicsAmong, type InternalTopic } from "./internal-topics.ts";
+import { highestCount, partitionCounts } from "./partition-counts.ts";
+
+/** One task of the application, wherever it runs. */
+export interface TaskLayout {
+  /** Sub-topology and partition, as in "0_3". */
+  readonly id: string;
+  readonly subTopology: SubTopology;
+  readonly partition: number;
+  readonly partitions: readonly TopicPartition[];
+}
+
+/** The application's topics on the cluster, and the tasks that follow from their partitions. */
+export class TopicLayout {
+  tasks: readonly TaskLayout[] = [];
+  readonly internal: readonly InternalTopic[];
+  readonly subTopologies: readonly SubTopology[];
+  readonly #host: TaskHost;
+  readonly #admin: Admin;
+  readonly #sourceTopics: readonly string[];
+  #topics: ReadonlyMap<string, TopicDescription> = new Map();
+
+  constructor(host: TaskHost, admin: Admin) {
+    const { plan, settings } = host;
+    this.#host = host;
+    this.#admin = admin;
+    this.internal = internalTopics(plan, settings);
+    this.subTopologies = plan.subTopologies();
+    this.#sourceTopics = topicsOf(
+      "",
+      this.subTopologies.flatMap(({ sources }) => sources.filter(({ isInternal }) => !isInternal)),
+    );
+    if (this.#sourceTopics.length === 0)
+      invalid("The topology reads no topic. Begin it with builder.stream or builder.table.");
+    const unnamed = this.internal.map(({ name }) => name).filter(isGenerated);
+    if (settings.ensureExplicitInternalResourceNaming && unnamed.length > 0) {
+      invalid(
+        `These topics have generated names: ${unnamed.join(", ")}. Give their operators a name and a store.`,
+      );
+    }
+  }
+
+  topic(name: string): TopicDescription | undefined {
+    return this.#topics.get(name);
+  }
+
+  /** Checks all topics, and only then creates the internal ones that are missing. */
+  async prepare(): Promise<void> {
+    const { topics, counts } = await this.#inspect();
+    const missing = this.internal.filter(({ name }) => !topics.has(name));
+    await this.#refuseShiftedNames(missing);
+    const { replicationFactor } = this.#host.settings;
+    await Promise.all(
+      missing.map(({ name, configs }) =>
+        this.#admin
+          .createTopic({ name, configs, replicationFactor, numPartitions: counts.get(name) })
+          .catch(ignoring("TOPIC_ALREADY_EXISTS")),
+      ),
+    );
+    await this.refresh();
+    await this.#warnOfUncompacted();
+  }
+
+  /** Looks at the topics again, and throws if they do not fit any more. */
+  async refresh(): Promise<void> {
+    const { topics, counts } = await this.#inspect();
+    const unseen = this.internal.find(({ name }) => !topics.has(name));
+    if (unseen !== undefined)
+      throw new ProtocolError(
+        "UNKNOWN_TOPIC_OR_PARTITION",
+        `Internal topic ${unseen.name} is unknown to the broker that was asked.`,
+      );
+    const replaced = [...this.#topics.values()].find(
+      ({ name, topicId }) => topics.get(name)?.topicId !== topicId,
+    );
+    if (replaced !== undefined) {
+      throw new StreamsError(
+        "MISSING_SOURCE_TOPIC",
+        `Topic ${replaced.name} was deleted and created again while the application ran. Start ` +
+          `the application again.`,
+      );
+    }
+    this.#topics = topics;
+    this.tasks = this.subTopologies
+      .filter(({ isGlobal }) => !isGlobal)
+      .flatMap((subTopology) => {
+        const names = topicsOf(this.#host.settings.applicationId, subTopology.sources);
+        return Array.from({ length: highestCount(names, counts) }, (_, partition) => {
+          const partitions = names
+            .filter((name) => partition < counts.get(name)!)
+            .map((topic) => ({ topic, partition }));
+          return { id: `${subTopology.id}_${partition}`, subTopology, partition, partitions };
+        });
+      });
+  }
+
+  async #inspect(): Promise<{
+    topics: Map<string, TopicDescription>;
+    counts: Map<string, number>;
+  }> {
+    const {
+      plan,
+      settings: { applicationId },
+    } = this.#host;
+    const names = [...this.#sourceTopics, ...this.internal.map(({ name }) => name)];
+    const found = await Promise.all(
+      names.map((name) =>
+        this.#admin.describeTopic(name).catch(ignoring("UNKNOWN_TOPIC_OR_PARTITION")),
+      ),
+    );
+    const topics = new Map(
+      found.filter((each) => each !== undefined).map((each) => [each.name, each]),
+    );
+    const absent = this.#sourceTopics.filter((name) => !topics.has(name));
+    if (absent.length > 0) {
+      throw new StreamsError(
+        "MISSING_SOURCE_TOPIC",
+        `A source topic does not exist: ${absent.join(", ")}. Create it first: naru topic ` +
+          `create ${absent.join(" ")}`,
+      );
+    }
+    const counts = partitionCounts(
+      plan,
+      applicationId,
+      new Map(this.#sourceTopics.map((name) => [name, topics.get(name)!.partitions.length])),
+    );
+    for (const { name, changelogOf } of this.internal) {
+      if (changelogOf !== undefined)
+        counts.set(name, highestCount(topicsOf(applicationId, changelogOf.sources), counts));
+      const count = topics.get(name)?.partitions.length;
+      if (count === undefined || count === counts.get(name)) continue;
+      throw new StreamsError(
+        "WRONG_PARTITION_COUNT",
+        `Internal topic ${name} has ${count} partitions, expected ${counts.get(name)}: keys ` +
+          `would miss their state. ` +
+          `Stop the application and run 'naru streams reset ${applicationId}'. It then reads its ` +
+          `input again from the start.`,
+      );
+    }
+    return { topics, counts };
+  }
+
+  /** A generated name without a topic, beside a topic with a generated name that no node has. */
+  async #refuseShiftedNames(missing: readonly InternalTopic[]): Promise<void> {
+    const { applicationId } = this.#host.settings;
+    const wanted = missing.map(({ name }) => name).filter(isGenerated);
+    if (wanted.length === 0) return;
+    const all = (await this.#admin.listTopics()).map(({ name }) => name);
+    const unused = internalTopicsAmong(all, applicationId, []).filter(
+      (topic) => isGenerated(topic) && !this.internal.some(({ name }) => name === topic),
+    );
+    if (unused.length === 0) return;
+    const orphans = internalTopicsAmong(
+      unused,
+      applicationId,
+      (await this.#admin.listGroups()).map(({ groupId }) => groupId),
+    );
+    if (orphans.length === 0) return;
+    throw new StreamsError(
+      "NAMES_SHIFTED",
+      `Generated names have shifted, and state would be lost: the topology needs ` +
+        `${wanted.join(", ")}, but the cluster has ${orphans.join(", ")}. ` +
+        `An operator was added or removed above a store without a name. To keep the state, ` +
+        `give the store its old name with { store: "..." }. ` +
+        `To start over, run 'naru streams reset ${applicationId}'.`,
+    );
+  }
+
+  async #warnOfUncompacted(): Promise<void> {
+    const { plan, logger } = this.#host;
+    const resources = topicsOf("", [...plan.restoredFrom.values()]).map(
+      (name) => ({ type: "topic", name }) as const,
+    );
+    try {
+      for (const { name, entries } of await this.#admin.describeConfigs(resources)) {
+        const policy = entries.get("cleanup.policy")?.value;
+        if (policy === "compact") continue;
+        logger.warn(
+          `streams: topic ${name} serves as the changelog of its table, but its cleanup.policy ` +
+            `is ${policy}, expected compact. Restoring would lose old rows.`,
+        );
+      }
+    } catch (error) {
+      logger.info(
+        `streams: the cleanup.policy of the tables' topics was not checked. ${messageOf(error)}`,
+      );
+    }
+  }
+}
+
+function ignoring(code: string): (error: unknown) => undefined {
+  return (error) => {
+    if (codeOf(error) !== code) throw error;
+  };
+}

@@ -1,0 +1,60 @@
+import { parentsOf, type Plan, type PlanNode, type SinkNode } from "./plan.ts";
+
+/** Java's `TopologyDescription.toString()`. */
+export function describePlan(plan: Plan): string {
+  const parts = plan.subTopologies().map(({ id, nodes, isGlobal }) => {
+    const text = nodes.map((node) => `    ${linesOf(node, nodes).join("\n      ")}\n`).join("");
+    return isGlobal
+      ? `  Sub-topology: ${id} for global store (will not generate tasks)\n${text}`
+      : `  Sub-topology: ${id}\n${text}\n`;
+  });
+  return `Topologies:\n ${parts.join("")}`;
+}
+
+/** Nodes are round boxes inside their sub-topology, topics are framed, stores are cylinders. */
+export function mermaidOf(plan: Plan): string {
+  const ids = new Map<string, string>();
+  const box = (open: string, name: string, close: string): string => {
+    const shape = `${open}"${name}"${close}`;
+    const known = ids.get(shape);
+    if (known === undefined) ids.set(shape, `n${ids.size}`);
+    return known ?? `${ids.get(shape)}${shape}`;
+  };
+  const round = (name: string): string => box("(", name, ")");
+  const groups = plan
+    .subTopologies()
+    .flatMap(({ id, nodes, stores }) => [
+      `subgraph s${id} ["Sub-topology ${id}"]`,
+      ...nodes.map(({ name }) => `  ${round(name)}`),
+      ...stores.map(({ name }) => `  ${box("[(", name, ")]")}`),
+      "end",
+    ]);
+  const edges = [...plan.nodes.values()].flatMap((node) => {
+    const own = round(node.name);
+    if (node.kind === "source")
+      return node.topics.map(({ name }) => `${box("[[", name, "]]")} --> ${own}`);
+    const inward = node.parents.map((parent) => `${round(parent)} --> ${own}`);
+    if (node.kind === "sink") return [...inward, `${own} --> ${box("[[", targetOf(node), "]]")}`];
+    return [...inward, ...node.stores.map(({ name }) => `${own} -.- ${box("[(", name, ")]")}`)];
+  });
+  return `${["flowchart TD", ...groups, ...edges].join("\n  ")}\n`;
+}
+
+function linesOf(node: PlanNode, all: readonly PlanNode[]): string[] {
+  const children = `--> ${names(all.filter((each) => parentsOf(each).includes(node.name))) || "none"}`;
+  if (node.kind === "source")
+    return [`Source: ${node.name} (topics: [${names(node.topics)}])`, children];
+  const parents = `<-- ${node.parents.join(", ")}`;
+  if (node.kind === "processor")
+    return [`Processor: ${node.name} (stores: [${names(node.stores)}])`, children, parents];
+  const label = typeof node.topic === "function" ? "extractor class" : "topic";
+  return [`Sink: ${node.name} (${label}: ${targetOf(node)})`, parents];
+}
+
+function targetOf({ topic }: SinkNode): string {
+  return typeof topic === "function" ? "a function" : topic.name;
+}
+
+function names(named: readonly { readonly name: string }[]): string {
+  return named.map(({ name }) => name).join(", ");
+}

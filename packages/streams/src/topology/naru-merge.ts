@@ -1,0 +1,135 @@
+/**
+ * The merge of `"naru"`: groupings and joins below one key change share one topic, directly below
+ * the last node that they have in common.
+ *
+ *   before   selectKey ─ filter ┬ mapValues ─ [topic] ─ reduce
+ *                               └ [topic] ─ count
+ *   after    selectKey ─ filter ─ [topic] ┬ mapValues ─ reduce
+ *                                         └ count
+ *
+ * Only operators without state move behind the topic, so each key's results stay as they were.
+ */
+import { groupBy } from "@naru/runtime";
+import { defaultJson } from "../bytes/codec.ts";
+import { labelOf, type GraphNode } from "./graph.ts";
+import { KEEPS_RECORDS } from "./java-merge.ts";
+import { repartitionNode, withoutNullKeys } from "./repartition-node.ts";
+import { ALONE, mergedWith, notMerged, type MergeOutcomes, type Wiring } from "./wiring.ts";
+
+const KEEPS_KEYS = new Set([...KEEPS_RECORDS, "mapValues", "flatMapValues"]);
+const STATELESS = new Set([
+  ...KEEPS_KEYS,
+  "selectKey",
+  "groupBy",
+  "map",
+  "flatMap",
+  "to",
+  "foreach",
+  "print",
+]);
+
+export function mergeBelowCommonNode(wiring: Wiring): MergeOutcomes {
+  const outcomes: MergeOutcomes = new Map();
+  const paths = wiring.nodes
+    .filter(({ repartition }) => repartition?.isMergeable)
+    .map((node) => pathTo(wiring, node));
+  for (const [top, family] of groupBy(paths, (path) => path[0]!)) {
+    for (const alike of groupBy(family, (path) => path.at(-1)!.serdes.key).values()) {
+      const group = alike.map((path) => path.at(-1)!);
+      const lonely = family.length > 1 ? "its key has a serde of its own" : whyAlone(wiring, top);
+      const refusal = alike.length === 1 ? lonely : merge(wiring, alike);
+      for (const node of group)
+        outcomes.set(
+          node,
+          refusal === undefined ? mergedWith(node, group) : notMerged(node, refusal),
+        );
+    }
+  }
+  return outcomes;
+}
+
+/** The nodes from the highest one that a repartition could follow, down to the repartition. */
+function pathTo(wiring: Wiring, node: GraphNode): GraphNode[] {
+  const parent = wiring.parents(node)[0]!;
+  const mayMove = keepsKeys(wiring, parent) && statefulBelow(wiring, parent) === undefined;
+  return [...(mayMove ? pathTo(wiring, parent) : [parent]), node];
+}
+
+/** Returns why it does not merge them, if so. */
+function merge(wiring: Wiring, paths: readonly GraphNode[][]): string | undefined {
+  const [first, group] = [paths[0]!, paths.map((path) => path.at(-1)!)];
+  let depth = first.findIndex((node, at) => paths.some((path) => path[at] !== node));
+  // A split hands each record to one branch, so nothing can stand between it and them.
+  if (first[depth - 1]!.operator === "split") depth -= 1;
+  const common = first[depth - 1];
+  if (common === undefined) return whyAlone(wiring, first[0]!);
+  const sameValues = paths.filter((path) =>
+    path.slice(depth).every(({ changes }) => changes === undefined),
+  );
+  const value = [common, ...sameValues.map((path) => path.at(-1)!)]
+    .map(({ serdes }) => serdes.value)
+    .find((serde) => serde !== defaultJson && serde.async !== true);
+  if (value === undefined) {
+    return `the value of ${labelOf(common)} has no synchronous serde from a topic or by name: give it { value: ... }`;
+  }
+  const moved = new Set(paths.flatMap((path) => path.slice(depth)));
+  const hasBystanders = [...moved].some(
+    (node) =>
+      !group.includes(node) &&
+      (node.operator === "peek" || wiring.children(node).some((child) => !moved.has(child))),
+  );
+  const keepsNullKeys = hasBystanders || group.some((node) => wiring.needsNullKeys(node));
+  const { repartition, operator, serdes } = group[0]!;
+  const shared = repartitionNode(common, {
+    topic: repartition!.topic,
+    operator,
+    serdes: { key: serdes.key, value },
+    keepsNullKeys,
+  });
+  wiring.insert(
+    shared,
+    common,
+    paths.map((path) => path[depth]!),
+  );
+  for (const node of group) {
+    if (keepsNullKeys && !wiring.needsNullKeys(node))
+      wiring.insert(nullKeyFilter(node), node, wiring.children(node));
+    wiring.remove(node);
+  }
+  return undefined;
+}
+
+/** Keeps from a grouping the records without a key that its own topic would not have carried. */
+function nullKeyFilter(replaced: GraphNode): GraphNode {
+  const name = `${replaced.repartition!.topic}-null-filter`;
+  return {
+    name,
+    operator: "filter",
+    parents: [],
+    serdes: replaced.serdes,
+    write: ({ plan, parents }) => plan.addProcessor(name, parents, withoutNullKeys),
+  };
+}
+
+function whyAlone(wiring: Wiring, top: GraphNode): string {
+  if (top.changes === "key") return ALONE;
+  const stateful = keepsKeys(wiring, top) ? statefulBelow(wiring, top) : undefined;
+  return stateful === undefined
+    ? `${labelOf(top)} stands between`
+    : `${labelOf(stateful)} would move behind the topic`;
+}
+
+function keepsKeys(wiring: Wiring, node: GraphNode): boolean {
+  return KEEPS_KEYS.has(node.operator) && wiring.parents(node).length === 1;
+}
+
+/** A node below, and before any repartition, whose results depend on the task that it runs in. */
+function statefulBelow(wiring: Wiring, node: GraphNode): GraphNode | undefined {
+  return wiring
+    .below(node, ({ repartition }) => repartition !== undefined)
+    .find(
+      (each) =>
+        each.repartition === undefined &&
+        (!STATELESS.has(each.operator) || each.parents.length > 1),
+    );
+}

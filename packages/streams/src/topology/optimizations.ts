@@ -1,0 +1,23 @@
+const javaParts = [
+  "reuse.ktable.source.topics",
+  "merge.repartition.topics",
+  "single.store.self.join",
+] as const;
+
+type Optimization = (typeof javaParts)[number] | "naru";
+
+/**
+ * The parts that a value of `topology.optimization` asks for; undefined when it is no such value.
+ */
+export function parseOptimizations(text: string): ReadonlySet<Optimization> | undefined {
+  if (text === "none") return new Set();
+  if (text === "all") return new Set(javaParts);
+  if (text === "naru")
+    return new Set(["reuse.ktable.source.topics", "naru", "single.store.self.join"]);
+  const parts = text.split(",").map((part) => javaParts.find((known) => known === part.trim()));
+  return parts.every((part) => part !== undefined) ? new Set(parts) : undefined;
+}
+
+export function wrongOptimization(text: string): string {
+  return `topologyOptimization is '${text}', expected none, all, naru, or a comma list of ${javaParts.join(", ")}.`;
+}

@@ -1,0 +1,159 @@
+import type { Topic } from "@naru/client";
+import { refuseAsyncSerde, type Serdes } from "../bytes/codec.ts";
+import type { NodeFactory, UserFunction } from "../processors/node-context.ts";
+import type { StoreSpec } from "../state/store-spec.ts";
+import { invalid } from "../streams-error.ts";
+
+export interface SourceNode {
+  readonly kind: "source";
+  readonly name: string;
+  readonly topics: readonly Topic[];
+  /** Of a repartition topic, whose name lacks the application id. */
+  readonly isInternal?: true;
+  readonly numberOfPartitions?: number | undefined;
+  readonly isGlobal?: boolean;
+  readonly timestampExtractor?: UserFunction<number> | undefined;
+  readonly autoOffsetReset?: "earliest" | "latest" | undefined;
+}
+
+export interface ProcessorNode {
+  readonly kind: "processor";
+  readonly name: string;
+  readonly parents: readonly string[];
+  readonly stores: readonly StoreSpec[];
+  readonly create: NodeFactory;
+  /** Takes the place of a user's function that may have effects, when only bytes are counted. */
+  readonly withoutEffects?: NodeFactory | undefined;
+}
+
+export interface SinkNode {
+  readonly kind: "sink";
+  readonly name: string;
+  readonly parents: readonly string[];
+  readonly topic: Topic | UserFunction<Topic>;
+  readonly isInternal?: true;
+  readonly partitioner?: UserFunction<number> | undefined;
+}
+
+export type PlanNode = SourceNode | ProcessorNode | SinkNode;
+
+/** Nodes that are connected by records or stores. Each partition of its sources is one task. */
+export interface SubTopology {
+  readonly id: number;
+  /** Parents come before their children. */
+  readonly nodes: readonly PlanNode[];
+  readonly sources: readonly SourceNode[];
+  /** In the order in which their caches are flushed. */
+  readonly stores: readonly StoreSpec[];
+  /** Of a global table: every instance reads all of it, and it has no tasks. */
+  readonly isGlobal: boolean;
+}
+
+/** The nodes that run: Java's `InternalTopologyBuilder`. */
+export class Plan {
+  readonly nodes = new Map<string, PlanNode>();
+  /** By store: the source whose topic restores it in place of a changelog. */
+  readonly restoredFrom = new Map<string, SourceNode>();
+  /** Names of joined nodes. The topics above them need equal numbers of partitions. */
+  readonly joined: (readonly string[])[] = [];
+  readonly #stores = new Map<string, StoreSpec>();
+  readonly #topics = new Set<string>();
+
+  add(node: PlanNode): void {
+    if (this.nodes.has(node.name))
+      invalid(`Two nodes are named ${node.name}. Give one of them another name.`);
+    if (node.kind === "processor") for (const store of node.stores) this.#addStore(store);
+    if (node.kind === "source") for (const topic of node.topics) this.#addTopic(topic, node);
+    this.nodes.set(node.name, node);
+  }
+
+  addProcessor(
+    name: string,
+    parents: readonly string[],
+    create: NodeFactory,
+    stores: readonly StoreSpec[] = [],
+  ): void {
+    this.add({ kind: "processor", name, parents, create, stores });
+  }
+
+  /** Numbered in the order of their first nodes, as in Java. */
+  subTopologies(): SubTopology[] {
+    const nodes = [...this.nodes.values()];
+    const groups = new Map<string, Set<PlanNode>>();
+    for (const node of nodes) {
+      const sharing = nodes.filter((other) =>
+        storesOf(other).some((store) => storesOf(node).includes(store)),
+      );
+      const neighbours = [...parentsOf(node), ...sharing.map(({ name }) => name)];
+      const group = new Set([node, ...neighbours.flatMap((name) => [...(groups.get(name) ?? [])])]);
+      for (const { name } of group) groups.set(name, group);
+    }
+    return [...new Set(groups.values())].map((group, id) =>
+      subTopologyOf(
+        id,
+        nodes.filter((node) => group.has(node)),
+      ),
+    );
+  }
+
+  /** The sources whose records reach these nodes. */
+  sourcesAbove(names: readonly string[]): SourceNode[] {
+    const reached = new Set(names.map((name) => this.nodes.get(name)!));
+    for (const node of reached)
+      for (const name of parentsOf(node)) reached.add(this.nodes.get(name)!);
+    return [...reached].filter((node) => node.kind === "source");
+  }
+
+  #addStore(store: StoreSpec): void {
+    if ((this.#stores.get(store.name) ?? store) !== store) {
+      invalid(`Two stores are named ${store.name}. Give one of them another name.`);
+    }
+    checkSynchronous(`store ${store.name}`, store);
+    this.#stores.set(store.name, store);
+  }
+
+  #addTopic(topic: Topic, { isInternal }: SourceNode): void {
+    if (this.#topics.has(topic.name)) {
+      invalid(
+        `Topic ${topic.name} has two sources. Read it once, and use that stream or table twice.`,
+      );
+    }
+    if (isInternal) checkSynchronous(`topic ${topic.name}`, topic);
+    this.#topics.add(topic.name);
+  }
+}
+
+export function subTopologyOf(id: number, nodes: readonly PlanNode[]): SubTopology {
+  const sources = nodes.filter((node) => node.kind === "source");
+  const isGlobal = sources.some((source) => source.isGlobal === true);
+  return { id, nodes, sources, stores: [...new Set(nodes.flatMap(storesOf))], isGlobal };
+}
+
+export function parentsOf(node: PlanNode): readonly string[] {
+  return node.kind === "source" ? [] : node.parents;
+}
+
+/** The name that a topic of a source or sink has on the cluster. */
+export function topicName(
+  applicationId: string,
+  node: SourceNode | SinkNode,
+  topic: Topic,
+): string {
+  return node.isInternal ? `${applicationId}-${topic.name}` : topic.name;
+}
+
+/** The topics that these sources read, as the cluster names them. */
+export function topicsOf(applicationId: string, sources: readonly SourceNode[]): string[] {
+  return sources.flatMap((source) =>
+    source.topics.map((topic) => topicName(applicationId, source, topic)),
+  );
+}
+
+function storesOf(node: PlanNode): readonly StoreSpec[] {
+  return node.kind === "processor" ? node.stores : [];
+}
+
+function checkSynchronous(subject: string, serdes: Serdes): void {
+  for (const part of ["key", "value"] as const)
+    if (serdes[part].async) refuseAsyncSerde(subject, part);
+}

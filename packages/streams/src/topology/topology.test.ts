@@ -1,0 +1,133 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { recordHeaders, serdes, topic } from "@naru/client";
+import { StreamsBuilder, type KStream } from "../index.ts";
+import { repartitionBytes, topicsRead } from "../tools.ts";
+
+const sales = topic("sales", { key: serdes.string, value: serdes.string });
+const isTenth = (key: string): boolean => key === "0";
+type Below = (rekeyed: KStream<string, string | null>) => unknown;
+
+function belowKeyChange(below: Below): StreamsBuilder {
+  const builder = new StreamsBuilder();
+  below(builder.stream(sales).selectKey((_key, sale) => sale!.charAt(0)));
+  return builder;
+}
+
+/** Repartition topics and their bytes with none, all and naru, for ten records of 100 bytes. */
+function costs(below: Below): Promise<string[]> {
+  const record = {
+    topic: sales.name,
+    partition: 0,
+    timestamp: 0,
+    headers: recordHeaders([]),
+    key: null,
+  };
+  const records = Array.from({ length: 10 }, (_, offset) => ({
+    ...record,
+    offset,
+    value: Buffer.alloc(100, String(offset)),
+  }));
+  const built = ["none", "all", "naru"].map((topologyOptimization) =>
+    belowKeyChange(below).build({ topologyOptimization }),
+  );
+  return Promise.all(
+    built.map(
+      async (each) =>
+        `${topicsRead(each).repartitions.length}: ${await repartitionBytes(each, records)}`,
+    ),
+  );
+}
+
+function countTwice(stream: KStream<string, string | null>): void {
+  for (const store of ["a", "b"]) stream.groupByKey().count({ store });
+}
+
+test('"all" moves a repartition above its filter, and "naru" does not', async () => {
+  assert.deepEqual(await costs((stream) => stream.filter(isTenth).groupByKey().count()), [
+    "1: 101",
+    "1: 1010",
+    "1: 101",
+  ]);
+  assert.deepEqual(await costs((stream) => countTwice(stream.filter(isTenth))), [
+    "2: 202",
+    "1: 1010",
+    "1: 101",
+  ]);
+});
+
+test('"naru" does not write a value that has JSON only by default, and says so', () => {
+  const builder = belowKeyChange((stream) => {
+    const common = stream.mapValues((sale) => new Set(sale));
+    for (const store of ["a", "b"])
+      common
+        .mapValues(({ size }) => size)
+        .groupByKey()
+        .count({ store });
+  });
+  assert.equal(topicsRead(builder.build({ topologyOptimization: "naru" })).repartitions.length, 2);
+  assert.match(
+    builder.build().explain()[0]!.naru.text,
+    /^not merged, because the value of mapValues .* give it \{ value/,
+  );
+});
+
+test("no optimizer moves a repartition across processValues", () => {
+  const builder = belowKeyChange((stream) => {
+    stream
+      .processValues(() => ({ process() {} }), { name: "own" })
+      .groupByKey()
+      .count({ store: "a" });
+    stream.groupByKey().count({ store: "b" });
+  });
+  const { all, naru } = builder.build().explain()[0]!;
+  for (const outcome of [all, naru])
+    assert.deepEqual(outcome, {
+      topic: "a-repartition",
+      text: "not merged, because processValues (own) stands between",
+    });
+});
+
+test("toMermaid draws nodes, stores and topics", () => {
+  const builder = new StreamsBuilder();
+  builder.table(sales, { name: "end", store: "sales" });
+  assert.deepEqual(builder.build().toMermaid().trim().split(/\n */), [
+    "flowchart TD",
+    'subgraph s0 ["Sub-topology 0"]',
+    'n0("end-source")',
+    'n1("end")',
+    'n2[("sales")]',
+    "end",
+    'n3[["sales"]] --> n0',
+    "n0 --> n1",
+    "n1 -.- n2",
+  ]);
+});
+
+test("a wrong topology is refused with the way out", () => {
+  const refusals: [Below, RegExp][] = [
+    [
+      (stream) => stream.peek(() => {}, { name: "a" }).print({ name: "a" }),
+      /Two nodes are named a/,
+    ],
+    [
+      (stream) => stream.toTable({ store: "a" }).mapValues(String, { store: "a" }),
+      /Two stores are named a/,
+    ],
+    [(stream) => stream.toTable({ store: "../a" }), /"\.\.\/a" is invalid/],
+    [(stream) => stream.split({ a: "rest", b: isTenth }), /Put "rest" last/],
+    [
+      (stream) => new StreamsBuilder().stream(sales).merge(stream),
+      /belongs to another StreamsBuilder/,
+    ],
+    [(stream) => stream.toTable({ value: { ...serdes.string, async: true } }), /returns promises/],
+    [(stream) => stream.groupByKey().windowedBy({ sizeMs: 1 } as never), /graceMs is undefined/],
+    [(stream) => stream.toTable().suppress({ until: 5 } as never), /suppress by time: not yet/],
+    [
+      (stream) => stream.toTable().join(stream.toTable(), String, String as never),
+      /foreign-key join: not yet/,
+    ],
+  ];
+  for (const [below, message] of refusals)
+    assert.throws(() => belowKeyChange(below).build(), message);
+});

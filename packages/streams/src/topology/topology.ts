@@ -1,0 +1,108 @@
+import { invalid } from "../streams-error.ts";
+import { describePlan, mermaidOf } from "./description.ts";
+import { labelOf, type Graph, type GraphNode } from "./graph.ts";
+import { mergeAsJava } from "./java-merge.ts";
+import { mergeBelowCommonNode } from "./naru-merge.ts";
+import { parseOptimizations, wrongOptimization } from "./optimizations.ts";
+import { Plan, type SourceNode } from "./plan.ts";
+import { notMerged, Wiring, type MergeOutcome } from "./wiring.ts";
+
+/** One repartition topic of the topology as it was written, and its fate under each optimizer. */
+export interface RepartitionExplanation {
+  /** Without the application id in front. */
+  readonly topic: string;
+  /**
+   * As in "groupByKey follows selectKey (KSTREAM-KEY-SELECT-0000000001), which changes the key".
+   */
+  readonly reason: string;
+  readonly all: MergeOutcome;
+  readonly naru: MergeOutcome;
+}
+
+/** The nodes, stores and topics that a `StreamsBuilder` has built. */
+export class Topology {
+  /** The `topologyOptimization` that it was built with. */
+  readonly optimization: string;
+  /** For this package's own use: it may change with any version. */
+  readonly plan = new Plan();
+  readonly #graph: Graph;
+
+  constructor(graph: Graph, optimization: string) {
+    const parts = parseOptimizations(optimization) ?? invalid(wrongOptimization(optimization));
+    this.optimization = optimization;
+    this.#graph = graph;
+    const wiring = new Wiring(graph);
+    mergeEqualSources(wiring);
+    if (parts.has("merge.repartition.topics")) mergeAsJava(wiring);
+    if (parts.has("naru")) mergeBelowCommonNode(wiring);
+    for (const node of wiring.inOrder()) {
+      node.write({
+        plan: this.plan,
+        parents: wiring.parents(node).map(({ name }) => name),
+        needsNullKeys: node.repartition !== undefined && wiring.needsNullKeys(node),
+        reusesSourceTopics: parts.has("reuse.ktable.source.topics"),
+        isSelfJoin: (join) =>
+          parts.has("single.store.self.join") && wiring.parents(join).length === 1,
+      });
+    }
+  }
+
+  /** The text of Java's `describe()`, with the nodes in the order of their making. */
+  describe(): string {
+    return describePlan(this.plan);
+  }
+
+  /** A flowchart for a `mermaid` block in Markdown. */
+  toMermaid(): string {
+    return mermaidOf(this.plan);
+  }
+
+  /** The reason for each repartition topic, and what `"all"` and `"naru"` do with it. */
+  explain(): RepartitionExplanation[] {
+    const [all, naru] = [
+      mergeAsJava(new Wiring(this.#graph)),
+      mergeBelowCommonNode(new Wiring(this.#graph)),
+    ];
+    const written = new Wiring(this.#graph);
+    return written.nodes.flatMap((node) => {
+      if (node.repartition === undefined) return [];
+      const kept = notMerged(
+        node,
+        node.operator === "repartition" ? "it was asked for" : "it carries the changes of a table",
+      );
+      return {
+        topic: node.repartition.topic,
+        reason: reasonFor(written, node),
+        all: all.get(node) ?? kept,
+        naru: naru.get(node) ?? kept,
+      };
+    });
+  }
+}
+
+function reasonFor(wiring: Wiring, node: GraphNode): string {
+  const parent = node.parents[0]!;
+  if (node.operator === "repartition") return `repartition follows ${labelOf(parent)}`;
+  if (node.operator === "groupBy") return `${labelOf(parent)} changes the key`;
+  return `${node.operator} follows ${labelOf(wiring.keyChangeAt(parent)!)}, which changes the key`;
+}
+
+/** Streams of the same topics share one source. */
+function mergeEqualSources(wiring: Wiring): void {
+  const streams = wiring.nodes.filter(({ source }) => source !== undefined);
+  for (const node of streams) {
+    const first = streams.find(({ source }) => readAlike(source!, node.source!))!;
+    if (first !== node) wiring.remove(node, [first]);
+  }
+}
+
+function readAlike(a: SourceNode, b: SourceNode): boolean {
+  return (
+    a.timestampExtractor === b.timestampExtractor &&
+    a.autoOffsetReset === b.autoOffsetReset &&
+    a.topics.length === b.topics.length &&
+    a.topics.every(({ name, key, value }) =>
+      b.topics.some((other) => other.name === name && other.key === key && other.value === value),
+    )
+  );
+}

@@ -1,0 +1,96 @@
+import type { Graph, GraphNode } from "./graph.ts";
+
+/** A copy of a graph's edges for the optimizer to change, so that a builder can be built again. */
+export class Wiring {
+  /** The order in which nodes are written, where their parents allow it. */
+  readonly nodes: GraphNode[];
+  readonly #parents: Map<GraphNode, Set<GraphNode>>;
+
+  constructor(graph: Graph) {
+    this.nodes = [...graph.nodes];
+    this.#parents = new Map(this.nodes.map((node) => [node, new Set(node.parents)]));
+  }
+
+  parents(node: GraphNode): GraphNode[] {
+    return [...(this.#parents.get(node) ?? [])];
+  }
+
+  children(node: GraphNode): GraphNode[] {
+    return this.nodes.filter((each) => this.#parents.get(each)?.has(node));
+  }
+
+  /** The nodes below one, down to and with those at which `isLast` holds. */
+  below(node: GraphNode, isLast: (node: GraphNode) => boolean = () => false): GraphNode[] {
+    const found = new Set(this.children(node));
+    for (const each of found)
+      if (!isLast(each)) for (const child of this.children(each)) found.add(child);
+    return [...found];
+  }
+
+  /** The operator that has changed the keys of a node's records since their last topic. */
+  keyChangeAt(node: GraphNode): GraphNode | undefined {
+    const above = new Set([node]);
+    for (const each of above) {
+      if (each.changes === "key") return each;
+      if (each.repartition === undefined)
+        for (const parent of this.parents(each)) above.add(parent);
+    }
+    return undefined;
+  }
+
+  needsNullKeys(node: GraphNode): boolean {
+    return this.below(node).some(({ takesNullKeys }) => takesNullKeys);
+  }
+
+  /** Puts a new node between a parent and some of its children. */
+  insert(node: GraphNode, parent: GraphNode, children: Iterable<GraphNode>): void {
+    this.nodes.splice(this.nodes.indexOf(parent) + 1, 0, node);
+    this.#parents.set(node, new Set([parent]));
+    for (const child of children) this.#move(child, parent, [node]);
+  }
+
+  /** Takes a node out, and hands its children to `heirs`. */
+  remove(node: GraphNode, heirs = this.parents(node)): void {
+    for (const child of this.children(node)) this.#move(child, node, heirs);
+    this.nodes.splice(this.nodes.indexOf(node), 1);
+    this.#parents.delete(node);
+  }
+
+  /** All nodes, each behind its parents. */
+  inOrder(): GraphNode[] {
+    const done = new Set<GraphNode>();
+    const isNext = (node: GraphNode): boolean =>
+      !done.has(node) && this.parents(node).every((parent) => done.has(parent));
+    for (let next = this.nodes.find(isNext); next !== undefined; next = this.nodes.find(isNext))
+      done.add(next);
+    return [...done];
+  }
+
+  #move(child: GraphNode, from: GraphNode, to: readonly GraphNode[]): void {
+    const parents = this.#parents.get(child)!;
+    parents.delete(from);
+    for (const parent of to) parents.add(parent);
+  }
+}
+
+/** The fate of one repartition topic under an optimization. */
+export interface MergeOutcome {
+  /** The topic that carries its records afterwards. */
+  readonly topic: string;
+  /** As in "merged with latest-repartition". */
+  readonly text: string;
+}
+
+export type MergeOutcomes = Map<GraphNode, MergeOutcome>;
+
+export function notMerged(node: GraphNode, because: string): MergeOutcome {
+  return { topic: node.repartition!.topic, text: `not merged, because ${because}` };
+}
+
+/** The merged topic has the name of the first in its group. */
+export function mergedWith(node: GraphNode, group: readonly GraphNode[]): MergeOutcome {
+  const others = group.filter((each) => each !== node).map(({ repartition }) => repartition!.topic);
+  return { topic: group[0]!.repartition!.topic, text: `merged with ${others.join(", ")}` };
+}
+
+export const ALONE = "no other grouping or join follows the same key change";
