@@ -8,6 +8,7 @@ import { flags as getOffsetsFlags } from "./kafka-get-offsets/flags.ts";
 import { flags as leaderElectionFlags } from "./kafka-leader-election/flags.ts";
 import { flags as reassignFlags } from "./kafka-reassign-partitions/flags.ts";
 import { flags as groupsFlags } from "./kafka-groups/flags.ts";
+import { flags as streamsResetFlags } from "./kafka-streams-application-reset/flags.ts";
 import type { Flag } from "./kafka-tool/flag.ts";
 import { globalFlags, subcommands } from "./kafka-transactions/subcommands.ts";
 import { flags, type TopicFlag } from "./kafka-topics/flags.ts";
@@ -161,6 +162,15 @@ const lookAlikes: readonly LookAlike[] = [
       "--group email-send-group --reset-offsets --topic orders:0,1 --to-earliest --execute",
       "--list --state",
     ],
+  },
+  {
+    name: "kafka-streams-application-reset",
+    text: [
+      "Unlike Kafka's, it spares the topics of an application whose id begins with this one's, and",
+      "--force with --dry-run removes no member.",
+    ],
+    flags: streamsResetFlags,
+    examples: ["--application-id sales --input-topics orders --dry-run"],
   },
   {
     name: "kafka-groups",

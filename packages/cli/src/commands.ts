@@ -9,6 +9,7 @@ import { consoleDeclaration, monitorDeclaration } from "./monitor/monitor-option
 import { produceDeclaration } from "./produce/produce-options.ts";
 import * as quorum from "./quorum/quorum-options.ts";
 import { startDeclaration } from "./start/start-options.ts";
+import * as streams from "./streams/streams-options.ts";
 import * as transaction from "./transaction/transaction-options.ts";
 import {
   alterDeclaration,
@@ -88,6 +89,14 @@ export const commands: readonly Command[] = [
   command(
     quorum.removeDeclaration,
     async () => (await import("./quorum/remove-voter.ts")).removeVoter,
+  ),
+  command(
+    streams.describeDeclaration,
+    async () => (await import("./streams/describe-topology.ts")).describeTopology,
+  ),
+  command(
+    streams.resetDeclaration,
+    async () => (await import("./streams/reset-application.ts")).resetApplication,
   ),
   command(
     feature.describeDeclaration,

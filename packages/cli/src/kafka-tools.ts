@@ -11,6 +11,9 @@ export const kafkaTools = {
     (await import("./kafka-console-producer/kafka-console-producer.ts")).kafkaConsoleProducer,
   "kafka-transactions": async (): Promise<KafkaTool> =>
     (await import("./kafka-transactions/kafka-transactions.ts")).kafkaTransactions,
+  "kafka-streams-application-reset": async (): Promise<KafkaTool> =>
+    (await import("./kafka-streams-application-reset/kafka-streams-application-reset.ts"))
+      .kafkaStreamsApplicationReset,
   "kafka-topics": async (): Promise<KafkaTool> =>
     (await import("./kafka-topics/kafka-topics.ts")).kafkaTopics,
   "kafka-consumer-groups": async (): Promise<KafkaTool> =>

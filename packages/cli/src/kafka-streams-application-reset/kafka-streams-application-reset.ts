@@ -1,0 +1,139 @@
+import type { Admin } from "@naru/client";
+import { Admin as ToolAdmin } from "@naru/client/tools";
+import { planReset, type NewOffset, type Target } from "../group/reset-plan.ts";
+import type { Io } from "../io.ts";
+import { planOfFile } from "../kafka-consumer-groups/plan-of-file.ts";
+import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
+import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { orFailure, runTool, withUsage } from "../kafka-tool/tool.ts";
+import { withCluster, withKafka, type Services } from "../services.ts";
+import { stoppedApplication } from "../streams/stopped-application.ts";
+import { flags, targets, type Given } from "./flags.ts";
+
+const about =
+  "This tool resets a stopped application: it moves the offsets of its input topics, and " +
+  "deletes its internal topics.";
+
+interface Call {
+  readonly given: Given;
+  readonly groupId: string;
+  readonly admin: Admin;
+  readonly services: Services;
+  readonly io: Io;
+}
+
+/** Apache Kafka's kafka-streams-application-reset. */
+export function kafkaStreamsApplicationReset(
+  words: readonly string[],
+  services: Services,
+  io: Io,
+): Promise<number> {
+  return runTool({ flags, about, aboutWithoutWords: about }, { words, io }, (given) => {
+    const [groupId] = given.all("application-id");
+    if (groupId === undefined) throw withUsage("Missing required option(s) [application-id]");
+    const [first, second] = targets.filter((name) => given.has(name));
+    if (second !== undefined)
+      throw withUsage(`Option "[${first}]" can't be used with option "[${second}]"`);
+    const failures = { err: (line: string) => io.err(`ERROR: ${line}`) };
+    return orFailure(failures, () =>
+      withKafka(services, clusterOf(given), (kafka) =>
+        reset({ given, groupId, admin: kafka.admin(), services, io }),
+      ),
+    );
+  });
+}
+
+async function reset(call: Call): Promise<number> {
+  const { given, groupId, admin, io } = call;
+  const dryRun = given.has("dry-run");
+  const { topics, internalTopics } = await stoppedApplication(admin, groupId, {
+    force: given.has("force"),
+    dryRun,
+  });
+  const chosen = listOf(given, "internal");
+  const foreign = chosen.find((topic) => !internalTopics.includes(topic));
+  if (foreign !== undefined)
+    throw new Error(
+      `--internal-topics: ${foreign} is no internal topic of ${groupId}. --dry-run lists them.`,
+    );
+  if (dryRun)
+    io.out(
+      "----Dry run displays the actions which will be performed when running Streams Reset Tool----",
+    );
+  const [inputs, intermediates] = [listOf(given, "input"), listOf(given, "intermediate")];
+  const named = [...inputs, ...intermediates];
+  if (named.length === 0) io.out("No input or intermediate topics specified. Skipping seek.");
+  if (inputs.length > 0) io.out(`Reset-offsets for input topics [${inputs.join(", ")}]`);
+  if (intermediates.length > 0)
+    io.out(`Seek-to-end for intermediate topics [${intermediates.join(", ")}]`);
+  await moveOffsets(call, topics);
+  const [kind, doomed] = chosen.length > 0 ? ["specified", chosen] : ["inferred", internalTopics];
+  io.out(`Deleting ${kind} internal topics [${doomed.join(", ")}]`);
+  if (!dryRun) await admin.deleteTopics(doomed);
+  io.out("Done.");
+  return Number(named.some((topic) => !topics.includes(topic)));
+}
+
+async function moveOffsets(call: Call, existing: readonly string[]): Promise<void> {
+  const { given, groupId, admin, io } = call;
+  const found = (kind: "input" | "intermediate"): string[] => {
+    const missing = listOf(given, kind).filter((topic) => !existing.includes(topic));
+    if (missing.length > 0) io.out(`Following ${kind} topics are not found, skipping them`);
+    for (const topic of missing) io.out(`Topic: ${topic}`);
+    return listOf(given, kind).filter((topic) => existing.includes(topic));
+  };
+  const [inputs, intermediates] = [found("input"), found("intermediate")];
+  if (inputs.length + intermediates.length === 0) return;
+  if (inputs.length > 0)
+    io.out(`Following input topics offsets will be reset to (for consumer group ${groupId})`);
+  const offsets = await plan(call, inputs, await inputTarget(call));
+  for (const { topic, partition, offset } of offsets)
+    io.out(`Topic: ${topic} Partition: ${partition} Offset: ${offset}`);
+  const ends = await plan(call, intermediates, { to: "latest" });
+  if (ends.length > 0)
+    io.out(
+      `Following intermediate topics offsets will be reset to end (for consumer group ${groupId})`,
+    );
+  for (const { topic } of ends) io.out(`Topic: ${topic}`);
+  if (!given.has("dry-run")) await admin.alterConsumerGroupOffsets(groupId, [...offsets, ...ends]);
+  io.out("Done.");
+}
+
+async function plan(
+  { given, groupId, admin, services, io }: Call,
+  topics: readonly string[],
+  target: Target,
+): Promise<NewOffset[]> {
+  if (topics.length === 0) return [];
+  const partitions = (await admin.describeTopics(topics)).flatMap(
+    ({ name: topic, partitions: all }) => all.map(({ partition }) => ({ topic, partition })),
+  );
+  const { offsets, notes } = await withCluster(services, clusterOf(given), (cluster) =>
+    planReset(new ToolAdmin(cluster), { groupId, partitions, target }),
+  );
+  for (const { text } of notes) io.out(text);
+  return offsets.filter(({ topic }) => topics.includes(topic));
+}
+
+async function inputTarget({ given, groupId, services }: Call): Promise<Target> {
+  const file = given.text("from-file");
+  if (file === undefined)
+    return (
+      targetOf(given as GivenFlags<string>, services.runtime.clock.nowMs()) ?? { to: "earliest" }
+    );
+  return {
+    to: "offsets",
+    offsets: planOfFile(await services.readText(file), [groupId]).get(groupId) ?? [],
+  };
+}
+
+function listOf(given: Given, kind: "input" | "intermediate" | "internal"): string[] {
+  return given.all(`${kind}-topics`).flatMap((text) => text.split(","));
+}
+
+function clusterOf(given: Given): Parameters<typeof withKafka>[1] {
+  return {
+    bootstrapServer: given.text("bootstrap-server"),
+    commandConfig: given.text("command-config") ?? given.text("config-file"),
+  };
+}

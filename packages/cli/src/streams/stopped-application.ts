@@ -1,0 +1,34 @@
+import type { Admin } from "@naru/client";
+import { internalTopicsAmong } from "@naru/streams/tools";
+
+/** An application that may be reset. */
+export interface StoppedApplication {
+  readonly hasGroup: boolean;
+  /** All of the cluster. */
+  readonly topics: readonly string[];
+  readonly internalTopics: readonly string[];
+}
+
+/** Throws while the application's group has members, unless `force` removes them. */
+export async function stoppedApplication(
+  admin: Admin,
+  applicationId: string,
+  { force, dryRun }: { readonly force: boolean; readonly dryRun: boolean },
+): Promise<StoppedApplication> {
+  const groupIds = (await admin.listGroups()).map(({ groupId }) => groupId);
+  const hasGroup = groupIds.includes(applicationId);
+  const members = hasGroup ? (await admin.describeConsumerGroups([applicationId]))[0]!.members : [];
+  if (members.length > 0 && !force) {
+    throw new Error(
+      `Consumer group '${applicationId}' is still active, with members on ` +
+        `${members.map(({ host }) => host).join(", ")}. ` +
+        `Stop all instances first. Killed ones, and Java's, stay members for 45 s: --force removes them.`,
+    );
+  }
+  if (members.length > 0 && !dryRun)
+    await admin.removeMembersFromConsumerGroup(applicationId, {
+      reason: "the application is reset",
+    });
+  const topics = (await admin.listTopics()).map(({ name }) => name).sort();
+  return { hasGroup, topics, internalTopics: internalTopicsAmong(topics, applicationId, groupIds) };
+}

@@ -1,0 +1,95 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { KafkaStreams } from "@naru/streams";
+import { CommandRig } from "../command-rig.test.ts";
+import { builder, effects } from "./testdata/sales.ts";
+
+const file = `${import.meta.dirname}/testdata/sales.ts`;
+
+async function rigWithSales(lines: string): Promise<CommandRig> {
+  const rig = await CommandRig.start();
+  await rig.line("topic create sales --partitions 1");
+  await rig.line("produce sales", lines);
+  return rig;
+}
+
+/** Starts an application, and lets it read all sales. */
+async function started({ sim }: CommandRig, applicationId: string): Promise<KafkaStreams> {
+  const kafka = new Kafka({
+    bootstrapServers: "localhost:9092",
+    runtime: sim,
+    logger: silentLogger,
+  });
+  const streams = new KafkaStreams(kafka, builder, { applicationId });
+  await sim.run(streams.start().then(() => sim.clock.after(2_000)));
+  return streams;
+}
+
+test("streams describe --optimize counts the bytes of the newest records, and causes no effects", async () => {
+  const rig = await rigWithSales(`${"old\n".repeat(50)}${`${"x".repeat(100)}\n`.repeat(1_000)}`);
+  effects.length = 0;
+  const lines = (await rig.naru(["streams", "describe", file, "--optimize"])).out
+    .trimEnd()
+    .split("\n");
+  assert.deepEqual(lines.slice(0, 6), [
+    "repartition topics            none       all      naru",
+    "number                           2         2         1",
+    "bytes for 1,000 records    204,000   204,000   101,000",
+    "totals-repartition: groupByKey follows selectKey (KSTREAM-KEY-SELECT-0000000001), which changes the key",
+    "  all:  not merged, because mapValues (KSTREAM-MAPVALUES-0000000002) stands between",
+    "  naru: merged with latest-repartition",
+  ]);
+  assert.match(lines.at(-1)!, /^Set topologyOptimization to "naru"\. Internal topics change/);
+  assert.deepEqual(effects, []);
+});
+
+test("streams describe needs no source topic, and says so when it cannot count bytes", async () => {
+  const rig = await CommandRig.start();
+  assert.match(
+    (await rig.naru(["streams", "describe", file])).out,
+    /^Topologies:\n {3}Sub-topology: 0\n/,
+  );
+  assert.match((await rig.naru(["streams", "describe", file, "--mermaid"])).out, /^flowchart TD\n/);
+  const { out, err } = await rig.naru(["streams", "describe", file, "--optimize"]);
+  assert.match(err, /^Bytes are not counted/);
+  assert.match(out, /^number +2 +2 +1\ntotals-repartition/m);
+  assert.match(
+    (await rig.naru(["streams", "describe", file, "--export", "effects"])).err,
+    /exports no such StreamsBuilder/,
+  );
+});
+
+test("streams reset refuses while the application runs, and spares one with a longer id", async () => {
+  const rig = await rigWithSales("a\na\n");
+  const [sales, other] = [await started(rig, "shop"), await started(rig, "shop-eu")];
+  assert.match((await rig.line("streams reset shop")).err, /'shop' is still active/);
+  await rig.sim.run(Promise.all([sales.close(), other.close()]));
+  assert.match(
+    (await rig.line("streams reset shop --dry-run")).out,
+    /^shop-totals-changelog would be deleted\.$/m,
+  );
+  assert.match(
+    (await rig.line("streams reset shop")).out,
+    /^sales will be read from its start\.\n(shop-(totals|latest)-\w+ was deleted\.\n){4}$/,
+  );
+  const again = await started(rig, "shop");
+  assert.equal(await again.store("totals").get("a"), 2);
+  assert.equal(again.metrics()["restore-total"], 0);
+  assert.equal((await rig.line("streams reset nobody")).code, 1);
+});
+
+test("kafka-streams-application-reset --force removes a member that did not leave", async () => {
+  const rig = await rigWithSales("a\na\n");
+  await rig.sim.run((await started(rig, "shop")).close({ leaveGroup: false }));
+  const reset = (more: string) =>
+    rig.kafkaTool(
+      "kafka-streams-application-reset",
+      `--application-id shop --input-topics sales ${more}`,
+    );
+  assert.match((await reset("--shift-by -1")).err, /^ERROR: Consumer group 'shop' is still active/);
+  assert.match((await reset("--force --internal-topics sales")).err, /sales is no internal topic/);
+  assert.match((await reset("--shift-by -1")).out, /^Topic: sales Partition: 0 Offset: 1$/m);
+  assert.equal(await (await started(rig, "shop")).store("totals").get("a"), 1);
+});
