@@ -3,8 +3,10 @@
 //   npm run simulate -- --seeds 300          new seeds; --from N names the first
 //   npm run simulate -- --seconds 180        as many new seeds as fit into that time
 //   npm run simulate -- --seed 17            one again, with its faults; --verbose adds the logs
+//   npm run simulate -- --streams            the same with an application of @naru/streams on top
 import { parseArgs } from "node:util";
 import { clusterLife } from "./cluster-life.ts";
+import { streamsLife } from "./streams/streams-life.ts";
 
 const { values } = parseArgs({
   options: {
@@ -12,6 +14,7 @@ const { values } = parseArgs({
     seconds: { type: "string" },
     from: { type: "string" },
     seed: { type: "string" },
+    streams: { type: "boolean", default: false },
     verbose: { type: "boolean", default: false },
   },
 });
@@ -25,7 +28,7 @@ const logger = values.verbose ? { error: log, warn: log, info: log, debug: () =>
 let [count, failed, hours] = [0, 0, 0];
 for (; count < countMax && performance.now() < endMs; count += 1) {
   const seed = first + count;
-  const { findings, livedMs } = await clusterLife({
+  const { findings, livedMs } = await (values.streams ? streamsLife : clusterLife)({
     seed,
     ...(isOne && { tell: log }),
     ...(logger && { logger }),
@@ -33,7 +36,9 @@ for (; count < countMax && performance.now() < endMs; count += 1) {
   hours += livedMs / 3_600_000;
   if (findings.length === 0) continue;
   failed += 1;
-  log(`npm run simulate -- --seed ${seed}\n  ${findings.slice(0, 5).join("\n  ")}`);
+  log(
+    `npm run simulate -- ${values.streams ? "--streams " : ""}--seed ${seed}\n  ${findings.slice(0, 5).join("\n  ")}`,
+  );
 }
 log(
   `${count} seeds from ${first}, ${hours.toFixed(1)} cluster-hours, ${failed} with broken promises.`,

@@ -15,6 +15,7 @@ import { replicationQuestion } from "./replication.ts";
 import { logAppendQuestion, networkEchoQuestion } from "./scripts.ts";
 import { startQuestion } from "./start.ts";
 import { testClusterQuestion } from "./test-cluster.ts";
+import { streamsQuestion, streamsRestartQuestion } from "./streams.ts";
 import { transactionsQuestion } from "./transactions.ts";
 import { moveQuestion, quorumQuestion } from "./quorum.ts";
 
@@ -27,6 +28,8 @@ export const questions: readonly Question[] = [
   monitorQuestion,
   consoleQuestion,
   consoleCostQuestion,
+  streamsQuestion,
+  streamsRestartQuestion,
   transactionsQuestion,
   groupsQuestion,
   quorumQuestion,

@@ -72,6 +72,9 @@ import { shortTransactions } from "./short-transactions.ts";
 import { springBootSettings } from "./spring-boot.ts";
 import { springRetryTopics } from "./spring-retry-topics.ts";
 import { startBrokers } from "./start-brokers.ts";
+import { streamsKills } from "./streams-kills.ts";
+import { streamsTakeOver } from "./streams-take-over.ts";
+import { streamsTopologies } from "./streams-topologies.ts";
 import { testRunners } from "./test-runners.ts";
 import { transactionRecords } from "./transaction-records.ts";
 import { transactionSwap } from "./transaction-swap.ts";
@@ -140,6 +143,9 @@ export const suites: readonly Suite[] = [
   losingABroker,
   ordersAndPayments,
   emailSend,
+  streamsTopologies,
+  streamsTakeOver,
+  streamsKills,
   hangingTransaction,
   filledFolder,
   shortTransactions,

@@ -1,0 +1,18 @@
+// Word count until standard input ends: run.ts OPTIONS-AS-JSON. Its last line has the pauses of the
+// event loop in milliseconds, p99 and the longest.
+import { once } from "node:events";
+import { monitorEventLoopDelay } from "node:perf_hooks";
+import { Kafka } from "@naru/client";
+import { KafkaStreams, type StreamsOptions } from "@naru/streams";
+import { wordCount } from "../../../../conformance/src/streams/shop.ts";
+
+const { bootstrapServers, ...options } = JSON.parse(process.argv[2]!) as StreamsOptions & {
+  bootstrapServers: string;
+};
+await using kafka = new Kafka({ bootstrapServers });
+await using streams = new KafkaStreams(kafka, wordCount(), options);
+await streams.start();
+const pauses = monitorEventLoopDelay({ resolution: 1 });
+pauses.enable();
+await once(process.stdin.resume(), "end");
+console.log(JSON.stringify([pauses.percentile(99) / 1e6, pauses.max / 1e6]));

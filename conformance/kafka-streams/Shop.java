@@ -1,0 +1,49 @@
+// An application of Kafka Streams that runs until its standard input ends. src/streams/shop.ts has
+// the same topology.
+//
+//   Shop words|all [KEY=VALUE]...
+import java.time.Duration;
+import java.util.*;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.*;
+import org.apache.kafka.streams.kstream.*;
+
+public class Shop {
+  public static void main(String[] words) throws Exception {
+    var settings = new Properties();
+    settings.put("default.key.serde", Serdes.StringSerde.class);
+    settings.put("default.value.serde", Serdes.StringSerde.class);
+    for (var word : Arrays.copyOfRange(words, 1, words.length)) settings.put(word.split("=")[0], word.split("=")[1]);
+    var builder = new StreamsBuilder();
+    builder.<String, String>stream("lines")
+        .flatMapValues(line -> List.of(line.toLowerCase().split(" ")))
+        .groupBy((key, word) -> word)
+        .count(Materialized.as("counts"))
+        .toStream()
+        .to("word-counts");
+    if (words[0].equals("all")) addWindowsAndJoins(builder);
+    try (var streams = new KafkaStreams(builder.build(), settings)) {
+      streams.setUncaughtExceptionHandler(error -> {
+        error.printStackTrace();
+        Runtime.getRuntime().halt(1);
+        return null;
+      });
+      streams.start();
+      System.in.readAllBytes();
+    }
+  }
+
+  static void addWindowsAndJoins(StreamsBuilder builder) {
+    var clicks = builder.<String, String>stream("clicks").groupByKey(Grouped.with(Serdes.String(), Serdes.String()));
+    clicks.windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(7)))
+        .count()
+        .suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+        .toStream()
+        .to("window-counts");
+    clicks.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofSeconds(3))).count().toStream().to("session-counts");
+    builder.<String, String>stream("orders")
+        .leftJoin(builder.<String, String>stream("payments"), (order, payment) -> order + " " + payment,
+            JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(15)))
+        .to("shipments");
+  }
+}

@@ -1,0 +1,132 @@
+// The steps of a trial in our DSL, with the same functions as `kafka-streams/Topologies.java`.
+import { serdes, topic, type Serde, type Topic } from "@naru/client";
+import {
+  stores,
+  StreamsBuilder,
+  windowedSerdes,
+  type ProcessorSupplier,
+  type Windowed,
+} from "@naru/streams";
+import type { Step } from "./trial.ts";
+
+/** A builder, stream, table or grouping, whose methods are called by name. */
+interface Made {
+  [operator: string]: (...given: unknown[]) => Made;
+}
+type Supplier = ProcessorSupplier<unknown, unknown, unknown, unknown>;
+
+const valueSerdes: Record<Step["value"], Serde<unknown>> = {
+  string: serdes.string,
+  json: serdes.json(),
+  long: serdes.long,
+};
+
+export function buildSteps(steps: readonly Step[]): StreamsBuilder {
+  const builder = new StreamsBuilder();
+  const made: Made[] = [];
+  for (const step of steps) {
+    const { operator, name, store, windows, from = -1, other = -1 } = step;
+    const options = {
+      name,
+      store,
+      value: step.namesValue === true ? valueSerdes[step.value] : undefined,
+    };
+    const parent = made[from] ?? (builder as unknown as Made);
+    if (steps[from]?.kind === "branches") made.push(parent[operator] as unknown as Made);
+    else if (other >= 0)
+      made.push(
+        parent[operator]!(made[other], ...joinFunctions(step, steps[other]!), {
+          ...options,
+          ...windows,
+        }),
+      );
+    else made.push(call(step, steps[from], parent, options));
+  }
+  return builder;
+}
+
+function call(step: Step, above: Step | undefined, parent: Made, options: object): Made {
+  const { operator, windows, store } = step;
+  if (step.topic !== undefined) return parent[operator]!(topicOf(step), options);
+  if (operator === "suppress") return parent[operator]!({ ...options, until: "windowCloses" });
+  const { passes, newKey, newValue, mix } = functionsOf(step);
+  if (operator === "process") {
+    const rows = stores.keyValue(store!, { value: valueSerdes[step.value] });
+    const collector: Supplier = (context) => {
+      const kept = context.getStateStore(rows);
+      context.schedule(7, "streamTime", () => {
+        for (const [key] of kept.all()) context.forward({ key, value: kept.delete(key) });
+      });
+      return {
+        process: ({ key, value }) => kept.put(text(key), newValue(kept.get(text(key)), value)),
+      };
+    };
+    return parent[operator]!(collector, { ...options, stores: [rows] });
+  }
+  const pair = (a: unknown, b: unknown): unknown[] => [newKey(a, b), newValue(a, b)];
+  const add = (_: unknown, value: unknown, sum: unknown): unknown => mix(sum, value);
+  const subtract = (_: unknown, value: unknown, sum: unknown): unknown => newValue(sum, value);
+  const valueMapper: Supplier = (context) => ({
+    process: ({ key, value }) => context.forward({ key, value: newValue(key, value) }),
+  });
+  const functions: Record<string, unknown[]> = {
+    filter: [passes],
+    filterNot: [passes],
+    peek: [() => {}],
+    selectKey: [newKey],
+    map: [pair],
+    flatMap: [(a: unknown, b: unknown) => [pair(a, b), pair(b, a)]],
+    mapValues: [newValue],
+    flatMapValues: [(a: unknown, b: unknown) => [newValue(a, b), newValue(b, a)]],
+    split: [{ some: passes, others: "rest" }],
+    processValues: [valueMapper],
+    groupBy: [step.kind === "tableGroups" ? pair : newKey],
+    reduce: [newValue],
+    aggregate: step.key === "session" ? [() => "", add, add] : [() => "", add],
+    ...(above?.kind === "tableGroups" && {
+      reduce: [mix, newValue],
+      aggregate: [() => "", add, subtract],
+    }),
+  };
+  return (windows === undefined ? parent : parent["windowedBy"]!(windows))[operator]!(
+    ...(functions[operator] ?? []),
+    options,
+  );
+}
+
+function joinFunctions(step: Step, other: Step): unknown[] {
+  const { newKey, mix } = functionsOf(step);
+  if (step.operator === "merge") return [];
+  return other.kind === "globalTable" ? [newKey, mix] : [mix];
+}
+
+function functionsOf({
+  salt,
+}: Step): Record<"passes" | "newKey" | "newValue" | "mix", (a: unknown, b: unknown) => unknown> {
+  const hash = (a: unknown, b: unknown): number =>
+    Buffer.from(text(a) + text(b) + salt).reduce((sum, byte) => (sum * 31 + byte) | 0, 0) >>> 1;
+  const mix = (a: unknown, b: unknown): string => `v${hash(a, b) % 9973}`;
+  return {
+    mix,
+    passes: (a, b) => hash(a, b) % 3 !== 0,
+    newKey: (a, b) => (hash(a, b) % 11 === 0 ? null : `k${hash(a, b) % 3}`),
+    newValue: (a, b) => (hash(a, b) % 13 === 0 ? null : mix(a, b)),
+  };
+}
+
+function text(part: unknown): string {
+  if (part === null || typeof part !== "object") return String(part);
+  const { key, window } = part as Windowed<string>;
+  return `${key}@${window.start}-${window.end}`;
+}
+
+function topicOf({ topic: name, key, value }: Step): Topic {
+  const windowed =
+    typeof key === "number"
+      ? windowedSerdes.time(serdes.string, key)
+      : windowedSerdes.session(serdes.string);
+  return topic(name!, {
+    key: key === "string" ? serdes.string : windowed,
+    value: valueSerdes[value],
+  });
+}

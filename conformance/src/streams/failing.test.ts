@@ -1,0 +1,157 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { serdes, topic } from "@naru/client";
+import { StreamsBuilder } from "@naru/streams";
+import { counting, input, output, Stage, text } from "./stage.ts";
+
+/** Writes so many x as its input says. Its serde fails at "?", its function at -1. */
+function repeating(): StreamsBuilder {
+  const builder = new StreamsBuilder();
+  builder
+    .stream(topic(input.name, { ...text, value: serdes.json<number>() }))
+    .mapValues((count) => "x".repeat(count ?? 0), { name: "repeat" })
+    .to(output);
+  return builder;
+}
+
+const failures = [
+  { kind: "deserialization", value: "?" },
+  { kind: "processing", value: "-1" },
+  { kind: "production", value: "2000000" },
+  // The broker refuses this one; the producer itself the one above.
+  { kind: "production", value: "5000" },
+];
+
+for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const) {
+  for (const { kind, value } of failures) {
+    test(`${processingGuarantee}: ${kind} of ${value} fails the instance, and with "continue" leaves a dead letter`, () =>
+      Stage.run(1, async (stage) => {
+        await stage.kafka
+          .admin()
+          .incrementalAlterConfigs([
+            { type: "topic", name: output.name, set: { "max.message.bytes": "1000" } },
+          ]);
+        const failing = await stage.start(repeating(), { processingGuarantee });
+        const message = new RegExp(
+          `^node .* topic t, partition 0, offset 1 failed: .*set ${kind}ExceptionHandler`,
+          "s",
+        );
+        await Promise.all([
+          assert.rejects(failing.ended, { code: `${kind.toUpperCase()}_FAILED`, message }),
+          stage.send([
+            ["a", "1"],
+            ["b", value],
+            ["c", "2"],
+          ]),
+        ]);
+        assert.equal(failing.state(), "ERROR");
+        await stage.start(repeating(), {
+          processingGuarantee,
+          [`${kind}ExceptionHandler`]: "continue",
+          errorsDeadLetterQueueTopicName: "dead",
+        });
+        await stage.sim.clock.after(5_000);
+        const results = await stage.results();
+        assert.deepEqual(
+          processingGuarantee === "at_least_once" ? [...new Set(results)] : results,
+          ["a=x", "c=xx"],
+        );
+        const letters = (await stage.records("dead")).map((each) =>
+          [each.key, each.value, each.headers.get("__streams.errors.offset")].map(String),
+        );
+        assert.deepEqual(letters, [["b", value, "1"]]);
+      }));
+  }
+}
+
+test("start refuses topics that do not fit, and creates nothing", () =>
+  Stage.run(2, async (stage) => {
+    const admin = stage.kafka.admin();
+    const joining = new StreamsBuilder();
+    joining.stream(input).join(joining.table(topic("other", text)), () => "");
+    await assert.rejects(stage.start(joining), {
+      code: "MISSING_SOURCE_TOPIC",
+      message: /naru topic create other/,
+    });
+    await admin.createTopics(
+      ["other", "app-counts-changelog"].map((name) => ({ name, numPartitions: 3 })),
+    );
+    await assert.rejects(stage.start(joining), {
+      code: "WRONG_PARTITION_COUNT",
+      message: /other has 3 and t has 2|t has 2 and other has 3/,
+    });
+    await assert.rejects(stage.start(counting().builder), {
+      message: /app-counts-changelog has 3 partitions, expected 2.*naru streams reset app/,
+    });
+    assert.equal((await admin.listTopics()).length, 4);
+  }));
+
+test("a repartition topic gets the partitions of the table that it is joined with", () =>
+  Stage.run(2, async (stage) => {
+    await stage.kafka.admin().createTopic({ name: "other", numPartitions: 3 });
+    const builder = new StreamsBuilder();
+    builder
+      .stream(input)
+      .selectKey((_key, value) => value)
+      .join(builder.table(topic("other", text)), () => "");
+    assert.deepEqual((await stage.start(builder)).tasks(), ["0_0", "0_1", "1_0", "1_1", "1_2"]);
+  }));
+
+test("start refuses generated names that have shifted, but takes a new store at the end", () =>
+  Stage.run(1, async (stage) => {
+    const [first, shifted, renamed] = [
+      new StreamsBuilder(),
+      new StreamsBuilder(),
+      new StreamsBuilder(),
+    ];
+    const grouped = first.stream(input).groupByKey();
+    grouped.count();
+    await (await stage.start(first)).close();
+    shifted
+      .stream(input)
+      .filter(() => true)
+      .groupByKey()
+      .count();
+    await assert.rejects(stage.start(shifted), {
+      code: "NAMES_SHIFTED",
+      message: /STORE-0000000002-changelog, but .*STORE-0000000001-changelog/,
+    });
+    renamed
+      .stream(input)
+      .filter(() => true)
+      .groupByKey()
+      .count({ store: "KSTREAM-AGGREGATE-STATE-STORE-0000000001" });
+    await (await stage.start(renamed)).close();
+    grouped.count();
+    await stage.start(first);
+  }));
+
+test("start waits for members with another assignor to go, and says so once", () =>
+  Stage.run(1, async (stage) => {
+    const java = stage.kafka.consumer({ topics: [input], groupId: "app", groupInstanceId: "java" });
+    await java.poll({ timeoutMs: 5_000 });
+    await java.close();
+    await stage.start(counting().builder);
+    assert.equal(
+      stage.warnings.filter((line) => line.includes("such as Java's Streams")).length,
+      1,
+    );
+  }));
+
+test("an instance fails when its source topic is deleted", () =>
+  Stage.run(1, async (stage) => {
+    const streams = await stage.start(counting().builder);
+    await stage.kafka.admin().deleteTopic(input.name);
+    await assert.rejects(streams.ended, { code: "MISSING_SOURCE_TOPIC" });
+  }));
+
+test("close ends a start that waits for a broker", () =>
+  Stage.run(1, async (stage) => {
+    stage.sim.links.partition(["one"], ["broker"]);
+    const streams = stage.create(counting().builder);
+    await Promise.all([
+      assert.rejects(streams.start(), { code: "NOT_RUNNING" }),
+      streams.close(),
+      streams.ended,
+    ]);
+  }));

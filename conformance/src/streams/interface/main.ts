@@ -1,0 +1,16 @@
+// Word count as the guide has it: main.ts HOST:PORT STATE-FOLDER. Nobody awaits `ended`.
+import { once } from "node:events";
+import { Kafka } from "@naru/client";
+import { KafkaStreams } from "@naru/streams";
+import { builder, counts } from "./word-count.ts";
+
+const [bootstrapServers, stateDir] = process.argv.slice(2);
+await using kafka = new Kafka({ bootstrapServers });
+await using streams = new KafkaStreams(kafka, builder, {
+  applicationId: "word-count",
+  processingGuarantee: "exactly_once_v2",
+  stateDir,
+});
+await streams.start();
+console.log(await streams.store(counts).get("kafka"));
+await once(process, "SIGTERM");

@@ -1,0 +1,123 @@
+// Restarts at which users of other stream processors have seen a hang, or lost state.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { serdes, topic } from "@naru/client";
+import { stores, StreamsBuilder } from "@naru/streams";
+import { counting, exactlyOnce, input, output, Stage, text } from "./stage.ts";
+
+test("restoring ends though the changelog ends in an aborted transaction, or has lost its start", () =>
+  Stage.run(1, async (stage) => {
+    const { builder, counts } = counting();
+    const changelog = { topic: "app-counts-changelog", partition: 0 };
+    const options = { ...exactlyOnce, autoOffsetReset: "latest" } as const;
+    const first = await stage.start(builder, options);
+    await stage.send([["1", "a"]]);
+    await first.close();
+    const transaction = await stage.kafka
+      .producer({ transactionalId: "zombie" })
+      .beginTransaction();
+    await transaction.send({ ...changelog, key: "a", value: Buffer.alloc(8) });
+    await transaction.abort();
+    const second = await stage.start(builder, options);
+    assert.equal(await second.store(counts).get("a"), 1);
+    await second.close();
+    const admin = stage.kafka.admin();
+    await admin.incrementalAlterConfigs([
+      { type: "topic", name: changelog.topic, set: { "cleanup.policy": "delete" } },
+    ]);
+    await admin.deleteRecords([{ ...changelog, beforeOffset: 3 }]);
+    assert.equal(await (await stage.start(builder, options)).store(counts).get("a"), null);
+  }));
+
+test("state stays, and reading goes on, when retention has taken the committed offset", () =>
+  Stage.run(1, async (stage) => {
+    const first = await stage.start(counting().builder);
+    await stage.send([["1", "a"]]);
+    await first.close();
+    await stage.send([["2", "lost"]]);
+    await stage.kafka.admin().deleteRecords([{ topic: input.name, partition: 0, beforeOffset: 2 }]);
+    await stage.start(counting().builder);
+    await stage.send([["3", "a"]]);
+    assert.deepEqual(await stage.results(), ["a=1", "a=2"]);
+  }));
+
+for (const topologyOptimization of ["none", "all"]) {
+  // KAFKA-8037: Java copies the bad record from the source topic into the store.
+  test(`${topologyOptimization}: a join finds its table after a restart, without the record that was dropped`, () =>
+    Stage.run(1, async (stage) => {
+      await stage.send(
+        [
+          ["k", "1"],
+          ["k", "no JSON"],
+        ],
+        "prices",
+      );
+      const builder = new StreamsBuilder();
+      const prices = builder.table(topic("prices", { ...text, value: serdes.json<number>() }));
+      builder
+        .stream(input)
+        .join(prices, (_, price) => String(price))
+        .to(output);
+      for (const machine of ["one", "two"]) {
+        await using _streams = await stage.start(
+          builder,
+          { topologyOptimization, deserializationExceptionHandler: "continue" },
+          machine,
+        );
+        await stage.send([["k", ""]]);
+      }
+      assert.deepEqual(await stage.results(), ["k=1", "k=1"]);
+    }));
+}
+
+// KAFKA-7895
+test("a suppressed window has one result, whatever restarts and late records come", () =>
+  Stage.run(1, async (stage) => {
+    const builder = new StreamsBuilder();
+    builder
+      .stream(input)
+      .groupByKey()
+      .windowedBy({ sizeMs: 10, graceMs: 0 })
+      .count()
+      .suppress({ until: "windowCloses" })
+      .toStream(({ window }) => String(window.start))
+      .mapValues(String)
+      .to(output);
+    for (const timestamp of [1, 2, 500_000, 3, 900_000]) {
+      await using _streams = await stage.start(builder);
+      await stage.send([["k", "", timestamp]]);
+    }
+    assert.deepEqual(await stage.results(), ["0=2", "500000=1"]);
+  }));
+
+test("at least once, a store does not remember a record whose result was never written", () =>
+  Stage.run(1, async (stage) => {
+    const [builder, seen] = [new StreamsBuilder(), stores.keyValue("seen")];
+    builder
+      .stream(input)
+      .processValues(
+        (context) => ({
+          process(record) {
+            if (context.getStateStore(seen).putIfAbsent(record.key!, true) === null)
+              context.forward(record);
+          },
+        }),
+        { stores: [seen] },
+      )
+      .to(output);
+    const limit = (bytes: string): Promise<void> =>
+      stage.kafka
+        .admin()
+        .incrementalAlterConfigs([
+          { type: "topic", name: output.name, set: { "max.message.bytes": bytes } },
+        ]);
+    await limit("1");
+    await Promise.all([
+      assert.rejects((await stage.start(builder)).ended),
+      stage.send([["a", "first"]]),
+    ]);
+    await limit("1000");
+    await stage.start(builder);
+    await stage.send([["a", "duplicate"]]);
+    assert.deepEqual(await stage.results(), ["a=first"]);
+  }));

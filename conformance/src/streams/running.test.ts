@@ -1,0 +1,272 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { topic, type Serde } from "@naru/client";
+import { stores, StreamsBuilder } from "@naru/streams";
+import { counting, exactlyOnce, input, listOf, output, Stage, text } from "./stage.ts";
+
+test("the cache merges a backlog's updates, and is flushed long before the commit", () =>
+  Stage.run(1, async (stage) => {
+    const streams = await stage.start(counting().builder);
+    await stage.send([
+      ["1", "a"],
+      ["2", "a"],
+      ["3", "b"],
+    ]);
+    assert.deepEqual(await stage.results(), ["a=2", "b=1"]);
+    assert.equal(streams.metrics()["commit-total"], 0);
+    await stage.sim.clock.after(61_000);
+    assert.deepEqual(
+      await stage.records("app-counts-repartition"),
+      [],
+      "committed records are purged",
+    );
+  }));
+
+test("a killed instance has its tasks back before its session ends, and its transaction is aborted", () =>
+  Stage.run(2, async (stage) => {
+    const { builder, counts } = counting();
+    await stage.start(builder, {
+      ...exactlyOnce,
+      commitIntervalMs: 50_000,
+      producer: { transactionTimeoutMs: 60_000 },
+    });
+    await stage.send([["1", "a"]]);
+    stage.kill();
+    const again = stage.create(builder, exactlyOnce);
+    void again.start();
+    await stage.send([["2", "a"]]);
+    assert.equal(again.state(), "RUNNING");
+    assert.equal(await again.store(counts).get("a"), 2);
+  }));
+
+test("a restart with more topics gets a new assignment, though it is a static member", () =>
+  Stage.run(1, async (stage) => {
+    const copying = new StreamsBuilder();
+    copying.stream(input).to(output);
+    await stage.start(copying);
+    stage.kill();
+    assert.deepEqual((await stage.start(counting().builder)).tasks(), ["0_0", "1_0"]);
+  }));
+
+test("a second instance takes half of the tasks, the others go on, and queries name its server", () =>
+  Stage.run(2, async (stage) => {
+    const { builder, counts } = counting();
+    const one = await stage.start(builder, { applicationServer: "one:80" });
+    const words = Array.from({ length: 700 }, (_, index) => `w${index}`).sort();
+    await stage.send(words.map((word) => [word, word]));
+    assert.deepEqual(
+      await listOf(one.store(counts).all()),
+      words.map((word) => [word, 1]),
+    );
+    assert.deepEqual(await listOf(one.store(counts).range("w98", "w99")), [
+      ["w98", 1],
+      ["w99", 1],
+    ]);
+    // On the same machine, so it must take a folder and an identity of its own.
+    const two = stage.create(builder, { applicationServer: "two:80" });
+    const [, moved] = await Promise.all([two.start(), listOf(two.store(counts).all())]);
+    assert.deepEqual(
+      [one.tasks(), two.tasks()],
+      [
+        ["0_0", "1_0"],
+        ["0_1", "1_1"],
+      ],
+    );
+    assert.equal(one.metrics()["task-created-total"], 4);
+    await assert.rejects(one.store(counts).get(moved[0]![0]), {
+      code: "KEY_ELSEWHERE",
+      applicationServer: "two:80",
+    });
+    await two.close();
+    await stage.sim.clock.after(5_000);
+    assert.equal(await one.store(counts).get(moved[0]![0]), 1);
+    await assert.rejects(two.store(counts).get("w1"), { code: "NOT_RUNNING" });
+  }));
+
+test("stream time survives a move to another machine: a late record stays late", () =>
+  Stage.run(1, async (stage) => {
+    const builder = new StreamsBuilder();
+    const counts = builder
+      .stream(input)
+      .groupByKey()
+      .windowedBy({ sizeMs: 100, graceMs: 0 })
+      .count();
+    const one = await stage.start(builder);
+    await stage.send([
+      ["k", "", 10],
+      ["k", "", 510],
+    ]);
+    await one.close();
+    const two = await stage.start(builder, {}, "two");
+    await stage.send([
+      ["k", "", 30],
+      ["k", "", 520],
+    ]);
+    assert.equal(two.metrics()["dropped-records-total"], 1);
+    assert.deepEqual(await listOf(two.store(counts).fetch("k", 100)), [
+      [{ key: "k", window: { start: 500, end: 600 } }, 2],
+    ]);
+  }));
+
+test("a task takes its partitions' records by timestamp, and waits for those on the broker", () =>
+  Stage.run(1, async (stage) => {
+    const times = Array.from({ length: 8 }, (_, index) => index * 10);
+    for (const time of times) await stage.send([["k", `price ${time}`, time]], "prices");
+    await stage.send(times.map((time) => ["k", "", time + 1]));
+    const builder = new StreamsBuilder();
+    builder
+      .stream(input)
+      .leftJoin(builder.table(topic("prices", text)), (_, price) => price)
+      .to(output);
+    // One batch a fetch: the table lags far behind the stream.
+    await stage.start(builder, {
+      consumer: { maxPartitionFetchBytes: 1 },
+      bufferedRecordsPerPartition: 2,
+    });
+    await stage.sim.clock.after(5_000);
+    assert.deepEqual(
+      await stage.results(),
+      times.map((time) => `k=price ${time}`),
+    );
+  }));
+
+test("maxTaskIdleMs waits for an empty partition, and then goes on without it", () =>
+  Stage.run(1, async (stage) => {
+    await stage.kafka.admin().createTopic({ name: "other", numPartitions: 1 });
+    const builder = new StreamsBuilder();
+    builder.stream([input, topic("other", text)]).to(output);
+    await stage.start(builder, { maxTaskIdleMs: 5_000 });
+    await stage.send([["k", "newer", 20]]);
+    await stage.send([["k", "older", 10]], "other");
+    await stage.sim.clock.after(5_000);
+    assert.deepEqual(await stage.results(), ["k=older", "k=newer"]);
+  }));
+
+test("a source topic that serves as changelog is restored only up to the committed offset", () =>
+  Stage.run(1, async (stage) => {
+    const builder = new StreamsBuilder();
+    builder
+      .table(input)
+      .groupBy(() => ["rows", ""])
+      .count()
+      .toStream()
+      .mapValues(String)
+      .to(output);
+    const one = await stage.start(builder, { topologyOptimization: "all" });
+    assert.match(stage.warnings.join(), /topic t serves as the changelog .* expected compact/);
+    await stage.send([["a", "1"]]);
+    await one.close();
+    await stage.send([
+      ["a", "2"],
+      ["b", "1"],
+    ]);
+    await stage.start(builder, { topologyOptimization: "all" }, "two");
+    await stage.sim.clock.after(2_000);
+    assert.equal((await stage.results()).at(-1), "rows=2");
+  }));
+
+test("a global table is read whole before the first join, and follows its topic", () =>
+  Stage.run(1, async (stage) => {
+    await stage.kafka.admin().createTopic({ name: "names", numPartitions: 3 });
+    await stage.send([["x", "1"]]);
+    await stage.send(
+      [
+        ["1", "Ada"],
+        ["2", "Bo"],
+      ],
+      "names",
+    );
+    const builder = new StreamsBuilder();
+    const names = builder.globalTable(topic("names", text));
+    builder
+      .stream(input)
+      .leftJoin(
+        names,
+        (_key, id) => id,
+        (_id, name) => name,
+      )
+      .to(output);
+    const streams = await stage.start(builder);
+    await stage.send(
+      [
+        ["2", null],
+        ["3", "Cy"],
+      ],
+      "names",
+    );
+    await stage.send([
+      ["y", "2"],
+      ["z", "3"],
+    ]);
+    assert.deepEqual(await stage.results(), ["x=Ada", "y=null", "z=Cy"]);
+    assert.equal(await streams.store(names).get("3"), "Cy");
+    await streams.close();
+    await streams.ended;
+  }));
+
+test("serdes that return promises serve source and target topics, in order", () =>
+  Stage.run(1, async (stage) => {
+    const later = (value: string): Promise<string> =>
+      stage.sim.clock.after(Number(value)).then(() => value);
+    const value: Serde<string> = {
+      async: true,
+      serialize: later,
+      deserialize: (bytes) => later(bytes.toString()),
+    };
+    const builder = new StreamsBuilder();
+    builder
+      .stream(topic(input.name, { ...text, value }))
+      .mapValues((ms) => `${ms}0`)
+      .to(topic(output.name, { ...text, value }));
+    await stage.start(builder, exactlyOnce);
+    await stage.send([
+      ["a", "9"],
+      ["b", "1"],
+    ]);
+    assert.deepEqual(await stage.results(), ["a=90", "b=10"]);
+  }));
+
+test("a punctuator on the wall clock runs without input, and its writes are committed", () =>
+  Stage.run(1, async (stage) => {
+    const ticks = stores.keyValue<string, number>("ticks");
+    const builder = new StreamsBuilder();
+    builder
+      .stream(input)
+      .process<string, string>(
+        (context) => {
+          const store = context.getStateStore(ticks);
+          context.schedule(1_000, "wallClockTime", () => {
+            store.put("n", (store.get("n") ?? 0) + 1);
+            context.forward({ key: "n", value: String(store.get("n")) });
+          });
+          return { process() {} };
+        },
+        { stores: [ticks] },
+      )
+      .to(output);
+    for (let life = 0; life < 2; life += 1) {
+      await stage.start(builder, exactlyOnce);
+      await stage.sim.clock.after(1_700);
+      stage.kill();
+    }
+    assert.deepEqual(await stage.results(), ["n=1", "n=2"]);
+  }));
+
+test("a topology without state follows new partitions, and a partitioner places its results", () =>
+  Stage.run(1, async (stage) => {
+    await stage.kafka.admin().createTopic({ name: "wide", numPartitions: 5 });
+    await stage.send([["old", "0"]]);
+    const builder = new StreamsBuilder();
+    builder.stream(input, { autoOffsetReset: "latest" }).to(topic("wide", text), {
+      partitioner: (_topic, _key, value, count) => count - Number(value),
+    });
+    const streams = await stage.start(builder);
+    await stage.kafka.admin().createPartitions([{ name: input.name, totalCount: 2 }]);
+    await stage.sim.clock.after(20_000);
+    assert.deepEqual(streams.tasks(), ["0_0", "0_1"]);
+    await stage.send([["a", "2"]]);
+    assert.deepEqual(
+      (await stage.records("wide")).map(({ partition }) => partition),
+      [3],
+    );
+  }));

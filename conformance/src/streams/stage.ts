@@ -1,0 +1,98 @@
+import { serdes, topic, type ConsumerRecord, type Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import type { SimulatedNode, SimulatedRuntime } from "@naru/runtime/simulated";
+import { KafkaStreams, StreamsBuilder, type KTable, type StreamsOptions } from "@naru/streams";
+import { besideBroker, clientOn } from "../client/simulated-cluster.ts";
+
+export const text = { key: serdes.string, value: serdes.string };
+export const input = topic("t", text);
+export const output = topic("out", text);
+export const exactlyOnce = { processingGuarantee: "exactly_once_v2" } as const;
+
+/** A broker with the topics `input` and `output`, and machines for instances, on virtual time. */
+export class Stage {
+  readonly sim: SimulatedRuntime;
+  readonly kafka: Kafka;
+  readonly warnings: string[] = [];
+  readonly #machines = new Map<string, SimulatedNode>();
+
+  private constructor(sim: SimulatedRuntime, kafka: Kafka) {
+    this.sim = sim;
+    this.kafka = kafka;
+  }
+
+  static run(numPartitions: number, program: (stage: Stage) => Promise<void>): Promise<void> {
+    return besideBroker(numPartitions, async (sim, kafka) => {
+      await kafka.admin().createTopic({ name: output.name, numPartitions: 1 });
+      await program(new Stage(sim, kafka));
+    });
+  }
+
+  create(
+    builder: StreamsBuilder,
+    options: Partial<StreamsOptions> = {},
+    machine = "one",
+  ): KafkaStreams {
+    this.#machines.set(machine, this.#machines.get(machine) ?? this.sim.node(machine));
+    const logger = { ...silentLogger, warn: (line: string) => void this.warnings.push(line) };
+    return new KafkaStreams(clientOn(this.#machines.get(machine)!, logger), builder, {
+      applicationId: "app",
+      ...options,
+    });
+  }
+
+  async start(...given: Parameters<Stage["create"]>): Promise<KafkaStreams> {
+    const streams = this.create(...given);
+    await streams.start();
+    return streams;
+  }
+
+  kill(machine = "one"): void {
+    this.#machines.set(machine, this.#machines.get(machine)!.kill());
+  }
+
+  /** Sends records, and lets two seconds pass. */
+  async send(
+    records: readonly (readonly [key: string, value: string | null, timestamp?: number])[],
+    to: string = input.name,
+  ): Promise<void> {
+    await using producer = this.kafka.producer();
+    await producer.send(
+      records.map(([key, value, timestamp]) => ({ topic: to, key, value, timestamp })),
+    );
+    await this.sim.clock.after(2_000);
+  }
+
+  async records(name: string): Promise<ConsumerRecord[]> {
+    await using consumer = this.kafka.consumer({
+      topics: [name],
+      autoOffsetReset: "earliest",
+      isolationLevel: "read_committed",
+    });
+    return await listOf(consumer.records({ until: "end" }));
+  }
+
+  /** The committed output, as "key=value". */
+  async results(): Promise<string[]> {
+    return (await this.records(output.name)).map(
+      ({ key, value }) => `${String(key)}=${String(value)}`,
+    );
+  }
+}
+
+/** Counts the values of the input, behind a repartition. */
+export function counting(): { builder: StreamsBuilder; counts: KTable<string, number> } {
+  const builder = new StreamsBuilder();
+  const counts = builder
+    .stream(input)
+    .groupBy((_key, value) => value)
+    .count({ store: "counts" });
+  counts.toStream().mapValues(String).to(output);
+  return { builder, counts };
+}
+
+export async function listOf<Item>(items: AsyncIterable<Item>): Promise<Item[]> {
+  const list: Item[] = [];
+  for await (const item of items) list.push(item);
+  return list;
+}

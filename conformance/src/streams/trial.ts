@@ -1,0 +1,279 @@
+import type { Dice } from "../differential/dice.ts";
+
+/** One call of the DSL, as both `Topologies.java` and `build-steps.ts` read it. */
+export interface Step {
+  readonly operator: string;
+  readonly kind:
+    | "stream"
+    | "table"
+    | "globalTable"
+    | "groups"
+    | "tableGroups"
+    | "branches"
+    | "none";
+  /** The serdes of its result; a number is the size of a time window. */
+  readonly key: "string" | "session" | number;
+  readonly value: "string" | "json" | "long";
+  /** Makes its functions differ from those of other steps. */
+  readonly salt: number;
+  /** Indexes of earlier steps. */
+  readonly from?: number;
+  readonly other?: number;
+  readonly name?: string | undefined;
+  readonly store?: string | undefined;
+  readonly namesValue?: boolean;
+  readonly topic?: string;
+  readonly windows?: Readonly<Record<string, number>> | undefined;
+}
+
+export interface Input {
+  readonly topic: string;
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly timestamp: number;
+  readonly header: string | undefined;
+}
+
+export interface Trial {
+  readonly steps: readonly Step[];
+  readonly inputs: readonly Input[];
+  readonly optimization: string;
+  readonly cacheBytes: number;
+  /** Java's RocksDB is slow in its driver, so few trials use it. */
+  readonly isInMemory: boolean;
+}
+
+/** A random topology, and input with late records, equal timestamps and nulls. */
+export function randomTrial(dice: Dice): Trial {
+  const steps = new RandomSteps(dice).make();
+  const topics = steps.flatMap(({ from, topic }) => (from === undefined ? [topic!] : []));
+  let time = dice.pick([0, 0, 1_000]);
+  const inputs = Array.from({ length: dice.between(10, 24) }, (_, index) => {
+    time += dice.pick([0, 0, 1, 2, 3, 5, 12]);
+    return {
+      topic: dice.pick(topics),
+      key: dice.chance(0.08) ? null : `k${dice.below(3)}`,
+      value: dice.chance(0.1) ? null : `i${index}`,
+      timestamp: Math.max(0, time - (dice.chance(0.25) ? dice.below(20) : 0)),
+      header: dice.chance(0.3) ? `h${index}` : undefined,
+    };
+  });
+  return {
+    steps,
+    inputs,
+    optimization: "none",
+    cacheBytes: dice.chance(0.25) ? 0 : 10_485_760,
+    isInMemory: dice.chance(0.98),
+  };
+}
+
+/** Whether two branches of one stream meet again at or above a step. */
+export function branchesMeet(steps: readonly Step[], index: number): boolean {
+  const sourcesOf = (at: number): string[] => {
+    const { from, other, topic } = steps[at]!;
+    return from === undefined
+      ? [topic!]
+      : [...sourcesOf(from), ...(other === undefined ? [] : sourcesOf(other))];
+  };
+  return new Set(sourcesOf(index)).size < sourcesOf(index).length;
+}
+
+/** Each join of two streams multiplies the records. */
+const WINDOW_JOINS_MAX = 2;
+
+class RandomSteps {
+  readonly #dice: Dice;
+  readonly #steps: Step[] = [];
+  #windowJoinCount = 0;
+
+  constructor(dice: Dice) {
+    this.#dice = dice;
+  }
+
+  make(): Step[] {
+    const [dice, steps] = [this.#dice, this.#steps];
+    let at = this.#source(dice.chance(0.8) ? "stream" : "table");
+    // The optimizers work on groupings below one key change.
+    if (steps[at]!.kind === "stream" && dice.chance(0.4)) at = this.#fanOut(this.#newKeys(at));
+    for (let left = dice.between(1, 7); left > 0; left -= 1) {
+      const from = dice.chance(0.6)
+        ? at
+        : this.#find(({ kind }) => kind === "stream" || kind === "table")!;
+      at = steps[from]!.kind === "stream" ? this.#ofStream(from) : this.#ofTable(from);
+    }
+    for (const [index, { kind }] of steps.slice().entries()) {
+      const isUsed = steps.some(({ from, other }) => from === index || other === index);
+      if (isUsed || (kind !== "stream" && kind !== "table")) continue;
+      this.#add(kind === "table" ? this.#add(index, "toStream", { kind: "stream" }) : index, "to", {
+        kind: "none",
+        topic: `out${index}`,
+      });
+    }
+    return steps;
+  }
+
+  #fanOut(top: number): number {
+    const tops = [top];
+    for (let left = this.#dice.between(2, 3); left > 0; left -= 1) {
+      const from = this.#dice.pick(tops);
+      tops.push(this.#dice.chance(0.6) ? this.#keepingKeys(from) : from);
+      this.#aggregate(this.#add(tops.at(-1)!, "groupByKey", { kind: "groups" }));
+    }
+    return this.#dice.pick(tops);
+  }
+
+  #ofStream(from: number): number {
+    const dice = this.#dice;
+    const own = this.#steps[from]!;
+    if (own.key !== "string") return this.#newKeys(from);
+    const isAlike = (step: Step): boolean =>
+      step.kind === "stream" && step.key === own.key && step.value === own.value;
+    const group = (): number =>
+      this.#aggregate(this.#add(from, dice.pick(["groupBy", "groupByKey"]), { kind: "groups" }));
+    return dice.pick([
+      () => this.#keepingKeys(from),
+      () => this.#newKeys(from),
+      () => this.#add(from, "merge", { other: this.#find(isAlike)! }),
+      () =>
+        dice.chance(0.5)
+          ? this.#add(from, "repartition")
+          : this.#add(from, "toTable", { kind: "table", ...this.#stored() }),
+      () => this.#join(from, dice.pick(["table", "table", "globalTable"])),
+      () => this.#join(from, this.#windowJoinCount < WINDOW_JOINS_MAX ? "stream" : "table"),
+      group,
+      group,
+    ])();
+  }
+
+  #keepingKeys(from: number): number {
+    const dice = this.#dice;
+    if (dice.chance(0.4))
+      return this.#add(from, dice.pick(["filter", "filter", "filterNot", "peek"]));
+    if (dice.chance(0.75))
+      return this.#add(
+        from,
+        dice.pick(["mapValues", "mapValues", "flatMapValues", "processValues"]),
+        this.#newValue(),
+      );
+    const branches = this.#add(from, "split", { kind: "branches" });
+    this.#add(branches, "others", { kind: "stream" });
+    return this.#add(branches, "some", { kind: "stream" });
+  }
+
+  #newKeys(from: number): number {
+    const operator = this.#dice.pick([
+      "selectKey",
+      "selectKey",
+      "selectKey",
+      "map",
+      "map",
+      "flatMap",
+      "process",
+    ]);
+    const store = operator === "process" ? `s${this.#steps.length}` : undefined;
+    return this.#add(from, operator, {
+      key: "string",
+      store,
+      ...(operator === "selectKey" ? {} : this.#newValue()),
+    });
+  }
+
+  #ofTable(from: number): number {
+    const dice = this.#dice;
+    if (this.#steps[from]!.key !== "string" && dice.chance(0.5)) return this.#add(from, "suppress");
+    return dice.pick([
+      () => this.#add(from, dice.pick(["filter", "filterNot"]), this.#stored()),
+      () => this.#add(from, "mapValues", { ...this.#stored(), ...this.#newValue() }),
+      () => this.#add(from, "toStream", { kind: "stream" }),
+      () => this.#join(from, "table"),
+      () =>
+        this.#aggregate(
+          this.#add(from, "groupBy", { kind: "tableGroups", key: "string", ...this.#newValue() }),
+        ),
+    ])();
+  }
+
+  #join(from: number, kind: Step["kind"]): number {
+    const [dice, own] = [this.#dice, this.#steps[from]!];
+    const known = this.#find((step) => step.kind === kind && step.key === own.key);
+    const other =
+      known !== undefined && (own.key !== "string" || dice.chance(0.5))
+        ? known
+        : this.#source(kind);
+    if (kind !== own.kind)
+      return this.#add(from, dice.pick(["join", "leftJoin"]), { other, ...this.#newValue() });
+    if (kind === "stream") this.#windowJoinCount += 1;
+    const windows =
+      kind === "stream"
+        ? {
+            beforeMs: dice.pick([0, 5, 5]),
+            afterMs: dice.pick([1, 5, 9]),
+            graceMs: dice.pick([0, 4]),
+          }
+        : undefined;
+    return this.#add(from, dice.pick(["join", "leftJoin", "outerJoin"]), {
+      other,
+      windows,
+      ...this.#stored(),
+      ...this.#newValue(),
+    });
+  }
+
+  #aggregate(from: number): number {
+    const [dice, own] = [this.#dice, this.#steps[from]!];
+    if (dice.chance(0.15)) this.#aggregate(from);
+    const graceMs = dice.pick([0, 3, 10]);
+    const windowed: Partial<Step>[] = [
+      { key: 10, windows: { sizeMs: 10, advanceMs: dice.pick([10, 4]), graceMs } },
+      { key: 6, windows: { differenceMs: 6, graceMs } },
+      { key: "session", windows: { inactivityGapMs: 5, graceMs } },
+    ];
+    const operator = dice.pick(
+      own.value === "long" ? ["count", "aggregate"] : ["count", "aggregate", "reduce"],
+    );
+    const value = {
+      count: { value: "long", namesValue: dice.chance(0.3) } as const,
+      aggregate: this.#newValue(),
+    }[operator];
+    return this.#add(from, operator, {
+      kind: "table",
+      ...this.#stored(),
+      ...value,
+      ...(own.kind === "groups" && dice.chance(0.6) ? dice.pick(windowed) : {}),
+    });
+  }
+
+  #source(kind: Step["kind"]): number {
+    const topic = `in${kind === "stream" && this.#dice.chance(0.3) ? "" : this.#steps.length}`;
+    return this.#push({
+      operator: kind,
+      kind,
+      key: "string",
+      value: "string",
+      topic,
+      ...(kind === "stream" ? {} : this.#stored()),
+    });
+  }
+
+  #add(from: number, operator: string, more: Partial<Step> = {}): number {
+    const { kind, key, value } = this.#steps[from]!;
+    return this.#push({ operator, from, kind, key, value, ...more });
+  }
+
+  #push(step: Omit<Step, "salt">): number {
+    const name = this.#dice.chance(0.25) ? `n${this.#steps.length}` : undefined;
+    return this.#steps.push({ ...step, name, salt: this.#dice.below(100) }) - 1;
+  }
+
+  #stored(): Partial<Step> {
+    return this.#dice.chance(0.4) ? { store: `s${this.#steps.length}` } : {};
+  }
+
+  #newValue(): Partial<Step> {
+    return this.#dice.chance(0.6) ? { value: "string", namesValue: true } : { value: "json" };
+  }
+
+  #find(holds: (step: Step) => boolean): number | undefined {
+    return this.#dice.pick([...this.#steps.keys()].filter((index) => holds(this.#steps[index]!)));
+  }
+}

@@ -1,0 +1,47 @@
+import assert from "node:assert/strict";
+import * as path from "node:path";
+import { repository } from "../naru/broker.ts";
+import { MortalCluster } from "../naru/mortal-cluster.ts";
+import { output } from "../runner/processes.ts";
+import { bothTargets, type Suite } from "../runner/suite.ts";
+
+const example = path.join(repository, "examples", "orders-and-payments-streams", "src", "main.ts");
+const LIMIT_MS = 900_000;
+
+/** The example, and in the long form 200,000 orders on three brokers. */
+export const streamsKills: Suite = {
+  name: "streams-kills",
+  about:
+    "examples/orders-and-payments-streams: each paid order shipped once, by three processes under kill -9",
+  targets: bothTargets,
+  needs: [],
+  limitMs: LIMIT_MS,
+  checkLimitMs: LIMIT_MS,
+  async run({ check, note, target, folder, isLong }) {
+    await check("each paid order is shipped once", async () => {
+      const settings = { "group.initial.rebalance.delay.ms": "0" };
+      const replicated = {
+        ...settings,
+        "default.replication.factor": "3",
+        "min.insync.replicas": "2",
+      };
+      await using brokers =
+        isLong && target.name === "naru"
+          ? await MortalCluster.start({ folder, settings: replicated })
+          : await target.start({ settings });
+      const size = isLong ? ["--orders", "200000", "--kills", "15"] : ["--kills", "3"];
+      const words = [
+        "--conditions=@naru/source",
+        example,
+        "--bootstrap-server",
+        brokers.bootstrap,
+        ...size,
+      ];
+      const said = await output(process.execPath, words, {
+        limitMs: isLong ? LIMIT_MS : LIMIT_MS / 4,
+      });
+      assert.match(said, /^Each of \d+ paid orders was shipped once\.$/m);
+      note(said.trim().split("\n").slice(-2).join("; "));
+    });
+  },
+};

@@ -1,0 +1,18 @@
+// One instance: ship.ts HOST:PORT STATE-FOLDER. It runs until its standard input ends.
+import { once } from "node:events";
+import { Kafka } from "@naru/client";
+import { KafkaStreams } from "@naru/streams";
+import { shop } from "./shop.ts";
+
+const [bootstrapServers, stateDir] = process.argv.slice(2);
+await using kafka = new Kafka({ bootstrapServers });
+await using streams = new KafkaStreams(kafka, shop, {
+  applicationId: "shipping",
+  processingGuarantee: "exactly_once_v2",
+  stateDir,
+});
+await streams.start();
+console.log(
+  `tasks ${streams.tasks().join(" ")}, ${streams.metrics()["restore-total"]} records restored`,
+);
+await once(process.stdin.resume(), "end");

@@ -1,0 +1,52 @@
+import { KafkaStreams, type StreamsOptions } from "@naru/streams";
+import type { SimulatedCluster } from "../simulated-cluster.ts";
+import { shop } from "./shop.ts";
+import { SimulatedFiles } from "./simulated-files.ts";
+
+const CLOSE_TIMEOUT_MS = 5_000;
+
+/** A machine on which an instance of the shop runs, or does not. */
+export class ShopMachine {
+  readonly name: string;
+  readonly files = new SimulatedFiles();
+  streams: KafkaStreams | undefined;
+  readonly #cluster: SimulatedCluster;
+  readonly #options: StreamsOptions;
+
+  constructor(name: string, cluster: SimulatedCluster, options: StreamsOptions) {
+    this.name = name;
+    this.#cluster = cluster;
+    this.#options = { ...options, openStorage: this.files.open };
+  }
+
+  start(): void {
+    if (this.streams !== undefined) return;
+    const kafka = this.#cluster.kafka(this.name, { requestTimeoutMs: 4_000 });
+    const streams = (this.streams = new KafkaStreams(kafka, shop, this.#options));
+    streams.start().catch(() => {});
+    streams.ended.catch((error: Error & { code?: string }) => {
+      if (this.streams !== streams) return;
+      if (error.code !== "STORE_FAILED")
+        this.#cluster.failures.push(`${this.name} has ended by itself: ${error.stack}`);
+      this.kill();
+    });
+  }
+
+  kill(): void {
+    this.streams = undefined;
+    this.#cluster.kill(this.name);
+  }
+
+  async close(): Promise<void> {
+    const { clock } = this.#cluster.sim;
+    const late = clock.schedule(CLOSE_TIMEOUT_MS + 100, () =>
+      this.#cluster.failures.push(`${this.name}: close has not ended in time`),
+    );
+    await Promise.race([
+      this.streams?.close({ timeoutMs: CLOSE_TIMEOUT_MS }),
+      clock.after(2 * CLOSE_TIMEOUT_MS),
+    ]);
+    late.cancel();
+    this.kill();
+  }
+}

@@ -1,0 +1,96 @@
+import { serdes, topic } from "@naru/client";
+import type { Random } from "@naru/runtime";
+import { StreamsBuilder } from "@naru/streams";
+import { TopologyTestDriver } from "@naru/streams/testing";
+
+const text = { key: serdes.string, value: serdes.string };
+export const PARTITION_COUNT = 2;
+export const results = topic("results", text);
+export const sources = {
+  orders: topic("orders", text),
+  payments: topic("payments", text),
+  clicks: topic("clicks", text),
+  prices: topic("prices", text),
+};
+
+/** A join, a count behind a repartition, windows with late records, and a grouped table. */
+export const shop = new StreamsBuilder();
+const orders = shop.stream(sources.orders);
+orders
+  .join(shop.stream(sources.payments), (item, paid) => `${item} ${paid}`, {
+    withinMs: 600_000,
+    graceMs: 0,
+  })
+  .selectKey((id) => `joined ${id}`)
+  .to(results);
+export const counts = orders.groupBy((_id, item) => item).count({ store: "counts" });
+counts
+  .toStream((item) => `count ${item}`)
+  .mapValues(String)
+  .to(results);
+shop
+  .stream(sources.clicks)
+  .groupByKey()
+  .windowedBy({ sizeMs: 1_000, graceMs: 200 })
+  .count({ store: { name: "clicks", type: "memory" } })
+  .suppress({ until: "windowCloses" })
+  .toStream(({ key, window }) => `window ${key} ${window.start}`)
+  .mapValues(String)
+  .to(results);
+shop
+  .table(sources.prices)
+  .groupBy((_item, price) => ["total", Number(price)])
+  .reduce(
+    (sum, price) => sum + price,
+    (sum, price) => sum - price,
+  )
+  .toStream()
+  .mapValues(String)
+  .to(results);
+
+export interface ShopRecord {
+  readonly topic: keyof typeof sources;
+  readonly partition: number;
+  readonly key: string;
+  readonly value: string;
+  readonly timestamp: number;
+}
+
+/** The records of one moment. A payment may come before its order, and a click too late. */
+export function shopRecords(random: Random, index: number, nowMs: number): ShopRecord[] {
+  const record = (
+    name: ShopRecord["topic"],
+    id: number,
+    value: string,
+    timestamp = nowMs,
+  ): ShopRecord => ({
+    topic: name,
+    partition: id % PARTITION_COUNT,
+    key: String(id),
+    value,
+    timestamp,
+  });
+  return [
+    record("orders", index, `item-${random.integer(5)}`),
+    record("payments", index ^ 3, String(random.integer(100))),
+    record("clicks", random.integer(4), "click", nowMs - random.integer(2) * random.integer(3_000)),
+    record("prices", random.integer(6), String(random.integer(100))),
+  ];
+}
+
+/** The last value of each result in a run without faults, which the test driver gives. */
+export function undisturbedResults(
+  records: readonly ShopRecord[],
+): Map<string | null, string | null> {
+  // Each partition of the clicks has a stream time of its own.
+  const parts = Map.groupBy(records, (record) =>
+    record.topic === "clicks" ? record.partition : -1,
+  );
+  return new Map(
+    [...parts.values()].flatMap((part) => {
+      using driver = new TopologyTestDriver(shop);
+      for (const record of part) driver.inputTopic(sources[record.topic]).pipeRecord(record);
+      return driver.outputTopic(results).readKeyValuesToList();
+    }),
+  );
+}

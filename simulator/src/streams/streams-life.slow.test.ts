@@ -1,0 +1,24 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { RunningTask } from "../../../packages/streams/src/instance/running-task.ts";
+import { streamsLife } from "./streams-life.ts";
+
+test("an application keeps its promises under faults", async () => {
+  for (let seed = 1; seed <= 6; seed += 1)
+    assert.deepEqual((await streamsLife({ seed })).findings, [], `seed ${seed}`);
+});
+
+test("a planted fault is found: state that is committed before its transaction", async (context) => {
+  const offsets = Reflect.get(RunningTask.prototype, "offsets");
+  context.mock.method(RunningTask.prototype, "offsets", function (this: RunningTask) {
+    void this.checkpoint({ isDue: true });
+    return offsets.call(this);
+  });
+  const wrong: string[] = [];
+  for (let seed = 1; seed <= 100 && wrong.length === 0; seed += 3) {
+    wrong.push(
+      ...(await streamsLife({ seed })).findings.filter((finding) => finding.startsWith("result ")),
+    );
+  }
+  assert.notDeepEqual(wrong, []);
+});

@@ -1,0 +1,253 @@
+import { isDeepStrictEqual } from "node:util";
+import type { ConsumerRecord, Kafka } from "@naru/client";
+import type { Logger, Random } from "@naru/runtime";
+import type { StreamsOptions } from "@naru/streams";
+import { BROKERS, SimulatedCluster } from "../simulated-cluster.ts";
+import { ShopMachine } from "./shop-machine.ts";
+import {
+  counts,
+  PARTITION_COUNT,
+  results,
+  shopRecords,
+  sources,
+  undisturbedResults,
+  type ShopRecord,
+} from "./shop.ts";
+
+interface Harm {
+  readonly cluster: SimulatedCluster;
+  readonly machine: ShopMachine;
+  readonly broker: string;
+  readonly random: Random;
+  /** Lets the fault last. */
+  readonly last: () => Promise<void>;
+}
+
+const MOMENT_COUNT = 24;
+const FAULT_COUNT = 5;
+const SESSION_MS = 6_000;
+const SETTLE_MS_MAX = 120_000;
+
+const faults: Readonly<Record<string, (harm: Harm) => Promise<void> | void>> = {
+  "killed and started at once": ({ machine }) => machine.kill(),
+  "power cut": async ({ machine, random, last }) => {
+    machine.kill();
+    machine.files.losePower(() => random.integer(3));
+    await last();
+  },
+  leaves: ({ machine, last }) => machine.close().then(last),
+  paused: async ({ cluster, machine, last }) => {
+    cluster.machine(machine.name).pause();
+    await last();
+    cluster.machine(machine.name).resume();
+  },
+  "responses lost": async ({ cluster, machine, broker, last }) => {
+    cluster.sim.links.block(broker, machine.name);
+    await last();
+    cluster.sim.links.cut(broker, machine.name);
+  },
+  "closed while cut off": async ({ cluster, machine }) => {
+    cluster.sim.links.partition([machine.name], BROKERS);
+    await machine.close();
+  },
+  "full disk": async ({ machine, last }) => {
+    machine.files.isFull = true;
+    await last();
+    machine.files.isFull = false;
+  },
+  "broker killed": async ({ cluster, broker, last }) => {
+    cluster.kill(broker);
+    await last();
+    await cluster.start(broker);
+  },
+};
+
+/** An application on three brokers under random faults. Gives the promises that were broken. */
+export async function streamsLife({
+  seed,
+  tell = () => {},
+  logger,
+}: {
+  seed: number;
+  tell?: (line: string) => void;
+  logger?: Logger;
+}): Promise<{ findings: string[]; livedMs: number }> {
+  const cluster = new SimulatedCluster(seed, { ...(logger && { logger }) });
+  const { clock, links } = cluster.sim;
+  const random = cluster.sim.random.fork("streams");
+  const pick = <Item>(items: readonly Item[]): Item => items[random.integer(items.length)]!;
+  const isExactlyOnce = seed % 3 !== 0;
+  const options: StreamsOptions = {
+    applicationId: "shop",
+    processingGuarantee: isExactlyOnce ? "exactly_once_v2" : "at_least_once",
+    topologyOptimization: pick(["none", "naru"]),
+    commitIntervalMs: pick([300, 2_000]),
+    statestoreCacheMaxBytes: pick([0, 300, 1_000_000]),
+    repartitionPurgeIntervalMs: 5_000,
+    replicationFactor: 3,
+    stateDir: "/state",
+    consumer: { sessionTimeoutMs: SESSION_MS, heartbeatIntervalMs: 1_000 },
+    producer: { requestTimeoutMs: 4_000 },
+  };
+  const machines = ["m1", "m2", "m3"].map((name) => new ShopMachine(name, cluster, options));
+  await cluster
+    .run(async () => {
+      await cluster.startAll();
+      const kafka = cluster.kafka("customers");
+      await kafka.admin().createTopics(
+        [results, ...Object.values(sources)].map(({ name }) => ({
+          name,
+          numPartitions: PARTITION_COUNT,
+          replicationFactor: 3,
+        })),
+      );
+      for (const machine of machines.slice(1)) machine.start();
+      const writing = write(kafka, random.fork("input"));
+      for (let left = FAULT_COUNT; left > 0; left -= 1) {
+        await clock.after(random.integer(4_000));
+        const [name, machine, broker] = [pick(Object.keys(faults)), pick(machines), pick(BROKERS)];
+        tell(`${Math.round(clock.monotonicMs())} ms: ${name}: ${machine.name}, ${broker}`);
+        await faults[name]!({
+          cluster,
+          machine,
+          broker,
+          random,
+          last: () => clock.after(random.integer(pick([1_000, 2 * SESSION_MS]))),
+        });
+        links.heal();
+        machine.start();
+      }
+      const expected = undisturbedResults(await writing);
+      await settle(kafka, machines);
+      const live = await liveCounts(machines);
+      await Promise.all(machines.map((machine) => machine.close()));
+      cluster.failures.push(
+        ...wrongResults(await readAll(kafka, results.name), expected, { isExactlyOnce }),
+      );
+      cluster.failures.push(
+        ...wrongStores(await readAll(kafka, "shop-counts-changelog"), machines, live),
+      );
+    })
+    .catch((error: Error) => cluster.failures.push(String(error.stack)));
+  return { findings: cluster.failures, livedMs: clock.monotonicMs() };
+}
+
+async function write(kafka: Kafka, random: Random): Promise<ShopRecord[]> {
+  const { clock } = kafka.runtime;
+  const producer = kafka.producer();
+  const written: ShopRecord[] = [];
+  for (let index = 0; index < MOMENT_COUNT; index += 1) {
+    await clock.after(random.integer(2_000));
+    const records = shopRecords(random, index, clock.nowMs() + 3_000);
+    await producer.send(records);
+    written.push(...records);
+  }
+  return written;
+}
+
+/** Waits until the application has committed all of its topics. */
+async function settle(kafka: Kafka, machines: readonly ShopMachine[]): Promise<void> {
+  const admin = kafka.admin();
+  for (let waitedMs = 0; waitedMs < SETTLE_MS_MAX; waitedMs += 2_000) {
+    for (const machine of machines) machine.start();
+    await kafka.runtime.clock.after(2_000);
+    const committed = await admin.listConsumerGroupOffsets("shop");
+    const ends = await admin.listOffsets(committed);
+    const isDone =
+      committed.length === 6 * PARTITION_COUNT &&
+      ends.every(({ offset }, at) => offset === committed[at]!.offset);
+    if (isDone && machines.every(({ streams }) => streams?.state() === "RUNNING")) return;
+  }
+  throw new Error(
+    `the application has not caught up: ${machines.map(({ streams }) => `${streams?.state()} ${streams?.tasks().join()}`).join("; ")}`,
+  );
+}
+
+async function liveCounts(machines: readonly ShopMachine[]): Promise<Map<string, number>> {
+  const rows = new Map<string, number>();
+  for (const { streams } of machines)
+    for await (const [item, count] of streams!.store(counts).all()) rows.set(item, count);
+  return rows;
+}
+
+async function readAll(kafka: Kafka, topic: string): Promise<ConsumerRecord[]> {
+  await using consumer = kafka.consumer({
+    topics: [topic],
+    autoOffsetReset: "earliest",
+    isolationLevel: "read_committed",
+  });
+  const ends = await kafka
+    .admin()
+    .listOffsets(Array.from({ length: PARTITION_COUNT }, (_, partition) => ({ topic, partition })));
+  const records: ConsumerRecord[] = [];
+  // Up to the high watermarks: a killed instance's transaction may still hold readers back.
+  while (
+    consumer.assignment().length === 0 ||
+    ends.some((end) => (consumer.position(end) ?? -1) < end.offset)
+  ) {
+    records.push(...(await consumer.poll({ timeoutMs: 200 })));
+  }
+  return records;
+}
+
+function wrongResults(
+  records: readonly ConsumerRecord[],
+  expected: ReadonlyMap<string | null, string | null>,
+  { isExactlyOnce }: { isExactlyOnce: boolean },
+): string[] {
+  const found = Map.groupBy(records, ({ key }) => String(key));
+  return [...new Set([...found.keys(), ...expected.keys()])].flatMap((key) => {
+    const [kind, wanted] = [key!.split(" ")[0], expected.get(key)];
+    const values = (found.get(key!) ?? []).map(({ value }) => String(value));
+    const exactly =
+      values.at(-1) === wanted && (values.length === 1 || kind === "count" || kind === "total");
+    // A repeated change of a table is added and subtracted twice, so its total has no bound.
+    const atLeast = values.some(
+      (value) => kind === "total" || value === wanted || Number(value) > Number(wanted),
+    );
+    return (isExactlyOnce ? exactly : atLeast)
+      ? []
+      : [`result ${key}: found ${values.join()}, expected ${wanted}`];
+  });
+}
+
+/** Queries show the whole changelog, and each file holds it up to its own checkpoint. */
+function wrongStores(
+  changelog: readonly ConsumerRecord[],
+  machines: readonly ShopMachine[],
+  live: ReadonlyMap<string, number>,
+): string[] {
+  const differences = (
+    subject: string,
+    rows: ReadonlyMap<string, number>,
+    records: readonly ConsumerRecord[],
+  ): string[] => {
+    const logged = new Map(records.map(({ key, value }) => [String(key), value!.readUInt32BE(4)]));
+    return isDeepStrictEqual(rows, logged)
+      ? []
+      : [
+          `${subject} differs from its changelog: ${[...rows].join(" ")}, expected ${[...logged].join(" ")}`,
+        ];
+  };
+  const ofFiles = machines.flatMap(({ name, files }) =>
+    files.paths
+      .filter((path) => path.endsWith("/counts.sqlite"))
+      .flatMap((path) => {
+        const file = files.open(path);
+        const rows = new Map(
+          Array.from(file.range({ from: "" }), ({ key, value }) => [
+            key,
+            Buffer.from(value, "latin1").readUInt32BE(4),
+          ]),
+        );
+        return differences(
+          `${name}:${path}`,
+          rows,
+          changelog.filter(
+            ({ partition, offset }) => offset < (file.checkpoint?.offsets[partition] ?? 0),
+          ),
+        );
+      }),
+  );
+  return [...differences("the queried store", live, changelog), ...ofFiles];
+}
