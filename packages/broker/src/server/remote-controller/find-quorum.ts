@@ -34,7 +34,12 @@ export async function findQuorum(
   const connection = await address.connect();
   const server = serverOf(connection.address);
   try {
-    const { finalizedFeatures } = await connection.request(apiVersionsCall, SOFTWARE);
+    const { finalizedFeatures, finalizedFeaturesEpoch } = await connection.request(
+      apiVersionsCall,
+      SOFTWARE,
+    );
+    // Until then Kafka's controller claims the oldest metadata.version.
+    if (finalizedFeaturesEpoch < 0) throw new Error(`${server} has not read the metadata yet.`);
     const levels = new Map(
       finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]),
     );
