@@ -389,7 +389,9 @@ export class Partition {
   /** Whether a follower may tell its leader that it has its whole log. */
   get isAllCounted(): boolean {
     const { syncedEndOffset, writtenEndOffset, logEndOffset } = this.log;
-    return (this.#flush === "disk" ? syncedEndOffset : writtenEndOffset) >= logEndOffset;
+    // flush.messages binds followers, too: any of them may lead after a power cut.
+    const syncOffset = this.#syncOffsetOf(logEndOffset - 1, true);
+    return writtenEndOffset >= logEndOffset && syncedEndOffset >= syncOffset;
   }
 
   /** How far this replica has everything, by what counts here. */
