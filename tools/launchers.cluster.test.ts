@@ -81,6 +81,17 @@ test("kafka-topics.sh is the command of that name", () => {
   assert.deepEqual(run("bin/kafka-topics.sh", "--list").said.words, ["kafka-topics", "--list"]);
 });
 
+test("a semi-space in NODE_OPTIONS wins over the launcher's own", () => {
+  write("packages/cli/src/main.ts", "console.log(process.execArgv.join());");
+  const optionsWith = (NODE_OPTIONS: string): string =>
+    spawnSync(path.join(folder, "bin/naru"), {
+      encoding: "utf8",
+      env: { ...process.env, NODE_OPTIONS },
+    }).stdout;
+  assert.match(optionsWith(""), /^--max-semi-space-size/);
+  assert.match(optionsWith("--max-semi-space-size=64"), /^--conditions/);
+});
+
 test("a bundle runs while it is newer than the sources, and not after", () => {
   assert.equal(bundle(), "");
   write("packages/cli/src/lazy.ts", 'export const made: string = "second";\n');
