@@ -16,3 +16,6 @@ export {
   writeIdentity,
 } from "./server/metadata-log/controller-folder.ts";
 export type { Voter } from "./server/metadata-log/controller-folder.ts";
+export { brokerConfigs } from "./config/broker-configs.ts";
+export { groupConfigs } from "./config/group-configs.ts";
+export { topicConfigs } from "./config/topic-configs.ts";

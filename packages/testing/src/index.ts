@@ -4,3 +4,4 @@ export type { Cluster, Side } from "./cluster.ts";
 export type { ClusterNode, NodeDisk } from "./cluster-node.ts";
 export type { ClusterOptions } from "./cluster-options.ts";
 export type { ClusterState, TopicState } from "./cluster-state.ts";
+export { freePorts, type FreePorts } from "./free-ports.ts";

@@ -2,7 +2,7 @@ import type { ConfigProblem } from "@naru/config";
 import type { KafkaOptions } from "../kafka-options.ts";
 import type { FileOptions } from "./file-options.ts";
 import { kafkaOptionsOf } from "./kafka-options-of.ts";
-import { kafkaSettings } from "./spring/kafka-settings.ts";
+import { kafkaSettings, type KafkaSettings } from "./spring/kafka-settings.ts";
 import { resolvePlaceholders, type Environment } from "./spring/placeholders.ts";
 import { activeProperties } from "./spring/profiles.ts";
 import { settingsOfEnvironment, settingsOfFile } from "./spring/spring-settings.ts";
@@ -23,6 +23,15 @@ export interface SpringOptions extends FileOptions {
  * Throws a ConfigError that names all that is wrong with it, or that cannot be served.
  */
 export function fromSpring(text: string, options: SpringOptions = {}): KafkaOptions {
+  const { handedOn, ...found } = readSpringFile(text, options);
+  return {
+    ...kafkaOptionsOf(found, options),
+    ...(Object.keys(handedOn).length === 0 ? {} : { spring: handedOn }),
+  };
+}
+
+/** The settings of an `application.yml` under Kafka's names, before their values are checked. */
+export function readSpringFile(text: string, options: SpringOptions): KafkaSettings {
   const { env = {}, profiles = [] } = options;
   const properties = activeProperties(readYaml(text), profiles, env);
   const problems: ConfigProblem[] = [];
@@ -34,9 +43,5 @@ export function fromSpring(text: string, options: SpringOptions = {}): KafkaOpti
     return { ...setting, value: "" };
   });
   const found = kafkaSettings(resolved);
-  const { handedOn } = found;
-  return {
-    ...kafkaOptionsOf({ ...found, problems: [...problems, ...found.problems] }, options),
-    ...(Object.keys(handedOn).length === 0 ? {} : { spring: handedOn }),
-  };
+  return { ...found, problems: [...problems, ...found.problems] };
 }

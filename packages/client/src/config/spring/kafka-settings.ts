@@ -7,7 +7,7 @@ import { kafkaValue } from "./spring-values.ts";
 type Part = keyof typeof springKeys;
 
 /** What Spring Boot would give to Kafka's clients, and what is for others. */
-interface KafkaSettings extends Required<FileSettings> {
+export interface KafkaSettings extends Required<FileSettings> {
   /** For listeners and templates, under Spring's names. */
   readonly handedOn: Readonly<Record<string, string>>;
 }
