@@ -56,6 +56,10 @@ async function bundle(files) {
     conditions: ["@naru/source"],
     // Native modules: loaded when first used, from node_modules.
     external: ["@node-rs/crc32", "lz4-napi"],
+    // Bundled CommonJS, such as yaml, requires Node's own modules.
+    banner: {
+      js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url);",
+    },
     sourcemap: true,
     sourcesContent: false,
     metafile: true,

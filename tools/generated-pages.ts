@@ -30,6 +30,10 @@ const generatedPages: readonly GeneratedPage[] = [
     render: async () => (await permissions()).permissionsPage(),
   },
   {
+    path: "docs/reference/goals.md",
+    render: async () => (await import("../packages/lab/src/goals/goal-text.ts")).goalsPage(),
+  },
+  {
     path: "docs/reference/errors.md",
     render: async () => (await errorsPage()).errorsPage(),
   },

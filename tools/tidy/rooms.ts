@@ -22,6 +22,7 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
   "@naru/monitor": [...belowBrokerAndClient, "@naru/client"],
   "@naru/console": [...belowBrokerAndClient, "@naru/client", "@naru/listener", "@naru/monitor"],
   "@naru/testing": [...belowBrokerAndClient, "@naru/broker", "@naru/client"],
+  "@naru/lab": [...belowBrokerAndClient, "@naru/client"],
   naru: [
     ...belowBrokerAndClient,
     "@naru/broker",
@@ -31,6 +32,7 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
     "@naru/console",
     "@naru/streams",
     "@naru/testing",
+    "@naru/lab",
   ],
 };
 
@@ -85,6 +87,7 @@ export const nodeFolders: readonly string[] = [
   "packages/protocol/codegen",
   "packages/monitor/src/node",
   "packages/streams/src/node",
+  "packages/lab/src/node",
   "packages/console",
   "packages/cli",
   ...freeFolders,

@@ -4,6 +4,7 @@ import { consumeQuestion } from "./consume.ts";
 import { fetchersQuestion } from "./fetchers.ts";
 import { groupsQuestion } from "./groups.ts";
 import { inProcessQuestion } from "./in-process.ts";
+import { labQuestion } from "./lab.ts";
 import { listenerQuestion } from "./listener.ts";
 import { memoryQuestion } from "./memory.ts";
 import { consoleCostQuestion } from "./console-cost.ts";
@@ -24,6 +25,7 @@ export const questions: readonly Question[] = [
   produceQuestion,
   consumeQuestion,
   clientsQuestion,
+  labQuestion,
   listenerQuestion,
   monitorQuestion,
   consoleQuestion,

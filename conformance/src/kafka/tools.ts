@@ -12,6 +12,7 @@ const toolClasses = {
   "kafka-consumer-groups": "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
   "kafka-producer-perf-test": "org.apache.kafka.tools.ProducerPerformance",
   "kafka-consumer-perf-test": "org.apache.kafka.tools.ConsumerPerformance",
+  "kafka-e2e-latency": "org.apache.kafka.tools.EndToEndLatency",
   "kafka-verifiable-producer": "org.apache.kafka.tools.VerifiableProducer",
   "kafka-verifiable-consumer": "org.apache.kafka.tools.VerifiableConsumer",
   "kafka-dump-log": "org.apache.kafka.tools.DumpLogSegments",

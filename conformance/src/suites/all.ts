@@ -44,6 +44,8 @@ import { kill } from "./kill.ts";
 import { listener } from "./listener.ts";
 import { losingABroker } from "./losing-a-broker.ts";
 import { lookAlikeConsole } from "./look-alike-console.ts";
+import { lab } from "./lab.ts";
+import { lookAlikePerf } from "./look-alike-perf.ts";
 import { lookAlikeTransactions } from "./look-alike-transactions.ts";
 import { lookAlike } from "./look-alike.ts";
 import { manyKills } from "./many-kills.ts";
@@ -118,6 +120,8 @@ export const suites: readonly Suite[] = [
   mixedKills,
   lookAlike,
   lookAlikeConsole,
+  lookAlikePerf,
+  lab,
   lookAlikeTransactions,
   sameOutput,
   sameScenario,

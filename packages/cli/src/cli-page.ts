@@ -4,6 +4,9 @@ import { flags as consoleConsumerFlags } from "./kafka-console-consumer/flags.ts
 import { flags as consoleProducerFlags } from "./kafka-console-producer/flags.ts";
 import { flags as configsFlags } from "./kafka-configs/flags.ts";
 import { flags as consumerGroupsFlags } from "./kafka-consumer-groups/flags.ts";
+import { flags as producerPerfTestFlags } from "./kafka-producer-perf-test/flags.ts";
+import { flags as consumerPerfTestFlags } from "./kafka-consumer-perf-test/flags.ts";
+import { flags as e2eLatencyFlags } from "./kafka-e2e-latency/flags.ts";
 import { flags as getOffsetsFlags } from "./kafka-get-offsets/flags.ts";
 import { flags as leaderElectionFlags } from "./kafka-leader-election/flags.ts";
 import { flags as reassignFlags } from "./kafka-reassign-partitions/flags.ts";
@@ -177,6 +180,29 @@ const lookAlikes: readonly LookAlike[] = [
     text: ["What fails is told on standard output, with exit code 1."],
     flags: groupsFlags,
     examples: ["--list", "--list --consumer"],
+  },
+  {
+    name: "kafka-producer-perf-test",
+    text: [
+      "Records that fail are told on standard error and not counted. As in Kafka's tool, latency counts from the call",
+      "that sends, so it hides stalls, which `naru lab` shows. `--print-metrics` has those of Java's metrics that Naru's client keeps.",
+    ],
+    flags: producerPerfTestFlags,
+    examples: [
+      "--topic load --num-records 100000 --record-size 1024 --throughput -1 --command-property acks=1",
+    ],
+  },
+  {
+    name: "kafka-consumer-perf-test",
+    text: ["A timeout is a warning on standard output, with exit code 0."],
+    flags: consumerPerfTestFlags,
+    examples: ["--topic load --num-records 100000"],
+  },
+  {
+    name: "kafka-e2e-latency",
+    text: ["The five required values may also stand without flags, as before Kafka 4.2."],
+    flags: e2eLatencyFlags,
+    examples: ["--topic ping --num-records 1000 --producer-acks all --record-size 100"],
   },
   {
     name: "kafka-get-offsets",

@@ -6,6 +6,7 @@ import * as feature from "./feature/feature-options.ts";
 import * as group from "./group/group-options.ts";
 import { lagDeclaration } from "./lag/lag-options.ts";
 import { consoleDeclaration, monitorDeclaration } from "./monitor/monitor-options.ts";
+import * as lab from "./lab/lab-options.ts";
 import { produceDeclaration } from "./produce/produce-options.ts";
 import * as quorum from "./quorum/quorum-options.ts";
 import { startDeclaration } from "./start/start-options.ts";
@@ -128,4 +129,10 @@ export const commands: readonly Command[] = [
   ),
   command(produceDeclaration, async () => (await import("./produce/produce.ts")).produce),
   command(consumeDeclaration, async () => (await import("./consume/consume.ts")).consume),
+  command(lab.profileDeclaration, async () => (await import("./lab/profile.ts")).profile),
+  command(lab.compareDeclaration, async () => (await import("./lab/compare.ts")).compare),
+  command(lab.sweepDeclaration, async () => (await import("./lab/compare.ts")).sweep),
+  command(lab.sizeDeclaration, async () => (await import("./lab/size.ts")).size),
+  command(lab.heapDeclaration, async () => (await import("./lab/heap.ts")).heap),
+  command(lab.runDeclaration, async () => (await import("./lab/run.ts")).run),
 ];

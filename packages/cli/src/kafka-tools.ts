@@ -9,6 +9,12 @@ export const kafkaTools = {
     (await import("./kafka-console-consumer/kafka-console-consumer.ts")).kafkaConsoleConsumer,
   "kafka-console-producer": async (): Promise<KafkaTool> =>
     (await import("./kafka-console-producer/kafka-console-producer.ts")).kafkaConsoleProducer,
+  "kafka-producer-perf-test": async (): Promise<KafkaTool> =>
+    (await import("./kafka-producer-perf-test/kafka-producer-perf-test.ts")).kafkaProducerPerfTest,
+  "kafka-consumer-perf-test": async (): Promise<KafkaTool> =>
+    (await import("./kafka-consumer-perf-test/kafka-consumer-perf-test.ts")).kafkaConsumerPerfTest,
+  "kafka-e2e-latency": async (): Promise<KafkaTool> =>
+    (await import("./kafka-e2e-latency/kafka-e2e-latency.ts")).kafkaE2eLatency,
   "kafka-transactions": async (): Promise<KafkaTool> =>
     (await import("./kafka-transactions/kafka-transactions.ts")).kafkaTransactions,
   "kafka-streams-application-reset": async (): Promise<KafkaTool> =>

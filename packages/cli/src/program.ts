@@ -100,6 +100,7 @@ const groupSummaries: Readonly<Record<string, string>> = {
   group: "List, describe, reset and delete consumer groups.",
   transaction: "List and describe transactions, find those that hang, abort.",
   streams: "Describe and optimize a topology, reset an application.",
+  lab: "Choose a goal, measure what it gains and costs, and size topics and heaps.",
   dlt: "List, show, redrive and discard dead letters.",
   broker: "List, drain and remove brokers.",
   quorum: "Run, describe and change a quorum of Apache Kafka's controllers.",

@@ -1,6 +1,6 @@
 import { deadLetters } from "@naru/listener";
 import type { Io } from "../io.ts";
-import { lines } from "../produce/lines.ts";
+import { isConfirmed } from "../is-confirmed.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DiscardOptions } from "./dlt-options.ts";
 import { filterOf, noneWaits } from "./filter-of.ts";
@@ -25,7 +25,7 @@ export async function discardDeadLetters(
   }
   let isMeant = true;
   const confirm = async (count: number): Promise<boolean> => {
-    isMeant = !isAsked || (await isConfirmed(`${countOf(count)} of ${topic}`, io));
+    isMeant = !isAsked || (await isConfirmed(`Discard ${countOf(count)} of ${topic}?`, io));
     return isMeant;
   };
   const count = await withKafka(services, options, (kafka) =>
@@ -39,17 +39,4 @@ export async function discardDeadLetters(
   else if (count === 0) io.err(noneWaits(topic, options));
   else io.out(`${countOf(count)} of ${topic} ${dryRun ? "would wait" : "wait"} no longer.`);
   return 0;
-}
-
-async function isConfirmed(what: string, io: Io): Promise<boolean> {
-  io.err(`Discard ${what}? Type yes.`);
-  for await (const [first] of lines(io.input)) {
-    return (
-      Buffer.from(first ?? [])
-        .toString()
-        .trim()
-        .toLowerCase() === "yes"
-    );
-  }
-  return false;
 }

@@ -52,9 +52,15 @@ export class KafkaHome {
    * `kafka-server-start.sh`. As there, KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS and KAFKA_OPTS
    * go to Java. The log of `node.properties` is `node.log` beside it.
    */
-  start(propertiesFile: string, { heap = "-Xmx1G" }: { readonly heap?: string } = {}): JavaProcess {
-    const { KAFKA_HEAP_OPTS = heap, KAFKA_OPTS = "" } = process.env;
-    const { KAFKA_JVM_PERFORMANCE_OPTS = "-XX:+UseG1GC -XX:MaxGCPauseMillis=20" } = process.env;
+  start(
+    propertiesFile: string,
+    {
+      heap = "-Xmx1G",
+      env = process.env,
+    }: { readonly heap?: string; readonly env?: NodeJS.ProcessEnv } = {},
+  ): JavaProcess {
+    const { KAFKA_HEAP_OPTS = heap, KAFKA_OPTS = "" } = env;
+    const { KAFKA_JVM_PERFORMANCE_OPTS = "-XX:+UseG1GC -XX:MaxGCPauseMillis=20" } = env;
     const options = `${KAFKA_HEAP_OPTS} ${KAFKA_JVM_PERFORMANCE_OPTS} ${KAFKA_OPTS}`.match(/\S+/g);
     return this.#run(propertiesFile, [...(options ?? []), "kafka.Kafka", propertiesFile]);
   }

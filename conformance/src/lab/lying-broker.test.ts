@@ -1,0 +1,194 @@
+// Goal: the lab reports exactly what a broker does.
+// Method: a broker whose faults are scripted, in virtual time, on a network that takes no time.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import * as lab from "@naru/lab/tools";
+import { LyingBroker } from "./lying-broker.ts";
+
+const KB = 1_024;
+const { signal } = new AbortController();
+
+function settingsWith(...changes: (readonly [lab.Scope, string, number])[]): lab.Settings {
+  const usual = [
+    ["topic", "replication.factor", 1],
+    ["topic", "partitions", 1],
+    ["producer", "linger.ms", 0],
+  ] as const;
+  return lab.layeredSettings(
+    [...usual, ...changes].map(([scope, key, value]) => ({ scope, key, value })),
+  );
+}
+
+/** Five requests in flight with one record each: 5 KB every 20 ms. */
+const oneRecordABatch = [
+  ["producer", "batch.size", 0],
+  ["producer", "buffer.memory", 64 * KB],
+] as const;
+
+function near(found: unknown, expected: number, share = 0.03): void {
+  assert.ok(
+    Math.abs(Number(found) - expected) <= expected * share,
+    `found ${String(found)}, expected ${expected}`,
+  );
+}
+
+async function leftovers({ sim, cluster }: LyingBroker): Promise<unknown[]> {
+  const admin = lab.connect(cluster).admin();
+  return (await sim.run(Promise.all([admin.listTopics(), admin.listGroups()]))).flat();
+}
+
+test("a broker that is 20 ms late has a latency of 20 ms", async () => {
+  const liar = await LyingBroker.start();
+  const turn = await liar.sim.run(liar.bench().latency(settingsWith(), 2_000, 50 * KB));
+  near(turn.p50Ms, 20);
+  near(turn.p99Ms, 20);
+  assert.deepEqual(await leftovers(liar), []);
+});
+
+test("3 s of silence show in the latency of all records that were due meanwhile", async () => {
+  const liar = await LyingBroker.start();
+  liar.sim.clock.schedule(2_000, () => liar.silence(3_000));
+  // The producer's buffer is full after 1.25 s, so the records after that are sent late.
+  const settings = settingsWith(["producer", "buffer.memory", 64 * KB]);
+  const turn = await liar.sim.run(liar.bench().latency(settings, 6_000, 50 * KB));
+  near(turn.maxMs, 3_000);
+  near(turn.p50Ms, 850, 0.15);
+  near(turn.lateP99Ms, 1_750, 0.1);
+});
+
+test("dropped and doubled records and the silence are counted", async () => {
+  const liar = await LyingBroker.start();
+  liar.copiesOf = (number) => (number % 1_000 === 0 ? 0 : number % 500 === 7 ? 2 : 1);
+  const never = () => assert.fail("the script takes no broker down");
+  const cluster = { ...liar.cluster, kill: never, stop: never, start: never, clientMachine: never };
+  const settings = settingsWith(["topic", "partitions", 40]);
+  const trial = lab.runTrial(
+    {
+      async script({ wait }) {
+        await wait(2_000);
+        liar.silence(3_000);
+        await wait(8_000);
+      },
+    },
+    { cluster, settings, signal, chance: 0, onLeftover: assert.ifError },
+  );
+  const { gapSeconds, audit } = await liar.sim.run(trial);
+  near(gapSeconds, 3.1, 0.05);
+  const lostSeconds = 2 / (40 * 5);
+  assert.deepEqual(audit, {
+    acknowledgedCount: liar.recordCount,
+    lostCount: 2,
+    lostSeconds,
+    doubledCount: 5,
+    reorderedCount: 0,
+  });
+});
+
+test("throughput counts received records, and not acknowledged ones", async () => {
+  const liar = await LyingBroker.start();
+  liar.copiesOf = (number) => (number % 5 === 0 ? 0 : 1);
+  const turn = await liar.sim.run(liar.bench().throughput(settingsWith(...oneRecordABatch), 1_600));
+  near(turn.bytesPerSecond, 200 * KB);
+});
+
+test("producers wait for consumers that are more than a second behind", async () => {
+  const liar = await LyingBroker.start();
+  liar.fetchLateMs = 100;
+  const settings = settingsWith(...oneRecordABatch, ["consumer", "max.partition.fetch.bytes", 1]);
+  const turn = await liar.sim.run(liar.bench().throughput(settings, 8_000));
+  near(turn.bytesPerSecond, 10 * KB);
+  assert.ok(liar.recordCount < 400, `${liar.recordCount} of the 2,000 that the broker could take`);
+});
+
+test("turns stay within the disk budget while deleted topics are still on the disk", async () => {
+  const liar = await LyingBroker.start();
+  const { clock, disk } = liar.sim;
+  const bench = liar.bench({ bytesMax: 500 * KB });
+  const startMs = clock.monotonicMs();
+  for (const _ of lab.indexes(6)) {
+    assert.ok((await liar.sim.run(bench.throughput(settingsWith(), 30_000))).isCutShort);
+    assert.ok(disk.usedBytes < 520 * KB, `${disk.usedBytes} bytes`);
+  }
+  assert.ok(clock.monotonicMs() - startMs > 60_000);
+});
+
+test("an interrupted turn deletes its topic", async () => {
+  const liar = await LyingBroker.start();
+  const stop = new AbortController();
+  liar.sim.clock.schedule(1_000, () => stop.abort(new Error("Ctrl-C")));
+  const turn = liar.bench({ signal: stop.signal }).latency(settingsWith(), 5_000, 10 * KB);
+  await assert.rejects(liar.sim.run(turn), /Ctrl-C/);
+  assert.deepEqual(await leftovers(liar), []);
+});
+
+test("missing brokers and refused settings are found by the check", async () => {
+  const liar = await LyingBroker.start();
+  const refusals = [
+    [["topic", "replication.factor", 3], /has 1 broker, expected 3/],
+    [["topic", "segment.bytes", 1], /segment\.bytes/],
+    [["topic", "max.message.bytes", 200], /records of the load failed/],
+    [["consumer", "session.timeout.ms", 4_000], /session/i],
+  ] as const;
+  for (const [change, message] of refusals) {
+    await assert.rejects(liar.sim.run(liar.bench().check(settingsWith(change))), message);
+  }
+  assert.deepEqual(await leftovers(liar), []);
+});
+
+async function runWorkload(liar: LyingBroker, fields: object, bytesMax = lab.GB) {
+  const usual = {
+    topics: 1,
+    partitionsPerTopic: 2,
+    messageSize: KB,
+    payloadFile: "unused",
+    producersPerTopic: 2,
+    producerRate: 10,
+    subscriptionsPerTopic: 2,
+    consumerPerSubscription: 1,
+    warmupDurationMinutes: 0.05,
+    testDurationMinutes: 0.25,
+  };
+  const workload = lab.readWorkload({
+    name: "w.yaml",
+    text: JSON.stringify({ ...usual, ...fields }),
+  });
+  const settings = lab.workloadSettings(
+    workload,
+    [{ scope: "topic", key: "replication.factor", value: 1 }],
+    bytesMax,
+  );
+  const { periods, trouble } = await liar.sim.run(
+    lab.runWorkload(workload, { ...liar.parts({ bytesMax }), settings, onPeriod() {} }),
+  );
+  return {
+    trouble,
+    result: lab.workloadResult(workload, "Kafka", periods) as Record<string, number[]>,
+  };
+}
+
+test("a workload's JSON has its rates, and the broker's delay with linger.ms", async () => {
+  const liar = await LyingBroker.start();
+  const { result, trouble } = await runWorkload(liar, {});
+  assert.equal(trouble, undefined);
+  assert.deepEqual(result["publishRate"]?.map(Math.round), [10, 10]);
+  assert.deepEqual(result["consumeRate"]?.map(Math.round), [20, 20]);
+  near(result["aggregatedPublishLatency99pct"], 25);
+  near(result["aggregatedEndToEndLatency50pct"], 25, 0.05);
+  assert.deepEqual(await leftovers(liar), []);
+});
+
+test("a workload builds its backlog, and then drains it", async () => {
+  const { result } = await runWorkload(await LyingBroker.start(), {
+    consumerBacklogSizeGB: (300 * KB) / lab.GB,
+    testDurationMinutes: 0.05,
+  });
+  near(result["backlog"]?.[0], 200);
+  assert.equal(result["backlog"]?.at(-1), 0);
+});
+
+test("a workload ends early when the disks would take more than their budget", async () => {
+  const liar = await LyingBroker.start();
+  const { trouble } = await runWorkload(liar, {}, 60 * KB);
+  assert.match(trouble ?? "", /--max-bytes/);
+  assert.ok(liar.recordCount <= 60);
+});

@@ -1,0 +1,132 @@
+import { startBroker } from "@naru/broker";
+import { FrameCollector } from "@naru/connection";
+import { GB, LocalAgent, SpeedBench, type LabCluster, type SpeedBenchParts } from "@naru/lab/tools";
+import {
+  apis,
+  Reader,
+  readRecords,
+  RecordBatch,
+  requestHeaderVersion,
+  Writer,
+  type LogRecord,
+} from "@naru/protocol";
+import { decodeProduceRequest, encodeProduceRequest } from "@naru/protocol/messages/produce";
+import { decodeRequestHeader, encodeRequestHeader } from "@naru/protocol/messages/request-header";
+import type { Connection, Receiver } from "@naru/runtime";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { batchOf } from "../wire/topic.ts";
+
+/** A broker in virtual time, behind a proxy that delays requests and rewrites produced batches. */
+export class LyingBroker {
+  readonly sim = simulatedRuntime({ seed: 1, networkLatencyMsMax: 0, diskLatencyMsMax: 0 });
+  readonly cluster: LabCluster = { access: { bootstrapServers: "liar:9092" }, runtime: this.sim };
+  /** Each Produce is passed on so much later. */
+  lateMs = 20;
+  /** The same for each Fetch. */
+  fetchLateMs = 0;
+  /** How often the n-th record is written; it is acknowledged in any case. */
+  copiesOf: (number: number) => number = () => 1;
+  /** Records with a value that were produced so far. */
+  recordCount = 0;
+  #silentUntilMs = 0;
+
+  static async start(): Promise<LyingBroker> {
+    const liar = new LyingBroker();
+    const { sim } = liar;
+    const config = {
+      "advertised.listeners": "PLAINTEXT://liar:9092",
+      "offsets.topic.num.partitions": 1,
+    };
+    await sim.run(
+      startBroker({ runtime: sim, host: "localhost", port: 9092, config, insecureListen: true }),
+    );
+    await sim.run(
+      sim
+        .node("liar")
+        .network.listen({ host: "liar", port: 9092 }, (client) => liar.#accept(client)),
+    );
+    return liar;
+  }
+
+  /** What the lab needs to put a load on this broker. */
+  parts(changes: Partial<SpeedBenchParts> = {}): SpeedBenchParts {
+    const { sim, cluster } = this;
+    const originMs = sim.clock.nowMs() - sim.clock.monotonicMs();
+    const agent = () =>
+      new LocalAgent({ runtime: sim, nowMs: () => originMs + sim.clock.monotonicMs() });
+    const agents = { producing: [agent()], consuming: [agent(), agent()] };
+    const { signal } = new AbortController();
+    return { cluster, agents, payloads: [new Uint8Array(1_024)], bytesMax: GB, signal, ...changes };
+  }
+
+  bench(changes?: Partial<SpeedBenchParts>): SpeedBench {
+    return new SpeedBench(this.parts(changes));
+  }
+
+  /** Passes nothing on for so long. */
+  silence(ms: number): void {
+    this.#silentUntilMs = this.sim.clock.monotonicMs() + ms;
+  }
+
+  #accept(client: Connection): Receiver {
+    const { clock, network } = this.sim;
+    let broker = network.connect(
+      { host: "localhost", port: 9092, timeoutMs: 1_000 },
+      {
+        receiveInto: () => undefined,
+        received: (bytes) => void client.write([new Uint8Array(bytes)]),
+        drained() {},
+        closed: () => client.destroy(),
+      },
+    );
+    const frames = new FrameCollector((frame) => {
+      const { chunks, lateMs } = this.#rewrite(new Uint8Array(frame));
+      const due = clock.after(Math.max(lateMs, this.#silentUntilMs - clock.monotonicMs()));
+      broker = Promise.all([broker, due]).then(([connection]) => {
+        connection.write(chunks);
+        return connection;
+      });
+    });
+    return {
+      receiveInto: () => frames.free,
+      received: (bytes) => frames.add(bytes),
+      drained() {},
+      closed: () => void broker.then((connection) => connection.destroy()),
+    };
+  }
+
+  #rewrite(frame: Uint8Array): { chunks: readonly Uint8Array[]; lateMs: number } {
+    const peek = new Reader(frame);
+    const [key, version] = [peek.int16("key"), peek.int16("version")];
+    const writer = new Writer();
+    if (key !== apis.Produce.key) {
+      writer.int32(frame.length);
+      return {
+        chunks: [...writer.finish(), frame],
+        lateMs: key === apis.Fetch.key ? this.fetchLateMs : 0,
+      };
+    }
+    const reader = new Reader(frame);
+    const headerVersion = requestHeaderVersion(apis.Produce, version);
+    const mark = writer.beginFrame();
+    encodeRequestHeader(writer, decodeRequestHeader(reader, headerVersion), headerVersion);
+    const request = decodeProduceRequest(reader, version);
+    for (const partition of request.topicData.flatMap(({ partitionData }) => partitionData)) {
+      const kept = readRecords(RecordBatch.at(partition.records!)).flatMap((record) =>
+        this.#copies(record),
+      );
+      // A batch cannot be empty.
+      partition.records = batchOf(
+        kept.length > 0 ? kept : [{ timestamp: 1, key: null, value: null }],
+      );
+    }
+    encodeProduceRequest(writer, request, version);
+    writer.endFrame(mark);
+    return { chunks: writer.finish(), lateMs: this.lateMs };
+  }
+
+  #copies({ timestamp, key, value }: LogRecord) {
+    const length = value === null ? 1 : this.copiesOf(++this.recordCount);
+    return Array.from({ length }, () => ({ timestamp, key, value }));
+  }
+}

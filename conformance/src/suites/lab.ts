@@ -1,0 +1,96 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { repository } from "../naru/broker.ts";
+import { run, RunningProcess } from "../runner/processes.ts";
+import { bothTargets, type Suite } from "../runner/suite.ts";
+import { until } from "../runner/waiting.ts";
+
+const naru = path.join(repository, "bin", "naru");
+const LIMIT_MS = 240_000;
+const WORKLOAD = `topics: 2
+partitionsPerTopic: 2
+messageSize: 100
+useRandomizedPayloads: true
+randomizedPayloadPoolSize: 10
+subscriptionsPerTopic: 1
+consumerPerSubscription: 1
+producersPerTopic: 1
+producerRate: 200
+testDurationMinutes: 5
+`;
+/** V8 grows a semi-space only while new objects survive. */
+const GARBAGE = "const kept = []; for (let i = 0; i < 1e6; i++) kept[i % 2e4] = Array(20).fill(i)";
+
+/** The lab's commands with their real processes. Its figures are checked in virtual time. */
+export const lab: Suite = {
+  name: "lab",
+  about: "naru lab starts its brokers and its load, reports, and leaves nothing behind",
+  targets: bothTargets,
+  needs: [],
+  limitMs: 600_000,
+  checkLimitMs: LIMIT_MS,
+  async run({ target, check, folder }) {
+    const env = { TMPDIR: folder };
+    const output = async (line: string, ...rest: string[]): Promise<string> => {
+      const { code, stdout, stderr } = await run(naru, [...line.split(" "), ...rest], {
+        limitMs: LIMIT_MS,
+        env,
+      });
+      assert.equal(code, 0, stdout + stderr);
+      return stdout;
+    };
+    const [report, workload, result] = ["report.html", "workload.yaml", "result.json"].map((name) =>
+      path.join(folder, name),
+    );
+    await check("compare measures all four goals on brokers of its own", async () => {
+      const table = await output(
+        "lab compare latency --quick --time 1s --failures 1 --rate 500/s --set partitions=2 --report",
+        report!,
+      );
+      assert.match(
+        table,
+        /^throughput +MB\/s .*^latency .*at 500 KB\/s .*power cut +30 +30$.*^availability/ms,
+      );
+      assert.match(
+        fs.readFileSync(report!, "utf8"),
+        /<svg.*num\.replica\.fetchers.*naru lab compare latency/s,
+      );
+      assert.deepEqual(
+        fs.readdirSync(folder).filter((name) => name.startsWith("naru-lab-")),
+        [],
+      );
+    });
+    await check("heap sees fewer pauses in a larger semi-space", async () => {
+      const table = await output(
+        "lab heap --heap=--max-semi-space-size=1 --heap=--max-semi-space-size=64 --",
+        process.execPath,
+        "-e",
+        GARBAGE,
+      );
+      const [small, large] = Array.from(table.matchAll(/^--\S+ +(\d+)/gm), ([, count]) =>
+        Number(count),
+      );
+      assert.ok(small! > large!, table);
+    });
+    await using broker = await target.start({
+      settings: { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.partitions": "1" },
+    });
+    fs.writeFileSync(workload!, WORKLOAD);
+    const there = `--bootstrap-server ${broker.bootstrap}`;
+    const running = `lab run ${workload} --output ${result} --set replication.factor=1 --yes ${there}`;
+    const hasTopics = async (): Promise<boolean> =>
+      (await output(`topic list ${there}`)).includes("naru-lab-");
+    await check("run writes the JSON of OpenMessaging Benchmark", async () => {
+      await output(`${running} --time 2s`);
+      const { topics, publishErrorRate } = JSON.parse(fs.readFileSync(result!, "utf8"));
+      assert.deepEqual([topics, publishErrorRate, await hasTopics()], [2, [0], false]);
+    });
+    await check("after Ctrl-C the lab's topics are gone", async () => {
+      const child = new RunningProcess(naru, running.split(" "));
+      await until("the lab's topics", LIMIT_MS, async () => (await hasTopics()) || undefined);
+      child.signal("SIGINT");
+      assert.deepEqual([(await child.exited).code, await hasTopics()], [130, false]);
+    });
+  },
+};

@@ -1,0 +1,71 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { BothTools } from "../look-alike/both-tools.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import { bothTargets, type Suite } from "../runner/suite.ts";
+
+const settings = {
+  "group.initial.rebalance.delay.ms": "0",
+  "offsets.topic.num.partitions": "1",
+  "transaction.state.log.num.partitions": "1",
+};
+
+/** Keeps the counts of sent records, and of all other figures the number of their decimals. */
+function plain(stdout: string): string {
+  return stdout
+    .replace(/^0\t.*$/m, "0\tN")
+    .replaceAll(
+      /(?<![\d.])\d+(\.\d+)?(?![\d.]| (steady state )?records sent)/g,
+      (_, decimals = "") => `N${decimals.length}`,
+    );
+}
+
+/** Scripts that parse the lines of Kafka's measuring tools can parse ours. */
+export const lookAlikePerf: Suite = {
+  name: "look-alike-perf",
+  about:
+    "kafka-producer-perf-test.sh, kafka-consumer-perf-test.sh and kafka-e2e-latency.sh print what Kafka's own do",
+  targets: bothTargets,
+  needs: [apacheKafka],
+  limitMs: 400_000,
+  checkLimitMs: 90_000,
+  async run({ target, check, folder }) {
+    await using broker = await target.start({ settings });
+    using both = new BothTools(broker);
+    const payloads = path.join(folder, "payloads.txt");
+    fs.writeFileSync(payloads, "one\ntwo\nthree\n");
+    const send = "--topic load --num-records 50 --throughput -1 --reporting-interval 900000";
+    const questions = {
+      "kafka-producer-perf-test": [
+        `${send} --record-size 100 --producer-props acks=1 linger.ms=1 --warmup-records 10`,
+        `${send} --payload-file ${payloads} --producer-props acks=1`,
+        `${send} --payload-monotonic --transaction-duration-ms 100`,
+        `${send} --record-size 0`,
+        send,
+      ],
+      "kafka-consumer-perf-test": [
+        "--topic load --messages 50 --timeout 40000",
+        "--include lo.* --num-records 50 --timeout 40000 --hide-header --date-format yy/MM/dd'T'HH:mmXXX",
+        "--topic load --num-records 1 --from-latest --timeout 300 --show-detailed-stats",
+        "--topic load",
+      ],
+    } as const;
+    for (const tool of ["kafka-producer-perf-test", "kafka-consumer-perf-test"] as const) {
+      for (const line of questions[tool]) {
+        await check(`${tool} ${line.replace(folder, ".")}`, () =>
+          both.same(tool, line.split(" "), { plain }),
+        );
+      }
+    }
+    await check("kafka-e2e-latency creates its topic and measures", async () => {
+      const words = (topic: string) =>
+        `--topic ${topic} --num-records 20 --producer-acks all --record-size 10 --num-headers 1`.split(
+          " ",
+        );
+      const theirs = await both.theirs("kafka-e2e-latency", words("ping-1"));
+      const ours = await both.ours("kafka-e2e-latency", words("ping-2"));
+      assert.deepEqual([ours.code, plain(ours.stdout)], [0, plain(theirs.stdout)], ours.stderr);
+    });
+  },
+};

@@ -1,0 +1,12 @@
+import type { Io } from "./io.ts";
+import { lines } from "./produce/lines.ts";
+
+/** Asks a question on the terminal. It ends the input, so a command can ask only once. */
+export async function isConfirmed(question: string, io: Io): Promise<boolean> {
+  io.err(`${question} Type yes.`);
+  for await (const [first] of lines(io.input)) {
+    const answer = Buffer.from(first ?? []).toString();
+    return answer.trim().toLowerCase() === "yes";
+  }
+  return false;
+}

@@ -1,0 +1,174 @@
+import type { Consumer, Kafka } from "@naru/client";
+import { MB } from "@naru/lab/tools";
+import type { Io } from "../io.ts";
+import {
+  fileProperties,
+  wordProperties,
+  type Properties,
+} from "../kafka-tool/client-properties.ts";
+import { javaDateFormat } from "../kafka-tool/java-date-format.ts";
+import { clientOf, metricLines, requireFlags } from "../kafka-tool/perf-tool.ts";
+import { exitCodeOfStop, orFailure, runTool, withUsage } from "../kafka-tool/tool.ts";
+import type { Services } from "../services.ts";
+import { flags, type Given } from "./flags.ts";
+
+const about = "Measures how fast a consumer reads.";
+const COLUMNS =
+  "data.consumed.in.MB, MB.sec, data.consumed.in.nMsg, nMsg.sec, rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec";
+const POLL_MS = 100;
+
+/** Totals at one moment. */
+interface Progress {
+  atMs: number;
+  records: number;
+  bytes: number;
+  rebalanceMs: number;
+}
+
+/** `kafka-consumer-perf-test.sh`. As in Kafka's tool, a timeout is a warning and no failure. */
+export function kafkaConsumerPerfTest(
+  words: readonly string[],
+  services: Services,
+  io: Io,
+): Promise<number> {
+  return runTool({ flags, about, aboutWithoutWords: about }, { words, io }, (given) =>
+    orFailure(io, async () => {
+      checkFlags(given, io);
+      const properties = await propertiesOf(given, services);
+      await using kafka = await clientOf(properties, "consumer", services, io);
+      const consumer = await measure(kafka, given, services, io);
+      const names = {
+        group: "consumer-fetch-manager-metrics",
+        clientId: properties.get("client.id")!,
+      };
+      if (given.has("print-metrics"))
+        for (const line of metricLines(consumer.metrics(), names)) io.out(line);
+      return exitCodeOfStop(services);
+    }),
+  );
+}
+
+function checkFlags(given: Given, io: Io): void {
+  requireFlags(given, ["bootstrap-server"]);
+  for (const [one, other] of [
+    ["topic", "include"],
+    ["messages", "num-records"],
+  ] as const) {
+    if (given.has(one) !== given.has(other)) continue;
+    throw withUsage(`Exactly one of the following arguments is required: [${one}], [${other}]`);
+  }
+  if (given.has("consumer.config") && given.has("command-config")) {
+    throw withUsage(`Option "[consumer.config]" can't be used with option "[command-config]"`);
+  }
+  for (const [old, name] of [
+    ["messages", "num-records"],
+    ["consumer.config", "command-config"],
+  ] as const) {
+    if (given.has(old)) io.out(`Warning: --${old} is deprecated. Use --${name} instead.`);
+  }
+}
+
+async function propertiesOf(given: Given, services: Services): Promise<Properties> {
+  return new Map([
+    ["client.id", "perf-consumer-client"],
+    ...(await fileProperties(
+      given.text("command-config") ?? given.text("consumer.config"),
+      services,
+    )),
+    ...wordProperties(given.all("command-property")),
+    ...given.all("socket-buffer-size").map((size) => ["receive.buffer.bytes", size] as const),
+    ["bootstrap.servers", given.text("bootstrap-server")!],
+    [
+      "group.id",
+      given.text("group") ?? `perf-consumer-${services.runtime.random.integer(100_000)}`,
+    ],
+    ["max.partition.fetch.bytes", String(given.integer("fetch-size") ?? MB)],
+    ["auto.offset.reset", given.has("from-latest") ? "latest" : "earliest"],
+    ["check.crcs", "false"],
+  ]);
+}
+
+function limitsOf(given: Given) {
+  const long = (name: Parameters<Given["has"]>[0]) => given.integer(name, Number.MAX_SAFE_INTEGER);
+  const intervalMs = long("reporting-interval") ?? 5_000;
+  if (intervalMs <= 0) throw new Error("Reporting interval must be greater than 0.");
+  return {
+    recordCount: long("num-records") ?? long("messages")!,
+    timeoutMs: long("timeout") ?? 10_000,
+    intervalMs: given.has("show-detailed-stats") ? intervalMs : Infinity,
+    date: javaDateFormat(given.text("date-format") ?? "yyyy-MM-dd HH:mm:ss:SSS"),
+  };
+}
+
+async function measure(
+  kafka: Kafka,
+  given: Given,
+  { runtime: { clock }, stop }: Services,
+  io: Io,
+): Promise<Consumer> {
+  const { recordCount, timeoutMs, intervalMs, date } = limitsOf(given);
+  const isDetailed = given.has("show-detailed-stats");
+  if (!given.has("hide-header"))
+    io.out(`${isDetailed ? "time, threadId" : "start.time, end.time"}, ${COLUMNS}`);
+  const now: Progress = { atMs: clock.nowMs(), records: 0, bytes: 0, rebalanceMs: 0 };
+  const consumer = subscribe(kafka, given, now);
+  let reported = { ...now };
+  let receivedAtMs = now.atMs;
+  while (now.records < recordCount && !stop.aborted) {
+    const records = await consumer.poll({ timeoutMs: POLL_MS });
+    now.atMs = clock.nowMs();
+    if (records.length > 0) receivedAtMs = now.atMs;
+    now.records += records.length;
+    for (const { serializedKeySize, serializedValueSize } of records) {
+      now.bytes += Math.max(0, serializedKeySize) + Math.max(0, serializedValueSize);
+    }
+    if (receivedAtMs - reported.atMs >= intervalMs) {
+      io.out(`${date(now.atMs)}, 0, ${columns(reported, now)}`);
+      reported = { ...now };
+    }
+    if (now.atMs - receivedAtMs <= timeoutMs) continue;
+    io.out(
+      `WARNING: Exiting before consuming the expected number of records: timeout (${timeoutMs} ms) exceeded. ` +
+        "You can use the --timeout option to increase the timeout.",
+    );
+    break;
+  }
+  if (!isDetailed) io.out(`${date(reported.atMs)}, ${date(now.atMs)}, ${columns(reported, now)}`);
+  return consumer;
+}
+
+/** A consumer that adds the time of its rebalances to `progress`. */
+function subscribe(kafka: Kafka, given: Given, progress: Progress): Consumer {
+  const { clock } = kafka.runtime;
+  let joiningSinceMs: number | undefined = progress.atMs;
+  return kafka.consumer({
+    topics: given.has("topic") ? given.all("topic") : new RegExp(`^(?:${given.text("include")})$`),
+    onPartitionsRevoked() {
+      joiningSinceMs = clock.nowMs();
+    },
+    onPartitionsAssigned() {
+      if (joiningSinceMs !== undefined) progress.rebalanceMs += clock.nowMs() - joiningSinceMs;
+      joiningSinceMs = undefined;
+    },
+  });
+}
+
+/** Totals are those since the start; rates and times are those of the interval. */
+function columns(from: Progress, to: Progress): string {
+  const elapsedMs = to.atMs - from.atMs;
+  const rebalanceMs = Math.min(elapsedMs, to.rebalanceMs - from.rebalanceMs);
+  const fetchMs = elapsedMs - rebalanceMs;
+  const [megabytes, records] = [(to.bytes - from.bytes) / MB, to.records - from.records];
+  const rate = (amount: number, ms: number): string =>
+    (ms > 0 ? (amount * 1_000) / ms : 0).toFixed(4);
+  return [
+    (to.bytes / MB).toFixed(4),
+    rate(megabytes, elapsedMs),
+    to.records,
+    rate(records, elapsedMs),
+    rebalanceMs,
+    fetchMs,
+    rate(megabytes, fetchMs),
+    rate(records, fetchMs),
+  ].join(", ");
+}

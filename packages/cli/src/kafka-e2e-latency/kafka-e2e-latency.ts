@@ -1,0 +1,138 @@
+import type { Consumer, Kafka, ProducerRecord } from "@naru/client";
+import { Histogram, indexes, ledPartitions } from "@naru/lab/tools";
+import type { Random } from "@naru/runtime";
+import type { Io } from "../io.ts";
+import { randomLetters, requireFlags } from "../kafka-tool/perf-tool.ts";
+import { exitCodeOfStop, orFailure, runTool, settingsOf, withUsage } from "../kafka-tool/tool.ts";
+import type { Services } from "../services.ts";
+import { flags, type Given } from "./flags.ts";
+
+const about = "Measures the time from sending a record to receiving it, one record at a time.";
+/** In the order of the older form, which had no flags. */
+const required = [
+  "bootstrap-server",
+  "topic",
+  "num-records",
+  "producer-acks",
+  "record-size",
+] as const;
+const POLL_TIMEOUT_MS = 60_000;
+const PRINT_EVERY = 1_000;
+
+/** `kafka-e2e-latency.sh` */
+export async function kafkaE2eLatency(
+  given: readonly string[],
+  services: Services,
+  io: Io,
+): Promise<number> {
+  const code = await orFailure(io, () =>
+    runTool(
+      { flags, about, aboutWithoutWords: about },
+      { words: withFlags(given, io), io },
+      (read) => measure(read, services, io),
+    ),
+  );
+  return exitCodeOfStop(services) || code;
+}
+
+function withFlags(words: readonly string[], io: Io): readonly string[] {
+  if (words.length === 0 || words.some((word) => word.startsWith("--"))) return words;
+  if (words.length !== required.length && words.length !== required.length + 1) {
+    throw new Error(
+      `Invalid number of arguments. Expected 5 or 6 positional arguments, but got ${words.length}. ` +
+        `Usage: ${required.join(" ")} [optional] command-config`,
+    );
+  }
+  io.out(
+    "WARNING: Positional argument usage is deprecated and will be removed in Apache Kafka 5.0. " +
+      `Please use named arguments instead: --${required.join(", --")}`,
+  );
+  return words.flatMap((word, index) => [`--${required[index] ?? "command-config"}`, word]);
+}
+
+function checkFlags(given: Given): void {
+  requireFlags(given, required);
+  if (!["1", "all"].includes(given.text("producer-acks")!)) {
+    throw withUsage(
+      "Invalid value for --producer-acks. Latency testing requires synchronous acknowledgement. Please use '1' or 'all'.",
+    );
+  }
+  const limits = [
+    ["num-records", 1, "a positive integer"],
+    ["record-size", 0, "a non-negative integer"],
+    ["record-key-size", 0, "a non-negative integer"],
+    ["record-header-key-size", 0, "a non-negative integer"],
+    ["record-header-size", -1, "a non-negative integer or -1 for null header value"],
+    ["num-headers", 0, "a non-negative integer"],
+  ] as const;
+  for (const [name, least, expected] of limits) {
+    if ((given.integer(name) ?? least) < least)
+      throw withUsage(`Value for --${name} must be ${expected}.`);
+  }
+}
+
+async function measure(given: Given, services: Services, io: Io): Promise<number> {
+  checkFlags(given);
+  const { clock, random } = services.runtime;
+  const settings = await settingsOf(given.text("command-config"), { services, io });
+  await using kafka = await services.kafka(given.text("bootstrap-server")!, settings);
+  const consumer = await consumerAtEnd(kafka, given.text("topic")!, io);
+  const producer = kafka.producer({
+    acks: given.text("producer-acks") === "1" ? 1 : "all",
+    lingerMs: 0,
+  });
+  const latencies = new Histogram();
+  for (let index = 0; index < given.integer("num-records")!; index += 1) {
+    const record = randomRecord(given, random);
+    const fromMs = clock.monotonicMs();
+    await producer.send(record);
+    const received = await consumer.poll({ timeoutMs: POLL_TIMEOUT_MS, signal: services.stop });
+    const latencyMs = clock.monotonicMs() - fromMs;
+    if (received.length === 0)
+      throw new Error(`poll() timed out before finding a result (timeout:[${POLL_TIMEOUT_MS}ms])`);
+    if (received.length > 1 || received[0]!.value?.equals(record.value) !== true) {
+      throw new Error(
+        `topic ${record.topic}: found a record that was not sent, expected a topic that nobody else writes to.`,
+      );
+    }
+    if (index % PRINT_EVERY === 0) io.out(`${index}\t${latencyMs.toFixed(6)}`);
+    latencies.record(latencyMs);
+  }
+  const percentiles = [50, 99, 99.9].map(
+    (percent) => `${percent}th = ${Math.floor(latencies.quantile(percent / 100))}`,
+  );
+  io.out(`Avg latency: ${latencies.meanMs.toFixed(4)} ms`);
+  io.out(`Percentiles: ${percentiles.join(", ")}`);
+  return 0;
+}
+
+async function consumerAtEnd(kafka: Kafka, topic: string, io: Io): Promise<Consumer> {
+  const admin = kafka.admin();
+  if (!(await admin.listTopics()).some(({ name }) => name === topic)) {
+    io.out(
+      `Topic "${topic}" does not exist. Will create topic with 1 partition(s) and replication factor = 1`,
+    );
+    await admin.createTopic({ name: topic, numPartitions: 1, replicationFactor: 1 });
+  }
+  const consumer = kafka.consumer({ enableAutoCommit: false, fetchMinBytes: 1 });
+  await consumer.assign(await ledPartitions(admin, [topic]));
+  await consumer.seekToEnd();
+  return consumer;
+}
+
+function randomRecord(given: Given, random: Random): ProducerRecord & { value: Uint8Array } {
+  const letters = (name: Parameters<Given["has"]>[0]): Uint8Array =>
+    randomLetters(random, given.integer(name) ?? 0);
+  return {
+    topic: given.text("topic")!,
+    key: letters("record-key-size"),
+    value: letters("record-size"),
+    headers: indexes(given.integer("num-headers") ?? 0).map(
+      () =>
+        [
+          Buffer.from(letters("record-header-key-size")).toString(),
+          given.integer("record-header-size") === -1 ? null : letters("record-header-size"),
+        ] as const,
+    ),
+  };
+}

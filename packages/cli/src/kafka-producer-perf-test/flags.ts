@@ -1,0 +1,117 @@
+// The flags of Kafka 4.3's kafka-producer-perf-test, declared once.
+import type { Flag } from "../kafka-tool/flag.ts";
+import { GivenFlags } from "../kafka-tool/given-flags.ts";
+
+export const flags = {
+  "bootstrap-server": {
+    value: "BOOTSTRAP-SERVER",
+    doc: "The servers to connect to; wins over bootstrap.servers.",
+  },
+  topic: { value: "TOPIC", doc: "REQUIRED: where the records go." },
+  "num-records": { value: "NUM-RECORDS", doc: "REQUIRED: how many records are sent." },
+  throughput: { value: "THROUGHPUT", doc: "REQUIRED: records a second at most; -1 for no limit." },
+  "record-size": { value: "RECORD-SIZE", doc: "Each value is so many random letters." },
+  "payload-file": { value: "PAYLOAD-FILE", doc: "Each value is a random line of this file." },
+  "payload-delimiter": {
+    value: "PAYLOAD-DELIMITER",
+    doc: "A regular expression that divides the payload file, in place of line feeds.",
+  },
+  "payload-monotonic": { doc: "The values are 0, 1, 2 ..." },
+  "command-property": {
+    value: "PROP-NAME=PROP-VALUE ...",
+    doc: "Settings of the producer; they win over the file's.",
+  },
+  "producer-props": {
+    value: "PROP-NAME=PROP-VALUE ...",
+    doc: "The older name of --command-property.",
+  },
+  "command-config": {
+    value: "CONFIG-FILE",
+    doc: "A properties file with settings of the producer.",
+  },
+  "producer.config": { value: "CONFIG-FILE", doc: "The older name of --command-config." },
+  "print-metrics": { doc: "Print the producer's metrics at the end." },
+  "transactional-id": { value: "TRANSACTIONAL-ID", doc: "Send in transactions, with this id." },
+  "transaction-duration-ms": {
+    value: "TRANSACTION-DURATION",
+    doc: "Send in transactions, each this long (3000).",
+  },
+  "warmup-records": {
+    value: "WARMUP-RECORDS",
+    doc: "Print a second summary without so many first records.",
+  },
+  "reporting-interval": {
+    value: "INTERVAL-MS",
+    doc: "Milliseconds between two lines of progress (5000).",
+  },
+  help: { doc: "Print this." },
+} as const satisfies Record<string, Flag>;
+
+type Name = keyof typeof flags;
+export type Given = GivenFlags<Name>;
+
+/** Reads the words; throws with Kafka's sentence for the first mistake. */
+export function readFlags(words: readonly string[]): Given {
+  const given = new GivenFlags(flags, withRepeatedFlags(words));
+  const missing = (["topic", "num-records", "throughput"] as const).find(
+    (name) => !given.has(name),
+  );
+  if (missing !== undefined) throw new Error(`argument --${missing} is required`);
+  const among = (...names: Name[]): Name[] => names.filter((name) => given.has(name));
+  const payloads = among("record-size", "payload-file", "payload-monotonic");
+  const number = (name: Name): number => given.integer(name, Number.MAX_SAFE_INTEGER) ?? NaN;
+  const mistakes: (readonly [boolean, string])[] = [
+    [
+      payloads.length === 0,
+      "one of the arguments --record-size --payload-file --payload-monotonic is required",
+    ],
+    [payloads.length > 1, `argument --${payloads[1]}: not allowed with argument --${payloads[0]}`],
+    [
+      !Number(given.text("throughput")),
+      `argument --throughput: found '${given.text("throughput")}', expected a rate above 0, or -1`,
+    ],
+    ...among("num-records", "record-size", "transaction-duration-ms", "reporting-interval").map(
+      (name) => [number(name) <= 0, `--${name} should be greater than zero.`] as const,
+    ),
+    [
+      number("warmup-records") >= number("num-records"),
+      "The value for --warmup-records must be strictly fewer than the number of records in the test, --num-records.",
+    ],
+    [
+      among(
+        "bootstrap-server",
+        "command-property",
+        "producer-props",
+        "producer.config",
+        "command-config",
+      ).length === 0,
+      "At least one of --bootstrap-server, --command-property, --producer-props, --producer.config or --command-config must be specified.",
+    ],
+    ...renamedFlags.map(
+      ([old, name]) =>
+        [
+          among(old, name).length > 1,
+          `--${name} and --${old} cannot be specified together.`,
+        ] as const,
+    ),
+  ];
+  const mistake = mistakes.find(([isMade]) => isMade);
+  if (mistake !== undefined) throw new Error(mistake[1]);
+  return given;
+}
+
+export const renamedFlags = [
+  ["producer-props", "command-property"],
+  ["producer.config", "command-config"],
+] as const;
+
+/** Unlike Kafka's other tools this one takes many properties after one flag. */
+function withRepeatedFlags(words: readonly string[]): string[] {
+  return words.flatMap((word, index) => {
+    const flagAt = words.findLastIndex((each, at) => at <= index && each.startsWith("--"));
+    const flag = words[flagAt];
+    const isFurther =
+      index > flagAt + 1 && (flag === "--command-property" || flag === "--producer-props");
+    return isFurther ? [flag, word] : word;
+  });
+}

@@ -1,0 +1,120 @@
+import { resolve } from "node:path";
+import { randomUuid } from "@naru/protocol";
+import { messageOf } from "@naru/runtime";
+import type { Io } from "../io.ts";
+import {
+  fileProperties,
+  wordProperties,
+  type Properties,
+} from "../kafka-tool/client-properties.ts";
+import { UsageError } from "../kafka-tool/given-flags.ts";
+import { clientOf, metricLines, randomLetters } from "../kafka-tool/perf-tool.ts";
+import { bareFailure, exitCodeOfStop } from "../kafka-tool/tool.ts";
+import { usage } from "../kafka-tool/usage.ts";
+import type { Services } from "../services.ts";
+import { flags, readFlags, renamedFlags, type Given } from "./flags.ts";
+import { PerfRun, type PerfPlan } from "./perf-run.ts";
+
+/** Values are views of this many letters: more than a batch holds, so no codec finds a repeat. */
+const POOL_BYTES = 4 * 2 ** 20;
+
+/** `kafka-producer-perf-test.sh`. As in Kafka's tool, failed records are told and not counted. */
+export async function kafkaProducerPerfTest(
+  words: readonly string[],
+  services: Services,
+  io: Io,
+): Promise<number> {
+  if (words.length === 0 || words.includes("--help") || words.includes("-h")) {
+    for (const line of ["Measures how fast a producer sends.", ...usage(flags)]) io.out(line);
+    return words.length === 0 ? 0 : 1;
+  }
+  try {
+    await measure(readFlags(words), services, io);
+    return exitCodeOfStop(services);
+  } catch (error) {
+    io.err(
+      `kafka-producer-perf-test: error: ${error instanceof UsageError ? messageOf(error) : bareFailure(error)}`,
+    );
+    return 1;
+  }
+}
+
+async function measure(given: Given, services: Services, io: Io): Promise<void> {
+  const valueOf = await valuesOf(given, services, io);
+  for (const [old, name] of renamedFlags.filter(([flag]) => given.has(flag))) {
+    io.out(
+      `Option --${old} has been deprecated and will be removed in a future version. Use --${name} instead.`,
+    );
+  }
+  const properties = await propertiesOf(given, services);
+  const plan: PerfPlan = {
+    topic: given.text("topic")!,
+    recordCount: Number(given.text("num-records")),
+    recordsPerSecond: Number(given.text("throughput")),
+    warmUpCount: Number(given.text("warmup-records") ?? 0),
+    reportEveryMs: Number(given.text("reporting-interval") ?? 5_000),
+    transactionMs: properties.has("transactional.id")
+      ? Number(given.text("transaction-duration-ms") ?? 3_000)
+      : undefined,
+    valueOf,
+  };
+  await using kafka = await clientOf(properties, "producer", services, io);
+  const producer = kafka.producer();
+  if (plan.warmUpCount > 0) {
+    io.out(
+      `Warmup first ${plan.warmUpCount} records. Steady state results will print after the complete test summary.`,
+    );
+  }
+  await new PerfRun(plan, services.runtime.clock, io).run(producer, services.stop);
+  if (!given.has("print-metrics")) return;
+  const clientId = properties.get("client.id")!;
+  for (const line of metricLines(producer.metrics(), { group: "producer-metrics", clientId }))
+    io.out(line);
+}
+
+async function propertiesOf(given: Given, services: Services): Promise<Properties> {
+  const properties = new Map([
+    ["client.id", "perf-producer-client"],
+    // Java's producer lingers unless told otherwise, and ours does not.
+    ["linger.ms", "5"],
+    ...(await fileProperties(
+      given.text("command-config") ?? given.text("producer.config"),
+      services,
+    )),
+    ...wordProperties([...given.all("command-property"), ...given.all("producer-props")]),
+  ]);
+  for (const servers of given.all("bootstrap-server")) properties.set("bootstrap.servers", servers);
+  for (const id of given.all("transactional-id")) properties.set("transactional.id", id);
+  if (given.has("transaction-duration-ms") && !properties.has("transactional.id")) {
+    properties.set(
+      "transactional.id",
+      `performance-producer-${randomUuid(services.runtime.random)}`,
+    );
+  }
+  return properties;
+}
+
+async function valuesOf(given: Given, services: Services, io: Io): Promise<PerfPlan["valueOf"]> {
+  const { random } = services.runtime;
+  const [size, file] = [given.integer("record-size"), given.text("payload-file")];
+  if (size !== undefined) {
+    const pool = randomLetters(
+      random,
+      size + Math.min(POOL_BYTES, size * Number(given.text("num-records"))),
+    );
+    return (index) => {
+      const at = (index * size) % POOL_BYTES;
+      return pool.subarray(at, at + size);
+    };
+  }
+  if (file === undefined) return (index) => Buffer.from(String(index));
+  io.out(`Reading payloads from: ${resolve(file)}`);
+  const texts = (await services.readText(file)).split(
+    new RegExp(given.text("payload-delimiter") ?? "\n"),
+  );
+  if (texts.at(-1) === "") texts.pop();
+  if (texts.length === 0) throw new Error("File does not exist or empty file provided.");
+  io.out(`Number of records read: ${texts.length}`);
+  const payloads = texts.map((text) => Buffer.from(text));
+  return () => payloads[random.integer(payloads.length)]!;
+}

@@ -1,0 +1,121 @@
+import type { Producer } from "@naru/client";
+import { messageOf, type Clock } from "@naru/runtime";
+import type { Io } from "../io.ts";
+import { SendStats } from "./send-stats.ts";
+
+/** After so many bytes the event loop gets a turn, to send requests and read responses. */
+const SLICE_BYTES = 128 * 1_024;
+/** What a record counts for beside its value, so that tiny ones do not pile up by the million. */
+const RECORD_OVERHEAD_BYTES = 64;
+const ERROR_LINES_MAX = 100;
+
+export interface PerfPlan {
+  readonly topic: string;
+  readonly recordCount: number;
+  /** Negative for no limit. */
+  readonly recordsPerSecond: number;
+  readonly warmUpCount: number;
+  readonly reportEveryMs: number;
+  /** undefined without transactions. */
+  readonly transactionMs: number | undefined;
+  readonly valueOf: (index: number) => Uint8Array;
+}
+
+/** One run of the tool. As in Kafka's, latency counts from `send`, in whole milliseconds. */
+export class PerfRun {
+  readonly #plan: PerfPlan;
+  readonly #clock: Clock;
+  readonly #io: Io;
+  readonly #total: SendStats;
+  readonly #errors = new Set<string>();
+  #window: SendStats;
+  #steady: SendStats | undefined;
+  #hasToldSteady = false;
+  #sentCount = 0;
+  #unansweredBytes = 0;
+
+  constructor(plan: PerfPlan, clock: Clock, io: Io) {
+    this.#plan = plan;
+    this.#clock = clock;
+    this.#io = io;
+    this.#total = new SendStats(this.#nowMs());
+    this.#window = new SendStats(this.#nowMs());
+  }
+
+  /** Sends all records, and prints the summary. */
+  async run(producer: Producer, stop: AbortSignal): Promise<void> {
+    const { recordCount, transactionMs } = this.#plan;
+    const bufferBytes = producer.metrics()["buffer-total-bytes"];
+    const goesOn = (): boolean => this.#sentCount < recordCount && !stop.aborted;
+    const sendFor = async (ms: number, sender: Pick<Producer, "send">): Promise<void> => {
+      const untilMs = this.#nowMs() + ms;
+      while (goesOn() && this.#nowMs() <= untilMs) await this.#sendSlice(sender, bufferBytes);
+    };
+    if (transactionMs === undefined) await sendFor(Infinity, producer);
+    else
+      while (goesOn())
+        await producer.transaction((transaction) => sendFor(transactionMs, transaction));
+    if (stop.aborted) await producer.close({ timeoutMs: 1_000 });
+    await producer.flush();
+    this.#io.out(this.#total.totalLine(this.#nowMs(), "records"));
+    if (this.#steady !== undefined)
+      this.#io.out(this.#steady.totalLine(this.#nowMs(), "steady state records"));
+  }
+
+  #sendSlice(sender: Pick<Producer, "send">, bufferBytes: number): Promise<void> {
+    const { recordCount, recordsPerSecond } = this.#plan;
+    const nowMs = this.#nowMs();
+    const dueCount =
+      recordsPerSecond < 0
+        ? Infinity
+        : 1 + ((nowMs - this.#total.fromMs) * recordsPerSecond) / 1_000;
+    const untilCount = Math.min(recordCount, Math.floor(dueCount));
+    const untilBytes = this.#unansweredBytes + SLICE_BYTES;
+    while (this.#sentCount < untilCount && this.#unansweredBytes < bufferBytes) {
+      this.#send(sender, nowMs);
+      if (this.#unansweredBytes >= untilBytes)
+        return new Promise((resolve) => this.#clock.atEndOfTurn(resolve));
+    }
+    return this.#clock.after(1);
+  }
+
+  #send(sender: Pick<Producer, "send">, sentMs: number): void {
+    const { topic, valueOf, warmUpCount } = this.#plan;
+    if (warmUpCount > 0 && this.#sentCount === warmUpCount) this.#steady = new SendStats(sentMs);
+    const steady = this.#steady;
+    const value = valueOf(this.#sentCount++);
+    const bytes = value.length;
+    this.#unansweredBytes += bytes + RECORD_OVERHEAD_BYTES;
+    sender.send({ topic, value }).then(
+      () => {
+        this.#unansweredBytes -= bytes + RECORD_OVERHEAD_BYTES;
+        const nowMs = this.#nowMs();
+        const record = { latencyMs: nowMs - sentMs, bytes };
+        this.#total.record(record);
+        this.#window.record(record);
+        steady?.record(record);
+        if (nowMs - this.#window.fromMs >= this.#plan.reportEveryMs) this.#report(nowMs);
+      },
+      (error: unknown) => {
+        this.#unansweredBytes -= bytes + RECORD_OVERHEAD_BYTES;
+        const message = messageOf(error);
+        if (this.#errors.has(message) || this.#errors.size >= ERROR_LINES_MAX) return;
+        this.#errors.add(message);
+        this.#io.err(message);
+      },
+    );
+  }
+
+  #report(nowMs: number): void {
+    if (!this.#hasToldSteady && this.#window.fromMs >= (this.#steady?.fromMs ?? Infinity)) {
+      this.#hasToldSteady = true;
+      this.#io.out("In steady state.");
+    }
+    this.#io.out(this.#window.windowLine(nowMs));
+    this.#window = new SendStats(nowMs);
+  }
+
+  #nowMs(): number {
+    return Math.floor(this.#clock.monotonicMs());
+  }
+}

@@ -1,0 +1,42 @@
+// The figures of the three measuring tools, in virtual time. The conformance suite look-alike-perf
+// holds their lines against those of Kafka's own.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CommandRig } from "../command-rig.test.ts";
+
+const THERE = "--bootstrap-server localhost:9092 --topic load";
+
+test("the producer keeps a fractional rate in transactions, and the consumer counts its bytes", async () => {
+  const rig = await CommandRig.start();
+  const flags =
+    "--num-records 21 --throughput 2.5 --record-size 4096 --transaction-duration-ms 2000 --warmup-records 5";
+  const sent = await rig.kafkaTool("kafka-producer-perf-test", `${THERE} ${flags}`);
+  assert.match(
+    sent.out,
+    /^21 records sent, 2\.6\d{5} records\/sec.*\n16 steady state records sent/m,
+  );
+  const read = await rig.kafkaTool(
+    "kafka-consumer-perf-test",
+    `${THERE} --num-records 22 --timeout 4000 --command-property isolation.level=read_committed`,
+  );
+  assert.match(read.out, /^WARNING.*\n[^,]+, [^,]+, 0\.0820, [\d.]+, 21, /m);
+});
+
+test("records that fail are told once, and not counted", async () => {
+  const rig = await CommandRig.start();
+  const flags =
+    "--num-records 9 --throughput -1 --record-size 900 --command-property acks=1 max.request.size=500";
+  const { out, err } = await rig.kafkaTool("kafka-producer-perf-test", `${THERE} ${flags}`);
+  assert.match(out, /^0 records sent/);
+  assert.match(err, /^.*max\.request\.size.*$/);
+});
+
+test("kafka-e2e-latency begins at the end of a topic that has records", async () => {
+  const rig = await CommandRig.start();
+  await rig.line("produce load", "old\n");
+  const { out } = await rig.kafkaTool(
+    "kafka-e2e-latency",
+    `${THERE} --num-records 5 --producer-acks all --record-size 9`,
+  );
+  assert.match(out, /^0\t[\d.]+\nAvg latency: [1-9][\d.]+ ms\nPercentiles: 50th = \d+, /);
+});

@@ -1,0 +1,50 @@
+// What the look-alikes of Kafka's three measuring tools share.
+import type { Kafka } from "@naru/client";
+import type { Random } from "@naru/runtime";
+import type { Io } from "../io.ts";
+import type { Services } from "../services.ts";
+import { clientSettings, type Properties } from "./client-properties.ts";
+import type { GivenFlags } from "./given-flags.ts";
+import { withUsage } from "./tool.ts";
+
+const LETTER_A = 65;
+const LETTER_COUNT = 26;
+
+/** A client with a Java client's properties, `bootstrap.servers` among them. */
+export function clientOf(
+  properties: Properties,
+  side: "producer" | "consumer",
+  services: Services,
+  io: Io,
+): Promise<Kafka> {
+  const settings = clientSettings(properties, side, io);
+  if (settings.bootstrapServers === undefined)
+    throw new Error("bootstrap.servers is not set, expected it or --bootstrap-server.");
+  return services.kafka(settings.bootstrapServers, settings);
+}
+
+export function requireFlags<Name extends string>(
+  given: GivenFlags<Name>,
+  names: readonly NoInfer<Name>[],
+): void {
+  const missing = names.find((name) => !given.has(name));
+  if (missing !== undefined) throw withUsage(`Missing required argument "[${missing}]"`);
+}
+
+/** Random capital letters, which compress as badly as those that Kafka's tools send. */
+export function randomLetters(random: Random, length: number): Uint8Array {
+  return random.bytes(new Uint8Array(length)).map((byte) => LETTER_A + (byte % LETTER_COUNT));
+}
+
+/** The table of `--print-metrics`. */
+export function metricLines(
+  metrics: object,
+  { group, clientId }: Record<"group" | "clientId", string>,
+): string[] {
+  const rows = Object.entries(metrics).map(
+    ([name, value]) => [`${group}:${name}:{client-id=${clientId}}`, Number(value)] as const,
+  );
+  const width = Math.max(...rows.map(([name]) => name.length));
+  const lines = rows.map(([name, value]) => `${name.padEnd(width)} : ${value.toFixed(3)}`);
+  return ["", `${"Metric Name".padEnd(width)}   Value`, ...lines.sort()];
+}

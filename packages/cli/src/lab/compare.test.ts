@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CommandRig } from "../command-rig.test.ts";
+
+const THERE = "--bootstrap-server localhost:9092";
+
+test("on a user's cluster the lab names leftovers, shows plan and traffic, and asks", async () => {
+  const rig = await CommandRig.start();
+  await rig.line("topic create naru-lab-killed-1");
+  const { code, err } = await rig.line(`lab compare latency ${THERE}`);
+  assert.equal(code, 1);
+  assert.match(err, /topic delete naru-lab-killed-1.*0 records a second.*about 10 minutes.*--yes/s);
+});
+
+test("mistakes in the words are refused before anything runs", async () => {
+  const rig = await CommandRig.start();
+  const mistakes = {
+    "compare speed": /'speed' is not a goal/,
+    "compare latency --time 10": /--time: found '10'/,
+    "compare latency --rate fast": /--rate: found 'fast'/,
+    "compare latency --quick --why": /--quick and --why/,
+    "compare latency --kill kill-{id}": /--start: found ''/,
+    "compare latency --report no/such/folder.html": /--report/,
+    "sweep linger.ms": /expected a key with values/,
+    "sweep lingr.ms=1,2": /Did you mean linger\.ms/,
+    "sweep partitions=1,0": /partitions/,
+    "sweep num.replica.fetchers=1,2": /keep their settings/,
+    "sweep broker.rack=a,b": /broker\.rack cannot be measured/,
+  };
+  for (const [line, message] of Object.entries(mistakes)) {
+    const { code, err } = await rig.line(`lab ${line} ${THERE}`);
+    assert.equal(code, 1, line);
+    assert.match(err, message);
+  }
+});

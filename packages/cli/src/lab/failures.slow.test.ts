@@ -1,0 +1,104 @@
+// Goal: the four failures come out as Kafka's rules say.
+// Method: the lab's own trials, on three brokers in virtual time.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import * as lab from "@naru/lab/tools";
+import { naruRules } from "./broker-programs.ts";
+import { settingsInWord } from "./given-settings.ts";
+import { simulatedStage } from "./simulated-stage.ts";
+
+const KILL_COUNT = 100;
+const { signal } = new AbortController();
+
+interface Variation {
+  readonly seed?: number;
+  readonly naruDefaults?: boolean;
+  readonly change?: Partial<lab.FailingCluster>;
+}
+
+async function fail(
+  name: lab.FailureName,
+  words: string,
+  { seed = 1, naruDefaults, change }: Variation = {},
+) {
+  const settings = lab.layeredSettings(
+    `partitions=3 ${words}`.trim().split(" ").flatMap(settingsInWord),
+  );
+  const plan = { settings, signal, chance: (seed * 0.618) % 1, onLeftover() {} };
+  const { gapSeconds, audit } = await simulatedStage(naruRules({ naruDefaults })).run(
+    { seed, brokerSettings: {} },
+    (cluster) => lab.runTrial(lab.failures[name], { ...plan, cluster: { ...cluster, ...change } }),
+  );
+  return { gapSeconds, ...audit };
+}
+
+function between(found: number | undefined, low: number, high: number): void {
+  assert.ok(
+    found !== undefined && found >= low && found <= high,
+    `found ${found}, expected ${low} to ${high}`,
+  );
+}
+
+test("leader killed: acks=1 loses records in some of 100 kills", async () => {
+  for (const seed of lab.indexes(KILL_COUNT)) {
+    const { lostSeconds = 0 } = await fail("leader killed", "partitions=1 acks=1", { seed });
+    if (lostSeconds > 0) return between(lostSeconds, 0.001, 0.05);
+  }
+  assert.fail("no kill lost a record");
+});
+
+test("leader killed: acks=all loses none, and writes wait for the broker's session", async () => {
+  for (const seed of lab.indexes(KILL_COUNT)) {
+    const { gapSeconds, lostCount, doubledCount, reorderedCount } = await fail(
+      "leader killed",
+      "partitions=1",
+      { seed },
+    );
+    assert.deepEqual([lostCount, doubledCount, reorderedCount], [0, 0, 0], `seed ${seed}`);
+    between(gapSeconds, 6.9, 12);
+  }
+});
+
+const outcomes: readonly (readonly [
+  lab.FailureName,
+  string,
+  lost: [number, number],
+  gap: [number, number],
+])[] = [
+  ["one broker left", "", [29, 30.5], [60, 65]],
+  ["one broker left", "min.insync.replicas=2", [0, 0], [30, 45]],
+  ["one broker left", "unclean.leader.election.enable=true", [29.5, 34], [0, 12]],
+  ["power cut", "", [29, 30.5], [10, 15]],
+  ["power cut", "log.flush.interval.messages=1", [0, 0], [10, 15]],
+  ["consumer killed", "session.timeout.ms=6000", [0, 0], [3, 10]],
+  ["consumer killed", "", [0, 0], [42, 49]],
+  ["consumer killed", "group.protocol=consumer session.timeout.ms=6000", [0, 0], [40, 56]],
+];
+
+for (const [name, words, lost, gap] of outcomes) {
+  test(`${name} with ${words || "defaults"}: ${lost[0]} s are lost, and the gap is below ${gap[1]} s`, async () => {
+    const { lostSeconds, gapSeconds } = await fail(name, words);
+    between(lostSeconds, ...lost);
+    between(gapSeconds, ...gap);
+  });
+}
+
+test("a consumer that commits by itself processes fewer records twice", async () => {
+  const automatic = await fail("consumer killed", "session.timeout.ms=6000");
+  const manual = await fail("consumer killed", "session.timeout.ms=6000 enable.auto.commit=false");
+  between(automatic.doubledCount, 2, 26);
+  between(manual.doubledCount, 0, 1);
+});
+
+test("with Naru's defaults a power cut loses nothing, and a killed leader is replaced at once", async () => {
+  assert.equal((await fail("power cut", "", { naruDefaults: true })).lostCount, 0);
+  between((await fail("leader killed", "", { naruDefaults: true })).gapSeconds, 0, 3);
+});
+
+test("a cluster that does not come back has a gap, and no figure for its loss", async () => {
+  const { gapSeconds, lostCount } = await fail("power cut", "", {
+    change: { start: async () => {} },
+  });
+  between(gapSeconds, 130, 131);
+  assert.equal(lostCount, undefined);
+});

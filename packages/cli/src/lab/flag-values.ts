@@ -1,0 +1,81 @@
+// Each function throws an error that names the flag and shows a good value.
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { parseDuration } from "@naru/config";
+import { jsonOrders, MB, parseBytes, parseRate, type Rate } from "@naru/lab/tools";
+import { lines } from "../produce/lines.ts";
+import type { Services } from "../services.ts";
+
+const SAMPLE_BYTES_MAX = 32 * MB;
+const SAMPLE_LINES_MAX = 100_000;
+const CARRIAGE_RETURN = 13;
+
+export function refuse(flag: string, found: string | number, expected: string): never {
+  throw new Error(`--${flag}: found '${found}', expected ${expected}.`);
+}
+
+export function durationOf(flag: string, text: string): number {
+  return parseDuration(text) || refuse(flag, text, "a duration such as 90s or 10m");
+}
+
+export function bytesMaxOf({ maxBytes }: { readonly maxBytes: string }): number {
+  return parseBytes(maxBytes) ?? refuse("max-bytes", maxBytes, "a size such as 500MB or 10GB");
+}
+
+export function rateOf(flag: string, text: string | undefined): Rate | undefined {
+  if (text === undefined) return undefined;
+  return parseRate(text) ?? refuse(flag, text, "a rate such as 100/s or 20MB/s");
+}
+
+export function countOf(
+  flag: string,
+  count: number | undefined,
+  least: number,
+): number | undefined {
+  return count !== undefined && count < least ? refuse(flag, count, `at least ${least}`) : count;
+}
+
+/** Throws when more than one of these flags was given. */
+export function atMostOne(flags: Readonly<Record<string, unknown>>): void {
+  const given = Object.keys(flags).filter(
+    (name) => flags[name] !== undefined && flags[name] !== false,
+  );
+  if (given.length > 1)
+    throw new Error(`--${given.join(" and --")}: found them together, expected one of them.`);
+}
+
+/** Throws before a long run if its result could not be written afterwards. */
+export function checkWritable(flag: string, file: string): void {
+  const found = fs.statSync(file, { throwIfNoEntry: false });
+  if (found?.isDirectory() === true) refuse(flag, file, "a file, not a folder");
+  try {
+    fs.accessSync(found === undefined ? path.dirname(file) : file, fs.constants.W_OK);
+  } catch {
+    refuse(flag, file, "a file that can be written, in a folder that exists");
+  }
+}
+
+/** The first lines of --sample that are not empty; without it, JSON orders. */
+export async function payloadsOf(
+  file: string | undefined,
+  services: Services,
+): Promise<Uint8Array[]> {
+  if (file === undefined) return jsonOrders();
+  const payloads: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const some of lines(services.readFile(file))) {
+    for (const line of some) {
+      const payload = line.at(-1) === CARRIAGE_RETURN ? line.subarray(0, -1) : line;
+      if (payload.length > 0) payloads.push(payload);
+      bytes += payload.length;
+    }
+    if (bytes >= SAMPLE_BYTES_MAX || payloads.length >= SAMPLE_LINES_MAX) break;
+  }
+  return payloads.length > 0 ? payloads : refuse("sample", file, "a file with at least one line");
+}
+
+/** Words as a shell takes them. */
+export function shellLine(words: readonly string[]): string {
+  const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
+  return words.map((word) => (/^[\w./:=,@%+-]+$/.test(word) ? word : quoted(word))).join(" ");
+}

@@ -1,0 +1,39 @@
+import { brokerConfigs, groupConfigs, topicConfigs } from "@naru/broker/tools";
+import { isIdentityKey, readSettings, SettingKeys, type Setting } from "@naru/lab/tools";
+import type { Io } from "../io.ts";
+import type { Services } from "../services.ts";
+
+/** Every key of Kafka's clients and brokers. */
+export const settingKeys = new SettingKeys({
+  topic: topicConfigs,
+  group: groupConfigs,
+  broker: brokerConfigs,
+});
+
+/** The settings in a user's file. The keys that the lab cannot apply are named. */
+export async function settingsInFile(
+  name: string,
+  services: Services,
+  io: Io,
+): Promise<readonly Setting[]> {
+  const file = { name, text: await services.readText(name), env: process.env };
+  const { settings, unusedKeys } = readSettings(file, settingKeys);
+  tellUnused(name, unusedKeys, io);
+  return settings;
+}
+
+export function tellUnused(file: string, keys: readonly string[], io: Io): void {
+  if (keys.length > 0) io.err(`${file}: the lab does not use ${keys.join(", ")}.`);
+}
+
+/** The settings that a word `KEY=VALUE` stands for. */
+export function settingsInWord(word: string): Setting[] {
+  const [, key, value = ""] = /^([^=]+)=(.*)$/.exec(word) ?? [];
+  if (key === undefined)
+    throw new Error(`found '${word}', expected KEY=VALUE, as in linger.ms=20.`);
+  const settings = isIdentityKey(key) ? [] : settingKeys.resolve({ key, value, source: word });
+  if (settings.length > 0) return settings;
+  throw new Error(
+    `${key} is not a setting that the lab can vary, expected one that tunes Naru's client, a topic or a broker.`,
+  );
+}

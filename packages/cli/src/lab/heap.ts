@@ -1,0 +1,120 @@
+import { agentProcesses, GcLog, memoryBytesOf, observeProgram } from "@naru/lab/node";
+import * as lab from "@naru/lab/tools";
+import { messageOf } from "@naru/runtime";
+import type { Io } from "../io.ts";
+import type { Services } from "../services.ts";
+import { brokerProgram } from "./broker-programs.ts";
+import { bytesMaxOf, durationOf, payloadsOf } from "./flag-values.ts";
+import { interruptible } from "./interruptible.ts";
+import type { HeapOptions } from "./lab-options.ts";
+import { LocalCluster } from "./local-cluster.ts";
+
+const BROKER_ROUND_COUNT = 3;
+/** A new broker has a turn to warm up, one for throughput and one for latency. */
+const TURNS_PER_RUN = 3;
+
+/** `lab heap`: 1 when the process ran with none of the heaps. */
+export const heap = interruptible<HeapOptions>(async (options, services, io) => {
+  const usual = options.kafkaHome === undefined ? lab.nodeHeaps : lab.javaHeaps;
+  const heaps =
+    options.heap.length === 0 ? usual : options.heap.map((own) => ({ ...usual[0]!, options: own }));
+  const [key, usualTimeout, tryHeaps] =
+    options.program.length === 0
+      ? ["broker.session.timeout.ms", "9s", ofBroker]
+      : ["session.timeout.ms", "45s", ofProgram];
+  const timeoutMs = durationOf("session-timeout", options.sessionTimeout ?? usualTimeout);
+  const timeMs = durationOf("time", options.time);
+  const results = await tryHeaps({ heaps, timeMs, options, services, io });
+  for (const line of lab.heapLines(results, { key, timeoutMs })) io.out(line);
+  return results.some(({ failure }) => failure === undefined) ? 0 : 1;
+});
+
+interface Job {
+  readonly heaps: readonly lab.Heap[];
+  /** For each heap. */
+  readonly timeMs: number;
+  readonly options: HeapOptions;
+  readonly services: Services;
+  readonly io: Io;
+}
+
+async function ofProgram(job: Job): Promise<lab.HeapResult[]> {
+  const { program, kafkaHome, naruDefaults, sample } = job.options;
+  const { runtime, stop: signal } = job.services;
+  if (naruDefaults || (kafkaHome ?? sample) !== undefined) {
+    throw new Error(
+      "--kafka-home, --naru-defaults and --sample are for a broker, expected none of them with a program.",
+    );
+  }
+  const own = program.find((word) => /^--max[-_](semi|old)[-_]space[-_]size/.test(word));
+  if (own !== undefined)
+    throw new Error(`${own} wins over NODE_OPTIONS, expected a command without it.`);
+  return inTurns(job, 1, (heap) =>
+    observeProgram(program, { heap, runMs: job.timeMs, clock: runtime.clock, signal }),
+  );
+}
+
+async function ofBroker(job: Job): Promise<lab.HeapResult[]> {
+  const { options, services, io } = job;
+  const { runtime, stop: signal } = services;
+  const program = await brokerProgram(options);
+  const load = {
+    payloads: await payloadsOf(options.sample, services),
+    bytesMax: bytesMaxOf(options),
+    signal,
+  };
+  const settings = lab.layeredSettings([{ scope: "topic", key: "replication.factor", value: 1 }]);
+  const turnMs = job.timeMs / BROKER_ROUND_COUNT / TURNS_PER_RUN;
+  using agents = agentProcesses(runtime.clock, 1);
+  let rate: number | undefined;
+  const results = await inTurns(job, BROKER_ROUND_COUNT, async (heap) => {
+    using log = new GcLog();
+    await using cluster = await LocalCluster.prepare({
+      program,
+      brokerCount: 1,
+      runtime,
+      signal,
+      heap: log.options(heap),
+    });
+    const bench = new lab.SpeedBench({ ...load, cluster, agents });
+    await bench.throughput(settings, turnMs);
+    const [earlierCount, fromMs] = [log.pausesMs().length, runtime.clock.monotonicMs()];
+    const { bytesPerSecond } = await bench.throughput(settings, turnMs);
+    rate ??= bytesPerSecond / 2;
+    const { p99Ms } = await bench.latency(settings, turnMs, rate);
+    return {
+      pausesMs: log.pausesMs().slice(earlierCount),
+      elapsedMs: runtime.clock.monotonicMs() - fromMs,
+      memoryBytes: log.memoryBytes() ?? memoryBytesOf(cluster.brokerPids[0]!),
+      speed: { bytesPerSecond, p99Ms },
+    };
+  });
+  if (rate !== undefined) {
+    io.out(
+      `One broker of ${program.name}; medians of ${BROKER_ROUND_COUNT} rounds; latency at ${lab.bytesText(rate)}/s.`,
+    );
+  }
+  return results;
+}
+
+/** A heap with which the process fails is a finding, and is not tried again. */
+async function inTurns(
+  { heaps, timeMs, services, io }: Job,
+  roundCount: number,
+  run: (heap: lab.Heap) => Promise<lab.HeapRun>,
+): Promise<lab.HeapResult[]> {
+  io.err(`Trying ${lab.countText(heaps.length, "heap")}, each for ${lab.durationText(timeMs)}.`);
+  const results = heaps.map((heap): lab.HeapResult => ({ heap, runs: [] }));
+  for (const round of lab.indexes(roundCount)) {
+    for (const result of results.filter(({ failure }) => failure === undefined)) {
+      io.err(`round ${round + 1} of ${roundCount}: ${result.heap.options}`);
+      try {
+        result.runs.push(await run(result.heap));
+      } catch (error) {
+        services.stop.throwIfAborted();
+        result.failure = messageOf(error);
+      }
+    }
+  }
+  return results;
+}

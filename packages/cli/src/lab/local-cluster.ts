@@ -1,0 +1,212 @@
+import * as fs from "node:fs";
+import * as os from "node:os";
+import * as path from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { cpuSecondsOf } from "@naru/lab/node";
+import {
+  connect,
+  indexes,
+  sum,
+  waitUntil,
+  type Access,
+  type BrokerSettings,
+  type FailingCluster,
+  type OwnBrokers,
+} from "@naru/lab/tools";
+import { randomUuid } from "@naru/protocol";
+import type { Runtime } from "@naru/runtime";
+import { clientMachine, freePorts, type ClientMachine, type FreePorts } from "@naru/testing";
+import type { BrokerProgram, NodeProcess } from "./broker-programs.ts";
+
+const CONTROLLER_ID = 100;
+const START_LIMIT_MS = 180_000;
+
+/** The lab's topics are short-lived, and their bytes must leave the disk soon. */
+const labSettings: BrokerSettings = {
+  "log.segment.delete.delay.ms": "500",
+  "log.retention.check.interval.ms": "1000",
+  "log.initial.task.delay.ms": "1000",
+  "offsets.topic.num.partitions": "3",
+  "group.initial.rebalance.delay.ms": "0",
+};
+
+export interface LocalClusterOptions {
+  readonly program: BrokerProgram;
+  readonly brokerCount: number;
+  readonly runtime: Runtime;
+  readonly signal: AbortSignal;
+  /** Options of Node or Java for the brokers. */
+  readonly heap?: string;
+}
+
+/** A local controller and brokers, a process each. The first `configure` starts them. */
+export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable {
+  readonly access: Access;
+  readonly runtime: Runtime;
+  readonly own: OwnBrokers = this;
+  readonly #options: LocalClusterOptions;
+  /** The controller's, and then each broker's at its node id. */
+  readonly #ports: FreePorts;
+  readonly #folder = fs.mkdtempSync(path.join(os.tmpdir(), `naru-lab-${process.pid}-`));
+  readonly #processes = new Map<number, NodeProcess>();
+  #clusterId = "";
+  #startedWith: BrokerSettings = {};
+  #settings: BrokerSettings | undefined;
+
+  private constructor(options: LocalClusterOptions, ports: FreePorts) {
+    this.#options = options;
+    this.#ports = ports;
+    this.runtime = options.runtime;
+    this.access = {
+      bootstrapServers: ports.ports
+        .slice(1)
+        .map((port) => `127.0.0.1:${port}`)
+        .join(),
+    };
+  }
+
+  static async prepare(options: LocalClusterOptions): Promise<LocalCluster> {
+    return new LocalCluster(options, await freePorts(options.runtime, 1 + options.brokerCount));
+  }
+
+  get brokerPids(): number[] {
+    return [...this.#processes].flatMap(([id, { pid }]) =>
+      id === CONTROLLER_ID ? [] : (pid ?? []),
+    );
+  }
+
+  cpuSeconds(): number | undefined {
+    const seconds = this.brokerPids.map(cpuSecondsOf);
+    return seconds.every((each) => each !== undefined) ? sum(seconds) : undefined;
+  }
+
+  /** Changes the running brokers where they allow it, and else starts a new cluster. */
+  async configure(settings: BrokerSettings): Promise<void> {
+    this.#checkProcesses();
+    if (isDeepStrictEqual(settings, this.#settings)) return;
+    if (!(await this.#alter(settings))) await this.#startAll(settings);
+    this.#settings = settings;
+  }
+
+  async start(id: number): Promise<void> {
+    const { program, brokerCount, heap, signal } = this.#options;
+    signal.throwIfAborted();
+    const { ports } = this.#ports;
+    const own =
+      id === CONTROLLER_ID
+        ? ({ role: "controller", port: ports[0]!, heap: undefined } as const)
+        : ({ role: "broker", port: ports[id]!, heap } as const);
+    const started = await program.start({
+      ...own,
+      id,
+      controllerPort: ports[0]!,
+      clusterId: this.#clusterId,
+      dataDir: path.join(this.#folder, `node-${id}`),
+      settings: {
+        ...labSettings,
+        "offsets.topic.replication.factor": String(brokerCount),
+        ...this.#startedWith,
+      },
+    });
+    this.#processes.set(id, started);
+  }
+
+  async kill(id: number): Promise<void> {
+    await this.#processes.get(id)?.kill();
+    this.#processes.delete(id);
+  }
+
+  async stop(id: number): Promise<void> {
+    await this.#processes.get(id)?.stop();
+    this.#processes.delete(id);
+  }
+
+  clientMachine(): ClientMachine {
+    return clientMachine(this.runtime);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#wipe();
+    await this.#ports.release();
+  }
+
+  async #alter(settings: BrokerSettings): Promise<boolean> {
+    const before = this.#settings;
+    // A key from the start stays in force when its dynamic value is deleted.
+    if (before === undefined || Object.keys(this.#startedWith).some((key) => !(key in settings)))
+      return false;
+    const set = Object.fromEntries(
+      Object.entries(settings).filter(([key, value]) => before[key] !== value),
+    );
+    const gone = Object.keys(before).filter((key) => !(key in settings));
+    await using kafka = connect(this);
+    const altered = kafka
+      .admin()
+      .incrementalAlterConfigs([{ type: "broker", name: "", set, delete: gone }]);
+    return await altered.then(
+      () => true,
+      () => false,
+    );
+  }
+
+  async #startAll(settings: BrokerSettings): Promise<void> {
+    const { brokerCount, signal } = this.#options;
+    await this.#wipe();
+    fs.mkdirSync(this.#folder, { mode: 0o700 });
+    this.#startedWith = settings;
+    this.#clusterId = randomUuid(this.runtime.random);
+    for (const id of [CONTROLLER_ID, ...indexes(brokerCount).map((index) => index + 1)])
+      await this.start(id);
+    // Each broker is asked, since each learns of the others in its own time.
+    for (const bootstrapServers of this.access.bootstrapServers.split(",")) {
+      const isUp = async (): Promise<boolean> => {
+        this.#checkProcesses();
+        await using kafka = connect({ access: { bootstrapServers }, runtime: this.runtime });
+        const described = await kafka
+          .admin()
+          .describeCluster({ timeoutMs: 1_000 })
+          .catch(() => undefined);
+        return described?.nodes.length === brokerCount;
+      };
+      if (
+        await waitUntil(isUp, {
+          clock: this.runtime.clock,
+          signal,
+          limitMs: START_LIMIT_MS,
+          everyMs: 100,
+        })
+      )
+        continue;
+      throw new Error(
+        `the lab's broker at ${bootstrapServers} did not start within ${START_LIMIT_MS} ms.`,
+      );
+    }
+  }
+
+  #checkProcesses(): void {
+    for (const [id, { isRunning, lastWords }] of this.#processes) {
+      if (!isRunning)
+        throw new Error(`node ${id} of the lab's cluster has ended. ${lastWords.trim()}`);
+    }
+  }
+
+  async #wipe(): Promise<void> {
+    await Promise.all([...this.#processes.keys()].map((id) => this.kill(id)));
+    await fs.promises.rm(this.#folder, { recursive: true, force: true });
+  }
+}
+
+/** The data folders of runs whose process is gone. */
+export function leftFolders(): string[] {
+  const isGone = (pid: number): boolean => {
+    try {
+      return !process.kill(pid, 0);
+    } catch (error) {
+      return (error as NodeJS.ErrnoException).code === "ESRCH";
+    }
+  };
+  return fs
+    .readdirSync(os.tmpdir())
+    .filter((name) => /^naru-lab-\d+-/.test(name) && isGone(Number(name.split("-")[2])))
+    .map((name) => path.join(os.tmpdir(), name));
+}

@@ -1,0 +1,132 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { fromProperties, fromSpring } from "@naru/client/config";
+import { consumerConfigs, Kafka, producerConfigs } from "@naru/client/tools";
+import { brokerConfigs, groupConfigs, topicConfigs } from "@naru/broker/tools";
+import type { ConfigTable } from "@naru/config";
+import { combineGoals, connect, goals, profile, topicChanges } from "@naru/lab/tools";
+import { silentLogger } from "@naru/runtime";
+import { startCluster } from "@naru/testing";
+import { CommandRig } from "../command-rig.test.ts";
+
+test("the defaults in the table of goals are those of the clients' and the broker's tables", () => {
+  const tables: Record<string, ConfigTable> = {
+    producer: producerConfigs,
+    consumer: consumerConfigs,
+    topic: topicConfigs,
+    broker: brokerConfigs,
+    group: groupConfigs,
+  };
+  for (const { scope, key, default: value } of goals.flatMap(
+    (goal) => combineGoals([goal]).settings,
+  )) {
+    if (scope !== "streams" && key !== "replication.factor")
+      assert.equal(tables[scope]![key]!.default ?? "", value, key);
+  }
+});
+
+test("the client takes every order of two goals, from code and from both kinds of file", async () => {
+  const rig = await CommandRig.start();
+  const options = { runtime: rig.sim, logger: silentLogger };
+  const texts = (values: object = {}) =>
+    Object.entries(values)
+      .map((entry) => entry.join("="))
+      .sort();
+  for (const [first, second] of goals.flatMap((a) => goals.map((b) => [a, b] as const))) {
+    const { producer, consumer } = profile(first, second);
+    const kafka = new Kafka(options);
+    kafka.producer({ ...producer });
+    kafka.consumer({ groupId: "g", ...consumer });
+    await rig.sim.run(kafka.close());
+    for (const [format, read] of [
+      ["properties", fromProperties],
+      ["spring", fromSpring],
+    ] as const) {
+      const file = read(
+        (await rig.line(`lab profile ${first},${second} --format ${format}`)).out,
+        options,
+      );
+      assert.deepEqual(
+        [texts(file.producer), texts(file.consumer)],
+        [texts(producer), texts(consumer)],
+      );
+    }
+  }
+});
+
+test("the first of two goals wins, and the contradiction is named", async () => {
+  const { out } = await (await CommandRig.start()).line("lab profile durability,latency");
+  assert.match(out, /^producer +acks=all .*^producer +linger\.ms=0 /ms);
+  assert.match(out, /latency wants acks=1, but durability comes first with acks=all/);
+});
+
+test("a Spring file is reviewed, whatever its serializers and secrets are", async () => {
+  const rig = await CommandRig.start();
+  rig.files.set(
+    "application.yml",
+    `spring:
+  kafka:
+    bootstrap-servers: \${NOT_SET_ANYWHERE}
+    properties:
+      sasl.jaas.config: \${NOT_SET_EITHER}
+    producer:
+      acks: 1
+      batch-size: 64KB
+      compression-type: zstd
+      value-serializer: org.springframework.kafka.support.serializer.JsonSerializer
+      properties:
+        linger.ms: 0
+`,
+  );
+  const { out, err } = await rig.line("lab profile application.yml");
+  assert.equal(err, "");
+  assert.match(out, /^application.yml is tuned for throughput\./);
+  assert.match(out, /acks=1 turns enable.idempotence off/);
+  assert.match(out, /linger.ms=0 and batch.size=65536: /);
+});
+
+test("a broker's defaults for topics count as settings of the topic", async () => {
+  const rig = await CommandRig.start();
+  rig.files.set("server.properties", "default.replication.factor=2\r\nmin.insync.replicas=2\r\n");
+  assert.match(
+    (await rig.line("lab profile server.properties")).out,
+    /min.insync.replicas=2 and replication.factor=2: writes/,
+  );
+});
+
+test("keys that the lab cannot apply are named, and are no error", async () => {
+  const rig = await CommandRig.start();
+  rig.files.set(
+    "a.properties",
+    "send.buffer.bytes=9\nschema.registry.url=x\ncompression.type=producer",
+  );
+  const { code, err } = await rig.line("lab profile a.properties");
+  assert.deepEqual(
+    [code, err],
+    [0, "a.properties: the lab does not use send.buffer.bytes, schema.registry.url."],
+  );
+});
+
+test("all wrong lines of a file are named at once", async () => {
+  const rig = await CommandRig.start();
+  rig.files.set("a.properties", "linger.msec=5\nacks=2\n");
+  const { code, err } = await rig.line("lab profile a.properties");
+  assert.equal(code, 1);
+  assert.match(err, /line 1.*Did you mean linger\.ms.*line 2/s);
+});
+
+test("the commands for a topic add replicas, set only what differs, and are not run", async () => {
+  const cluster = await startCluster({ time: "virtual" });
+  await cluster.createTopic("orders", {
+    replicasAssignments: [[2]],
+    configs: { "min.insync.replicas": "1" },
+  });
+  const admin = connect({ access: cluster, runtime: cluster.runtime("lab") }).admin();
+  const goal = { topic: "orders", settings: combineGoals(["durability"]).settings, flags: "" };
+  const script = await cluster.run(topicChanges(admin, goal));
+  assert.match(
+    script.join("\n"),
+    /"replicas":\[2,[13],[13]\].*--add-config min.insync.replicas=2$.*topics.enable=false/ms,
+  );
+  assert.deepEqual(await cluster.run(topicChanges(admin, goal)), script);
+});

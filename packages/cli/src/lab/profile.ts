@@ -1,0 +1,55 @@
+import {
+  combineGoals,
+  goalLines,
+  parseGoals,
+  profileFile,
+  reviewLines,
+  reviewSettings,
+  topicChanges,
+} from "@naru/lab/tools";
+import type { Io } from "../io.ts";
+import { withKafka, type Services } from "../services.ts";
+import { atMostOne, shellLine } from "./flag-values.ts";
+import { settingsInFile } from "./given-settings.ts";
+import type { ProfileOptions } from "./lab-options.ts";
+
+/** `lab profile`: the settings of goals, or the review of a file. */
+export async function profile(
+  options: ProfileOptions,
+  services: Services,
+  io: Io,
+): Promise<number> {
+  atMostOne({ format: options.format, topic: options.topic });
+  const linesOf = /[./\\]/.test(options.goal) ? ofFile : ofGoals;
+  for (const line of await linesOf(options, services, io)) io.out(line);
+  return 0;
+}
+
+async function ofGoals(options: ProfileOptions, services: Services, io: Io): Promise<string[]> {
+  const { format, topic, commandConfig, bootstrapServer = "localhost:9092" } = options;
+  const order = parseGoals(options.goal);
+  if (format === undefined && topic === undefined) return goalLines(order);
+  const { settings, contradictions } = combineGoals(order);
+  for (const line of contradictions) io.err(line);
+  if (topic === undefined) return [profileFile(settings, format!)];
+  const flags = shellLine([
+    "--bootstrap-server",
+    bootstrapServer,
+    ...(commandConfig === undefined ? [] : ["--command-config", commandConfig]),
+  ]);
+  return withKafka(services, options, (kafka) =>
+    topicChanges(kafka.admin(), { topic, settings, flags }),
+  );
+}
+
+async function ofFile(
+  { goal: file, format, topic }: ProfileOptions,
+  services: Services,
+  io: Io,
+): Promise<string[]> {
+  if (topic !== undefined || (format ?? "json") !== "json") {
+    throw new Error(`found the file ${file}, expected a goal with --topic and with this --format.`);
+  }
+  const review = reviewSettings(await settingsInFile(file, services, io));
+  return format === "json" ? [JSON.stringify(review, undefined, 2)] : reviewLines(file, review);
+}

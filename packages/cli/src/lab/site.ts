@@ -1,0 +1,137 @@
+import { once } from "node:events";
+import * as os from "node:os";
+import { countText, figureText, survey, type FailureStage, type LabCluster } from "@naru/lab/tools";
+import type { Io } from "../io.ts";
+import { isConfirmed } from "../is-confirmed.ts";
+import { settingsIn, type Services } from "../services.ts";
+import { brokerProgram, naruRules, type ProgramFlags } from "./broker-programs.ts";
+import { atMostOne } from "./flag-values.ts";
+import { leftFolders, LocalCluster } from "./local-cluster.ts";
+import { commandedStage, realStage, type FailureFlags } from "./real-stage.ts";
+import { simulatedStage } from "./simulated-stage.ts";
+
+export interface SiteFlags extends ProgramFlags, FailureFlags {
+  readonly bootstrapServer: string | undefined;
+  readonly commandConfig: string | undefined;
+  /** Client properties from elsewhere; those of --command-config win. */
+  readonly properties?: string | undefined;
+}
+
+/** Where the lab measures: its own brokers, Apache Kafka's on this machine, or the user's. */
+export interface Site extends AsyncDisposable {
+  readonly cluster: LabCluster;
+  readonly stage: FailureStage;
+  /** For the plan and the report. */
+  readonly facts: readonly [subject: string, text: string][];
+  /** What figures from here do not say. */
+  readonly limits: readonly string[];
+  /** Why a broker setting cannot take effect here; undefined where it can. */
+  readonly brokerObstacle: (key: string) => string | undefined;
+}
+
+const KILL_FOR_POWER =
+  "Kill -9 takes the place of lost power, so the page cache survives: a real loss of power loses more records.";
+
+/** Starts nothing and writes nothing yet. Names what an earlier, killed run has left. */
+export function openSite(flags: SiteFlags, services: Services, io: Io): Promise<Site> {
+  const isOwn = flags.bootstrapServer === undefined && flags.commandConfig === undefined;
+  return isOwn ? ownSite(flags, services, io) : usersSite(flags, services, io);
+}
+
+async function ownSite(flags: SiteFlags, { runtime, stop }: Services, io: Io): Promise<Site> {
+  if ((flags.kill ?? flags.start ?? flags.stop) !== undefined) {
+    throw new Error(
+      "--kill, --stop and --start are for your own cluster, expected --bootstrap-server with them.",
+    );
+  }
+  const program = await brokerProgram(flags);
+  for (const folder of leftFolders())
+    io.err(`A run that was killed has left ${folder}. It can be removed.`);
+  const cluster = await LocalCluster.prepare({ program, brokerCount: 3, runtime, signal: stop });
+  const isSimulated = flags.kafkaHome === undefined;
+  return {
+    cluster,
+    stage: isSimulated ? simulatedStage(naruRules(flags)) : realStage(cluster),
+    facts: [
+      [
+        "cluster",
+        `${program.name}: 3 brokers and a controller, started here, with their data in ${os.tmpdir()}`,
+      ],
+    ],
+    limits: [
+      "Brokers and load share one machine, its processors and its disk, and talk over loopback. " +
+        "On a real network compression and large batches gain more, and acks=all costs more.",
+      isSimulated
+        ? "Failures are simulated in virtual time: work takes no time, bytes travel for up to 2 ms, and a disk keeps what is 30 s old. " +
+          "A broker that loses power resets its connections; where it falls silent instead, clients wait for request.timeout.ms on top."
+        : KILL_FOR_POWER,
+    ],
+    brokerObstacle: (key) =>
+      program.hasEffect(key) ? undefined : `it has no effect in ${program.name}`,
+    [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose](),
+  };
+}
+
+async function usersSite(flags: SiteFlags, services: Services, io: Io): Promise<Site> {
+  const { commandConfig } = flags;
+  atMostOne({
+    "bootstrap-server": true,
+    "kafka-home": flags.kafkaHome,
+    "naru-defaults": flags.naruDefaults,
+  });
+  const { settings } = await settingsIn(commandConfig, services);
+  const bootstrapServers = String(
+    flags.bootstrapServer ?? settings.bootstrapServers ?? "localhost:9092",
+  );
+  const properties = [
+    flags.properties,
+    commandConfig && (await services.readText(commandConfig)),
+  ].join("\n");
+  const cluster = { access: { bootstrapServers, properties }, runtime: services.runtime };
+  const stage = commandedStage(cluster, flags);
+  const { brokerCount, topicCount, recordsPerSecond, leftTopics } = await survey(
+    cluster,
+    services.stop,
+  );
+  if (leftTopics.length > 0) {
+    io.err("Another run of the lab is going on, or was killed. If it is over, delete its topics:");
+    io.err(
+      `  ${services.commandName} topic delete ${leftTopics.join(" ")} --bootstrap-server ${bootstrapServers}`,
+    );
+  }
+  return {
+    cluster,
+    stage,
+    facts: [
+      [
+        "cluster",
+        `${bootstrapServers}: ${countText(brokerCount, "broker")}, which keep their settings`,
+      ],
+      [
+        "its traffic",
+        `${figureText(recordsPerSecond)} records a second into ${countText(topicCount, "topic")}`,
+      ],
+    ],
+    limits: [
+      "All load comes from one machine, and shares the brokers with their other traffic.",
+      ...(flags.kill === undefined ? [] : [KILL_FOR_POWER]),
+    ],
+    brokerObstacle: () => "the brokers of your cluster keep their settings",
+    [Symbol.asyncDispose]: async () => {},
+  };
+}
+
+/** Says what is about to happen, and throws unless the user agrees or has given --yes. */
+export async function askConsent(
+  warning: string,
+  { yes }: { readonly yes: boolean },
+  { stop }: Services,
+  io: Io,
+): Promise<void> {
+  io.err(warning);
+  if (yes) return;
+  if (!io.isPrompted)
+    throw new Error("--yes: expected it where nobody can be asked. Nothing was done.");
+  const answer = await Promise.race([isConfirmed("Go on?", io), once(stop, "abort")]);
+  if (answer !== true) throw new Error("Nothing was done.");
+}

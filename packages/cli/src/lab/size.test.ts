@@ -1,0 +1,104 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { connect, indexes } from "@naru/lab/tools";
+import { CommandRig } from "../command-rig.test.ts";
+
+async function withTopic() {
+  const rig = await CommandRig.start();
+  await rig.line("topic create emails --partitions 2");
+  const kafka = connect({ access: { bootstrapServers: "localhost:9092" }, runtime: rig.sim });
+  const producer = kafka.producer();
+  const { clock } = rig.sim;
+  return {
+    rig,
+    send: (count: number, ageMs = 0) =>
+      producer.send(
+        indexes(count).map((index) => ({
+          topic: "emails",
+          partition: index % 2,
+          value: "x",
+          timestamp: clock.nowMs() - ageMs,
+        })),
+      ),
+    work: async (recordMs: number) => {
+      const consumer = kafka.consumer({
+        groupId: "g",
+        topics: ["emails"],
+        autoOffsetReset: "earliest",
+      });
+      for await (const _ of consumer) await clock.after(recordMs);
+    },
+  };
+}
+
+test("100 a second at 30 a server need 400 threads on 4 servers", async () => {
+  const { out } = await (
+    await CommandRig.start()
+  ).line("lab size --rate 100/s --per-server 30/s --threads 100");
+  assert.deepEqual(out.split("\n").slice(0, 5), [
+    "arrive      100/s, with 20 % to spare 120/s",
+    "one server  30/s with 100 threads: 0.3/s a thread",
+    "needed      120 / 0.3 = 400 threads, on 4 servers",
+    "partitions  400, if each thread is a member of the group (Spring's concurrency)",
+    '            4, if a server is one member and works on 100 keys at once (our listener, ordering "key"); ' +
+      "12 leave room for three times the load",
+  ]);
+});
+
+test("20 MB/s need 7 partitions, whether producers or consumers stop at 3 MB/s", async () => {
+  const rig = await CommandRig.start();
+  for (const flags of [
+    "--per-partition 5MB/s --per-server 3MB/s",
+    "--per-partition 3MB/s --per-server 5MB/s",
+  ]) {
+    assert.match(
+      (await rig.line(`lab size --rate 20MB/s --headroom 0 ${flags}`)).out,
+      /^partitions +7,/m,
+    );
+  }
+});
+
+test("the busiest hour of the last day is what arrives", async () => {
+  const { rig, send } = await withTopic();
+  for (const [count, hours] of [
+    [900, 30],
+    [180, 7.2],
+    [180, 6.8],
+    [200, 0.5],
+  ] as const)
+    await rig.sim.run(send(count, hours * 3_600_000));
+  assert.match(
+    (await rig.line("lab size --topic emails --per-server 1/s")).out,
+    /^arrive +0\.1\/s/,
+  );
+});
+
+test("members that lag show their limit", async () => {
+  const { rig, send, work } = await withTopic();
+  await rig.sim.run(send(600));
+  for (const _ of indexes(2)) void work(250);
+  await rig.sim.clock.advance(1_000);
+  const { out } = await rig.line(
+    "lab size --topic emails --group g --rate 100/s --time 40s --json",
+  );
+  const { perServer, threadsPerServer } = JSON.parse(out);
+  assert.deepEqual([Math.round(perServer), threadsPerServer], [8, 2]);
+});
+
+test("a group that keeps up shows no limit, although it lags between its commits", async () => {
+  const { rig, send, work } = await withTopic();
+  for (const second of indexes(30)) rig.sim.clock.schedule(second * 1_000, () => void send(10));
+  void work(10);
+  await rig.sim.clock.advance(1_000);
+  const { code, err } = await rig.line("lab size --topic emails --group g --rate 100/s --time 30s");
+  assert.equal(code, 1);
+  assert.match(err, /keeps up.*Stop it for some minutes/);
+});
+
+test("a handler is not even loaded without consent", async () => {
+  const { rig } = await withTopic();
+  const line = "lab size --topic emails --rate 1/s --handler ./missing.ts";
+  assert.match((await rig.line(line)).err, /called for real.*--yes/s);
+  rig.isPrompted = true;
+  assert.match((await rig.line(line, "no\n")).err, /Go on\?.*Nothing was done/s);
+});

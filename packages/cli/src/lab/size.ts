@@ -1,0 +1,233 @@
+import * as path from "node:path";
+import { pathToFileURL } from "node:url";
+import type { ConsumerRecord, Kafka, TopicPartition } from "@naru/client";
+import { agentProcesses } from "@naru/lab/node";
+import * as lab from "@naru/lab/tools";
+import type { Io } from "../io.ts";
+import { withKafka, type Services } from "../services.ts";
+import { atMostOne, bytesMaxOf, countOf, durationOf, rateOf, refuse } from "./flag-values.ts";
+import { settingsInWord } from "./given-settings.ts";
+import { interruptible } from "./interruptible.ts";
+import type { SizeOptions } from "./lab-options.ts";
+import { askConsent, openSite, type Site } from "./site.ts";
+
+const HANDLER_THREADS_MAX = 4_096;
+/** Shares of --time. */
+const [HANDLER_STEP_SHARE, PARTITION_SHARE] = [1 / 20, 1 / 6];
+
+/** `lab size`: measures the terms that were not typed in, and prints the sum. */
+export const size = interruptible<SizeOptions>(async (options, services, io) => {
+  const { group, handler, perServer, headroom } = options;
+  atMostOne({ group, "per-server": perServer });
+  atMostOne({ handler, "per-server": perServer });
+  if ((group ?? handler ?? perServer) === undefined) {
+    throw new Error(
+      "the rate of one server is unknown, expected --group, --handler or --per-server.",
+    );
+  }
+  if (!/^\d+(\.\d+)? ?%?$/.test(headroom)) refuse("headroom", headroom, "a percentage such as 20");
+  countOf("threads", options.threads, 1);
+  const terms = await withKafka(services, options, (kafka) =>
+    new Terms({ options, kafka, services, io }).gather(),
+  );
+  for (const line of options.json
+    ? [JSON.stringify({ ...terms, ...lab.sizeTopic(terms) })]
+    : lab.sizeLines(terms))
+    io.out(line);
+  return 0;
+});
+
+interface Parts {
+  readonly options: SizeOptions;
+  /** It connects only when a term is measured. */
+  readonly kafka: Kafka;
+  readonly services: Services;
+  readonly io: Io;
+}
+
+interface Server {
+  readonly rate: lab.Rate;
+  readonly threads: number;
+}
+
+class Terms {
+  readonly #parts: Parts;
+  readonly #timeMs: number;
+  #sample: ConsumerRecord[] | undefined;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.#timeMs = durationOf("time", parts.options.time);
+  }
+
+  async gather(): Promise<lab.SizeTerms> {
+    const { options } = this.#parts;
+    const typedIn = rateOf("per-partition", options.perPartition);
+    const { perSecond: arriving, unit } =
+      rateOf("rate", options.rate) ?? (await this.#busiestHour());
+    await using site = unit === "bytes" && typedIn === undefined ? await this.#site() : undefined;
+    await this.#ask(site);
+    const server = await this.#server();
+    const perServer = await this.#convert(server.rate, unit);
+    const perPartition =
+      site === undefined
+        ? typedIn && (await this.#convert(typedIn, unit))
+        : await this.#intake(site);
+    return {
+      unit,
+      arriving,
+      headroomPercent: Number.parseFloat(options.headroom),
+      perServer,
+      threadsPerServer: server.threads,
+      perPartition,
+    };
+  }
+
+  async #busiestHour(): Promise<lab.Rate> {
+    const { options, kafka, services, io } = this.#parts;
+    const nowMs = services.runtime.clock.nowMs();
+    const partitions = await this.#partitions("what arrives, or --rate");
+    const hour = await lab.busiestHour(kafka.admin(), partitions, { nowMs, signal: services.stop });
+    if (hour === undefined)
+      throw new Error(
+        `topic ${options.topic} has no record of the last day. Type the rate in: --rate 100/s.`,
+      );
+    io.err(
+      `${options.topic} was busiest in the ${lab.durationText(hour.spanMs)} that began ${lab.durationText(nowMs - hour.fromMs)} ago.`,
+    );
+    return { perSecond: hour.recordsPerSecond, unit: "records" };
+  }
+
+  /** With a topic, its cluster is meant, even where that is the one at the default address. */
+  async #site(): Promise<Site> {
+    const { options, services, io } = this.#parts;
+    const isAtDefault = options.topic !== undefined && options.commandConfig === undefined;
+    const bootstrapServer = options.bootstrapServer ?? (isAtDefault ? "localhost:9092" : undefined);
+    const site = await openSite({ ...options, bootstrapServer }, services, io);
+    for (const line of lab.alignColumns(site.facts)) io.err(line);
+    return site;
+  }
+
+  async #ask(site: Site | undefined): Promise<void> {
+    const { options, services, io } = this.#parts;
+    const warnings = [];
+    if (options.handler !== undefined) {
+      warnings.push(
+        `${options.handler} will be called for real, many times with each record: whatever it sends is sent.`,
+      );
+    }
+    if (site !== undefined && site.cluster.own === undefined) {
+      warnings.push(
+        `The lab will write to one partition of its own as fast as it can, for ${lab.durationText(this.#timeMs * PARTITION_SHARE)}.`,
+      );
+    }
+    if (warnings.length > 0) await askConsent(warnings.join("\n"), options, services, io);
+  }
+
+  async #server(): Promise<Server> {
+    const { group, handler, perServer, threads = 1 } = this.#parts.options;
+    const watched = group === undefined ? undefined : await this.#watch(group);
+    if (handler === undefined)
+      return watched ?? { rate: rateOf("per-server", perServer)!, threads };
+    const called = await this.#call(handler);
+    if (watched === undefined) return called;
+    // The group tells what a thread does, and the handler how many of them a server can use.
+    const perSecond = Math.min(
+      called.rate.perSecond,
+      (watched.rate.perSecond / watched.threads) * called.threads,
+    );
+    return { ...called, rate: { perSecond, unit: "records" } };
+  }
+
+  async #watch(groupId: string): Promise<Server> {
+    const { options, kafka, services, io } = this.#parts;
+    const partitions = await this.#partitions("a group");
+    io.err(`Watching ${groupId} for ${lab.durationText(this.#timeMs)}.`);
+    const { perMember, laggingCount, membersPerServer } = await lab.watchGroup(kafka.admin(), {
+      groupId,
+      partitions,
+      watchMs: this.#timeMs,
+      clock: services.runtime.clock,
+      signal: services.stop,
+    });
+    io.err(`${lab.countText(laggingCount, "member")} lagged. Each member counts as one thread.`);
+    const threads = options.threads ?? membersPerServer;
+    return { rate: { perSecond: perMember * threads, unit: "records" }, threads };
+  }
+
+  async #call(file: string): Promise<Server> {
+    const { options, services, io } = this.#parts;
+    const { stop: signal } = services;
+    const records = await this.#records("a handler");
+    const { default: exported } = await import(pathToFileURL(path.resolve(file)).href);
+    // TypeScript's CommonJS has the default export one level further down.
+    const handler: unknown = exported?.default ?? exported;
+    if (typeof handler !== "function")
+      refuse("handler", file, "a module whose default export is a function");
+    let count = 0;
+    // The arguments are those of a listener's handler.
+    const call = (): unknown => {
+      const record = Object.assign(records[count++ % records.length]!, { attempt: 1, signal });
+      return handler(record.value?.toString() ?? "", record);
+    };
+    const { threads, callsPerSecond } = await lab.handlerLimit(call, {
+      clock: services.runtime.clock,
+      signal,
+      stepMs: this.#timeMs * HANDLER_STEP_SHARE,
+      threadsMax: options.threads ?? HANDLER_THREADS_MAX,
+      onStep: (step) =>
+        io.err(
+          `${String(step.threads).padStart(5)} at once: ${lab.figureText(step.callsPerSecond)}/s`,
+        ),
+    });
+    if (threads === HANDLER_THREADS_MAX)
+      io.err("The handler showed no limit. Does it wait for the real service?");
+    return { rate: { perSecond: callsPerSecond, unit: "records" }, threads };
+  }
+
+  /** Bytes a second into one partition, with the replicas and the records of the topic if given. */
+  async #intake({ cluster }: Site): Promise<number> {
+    const { options, kafka, services } = this.#parts;
+    const topic =
+      options.topic === undefined ? undefined : await kafka.admin().describeTopic(options.topic);
+    const sample = topic === undefined ? [] : await this.#records("a partition").catch(() => []);
+    const values = sample.flatMap(({ value }) => (value === null ? [] : [value]));
+    const words = [
+      `replication.factor=${topic?.partitions[0]?.replicas.length ?? 3}`,
+      ...options.set,
+      "partitions=1",
+    ];
+    const settings = lab.layeredSettings(words.flatMap(settingsInWord));
+    using agents = agentProcesses(services.runtime.clock, 1);
+    const payloads = values.length > 0 ? values : lab.jsonOrders();
+    const bench = new lab.SpeedBench({
+      cluster,
+      agents,
+      payloads,
+      bytesMax: bytesMaxOf(options),
+      signal: services.stop,
+    });
+    return (await bench.intake(settings, this.#timeMs * PARTITION_SHARE)).bytesPerSecond;
+  }
+
+  async #convert({ perSecond, unit }: lab.Rate, wanted: lab.Rate["unit"]): Promise<number> {
+    if (unit === wanted) return perSecond;
+    const records = await this.#records("the size of a record, or all rates in one unit");
+    const bytes =
+      lab.sum(records.map(({ key, value }) => (key?.length ?? 0) + (value?.length ?? 0))) /
+      records.length;
+    return wanted === "bytes" ? perSecond * bytes : perSecond / bytes;
+  }
+
+  async #records(subject: string): Promise<ConsumerRecord[]> {
+    const { kafka, services } = this.#parts;
+    this.#sample ??= await lab.newestRecords(kafka, await this.#partitions(subject), services.stop);
+    return this.#sample;
+  }
+
+  #partitions(subject: string): Promise<TopicPartition[]> {
+    const { options, kafka } = this.#parts;
+    if (options.topic === undefined) throw new Error(`--topic: expected it to measure ${subject}.`);
+    return lab.ledPartitions(kafka.admin(), [options.topic]);
+  }
+}

@@ -1,0 +1,118 @@
+import type { Admin, Kafka } from "@naru/client";
+import { messageOf } from "@naru/runtime";
+import { partitionCountOf, replicaCountOf, type Settings } from "../goals/settings.ts";
+import { indexes } from "../statistics.ts";
+import { connect } from "./access.ts";
+import type { LabCluster } from "./lab-cluster.ts";
+
+/** The names of all topics and groups of the lab begin with this. */
+export const LAB_PREFIX = "naru-lab-";
+const DELETE_TIMEOUT_MS = 15_000;
+
+/** The topics and groups of one turn or trial. The lab writes to nothing else. */
+export class LabTopics {
+  readonly admin: Admin;
+  readonly #kafka: Kafka;
+  readonly #prefix: string;
+  readonly #topics: string[] = [];
+  readonly #groups: string[] = [];
+  #nameCount = 0;
+
+  constructor(cluster: LabCluster) {
+    this.#kafka = connect(cluster);
+    this.admin = this.#kafka.admin();
+    this.#prefix = `${LAB_PREFIX}${cluster.runtime.random.integer(2 ** 31).toString(36)}`;
+  }
+
+  /** Creates a topic; with `brokerIds`, its replicas are on those brokers only. */
+  async create(settings: Settings, brokerIds?: readonly number[]): Promise<string> {
+    const name = this.#newName();
+    const { partitions: _, "replication.factor": __, ...own } = settings.topic;
+    const [numPartitions, replicationFactor] = [
+      partitionCountOf(settings),
+      replicaCountOf(settings),
+    ];
+    const placement =
+      brokerIds === undefined
+        ? { numPartitions, replicationFactor }
+        : {
+            replicasAssignments: indexes(numPartitions).map((first) =>
+              indexes(replicationFactor).map(
+                (step) => brokerIds[(first + step) % brokerIds.length]!,
+              ),
+            ),
+          };
+    // Latency is counted from a record's timestamp, so the broker must not replace it.
+    const configs = { ...own, "message.timestamp.type": "CreateTime" };
+    // The name is noted first: a request that times out may still have created the topic.
+    this.#topics.push(name);
+    await this.admin.createTopic({ name, ...placement, configs });
+    return name;
+  }
+
+  /** The id of a new consumer group that has the settings' group configuration. */
+  async createGroup({ group }: Settings): Promise<string> {
+    const name = this.#newName();
+    this.#groups.push(name);
+    if (Object.keys(group).length > 0) {
+      await this.admin.incrementalAlterConfigs([{ type: "group", name, set: group }]);
+    }
+    return name;
+  }
+
+  /**
+   * Writes a marker, a record without a value, to each partition with acks=all. Afterwards the
+   * followers are fetching, and consumers can see all earlier records.
+   */
+  async mark(topic: string, settings: Settings, signal: AbortSignal): Promise<void> {
+    const producer = this.#kafka.producer({ enableIdempotence: false });
+    const close = (): void => void producer.close({ timeoutMs: 0 });
+    signal.throwIfAborted();
+    signal.addEventListener("abort", close);
+    try {
+      const partitions = indexes(partitionCountOf(settings));
+      await producer.send(partitions.map((partition) => ({ topic, partition, value: null })));
+    } finally {
+      signal.removeEventListener("abort", close);
+      close();
+    }
+  }
+
+  /** Deletes all its topics and groups. Rejects with the names of topics that are left. */
+  async close(): Promise<void> {
+    try {
+      await this.#deleteAll();
+    } finally {
+      await this.abandon();
+    }
+  }
+
+  /** Closes the connections, and deletes nothing. */
+  abandon(): Promise<void> {
+    return this.#kafka.close({ timeoutMs: 0 });
+  }
+
+  async #deleteAll(): Promise<void> {
+    const options = { timeoutMs: DELETE_TIMEOUT_MS };
+    const [topics, groups] = [this.#topics, this.#groups];
+    // A group that never committed does not exist, and one that stays expires with its topic.
+    if (groups.length > 0) await this.admin.deleteConsumerGroups(groups, options).catch(() => {});
+    try {
+      if (topics.length > 0) await this.admin.deleteTopics(topics, options);
+    } catch (error) {
+      const listed = await this.admin.listTopics(options).catch(() => undefined);
+      const left = topics.filter((topic) => listed?.some(({ name }) => name === topic) ?? true);
+      if (left.length > 0) {
+        const wayOut = `Delete with: naru topic delete ${left.join(" ")}`;
+        throw new Error(`the lab could not delete its topics: ${messageOf(error)} ${wayOut}`, {
+          cause: error,
+        });
+      }
+    }
+  }
+
+  #newName(): string {
+    this.#nameCount += 1;
+    return `${this.#prefix}-${this.#nameCount}`;
+  }
+}

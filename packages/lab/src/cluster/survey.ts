@@ -1,0 +1,61 @@
+import type { Admin, OffsetQuery, TopicPartition } from "@naru/client";
+import { sum } from "../statistics.ts";
+import { connect } from "./access.ts";
+import type { LabCluster } from "./lab-cluster.ts";
+import { LAB_PREFIX } from "./lab-topics.ts";
+
+const WATCH_MS = 2_000;
+
+/** A cluster before the lab touches it. */
+export interface Survey {
+  readonly brokerCount: number;
+  readonly topicCount: number;
+  /** Records that others write each second, to the topics that the lab may see. */
+  readonly recordsPerSecond: number;
+  /** Topics of a run that was killed, or that is still going. */
+  readonly leftTopics: readonly string[];
+}
+
+/** Watches a cluster for two seconds. Only reads. */
+export async function survey(cluster: LabCluster, signal: AbortSignal): Promise<Survey> {
+  const { clock } = cluster.runtime;
+  await using kafka = connect(cluster);
+  const admin = kafka.admin();
+  const { nodes } = await admin.describeCluster({ signal });
+  const names = (await admin.listTopics()).map(({ name }) => name);
+  const partitions = await ledPartitions(admin, names);
+  const before = await offsetSum(admin, partitions);
+  const fromMs = clock.monotonicMs();
+  if (partitions.length > 0) await clock.after(WATCH_MS, signal);
+  const written = (await offsetSum(admin, partitions)) - before;
+  return {
+    brokerCount: nodes.length,
+    topicCount: names.length,
+    recordsPerSecond: written > 0 ? (written * 1_000) / (clock.monotonicMs() - fromMs) : 0,
+    leftTopics: names.filter((name) => name.startsWith(LAB_PREFIX)),
+  };
+}
+
+/** The partitions of these topics that have a leader. */
+export async function ledPartitions(
+  admin: Admin,
+  topics: readonly string[],
+): Promise<TopicPartition[]> {
+  return (await admin.describeTopics(topics)).flatMap(({ name: topic, partitions }) =>
+    partitions
+      .filter(({ leader }) => leader !== undefined)
+      .map(({ partition }) => ({ topic, partition })),
+  );
+}
+
+async function offsetSum(admin: Admin, partitions: readonly OffsetQuery[]): Promise<number> {
+  return sum((await admin.listOffsets(partitions)).map(({ offset }) => offset));
+}
+
+/** A broker's value for a key; undefined where the lab may not read it. */
+export async function brokerConfig(admin: Admin, key: string): Promise<string | undefined> {
+  const { nodes } = await admin.describeCluster();
+  const resource = { type: "broker", name: String(nodes[0]?.nodeId) } as const;
+  const [config] = await admin.describeConfigs([resource]).catch(() => []);
+  return config?.entries.get(key)?.value ?? undefined;
+}

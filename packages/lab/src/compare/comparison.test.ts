@@ -1,0 +1,146 @@
+// Method: rounds whose figures are drawn around known values.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { SimulatedClock, SimulatedRandom } from "@naru/runtime/simulated";
+import type { TrialOutcome } from "../failures/trial.ts";
+import type { Settings } from "../goals/settings.ts";
+import { comparisonLines } from "../report/comparison-lines.ts";
+import { reportPage } from "../report/report-page.ts";
+import { indexes } from "../statistics.ts";
+import { MB } from "../units.ts";
+import { compare } from "./comparison.ts";
+import { goalLineup } from "./contestants.ts";
+import { planOf, type Plan } from "./plan.ts";
+import { runPlan, type Findings } from "./run-plan.ts";
+import { rules } from "./verdict.ts";
+
+const stage = { isSimulated: false, impossible: { "power cut": "no switch" } };
+
+function planWith({ why = false, isQuick = false, name = "defaults" } = {}): Plan {
+  const lineup = goalLineup(
+    { name, changes: [], brokerObstacle: () => undefined },
+    [["throughput"]],
+    { why },
+  );
+  return planOf(lineup, { timeMs: 600_000, isQuick }, stage);
+}
+
+const throughputTurn = (megabytes: number) => ({
+  bytesPerSecond: megabytes * MB,
+  isLoadBound: false,
+  isCutShort: false,
+  loadCpuSecondsPerGb: 1,
+  brokerCpuSecondsPerGb: undefined,
+});
+const latencyTurn = (p99Ms: number) => ({
+  p50Ms: 1,
+  p99Ms,
+  maxMs: p99Ms,
+  lateP99Ms: 0,
+  isOverloaded: false,
+});
+const outcome = (lostSeconds: number): TrialOutcome => ({
+  gapSeconds: 9,
+  audit: { acknowledgedCount: 1, lostCount: 0, lostSeconds, doubledCount: 0, reorderedCount: 0 },
+});
+
+/** `speeds` are MB/s by seat, the baseline's second turn last. */
+function findingsOf(speeds: readonly number[], noise = () => 1): Findings {
+  return {
+    throughput: indexes(6).map(() => speeds.map((speed) => throughputTurn(speed * noise()))),
+    latency: indexes(6).map(() => speeds.map(() => latencyTurn(3 * noise()))),
+    trials: {},
+    troubles: [],
+  };
+}
+
+for (const [speed, kind] of [
+  [100, "same"],
+  [120, "better"],
+  [80, "worse"],
+] as const) {
+  test(`with 5 % noise ${speed} against 100 is "${kind}" for at least 950 of 1,000 seeds`, (t) => {
+    const plan = planWith();
+    const found = indexes(1_000).filter((seed) => {
+      const random = new SimulatedRandom(seed);
+      const normal = () =>
+        Math.sqrt(-2 * Math.log(1 - random.next())) * Math.cos(2 * Math.PI * random.next());
+      const { rows } = compare(
+        plan,
+        findingsOf([100, speed, 100], () => 1 + 0.05 * normal()),
+      );
+      return rows[0]!.figures[1]!.verdict?.kind === kind;
+    });
+    t.diagnostic(`${found.length} seeds`);
+    assert.ok(found.length >= 950);
+  });
+}
+
+test("a difference needs all rounds and 5 %; for failures a factor of 1.5 and a second", () => {
+  const kinds = [
+    rules.throughput([104, 104], [100, 100]),
+    rules.throughput([200, 200, 99], [100, 100, 100]),
+    rules.availability([14], [10]),
+    rules.availability([0.9], [0.1]),
+    rules.availability([1, 15], [10, 10]),
+    rules.durability([0, 0.002], [0, 0]),
+    rules.latency([9, 9], [10, 10]),
+  ].map(({ kind }) => kind);
+  assert.deepEqual(kinds, ["same", "same", "same", "same", "worse", "worse", "better"]);
+});
+
+test("a noisy machine and --quick give figures without verdicts", () => {
+  const noisy = comparisonLines(compare(planWith(), findingsOf([100, 400, 110]))).join("\n");
+  const quick = comparisonLines(
+    compare(planWith({ isQuick: true }), findingsOf([100, 400, 100])),
+  ).join("\n");
+  assert.match(noisy, /400.*too noisy/s);
+  assert.doesNotMatch(noisy + quick, /better|worse|same/);
+});
+
+test("--why names the setting that did it, and the one that only loses records", () => {
+  const plan = planWith({ why: true });
+  const producers = plan.contestants.map(({ settings }) => settings.producer);
+  const findings = findingsOf([
+    ...producers.map((each) => (each["batch.size"] === "16384" ? 40 : 160)),
+    40,
+  ]);
+  findings.trials["leader killed"] = indexes(40).map((kill) =>
+    producers.map((each) => outcome(each["acks"] === "1" && kill < 3 ? 0.002 : 0)),
+  );
+  const text = comparisonLines(compare(plan, findings)).join("\n");
+  assert.match(text, /MB\/s +40 +160 +4\.0 x better/);
+  assert.match(text, /none in 40 +lost in 3 of 40.*one of 13/s);
+  assert.match(text, /power cut +not measured.*power cut: no switch/s);
+  assert.match(
+    text,
+    /acks=1 brought nothing and loses records: leave it at all\. .* batch\.size did the rest\.$/,
+  );
+  // Idempotence goes with acks=1, and comes back without it.
+  for (const each of producers)
+    assert.equal(each["enable.idempotence"], String(each["acks"] === "all"));
+});
+
+test("a run drops its first round, halves the slowest rate, and outlives its cluster", async () => {
+  const plan = planWith({ name: "<script>" });
+  const rates = new Set<number>();
+  let turnCount = 0;
+  const findings = await runPlan(plan, {
+    bench: {
+      recordBytes: 1,
+      check: async () => {},
+      throughput: async ({ producer }: Settings) =>
+        throughputTurn(++turnCount <= 3 ? 1 : producer["acks"] === "1" ? 30 : 80),
+      latency: async (_, __, rate) => latencyTurn(rates.add(rate).size),
+    },
+    stage: { ...stage, run: async () => ({ gapSeconds: 150, audit: undefined }) as never },
+    clock: new SimulatedClock(),
+    signal: new AbortController().signal,
+    onProgress() {},
+  });
+  assert.deepEqual(findings.throughput, findingsOf([80, 30, 80]).throughput);
+  assert.deepEqual([...rates], [15 * MB]);
+  const page = reportPage(compare(plan, findings), { command: "naru lab", facts: [], limits: [] });
+  assert.match(page, /at least 150.*not back/s);
+  assert.doesNotMatch(page, /<script|NaN|Infinity|undefined|https?:/);
+});

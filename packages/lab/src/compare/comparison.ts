@@ -1,0 +1,91 @@
+import { explain } from "./explain.ts";
+import type { Plan } from "./plan.ts";
+import { rowsOf, type Row } from "./rows.ts";
+import type { Findings } from "./run-plan.ts";
+import { ROUND_COUNT, rules, type Rule } from "./verdict.ts";
+
+/** All that a terminal or a report shows of a run. */
+export interface Comparison {
+  readonly plan: Plan;
+  readonly rows: readonly Row[];
+  /** Why there are no verdicts; undefined when there are. */
+  readonly withheld: string | undefined;
+  /** Sentences that the table must be read with. */
+  readonly notes: readonly string[];
+  /** Failures, figures and settings, each with the reason. */
+  readonly notMeasured: readonly string[];
+  /** For `--why`: a line for each setting, and then a conclusion for each goal. */
+  readonly explanation: readonly string[];
+}
+
+/** Holds each contestant against the baseline. */
+export function compare(plan: Plan, findings: Findings): Comparison {
+  const withheld = whyNoVerdicts(plan, findings);
+  const rows = rowsOf(plan, findings).map((row) => (withheld === undefined ? judged(row) : row));
+  const missing = rows.flatMap(({ failure, unit, notMeasured }) =>
+    notMeasured === undefined ? [] : `${failure ?? unit}: ${notMeasured}`,
+  );
+  return {
+    plan,
+    rows,
+    withheld,
+    notes: [...findings.troubles, ...plan.contradictions, ...caveats(rows, findings)],
+    notMeasured: [...new Set(missing), ...plan.notMeasured],
+    explanation: withheld === undefined ? explain(plan.contestants, rows) : [],
+  };
+}
+
+function judged(row: Row): Row {
+  const [baseline, ...others] = row.figures;
+  if (row.isDetail || baseline === undefined) return row;
+  const figures = others.map(
+    (figure) => figure && { ...figure, verdict: rules[row.goal](figure.values, baseline.values) },
+  );
+  return { ...row, figures: [baseline, ...figures] };
+}
+
+function whyNoVerdicts({ isQuick }: Plan, { throughput, latency }: Findings): string | undefined {
+  if (isQuick) return "No verdicts: --quick has too few rounds to tell a difference from noise.";
+  if (latency.length < ROUND_COUNT) return "No verdicts: not all rounds were run.";
+  const differs = <Turn>(
+    rule: Rule,
+    rounds: readonly Turn[][],
+    of: (turn: Turn) => number,
+  ): boolean =>
+    rule(
+      rounds.map((round) => of(round[0]!)),
+      rounds.map((round) => of(round.at(-1)!)),
+    ).kind !== "same";
+  const isNoisy =
+    differs(rules.throughput, throughput, (turn) => turn.bytesPerSecond) ||
+    differs(rules.latency, latency, (turn) => turn.p99Ms);
+  if (!isNoisy) return undefined;
+  return "No verdicts: this machine is too noisy, for the baseline's own two turns differ. Stop other work, or give more --time.";
+}
+
+const atLeastReasons = {
+  throughput: "a thread of the load was always busy, so the brokers may be able to do more",
+  latency: "records had still not arrived 10 s after the turn. Lower --rate",
+  durability: "the cluster was not back after some of the failures, whose losses are unknown",
+  availability: "service was still not back 2 minutes after the failure",
+};
+
+function caveats(rows: readonly Row[], { throughput }: Findings): string[] {
+  const notes = new Set<string>();
+  for (const { goal, figures } of rows) {
+    if (figures.some((figure) => figure?.isAtLeast))
+      notes.add(`"At least" in ${goal}: ${atLeastReasons[goal]}.`);
+    const count = figures.find((figure) => figure?.remark !== undefined && figure.value === 0)
+      ?.values.length;
+    if (count === undefined) continue;
+    // The rule of three: 3/n is the upper end of the 95 % interval for an event not seen in n.
+    const oneIn = Math.floor(count / 3);
+    notes.add(
+      `"None in ${count}" still allows a loss in ${oneIn < 2 ? "most such failures" : `one of ${oneIn}`} (3/n).`,
+    );
+  }
+  if (throughput.flat().some(({ isCutShort }) => isCutShort)) {
+    notes.add("Some turns ended early to stay within --max-bytes.");
+  }
+  return [...notes];
+}

@@ -1,0 +1,126 @@
+import { combineGoals, settingText } from "../goals/combine-goals.ts";
+import type { Goal, GoalSetting } from "../goals/goal-settings.ts";
+import {
+  everyGoalSetting,
+  layeredSettings,
+  type Setting,
+  type Settings,
+} from "../goals/settings.ts";
+
+/** One column of a comparison. */
+export interface Contestant {
+  readonly name: string;
+  readonly settings: Settings;
+  /** Of a goal that runs without one of its settings: the goal's name, and what is changed back. */
+  readonly without?: {
+    readonly goal: string;
+    readonly setting: Setting;
+    readonly baselineValue: string;
+  };
+}
+
+/** Who takes turns. The baseline comes first. */
+export interface Lineup {
+  readonly contestants: readonly Contestant[];
+  /** Settings that are not applied, each with the reason. */
+  readonly notMeasured: readonly string[];
+  readonly contradictions: readonly string[];
+  /** The key of a sweep; all contestants after the baseline are its values. */
+  readonly sweptKey?: string;
+}
+
+export interface Baseline {
+  readonly name: string;
+  /** How it differs from Kafka's defaults. */
+  readonly changes: readonly Setting[];
+  /** Why a broker setting cannot take effect on this cluster; undefined where it can. */
+  readonly brokerObstacle: (key: string) => string | undefined;
+}
+
+/** The baseline and each order of goals; with `why`, also each goal without each of its changes. */
+export function goalLineup(
+  baseline: Baseline,
+  orders: readonly (readonly Goal[])[],
+  { why }: { readonly why: boolean },
+): Lineup {
+  const { first, on } = baselineOf(baseline);
+  const combined = orders.map((order) => ({ name: order.join(","), ...combineGoals(order) }));
+  const { consumer } = first.settings;
+  const obstacleOf = (setting: Setting & Partial<GoalSetting>): string | undefined => {
+    if (setting.key === "session.timeout.ms" && consumer["group.protocol"] === "consumer") {
+      return "with group.protocol=consumer the client cannot set it";
+    }
+    const condition =
+      setting.when === undefined ? undefined : `it is advised only if ${setting.when}`;
+    return obstacle(setting, baseline) ?? condition;
+  };
+  const applied = combined.map(({ name, settings }) => {
+    return { name, changes: settings.filter((setting) => obstacleOf(setting) === undefined) };
+  });
+  const reduced = applied.flatMap(({ name, changes }) =>
+    changes.flatMap((setting): Contestant[] => {
+      const baselineValue = first.settings[setting.scope][setting.key] ?? setting.default;
+      if (baselineValue === String(setting.value)) return [];
+      // As the last layer, the baseline's value drags along what it does in the baseline.
+      const settings = on(changes, [{ ...setting, value: baselineValue }]);
+      return [
+        {
+          name: `${name} without ${setting.key}`,
+          settings,
+          without: { goal: name, setting, baselineValue },
+        },
+      ];
+    }),
+  );
+  return {
+    contestants: [
+      first,
+      ...applied.map(({ name, changes }) => ({ name, settings: on(changes) })),
+      ...(why ? reduced : []),
+    ],
+    notMeasured: reasons(
+      [...baseline.changes, ...combined.flatMap(({ settings }) => settings)],
+      obstacleOf,
+    ),
+    contradictions: combined.flatMap(({ contradictions }) => contradictions),
+  };
+}
+
+/** The baseline, and the baseline with each value of one key. Throws if that can show nothing. */
+export function sweepLineup(baseline: Baseline, values: readonly (readonly Setting[])[]): Lineup {
+  const { first, on } = baselineOf(baseline);
+  const swept = values[0]![0]!;
+  const reason = obstacle(swept, baseline);
+  if (reason !== undefined) throw new Error(`${swept.key} cannot be measured: ${reason}.`);
+  return {
+    contestants: [
+      first,
+      ...values.map((changes) => ({ name: settingText(changes[0]!), settings: on(changes) })),
+    ],
+    notMeasured: reasons(baseline.changes, (setting) => obstacle(setting, baseline)),
+    contradictions: [],
+    sweptKey: swept.key,
+  };
+}
+
+function baselineOf(baseline: Baseline) {
+  const changes = baseline.changes.filter((setting) => obstacle(setting, baseline) === undefined);
+  const on = (...layers: (readonly Setting[])[]): Settings => layeredSettings(changes, ...layers);
+  return { first: { name: baseline.name, settings: on() }, on };
+}
+
+function obstacle({ scope, key }: Setting, { brokerObstacle }: Baseline): string | undefined {
+  const row = everyGoalSetting.find((each) => each.scope === scope && each.key === key);
+  return row?.notMeasured ?? (scope === "broker" ? brokerObstacle(key) : undefined);
+}
+
+function reasons(
+  settings: readonly Setting[],
+  obstacleOf: (setting: Setting) => string | undefined,
+): string[] {
+  const lines = settings.flatMap((setting) => {
+    const reason = obstacleOf(setting);
+    return reason === undefined ? [] : `${setting.key} (${setting.scope}): ${reason}`;
+  });
+  return [...new Set(lines)];
+}

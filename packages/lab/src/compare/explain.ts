@@ -1,0 +1,70 @@
+import { groupBy } from "@naru/runtime";
+import { settingText } from "../goals/combine-goals.ts";
+import type { Goal } from "../goals/goal-settings.ts";
+import type { Contestant } from "./contestants.ts";
+import type { Row } from "./rows.ts";
+import { rules, verdictText, type Verdict } from "./verdict.ts";
+
+/** What one setting changes: the goal with it, held against the goal without it. */
+interface Effect extends NonNullable<Contestant["without"]> {
+  readonly differences: readonly { readonly row: Row; readonly verdict: Verdict }[];
+}
+
+const harms: Readonly<Record<Goal, string>> = {
+  throughput: "costs throughput",
+  latency: "adds latency",
+  durability: "loses records",
+  availability: "lengthens outages",
+};
+
+/** Says which of a goal's settings made its difference. Empty unless they were left out in turn. */
+export function explain(contestants: readonly Contestant[], rows: readonly Row[]): string[] {
+  const effects = contestants.flatMap(({ without }, seat): Effect[] => {
+    if (without === undefined) return [];
+    const whole = contestants.findIndex(({ name }) => name === without.goal);
+    const differences = rows.flatMap((row) => {
+      const [present, absent] = [row.figures[whole], row.figures[seat]];
+      if (row.isDetail || present === undefined || absent === undefined) return [];
+      const verdict = rules[row.goal](present.values, absent.values);
+      return verdict.kind === "same" ? [] : { row, verdict };
+    });
+    return [{ ...without, differences }];
+  });
+  return [...groupBy(effects, ({ goal }) => goal)].flatMap(([goal, own]) => {
+    const isMeasured = (wanted: string): boolean =>
+      rows.some((row) => row.goal === wanted && !row.isDetail && row.notMeasured === undefined);
+    const verdict = goal.split(",").every(isMeasured)
+      ? conclusion(own)
+      : "no conclusion, because the goal itself was not measured.";
+    return [...own.map(effectLine), `${goal}: ${verdict}`];
+  });
+}
+
+function effectLine({ goal, setting, differences }: Effect): string {
+  const parts = differences.map(
+    ({ row, verdict }) =>
+      `${row.goal} ${verdictText(verdict)}${row.failure === undefined ? "" : ` (${row.failure})`}`,
+  );
+  return `${settingText(setting)} within ${goal}: ${parts.join(", ") || "no difference"}.`;
+}
+
+function conclusion(effects: readonly Effect[]): string {
+  const useful = effects.filter(({ differences }) =>
+    differences.some(({ verdict }) => verdict.kind === "better"),
+  );
+  const idle = effects.filter(({ differences }) => differences.length === 0);
+  const sentences = effects
+    .filter((effect) => !useful.includes(effect) && !idle.includes(effect))
+    .map(({ setting, differences, baselineValue }) => {
+      const harm = [...new Set(differences.map(({ row }) => harms[row.goal]))].join(" and ");
+      return `${settingText(setting)} brought nothing and ${harm}: leave it at ${baselineValue}.`;
+    });
+  if (idle.length > 0) sentences.push(`${keysOf(idle)} made no difference when left out alone.`);
+  if (useful.length > 0)
+    sentences.push(`${keysOf(useful)} did ${sentences.length > 0 ? "the rest" : "it"}.`);
+  return sentences.join(" ");
+}
+
+function keysOf(effects: readonly Effect[]): string {
+  return new Intl.ListFormat("en-GB").format(effects.map(({ setting }) => setting.key));
+}

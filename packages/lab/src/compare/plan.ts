@@ -1,0 +1,94 @@
+import type { FailureStage } from "../failures/failure-stage.ts";
+import { failureNames, failures, type FailureName } from "../failures/failures.ts";
+import { sum } from "../statistics.ts";
+import { countText, durationText, rateText, type Rate } from "../units.ts";
+import type { Lineup } from "./contestants.ts";
+import { ROUND_COUNT } from "./verdict.ts";
+
+const QUICK_ROUND_COUNT = 2;
+const SIMULATION_SHARE = 0.3;
+/** About what creating and deleting a turn's topic takes. */
+const TURN_SET_UP_MS = 700;
+const TURN_MS_MIN = 300;
+
+export interface PlanOptions {
+  /** For speed and simulated failures together. Real failures come on top. */
+  readonly timeMs: number;
+  readonly isQuick: boolean;
+  /** The rate at which latency is measured. Default: half of the slowest one's throughput. */
+  readonly rate?: Rate | undefined;
+  /** How often each failure happens. Default: once if real, else as often as there is time. */
+  readonly failureCount?: number | undefined;
+}
+
+export interface Plan extends Lineup, PlanOptions {
+  /** Rounds that count. One more comes before them. */
+  readonly roundCount: number;
+  readonly turnMs: number;
+  readonly isSimulated: boolean;
+  readonly failures: readonly FailureName[];
+  /** The other failures, each with the reason. */
+  readonly skipped: FailureStage["impossible"];
+  readonly failuresMs: number;
+  readonly totalMs: number;
+}
+
+/** Divides the time among turns and failures. */
+export function planOf(
+  lineup: Lineup,
+  options: PlanOptions,
+  stage: Omit<FailureStage, "run">,
+): Plan {
+  const { isSimulated } = stage;
+  const { timeMs, failureCount = isSimulated ? undefined : 1 } = options;
+  const skipped =
+    failureCount === 0
+      ? Object.fromEntries(failureNames.map((name) => [name, "--failures is 0"]))
+      : stage.impossible;
+  const planned = failureNames.filter((name) => skipped[name] === undefined);
+  const simulationMs = isSimulated && planned.length > 0 ? timeMs * SIMULATION_SHARE : 0;
+  const realMs = sum(planned.map((name) => failures[name].realMs)) * lineup.contestants.length;
+  const failuresMs = isSimulated ? simulationMs : realMs * (failureCount ?? 1);
+  const roundCount = options.isQuick ? QUICK_ROUND_COUNT : ROUND_COUNT;
+  // Throughput and latency each have their rounds, and the baseline has two turns in each.
+  const turnCount = 2 * (1 + roundCount) * (1 + lineup.contestants.length);
+  const turnMs = Math.max(TURN_MS_MIN, (timeMs - simulationMs) / turnCount - TURN_SET_UP_MS);
+  const totalMs = turnCount * (turnMs + TURN_SET_UP_MS) + failuresMs;
+  return {
+    ...lineup,
+    ...options,
+    failureCount,
+    roundCount,
+    turnMs,
+    isSimulated,
+    failures: planned,
+    skipped,
+    failuresMs,
+    totalMs,
+  };
+}
+
+/** The plan in words, by subject. */
+export function planFacts(plan: Plan): [subject: string, text: string][] {
+  const [baseline, ...others] = plan.contestants.map(({ name }) => name);
+  const { failureCount, rate } = plan;
+  const often =
+    failureCount === undefined
+      ? "as often as there is time"
+      : `${countText(failureCount, "time")} each`;
+  return [
+    ["in turns", [`${baseline} (twice)`, ...others].join("; ")],
+    [
+      "rounds",
+      `1 to warm up and ${plan.roundCount} that count, for throughput and again for latency; ${durationText(plan.turnMs)} a turn`,
+    ],
+    ["latency at", rate === undefined ? "half of the slowest one's throughput" : rateText(rate)],
+    [
+      "failures",
+      plan.failures.length === 0
+        ? "none"
+        : `${plan.failures.join(", ")}: ${plan.isSimulated ? "simulated" : "real"}, ${often}`,
+    ],
+    ["time", `about ${durationText(plan.totalMs)}`],
+  ];
+}

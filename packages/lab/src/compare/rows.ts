@@ -1,0 +1,173 @@
+import { failureNames, failures, type FailureName } from "../failures/failures.ts";
+import type { TrialOutcome } from "../failures/trial.ts";
+import type { Goal } from "../goals/goal-settings.ts";
+import { median } from "../statistics.ts";
+import { bytesText, MB } from "../units.ts";
+import type { Plan } from "./plan.ts";
+import type { Findings } from "./run-plan.ts";
+import type { Verdict } from "./verdict.ts";
+
+/** One contestant's result in one row. */
+export interface Figure {
+  /** The median of the rounds, or the worst of the failures. */
+  readonly value: number;
+  /** One for each round or failure. */
+  readonly values: readonly number[];
+  readonly isAtLeast: boolean;
+  /** `lost in 3 of 40` */
+  readonly remark?: string | undefined;
+  readonly verdict?: Verdict | undefined;
+}
+
+/** One line of the comparison's table. */
+export interface Row {
+  readonly goal: Goal;
+  /** `MB/s`, `seconds of records lost` */
+  readonly unit: string;
+  readonly failure?: FailureName | undefined;
+  /** A detail stands beside the goal's measure, and gets no verdict. */
+  readonly isDetail: boolean;
+  /** By contestant; undefined where it was not measured. */
+  readonly figures: readonly (Figure | undefined)[];
+  /** Why figures are missing; undefined when all are there. */
+  readonly notMeasured: string | undefined;
+}
+
+const ENDED_EARLY = "the run ended early";
+
+/** The findings as a table, without verdicts. */
+export function rowsOf(plan: Plan, findings: Findings): Row[] {
+  const { throughput, latency, latencyBytesPerSecond: rate } = findings;
+  const ofBrokers = failureNames.filter((name) => failures[name].script !== undefined);
+  const ofConsumers = failureNames.filter((name) => !ofBrokers.includes(name));
+  const failed = (names: readonly FailureName[], line: Line<TrialOutcome>): Row[] =>
+    names.map((name) => failureRow(name, line, plan, findings));
+  const gap = {
+    goal: "availability",
+    of: (each) => each.gapSeconds,
+    isAtLeast: (each) => each.audit === undefined,
+  } as const satisfies Partial<Line<TrialOutcome>>;
+  const counted = { goal: "durability", isDetail: true } as const;
+  const cpu = {
+    goal: "throughput",
+    isDetail: true,
+    missing: "the lab cannot see those processes",
+  } as const;
+  const spread = { goal: "latency", isDetail: true } as const;
+  return [
+    ...speedRows(plan, throughput, [
+      {
+        goal: "throughput",
+        unit: "MB/s",
+        of: (turn) => turn.bytesPerSecond / MB,
+        isAtLeast: (turn) => turn.isLoadBound,
+      },
+      { ...cpu, unit: "CPU seconds per GB, load", of: (turn) => turn.loadCpuSecondsPerGb },
+      { ...cpu, unit: "CPU seconds per GB, brokers", of: (turn) => turn.brokerCpuSecondsPerGb },
+    ]),
+    ...speedRows(plan, latency, [
+      {
+        goal: "latency",
+        unit: `p99 in ms${rate === undefined ? "" : `, at ${bytesText(rate)}/s`}`,
+        of: (turn) => turn.p99Ms,
+        isAtLeast: (turn) => turn.isOverloaded,
+      },
+      { ...spread, unit: "p50 in ms", of: (turn) => turn.p50Ms },
+      { ...spread, unit: "load sent late, p99 in ms", of: (turn) => turn.lateP99Ms },
+    ]),
+    ...failed(ofBrokers, {
+      goal: "durability",
+      unit: "seconds of records lost",
+      of: ({ audit }) => audit?.lostSeconds,
+      remark: lossRemark,
+    }),
+    ...failed(ofBrokers, {
+      ...counted,
+      unit: "records doubled",
+      of: ({ audit }) => audit?.doubledCount,
+    }),
+    ...failed(ofBrokers, {
+      ...counted,
+      unit: "records reordered",
+      of: ({ audit }) => audit?.reorderedCount,
+    }),
+    ...failed(ofConsumers, {
+      ...counted,
+      unit: "records processed twice",
+      of: ({ audit }) => audit?.doubledCount,
+    }),
+    ...failed(ofBrokers, { ...gap, unit: "seconds without a write" }),
+    ...failed(ofConsumers, { ...gap, unit: "seconds without a read" }),
+  ];
+}
+
+/** How a row is read from turns or trials. */
+interface Line<Result> extends Pick<Row, "goal" | "unit"> {
+  readonly isDetail?: boolean;
+  readonly of: (result: Result) => number | undefined;
+  readonly isAtLeast?: (result: Result) => boolean;
+  readonly remark?: (values: readonly number[]) => string;
+  /** Why `of` may give undefined. */
+  readonly missing?: string;
+}
+
+function speedRows<Turn>(
+  { contestants }: Plan,
+  rounds: readonly Turn[][],
+  lines: readonly Line<Turn>[],
+): Row[] {
+  return lines.map((line) => {
+    const valuesAt = (seat: number): number[] =>
+      rounds.flatMap((round) => line.of(round.at(seat)!) ?? []);
+    const second = valuesAt(-1);
+    const figures = contestants.map((_, seat) => {
+      // The baseline's figure for a round is the geometric mean of its two turns.
+      const values = valuesAt(seat).map((value, round) =>
+        seat === 0 ? Math.sqrt(value * (second[round] ?? value)) : value,
+      );
+      const boundCount = rounds.filter((round) => line.isAtLeast?.(round[seat]!)).length;
+      return { value: median(values), values, isAtLeast: boundCount >= rounds.length / 2 };
+    });
+    return rowOf(line, figures, rounds.length === 0 ? ENDED_EARLY : line.missing);
+  });
+}
+
+function failureRow(
+  failure: FailureName,
+  line: Line<TrialOutcome>,
+  plan: Plan,
+  { trials }: Findings,
+): Row {
+  const repetitions = trials[failure] ?? [];
+  const figures = plan.contestants.map((_, seat) => {
+    const outcomes = repetitions.flatMap((repetition) => repetition[seat] ?? []);
+    const values = outcomes.flatMap((outcome) => line.of(outcome) ?? []);
+    const isAtLeast =
+      values.length < outcomes.length || outcomes.some((each) => line.isAtLeast?.(each));
+    return { value: Math.max(...values), values, isAtLeast, remark: line.remark?.(values) };
+  });
+  const isStuck = repetitions.flat().some(({ audit }) => audit === undefined);
+  const reason =
+    plan.skipped[failure] ?? (isStuck ? "the cluster was not back after 2 minutes" : ENDED_EARLY);
+  return { ...rowOf(line, figures, reason), failure };
+}
+
+function rowOf(
+  { goal, unit, isDetail = false }: Line<never>,
+  all: readonly Figure[],
+  reason: string | undefined,
+): Row {
+  const figures = all.map((figure) => (figure.values.length === 0 ? undefined : figure));
+  return {
+    goal,
+    unit,
+    isDetail,
+    figures,
+    notMeasured: figures.includes(undefined) ? reason : undefined,
+  };
+}
+
+function lossRemark(values: readonly number[]): string {
+  const count = values.filter((value) => value > 0).length;
+  return count === 0 ? `none in ${values.length}` : `lost in ${count} of ${values.length}`;
+}

@@ -1,0 +1,75 @@
+import { connect } from "../cluster/access.ts";
+import { partitionCountOf } from "../goals/settings.ts";
+import type { Scene } from "./failures.ts";
+import { GapWatch } from "./gap-watch.ts";
+import { noteRead, recovered, type Trial, type TrialOutcome } from "./trial.ts";
+
+/** The failure falls anywhere between two heartbeats of a broker (broker.heartbeat.interval.ms). */
+const HEARTBEAT_MS = 2_000;
+const REQUEST_LIMIT_MS = 5_000;
+
+/** Plays a script, waits until the cluster is whole again, and reads what the topic has kept. */
+export async function failBrokers(
+  trial: Trial,
+  script: (scene: Scene) => Promise<void>,
+): Promise<TrialOutcome> {
+  const { cluster, settings, signal, writer, topics, topic } = trial;
+  const { clock } = cluster.runtime;
+  const { ledger } = writer;
+  await clock.after(trial.chance * HEARTBEAT_MS, signal);
+  const gaps = new GapWatch(clock, partitionCountOf(settings));
+  writer.onAcknowledged = (partition) => gaps.note(partition);
+  await play(trial, script);
+  const { tickCount } = ledger;
+  const isBack = await recovered(
+    trial,
+    () => ledger.hasReached("acknowledged", tickCount) && isInSync(trial),
+  );
+  const gapSeconds = gaps.longestSeconds;
+  if (!isBack) return { gapSeconds, audit: undefined };
+  await writer.close(REQUEST_LIMIT_MS);
+  // With acks=1 the newest records may still lie above the high watermark, and would seem lost.
+  await topics.mark(topic, settings, signal);
+  await using kafka = connect(cluster);
+  const consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
+  for await (const { records } of consumer.batches({ until: "end", signal }))
+    noteRead(trial, records);
+  signal.throwIfAborted();
+  return { gapSeconds, audit: ledger.audit() };
+}
+
+/** No broker stays down when the script is interrupted. */
+async function play(trial: Trial, script: (scene: Scene) => Promise<void>): Promise<void> {
+  const { cluster, signal } = trial;
+  const down = new Set<number>();
+  const start: Scene["start"] = async (brokerIds) => {
+    for (const id of brokerIds) down.delete(id);
+    await Promise.all(brokerIds.map((id) => cluster.start(id)));
+  };
+  const takeDown: Scene["takeDown"] = async (how, brokerIds) => {
+    signal.throwIfAborted();
+    await Promise.all(
+      brokerIds.map(async (id) => {
+        await (cluster[how]?.(id) ?? cluster.kill(id));
+        down.add(id);
+      }),
+    );
+  };
+  try {
+    await script({
+      ...trial,
+      wait: (ms) => cluster.runtime.clock.after(ms, signal),
+      takeDown,
+      start,
+    });
+  } finally {
+    await start([...down]);
+  }
+}
+
+function isInSync({ topics, topic, signal }: Trial): Promise<boolean> {
+  return topics.admin.describeTopic(topic, { signal, timeoutMs: REQUEST_LIMIT_MS }).then(
+    ({ partitions }) => partitions.every(({ isr, replicas }) => isr.length === replicas.length),
+    () => false,
+  );
+}

@@ -1,0 +1,25 @@
+import type { Clock } from "@naru/runtime";
+
+/** Finds the longest time in which some partition had no event, from the watch's creation on. */
+export class GapWatch {
+  readonly #clock: Clock;
+  readonly #lastMs: Float64Array;
+  #longestMs = 0;
+
+  constructor(clock: Clock, partitionCount: number) {
+    this.#clock = clock;
+    this.#lastMs = new Float64Array(partitionCount).fill(clock.monotonicMs());
+  }
+
+  note(partition: number): void {
+    const nowMs = this.#clock.monotonicMs();
+    this.#longestMs = Math.max(this.#longestMs, nowMs - this.#lastMs[partition]!);
+    this.#lastMs[partition] = nowMs;
+  }
+
+  /** A gap that is still open counts until now. */
+  get longestSeconds(): number {
+    const oldestMs = this.#lastMs.reduce((a, b) => Math.min(a, b));
+    return Math.max(this.#longestMs, this.#clock.monotonicMs() - oldestMs) / 1_000;
+  }
+}

@@ -1,0 +1,67 @@
+import { toError } from "@naru/runtime";
+import { connect } from "../cluster/access.ts";
+import { partitionCountOf } from "../goals/settings.ts";
+import { consume } from "../load/consume.ts";
+import { indexes, sum } from "../statistics.ts";
+import { GapWatch } from "./gap-watch.ts";
+import { noteRead, recovered, RECOVERY_LIMIT_MS, type Trial, type TrialOutcome } from "./trial.ts";
+
+const MEMBER_COUNT = 3;
+/** The kill falls anywhere between two automatic commits (auto.commit.interval.ms). */
+const COMMIT_INTERVAL_MS = 5_000;
+const CLOSE_LIMIT_MS = 5_000;
+
+/** Kills one member of a group, and waits until the others have read its partitions. */
+export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
+  const { cluster, settings, signal, writer, topic } = trial;
+  const { clock } = cluster.runtime;
+  const { ledger } = writer;
+  const partitionCount = partitionCountOf(settings);
+  const groupId = await trial.topics.createGroup(settings);
+  const watch: { gaps?: GapWatch; failure?: Error } = {};
+  let members = indexes(MEMBER_COUNT).map((index) => {
+    const machine = cluster.clientMachine(`consumer-${index}`);
+    const kafka = connect(
+      { access: cluster.access, runtime: machine.runtime },
+      { side: "consumer", settings },
+    );
+    const consumer = kafka.consumer({ groupId, topics: [topic], autoOffsetReset: "earliest" });
+    consume(consumer, { settings, clock }, (records) => {
+      noteRead(trial, records);
+      watch.gaps?.note(records[0]!.partition);
+    }).catch((error: unknown) => (watch.failure ??= toError(error)));
+    return { machine, kafka, shareCount: () => consumer.assignment().length };
+  });
+  const isBalanced = (): boolean => {
+    if (watch.failure !== undefined) throw watch.failure;
+    const shares = members.map(({ shareCount }) => shareCount());
+    return sum(shares) === partitionCount && Math.max(...shares) - Math.min(...shares) <= 1;
+  };
+  const catchUp = (tick: number): Promise<boolean> => {
+    const sessionMs = Number(
+      settings.consumer["session.timeout.ms"] ?? settings.group["consumer.session.timeout.ms"] ?? 0,
+    );
+    return recovered(trial, () => ledger.hasReached("read", tick), sessionMs + RECOVERY_LIMIT_MS);
+  };
+  try {
+    if (!(await recovered(trial, isBalanced))) {
+      throw new Error(
+        `group ${groupId}: its members did not get their partitions within ${RECOVERY_LIMIT_MS} ms.`,
+      );
+    }
+    await clock.after((1 + trial.chance) * COMMIT_INTERVAL_MS, signal);
+    const doubledBefore = ledger.audit().doubledCount;
+    const victim = members.find(({ shareCount }) => shareCount() > 0) ?? members[0]!;
+    members = members.filter((member) => member !== victim);
+    watch.gaps = new GapWatch(clock, partitionCount);
+    victim.machine.kill();
+    const isBack = await catchUp(ledger.tickCount);
+    const gapSeconds = watch.gaps.longestSeconds;
+    await writer.close(CLOSE_LIMIT_MS);
+    if (!isBack || !(await catchUp(ledger.tickCount - 1))) return { gapSeconds, audit: undefined };
+    const audit = ledger.audit();
+    return { gapSeconds, audit: { ...audit, doubledCount: audit.doubledCount - doubledBefore } };
+  } finally {
+    await Promise.all(members.map(({ kafka }) => kafka.close({ timeoutMs: CLOSE_LIMIT_MS })));
+  }
+}

@@ -1,0 +1,46 @@
+import { LabTopics } from "../cluster/lab-topics.ts";
+import { replicaCountOf } from "../goals/settings.ts";
+import { failBrokers } from "./fail-brokers.ts";
+import type { Failure } from "./failures.ts";
+import { killConsumer } from "./kill-consumer.ts";
+import { SteadyWriter } from "./steady-writer.ts";
+import { recovered, type Trial, type TrialOutcome } from "./trial.ts";
+
+/** Of a larger cluster only so many brokers hold the topic, and only they are taken down. */
+const BROKER_COUNT = 3;
+
+export interface TrialPlan extends Pick<Trial, "cluster" | "settings" | "chance" | "signal"> {
+  /** Told of a topic that could not be deleted; the outcome counts all the same. */
+  readonly onLeftover: (error: unknown) => void;
+}
+
+/** Lets one failure happen under load, and measures the loss and the gap. */
+export async function runTrial(
+  { script }: Pick<Failure, "script">,
+  plan: TrialPlan,
+): Promise<TrialOutcome> {
+  const { cluster, settings, signal } = plan;
+  const topics = new LabTopics(cluster);
+  let writer: SteadyWriter | undefined;
+  try {
+    const { nodes } = await topics.admin.describeCluster({ signal });
+    const brokerIds = nodes
+      .map(({ nodeId }) => nodeId)
+      .sort((a, b) => a - b)
+      .slice(0, Math.max(BROKER_COUNT, replicaCountOf(settings)));
+    const topic = await topics.create(settings, brokerIds);
+    await topics.mark(topic, settings, signal);
+    writer = new SteadyWriter(cluster, topic, settings);
+    const trial = { ...plan, topics, topic, brokerIds, writer };
+    if (!(await recovered(trial, () => trial.writer.ledger.hasReached("acknowledged", 0)))) {
+      throw new Error(
+        `${topic}: no write was acknowledged before the failure. Is the cluster down?`,
+      );
+    }
+    return await (script === undefined ? killConsumer(trial) : failBrokers(trial, script));
+  } finally {
+    await writer?.close(0);
+    const isThrownAway = cluster.own !== undefined && signal.aborted;
+    await (isThrownAway ? topics.abandon() : topics.close().catch(plan.onLeftover));
+  }
+}

@@ -1,0 +1,416 @@
+// The four goals as data. The command, the reference page and the types of `profile` come from
+// this table.
+
+/** The goals that a Kafka deployment can be tuned for. */
+export const goals = ["throughput", "latency", "durability", "availability"] as const;
+export type Goal = (typeof goals)[number];
+
+/** Who takes a setting. */
+export const scopes = ["producer", "consumer", "topic", "broker", "group", "streams"] as const;
+export type Scope = (typeof scopes)[number];
+
+/** One setting of a goal. */
+export interface GoalSetting {
+  readonly scope: Scope;
+  readonly key: string;
+  /** With `when`, this may be words such as "your rack". */
+  readonly value: string | number | boolean;
+  /** The default of Apache Kafka 4.x; empty where there is none. */
+  readonly default: string;
+  readonly reason: string;
+  /** What each other goal pays; a goal that is not named pays nothing. */
+  readonly price: Readonly<Partial<Record<Goal, string>>>;
+  readonly source: string;
+  /** The condition of a setting that is only advised. `profile` leaves such a setting out. */
+  readonly when?: string;
+  /** Another setting that changes with this one. */
+  readonly dragsAlong?: string;
+  /** Why none of the lab's measures shows its effect. */
+  readonly notMeasured?: string;
+}
+
+const paper = "Confluent, Optimizing Your Apache Kafka Deployment";
+const NEVER = "9223372036854775807";
+const noStreams = "the lab runs no streams application";
+
+const leaderAlone = {
+  scope: "producer",
+  key: "acks",
+  value: 1,
+  default: "all",
+  price: {
+    durability: "Records that the followers have not copied yet are lost with their leader.",
+  },
+  dragsAlong:
+    "It turns enable.idempotence off silently, so a retry can double and reorder records.",
+  source: `${paper}; KIP-679`,
+} as const;
+
+const throughput = [
+  {
+    scope: "producer",
+    key: "batch.size",
+    value: 131_072,
+    default: "16384",
+    reason: "Larger batches take fewer requests for the same records, and compress better.",
+    price: { latency: "A batch fills up later, so records wait for all of linger.ms more often." },
+    source: paper,
+  },
+  {
+    scope: "producer",
+    key: "linger.ms",
+    value: 20,
+    default: "5",
+    reason: "The producer gives a batch time to fill.",
+    price: { latency: "A record waits up to 20 ms when few others come." },
+    source: `${paper}; KIP-1030`,
+  },
+  {
+    scope: "producer",
+    key: "compression.type",
+    value: "lz4",
+    default: "none",
+    reason: "Network, replicas and disks carry fewer bytes, and lz4 is the cheapest codec.",
+    price: { latency: "Producer and consumer spend processor time on every batch." },
+    source: paper,
+  },
+  {
+    ...leaderAlone,
+    reason: "The leader responds without its followers, so the next batch goes sooner.",
+  },
+  {
+    scope: "producer",
+    key: "buffer.memory",
+    value: 67_108_864,
+    default: "33554432",
+    when: "a producer writes to 100 partitions or more",
+    reason: "Each partition holds a batch that fills and several that are on their way.",
+    price: { durability: "More unacknowledged records die with the producer's process." },
+    source: paper,
+  },
+  {
+    scope: "consumer",
+    key: "fetch.min.bytes",
+    value: 100_000,
+    default: "1",
+    reason: "The broker responds when a fetch is worth it, so there are fewer of them.",
+    price: { latency: "On a quiet topic a record waits for up to fetch.max.wait.ms." },
+    source: paper,
+  },
+  {
+    scope: "consumer",
+    key: "fetch.max.wait.ms",
+    value: 500,
+    default: "500",
+    reason: "It bounds the wait for fetch.min.bytes.",
+    price: {},
+    source: paper,
+  },
+] as const satisfies readonly GoalSetting[];
+
+const latency = [
+  {
+    scope: "producer",
+    key: "linger.ms",
+    value: 0,
+    default: "5",
+    reason: "A record leaves as soon as the connection has room.",
+    price: {
+      throughput: "Batches are smaller. Under high load the many requests add latency, too.",
+    },
+    source: `${paper}; KIP-1030`,
+  },
+  {
+    scope: "producer",
+    key: "compression.type",
+    value: "none",
+    default: "none",
+    reason: "No time is spent on compressing and decompressing.",
+    price: { throughput: "Network and disks carry every byte." },
+    source: paper,
+  },
+  {
+    ...leaderAlone,
+    reason: "The producer hears back sooner. Consumers still wait for all in-sync replicas.",
+  },
+  {
+    scope: "consumer",
+    key: "fetch.min.bytes",
+    value: 1,
+    default: "1",
+    reason: "The broker responds as soon as there is one record.",
+    price: { throughput: "Brokers serve more and smaller fetches." },
+    source: paper,
+  },
+  {
+    scope: "broker",
+    key: "num.replica.fetchers",
+    value: 2,
+    default: "1",
+    reason:
+      "Consumers see a record when the followers have it, and two fetchers copy side by side.",
+    price: { throughput: "Brokers send each other more and smaller fetches." },
+    source: paper,
+  },
+  {
+    scope: "streams",
+    key: "topology.optimization",
+    value: "all",
+    default: "none",
+    reason: "Records pass through fewer repartition topics.",
+    price: {},
+    dragsAlong: "Internal topics change, so an application that has run before needs a reset.",
+    notMeasured: noStreams,
+    source: `${paper}; KIP-295`,
+  },
+] as const satisfies readonly GoalSetting[];
+
+const threeReplicas = {
+  value: 3,
+  price: {
+    throughput: "Every byte is written three times.",
+    latency: "Consumers wait for the slowest in-sync replica.",
+  },
+  source: paper,
+} as const;
+
+const durability = [
+  {
+    scope: "producer",
+    key: "acks",
+    value: "all",
+    default: "all",
+    reason: "A record is acknowledged when every in-sync replica has it.",
+    price: {
+      throughput: "Each request stays in flight for longer.",
+      latency: "The acknowledgement waits for the followers.",
+    },
+    source: `${paper}; KIP-679`,
+  },
+  {
+    scope: "producer",
+    key: "enable.idempotence",
+    value: true,
+    default: "true",
+    reason: "Retries neither double nor reorder records. Set explicitly, it makes acks=1 an error.",
+    price: { throughput: "At most five requests are in flight to each broker." },
+    source: `${paper}; KIP-98`,
+  },
+  {
+    scope: "producer",
+    key: "retries",
+    value: 2_147_483_647,
+    default: "2147483647",
+    reason:
+      "The producer outlasts a change of leader; delivery.timeout.ms alone ends its attempts.",
+    price: {},
+    source: `${paper}; KIP-91`,
+  },
+  {
+    scope: "consumer",
+    key: "enable.auto.commit",
+    value: false,
+    default: "true",
+    reason: "The application commits an offset when the record has been processed.",
+    price: { throughput: "Commits are more frequent than every five seconds." },
+    dragsAlong:
+      "The application must commit by itself, or it reads everything again after a restart.",
+    source: paper,
+  },
+  {
+    scope: "consumer",
+    key: "isolation.level",
+    value: "read_committed",
+    default: "read_uncommitted",
+    reason: "Records of aborted transactions are never seen.",
+    price: { latency: "An open transaction holds back all later records of its partition." },
+    source: `${paper}; KIP-98`,
+  },
+  {
+    ...threeReplicas,
+    scope: "topic",
+    key: "replication.factor",
+    default: "1",
+    reason: "Two copies are left when a broker is lost.",
+  },
+  {
+    scope: "topic",
+    key: "min.insync.replicas",
+    value: 2,
+    default: "1",
+    reason: "With acks=all no record is acknowledged that only one broker has.",
+    price: { availability: "Writes are refused while two of three replicas are down." },
+    source: paper,
+  },
+  {
+    scope: "topic",
+    key: "unclean.leader.election.enable",
+    value: false,
+    default: "false",
+    reason: "A replica that lacks acknowledged records never becomes the leader.",
+    price: { availability: "A partition waits for its last in-sync replica to come back." },
+    source: `${paper}; KIP-106`,
+  },
+  {
+    scope: "topic",
+    key: "flush.messages",
+    value: 1,
+    default: NEVER,
+    when: "a quiet topic must survive a power cut of all its brokers",
+    reason:
+      "It syncs each append (log.flush.interval.messages on brokers). Replicas in separate racks protect at a lower price.",
+    price: {
+      throughput: "The disk's syncs set the pace.",
+      latency: "Every record waits for a sync.",
+    },
+    source: paper,
+  },
+  {
+    ...threeReplicas,
+    scope: "broker",
+    key: "default.replication.factor",
+    default: "1",
+    reason: "Topics that are created without a replication factor get three replicas, too.",
+    notMeasured: "the lab names the replication factor of each topic",
+  },
+  {
+    scope: "broker",
+    key: "auto.create.topics.enable",
+    value: false,
+    default: "true",
+    reason: "A misspelt name creates no topic that nobody reads.",
+    price: { availability: "Producers fail until somebody creates their topic." },
+    notMeasured: "the lab creates its topics itself",
+    source: paper,
+  },
+  {
+    scope: "broker",
+    key: "broker.rack",
+    value: "<its rack or zone>",
+    default: "",
+    when: "brokers stand in several racks or zones",
+    reason: "Replicas are spread over racks, so that one power cut does not reach all of them.",
+    price: { latency: "Replication crosses racks." },
+    notMeasured: "none of the lab's failures takes a single rack",
+    source: `${paper}; KIP-36`,
+  },
+  {
+    ...threeReplicas,
+    scope: "streams",
+    key: "replication.factor",
+    default: "-1",
+    reason:
+      "Changelog and repartition topics get three replicas, whatever the brokers' default is.",
+    notMeasured: noStreams,
+  },
+  {
+    scope: "streams",
+    key: "processing.guarantee",
+    value: "exactly_once_v2",
+    default: "at_least_once",
+    reason: "Output, state and offsets are committed in one transaction.",
+    price: {
+      throughput: "Each commit is a transaction.",
+      latency: "Output is visible after the commit.",
+    },
+    dragsAlong: "commit.interval.ms falls from 30000 to 100.",
+    notMeasured: noStreams,
+    source: `${paper}; KIP-447`,
+  },
+] as const satisfies readonly GoalSetting[];
+
+const needlessRebalance = {
+  throughput: "A consumer that pauses for 10 s is removed, and the group rebalances.",
+};
+
+const availability = [
+  {
+    scope: "consumer",
+    key: "session.timeout.ms",
+    value: 10_000,
+    default: "45000",
+    reason:
+      "The partitions of a dead consumer are read again after 10 s. Only group.protocol=classic takes it.",
+    price: needlessRebalance,
+    source: `${paper}; KIP-735`,
+  },
+  {
+    scope: "consumer",
+    key: "heartbeat.interval.ms",
+    value: 3_000,
+    default: "3000",
+    reason: "Three heartbeats fit into a session, so one may be late.",
+    price: {},
+    source: paper,
+  },
+  {
+    scope: "topic",
+    key: "min.insync.replicas",
+    value: 1,
+    default: "1",
+    reason: "A partition takes writes as long as one replica lives.",
+    price: { durability: "An acknowledged record may be on one broker only." },
+    source: paper,
+  },
+  {
+    scope: "topic",
+    key: "unclean.leader.election.enable",
+    value: true,
+    default: "false",
+    reason: "Any replica may lead when no in-sync replica is left.",
+    price: { durability: "All records that the new leader had not copied are lost." },
+    source: `${paper}; KIP-106`,
+  },
+  {
+    scope: "broker",
+    key: "num.recovery.threads.per.data.dir",
+    value: "<its processors>",
+    default: "2",
+    when: "a broker has more than two processors",
+    reason: "A broker checks its logs sooner after a crash.",
+    price: {},
+    notMeasured: "the lab's logs are too small for their recovery to take time",
+    source: `${paper}; KIP-1030`,
+  },
+  {
+    scope: "group",
+    key: "consumer.session.timeout.ms",
+    value: 10_000,
+    default: "45000",
+    when: "consumers have group.protocol=consumer",
+    reason: "The group, and no longer the client, says how long a dead consumer is waited for.",
+    price: needlessRebalance,
+    dragsAlong:
+      "Brokers refuse it until they are restarted with a lower group.consumer.min.session.timeout.ms.",
+    source: "KIP-848",
+  },
+  {
+    scope: "streams",
+    key: "num.standby.replicas",
+    value: 1,
+    default: "0",
+    reason: "Another instance has a copy of the state, and takes over without restoring it.",
+    price: { throughput: "Every changelog is read and stored once more." },
+    notMeasured: noStreams,
+    source: paper,
+  },
+] as const satisfies readonly GoalSetting[];
+
+/** The settings of each goal, with reasons, prices and sources. */
+export const goalSettings = { throughput, latency, durability, availability } as const;
+
+/** Advice that is still widely given, and no longer holds for Kafka 4. */
+export const agedAdvice: Readonly<Record<Goal, readonly string[]>> = {
+  throughput: [
+    "retries=0 gains nothing while brokers are well. It ends idempotence, and fails records at every change of leader.",
+  ],
+  latency: [
+    "linger.ms=0 was the default until Kafka 4.0. The default is 5 now, so 0 must be set (KIP-1030).",
+  ],
+  durability: [
+    "max.in.flight.requests.per.connection=1 is no longer needed for order: an idempotent producer keeps it with 5.",
+  ],
+  availability: [
+    "Many partitions hardly slow a fail-over since KRaft. Most of its time is broker.session.timeout.ms, 9 s.",
+  ],
+};

@@ -1,0 +1,43 @@
+import { stringify } from "yaml";
+import { settingText } from "./combine-goals.ts";
+import { scopes, type GoalSetting, type Scope } from "./goal-settings.ts";
+import { byScope } from "./settings.ts";
+
+/** Settings as a file. Those that the file cannot hold, or that have a condition, are comments. */
+export function profileFile(
+  settings: readonly GoalSetting[],
+  format: "properties" | "spring" | "json",
+): string {
+  const values = byScope(settings.filter(({ when }) => when === undefined));
+  if (format === "json") return JSON.stringify(values, undefined, 2);
+  if (format === "properties") {
+    return scopes
+      .flatMap((scope) => section(settings, scope))
+      .join("\n")
+      .trimEnd();
+  }
+  const sides: readonly Scope[] = ["producer", "consumer", "streams"];
+  const kafka = Object.fromEntries(
+    sides
+      .filter((side) => Object.keys(values[side]).length > 0)
+      .map((side) => [side, { properties: values[side] }]),
+  );
+  const comments = settings
+    .filter(({ scope, when }) => !sides.includes(scope) || when !== undefined)
+    .map((setting) => `# ${setting.scope}: ${withCondition(setting)}`);
+  return [stringify({ spring: { kafka } }).trimEnd(), ...comments].join("\n");
+}
+
+/** A line of a properties file; a comment for a setting that has a condition. */
+export function propertyLine(setting: GoalSetting): string {
+  return `${setting.when === undefined ? "" : "# "}${withCondition(setting)}`;
+}
+
+function section(settings: readonly GoalSetting[], wanted: Scope): string[] {
+  const lines = settings.filter(({ scope }) => scope === wanted).map(propertyLine);
+  return lines.length === 0 ? [] : [`# ${wanted}`, ...lines, ""];
+}
+
+function withCondition(setting: GoalSetting): string {
+  return settingText(setting) + (setting.when === undefined ? "" : `, if ${setting.when}`);
+}

@@ -1,0 +1,56 @@
+import { camelCase, type CamelCase } from "@naru/config";
+import { combineGoals, parseGoals } from "./combine-goals.ts";
+import type { Goal, goalSettings, Scope } from "./goal-settings.ts";
+
+type SettingOf<G extends Goal, S extends Scope> = Exclude<
+  Extract<(typeof goalSettings)[G][number], { readonly scope: S }>,
+  { readonly when: string }
+>;
+
+/** The settings of goals in one scope, as options in camel case. */
+export type ProfileOptions<G extends Goal, S extends Scope> = {
+  readonly [Setting in SettingOf<G, S> as CamelCase<Setting["key"]>]?: Setting["value"];
+};
+
+/** The settings of goals, each in the form that its receiver takes. */
+export interface Profile<G extends Goal = Goal> {
+  readonly producer: ProfileOptions<G, "producer">;
+  readonly consumer: ProfileOptions<G, "consumer">;
+  readonly streams: ProfileOptions<G, "streams">;
+  /** For `admin.createTopic({ name, ...topic })`. */
+  readonly topic: {
+    readonly replicationFactor?: number;
+    readonly configs: Readonly<Record<string, string>>;
+  };
+  /** Lines of `server.properties`, by key. */
+  readonly broker: Readonly<Record<string, string>>;
+  /** A sentence for each setting of a later goal that had to give way. */
+  readonly contradictions: readonly string[];
+}
+
+/**
+ * The settings of a goal. Further goals set the keys that those before them leave open. Settings
+ * that depend on a condition (`when` in `goalSettings`) are left out. Throws for an unknown goal.
+ *
+ *     kafka.producer({ ...profile("throughput").producer });
+ */
+export function profile<const Order extends readonly [Goal, ...Goal[]]>(
+  ...order: Order
+): Profile<Order[number]> {
+  const { settings, contradictions } = combineGoals(order.flatMap(parseGoals));
+  const within = (wanted: Scope) =>
+    settings.filter(({ scope, when }) => scope === wanted && when === undefined);
+  const options = (scope: Scope): object =>
+    Object.fromEntries(within(scope).map(({ key, value }) => [camelCase(key), value]));
+  const texts = (scope: Scope): Record<string, string> =>
+    Object.fromEntries(within(scope).map(({ key, value }) => [key, String(value)]));
+  const { "replication.factor": replicas, ...configs } = texts("topic");
+  return {
+    producer: options("producer"),
+    consumer: options("consumer"),
+    streams: options("streams"),
+    topic: replicas === undefined ? { configs } : { replicationFactor: Number(replicas), configs },
+    broker: texts("broker"),
+    contradictions,
+  };
+}

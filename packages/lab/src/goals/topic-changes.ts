@@ -1,0 +1,100 @@
+import type { Admin, ConfigResource, TopicDescription } from "@naru/client";
+import { settingText } from "./combine-goals.ts";
+import type { GoalSetting } from "./goal-settings.ts";
+import { propertyLine } from "./profile-file.ts";
+
+export interface TopicGoal {
+  readonly topic: string;
+  readonly settings: readonly GoalSetting[];
+  /** The flags by which Kafka's tools reach the cluster. */
+  readonly flags: string;
+}
+
+/** A shell script that would bring a topic to a goal. Only reads from the cluster. */
+export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<string[]> {
+  const { topic, settings, flags } = goal;
+  const description = await admin.describeTopic(topic);
+  const brokerIds = (await admin.describeCluster()).nodes.map(({ nodeId }) => nodeId);
+  const differing = async (
+    type: ConfigResource["type"],
+    names: string[],
+  ): Promise<GoalSetting[]> => {
+    const configs = await admin.describeConfigs(names.map((name) => ({ type, name })));
+    return settings
+      .filter(({ scope, key }) => scope === type && key !== "replication.factor")
+      .filter(({ key, value }) =>
+        configs.some(({ entries }) => entries.get(key)?.value !== String(value)),
+      );
+  };
+  const wanted = settings.find(
+    ({ scope, key }) => scope === "topic" && key === "replication.factor",
+  );
+  const replicaCount = Number(wanted?.value ?? 1);
+  const configs = (await differing("topic", [topic])).filter(({ when }) => when === undefined);
+  const commands = reassignment(description, { brokerIds, replicaCount, flags });
+  if (configs.length > 0) {
+    const entity = `--entity-type topics --entity-name ${topic}`;
+    commands.push(
+      `kafka-configs.sh ${flags} --alter ${entity} --add-config ${configs.map(settingText).join(",")}`,
+    );
+  }
+  const lines =
+    replicaCount > brokerIds.length
+      ? [
+          `# The goal needs ${replicaCount} brokers, and the cluster has ${brokerIds.length}. Add brokers, then ask again.`,
+        ]
+      : commands;
+  return [
+    ...(lines.length === 0 ? [`# The topic ${topic} needs no change.`] : lines),
+    ...comments(
+      "In server.properties of each broker",
+      await differing("broker", brokerIds.map(String)),
+    ),
+    ...comments(
+      "In its producers",
+      settings.filter(({ scope }) => scope === "producer"),
+    ),
+    ...comments(
+      "In its consumers",
+      settings.filter(({ scope }) => scope === "consumer"),
+    ),
+  ];
+}
+
+function comments(title: string, settings: readonly GoalSetting[]): string[] {
+  if (settings.length === 0) return [];
+  return ["", `# ${title}:`, ...settings.map((setting) => `#   ${propertyLine(setting)}`)];
+}
+
+/** Adds replicas on the brokers that have the fewest of this topic; present replicas stay. */
+function reassignment(
+  { name: topic, partitions: present }: TopicDescription,
+  target: {
+    readonly brokerIds: readonly number[];
+    readonly replicaCount: number;
+    readonly flags: string;
+  },
+): string[] {
+  const { brokerIds, replicaCount, flags } = target;
+  const load = new Map(
+    brokerIds.map((id) => [id, present.filter(({ replicas }) => replicas.includes(id)).length]),
+  );
+  const partitions = present
+    .filter(({ replicas }) => replicas.length < replicaCount)
+    .map(({ partition, replicas }) => {
+      const added = brokerIds
+        .filter((id) => !replicas.includes(id))
+        .sort((a, b) => load.get(a)! - load.get(b)!)
+        .slice(0, replicaCount - replicas.length);
+      for (const id of added) load.set(id, load.get(id)! + 1);
+      return { topic, partition, replicas: [...replicas, ...added] };
+    });
+  if (partitions.length === 0) return [];
+  const command = `kafka-reassign-partitions.sh ${flags} --reassignment-json-file ${topic}-replicas.json`;
+  return [
+    `echo '${JSON.stringify({ version: 1, partitions })}' > ${topic}-replicas.json`,
+    `${command} --execute`,
+    "# Go on when this says that all partitions are complete. Until then writes would be refused.",
+    `${command} --verify`,
+  ];
+}

@@ -1,0 +1,6 @@
+export { agedAdvice, goals, goalSettings } from "./goals/goal-settings.ts";
+export type { Goal, GoalSetting, Scope } from "./goals/goal-settings.ts";
+export { profile } from "./goals/profile.ts";
+export type { Profile, ProfileOptions } from "./goals/profile.ts";
+export { sizeTopic } from "./size/size-topic.ts";
+export type { SizeTerms, TopicSize } from "./size/size-topic.ts";

@@ -1,0 +1,18 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import { Histogram } from "./histogram.ts";
+
+test("quantiles of merged histograms are those of the sorted durations, to 1 %", () => {
+  const durations = fc.array(fc.double({ min: 0.001, max: 3_600_000, noNaN: true }), {
+    minLength: 1,
+  });
+  fc.assert(
+    fc.property(durations, fc.nat({ max: 99 }), (all, percent) => {
+      const parts = [new Histogram(), new Histogram()];
+      for (const [index, ms] of all.entries()) parts[index % 2]!.record(ms);
+      const exact = all.toSorted((a, b) => a - b)[Math.floor((percent / 100) * all.length)]!;
+      assert.ok(Math.abs(Histogram.merge(parts).quantile(percent / 100) - exact) <= exact * 0.0101);
+    }),
+  );
+});

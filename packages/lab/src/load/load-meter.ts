@@ -1,0 +1,25 @@
+import { Histogram } from "./histogram.ts";
+import type { Latencies, RecordCounts } from "./load-agent.ts";
+
+/** Where the producers and consumers of one agent count. */
+export class LoadMeter {
+  readonly counts: RecordCounts = {
+    sent: 0,
+    acknowledged: 0,
+    failed: 0,
+    received: 0,
+    receivedBytes: 0,
+    markers: 0,
+  };
+  latencies = emptyLatencies();
+
+  takeLatencies(): Latencies<Histogram> {
+    const taken = this.latencies;
+    this.latencies = emptyLatencies();
+    return taken;
+  }
+}
+
+function emptyLatencies(): Latencies<Histogram> {
+  return { delay: new Histogram(), publish: new Histogram(), endToEnd: new Histogram() };
+}

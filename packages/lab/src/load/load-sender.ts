@@ -1,0 +1,114 @@
+// The load is open: record n is due at a whole millisecond that follows from n and the rate alone,
+// and carries that time as its timestamp. A stall of the broker or of this thread therefore shows
+// in the latency of every record that was due meanwhile.
+import type { Producer } from "@naru/client";
+import { messageOf, type Clock } from "@naru/runtime";
+import type { LoadSpec, Pace } from "./load-agent.ts";
+import type { LoadMeter } from "./load-meter.ts";
+import { meanBytes } from "./payloads.ts";
+
+const RECORDS_PER_CALL = 100;
+/** After so many bytes the event loop gets a turn, to send requests and read responses. */
+const SLICE_BYTES = 256 * 1_024;
+/** About what a record takes in a batch beside its value. */
+const RECORD_OVERHEAD_BYTES = 16;
+
+export interface LoadSenderParts {
+  readonly spec: LoadSpec;
+  /** One for each of `spec.producers`. */
+  readonly producers: readonly Producer[];
+  readonly meter: LoadMeter;
+  readonly clock: Clock;
+  readonly nowMs: () => number;
+}
+
+/** Hands records to producers, at a rate or as fast as `buffer.memory` drains. */
+export class LoadSender {
+  isPaused = false;
+  recordCountMax: number;
+  readonly #parts: LoadSenderParts;
+  readonly #recordsPerSecond: number;
+  readonly #startMs: number;
+  readonly #sliceCount: number;
+  readonly #unansweredMax: number;
+  #callCount = 0;
+
+  constructor(parts: LoadSenderParts, pace: Pace) {
+    const { payloads, settings } = parts.spec;
+    const recordBytes = meanBytes(payloads) + RECORD_OVERHEAD_BYTES;
+    this.#parts = parts;
+    this.#recordsPerSecond = pace.recordsPerSecond;
+    this.recordCountMax = pace.recordCountMax;
+    this.#startMs = Math.ceil(parts.nowMs());
+    this.#sliceCount = Math.ceil(SLICE_BYTES / recordBytes);
+    this.#unansweredMax = Math.ceil(Number(settings.producer["buffer.memory"]) / recordBytes);
+  }
+
+  /** Sends until the signal aborts. */
+  async run(signal: AbortSignal): Promise<void> {
+    const { clock, meter, nowMs } = this.#parts;
+    while (!signal.aborted) {
+      const count = this.#sendableCount();
+      this.#send(count);
+      if (count === this.#sliceCount) {
+        await new Promise<void>((resolve) => clock.atEndOfTurn(resolve));
+      } else {
+        const untilDueMs = this.#dueMs(meter.counts.sent) - nowMs();
+        await clock.after(untilDueMs > 0 ? untilDueMs : 1);
+      }
+    }
+  }
+
+  #dueMs(index: number): number {
+    return this.#startMs + Math.floor((index * 1_000) / this.#recordsPerSecond);
+  }
+
+  #sendableCount(): number {
+    if (this.isPaused) return 0;
+    const { sent, acknowledged, failed } = this.#parts.meter.counts;
+    const room = this.#unansweredMax - (sent - acknowledged - failed);
+    const countMax = Math.min(room, this.#sliceCount, this.recordCountMax - sent);
+    const nowMs = this.#parts.nowMs();
+    let count = 0;
+    while (count < countMax && this.#dueMs(sent + count) <= nowMs) count += 1;
+    return count;
+  }
+
+  #send(count: number): void {
+    const perCall = this.#parts.spec.timestamps === "due" ? RECORDS_PER_CALL : 1;
+    for (let left = count; left > 0; left -= perCall) this.#call(Math.min(left, perCall));
+  }
+
+  #call(count: number): void {
+    const { spec, producers, meter, nowMs } = this.#parts;
+    const { payloads, keys } = spec;
+    const { counts } = meter;
+    const producerIndex = this.#callCount++ % producers.length;
+    const topic = spec.producers[producerIndex]!;
+    const sentMs = nowMs();
+    const isPaced = this.#recordsPerSecond !== Infinity;
+    const records = [];
+    for (let index = counts.sent; index < counts.sent + count; index += 1) {
+      let timestamp = Math.floor(sentMs);
+      if (isPaced) {
+        const dueMs = this.#dueMs(index);
+        meter.latencies.delay.record(sentMs - dueMs);
+        if (spec.timestamps === "due") timestamp = dueMs;
+      }
+      const key = keys?.[index % keys.length];
+      records.push({ topic, key, value: payloads[index % payloads.length]!, timestamp });
+    }
+    counts.sent += count;
+    const producer = producers[producerIndex]!;
+    (count === 1 ? producer.send(records[0]!) : producer.send(records)).then(
+      () => {
+        counts.acknowledged += count;
+        meter.latencies.publish.record(nowMs() - sentMs, count);
+      },
+      (error: unknown) => {
+        counts.failed += count;
+        counts.failure ??= messageOf(error);
+      },
+    );
+  }
+}

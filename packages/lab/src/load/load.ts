@@ -1,0 +1,135 @@
+import type { Clock } from "@naru/runtime";
+import { waitUntil } from "../cluster/wait-until.ts";
+import { sum } from "../statistics.ts";
+import { Histogram } from "./histogram.ts";
+import type {
+  Latencies,
+  LoadAgent,
+  LoadSpec,
+  Pace,
+  ProcessUsage,
+  RecordCounts,
+} from "./load-agent.ts";
+
+const READY_LIMIT_MS = 60_000;
+
+/** Producers and consumers have agents of their own, so that neither delays the other. */
+export interface Agents {
+  readonly producing: readonly LoadAgent[];
+  readonly consuming: readonly LoadAgent[];
+}
+
+/** The totals of all agents at one moment. */
+export interface LoadSample extends Readonly<RecordCounts> {
+  readonly atMs: number;
+  /** One for each agent that has a process of its own. */
+  readonly usages: readonly ProcessUsage[];
+}
+
+/** One load, divided among agents. */
+export class Load implements AsyncDisposable {
+  readonly #clock: Clock;
+  readonly #agents: Agents;
+  readonly #spec: LoadSpec;
+
+  constructor(clock: Clock, { producing, consuming }: Agents, spec: LoadSpec) {
+    this.#clock = clock;
+    this.#spec = spec;
+    this.#agents = {
+      producing: producing.slice(0, spec.producers.length),
+      consuming: consuming.slice(0, spec.consumers.length),
+    };
+  }
+
+  /** Resolves when the consumers have received so many markers: they read every partition then. */
+  async open(markerCount: number, signal: AbortSignal): Promise<void> {
+    const spec = this.#spec;
+    const { producing, consuming } = this.#agents;
+    const producers = deal(spec.producers, producing.length);
+    const consumers = deal(spec.consumers, consuming.length);
+    await Promise.all([
+      ...producing.map((agent, index) =>
+        agent.open({ ...spec, producers: producers[index]!, consumers: [] }),
+      ),
+      ...consuming.map((agent, index) =>
+        agent.open({ ...spec, producers: [], payloads: [], consumers: consumers[index]! }),
+      ),
+    ]);
+    const wait = { clock: this.#clock, signal, limitMs: READY_LIMIT_MS, everyMs: 20 };
+    if (await waitUntil(async () => (await this.sample()).markers >= markerCount, wait)) return;
+    throw new Error(`the consumers did not read every partition within ${READY_LIMIT_MS} ms.`);
+  }
+
+  /** The pace is that of all producers together. */
+  async begin({ recordsPerSecond, recordCountMax }: Pace): Promise<void> {
+    const { producing } = this.#agents;
+    const shareOf = (index: number): Pace => ({
+      recordsPerSecond: recordsPerSecond / producing.length,
+      recordCountMax: this.#share(recordCountMax, index),
+    });
+    await Promise.all(producing.map((agent, index) => agent.begin(shareOf(index))));
+  }
+
+  async allow(recordCountMax: number): Promise<void> {
+    const { producing } = this.#agents;
+    await Promise.all(
+      producing.map((agent, index) => agent.allow(this.#share(recordCountMax, index))),
+    );
+  }
+
+  async pause(side: keyof Agents): Promise<void> {
+    await Promise.all(this.#agents[side].map((agent) => agent.pause()));
+  }
+
+  async resume(side: keyof Agents): Promise<void> {
+    await Promise.all(this.#agents[side].map((agent) => agent.resume()));
+  }
+
+  async sample(): Promise<LoadSample> {
+    const all = await Promise.all(this.#all.map((agent) => agent.counts()));
+    const total = (name: Exclude<keyof RecordCounts, "failure">): number =>
+      sum(all.map((counts) => counts[name]));
+    return {
+      atMs: this.#clock.monotonicMs(),
+      sent: total("sent"),
+      acknowledged: total("acknowledged"),
+      failed: total("failed"),
+      received: total("received"),
+      receivedBytes: total("receivedBytes"),
+      markers: total("markers"),
+      failure: all.find(({ failure }) => failure !== undefined)?.failure,
+      usages: all.flatMap(({ usage }) => usage ?? []),
+    };
+  }
+
+  /** The latencies since the call before. */
+  async takeLatencies(): Promise<Latencies<Histogram>> {
+    const all = await Promise.all(this.#all.map((agent) => agent.takeLatencies()));
+    return {
+      delay: Histogram.merge(all.map(({ delay }) => delay)),
+      publish: Histogram.merge(all.map(({ publish }) => publish)),
+      endToEnd: Histogram.merge(all.map(({ endToEnd }) => endToEnd)),
+    };
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    // An agent whose process has died has said so at an earlier call.
+    await Promise.allSettled(this.#all.map((agent) => agent.close()));
+  }
+
+  /** The shares of all producing agents add up to `count`. */
+  #share(count: number, index: number): number {
+    return Math.floor((count + index) / this.#agents.producing.length);
+  }
+
+  get #all(): LoadAgent[] {
+    return [...this.#agents.producing, ...this.#agents.consuming];
+  }
+}
+
+/** Deals items out in turn to `count` lists, or to fewer where there are fewer items. */
+export function deal<Item>(items: readonly Item[], count: number): Item[][] {
+  return items
+    .slice(0, count)
+    .map((_, first) => items.filter((__, index) => index % count === first));
+}

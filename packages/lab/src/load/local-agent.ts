@@ -1,0 +1,142 @@
+import type { Consumer, ConsumerRecord, Kafka, Producer } from "@naru/client";
+import { toError, type Runtime } from "@naru/runtime";
+import { connect } from "../cluster/access.ts";
+import { consume } from "./consume.ts";
+import type { Histogram } from "./histogram.ts";
+import type {
+  ConsumerSpec,
+  Latencies,
+  LoadAgent,
+  LoadCounts,
+  LoadSpec,
+  Pace,
+  ProcessUsage,
+} from "./load-agent.ts";
+import { LoadMeter } from "./load-meter.ts";
+import { LoadSender } from "./load-sender.ts";
+
+/** Time for consumers to commit and to leave their groups. */
+const LEAVE_TIMEOUT_MS = 2_000;
+
+export interface AgentHost {
+  readonly runtime: Runtime;
+  /** Milliseconds since 1970, with a fraction, from a clock that all agents share. */
+  readonly nowMs: () => number;
+  readonly usage?: () => ProcessUsage;
+}
+
+/** All that lives from `open` to `close`. */
+interface Session {
+  readonly spec: LoadSpec;
+  readonly meter: LoadMeter;
+  readonly closed: AbortController;
+  readonly producing: Kafka;
+  readonly consuming: Kafka;
+  readonly producers: Producer[];
+  readonly consumers: Consumer[];
+  sender?: LoadSender;
+  failure?: Error;
+}
+
+/** An agent on the caller's own thread. */
+export class LocalAgent implements LoadAgent {
+  readonly #host: AgentHost;
+  #session: Session | undefined;
+
+  constructor(host: AgentHost) {
+    this.#host = host;
+  }
+
+  async open(spec: LoadSpec): Promise<void> {
+    const { access, settings } = spec;
+    const cluster = { access, runtime: this.#host.runtime };
+    const producing = connect(cluster, { side: "producer", settings });
+    const session: Session = {
+      spec,
+      meter: new LoadMeter(),
+      closed: new AbortController(),
+      producing,
+      consuming: connect(cluster, { side: "consumer", settings }),
+      producers: spec.producers.map(() => producing.producer()),
+      consumers: [],
+    };
+    this.#session = session;
+    for (const consumer of spec.consumers) {
+      this.#read(session, consumer).catch((error: unknown) => (session.failure ??= toError(error)));
+    }
+  }
+
+  async begin(pace: Pace): Promise<void> {
+    const session = this.#open;
+    const { runtime, nowMs } = this.#host;
+    session.sender = new LoadSender({ ...session, clock: runtime.clock, nowMs }, pace);
+    void session.sender.run(session.closed.signal);
+  }
+
+  async allow(recordCountMax: number): Promise<void> {
+    const { sender } = this.#open;
+    if (sender !== undefined) sender.recordCountMax = recordCountMax;
+  }
+
+  async pause(): Promise<void> {
+    const { sender, consumers } = this.#open;
+    if (sender !== undefined) sender.isPaused = true;
+    for (const consumer of consumers) consumer.pause(...consumer.assignment());
+  }
+
+  async resume(): Promise<void> {
+    const { sender, consumers } = this.#open;
+    if (sender !== undefined) sender.isPaused = false;
+    for (const consumer of consumers) consumer.resume(...consumer.paused());
+  }
+
+  async counts(): Promise<LoadCounts> {
+    const { meter, failure } = this.#open;
+    if (failure !== undefined) throw failure;
+    return { ...meter.counts, usage: this.#host.usage?.() };
+  }
+
+  async takeLatencies(): Promise<Latencies<Histogram>> {
+    return this.#open.meter.takeLatencies();
+  }
+
+  async close(): Promise<void> {
+    const session = this.#session;
+    this.#session = undefined;
+    session?.closed.abort();
+    await session?.producing.close({ timeoutMs: 0 });
+    await session?.consuming.close({ timeoutMs: LEAVE_TIMEOUT_MS });
+  }
+
+  get #open(): Session {
+    if (this.#session === undefined) throw new TypeError("the load agent is not open.");
+    return this.#session;
+  }
+
+  async #read(session: Session, { topic, groupId, partitions }: ConsumerSpec): Promise<void> {
+    const consumer = session.consuming.consumer({
+      groupId,
+      autoOffsetReset: "earliest",
+      allowAutoCreateTopics: false,
+    });
+    session.consumers.push(consumer);
+    if (partitions === undefined) consumer.subscribe([topic]);
+    else await consumer.assign(partitions.map((partition) => ({ topic, partition })));
+    const { runtime, nowMs } = this.#host;
+    await consume(consumer, { settings: session.spec.settings, clock: runtime.clock }, (records) =>
+      countReceived(records, session.meter, nowMs()),
+    );
+  }
+}
+
+function countReceived(records: readonly ConsumerRecord[], meter: LoadMeter, nowMs: number): void {
+  const { counts, latencies } = meter;
+  for (const { serializedKeySize, serializedValueSize, timestamp } of records) {
+    if (serializedValueSize < 0) counts.markers += 1;
+    else {
+      counts.received += 1;
+      counts.receivedBytes += serializedValueSize + Math.max(0, serializedKeySize);
+      latencies.endToEnd.record(nowMs - timestamp);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+import { fork } from "node:child_process";
+import * as os from "node:os";
+import { fileURLToPath } from "node:url";
+import { deferred, type Clock, type Deferred } from "@naru/runtime";
+import { locateModule } from "@naru/runtime/node";
+import type { LoadAgent } from "../load/load-agent.ts";
+import type { Agents } from "../load/load.ts";
+import { indexes } from "../statistics.ts";
+import { systemMs, type AgentRequest, type AgentResponse } from "./agent-messages.ts";
+
+const PROCESSORS_OF_BROKERS = 3;
+const PROCESSES_PER_SIDE_MAX = 4;
+
+/** Processes for producers, and as many for consumers, that this machine has processors for. */
+export function defaultProcessCount(): number {
+  const spare = Math.floor((os.availableParallelism() - PROCESSORS_OF_BROKERS) / 2);
+  return Math.max(1, Math.min(PROCESSES_PER_SIDE_MAX, spare));
+}
+
+/** Starts `count` processes for producers and as many for consumers. */
+export function agentProcesses(clock: Clock, count: number): Agents & Disposable {
+  const originMs = clock.nowMs() - systemMs();
+  const all = indexes(2 * count).map(() => agentProcess(originMs));
+  return {
+    producing: all.slice(0, count),
+    consuming: all.slice(count),
+    [Symbol.dispose]() {
+      for (const agent of all) agent.kill();
+    },
+  };
+}
+
+/** The options of this Node, without those that size its heap or take a debugger's port. */
+export function portableExecArgv(): string[] {
+  return process.execArgv.filter((word) => !/^--(max-\w+-space-size|inspect)/.test(word));
+}
+
+function agentProcess(originMs: number): LoadAgent & { kill(): void } {
+  const program = locateModule(new URL("./load-agent.job.ts", import.meta.url).href)!;
+  // It is detached so that Ctrl-C reaches the lab alone, which closes the load in order.
+  const child = fork(fileURLToPath(program), [String(originMs)], {
+    execArgv: portableExecArgv(),
+    serialization: "advanced",
+    stdio: ["ignore", "ignore", "inherit", "ipc"],
+    detached: true,
+  });
+  const pending = new Map<number, Deferred<unknown>>();
+  let lastId = 0;
+  const failAll = (): void => {
+    const error = new Error(
+      `a process of the load has ended (${child.signalCode ?? child.exitCode}).`,
+    );
+    for (const call of pending.values()) call.reject(error);
+    pending.clear();
+  };
+  child.on("exit", failAll).on("error", failAll);
+  child.on("message", ({ id, output, error }: AgentResponse) => {
+    if (error === undefined) pending.get(id)?.resolve(output);
+    else pending.get(id)?.reject(new Error(error));
+    pending.delete(id);
+  });
+  const remote = <Method extends keyof LoadAgent>(method: Method) =>
+    ((input: unknown) => {
+      const call = deferred<unknown>();
+      lastId += 1;
+      pending.set(lastId, call);
+      child.send({ id: lastId, method, input } satisfies AgentRequest);
+      return call.promise;
+    }) as LoadAgent[Method];
+  return {
+    open: remote("open"),
+    begin: remote("begin"),
+    allow: remote("allow"),
+    pause: remote("pause"),
+    resume: remote("resume"),
+    counts: remote("counts"),
+    takeLatencies: remote("takeLatencies"),
+    close: remote("close"),
+    kill: () => void child.kill("SIGKILL"),
+  };
+}

@@ -1,0 +1,61 @@
+import * as fs from "node:fs";
+import * as os from "node:os";
+import * as path from "node:path";
+import type { Heap } from "../heap/heaps.ts";
+
+/**
+ * Runs inside the observed program, on whichever Node that has, so it is plain CommonJS. It writes
+ * pauses as the JVM does. GCProfiler, unlike PerformanceObserver, also sees the pauses of a program
+ * that never returns to its event loop.
+ */
+const NODE_PROBE = String.raw`
+const profiler = new (require("node:v8").GCProfiler)();
+function write() {
+  const lines = profiler.stop().statistics.map(({ cost }) => "Pause " + cost / 1000 + "ms\n");
+  lines.push("Memory " + process.resourceUsage().maxRSS + "kB\n");
+  require("node:fs").appendFileSync(__dirname + "/gc.log", lines.join(""));
+}
+if (require("node:worker_threads").isMainThread) {
+  profiler.start();
+  setInterval(() => { write(); profiler.start(); }, 250).unref();
+  process.on("exit", write);
+}
+`;
+
+/** The garbage collector's pauses in another process, Node or Java, through a temporary file. */
+export class GcLog implements Disposable {
+  readonly #folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-lab-gc-"));
+  readonly #file = path.join(this.#folder, "gc.log");
+
+  /** The heap's options, and those that make a process write to this log. */
+  options({ variable, options }: Heap): string {
+    if (variable === "KAFKA_HEAP_OPTS")
+      return `${options} -Xlog:gc,gc+phases:file=${this.#file}::filecount=0`;
+    const probe = path.join(this.#folder, "probe.cjs");
+    fs.writeFileSync(probe, NODE_PROBE);
+    return `${options} --require ${JSON.stringify(probe)}`;
+  }
+
+  /** All pauses so far. */
+  pausesMs(): number[] {
+    return this.#numbers(/Pause .*?([\d.,]+)ms$/gm);
+  }
+
+  /** The most resident memory of a Node process; undefined when none has written. */
+  memoryBytes(): number | undefined {
+    const sizes = this.#numbers(/^Memory (\d+)kB$/gm);
+    return sizes.length === 0 ? undefined : sizes.reduce((a, b) => Math.max(a, b)) * 1_024;
+  }
+
+  [Symbol.dispose](): void {
+    fs.rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  #numbers(pattern: RegExp): number[] {
+    const text = fs.existsSync(this.#file) ? fs.readFileSync(this.#file, "utf8") : "";
+    // The JVM writes the decimal sign of its locale.
+    return Array.from(text.matchAll(pattern), ([, number = ""]) =>
+      Number(number.replace(",", ".")),
+    );
+  }
+}

@@ -1,0 +1,31 @@
+import * as fs from "node:fs";
+
+/** Linux counts processor time in hundredths of a second (USER_HZ). */
+const TICKS_PER_SECOND = 100;
+const USER_TIME_AT = 11;
+
+/** User and system time of another process; undefined where there is no /proc. */
+export function cpuSecondsOf(pid: number): number | undefined {
+  const stat = procFile(pid, "stat");
+  if (stat === undefined) return undefined;
+  // The name in brackets may hold spaces.
+  const [user, system] = stat
+    .slice(stat.lastIndexOf(")") + 2)
+    .split(" ")
+    .slice(USER_TIME_AT);
+  return (Number(user) + Number(system)) / TICKS_PER_SECOND;
+}
+
+/** Resident memory of another process. Pages that are mapped thrice, as ZGC's are, count once. */
+export function memoryBytesOf(pid: number): number | undefined {
+  const kilobytes = /^Pss:\s+(\d+) kB/m.exec(procFile(pid, "smaps_rollup") ?? "")?.[1];
+  return kilobytes === undefined ? undefined : Number(kilobytes) * 1_024;
+}
+
+function procFile(pid: number, name: string): string | undefined {
+  try {
+    return fs.readFileSync(`/proc/${pid}/${name}`, "utf8");
+  } catch {
+    return undefined;
+  }
+}

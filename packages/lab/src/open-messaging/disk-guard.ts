@@ -1,0 +1,70 @@
+import type { Admin } from "@naru/client";
+import { groupBy } from "@naru/runtime";
+import type { ConsumerSpec } from "../load/load-agent.ts";
+import { ledPartitions } from "../cluster/survey.ts";
+import { sum } from "../statistics.ts";
+
+export interface DiskGuardParts {
+  readonly admin: Admin;
+  readonly topics: readonly string[];
+  readonly groups: readonly ConsumerSpec[];
+  readonly bytesMax: number;
+  /** The most that one record takes on all disks together. */
+  readonly diskBytes: number;
+}
+
+/** Keeps a long run within the disk budget, by deleting records that every group has committed. */
+export class DiskGuard {
+  readonly #parts: DiskGuardParts;
+  /** The disks are certain to have room until so many records have been sent in all. */
+  recordCountMax: number;
+
+  constructor(parts: DiskGuardParts) {
+    this.#parts = parts;
+    this.recordCountMax = Math.floor(parts.bytesMax / parts.diskBytes);
+  }
+
+  /** Frees what it can once a quarter of the budget is used, and raises `recordCountMax`. */
+  async makeRoom(acknowledged: number): Promise<void> {
+    const { bytesMax, diskBytes } = this.#parts;
+    if ((this.recordCountMax - acknowledged) * diskBytes > bytesMax * 0.75) return;
+    try {
+      await this.#deleteConsumed();
+      const room = Math.floor((bytesMax - (await this.#usedBytes())) / diskBytes);
+      this.recordCountMax = Math.max(this.recordCountMax, acknowledged + room);
+    } catch {
+      // Without the rights, or while a broker is away, the limit stays where it is.
+    }
+  }
+
+  async #deleteConsumed(): Promise<void> {
+    const { admin, topics, groups } = this.#parts;
+    const offsets =
+      groups.length === 0
+        ? await admin.listOffsets(await ledPartitions(admin, topics))
+        : (await admin.listConsumerGroupOffsets(groups.map(({ groupId }) => ({ groupId })))).flat();
+    const positions = offsets.map(({ topic, partition, offset }) => ({
+      topic,
+      partition,
+      beforeOffset: Math.max(0, offset),
+    }));
+    const slowest = [
+      ...groupBy(positions, ({ topic, partition }) => `${topic} ${partition}`).values(),
+    ]
+      .filter(({ length }) => length >= groups.length / topics.length)
+      .map((each) => each.reduce((a, b) => (a.beforeOffset <= b.beforeOffset ? a : b)));
+    await admin.deleteRecords(slowest);
+  }
+
+  async #usedBytes(): Promise<number> {
+    const { admin } = this.#parts;
+    const topics = new Set(this.#parts.topics);
+    const { nodes } = await admin.describeCluster();
+    const brokers = await admin.describeLogDirs(nodes.map(({ nodeId }) => nodeId));
+    const replicas = brokers
+      .flatMap(({ logDirs }) => logDirs.flatMap((logDir) => logDir.replicas))
+      .filter(({ topic }) => topics.has(topic));
+    // Hosted clusters may tell nothing of their disks.
+    return replicas.length === 0 ? Infinity : sum(replicas.map(({ sizeBytes }) => sizeBytes));
+  }
+}

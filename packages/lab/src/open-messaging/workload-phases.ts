@@ -1,0 +1,141 @@
+import { messageOf, type Clock } from "@naru/runtime";
+import { Brake } from "../load/brake.ts";
+import type { Load, LoadSample } from "../load/load.ts";
+import { GB } from "../units.ts";
+import type { DiskGuard } from "./disk-guard.ts";
+import type { Period } from "./workload-result.ts";
+import type { Workload } from "./workload.ts";
+
+const MINUTE_MS = 60_000;
+const PERIOD_MS = 10_000;
+const SAMPLE_MS = 100;
+const MAKE_ROOM_MS = 1_000;
+/** A backlog of fewer records counts as drained. */
+const DRAINED_COUNT = 1_000;
+/** A backlog that has come no nearer to its target for so long never will. */
+const STALL_LIMIT_MS = 120_000;
+
+type Phase = "warm-up" | "building backlog" | "draining backlog" | "test";
+export type PhaseListener = (phase: Phase, period: Period) => void;
+
+export interface WorkloadOutcome {
+  /** All after the warm-up. */
+  readonly periods: readonly Period[];
+  /** Why the run ended early, or why its first failed record failed. */
+  readonly trouble: string | undefined;
+}
+
+export interface WorkloadParts {
+  readonly workload: Workload;
+  readonly load: Load;
+  readonly guard: DiskGuard;
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+  readonly onPeriod: PhaseListener;
+}
+
+/** Leads an open load through warm-up, backlog and test, and takes a sample every 10 s. */
+export class WorkloadPhases {
+  readonly #parts: WorkloadParts;
+  readonly #brake: Brake | undefined;
+  readonly #periods: Period[] = [];
+  #periodStart: LoadSample | undefined;
+  #makeRoomAtMs = 0;
+
+  constructor(parts: WorkloadParts) {
+    const { producerRate, subscriptionsPerTopic } = parts.workload;
+    this.#parts = parts;
+    this.#brake = producerRate === 0 ? new Brake(parts.load, subscriptionsPerTopic) : undefined;
+  }
+
+  async run(): Promise<WorkloadOutcome> {
+    const { workload, load, guard, signal } = this.#parts;
+    const periods = this.#periods;
+    this.#periodStart = await load.sample();
+    await load.begin({
+      recordsPerSecond: workload.producerRate || Infinity,
+      recordCountMax: guard.recordCountMax,
+    });
+    try {
+      await this.#during("warm-up", workload.warmupDurationMinutes * MINUTE_MS);
+      if (workload.consumerBacklogSizeGB > 0) await this.#buildAndDrain();
+      await this.#during("test", workload.testDurationMinutes * MINUTE_MS);
+      const { failed, failure } = await load.sample();
+      return { periods, trouble: failure && `${failed} records failed: ${failure}` };
+    } catch (error) {
+      if (signal.aborted) throw error;
+      return { periods, trouble: `The run ended early: ${messageOf(error)}` };
+    }
+  }
+
+  async #during(phase: Phase, ms: number): Promise<void> {
+    if (ms === 0) return;
+    const untilMs = this.#parts.clock.monotonicMs() + ms;
+    let sample = await this.#step(phase);
+    while (sample.atMs < untilMs) sample = await this.#step(phase);
+    if (sample !== this.#periodStart) await this.#endPeriod(phase, sample);
+  }
+
+  async #buildAndDrain(): Promise<void> {
+    const { workload, load } = this.#parts;
+    const full = (workload.consumerBacklogSizeGB * GB) / workload.messageSize;
+    const drained = Math.max(DRAINED_COUNT, full * (1 - workload.backlogDrainRatio));
+    await load.pause("consuming");
+    await this.#approach("building backlog", (backlog) => full - backlog);
+    await load.resume("consuming");
+    await this.#approach("draining backlog", (backlog) => backlog - drained);
+  }
+
+  async #approach(phase: Phase, distanceOf: (backlog: number) => number): Promise<void> {
+    let nearest = { distance: Infinity, atMs: 0 };
+    while (nearest.distance > 0) {
+      const sample = await this.#step(phase);
+      const backlog = this.#backlog(sample);
+      if (distanceOf(backlog) < nearest.distance)
+        nearest = { distance: distanceOf(backlog), atMs: sample.atMs };
+      if (sample.atMs - nearest.atMs > STALL_LIMIT_MS) {
+        throw new Error(`${phase} made no progress for 2 minutes, at ${backlog} records.`);
+      }
+    }
+  }
+
+  async #step(phase: Phase): Promise<LoadSample> {
+    const { load, guard, clock, signal } = this.#parts;
+    await clock.after(SAMPLE_MS, signal);
+    const sample = await load.sample();
+    const isFull = sample.sent >= guard.recordCountMax;
+    if (isFull || sample.atMs - this.#periodStart!.atMs >= PERIOD_MS)
+      await this.#endPeriod(phase, sample);
+    if (isFull)
+      throw new Error(
+        "the brokers did not delete consumed records in time to stay within --max-bytes. Raise it.",
+      );
+    await this.#brake?.apply(sample);
+    if (sample.atMs >= this.#makeRoomAtMs) {
+      this.#makeRoomAtMs = sample.atMs + MAKE_ROOM_MS;
+      await guard.makeRoom(sample.acknowledged);
+      await load.allow(guard.recordCountMax);
+    }
+    return sample;
+  }
+
+  async #endPeriod(phase: Phase, end: LoadSample): Promise<void> {
+    const start = this.#periodStart!;
+    const rateOf = (name: "acknowledged" | "failed" | "received"): number =>
+      ((end[name] - start[name]) * 1_000) / (end.atMs - start.atMs);
+    const period = {
+      ...(await this.#parts.load.takeLatencies()),
+      publishRate: rateOf("acknowledged"),
+      publishErrorRate: rateOf("failed"),
+      consumeRate: rateOf("received"),
+      backlog: this.#backlog(end),
+    };
+    this.#periodStart = end;
+    if (phase !== "warm-up") this.#periods.push(period);
+    this.#parts.onPeriod(phase, period);
+  }
+
+  #backlog({ acknowledged, received }: LoadSample): number {
+    return Math.max(0, acknowledged * this.#parts.workload.subscriptionsPerTopic - received);
+  }
+}

@@ -1,0 +1,194 @@
+// The workload and driver files of OpenMessaging Benchmark.
+import { parse } from "yaml";
+import { parseProperties } from "@naru/config";
+import { messageOf, type Random } from "@naru/runtime";
+import { readSettings, type SettingsFile } from "../goals/read-settings.ts";
+import type { SettingKeys } from "../goals/setting-keys.ts";
+import type { Setting } from "../goals/settings.ts";
+import { indexes } from "../statistics.ts";
+import { GB } from "../units.ts";
+
+/** Every field of a workload, with the value that it has when it is left out. */
+const workloadDefaults = {
+  name: "",
+  topics: 0,
+  partitionsPerTopic: 0,
+  keyDistributor: "NO_KEY",
+  messageSize: 0,
+  useRandomizedPayloads: false,
+  randomBytesRatio: 0,
+  randomizedPayloadPoolSize: 0,
+  payloadFile: "",
+  subscriptionsPerTopic: 0,
+  producersPerTopic: 0,
+  consumerPerSubscription: 0,
+  /** Records a second of all producers together; 0 for as many as consumers keep up with. */
+  producerRate: 0,
+  consumerBacklogSizeGB: 0,
+  backlogDrainRatio: 1,
+  testDurationMinutes: 0,
+  warmupDurationMinutes: 1,
+};
+
+const driverDefaults = {
+  name: "Kafka",
+  driverClass: "",
+  replicationFactor: 3,
+  topicConfig: "",
+  commonConfig: "",
+  producerConfig: "",
+  consumerConfig: "",
+};
+
+const keyDistributors = ["NO_KEY", "KEY_ROUND_ROBIN", "RANDOM_NANO"];
+const KEY_COUNT = 10_000;
+const POOL_BYTES_MAX = GB;
+
+export type Workload = Readonly<typeof workloadDefaults>;
+
+export interface Driver {
+  readonly name: string;
+  readonly changes: readonly Setting[];
+  readonly bootstrapServers: string | undefined;
+  /** Its `commonConfig`, for TLS and SASL. */
+  readonly properties: string;
+}
+
+/** Fields of a file that are not used; forks of the benchmark have their own. */
+interface Unknown {
+  readonly unknownFields: readonly string[];
+}
+
+/** Throws with all that is wrong in the file. */
+export function readWorkload(file: SettingsFile): Workload & Unknown {
+  const workload = readFields(file, workloadDefaults);
+  const counts: (keyof Workload)[] = [
+    "topics",
+    "partitionsPerTopic",
+    "messageSize",
+    "producersPerTopic",
+  ];
+  if (workload.useRandomizedPayloads) counts.push("randomizedPayloadPoolSize");
+  if (workload.subscriptionsPerTopic > 0) counts.push("consumerPerSubscription");
+  const hasBacklog = workload.consumerBacklogSizeGB > 0;
+  const rules: (readonly [keyof Workload, boolean, string])[] = [
+    ...counts.map(
+      (name) =>
+        [
+          name,
+          Number.isInteger(workload[name]) && workload[name] !== 0,
+          "a whole number from 1 on",
+        ] as const,
+    ),
+    ["testDurationMinutes", workload.testDurationMinutes > 0, "more than 0"],
+    [
+      "keyDistributor",
+      keyDistributors.includes(workload.keyDistributor),
+      keyDistributors.join(" or "),
+    ],
+    [
+      "payloadFile",
+      workload.useRandomizedPayloads || workload.payloadFile !== "",
+      "a file, or useRandomizedPayloads",
+    ],
+    [
+      "randomizedPayloadPoolSize",
+      workload.randomizedPayloadPoolSize * workload.messageSize <= POOL_BYTES_MAX,
+      "at most 1 GB of payloads",
+    ],
+    [
+      "producerRate",
+      !hasBacklog || workload.producerRate > 0,
+      "a fixed rate to build a backlog with",
+    ],
+    [
+      "subscriptionsPerTopic",
+      !hasBacklog || workload.subscriptionsPerTopic > 0,
+      "a subscription to have the backlog",
+    ],
+  ];
+  const problems = rules
+    .filter(([, holds]) => !holds)
+    .map(
+      ([name, , expected]) => `${name} is ${JSON.stringify(workload[name])}, expected ${expected}.`,
+    );
+  if (problems.length > 0) throw new Error(`${file.name}: ${problems.join(" ")}`);
+  return { ...workload, name: workload.name || file.name };
+}
+
+/** Throws for a driver of another system than Kafka, and for wrong settings. */
+export function readDriver(file: SettingsFile, keys: SettingKeys): Driver & Unknown {
+  const driver = readFields(file, driverDefaults);
+  if (!/(Kafka|Redpanda)BenchmarkDriver$/.test(driver.driverClass)) {
+    throw new Error(
+      `${file.name}: driverClass is "${driver.driverClass}", expected KafkaBenchmarkDriver.`,
+    );
+  }
+  const sections = (["common", "producer", "consumer", "topic"] as const).map((scope) =>
+    readSettings(
+      {
+        name: `${file.name} ${scope}Config`,
+        text: driver[`${scope}Config`],
+        scope: scope === "common" ? undefined : scope,
+      },
+      keys,
+    ),
+  );
+  return {
+    name: driver.name,
+    changes: [
+      { scope: "topic", key: "replication.factor", value: driver.replicationFactor },
+      ...sections.flatMap(({ settings }) => settings),
+    ],
+    bootstrapServers: parseProperties(driver.commonConfig).findLast(
+      ({ key }) => key === "bootstrap.servers",
+    )?.value,
+    properties: driver.commonConfig,
+    unknownFields: [...driver.unknownFields, ...sections.flatMap(({ unusedKeys }) => unusedKeys)],
+  };
+}
+
+function readFields<Fields extends Record<string, unknown>>(
+  { name, text }: SettingsFile,
+  defaults: Fields,
+): Fields & Unknown {
+  let document: unknown;
+  try {
+    document = parse(text, { uniqueKeys: false, version: "1.1" });
+  } catch (error) {
+    throw new Error(`${name}: ${messageOf(error)}`, { cause: error });
+  }
+  if (typeof document !== "object" || document === null)
+    throw new Error(`${name}: found no fields, expected a YAML map.`);
+  const entries = Object.entries(document).filter(([, value]) => value !== null);
+  const known = entries.filter(([key]) => Object.hasOwn(defaults, key));
+  for (const [key, value] of known) {
+    if (typeof value === typeof defaults[key] && !(value < 0)) continue;
+    const kind = typeof defaults[key];
+    throw new Error(
+      `${name}: ${key} is ${JSON.stringify(value)}, expected a ${kind === "number" ? "number from 0 on" : kind}.`,
+    );
+  }
+  const unknownFields = entries.filter((entry) => !known.includes(entry)).map(([key]) => key);
+  return { ...defaults, ...Object.fromEntries(known), unknownFields };
+}
+
+/** Payloads that begin with random bytes and end with zeros, by `randomBytesRatio`. */
+export function randomizedPayloads(workload: Workload, random: Random): Uint8Array[] {
+  return indexes(workload.randomizedPayloadPoolSize).map(() => {
+    const payload = new Uint8Array(workload.messageSize);
+    random.bytes(payload.subarray(0, Math.floor(workload.messageSize * workload.randomBytesRatio)));
+    return payload;
+  });
+}
+
+/** The keys in the order in which they are sent. */
+export function keysOf({ keyDistributor }: Workload, random: Random): string[] {
+  if (keyDistributor === "NO_KEY") return [];
+  const keys = indexes(KEY_COUNT).map(() =>
+    Buffer.from(random.bytes(new Uint8Array(7))).toString("base64url"),
+  );
+  return keyDistributor === "RANDOM_NANO"
+    ? indexes(10 * KEY_COUNT).map(() => keys[random.integer(KEY_COUNT)]!)
+    : keys;
+}

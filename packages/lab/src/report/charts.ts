@@ -1,0 +1,71 @@
+import type { Figure, Row } from "../compare/rows.ts";
+import { valueText } from "./comparison-lines.ts";
+import { markup, type Markup } from "./markup.ts";
+
+const BAR_PITCH = 42;
+/** The curve's plot, in pixels from the top. */
+const [TOP, BOTTOM] = [24, 150];
+
+/** A bar for each contestant, from 0, with a dot for each round or failure. */
+export function barChart(row: Row, names: readonly string[]): Markup {
+  const scale = scaleOf(row);
+  const x = (value: number): Markup => markup`${scale(value) * 98}%`;
+  const bars = row.figures.map((figure, seat) => {
+    const y = seat * BAR_PITCH;
+    return markup`<text y="${y + 14}">${names[seat]}: <tspan>${valueText(figure)}</tspan></text>
+      <rect class="track" y="${y + 20}" height="14" width="100%"/>
+      <rect class="${toneOf(figure)}" y="${y + 20}" height="14" width="${x(figure?.value ?? 0)}"/>
+      ${figure?.values.map((value) => markup`<circle cx="${x(value)}" cy="${y + 27}" r="2"/>`)}`;
+  });
+  return framed(row, names.length * BAR_PITCH, bars);
+}
+
+/** A curve over the values of a sweep, evenly spaced. The baseline is a dashed line. */
+export function curveChart(row: Row, names: readonly string[]): Markup {
+  const scale = scaleOf(row);
+  const [baseline, ...figures] = row.figures;
+  const x = (index: number): Markup => markup`${((index + 0.5) * 100) / figures.length}%`;
+  const y = (value: number): number => BOTTOM - scale(value) * (BOTTOM - TOP);
+  const level = (kind: string, value: number): Markup =>
+    markup`<line class="${kind}" x2="100%" y1="${y(value)}" y2="${y(value)}"/>`;
+  const segments = figures.map((from, index) => {
+    const to = figures[index + 1];
+    if (from === undefined || to === undefined) return undefined;
+    const start = markup`x1="${x(index)}" y1="${y(from.value)}"`;
+    return markup`<line class="curve" ${start} x2="${x(index + 1)}" y2="${y(to.value)}"/>`;
+  });
+  const points = figures.map((figure, index) => {
+    const dot = (value: number, kind: string, radius: number): Markup =>
+      markup`<circle class="${kind}" cx="${x(index)}" cy="${y(value)}" r="${radius}"/>`;
+    const top = y(Math.max(0, ...(figure?.values ?? [])));
+    return markup`<g text-anchor="middle">
+      ${figure?.values.map((value) => dot(value, "", 2))}
+      ${figure && dot(figure.value, toneOf(figure), 5)}
+      <text x="${x(index)}" y="${top - 9}"><tspan>${valueText(figure)}</tspan></text>
+      <text x="${x(index)}" y="${BOTTOM + 20}">${names[index + 1]?.split("=")[1]}</text></g>`;
+  });
+  const key = names[1]?.split("=")[0];
+  const legend = markup`<text x="50%" y="${BOTTOM + 40}" text-anchor="middle">${key} (dashed: ${names[0]})</text>`;
+  const levels = [level("axis", 0), baseline && level("baseline", baseline.value)];
+  return framed(row, BOTTOM + 46, [markup`${levels}${segments}${points}${legend}`]);
+}
+
+export function toneOf(figure: Figure | undefined): string {
+  return figure?.verdict?.kind ?? "same";
+}
+
+export function rowTitle({ unit, failure }: Row): string {
+  return failure === undefined ? unit : `${failure}: ${unit}`;
+}
+
+/** Maps a row's values to 0 ... 1. */
+function scaleOf({ figures }: Row): (value: number) => number {
+  const highest = Math.max(...figures.flatMap((figure) => figure?.values ?? []));
+  return (value) => (highest > 0 ? value / highest : 0);
+}
+
+function framed(row: Row, height: number, content: readonly Markup[]): Markup {
+  return markup`<figure><figcaption>${rowTitle(row)}</figcaption>
+    <svg role="img" aria-label="${rowTitle(row)}" width="100%" height="${height}">${content}</svg>
+    </figure>`;
+}

@@ -1,0 +1,130 @@
+import type { Comparison } from "../compare/comparison.ts";
+import type { Contestant } from "../compare/contestants.ts";
+import { planFacts } from "../compare/plan.ts";
+import type { Figure, Row } from "../compare/rows.ts";
+import { verdictText } from "../compare/verdict.ts";
+import { failures } from "../failures/failures.ts";
+import { goals, scopes, type Goal } from "../goals/goal-settings.ts";
+import { figureText } from "../units.ts";
+import { barChart, curveChart, rowTitle, toneOf } from "./charts.ts";
+import { valueText } from "./comparison-lines.ts";
+import { markup, type Markup } from "./markup.ts";
+import { definitions, method } from "./method.ts";
+import { reportStyle } from "./report-style.ts";
+
+type Facts = readonly (readonly [subject: string, text: string])[];
+
+/** Where and how a run took place. */
+export interface Circumstances {
+  /** The command line that repeats it. */
+  readonly command: string;
+  /** Date, versions, machine, cluster. */
+  readonly facts: Facts;
+  /** What the figures do not say. */
+  readonly limits: readonly string[];
+}
+
+/** The report: one HTML file without scripts, which loads nothing. */
+export function reportPage(
+  comparison: Comparison,
+  { command, facts, limits }: Circumstances,
+): string {
+  const { plan, rows, withheld } = comparison;
+  const main = plan.contestants.filter(({ without }) => without === undefined);
+  const [baseline, ...others] = main.map(({ name }) => name);
+  const title = `Naru lab: ${plan.sweptKey ?? others.join(" and ")} against ${baseline}`;
+  const summary = rows
+    .filter(({ isDetail }) => !isDetail)
+    .map((row) => ({
+      title: markup`<b>${row.goal}</b> ${rowTitle(row)}`,
+      cells: main.map((_, seat) => cell(row.figures[seat], row.figures[seat]?.remark)),
+    }));
+  return markup`<!doctype html>
+<html lang="en"><head><meta charset="utf-8"><title>${title}</title>
+<meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">
+<style>${{ text: reportStyle }}</style></head>
+<body><main><h1>${title}</h1>
+${withheld && markup`<p class="notice">${withheld}</p>`}
+${table(main, summary)}
+${list(undefined, comparison.notes)}
+${list("Which setting did it", comparison.explanation)}
+${goals.map((goal) => section(goal, comparison))}
+${list("Not measured", comparison.notMeasured)}
+${list("Limits", limits)}
+<h2>Settings</h2>${settingsTable(plan.contestants)}
+${list("Method", method)}
+${factList(plan.failures.map((name) => [name, failures[name].description]))}
+<h2>This run</h2>${factList([...facts, ...planFacts(plan)])}
+<p>To repeat it:</p><pre>${command}</pre>
+</main></body></html>
+`.text;
+}
+
+function section(goal: Goal, { plan, rows: all }: Comparison): Markup {
+  const rows = all.filter((row) => row.goal === goal);
+  const names = plan.contestants.map(({ name }) => name);
+  const chart = plan.sweptKey === undefined ? barChart : curveChart;
+  const isDrawn = ({ isDetail, figures }: Row): boolean =>
+    !isDetail && figures.some((figure) => figure !== undefined);
+  const lines = rows.map((row) => ({
+    title: markup`${rowTitle(row)}`,
+    cells: row.figures.map((figure) => cell(figure, figure?.remark ?? rangeText(figure))),
+  }));
+  return markup`<h2>${goal}</h2><p>${definitions[goal]}</p>
+<div class="charts">${rows.filter(isDrawn).map((row) => chart(row, names))}</div>
+${table(plan.contestants, lines)}`;
+}
+
+function cell(figure: Figure | undefined, remark: string | undefined): Markup {
+  if (figure === undefined) return markup`<td class="faint">${valueText(figure)}</td>`;
+  const verdict =
+    figure.verdict &&
+    markup`<small class="${toneOf(figure)}">${verdictText(figure.verdict)}</small>`;
+  const below = remark && markup`<small>${remark}</small>`;
+  return markup`<td><b>${valueText(figure)}</b>${verdict}${below}</td>`;
+}
+
+function rangeText(figure: Figure | undefined): string | undefined {
+  if (figure === undefined) return undefined;
+  const [low, high] = [Math.min(...figure.values), Math.max(...figure.values)].map(figureText);
+  return low === high ? undefined : `${low} to ${high}`;
+}
+
+function settingsTable(contestants: readonly Contestant[]): Markup {
+  const lines = scopes.flatMap((scope) => {
+    const keys = new Set(contestants.flatMap(({ settings }) => Object.keys(settings[scope])));
+    return [...keys].map((key) => {
+      const values = contestants.map(({ settings }) => settings[scope][key] ?? "default");
+      return {
+        title: markup`<span class="faint">${scope}</span> ${key}`,
+        cells: values.map(
+          (value) => markup`<td class="${value === values[0] ? "faint" : "changed"}">${value}</td>`,
+        ),
+      };
+    });
+  });
+  return table(contestants, lines);
+}
+
+function table(
+  contestants: readonly Contestant[],
+  lines: readonly { title: Markup; cells: Markup[] }[],
+): Markup {
+  const head = contestants.map(({ name }) => markup`<th scope="col">${name}</th>`);
+  const body = lines.map(
+    ({ title, cells }) => markup`<tr><th scope="row">${title}</th>${cells}</tr>\n`,
+  );
+  return markup`<div class="scroll"><table><thead><tr><td></td>${head}</tr></thead>
+<tbody>${body}</tbody></table></div>`;
+}
+
+function list(title: string | undefined, lines: readonly string[]): Markup | undefined {
+  if (lines.length === 0) return undefined;
+  const items = lines.map((line) => markup`<li>${line}</li>`);
+  return markup`${title && markup`<h2>${title}</h2>`}<ul>${items}</ul>`;
+}
+
+function factList(facts: Facts): Markup {
+  const items = facts.map(([subject, text]) => markup`<dt>${subject}</dt><dd>${text}</dd>`);
+  return markup`<dl>${items}</dl>`;
+}

@@ -1,0 +1,46 @@
+import type { Admin, TopicPartition } from "@naru/client";
+import { indexes, sum } from "../statistics.ts";
+
+const HOUR_MS = 3_600_000;
+const STEPS_PER_HOUR = 6;
+/** A topic that was filled a moment ago is not taken to get that much every moment. */
+const SPAN_MS_MIN = 1_000;
+
+export interface BusiestHour {
+  readonly recordsPerSecond: number;
+  readonly fromMs: number;
+  /** An hour, or less where the topic's oldest record is younger. */
+  readonly spanMs: number;
+}
+
+/** The hour of the last day with the most records, by their timestamps; undefined without any. */
+export async function busiestHour(
+  admin: Admin,
+  partitions: readonly TopicPartition[],
+  { nowMs, signal }: { readonly nowMs: number; readonly signal: AbortSignal },
+): Promise<BusiestHour | undefined> {
+  const firstAt = (timestamp: number) =>
+    admin.listOffsets(
+      partitions.map((each) => ({ ...each, spec: { timestamp } })),
+      { signal },
+    );
+  const ends = (await admin.listOffsets(partitions, { signal })).map(({ offset }) => offset);
+  const timeOf = (step: number): number => nowMs - (step * HOUR_MS) / STEPS_PER_HOUR;
+  const positions = [sum(ends)];
+  for (const step of indexes(24 * STEPS_PER_HOUR)) {
+    const found = await firstAt(timeOf(step + 1));
+    positions.push(sum(found.map(({ offset }, index) => (offset < 0 ? ends[index]! : offset))));
+  }
+  const counts = positions.slice(STEPS_PER_HOUR).map((start, step) => positions[step]! - start);
+  const count = Math.max(...counts);
+  if (count <= 0) return undefined;
+  const oldestMs = Math.min(
+    ...(await firstAt(0)).map(({ timestamp }) => (timestamp < 0 ? nowMs : timestamp)),
+  );
+  const spanMs = Math.min(HOUR_MS, Math.max(SPAN_MS_MIN, nowMs - oldestMs));
+  return {
+    recordsPerSecond: (count * 1_000) / spanMs,
+    fromMs: timeOf(counts.indexOf(count)) - spanMs,
+    spanMs,
+  };
+}

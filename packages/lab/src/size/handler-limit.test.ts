@@ -1,0 +1,37 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { SimulatedClock } from "@naru/runtime/simulated";
+import { indexes } from "../statistics.ts";
+import { handlerLimit } from "./handler-limit.ts";
+
+function search(clock: SimulatedClock, call: () => unknown) {
+  const { signal } = new AbortController();
+  return clock.run(
+    handlerLimit(call, { clock, signal, stepMs: 1_000, threadsMax: 100, onStep() {} }),
+  );
+}
+
+test("a handler that sleeps 100 ms on one of 8 connections does 80 a second with 8 threads", async () => {
+  const clock = new SimulatedClock();
+  const pool = indexes(8).map(() => Promise.resolve());
+  const call = () => {
+    pool.push(pool.shift()!.then(() => clock.after(100)));
+    return pool.at(-1);
+  };
+  assert.deepEqual(await search(clock, call), { threads: 8, callsPerSecond: 80 });
+});
+
+test("a handler that only sleeps is tried up to the most threads", async () => {
+  const clock = new SimulatedClock();
+  assert.deepEqual(await search(clock, () => clock.after(4_000)), {
+    threads: 100,
+    callsPerSecond: 25,
+  });
+});
+
+test("a handler that fails is not taken for a fast one", async () => {
+  await assert.rejects(
+    search(new SimulatedClock(), () => assert.fail("no SMTP")),
+    /handler failed.*no SMTP/,
+  );
+});

@@ -1,0 +1,82 @@
+import { messageOf, type Clock } from "@naru/runtime";
+import { indexes } from "../statistics.ts";
+
+/** Twice as many threads must bring at least this much more. */
+const GAIN_MIN = 1.1;
+const CALLS_PER_THREAD_MIN = 2;
+
+export interface HandlerSearch {
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+  /** How long each number of threads is tried at least. */
+  readonly stepMs: number;
+  readonly threadsMax: number;
+  readonly onStep: (step: HandlerStep) => void;
+}
+
+export interface HandlerStep {
+  readonly threads: number;
+  readonly callsPerSecond: number;
+}
+
+/**
+ * Calls a handler 1, 2, 4 ... times at once, until twice as many bring less than 10 % more.
+ * Resolves to the last step that paid. Rejects at the first failure, for failing is often fast.
+ */
+export async function handlerLimit(
+  call: () => unknown,
+  search: HandlerSearch,
+): Promise<HandlerStep> {
+  // The first call may open connections and load modules, and does not count.
+  await callsAtOnce(call, 1, (count) => count < 1);
+  let best = await step(call, 1, search);
+  while (best.threads < search.threadsMax) {
+    const next = await step(call, Math.min(best.threads * 2, search.threadsMax), search);
+    if (next.callsPerSecond < best.callsPerSecond * GAIN_MIN) break;
+    best = next;
+  }
+  return best;
+}
+
+async function step(
+  call: () => unknown,
+  threads: number,
+  search: HandlerSearch,
+): Promise<HandlerStep> {
+  const { clock, signal, stepMs } = search;
+  const fromMs = clock.monotonicMs();
+  const count = await callsAtOnce(
+    call,
+    threads,
+    (begun) =>
+      !signal.aborted &&
+      (begun < threads * CALLS_PER_THREAD_MIN || clock.monotonicMs() - fromMs < stepMs),
+  );
+  signal.throwIfAborted();
+  const result = { threads, callsPerSecond: (count * 1_000) / (clock.monotonicMs() - fromMs) };
+  search.onStep(result);
+  return result;
+}
+
+/** Resolves to the number of calls, when all of them have ended. */
+async function callsAtOnce(
+  call: () => unknown,
+  threads: number,
+  goesOn: (begun: number) => boolean,
+): Promise<number> {
+  const errors: unknown[] = [];
+  let count = 0;
+  const thread = async (): Promise<void> => {
+    while (errors.length === 0 && goesOn(count)) {
+      count += 1;
+      await call();
+    }
+  };
+  await Promise.all(
+    indexes(threads).map(() => thread().catch((error: unknown) => errors.push(error))),
+  );
+  if (errors.length === 0) return count;
+  throw new Error(`the handler failed with ${threads} at once: ${messageOf(errors[0])}`, {
+    cause: errors[0],
+  });
+}

@@ -1,0 +1,126 @@
+// A member shows its limit only while it has work waiting. So the time between two of its commits
+// counts only if, after the second one, it has still not committed all records that were there well
+// before: plain lag is not enough, since a member that keeps up has some between its commits, too.
+import type { Admin, GroupMember, TopicPartition } from "@naru/client";
+import { groupBy, type Clock } from "@naru/runtime";
+import { median, sum } from "../statistics.ts";
+
+const LOOK_EVERY_MS = 500;
+/** A transaction's marker takes the last offset, which some clients never commit. */
+const MARKER_COUNT = 1;
+/** A member that lagged for less of its time has only met a burst. */
+const LAGGING_SHARE_MIN = 0.2;
+
+export interface GroupWatch {
+  readonly groupId: string;
+  /** All partitions of one topic. */
+  readonly partitions: readonly TopicPartition[];
+  readonly watchMs: number;
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+}
+
+export interface GroupLimit {
+  /** Records a second: the median of the members that lagged. */
+  readonly perMember: number;
+  readonly laggingCount: number;
+  /** Members at one address, the median of all addresses. */
+  readonly membersPerServer: number;
+}
+
+/** A member's partitions at the moment when a commit of it was first seen. */
+interface Commit {
+  readonly atMs: number;
+  readonly offsets: readonly { readonly committed: number; readonly end: number }[];
+}
+
+/** What each member commits while it lags. Throws, with the way out, where no limit shows. */
+export async function watchGroup(admin: Admin, watch: GroupWatch): Promise<GroupLimit> {
+  const { groupId, clock, signal, watchMs } = watch;
+  const commits = new Map<string, Commit[]>();
+  const untilMs = clock.monotonicMs() + watchMs;
+  let members: readonly GroupMember[] = [];
+  while (clock.monotonicMs() < untilMs) {
+    const seen = await look(admin, watch);
+    if (seen.length > 0) members = seen.map(({ member }) => member);
+    for (const { key, commit } of seen) {
+      const before = commits.get(key) ?? [];
+      commits.set(key, before);
+      if (before.length === 0 || progress(before.at(-1)!, commit) !== 0) before.push(commit);
+    }
+    await clock.after(LOOK_EVERY_MS, signal);
+  }
+  const rates = [...commits.values()].flatMap((series) => laggingRate(series) ?? []);
+  if (rates.length === 0) throw new Error(`group ${groupId} ${whyNoLimit([...commits.values()])}`);
+  const perHost = [...groupBy(members, ({ host }) => host).values()].map(({ length }) => length);
+  return {
+    perMember: median(rates),
+    laggingCount: rates.length,
+    membersPerServer: Math.round(median(perHost)),
+  };
+}
+
+async function look(admin: Admin, { groupId, partitions, clock, signal }: GroupWatch) {
+  const [[group], committed, starts, ends] = await Promise.all([
+    admin.describeConsumerGroups([groupId], { signal }),
+    admin.listConsumerGroupOffsets({ groupId, partitions }, { signal }).then(byPartition),
+    admin
+      .listOffsets(
+        partitions.map((each) => ({ ...each, spec: "earliest" })),
+        { signal },
+      )
+      .then(byPartition),
+    admin.listOffsets(partitions, { signal, isolationLevel: "read_committed" }).then(byPartition),
+  ]);
+  return (group?.members ?? []).flatMap((member) => {
+    const own =
+      member.assignment.find(({ topic }) => topic === partitions[0]?.topic)?.partitions ?? [];
+    const offsets = own.map((partition) => ({
+      committed: Math.max(committed.get(partition) ?? 0, starts.get(partition) ?? 0),
+      end: ends.get(partition) ?? 0,
+    }));
+    // A member with other partitions than before begins a new series.
+    const key = `${member.memberId} ${own.join()}`;
+    return own.length === 0 ? [] : { member, key, commit: { atMs: clock.monotonicMs(), offsets } };
+  });
+}
+
+function byPartition(offsets: readonly { partition: number; offset: number }[]) {
+  return new Map(offsets.map(({ partition, offset }) => [partition, offset]));
+}
+
+function progress(from: Commit, to: Commit): number {
+  return sum(to.offsets.map(({ committed }, index) => committed - from.offsets[index]!.committed));
+}
+
+function isBehind(commit: Commit, earlier: Commit): boolean {
+  return commit.offsets.some(
+    ({ committed }, index) => committed + MARKER_COUNT < earlier.offsets[index]!.end,
+  );
+}
+
+/** The first of a series is no commit's moment, but the moment when the watch began. */
+function laggingRate(series: readonly Commit[]): number | undefined {
+  const spans = series.slice(2).map((to, index) => {
+    const from = series[index + 1]!;
+    return {
+      count: progress(from, to),
+      ms: to.atMs - from.atMs,
+      isLagging: isBehind(to, series[index]!),
+    };
+  });
+  const lagging = spans.filter(({ isLagging, count }) => isLagging && count > 0);
+  const laggingMs = sum(lagging.map(({ ms }) => ms));
+  if (laggingMs <= sum(spans.map(({ ms }) => ms)) * LAGGING_SHARE_MIN) return undefined;
+  return (sum(lagging.map(({ count }) => count)) * 1_000) / laggingMs;
+}
+
+function whyNoLimit(all: readonly (readonly Commit[])[]): string {
+  const typedIn = "Or type it in: --per-server 30/s --threads 100.";
+  if (all.length === 0)
+    return `has no member that reads this topic. Start it and ask again. ${typedIn}`;
+  if (all.some((series) => series.length < 3 && isBehind(series.at(-1)!, series[0]!))) {
+    return `lags, but committed less than twice while it was watched. Give more --time. ${typedIn}`;
+  }
+  return `keeps up, so it shows no limit. Stop it for some minutes, start it and ask again. ${typedIn}`;
+}

@@ -1,0 +1,78 @@
+import { Brake } from "../load/brake.ts";
+import type { LoadSample } from "../load/load.ts";
+import { sum } from "../statistics.ts";
+import { GB } from "../units.ts";
+import { checkedSample, WARM_UP_SHARE, type Turn } from "./turn.ts";
+
+const SAMPLE_MS = 50;
+/** A thread that was idle for less than this share of the time counts as always busy. */
+const IDLE_SHARE_MIN = 0.05;
+/** A turn goes on for so much longer when no record arrived in the part that counts. */
+const OVERTIME_MS_MAX = 30_000;
+
+export interface ThroughputTurn {
+  /** Keys and values that consumers received, before compression. */
+  readonly bytesPerSecond: number;
+  /** A thread of the load was always busy, so the cluster may be able to do more. */
+  readonly isLoadBound: boolean;
+  /** The disk budget ended the turn early. */
+  readonly isCutShort: boolean;
+  readonly loadCpuSecondsPerGb: number | undefined;
+  readonly brokerCpuSecondsPerGb: number | undefined;
+}
+
+interface Sample extends LoadSample {
+  readonly bytes: number;
+  readonly brokerCpuSeconds: number | undefined;
+}
+
+/** Sends as fast as possible, while consumers are at most a second behind. */
+export async function measureThroughput(turn: Turn): Promise<ThroughputTurn> {
+  const { load, clock, signal, turnMs, recordCountMax, isRead } = turn;
+  const brake = new Brake(load, isRead ? 1 : 0);
+  const start = await sampleOf(turn);
+  const samples = [start];
+  await load.begin({ recordsPerSecond: Infinity, recordCountMax });
+  for (;;) {
+    await clock.after(SAMPLE_MS, signal);
+    const last = await sampleOf(turn);
+    const elapsedMs = last.atMs - start.atMs;
+    const first = samples.findLast(({ atMs }) => atMs <= start.atMs + elapsedMs * WARM_UP_SHARE)!;
+    const isCutShort = last.acknowledged >= recordCountMax;
+    if ((isCutShort || elapsedMs >= turnMs) && last.bytes > first.bytes) {
+      return { ...between(first, last), isCutShort };
+    }
+    if (elapsedMs > turnMs + OVERTIME_MS_MAX) {
+      throw new Error(
+        `no record of the load arrived for ${OVERTIME_MS_MAX} ms. Is the cluster down?`,
+      );
+    }
+    samples.push(last);
+    await brake.apply(last);
+  }
+}
+
+async function sampleOf(turn: Turn): Promise<Sample> {
+  const sample = await checkedSample(turn);
+  const bytes = turn.isRead ? sample.receivedBytes : sample.acknowledged * turn.recordBytes;
+  return { ...sample, bytes, brokerCpuSeconds: turn.brokerCpuSeconds() };
+}
+
+function between(first: Sample, last: Sample): Omit<ThroughputTurn, "isCutShort"> {
+  const elapsedMs = last.atMs - first.atMs;
+  const bytes = last.bytes - first.bytes;
+  const perGb = (secondsOf: (sample: Sample) => number | undefined): number | undefined => {
+    const [from, to] = [secondsOf(first), secondsOf(last)];
+    return from === undefined || to === undefined ? undefined : ((to - from) * GB) / bytes;
+  };
+  return {
+    bytesPerSecond: (bytes * 1_000) / elapsedMs,
+    isLoadBound: last.usages.some(
+      ({ idleMs }, index) => idleMs - first.usages[index]!.idleMs < elapsedMs * IDLE_SHARE_MIN,
+    ),
+    loadCpuSecondsPerGb: perGb(({ usages }) =>
+      usages.length === 0 ? undefined : sum(usages.map(({ cpuSeconds }) => cpuSeconds)),
+    ),
+    brokerCpuSecondsPerGb: perGb(({ brokerCpuSeconds }) => brokerCpuSeconds),
+  };
+}

@@ -1,0 +1,167 @@
+import { DiskBudget } from "../cluster/disk-budget.ts";
+import type { LabCluster } from "../cluster/lab-cluster.ts";
+import { LabTopics } from "../cluster/lab-topics.ts";
+import { brokerConfig } from "../cluster/survey.ts";
+import { waitUntil } from "../cluster/wait-until.ts";
+import { partitionCountOf, replicaCountOf, type Settings } from "../goals/settings.ts";
+import { deal, Load, type Agents } from "../load/load.ts";
+import { meanBytes } from "../load/payloads.ts";
+import { indexes } from "../statistics.ts";
+import { bytesText, countText } from "../units.ts";
+import { measureLatency, type LatencyTurn } from "./measure-latency.ts";
+import { measureThroughput, type ThroughputTurn } from "./measure-throughput.ts";
+import { checkedSample, type Turn } from "./turn.ts";
+
+/** The most that a record takes on disk beside its value: a batch header of its own, and more. */
+export const DISK_OVERHEAD_BYTES = 80;
+const KAFKA_DELETE_DELAY_MS = 60_000;
+/** Brokers remove files a little after they are due. */
+const DELETE_SLACK_MS = 1_000;
+const TURN_RECORDS_MIN = 100;
+const CHECK_LIMIT_MS = 30_000;
+
+export interface SpeedBenchParts {
+  readonly cluster: LabCluster;
+  readonly agents: Agents;
+  readonly payloads: readonly Uint8Array[];
+  /** Bytes of the lab on all disks together, replicas included. */
+  readonly bytesMax: number;
+  readonly signal: AbortSignal;
+}
+
+/** How a turn's records are read. Assigned partitions save the seconds of a first rebalance. */
+type Reading = "assigned" | "in a group" | "not at all";
+
+/** Runs turns on a cluster, one at a time, each on a fresh topic that it deletes afterwards. */
+export class SpeedBench {
+  /** The mean size of a value. */
+  readonly recordBytes: number;
+  readonly #parts: SpeedBenchParts;
+  #budget: DiskBudget | undefined;
+
+  constructor(parts: SpeedBenchParts) {
+    this.#parts = parts;
+    this.recordBytes = meanBytes(parts.payloads);
+  }
+
+  /** Sends one record to a group. Throws for a missing broker or right, or a refused setting. */
+  check(settings: Settings): Promise<void> {
+    return this.#turn(settings, CHECK_LIMIT_MS, "in a group", async (turn) => {
+      await turn.load.begin({ recordsPerSecond: Infinity, recordCountMax: 1 });
+      const hasArrived = async (): Promise<boolean> => (await checkedSample(turn)).received > 0;
+      if (await waitUntil(hasArrived, { ...turn, limitMs: CHECK_LIMIT_MS, everyMs: 20 })) return;
+      throw new Error(`a first record did not arrive within ${CHECK_LIMIT_MS} ms.`);
+    });
+  }
+
+  throughput(settings: Settings, turnMs: number): Promise<ThroughputTurn> {
+    return this.#turn(settings, turnMs, "assigned", measureThroughput);
+  }
+
+  /** As `throughput`, without consumers: acknowledged bytes count. */
+  intake(settings: Settings, turnMs: number): Promise<ThroughputTurn> {
+    return this.#turn(settings, turnMs, "not at all", measureThroughput);
+  }
+
+  latency(settings: Settings, turnMs: number, bytesPerSecond: number): Promise<LatencyTurn> {
+    return this.#turn(settings, turnMs, "assigned", (turn) =>
+      measureLatency(turn, bytesPerSecond / this.recordBytes),
+    );
+  }
+
+  async #turn<Result>(
+    settings: Settings,
+    turnMs: number,
+    reading: Reading,
+    measure: (turn: Turn) => Promise<Result>,
+  ): Promise<Result> {
+    const { cluster, signal } = this.#parts;
+    signal.throwIfAborted();
+    await cluster.own?.configure(settings.broker);
+    const topics = new LabTopics(cluster);
+    const diskBytes = (this.recordBytes + DISK_OVERHEAD_BYTES) * replicaCountOf(settings);
+    let sent = 0;
+    try {
+      await checkBrokerCount(topics, settings);
+      const recordCountMax = await this.#reserve(topics, { turnMs, diskBytes });
+      await using load = await this.#load(topics, settings, reading);
+      const isRead = reading !== "not at all";
+      await load.open(isRead ? partitionCountOf(settings) : 0, signal);
+      const result = await measure({
+        load,
+        signal,
+        turnMs,
+        recordCountMax,
+        isRead,
+        clock: cluster.runtime.clock,
+        recordBytes: this.recordBytes,
+        brokerCpuSeconds: () => cluster.own?.cpuSeconds(),
+      });
+      await load.pause("producing");
+      ({ sent } = await load.sample());
+      return result;
+    } finally {
+      await topics.close();
+      this.#budget?.release(sent * diskBytes);
+    }
+  }
+
+  /** How many records of `diskBytes` each a turn may write. */
+  async #reserve(
+    { admin }: LabTopics,
+    { turnMs, diskBytes }: Record<"turnMs" | "diskBytes", number>,
+  ): Promise<number> {
+    const { cluster, bytesMax, signal } = this.#parts;
+    if (this.#budget === undefined) {
+      const delay = await brokerConfig(admin, "log.segment.delete.delay.ms");
+      const deleteDelayMs = Number(delay ?? KAFKA_DELETE_DELAY_MS) + DELETE_SLACK_MS;
+      this.#budget = new DiskBudget(cluster.runtime.clock, { bytesMax, deleteDelayMs });
+    }
+    const count = Math.floor((await this.#budget.reserve(turnMs, signal)) / diskBytes);
+    if (count >= TURN_RECORDS_MIN) return count;
+    throw new Error(
+      `${bytesText(bytesMax)} of disk leave a turn ${count} records, expected at least ${TURN_RECORDS_MIN}. Raise --max-bytes.`,
+    );
+  }
+
+  async #load(topics: LabTopics, settings: Settings, reading: Reading): Promise<Load> {
+    const { cluster, agents, payloads, signal } = this.#parts;
+    const topic = await topics.create(settings);
+    await topics.mark(topic, settings, signal);
+    const member = { topic, groupId: await topics.createGroup(settings) };
+    const shares = deal(indexes(partitionCountOf(settings)), agents.consuming.length);
+    const consumers = {
+      assigned: shares.map((partitions) => ({ ...member, partitions })),
+      "in a group": [member],
+      "not at all": [],
+    }[reading];
+    const producers = reading === "assigned" ? agents.producing.map(() => topic) : [topic];
+    const { access, runtime } = cluster;
+    return new Load(runtime.clock, agents, {
+      access,
+      settings,
+      producers,
+      consumers,
+      payloads,
+      timestamps: "due",
+    });
+  }
+}
+
+/** Throws where no record could be acknowledged, which a producer would find out after minutes. */
+export async function checkBrokerCount({ admin }: LabTopics, settings: Settings): Promise<void> {
+  const { nodes } = await admin.describeCluster();
+  const replicaCount = replicaCountOf(settings);
+  const inSyncCount = Number(settings.topic["min.insync.replicas"]);
+  if (nodes.length < replicaCount) {
+    throw new Error(
+      `the cluster has ${countText(nodes.length, "broker")}, expected ${replicaCount} for as many replicas. ` +
+        "Start the missing ones, or lower replication.factor (--set, or in a driver's file).",
+    );
+  }
+  if (inSyncCount > replicaCount) {
+    throw new Error(
+      `min.insync.replicas is ${inSyncCount}, expected at most replication.factor, ${replicaCount}.`,
+    );
+  }
+}

@@ -1,0 +1,53 @@
+// What `naru lab` needs beyond the public interface. It may change with any version.
+export * from "./index.ts";
+export { connect, type Access } from "./cluster/access.ts";
+export type {
+  BrokerSettings,
+  FailingCluster,
+  LabCluster,
+  OwnBrokers,
+} from "./cluster/lab-cluster.ts";
+export { ledPartitions, survey } from "./cluster/survey.ts";
+export { waitUntil } from "./cluster/wait-until.ts";
+export { compare } from "./compare/comparison.ts";
+export { goalLineup, sweepLineup, type Baseline, type Lineup } from "./compare/contestants.ts";
+export { planFacts, planOf } from "./compare/plan.ts";
+export { runPlan } from "./compare/run-plan.ts";
+export type { FailureStage } from "./failures/failure-stage.ts";
+export { failures, WRITE_BACK_MS, type FailureName } from "./failures/failures.ts";
+export { runTrial } from "./failures/run-trial.ts";
+export type { TrialOutcome } from "./failures/trial.ts";
+export { combineGoals, parseGoals } from "./goals/combine-goals.ts";
+export { goalLines, reviewLines } from "./goals/goal-text.ts";
+export { profileFile } from "./goals/profile-file.ts";
+export { readSettings } from "./goals/read-settings.ts";
+export { reviewSettings } from "./goals/review-settings.ts";
+export { isIdentityKey, SettingKeys } from "./goals/setting-keys.ts";
+export { layeredSettings, type Setting, type Settings } from "./goals/settings.ts";
+export { topicChanges } from "./goals/topic-changes.ts";
+export { heapLines, type HeapResult, type HeapRun } from "./heap/heap-lines.ts";
+export { javaHeaps, nodeHeaps, type Heap } from "./heap/heaps.ts";
+export { Histogram } from "./load/histogram.ts";
+export type { Agents } from "./load/load.ts";
+export { LocalAgent } from "./load/local-agent.ts";
+export { jsonOrders } from "./load/payloads.ts";
+export { runWorkload, workloadSettings } from "./open-messaging/run-workload.ts";
+export { workloadResult, type Period } from "./open-messaging/workload-result.ts";
+export {
+  randomizedPayloads,
+  readDriver,
+  readWorkload,
+  type Driver,
+  type Workload,
+} from "./open-messaging/workload.ts";
+export { alignColumns } from "./report/align-columns.ts";
+export { comparisonLines } from "./report/comparison-lines.ts";
+export { reportPage } from "./report/report-page.ts";
+export { busiestHour } from "./size/busiest-hour.ts";
+export { handlerLimit } from "./size/handler-limit.ts";
+export { newestRecords } from "./size/newest-records.ts";
+export { sizeLines } from "./size/size-topic.ts";
+export { watchGroup } from "./size/watch-group.ts";
+export { SpeedBench, type SpeedBenchParts } from "./speed/speed-bench.ts";
+export { indexes, sum } from "./statistics.ts";
+export * from "./units.ts";
