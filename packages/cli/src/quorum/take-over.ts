@@ -14,6 +14,7 @@ import * as path from "node:path";
 import {
   BOOTSTRAP_CHECKPOINT,
   handOverQuorum,
+  isLoopbackHost,
   METADATA_FOLDER,
   readIdentity,
   readNodes,
@@ -23,7 +24,7 @@ import {
 import { randomUuid } from "@naru/protocol";
 import type { Disk, Runtime } from "@naru/runtime";
 import { KafkaControllers, voterOf, type QuorumSite } from "./kafka-controllers.ts";
-import { freePort, placeControllers } from "./place-controllers.ts";
+import { freePort, placeControllers, type Neighbours } from "./place-controllers.ts";
 import type { LocalController } from "./quorum-folder.ts";
 import type { StartOptions } from "./quorum-options.ts";
 
@@ -62,8 +63,7 @@ export async function takeOver(
   try {
     const { voter, brokerIds } = await copyOldMetadata(site, old);
     const { clusterId, nodeId } = old;
-    const port = voter.endpoints[0]?.port;
-    const kept = brokerIds.includes(nodeId) || port === undefined ? undefined : { nodeId, port };
+    const kept = brokerIds.includes(nodeId) ? undefined : placeOf(voter, options);
     const first = await placeControllers(site, options, { clusterId, takenIds: brokerIds, kept });
     const directoryId = kept === undefined ? randomUuid(random) : voter.voterDirectoryId;
     io.err(`Trying Apache Kafka ${site.kafka.version} on a copy of the metadata of ${old.path}.`);
@@ -94,6 +94,17 @@ export async function completeTakeOver({ folder, services, io }: QuorumSite): Pr
   if (stage === "preparing") await folder.save({ stage: "prepared" });
   await disk.removeFolder(retired);
   io.err(`The metadata of ${path.dirname(retired)} has moved to ${folder.path}.`);
+}
+
+/** The id and port of a controller in a process of its own. Its brokers must find the new one. */
+function placeOf({ voterId, endpoints }: Voter, options: StartOptions): Neighbours["kept"] {
+  const [endpoint] = endpoints;
+  if (endpoint === undefined) return undefined;
+  const { host, port } = endpoint;
+  if (options.host !== undefined || isLoopbackHost(host)) return { nodeId: voterId, port };
+  throw new Error(
+    `Brokers reach controller ${voterId} at ${host}, not at localhost. Add --host ${host}.`,
+  );
 }
 
 async function copyOldMetadata(

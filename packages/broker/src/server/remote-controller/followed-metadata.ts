@@ -177,7 +177,8 @@ export class FollowedMetadata {
     const { offset, epoch } = this.#open.at(-1)?.end ?? this.#applied;
     const request = {
       clusterId,
-      replicaState: { replicaId: nodeId, replicaEpoch: -1 },
+      // Without its directory id the leader would list this broker as a second observer.
+      replicaState: { replicaId: this.#directoryId === ZERO_UUID ? -1 : nodeId, replicaEpoch: -1 },
       maxWaitMs: WAIT_MS,
       minBytes: 0,
       maxBytes: BYTES_MAX,
