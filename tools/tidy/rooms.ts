@@ -22,7 +22,7 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
   "@naru/monitor": [...belowBrokerAndClient, "@naru/client"],
   "@naru/console": [...belowBrokerAndClient, "@naru/client", "@naru/listener", "@naru/monitor"],
   "@naru/testing": [...belowBrokerAndClient, "@naru/broker", "@naru/client"],
-  "@naru/lab": [...belowBrokerAndClient, "@naru/client"],
+  "@naru/lab": [...belowBrokerAndClient, "@naru/client", "@naru/monitor"],
   naru: [
     ...belowBrokerAndClient,
     "@naru/broker",

@@ -154,7 +154,10 @@ async function runWorkload(liar: LyingBroker, fields: object, bytesMax = lab.GB)
   });
   const settings = lab.workloadSettings(
     workload,
-    [{ scope: "topic", key: "replication.factor", value: 1 }],
+    [
+      { scope: "topic", key: "replication.factor", value: 1 },
+      { scope: "producer", key: "buffer.memory", value: 64 * KB },
+    ],
     bytesMax,
   );
   const { periods, trouble } = await liar.sim.run(
@@ -184,6 +187,29 @@ test("a workload builds its backlog, and then drains it", async () => {
   });
   near(result["backlog"]?.[0], 200);
   assert.equal(result["backlog"]?.at(-1), 0);
+});
+
+test("a backlog that never drains ends the workload", async () => {
+  const liar = await LyingBroker.start();
+  const fields = {
+    consumerBacklogSizeGB: (1_100 * KB) / lab.GB,
+    subscriptionsPerTopic: 1,
+    producerRate: 2_000,
+    warmupDurationMinutes: 0,
+  };
+  liar.copiesOf = (number) => {
+    if (number === 1_500) liar.lateMs = 25_000;
+    return 0;
+  };
+  const { trouble } = await runWorkload(liar, fields);
+  assert.match(trouble ?? "", /draining backlog made no progress/);
+});
+
+test("producerRate 0 finds the rate that the broker takes", async () => {
+  const fields = { producerRate: 0, warmupDurationMinutes: 0, testDurationMinutes: 0.01 };
+  const { result } = await runWorkload(await LyingBroker.start(), fields);
+  // A buffer of about 64 records is acknowledged every 20 to 25 ms.
+  near(result["publishRate"]?.[0], 2_700, 0.25);
 });
 
 test("a workload ends early when the disks would take more than their budget", async () => {

@@ -7,7 +7,7 @@ export type {
   LabCluster,
   OwnBrokers,
 } from "./cluster/lab-cluster.ts";
-export { ledPartitions, survey } from "./cluster/survey.ts";
+export { ledPartitions, reachBrokers, survey } from "./cluster/survey.ts";
 export { waitUntil } from "./cluster/wait-until.ts";
 export { compare } from "./compare/comparison.ts";
 export { goalLineup, sweepLineup, type Baseline, type Lineup } from "./compare/contestants.ts";

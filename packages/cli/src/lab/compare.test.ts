@@ -33,3 +33,11 @@ test("mistakes in the words are refused before anything runs", async () => {
     assert.match(err, message);
   }
 });
+
+test("a cluster that does not answer is named as the reason", async () => {
+  const rig = await CommandRig.start();
+  for (const line of ["compare latency", "size --topic t --group g", "profile latency --topic t"]) {
+    const { err } = await rig.line(`lab ${line} --bootstrap-server localhost:1`);
+    assert.match(err, /cannot be reached.*Is it running/);
+  }
+});

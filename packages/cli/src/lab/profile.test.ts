@@ -122,7 +122,12 @@ test("the commands for a topic add replicas, set only what differs, and are not 
     configs: { "min.insync.replicas": "1" },
   });
   const admin = connect({ access: cluster, runtime: cluster.runtime("lab") }).admin();
-  const goal = { topic: "orders", settings: combineGoals(["durability"]).settings, flags: "" };
+  const goal = {
+    topic: "orders",
+    settings: combineGoals(["durability"]).settings,
+    flags: "",
+    signal: new AbortController().signal,
+  };
   const script = await cluster.run(topicChanges(admin, goal));
   assert.match(
     script.join("\n"),

@@ -38,7 +38,7 @@ async function ofGoals(options: ProfileOptions, services: Services, io: Io): Pro
     ...(commandConfig === undefined ? [] : ["--command-config", commandConfig]),
   ]);
   return withKafka(services, options, (kafka) =>
-    topicChanges(kafka.admin(), { topic, settings, flags }),
+    topicChanges(kafka.admin(), { topic, settings, flags, signal: services.stop }),
   );
 }
 

@@ -105,7 +105,7 @@ async function usersSite(flags: SiteFlags, services: Services, io: Io): Promise<
     facts: [
       [
         "cluster",
-        `${bootstrapServers}: ${countText(brokerCount, "broker")}, which keep their settings`,
+        `${bootstrapServers}: ${countText(brokerCount, "broker")}, whose settings stay as they are`,
       ],
       [
         "its traffic",

@@ -225,9 +225,10 @@ class Terms {
     return this.#sample;
   }
 
-  #partitions(subject: string): Promise<TopicPartition[]> {
-    const { options, kafka } = this.#parts;
+  async #partitions(subject: string): Promise<TopicPartition[]> {
+    const { options, kafka, services } = this.#parts;
     if (options.topic === undefined) throw new Error(`--topic: expected it to measure ${subject}.`);
+    await lab.reachBrokers(kafka.admin(), services.stop);
     return lab.ledPartitions(kafka.admin(), [options.topic]);
   }
 }

@@ -1,10 +1,12 @@
-import type { Admin, OffsetQuery, TopicPartition } from "@naru/client";
+import type { Admin, ClusterNode, OffsetQuery, TopicPartition } from "@naru/client";
+import { messageOf } from "@naru/runtime";
 import { sum } from "../statistics.ts";
 import { connect } from "./access.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import { LAB_PREFIX } from "./lab-topics.ts";
 
 const WATCH_MS = 2_000;
+const REACH_LIMIT_MS = 20_000;
 
 /** A cluster before the lab touches it. */
 export interface Survey {
@@ -21,7 +23,7 @@ export async function survey(cluster: LabCluster, signal: AbortSignal): Promise<
   const { clock } = cluster.runtime;
   await using kafka = connect(cluster);
   const admin = kafka.admin();
-  const { nodes } = await admin.describeCluster({ signal });
+  const nodes = await reachBrokers(admin, signal);
   const names = (await admin.listTopics()).map(({ name }) => name);
   const partitions = await ledPartitions(admin, names);
   const before = await offsetSum(admin, partitions);
@@ -34,6 +36,22 @@ export async function survey(cluster: LabCluster, signal: AbortSignal): Promise<
     recordsPerSecond: written > 0 ? (written * 1_000) / (clock.monotonicMs() - fromMs) : 0,
     leftTopics: names.filter((name) => name.startsWith(LAB_PREFIX)),
   };
+}
+
+/** The first question to a user's cluster. It gives up sooner than the client would. */
+export async function reachBrokers(
+  admin: Admin,
+  signal: AbortSignal,
+): Promise<readonly ClusterNode[]> {
+  try {
+    return (await admin.describeCluster({ signal, timeoutMs: REACH_LIMIT_MS })).nodes;
+  } catch (error) {
+    signal.throwIfAborted();
+    const wayOut = "Is it running? Check --bootstrap-server and --command-config.";
+    throw new Error(`the cluster cannot be reached: ${messageOf(error)} ${wayOut}`, {
+      cause: error,
+    });
+  }
 }
 
 /** The partitions of these topics that have a leader. */

@@ -1,4 +1,5 @@
 import type { Admin, ConfigResource, TopicDescription } from "@naru/client";
+import { reachBrokers } from "../cluster/survey.ts";
 import { settingText } from "./combine-goals.ts";
 import type { GoalSetting } from "./goal-settings.ts";
 import { propertyLine } from "./profile-file.ts";
@@ -8,13 +9,14 @@ export interface TopicGoal {
   readonly settings: readonly GoalSetting[];
   /** The flags by which Kafka's tools reach the cluster. */
   readonly flags: string;
+  readonly signal: AbortSignal;
 }
 
 /** A shell script that would bring a topic to a goal. Only reads from the cluster. */
 export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<string[]> {
   const { topic, settings, flags } = goal;
+  const brokerIds = (await reachBrokers(admin, goal.signal)).map(({ nodeId }) => nodeId);
   const description = await admin.describeTopic(topic);
-  const brokerIds = (await admin.describeCluster()).nodes.map(({ nodeId }) => nodeId);
   const differing = async (
     type: ConfigResource["type"],
     names: string[],

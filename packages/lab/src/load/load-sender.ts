@@ -3,13 +3,17 @@
 // in the latency of every record that was due meanwhile.
 import type { Producer } from "@naru/client";
 import { messageOf, type Clock } from "@naru/runtime";
+import { partitionCountOf } from "../goals/settings.ts";
 import type { LoadSpec, Pace } from "./load-agent.ts";
 import type { LoadMeter } from "./load-meter.ts";
 import { meanBytes } from "./payloads.ts";
 
 const RECORDS_PER_CALL = 100;
-/** After so many bytes the event loop gets a turn, to send requests and read responses. */
+/** After so much the event loop gets a turn, to send requests and read responses. */
 const SLICE_BYTES = 256 * 1_024;
+const SLICE_RECORDS = 1_000;
+/** A queue of so many batches keeps five requests in flight, even at a compression of 4 to 1. */
+const BATCHES_PER_PARTITION = 32;
 /** About what a record takes in a batch beside its value. */
 const RECORD_OVERHEAD_BYTES = 16;
 
@@ -22,7 +26,7 @@ export interface LoadSenderParts {
   readonly nowMs: () => number;
 }
 
-/** Hands records to producers, at a rate or as fast as `buffer.memory` drains. */
+/** Hands records to producers, at a rate or as fast as they are acknowledged. */
 export class LoadSender {
   isPaused = false;
   recordCountMax: number;
@@ -32,16 +36,16 @@ export class LoadSender {
   readonly #sliceCount: number;
   readonly #unansweredMax: number;
   #callCount = 0;
+  #onAnswer: (() => void) | undefined;
 
   constructor(parts: LoadSenderParts, pace: Pace) {
-    const { payloads, settings } = parts.spec;
-    const recordBytes = meanBytes(payloads) + RECORD_OVERHEAD_BYTES;
+    const recordBytes = meanBytes(parts.spec.payloads) + RECORD_OVERHEAD_BYTES;
     this.#parts = parts;
     this.#recordsPerSecond = pace.recordsPerSecond;
     this.recordCountMax = pace.recordCountMax;
     this.#startMs = Math.ceil(parts.nowMs());
-    this.#sliceCount = Math.ceil(SLICE_BYTES / recordBytes);
-    this.#unansweredMax = Math.ceil(Number(settings.producer["buffer.memory"]) / recordBytes);
+    this.#sliceCount = Math.min(SLICE_RECORDS, Math.ceil(SLICE_BYTES / recordBytes));
+    this.#unansweredMax = unansweredMax(parts.spec, pace, recordBytes);
   }
 
   /** Sends until the signal aborts. */
@@ -50,7 +54,9 @@ export class LoadSender {
     while (!signal.aborted) {
       const count = this.#sendableCount();
       this.#send(count);
-      if (count === this.#sliceCount) {
+      if (this.#room === 0) {
+        await new Promise<void>((resolve) => (this.#onAnswer = resolve));
+      } else if (count === this.#sliceCount) {
         await new Promise<void>((resolve) => clock.atEndOfTurn(resolve));
       } else {
         const untilDueMs = this.#dueMs(meter.counts.sent) - nowMs();
@@ -59,15 +65,25 @@ export class LoadSender {
     }
   }
 
+  get #room(): number {
+    const { sent, acknowledged, failed } = this.#parts.meter.counts;
+    return this.#unansweredMax - (sent - acknowledged - failed);
+  }
+
+  /** Goes on at the end of the turn: all its responses are in, and instant failures cannot spin. */
+  #answered(): void {
+    if (this.#onAnswer !== undefined) this.#parts.clock.atEndOfTurn(this.#onAnswer);
+    this.#onAnswer = undefined;
+  }
+
   #dueMs(index: number): number {
     return this.#startMs + Math.floor((index * 1_000) / this.#recordsPerSecond);
   }
 
   #sendableCount(): number {
     if (this.isPaused) return 0;
-    const { sent, acknowledged, failed } = this.#parts.meter.counts;
-    const room = this.#unansweredMax - (sent - acknowledged - failed);
-    const countMax = Math.min(room, this.#sliceCount, this.recordCountMax - sent);
+    const { sent } = this.#parts.meter.counts;
+    const countMax = Math.min(this.#room, this.#sliceCount, this.recordCountMax - sent);
     const nowMs = this.#parts.nowMs();
     let count = 0;
     while (count < countMax && this.#dueMs(sent + count) <= nowMs) count += 1;
@@ -104,11 +120,25 @@ export class LoadSender {
       () => {
         counts.acknowledged += count;
         meter.latencies.publish.record(nowMs() - sentMs, count);
+        this.#answered();
       },
       (error: unknown) => {
         counts.failed += count;
         counts.failure ??= messageOf(error);
+        this.#answered();
       },
     );
   }
+}
+
+/** At full speed a longer queue adds no throughput, and filling it would take much of a turn. */
+function unansweredMax({ settings, producers }: LoadSpec, pace: Pace, recordBytes: number): number {
+  const recordsIn = (key: string): number =>
+    Math.max(1, Math.ceil(Number(settings.producer[key]) / recordBytes));
+  if (pace.recordsPerSecond !== Infinity) return recordsIn("buffer.memory");
+  const batchCount = producers.length * partitionCountOf(settings) * BATCHES_PER_PARTITION;
+  return Math.min(
+    recordsIn("buffer.memory"),
+    Math.max(4 * RECORDS_PER_CALL, batchCount * recordsIn("batch.size")),
+  );
 }
