@@ -9,9 +9,10 @@ test("addresses come by comma or as a list, an IPv6 host in brackets", () => {
   ];
   assert.deepEqual(parseBootstrapServers("localhost:9092, [::1]:1,"), expected);
   assert.deepEqual(parseBootstrapServers(["localhost:9092", "[::1]:1"]), expected);
+  assert.deepEqual(parseBootstrapServers(":9092,[::1]:1"), expected);
 });
 
-for (const wrong of ["", "localhost", ":9092", "localhost:0", "localhost:65536", "localhost:x"]) {
+for (const wrong of ["", "localhost", "localhost:0", "localhost:65536", "localhost:x"]) {
   test(`'${wrong}' is refused by the name of its key`, () => {
     assert.throws(() => parseBootstrapServers(wrong), {
       code: "INVALID_CONFIG",

@@ -9,9 +9,10 @@ export function parseBootstrapServers(servers: string | readonly string[]): Brok
   if (words.length === 0) throw wrong("");
   return words.map((word) => {
     const colon = word.lastIndexOf(":");
-    const host = word.slice(0, colon).replace(/^\[(.*)\]$/, "$1");
+    // As in Java, ":9092" is this machine.
+    const host = word.slice(0, colon).replace(/^\[(.*)\]$/, "$1") || "localhost";
     const port = Number(word.slice(colon + 1));
-    if (colon < 1 || !Number.isInteger(port) || port < 1 || port > 65_535) {
+    if (colon < 0 || !Number.isInteger(port) || port < 1 || port > 65_535) {
       throw wrong(word);
     }
     return { host, port };
