@@ -77,7 +77,7 @@ async function ofBroker(job: Job): Promise<lab.HeapResult[]> {
       heap: log.options(heap),
     });
     const bench = new lab.SpeedBench({ ...load, cluster, agents });
-    await bench.throughput(settings, turnMs);
+    await bench.warmUp(settings, turnMs);
     const [earlierCount, fromMs] = [log.pausesMs().length, runtime.clock.monotonicMs()];
     const { bytesPerSecond } = await bench.throughput(settings, turnMs);
     rate ??= bytesPerSecond / 2;

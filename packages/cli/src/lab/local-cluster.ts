@@ -81,11 +81,13 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
   }
 
   /** Changes the running brokers where they allow it, and else starts a new cluster. */
-  async configure(settings: BrokerSettings): Promise<void> {
+  async configure(settings: BrokerSettings): Promise<"running" | "started"> {
     this.#checkProcesses();
-    if (isDeepStrictEqual(settings, this.#settings)) return;
-    if (!(await this.#alter(settings))) await this.#startAll(settings);
+    const keepsRunning =
+      isDeepStrictEqual(settings, this.#settings) || (await this.#alter(settings));
+    if (!keepsRunning) await this.#startAll(settings);
     this.#settings = settings;
+    return keepsRunning ? "running" : "started";
   }
 
   async start(id: number): Promise<void> {

@@ -14,7 +14,7 @@ export interface LabCluster {
 /** What only the owner of the brokers' processes can do. */
 export interface OwnBrokers {
   /** Gives the brokers these settings, in place of those of the call before. */
-  configure(settings: BrokerSettings): Promise<void>;
+  configure(settings: BrokerSettings): Promise<"running" | "started">;
   /** Processor time of all brokers so far; undefined where the system does not tell it. */
   cpuSeconds(): number | undefined;
 }

@@ -54,7 +54,14 @@ export class SpeedBench {
     });
   }
 
-  throughput(settings: Settings, turnMs: number): Promise<ThroughputTurn> {
+  /** Brokers that had to be started for these settings get a turn that does not count. */
+  async warmUp(settings: Settings, turnMs: number): Promise<void> {
+    if ((await this.#parts.cluster.own?.configure(settings.broker)) !== "started") return;
+    await this.#turn(settings, turnMs, "assigned", measureThroughput);
+  }
+
+  async throughput(settings: Settings, turnMs: number): Promise<ThroughputTurn> {
+    await this.warmUp(settings, turnMs);
     return this.#turn(settings, turnMs, "assigned", measureThroughput);
   }
 
@@ -63,7 +70,8 @@ export class SpeedBench {
     return this.#turn(settings, turnMs, "not at all", measureThroughput);
   }
 
-  latency(settings: Settings, turnMs: number, bytesPerSecond: number): Promise<LatencyTurn> {
+  async latency(settings: Settings, turnMs: number, bytesPerSecond: number): Promise<LatencyTurn> {
+    await this.warmUp(settings, turnMs);
     return this.#turn(settings, turnMs, "assigned", (turn) =>
       measureLatency(turn, bytesPerSecond / this.recordBytes),
     );
