@@ -155,3 +155,22 @@ test("close ends a start that waits for a broker", () =>
       streams.ended,
     ]);
   }));
+
+test("a result that times out again and again fails the instance after taskTimeoutMs", () =>
+  Stage.run(
+    1,
+    async (stage) => {
+      const builder = new StreamsBuilder();
+      builder.stream(input).to(topic("missing", text));
+      const streams = await stage.start(builder, {
+        commitIntervalMs: 100,
+        taskTimeoutMs: 5_000,
+        producer: { maxBlockMs: 1_000 },
+      });
+      await Promise.all([
+        assert.rejects(streams.ended, { code: "TASK_TIMED_OUT" }),
+        stage.send([["a", "1"]]),
+      ]);
+    },
+    { "auto.create.topics.enable": false },
+  ));

@@ -1,8 +1,13 @@
+import type { BrokerOptions } from "@naru/broker";
 import { serdes, topic, type ConsumerRecord, type Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import type { SimulatedNode, SimulatedRuntime } from "@naru/runtime/simulated";
+import {
+  simulatedRuntime,
+  type SimulatedNode,
+  type SimulatedRuntime,
+} from "@naru/runtime/simulated";
 import { KafkaStreams, StreamsBuilder, type KTable, type StreamsOptions } from "@naru/streams";
-import { besideBroker, clientOn } from "../client/simulated-cluster.ts";
+import { BROKER, clientOn, startBrokerOn } from "../client/simulated-cluster.ts";
 
 export const text = { key: serdes.string, value: serdes.string };
 export const input = topic("t", text);
@@ -21,8 +26,17 @@ export class Stage {
     this.kafka = kafka;
   }
 
-  static run(numPartitions: number, program: (stage: Stage) => Promise<void>): Promise<void> {
-    return besideBroker(numPartitions, async (sim, kafka) => {
+  static run(
+    numPartitions: number,
+    program: (stage: Stage) => Promise<void>,
+    config: BrokerOptions["config"] = {},
+  ): Promise<void> {
+    const sim = simulatedRuntime({ seed: 1 });
+    const few = { "offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1 };
+    return sim.run(async () => {
+      await startBrokerOn(sim.node(BROKER), { ...few, ...config });
+      const kafka = clientOn(sim.node("client"));
+      await kafka.admin().createTopic({ name: input.name, numPartitions });
       await kafka.admin().createTopic({ name: output.name, numPartitions: 1 });
       await program(new Stage(sim, kafka));
     });

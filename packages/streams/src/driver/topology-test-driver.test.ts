@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, topic, type Serde } from "@naru/client";
-import { stores, StreamsBuilder } from "../index.ts";
+import { stores, StreamsBuilder, type ProcessorSupplier } from "../index.ts";
 import { TopologyTestDriver } from "../testing.ts";
 
 const text = { key: serdes.string, value: serdes.string };
@@ -180,4 +180,28 @@ test("wrong options are named all at once", () => {
     () => new TopologyTestDriver(mapping(String).build(), { topologyOptimization: "all" }),
     /was built with 'none'/,
   );
+});
+
+test("a processor may not change its key, write a global table, or forward before its start", () => {
+  const misuses: [ProcessorSupplier<string | null, unknown, string | null, unknown>, RegExp][] = [
+    [(context) => ({ process: () => context.forward({ key: "other", value: 1 }) }), /another key/],
+    [
+      (context) => ({ process: () => context.getStateStore(stores.keyValue("all")).put("k", "v") }),
+      /is of a global table/,
+    ],
+    [
+      (context) => ({ process: () => context.getStateStore(stores.keyValue("none")) }),
+      /not connected/,
+    ],
+    [
+      () => ({ init: (context) => context.forward({ key: null, value: 1 }), process() {} }),
+      /while it is made/,
+    ],
+  ];
+  for (const [supplier, message] of misuses) {
+    const builder = new StreamsBuilder();
+    builder.globalTable(output, { store: "all" });
+    builder.stream(input).processValues(supplier);
+    assert.throws(() => new TopologyTestDriver(builder).inputTopic(input).pipeInput("a"), message);
+  }
 });

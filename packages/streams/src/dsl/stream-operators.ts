@@ -124,15 +124,18 @@ export function processWith(
         invalid(`${operator}: store ${store} is unknown. Call builder.addStateStore first.`))
       : store.spec,
   );
-  const mayUse = (store: string): boolean =>
-    graph.globalStores.has(store) || stores.some(({ name }) => name === store);
+  const rules = {
+    keepsKey,
+    ownStores: stores.map(({ name }) => name),
+    globalStores: graph.globalStores,
+  };
   const kind = keepsKey
     ? { prefix: "PROCESSVALUES", makes: { value: defaultJson } }
     : { prefix: "PROCESSOR", makes: NEW_SERDES };
   const node = nodeBelow(from, { operator, ...kind }, options);
   return streamAt(
     from,
-    addProcessor(graph, node, userProcessor(supplier, { keepsKey, mayUse }), {
+    addProcessor(graph, node, userProcessor(supplier, rules), {
       stores,
       withoutEffects: () => () => {},
     }),

@@ -40,7 +40,7 @@ export class RecordCollector {
   #inFlightBytes = 0;
   #failures: [record: OutputRecord, error: Error][] = [];
   /** A refused record aborts its transaction. When it comes again, its handler is asked at once. */
-  readonly #refused = new Map<string, Error>();
+  readonly #refused = new Map<string, { readonly error: Error; metIn?: Transaction | undefined }>();
   readonly #partitionCounts = new Map<string, { count: number; atMs: number }>();
 
   constructor(kafka: Kafka, settings: StreamsSettings) {
@@ -100,6 +100,7 @@ export class RecordCollector {
     if (!("commit" in writer)) return consumer.commit(offsets);
     await writer.sendOffsets(offsets, member);
     await writer.commit();
+    for (const [key, { metIn }] of this.#refused) if (metIn === writer) this.#refused.delete(key);
     this.#transaction = undefined;
   }
 
@@ -152,8 +153,9 @@ export class RecordCollector {
       if (typeof partition === "function")
         output.partition = checkedPartition(partition(count), count);
       const refusal = this.#refused.get(identityOf(output));
-      if (refusal !== undefined) throw refusal;
-      return true;
+      if (refusal === undefined) return true;
+      refusal.metIn = this.#transaction;
+      throw refusal.error;
     } catch (error) {
       sink.failed(toError(error), record!);
       return false;
@@ -203,7 +205,7 @@ export class RecordCollector {
         const text = `topic ${topic}: a record was refused, which no handler may pass over here: ${error.message}`;
         throw new StreamsError("PRODUCTION_FAILED", text, { cause: error });
       }
-      if (this.#settings.isExactlyOnce) this.#refused.set(identityOf(output), error);
+      if (this.#settings.isExactlyOnce) this.#refused.set(identityOf(output), { error });
       else sink.failed(error, record!);
     }
     if (this.#settings.isExactlyOnce && refusals.length > 0) {

@@ -33,6 +33,8 @@ export class StreamLoop {
   readonly #stop: AbortSignal;
   #woken = new AbortController();
   #needsRestart = true;
+  /** Since the last restart. */
+  #hasProcessed = false;
   #waitingPollMs = POLL_MS_MIN;
   /** The task that begins the next slice. */
   #nextIndex = 0;
@@ -72,6 +74,7 @@ export class StreamLoop {
     if (this.#needsRestart) {
       await unlessAborted(this.#collector.open(this.local.instanceId), this.#stop);
       this.#needsRestart = false;
+      this.#hasProcessed = false;
     }
     await this.local.rearrange(() => this.#committer.commit({ isLast: true }));
   }
@@ -79,11 +82,14 @@ export class StreamLoop {
   async #turn(): Promise<void> {
     const tasks = this.local.running;
     const hasProcessed = this.#process(tasks);
+    this.#hasProcessed ||= hasProcessed;
     await this.#committer.relieveCaches(tasks);
     await this.#collector.drain();
     if (this.#committer.dueInMs(tasks) <= 0) {
       await this.#committer.commit({ isLast: false });
-      if (this.local.areAllRunning) this.#retries.succeeded();
+      // The first commit after an abort may come before the records that have failed.
+      const hasProgress = this.#hasProcessed || !tasks.some(({ hasBacklog }) => hasBacklog);
+      if (hasProgress && this.local.areAllRunning) this.#retries.succeeded();
     }
     this.#waitingPollMs = hasProcessed
       ? POLL_MS_MIN

@@ -3,7 +3,7 @@ import { headersOf } from "../bytes/bytes.ts";
 import { isPromise } from "../bytes/codec.ts";
 import { stateStoreOf } from "../state/state-stores.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
-import { NO_HEADERS, type RecordMetadata, type StreamRecord } from "../stream-record.ts";
+import { derive, NO_HEADERS, type RecordMetadata, type StreamRecord } from "../stream-record.ts";
 import { invalid, StreamsError } from "../streams-error.ts";
 import type { Cancellable, NodeFactory, PunctuationType, UserFunction } from "./node-context.ts";
 
@@ -71,44 +71,28 @@ export type ProcessorSupplier<K, V, KOut, VOut> = (
 
 export type AnySupplier = ProcessorSupplier<unknown, unknown, unknown, unknown>;
 
+interface ProcessorRules {
+  readonly keepsKey: boolean;
+  readonly ownStores: readonly string[];
+  readonly globalStores: ReadonlySet<string>;
+}
+
 /** The node of `process` and `processValues`. */
-export function userProcessor(
-  supply: AnySupplier,
-  rules: { readonly keepsKey: boolean; mayUse(store: string): boolean },
-): NodeFactory {
+export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeFactory {
   return ({ name, task, forward, guard }) => {
-    let current = punctuation(0);
+    let current = BEFORE_START;
     const context: ProcessorContext<unknown, unknown> = {
       applicationId: task.applicationId,
       taskId: task.id,
-      forward({
-        key = null,
-        value = null,
-        timestamp = current.timestamp,
-        headers: given = current.headers,
-      }) {
-        const { origin } = current;
-        if (rules.keepsKey && origin !== undefined && key !== current.key) {
-          throw new TypeError(
-            "processValues forwarded another key than it got. Use process to change keys.",
-          );
-        }
-        if (!Number.isSafeInteger(timestamp) || timestamp < 0) {
-          throw new RangeError(
-            `a forwarded record has timestamp ${timestamp}, expected a whole number from 0.`,
-          );
-        }
-        forward({
-          key,
-          value,
-          timestamp,
-          headers: given === current.headers ? current.headers : headersOf(given),
-          origin,
-        });
-      },
+      forward: (record) => forward(forwarded(record, current, rules)),
       getStateStore<S>(store: StoreBuilder<S> | string) {
         const storeName = typeof store === "string" ? store : store.spec.name;
-        if (rules.mayUse(storeName)) return stateStoreOf(task.store(storeName), () => current) as S;
+        if (rules.ownStores.includes(storeName))
+          return stateStoreOf(task.store(storeName), () => current) as S;
+        const refuseWrite = (): never =>
+          invalid(`${name}: store ${storeName} is of a global table. Write to its topic instead.`);
+        if (rules.globalStores.has(storeName))
+          return stateStoreOf(task.store(storeName), refuseWrite) as S;
         throw new StreamsError(
           "UNKNOWN_STORE",
           `${name}: store ${storeName} is not connected to it. Add it to the processor's { stores: [...] }.`,
@@ -139,6 +123,30 @@ export function userProcessor(
       refusePromise(processor.process({ key, value, timestamp, headers }));
     };
   };
+}
+
+const BEFORE_START = punctuation(0);
+
+function forwarded(
+  given: ForwardedRecord<unknown, unknown>,
+  current: StreamRecord,
+  { keepsKey }: ProcessorRules,
+): StreamRecord {
+  const { timestamp = current.timestamp, headers = current.headers } = given;
+  const record = derive(current, given.key, given.value, timestamp);
+  if (current === BEFORE_START)
+    invalid("A processor forwards while it is made. Forward from process, or from a punctuator.");
+  if (keepsKey && current.origin !== undefined && record.key !== current.key) {
+    throw new TypeError(
+      "processValues forwarded another key than it got. Use process to change keys.",
+    );
+  }
+  if (!Number.isSafeInteger(timestamp) || timestamp < 0) {
+    throw new RangeError(
+      `a forwarded record has timestamp ${timestamp}, expected a whole number from 0.`,
+    );
+  }
+  return headers === current.headers ? record : { ...record, headers: headersOf(headers) };
 }
 
 /** Wraps a user's function so that a promise, which plain JavaScript lets through, is an error. */
