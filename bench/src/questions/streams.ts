@@ -49,7 +49,8 @@ export const streamsQuestion: Question = {
         spreads.of(who, guarantee, "lines/CPU-s").add(LINES / cpuSecondsOf(program.pid));
         spreads.of(who, guarantee, "seconds").add((performance.now() - beganMs) / 1_000);
         spreads.of(who, guarantee, "peak MB").add(memoryOf(program.pid).peakMb);
-        program.endInput();
+        console.error(`${id}: ${cpuSecondsOf(program.pid)} CPU-seconds`);
+        program.signal("SIGKILL");
         await program.exited;
       }
     }

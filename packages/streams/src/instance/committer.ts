@@ -9,6 +9,8 @@ import type { RunningTask } from "./running-task.ts";
  * apart.
  */
 const BUSY_FLUSH_INTERVAL_MS = 1_000;
+/** Checkpoints that memory does not demand take about this share of the time at most. */
+const CHECKPOINT_SHARE_MAX = 0.1;
 
 /**
  * Decides when writes leave the record cache, and commits. The order of a commit is the guarantee:
@@ -23,13 +25,14 @@ export class Committer {
   readonly #local: LocalTasks;
   readonly #collector: RecordCollector;
   #committedMs: number;
-  #checkpointMs: number;
+  #checkpointDueMs: number;
 
   constructor(parts: InstanceParts, local: LocalTasks, collector: RecordCollector) {
     this.#parts = parts;
     this.#local = local;
     this.#collector = collector;
-    this.#committedMs = this.#checkpointMs = this.#nowMs;
+    this.#committedMs = this.#nowMs;
+ this.#checkpointDueMs = this.#nowMs + CHECKPOINT_INTERVAL_MS;
   }
 
   /**
@@ -41,7 +44,7 @@ export class Committer {
       return 0;
     if (tasks.some(({ needsCommit }) => needsCommit))
       return this.#committedMs + this.#parts.host.settings.commitIntervalMs - this.#nowMs;
-    return pendingBytes > 0 ? this.#checkpointMs + CHECKPOINT_INTERVAL_MS - this.#nowMs : Infinity;
+    return pendingBytes > 0 ? this.#checkpointDueMs - this.#nowMs : Infinity;
   }
 
   /**
@@ -65,9 +68,11 @@ export class Committer {
     const isDue =
       isLast ||
       pendingBytesOf(tasks) > PENDING_BYTES_MAX ||
-      this.#nowMs >= this.#checkpointMs + CHECKPOINT_INTERVAL_MS;
+      this.#nowMs >= this.#checkpointDueMs;
+    const beganMs = this.#nowMs;
     for (const task of tasks) await task.checkpoint({ isDue });
-    if (isDue) this.#checkpointMs = this.#nowMs;
+    const restMs = Math.max(CHECKPOINT_INTERVAL_MS, (this.#nowMs - beganMs) / CHECKPOINT_SHARE_MAX);
+    if (isDue) this.#checkpointDueMs = this.#nowMs + restMs;
   }
 
   /** Flushes the tasks that have nothing left to read, and keeps the cache within its size. */
