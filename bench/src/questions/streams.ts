@@ -34,7 +34,8 @@ export const streamsQuestion: Question = {
     );
     for (let round = 0; round < rounds; round += 1) {
       for (const [who, guarantee] of round % 2 === 0 ? cases : cases.toReversed()) {
-        const [id, beganMs] = [`${who}-${guarantee}-${round}`, performance.now()];
+        const id = `${who}-${guarantee}-${round}`;
+        const beganMs = performance.now();
         const settings = [
           `application.id=${id}`,
           `processing.guarantee=${guarantee}`,

@@ -99,11 +99,9 @@ test("a repartition topic gets the partitions of the table that it is joined wit
 
 test("start refuses generated names that have shifted, but takes a new store at the end", () =>
   Stage.run(1, async (stage) => {
-    const [first, shifted, renamed] = [
-      new StreamsBuilder(),
-      new StreamsBuilder(),
-      new StreamsBuilder(),
-    ];
+    const first = new StreamsBuilder();
+    const shifted = new StreamsBuilder();
+    const renamed = new StreamsBuilder();
     const grouped = first.stream(input).groupByKey();
     grouped.count();
     await (await stage.start(first)).close();

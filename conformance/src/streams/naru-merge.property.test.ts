@@ -10,7 +10,8 @@ test('"naru" gives each key the results of "none", with fewer repartition topics
   for (const seed of seedsOfTest({ first: 0, count: 60 })) {
     // The cache would merge updates that now follow from one record of the topic.
     const trial = { ...randomTrial(new Dice(seed)), cacheBytes: 0 };
-    const [none, naru] = [ourOutcome(trial), ourOutcome({ ...trial, optimization: "naru" })];
+    const none = ourOutcome(trial);
+    const naru = ourOutcome({ ...trial, optimization: "naru" });
     for (const [index, { operator, topic = "" }] of trial.steps.entries()) {
       // Of two branches, either of two equal timestamps may come first.
       if (operator !== "to" || branchesMeet(trial.steps, index)) continue;

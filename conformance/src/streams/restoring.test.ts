@@ -92,7 +92,8 @@ test("a suppressed window has one result, whatever restarts and late records com
 
 test("at least once, a store does not remember a record whose result was never written", () =>
   Stage.run(1, async (stage) => {
-    const [builder, seen] = [new StreamsBuilder(), stores.keyValue("seen")];
+    const builder = new StreamsBuilder();
+    const seen = stores.keyValue("seen");
     builder
       .stream(input)
       .processValues(

@@ -91,7 +91,8 @@ class RandomSteps {
   }
 
   make(): Step[] {
-    const [dice, steps] = [this.#dice, this.#steps];
+    const dice = this.#dice;
+    const steps = this.#steps;
     let at = this.#source(dice.chance(0.8) ? "stream" : "table");
     // The optimizers work on groupings below one key change.
     if (steps[at]!.kind === "stream" && dice.chance(0.4)) at = this.#fanOut(this.#newKeys(at));
@@ -194,7 +195,8 @@ class RandomSteps {
   }
 
   #join(from: number, kind: Step["kind"]): number {
-    const [dice, own] = [this.#dice, this.#steps[from]!];
+    const dice = this.#dice;
+    const own = this.#steps[from]!;
     const known = this.#find((step) => step.kind === kind && step.key === own.key);
     const other =
       known !== undefined && (own.key !== "string" || dice.chance(0.5))
@@ -220,7 +222,8 @@ class RandomSteps {
   }
 
   #aggregate(from: number): number {
-    const [dice, own] = [this.#dice, this.#steps[from]!];
+    const dice = this.#dice;
+    const own = this.#steps[from]!;
     if (dice.chance(0.15)) this.#aggregate(from);
     const graceMs = dice.pick([0, 3, 10]);
     const windowed: Partial<Step>[] = [

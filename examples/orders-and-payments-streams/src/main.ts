@@ -30,14 +30,16 @@ const { values } = parseArgs({
     kills: { type: "string", default: "6" },
   },
 });
-const [orderCount, killCount] = [Number(values.orders), Number(values.kills)];
+const orderCount = Number(values.orders);
+const killCount = Number(values.kills);
 const PARTITIONS = 6;
 
 await using broker =
   values["bootstrap-server"] === undefined ? await startBroker({ memory: true }) : undefined;
 const bootstrapServers = values["bootstrap-server"] ?? broker!.bootstrapServers;
 await using kafka = new Kafka({ bootstrapServers });
-const [admin, producer] = [kafka.admin(), kafka.producer()];
+const admin = kafka.admin();
+const producer = kafka.producer();
 await admin.createTopics(
   [orders, payments, shipments].map(({ name }) => ({ name, numPartitions: PARTITIONS })),
 );
@@ -47,7 +49,8 @@ const instances = await Promise.all([1, 2, 3].map(() => startInstance("started")
 const ids = Array.from({ length: orderCount }, (_, index) => String(index));
 const paid = ids.filter((id) => !id.endsWith("7"));
 // A payment comes in another round than its order, so one of them waits in a store through kills.
-const [unordered, unpaid] = [ids.slice(), paid.toReversed()];
+const unordered = ids.slice();
+const unpaid = paid.toReversed();
 for (let round = 0; round <= killCount; round += 1) {
   const count = Math.ceil(orderCount / (killCount + 1));
   await producer.send(

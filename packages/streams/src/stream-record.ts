@@ -19,7 +19,7 @@ export interface InputRecord extends RecordMetadata {
 
 /** The input record that a result comes from. */
 export interface Origin extends RecordMetadata {
-  /** Kept only where a dead letter or an exception handler may need it. */
+  /** Kept only where a dead letter may need it. */
   readonly input: InputRecord | undefined;
 }
 

@@ -105,7 +105,9 @@ export async function streamsLife({
       const writing = write(kafka, random.fork("input"));
       for (let left = FAULT_COUNT; left > 0; left -= 1) {
         await clock.after(random.integer(4_000));
-        const [name, machine, broker] = [pick(Object.keys(faults)), pick(machines), pick(BROKERS)];
+        const name = pick(Object.keys(faults));
+        const machine = pick(machines);
+        const broker = pick(BROKERS);
         tell(`${Math.round(clock.monotonicMs())} ms: ${name}: ${machine.name}, ${broker}`);
         await faults[name]!({
           cluster,
@@ -197,7 +199,8 @@ function wrongResults(
 ): string[] {
   const found = Map.groupBy(records, ({ key }) => String(key));
   return [...new Set([...found.keys(), ...expected.keys()])].flatMap((key) => {
-    const [kind, wanted] = [key!.split(" ")[0], expected.get(key)];
+    const kind = key!.split(" ")[0];
+    const wanted = expected.get(key);
     const values = (found.get(key!) ?? []).map(({ value }) => String(value));
     const exactly =
       values.at(-1) === wanted && (values.length === 1 || kind === "count" || kind === "total");

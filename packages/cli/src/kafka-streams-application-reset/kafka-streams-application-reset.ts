@@ -60,7 +60,8 @@ async function reset(call: Call): Promise<number> {
     io.out(
       "----Dry run displays the actions which will be performed when running Streams Reset Tool----",
     );
-  const [inputs, intermediates] = [listOf(given, "input"), listOf(given, "intermediate")];
+  const inputs = listOf(given, "input");
+  const intermediates = listOf(given, "intermediate");
   const named = [...inputs, ...intermediates];
   if (named.length === 0) io.out("No input or intermediate topics specified. Skipping seek.");
   if (inputs.length > 0) io.out(`Reset-offsets for input topics [${inputs.join(", ")}]`);
@@ -82,7 +83,8 @@ async function moveOffsets(call: Call, existing: readonly string[]): Promise<voi
     for (const topic of missing) io.out(`Topic: ${topic}`);
     return listOf(given, kind).filter((topic) => existing.includes(topic));
   };
-  const [inputs, intermediates] = [found("input"), found("intermediate")];
+  const inputs = found("input");
+  const intermediates = found("intermediate");
   if (inputs.length + intermediates.length === 0) return;
   if (inputs.length > 0)
     io.out(`Following input topics offsets will be reset to (for consumer group ${groupId})`);

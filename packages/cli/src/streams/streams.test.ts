@@ -63,7 +63,8 @@ test("streams describe needs no source topic, and says so when it cannot count b
 
 test("streams reset refuses while the application runs, and spares one with a longer id", async () => {
   const rig = await rigWithSales("a\na\n");
-  const [sales, other] = [await started(rig, "shop"), await started(rig, "shop-eu")];
+  const sales = await started(rig, "shop");
+  const other = await started(rig, "shop-eu");
   assert.match((await rig.line("streams reset shop")).err, /'shop' is still active/);
   await rig.sim.run(Promise.all([sales.close(), other.close()]));
   assert.match(

@@ -39,7 +39,8 @@ export function decodeBufferedChange(bytes: Bytes): BufferedChange {
   const timestamp = reader.int64();
   const place = { offset: reader.int64(), topic: reader.sized() ?? "", partition: reader.int32() };
   const headers = reader.list(() => {
-    const [name, value] = [reader.sized() ?? "", reader.sized()];
+    const name = reader.sized() ?? "";
+    const value = reader.sized();
     return { key: bufferOf(name).toString(), value: value === null ? null : bufferOf(value) };
   });
   const priorValue = reader.sized();

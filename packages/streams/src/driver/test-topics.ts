@@ -162,7 +162,8 @@ export class TestOutputTopic<K, V> {
   #deserialize(record: LoopedRecord): ProcessorRecord<K | null, V | null> {
     const { timestamp, headers, decoded } = record;
     const read = (part: "key" | "value"): unknown => {
-      const [bytes, serde] = [record[part], this.#topic[part] as AnySerde];
+      const bytes = record[part];
+      const serde = this.#topic[part] as AnySerde;
       return (
         decoded?.[part] ??
         (bytes &&

@@ -5,10 +5,8 @@ import { stores, StreamsBuilder, type ProcessorSupplier } from "../index.ts";
 import { TopologyTestDriver } from "../testing.ts";
 
 const text = { key: serdes.string, value: serdes.string };
-const [input, output] = [
-  topic("in", text),
-  topic("out", { ...text, value: serdes.json<unknown>() }),
-];
+const input = topic("in", text);
+const output = topic("out", { ...text, value: serdes.json<unknown>() });
 
 function mapping(mapper: (value: string | null) => unknown): StreamsBuilder {
   const builder = new StreamsBuilder();
@@ -18,10 +16,8 @@ function mapping(mapper: (value: string | null) => unknown): StreamsBuilder {
 
 test("input topics give records their times, and output topics are read in every form", () => {
   using driver = new TopologyTestDriver(mapping(String));
-  const [records, results] = [
-    driver.inputTopic(input, { startMs: 100, advanceMs: 10 }),
-    driver.outputTopic(output),
-  ];
+  const records = driver.inputTopic(input, { startMs: 100, advanceMs: 10 });
+  const results = driver.outputTopic(output);
   records.pipeInput("a");
   records.advanceTime(5);
   records.pipeValueList(["b"]);
@@ -63,11 +59,9 @@ test("serdes that return promises are never called", () => {
     serialize: () => assert.fail(),
     deserialize: () => assert.fail(),
   };
-  const [from, to, builder] = [
-    topic("from", { value }),
-    topic("to", { value }),
-    new StreamsBuilder(),
-  ];
+  const from = topic("from", { value });
+  const to = topic("to", { value });
+  const builder = new StreamsBuilder();
   builder
     .stream(from)
     .mapValues((each) => `${each}!`)
@@ -103,11 +97,9 @@ test("stores are read by their tables, with times from a timestampExtractor", ()
   const grouped = builder
     .stream(input, { timestampExtractor: ({ value }) => Number(value) })
     .groupByKey();
-  const [all, windows, sessions] = [
-    grouped.count(),
-    grouped.windowedBy({ sizeMs: 10, graceMs: 0 }).count(),
-    grouped.windowedBy({ inactivityGapMs: 5, graceMs: 0 }).count(),
-  ];
+  const all = grouped.count();
+  const windows = grouped.windowedBy({ sizeMs: 10, graceMs: 0 }).count();
+  const sessions = grouped.windowedBy({ inactivityGapMs: 5, graceMs: 0 }).count();
   using driver = new TopologyTestDriver(builder);
   for (const time of ["8", "-1", "12"]) driver.inputTopic(input).pipeInput("k", time);
   assert.deepEqual(driver.getTimestampedKeyValueStore(all).get("k"), { value: 2, timestamp: 12 });
@@ -122,7 +114,8 @@ test("stores are read by their tables, with times from a timestampExtractor", ()
 });
 
 test("a punctuator on the wall clock is called once for missed intervals, until it is cancelled", () => {
-  const [builder, rows] = [new StreamsBuilder(), stores.keyValue("rows")];
+  const builder = new StreamsBuilder();
+  const rows = stores.keyValue("rows");
   builder
     .stream(input)
     .process(

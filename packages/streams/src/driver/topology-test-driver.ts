@@ -148,7 +148,8 @@ export class TopologyTestDriver implements Disposable {
     kind?: StoreShape["kind"],
     options?: { isTimestamped: boolean },
   ): unknown {
-    const [name, { stores }] = [storeNameFor(handle), this.#loopback];
+    const name = storeNameFor(handle);
+    const { stores } = this.#loopback;
     const store = stores.get(name) ?? unknownStore(name, stores.keys());
     const found = store.options.spec.shape.kind;
     if (found !== (kind ?? found))

@@ -64,7 +64,8 @@ export function groupTable(
   grouped: SerdeOptions = {},
 ): Grouping {
   const { graph } = from;
-  const [operator, serdes] = ["groupBy", serdesOf(grouped, NEW_SERDES)];
+  const operator = "groupBy";
+  const serdes = serdesOf(grouped, NEW_SERDES);
   const select = addProcessor(
     graph,
     { name: graph.name("KTABLE-SELECT", grouped.name), operator, parents: [from.node], serdes },
@@ -159,7 +160,8 @@ function regroup(selector: UserFunction): NodeFactory {
   return ({ forward }) =>
     (record) => {
       const { newValue, oldValue } = record.value as Change;
-      const [added, removed] = [select(record.key, newValue), select(record.key, oldValue)];
+      const added = select(record.key, newValue);
+      const removed = select(record.key, oldValue);
       if (added && removed && isDeepStrictEqual(added.key, removed.key)) {
         return forward(
           derive(record, added.key, { newValue: added.value, oldValue: removed.value }),

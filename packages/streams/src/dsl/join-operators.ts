@@ -161,7 +161,8 @@ export function joinTables(
   const rightName = graph.name("KTABLE-JOINOTHER", options.name, "-join-other");
   if (join.kind !== "join") left.sendOldValues("must");
   if (join.kind === "outerJoin") right.sendOldValues("must");
-  const [leftView, rightView] = [left.view(), right.view()];
+  const leftView = left.view();
+  const rightView = right.view();
   const store = storeName === undefined ? undefined : storeSpec(storeName, options, result.serdes);
   const state = { store, sendsOldValues: false };
   const node = graph.add({
@@ -247,7 +248,8 @@ function joinWindowsOf({ withinMs, beforeMs, afterMs, graceMs: grace }: JoinOpti
 }
 
 function windowJoinNames(graph: Graph, kind: JoinKind, options: JoinOptions) {
-  const [name, store] = [options.name, storeNameOf(options)];
+  const name = options.name;
+  const store = storeNameOf(options);
   const keep = {
     left: graph.name("KSTREAM-WINDOWED", name, "-this-windowed"),
     right: graph.name("KSTREAM-WINDOWED", name, "-other-windowed"),

@@ -91,7 +91,8 @@ export function writeTableSource({ plan, parents }: Place, name: string, state: 
 export function toTable(from: StreamFlow, options: AnyStored = {}): TableFlow {
   const { graph } = from;
   const name = graph.name("KSTREAM-TOTABLE", options.name);
-  const [operator, serdes] = ["toTable", serdesOf(options, from.node.serdes)];
+  const operator = "toTable";
+  const serdes = serdesOf(options, from.node.serdes);
   const store = storeSpec(
     graph.storeName("KSTREAM-TOTABLE", storeNameOf(options)),
     options,
@@ -211,7 +212,8 @@ function deriveRows(
     const output = tableOutput(context, state);
     const store = state.store && context.task.store(state.store.name);
     return (record) => {
-      const [key, change] = [record.key, record.value as Change];
+      const key = record.key;
+      const change = record.value as Change;
       const newValue = compute(key, change.newValue);
       if (!state.sendsOldValues) return output(derive(record, key, { newValue, oldValue: null }));
       const oldValue =

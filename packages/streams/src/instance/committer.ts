@@ -32,7 +32,7 @@ export class Committer {
     this.#local = local;
     this.#collector = collector;
     this.#committedMs = this.#nowMs;
- this.#checkpointDueMs = this.#nowMs + CHECKPOINT_INTERVAL_MS;
+    this.#checkpointDueMs = this.#nowMs + CHECKPOINT_INTERVAL_MS;
   }
 
   /**
@@ -66,9 +66,7 @@ export class Committer {
       this.#committedMs = this.#nowMs;
     }
     const isDue =
-      isLast ||
-      pendingBytesOf(tasks) > PENDING_BYTES_MAX ||
-      this.#nowMs >= this.#checkpointDueMs;
+      isLast || pendingBytesOf(tasks) > PENDING_BYTES_MAX || this.#nowMs >= this.#checkpointDueMs;
     const beganMs = this.#nowMs;
     for (const task of tasks) await task.checkpoint({ isDue });
     const restMs = Math.max(CHECKPOINT_INTERVAL_MS, (this.#nowMs - beganMs) / CHECKPOINT_SHARE_MAX);

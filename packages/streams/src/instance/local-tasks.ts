@@ -100,7 +100,9 @@ export class LocalTasks {
    */
   async rearrange(commit: () => Promise<void>): Promise<void> {
     if (this.#hasNews) {
-      const [wanted, givenBack, newsCount] = [this.#ownedTasks(), this.#givenBack, this.#newsCount];
+      const wanted = this.#ownedTasks();
+      const givenBack = this.#givenBack;
+      const newsCount = this.#newsCount;
       const isWanted = ({ layout }: AssignedTask): boolean =>
         wanted.some(
           ({ id, partitions }) =>

@@ -163,10 +163,8 @@ export class RecordCollector {
   }
 
   async #partitionCount(topic: string): Promise<number> {
-    const [known, atMs] = [
-      this.#partitionCounts.get(topic),
-      this.#kafka.runtime.clock.monotonicMs(),
-    ];
+    const known = this.#partitionCounts.get(topic);
+    const atMs = this.#kafka.runtime.clock.monotonicMs();
     if (known !== undefined && atMs < known.atMs + PARTITION_COUNT_AGE_MS_MAX) return known.count;
     const { length: count } = await this.#producer!.partitionsFor(topic);
     this.#partitionCounts.set(topic, { count, atMs });

@@ -24,8 +24,8 @@ const SCHEMA = `
 
 const queries = {
   get: "SELECT value, timestamp FROM entries WHERE key = ?",
-  from: "SELECT * FROM entries WHERE key >= ? ORDER BY key LIMIT ? + 0",
   // With a bare parameter as its limit, SQLite would plan the query again at each call.
+  from: "SELECT * FROM entries WHERE key >= ? ORDER BY key LIMIT ? + 0",
   between: "SELECT * FROM entries WHERE key >= ? AND key < ? ORDER BY key LIMIT ? + 0",
   put: "INSERT OR REPLACE INTO entries VALUES (?, ?, ?)",
   delete: "DELETE FROM entries WHERE key = ?",

@@ -31,8 +31,10 @@ export function suppressUntilClosed(storeName: string, closeAfterMs: number): No
     return (record) => {
       const change = record.value as Change;
       const key = store.rowKey(record.key);
-      const [end, buffered] = [int64At(key, 0), store.row(key)];
-      const [newValue, oldValue] = [encode(change.newValue), encode(change.oldValue)];
+      const end = int64At(key, 0);
+      const buffered = store.row(key);
+      const newValue = encode(change.newValue);
+      const oldValue = encode(change.oldValue);
       const priorValue =
         buffered === undefined ? oldValue : decodeBufferedChange(buffered.value).priorValue;
       store.write(
@@ -50,7 +52,8 @@ export function suppressUntilClosed(storeName: string, closeAfterMs: number): No
 /** A join sees a window that is held back as it was before. */
 export function suppressedLookup(storeName: string, parent: Lookup): Lookup {
   return (context) => {
-    const [store, get] = [context.task.store(storeName), parent(context)];
+    const store = context.task.store(storeName);
+    const get = parent(context);
     return (key) => {
       const buffered = store.row(store.rowKey(key));
       if (buffered === undefined) return get(key);

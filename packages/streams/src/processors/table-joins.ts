@@ -62,9 +62,11 @@ export function joinTableWithTable(
 /** Reads a row of a join that has no store of its own. */
 export function joinedLookup(join: Join, leftLookup: Lookup, rightLookup: Lookup): Lookup {
   return (context) => {
-    const [getLeft, getRight] = [leftLookup(context), rightLookup(context)];
+    const getLeft = leftLookup(context);
+    const getRight = rightLookup(context);
     return (key) => {
-      const [left, right] = [getLeft(key) ?? NO_ROW, getRight(key) ?? NO_ROW];
+      const left = getLeft(key) ?? NO_ROW;
+      const right = getRight(key) ?? NO_ROW;
       const value = joinedValue(join, key, left.value, right.value);
       return value === null
         ? undefined

@@ -71,7 +71,8 @@ export class UnmatchedRecords {
 
   *#walk(newest: StreamRecord): Generator<Unmatched, void> {
     const closes = { left: NONE, right: NONE };
-    let [openCount, oldest] = [0, newest.timestamp];
+    let openCount = 0;
+    let oldest = newest.timestamp;
     this.#walkedTo.value = NONE;
     for (const row of this.#store.scan({ from: int64(this.#oldest) })) {
       const timestamp = (this.#walkedTo.value = int64At(row.key, 0));

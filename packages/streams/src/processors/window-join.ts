@@ -117,7 +117,8 @@ export class WindowJoin {
   #findPartners(side: Side, { task, forward }: NodeContext): Process {
     const { kind, reachMs } = this.#options;
     const otherSide = side === "left" ? "right" : "left";
-    const [own, other] = [this.#store(task, side), this.#store(task, otherSide)];
+    const own = this.#store(task, side);
+    const other = this.#store(task, otherSide);
     const time = observedStreamTime(task, this.#store(task, "left"));
     const unmatched = this.#unmatchedOf(task);
     return (record) => {

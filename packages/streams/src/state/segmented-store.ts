@@ -43,10 +43,8 @@ export class SegmentedStore extends Store {
   /** The rows of a key whose time lies between two times, both included; oldest first. */
   fetch(key: unknown, fromMs: number, toMs: number): Row[] {
     const prefix = escaped(this.keys.encode(key));
-    const [from, to] = [
-      Math.max(0, fromMs, this.#visibleFromMs),
-      Math.min(toMs, Number.MAX_SAFE_INTEGER),
-    ];
+    const from = Math.max(0, fromMs, this.#visibleFromMs);
+    const to = Math.min(toMs, Number.MAX_SAFE_INTEGER);
     const rows: Row[] = [];
     for (const segment of from > to ? [] : this.#segments) {
       if (segment < this.#segmentOf(from) || segment > this.#segmentOf(to)) continue;
@@ -70,7 +68,8 @@ export class SegmentedStore extends Store {
   }
 
   override write(key: Bytes, value: Bytes | null, cause: Cause, timestamp?: number): void {
-    const [segment, segments] = [int64At(key, 0), this.#segments];
+    const segment = int64At(key, 0);
+    const segments = this.#segments;
     if (!segments.includes(segment))
       this.#knownSegments = [...segments, segment].sort((a, b) => a - b);
     super.write(

@@ -78,7 +78,8 @@ function locate(runs: readonly Bytes[][], key: Bytes): [runIndex: number, index:
 }
 
 function firstIndex(count: number, holds: (index: number) => boolean): number {
-  let [low, high] = [0, count];
+  let low = 0;
+  let high = count;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (holds(middle)) high = middle;

@@ -31,14 +31,13 @@ export function createSink(node: SinkNode, host: TaskHost, failures: Failures): 
         return payload;
       };
     };
-    const [serializeKey, serializeValue] = [serializer("key"), serializer("value")];
+    const serializeKey = serializer("key");
+    const serializeValue = serializer("value");
     const place = partitioning(node, topic, fullName);
     return (record) => {
       try {
-        const [key, value] = [
-          serializeKey(record.key, record),
-          serializeValue(record.value, record),
-        ];
+        const key = serializeKey(record.key, record);
+        const value = serializeValue(record.value, record);
         const headers = record.headers.length === 0 ? undefined : record.headers;
         host.send({
           topic: fullName,

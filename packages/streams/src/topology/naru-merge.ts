@@ -57,7 +57,8 @@ function pathTo(wiring: Wiring, node: GraphNode): GraphNode[] {
 
 /** Returns why it does not merge them, if so. */
 function merge(wiring: Wiring, paths: readonly GraphNode[][]): string | undefined {
-  const [first, group] = [paths[0]!, paths.map((path) => path.at(-1)!)];
+  const first = paths[0]!;
+  const group = paths.map((path) => path.at(-1)!);
   let depth = first.findIndex((node, at) => paths.some((path) => path[at] !== node));
   // A split hands each record to one branch, so nothing can stand between it and them.
   if (first[depth - 1]!.operator === "split") depth -= 1;

@@ -59,10 +59,8 @@ export class Topology {
 
   /** The reason for each repartition topic, and what `"all"` and `"naru"` do with it. */
   explain(): RepartitionExplanation[] {
-    const [all, naru] = [
-      mergeAsJava(new Wiring(this.#graph)),
-      mergeBelowCommonNode(new Wiring(this.#graph)),
-    ];
+    const all = mergeAsJava(new Wiring(this.#graph));
+    const naru = mergeBelowCommonNode(new Wiring(this.#graph));
     const written = new Wiring(this.#graph);
     return written.nodes.flatMap((node) => {
       if (node.repartition === undefined) return [];
