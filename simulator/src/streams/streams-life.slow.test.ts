@@ -11,11 +11,13 @@ test("an application keeps its promises under faults", async () => {
 test("a planted fault is found: state that is committed before its transaction", async (context) => {
   const offsets = Reflect.get(RunningTask.prototype, "offsets");
   context.mock.method(RunningTask.prototype, "offsets", function (this: RunningTask) {
-    void this.checkpoint({ isDue: true });
+    // A full disk fails the real checkpoint, too.
+    this.checkpoint({ isDue: true }).catch(() => {});
     return offsets.call(this);
   });
   const wrong: string[] = [];
   for (let seed = 1; seed <= 100 && wrong.length === 0; seed += 3) {
+    context.diagnostic(`seed ${seed}`);
     wrong.push(
       ...(await streamsLife({ seed })).findings.filter((finding) => finding.startsWith("result ")),
     );

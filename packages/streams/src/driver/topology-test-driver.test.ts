@@ -198,3 +198,17 @@ test("a processor may not change its key, write a global table, or forward befor
     assert.throws(() => new TopologyTestDriver(builder).inputTopic(input).pipeInput("a"), message);
   }
 });
+
+test("a processor that closes writes nothing more", () => {
+  const builder = new StreamsBuilder();
+  const rows = stores.keyValue("rows");
+  builder
+    .stream(input)
+    .process(
+      (context) => ({ process() {}, close: () => context.getStateStore(rows).put("k", "late") }),
+      { stores: [rows] },
+    );
+  const driver = new TopologyTestDriver(builder);
+  driver.close();
+  assert.equal(driver.getKeyValueStore(rows).get("k"), null);
+});

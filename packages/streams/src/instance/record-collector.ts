@@ -8,7 +8,7 @@ import type {
   SentRecords,
   Transaction,
 } from "@naru/client";
-import { ProtocolError } from "@naru/protocol";
+import { ClosedError, ProtocolError } from "@naru/protocol";
 import { isErrorNamed, toError } from "@naru/runtime";
 import { isPromise } from "../bytes/codec.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
@@ -30,6 +30,7 @@ export class RecordCollector {
   readonly #settings: StreamsSettings;
   #producer: Producer | undefined;
   #transaction: Transaction | undefined;
+  #isOpen = false;
   #outbox: OutputRecord[] = [];
   /**
    * At least once, changelog records wait for the results before them. Else a crash could keep the
@@ -53,6 +54,7 @@ export class RecordCollector {
   /** Makes a new producer. Exactly once, that ends the transaction which the last one left open. */
   async open(instanceId: string): Promise<void> {
     const { isExactlyOnce, transactionTimeoutMs, producer } = this.#settings;
+    this.#isOpen = true;
     this.#producer = this.#kafka.producer({
       batchSize: this.#kafka.defaults.producer?.batchSize ?? 131_072,
       ...producer,
@@ -94,6 +96,8 @@ export class RecordCollector {
   async commit(offsets: readonly OffsetToCommit[], consumer: Consumer): Promise<void> {
     await this.flush();
     const writer = await this.#writer();
+    // A close that has timed out has dropped records which these offsets stand for.
+    if (!this.#isOpen) throw new ClosedError("The instance was closed before its commit.");
     const member = consumer.groupMetadata();
     // The coordinator would take offsets without a generation as those of a tool.
     if (member.generationId < 0) throw tasksLost();
@@ -106,6 +110,7 @@ export class RecordCollector {
 
   /** Drops the outbox, and aborts the open transaction. */
   async close(timeoutMs: number): Promise<void> {
+    this.#isOpen = false;
     await this.#producer?.close({ timeoutMs });
     await Promise.all(this.#inFlight);
     this.#transaction = undefined;

@@ -91,6 +91,7 @@ export class StreamLoop {
       const hasProgress = this.#hasProcessed || !tasks.some(({ hasBacklog }) => hasBacklog);
       if (hasProgress && this.local.areAllRunning) this.#retries.succeeded();
     }
+    if (tasks.length === 0 && this.local.areAllRunning) this.#retries.succeeded();
     this.#waitingPollMs = hasProcessed
       ? POLL_MS_MIN
       : Math.min(2 * this.#waitingPollMs, WAITING_POLL_MS_MAX);

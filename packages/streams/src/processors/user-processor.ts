@@ -81,14 +81,20 @@ interface ProcessorRules {
 export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeFactory {
   return ({ name, task, forward, guard }) => {
     let current = BEFORE_START;
+    let isClosed = false;
+    // Its task may have another owner by then.
+    const cause = (): StreamRecord =>
+      isClosed
+        ? invalid(`${name}: a processor cannot forward or write once it is closing.`)
+        : current;
     const context: ProcessorContext<unknown, unknown> = {
       applicationId: task.applicationId,
       taskId: task.id,
-      forward: (record) => forward(forwarded(record, current, rules)),
+      forward: (record) => forward(forwarded(record, cause(), rules)),
       getStateStore<S>(store: StoreBuilder<S> | string) {
         const storeName = typeof store === "string" ? store : store.spec.name;
         if (rules.ownStores.includes(storeName))
-          return stateStoreOf(task.store(storeName), () => current) as S;
+          return stateStoreOf(task.store(storeName), cause) as S;
         const refuseWrite = (): never =>
           invalid(`${name}: store ${storeName} is of a global table. Write to its topic instead.`);
         if (rules.globalStores.has(storeName))
@@ -117,7 +123,10 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
     };
     const processor = refusePromise(supply(context));
     refusePromise(processor.init?.(context));
-    task.onClose(() => void processor.close?.());
+    task.onClose(() => {
+      isClosed = true;
+      processor.close?.();
+    });
     return (record) => {
       const { key, value, timestamp, headers } = (current = record);
       refusePromise(processor.process({ key, value, timestamp, headers }));
