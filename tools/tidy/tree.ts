@@ -28,6 +28,8 @@ export function readTree(root: string): Tree {
 function readText(root: string, name: string): TreeFile[] {
   const stat = fs.lstatSync(path.join(root, name), { throwIfNoEntry: false });
   if (stat === undefined || !stat.isFile()) return [];
+  // Pages point to pictures, so those are there by name.
+  if (name.endsWith(".png")) return [{ path: name, text: "" }];
   const text = fs.readFileSync(path.join(root, name), "utf8");
   return text.slice(0, BINARY_PROBE_CHARACTERS).includes("\0") ? [] : [{ path: name, text }];
 }

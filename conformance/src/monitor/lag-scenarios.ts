@@ -113,6 +113,8 @@ export const lagScenarios: Readonly<Record<string, (stage: LagStage) => Promise<
     await stage.admin.deleteRecords([{ topic: stage.name, partition: 0, beforeOffset: 2 }]);
     await stage.monitor.refresh();
     assert.equal(stage.monitor.group(stage.name)!.health, "ok");
+    await stage.monitor.close();
+    assert.equal((await stage.watch()).health, "ok");
   },
 
   async "an open transaction that holds up readers is named with its owner"(stage) {
@@ -183,7 +185,8 @@ export const lagScenarios: Readonly<Record<string, (stage: LagStage) => Promise<
   },
 
   async "a topic that is made anew is named, and its lag is never negative"(stage) {
-    await stage.create();
+    await stage.create(3);
+    await stage.commit(0, { partition: 2 });
     await stage.write(10);
     await stage.commit(10);
     await stage.watch();
@@ -208,6 +211,25 @@ export const lagScenarios: Readonly<Record<string, (stage: LagStage) => Promise<
     await stage.until(({ cause }) => cause.kind === "rebalances");
     const { points } = stage.monitor.history(stage.name, { spanMs: HOUR_MS });
     assert.ok(points.reduce((sum, { rebalances }) => sum + rebalances, 0) >= 5);
+  },
+
+  async "new partitions are found, and series go with their member, topic and group"(stage) {
+    const isExported = async (text: string): Promise<boolean> =>
+      (await (await stage.request("/metrics")).text()).includes(`"${text}"`);
+    await stage.create();
+    await stage.commit(0);
+    const member = await stage.join();
+    const { memberId } = (await stage.watch()).members[0]!;
+    assert.ok(await isExported(memberId));
+    await member.close();
+    await stage.admin.createPartitions([{ name: stage.name, totalCount: 2 }]);
+    await stage.write(3, { partition: 1 });
+    await stage.commit(1, { partition: 1 });
+    await stage.until(({ lag }) => lag === 2);
+    assert.ok(!(await isExported(memberId)));
+    await stage.admin.deleteConsumerGroups([stage.name]);
+    await stage.admin.deleteTopic(stage.name);
+    while (await isExported(stage.name)) await stage.monitor.nextLook();
   },
 
   async "the notes of naru dlt are no group"(stage) {

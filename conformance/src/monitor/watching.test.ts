@@ -99,3 +99,16 @@ test("the partitions of a broker that hangs are unknown, and without brokers the
     assert.equal((await stage.request("/burrow/admin/ready")).status, 503);
   });
 });
+
+test("lag that compaction has emptied is nothing unread", () =>
+  onSimulatedStage(async (stage, { clock }) => {
+    await stage.create(1, { "cleanup.policy": "compact", "max.compaction.lag.ms": "1000" });
+    for (const value of ["old", "new"])
+      await stage.kafka.producer().send({ topic: "orders", key: "k", value });
+    await stage.commit(0);
+    assert.equal((await stage.watch()).unread, 2);
+    await clock.after(MINUTE_MS);
+    // Only a segment that is closed is cleaned.
+    await stage.kafka.producer().send({ topic: "orders", key: "other", value: "b" });
+    await stage.until(({ lag, unread }) => lag === 3 && unread === 2);
+  }));

@@ -55,7 +55,8 @@ export const consoleSuite: Suite = {
       const korean = await Visitor.arrive(browser, served.url, "ko-KR");
       await korean.open("");
       await logIn(korean, TOKEN);
-      for (const text of ["확인이 필요합니다", /커밋됩니다|대기 중입니다/]) await korean.sees(text);
+      for (const text of ["확인이 필요합니다", /커밋됩니다|대기 중입니다|멈춰 있습니다/])
+        await korean.sees(text);
       await korean.page.close();
     });
     await check("without its broker the console shows the last data with its age", async () => {

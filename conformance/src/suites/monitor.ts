@@ -23,17 +23,19 @@ export const monitor: Suite = {
   async run({ target, check }) {
     await using broker = await target.start({ settings });
     const client = { bootstrapServers: broker.bootstrap, logger: silentLogger };
-    // All at once: they mostly wait for looks.
-    await Promise.all(
-      Object.entries(lagScenarios).map(([name, scenario], index) =>
+    // Many at once, for they mostly wait. Burrow's count commits, which an open transaction hides.
+    const scenarios = [...Object.entries(lagScenarios).entries()];
+    for (const some of Map.groupBy(scenarios, ([, [name]]) => name.startsWith("Burrow")).values()) {
+      const checks = some.map(([index, [name, scenario]]) =>
         check(name, async () => {
           await using stage = new LagStage(new Kafka(client), `stage-${index}`, {
             intervalMs: 400,
           });
           await scenario(stage);
         }),
-      ),
-    );
+      );
+      await Promise.all(checks);
+    }
     await check(
       "the lag of idle groups is that of kafka-consumer-groups, but never negative",
       async () => {

@@ -73,7 +73,10 @@ export class LagView {
     const viewed = this.viewedGroup(groupId);
     if (viewed === undefined) return undefined;
     const partitions = viewed.positions
-      .map(({ found }) => ({ ...found }))
+      .map(({ found }) => ({
+        ...found,
+        recordsPerSecond: found.recordsPerSecond && { ...found.recordsPerSecond },
+      }))
       .sort((a, b) =>
         a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1,
       );

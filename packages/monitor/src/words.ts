@@ -109,7 +109,7 @@ export const english: LagWords = {
   },
   notices: {
     unlisted: () => "A coordinator does not answer, so groups may be missing.",
-    brokerFailed: (why) => `A broker was left out of the last look: ${why}`,
+    brokerFailed: (why) => `A request of the last look has failed: ${why}`,
     denied: (right) => `The monitor lacks the right ${right}; it shows the rest.`,
     noCommitTimes: (right) =>
       `The monitor lacks the right ${right}, so it cannot tell a group that commits the same offset again from one that commits nothing.`,

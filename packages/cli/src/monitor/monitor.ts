@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { setFlagsFromString } from "node:v8";
 import type { Kafka } from "@naru/client";
 import { sendTestAlert, startMonitor, type MonitorOptions } from "@naru/monitor";
 import { serveMonitor, serverProblemsOf, type ServerOptions } from "@naru/monitor/server";
@@ -43,6 +44,8 @@ export async function watch(
   const untilStopped = async (): Promise<void> => {
     if (!services.stop.aborted) await once(services.stop, "abort");
   };
+  // On a machine with much memory V8 lets a heap grow to four times what lives in it.
+  setFlagsFromString("--heap-growing-percent=15");
   await withKafka(services, values, (kafka) => serve(kafka, read, untilStopped));
   return 0;
 }

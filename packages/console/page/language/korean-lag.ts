@@ -73,7 +73,7 @@ export const koreanLagWords: LagWords = {
   },
   notices: {
     unlisted: () => "응답하지 않는 코디네이터가 있어 일부 그룹이 빠졌을 수 있습니다.",
-    brokerFailed: (why) => `마지막 조회에서 빠진 브로커가 있습니다: ${why}`,
+    brokerFailed: (why) => `마지막 조회에서 실패한 요청이 있습니다: ${why}`,
     denied: (right) => `모니터에 ${right} 권한이 없어 나머지만 표시합니다.`,
     noCommitTimes: (right) =>
       `모니터에 ${right} 권한이 없어, 같은 오프셋을 반복 커밋하는 그룹과 커밋하지 않는 그룹을 구분하지 못합니다.`,

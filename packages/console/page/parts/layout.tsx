@@ -141,7 +141,13 @@ export function Copy({ text }: { text: string }): VNode | null {
 export function CommandLine({ line }: { line: string }): VNode {
   return (
     <div class="command">
-      <code>{line}</code>
+      <code>
+        {line.split(" ").map((word) => (
+          <>
+            <span>{word}</span>{" "}
+          </>
+        ))}
+      </code>
       <Copy text={line} />
     </div>
   );

@@ -68,7 +68,7 @@ export function ProduceForm({
         {t("A tombstone: no value at all")}
       </label>
       <Field label="Headers, one name=value a line">
-        <textarea name="headers" rows={2} spellcheck={false} defaultValue={headers ?? ""} />
+        <textarea name="headers" rows={3} spellcheck={false} defaultValue={headers ?? ""} />
       </Field>
       <div class="pair">
         <Field label="Partition">

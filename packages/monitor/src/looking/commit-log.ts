@@ -18,8 +18,8 @@ const BACK_MS = 10 * MINUTE_MS;
  * Of all partitions together. A reader that is further behind skips, and sees the newest commits.
  */
 const BACKLOG_RECORDS_MAX = 500_000;
-const FETCH_BYTES = 1_048_576;
-const FETCHES_PER_LOOK_MAX = 64;
+const FETCH_BYTES = 262_144;
+const FETCHES_PER_LOOK_MAX = 256;
 /** Offset commits are 0 and 1, generations of classic groups 2, epochs of consumer groups 3. */
 const LAST_TYPE_READ = 3;
 

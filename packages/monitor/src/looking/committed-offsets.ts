@@ -8,16 +8,22 @@ import type { Look } from "./look.ts";
 
 /** Learns what every group has committed. */
 export async function readCommittedOffsets(look: Look): Promise<void> {
-  await look.byBroker(look.watched.groups.values(), byCoordinator, async (nodeId, own) => {
+  const read = async (nodeId: number, own: WatchedGroup[]): Promise<void> => {
     const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
     const response = await look.ask(nodeId, offsetFetchCall, { groups });
+    if (response === undefined && own.length > 1 && !look.isAway(nodeId)) {
+      // An offset beyond 2^53, which anybody may commit, makes the whole response unreadable.
+      for (const group of own) await read(nodeId, [group]);
+      return;
+    }
     for (const group of own) {
       const told = response?.groups.find(({ groupId }) => groupId === group.groupId);
       group.isAnswered =
         told !== undefined && look.isGranted(told.errorCode, "DESCRIBE on group", group.groupId);
       if (group.isAnswered) dropOthers(look, group, take(look, group, told!));
     }
-  });
+  };
+  await look.byBroker(look.watched.groups.values(), byCoordinator, read);
 }
 
 function take(

@@ -1,6 +1,6 @@
 import type { Cluster } from "@naru/client/tools";
 import type { ApiCall } from "@naru/connection";
-import { errorByCode, TimeoutError } from "@naru/protocol";
+import { errorByCode, isDecodeError, TimeoutError } from "@naru/protocol";
 import { groupBy, toError } from "@naru/runtime";
 import type { Notice } from "../findings.ts";
 import type { Moment } from "../rules/moment.ts";
@@ -20,8 +20,8 @@ export interface LookParts extends Omit<Moment, "nowMs"> {
 }
 
 /**
- * One round of requests. Nothing is tried again, for the next look comes soon. A broker that fails
- * once is not asked again in this look, so it delays the others by one time-out at most.
+ * One round of requests. Nothing is tried again, for the next look comes soon. A broker that is
+ * away is not asked again in this look, so it delays the others by one time-out at most.
  */
 export class Look {
   readonly cluster: Cluster;
@@ -51,6 +51,13 @@ export class Look {
     }));
   }
 
+  /** A broker that lacks an API, or gives one answer that cannot be read, is still there. */
+  isAway(nodeId: number): boolean {
+    const failure: (Error & { code?: string }) | undefined = this.failures.get(nodeId);
+    if (failure === undefined) return nodeId < 0;
+    return failure.code !== "UNSUPPORTED_VERSION" && !isDecodeError(failure);
+  }
+
   /** A broker's response; undefined when it fails or has failed. */
   async ask<Request, Response>(
     nodeId: number,
@@ -58,7 +65,7 @@ export class Look {
     request: Request,
   ): Promise<Response | undefined> {
     this.#parts.signal.throwIfAborted();
-    if (nodeId < 0 || this.failures.has(nodeId)) return undefined;
+    if (this.isAway(nodeId)) return undefined;
     try {
       return await this.inTime(this.cluster.requestNode(nodeId, call, request));
     } catch (error) {

@@ -9,10 +9,12 @@ import type { Look } from "./look.ts";
 /** Room for a dozen markers. Only a Fetch's first partition may answer with more (KIP-74). */
 const PARTITION_BYTES = 1_024;
 const PARTITIONS_PER_FETCH = 200;
+const COMPACTED_AGAIN_MS = 300_000;
 
 /** Whether no Fetch has found the position's oldest unread record yet. */
-export function isUnprobed(position: Position): boolean {
-  const { probe, log } = position;
+export function isUnprobed(position: Position, nowMs: number): boolean {
+  const { log } = position;
+  const probe = nowMs > (position.probe?.goodUntilMs ?? Infinity) ? undefined : position.probe;
   const offset = oldestUnreadOffset(position);
   return (
     offset < (log.endOffset ?? 0) &&
@@ -50,7 +52,9 @@ export async function probe(
         const log = look.watched.log(fetched.topic, fetched.partition)!;
         const isRead = look.isGranted(codeOf(fetched.error), "READ on topic", fetched.topic);
         if (fetched.error === "TOPIC_AUTHORIZATION_FAILED") denied.add(fetched.topic);
-        const left = isRead ? take(waiting.get(log)!, fetched, { isFirst: log === logs[0] }) : [];
+        const left = isRead
+          ? take(waiting.get(log)!, fetched, { isFirst: log === logs[0], nowMs: look.moment.nowMs })
+          : [];
         // To the back, so that all get their turn.
         waiting.delete(log);
         if (left.length > 0) waiting.set(log, left);
@@ -64,7 +68,7 @@ export async function probe(
 function take(
   positions: Position[],
   fetched: FetchedBatches,
-  { isFirst }: { isFirst: boolean },
+  { isFirst, nowMs }: { isFirst: boolean; nowMs: number },
 ): Position[] {
   const { log } = positions[0]!;
   const offset = oldestUnreadOffset(positions[0]!);
@@ -73,14 +77,15 @@ function take(
     if (!isFirst) return positions;
     if (!log.topic.limits.compacts) return [];
   }
-  const found = firstRecord(log, offset, fetched);
+  const goodUntilMs = log.topic.limits.compacts ? nowMs + COMPACTED_AGAIN_MS : Infinity;
+  const found = { ...firstRecord(log, offset, fetched), goodUntilMs };
   for (const position of positions) {
     if (oldestUnreadOffset(position) !== offset) continue;
     // It goes on from markers that are known, unless records were deleted between.
     const from = position.nextRecordOffset === offset ? position.offset! : log.startOffset;
     position.probe = { offset: from, ...found };
   }
-  return positions.filter(isUnprobed);
+  return positions.filter((position) => isUnprobed(position, nowMs));
 }
 
 function firstRecord(

@@ -20,7 +20,6 @@ const LOOKS_PER_SURVEY = 6;
 const FETCHES_PER_LOOK = 8;
 /** `naru lag --once` has no second look. */
 const FETCHES_AT_FIRST_LOOK = 64;
-/** So little lag may be markers alone, which is found out at once. */
 const MARKERS_LIKELY = 2;
 const DENIALS_MAX = 20;
 const markedAgesMs = [STANDSTILL_AFTER_MS, 10 * MINUTE_MS, HOUR_MS, ABANDONED_AFTER_MS];
@@ -120,7 +119,6 @@ export class Watcher {
     const fetchCount = this.#lookCount === 0 ? FETCHES_AT_FIRST_LOOK : FETCHES_PER_LOOK;
     for (const topic of await probe(look, readable, fetchCount)) this.#unreadable.add(topic);
     await readOpenTransactions(look, standing);
-    // Last, for a managed cluster may not serve it, and a broker that fails is not asked again.
     await readRecordSizes(look, unconfigured);
   }
 
@@ -183,12 +181,14 @@ function addDoubts(
   const { ms, isLonger } = waitingTime(position, nowMs);
   if (isLonger && log.marks.length === 0)
     doubts.unmarked.set(log, Math.min(offset, doubts.unmarked.get(log) ?? offset));
-  const isSuspect = [
-    isLonger,
-    unread <= MARKERS_LIKELY,
-    ms > Math.min(lateAfterMs, STANDSTILL_AFTER_MS) / 2,
-  ].includes(true);
+  const isSuspect =
+    isLonger || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STANDSTILL_AFTER_MS));
   const stands = isSuspect && (found.committedOffset ?? position.offset) === position.offset;
   if (stands) doubts.standing.push(position);
-  if ((stands || isLonger) && isUnprobed(position)) doubts.unprobed.push(position);
+  if ((stands || isLonger) && isUnprobed(position, nowMs)) doubts.unprobed.push(position);
+}
+
+/** Little lag is looked into at once, and any other before it counts as late. */
+function mayBeMarkers(unread: number, lateness: number): boolean {
+  return unread <= MARKERS_LIKELY || lateness > 0.5;
 }

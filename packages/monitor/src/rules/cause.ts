@@ -42,7 +42,7 @@ const recordsLost: Rule = ({ positions }) => {
 };
 
 const noMembers: Rule = ({ group, figures, nowMs }, worst) =>
-  !group.hasMembers && nowMs - worst.committedMs > patienceMs(worst, MINUTE_MS)
+  !group.hasMembers && nowMs - worst.committedMs > pauseMsMax(worst)
     ? { kind: "noMembers", waitingMs: figures.waitingMs ?? 0 }
     : undefined;
 
@@ -67,7 +67,7 @@ const rebalances: Rule = ({ group, nowMs }) => {
 
 const standsStill: Rule = ({ group, nowMs }, worst) => {
   const forMs = Math.min(nowMs - worst.movedMs, worst.found.waitingMs ?? 0);
-  if (forMs <= patienceMs(worst, MINUTE_MS)) return undefined;
+  if (forMs <= pauseMsMax(worst)) return undefined;
   return {
     kind: "standsStill",
     partition: worst.log.name,
@@ -176,6 +176,11 @@ const rules = {
   ok: [fewInSync, topicRecreated, beyondEnd, rebalances, idleMembers, onlyMarkers],
   abandoned: [otherTopics, noMembers],
 } as const satisfies Record<string, readonly Rule[]>;
+
+/** A longer pause is the reason. Without any speed, more members are never the advice. */
+function pauseMsMax(position: Position): number {
+  return patienceMs(position, position.found.recordsPerSecond?.out === 0 ? 0 : MINUTE_MS);
+}
 
 function sum(positions: readonly Position[], rate: "in" | "out"): number {
   return positions.reduce((all, { found }) => all + (found.recordsPerSecond?.[rate] ?? 0), 0);

@@ -149,3 +149,10 @@ test("a group that is down for three days is abandoned, also while it loses reco
   };
   assert.deepEqual([healthAfter(2.9), healthAfter(3)], ["losing", "abandoned"]);
 });
+
+test("work that was done before the first look does not count as speed", () => {
+  const model = new ModelledGroup({ isFollowed: false });
+  model.live(1 / 6, { in: 3_000, out: 2_700, commitEverySeconds: 12 });
+  const { recordsPerSecond } = model.live(15, { in: 100, out: 90, commitEverySeconds: 300 });
+  assertNear(recordsPerSecond!.out, 90, 1);
+});

@@ -22,10 +22,7 @@ export function judgeGroup(group: WatchedGroup, moment: Moment): Progress {
   for (const position of positions) {
     const { found, log } = position;
     addProgress(progress, position);
-    Object.assign(found, judgePosition(position, group, moment));
-    found.committedOffset = position.offset;
-    found.endOffset = log.endOffset;
-    found.member = position.member;
+    position.judged(judgePosition(position, group, moment));
     if (found.unread === 0) position.caughtUpMs = moment.nowMs;
     if (found.health === "losing" && log.startOffset > position.lostBelow) {
       group.lostRecords += Math.min(lostRecordsOf(position), log.startOffset - position.lostBelow);

@@ -84,7 +84,7 @@ export class EndOffsets {
       best = row;
       leastMs = errorMs;
     }
-    rows.set(best + 1, ERROR, leastMs);
+    rows.set(best + 1, ERROR, Math.ceil(leastMs));
     rows.remove(best);
   }
 }

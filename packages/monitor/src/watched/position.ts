@@ -36,6 +36,8 @@ export interface Probe {
   readonly recordOffset: number;
   /** Of that record; -1 when it has none, undefined when no record was reached. */
   readonly timestampMs: number | undefined;
+  /** In a compacted topic the record may go: after this time it is looked for again. */
+  readonly goodUntilMs?: number;
 }
 
 export const unknownFigures: LagFigures = {
@@ -72,6 +74,7 @@ export class Position {
   isForgotten = false;
   readonly #commits = new Rows({ columns: 4, capacity: WINDOW_COMMITS });
   #metadata = "";
+  #moveCount = 0;
   #gapFromMs = 0;
   #lastGapMs = 0;
   #secondGapMs = 0;
@@ -85,7 +88,15 @@ export class Position {
       committedOffset: null,
       endOffset: null,
       member: null,
-      ...unknownFigures,
+      // Not spread from `unknownFigures`, which would make each of these objects larger.
+      health: "unknown",
+      lag: null,
+      unread: null,
+      waitingMs: null,
+      isWaitingLonger: false,
+      recordsPerSecond: null,
+      caughtUpInMs: null,
+      firstLossInMs: null,
     };
   }
 
@@ -151,12 +162,34 @@ export class Position {
     if (offset === this.offset) return;
     if (this.offset === null) {
       this.#addMove({ offset, timeMs }, look.stepMs);
+      this.#presumeMarker(offset);
     } else {
       // The commit's own time is more exact than the look's, unless the broker's clock is off.
       this.movedMs = this.#differs(now) ? timeMs : Math.max(this.movedMs, timeMs - look.intervalMs);
       this.#addMove({ offset, timeMs: this.movedMs }, look.stepMs);
     }
     this.offset = offset;
+  }
+
+  /**
+   * An empty log that starts one after the commit has most likely lost a marker to retention,
+   * before the monitor could look. That must not wake anybody at each start.
+   */
+  #presumeMarker(offset: number): void {
+    const { startOffset, endOffset } = this.log;
+    if (startOffset !== offset + 1 || endOffset !== startOffset) return;
+    this.probe = { offset, recordOffset: startOffset, timestampMs: undefined };
+  }
+
+  /** Keeps what a look has found, in the objects that are there: old garbage is collected late. */
+  judged(figures: LagFigures): void {
+    const { found } = this;
+    const [kept, rates] = [found.recordsPerSecond, figures.recordsPerSecond];
+    Object.assign(found, figures);
+    found.recordsPerSecond = rates && Object.assign(kept ?? { in: 0, out: 0 }, rates);
+    found.committedOffset = this.offset;
+    found.endOffset = this.log.endOffset;
+    found.member = this.member;
   }
 
   #differs({ offset, metadata }: Commit): boolean {
@@ -186,6 +219,9 @@ export class Position {
     // After a reset to an earlier offset the old moves say nothing of the rate.
     if (moves.length > 0 && (offset < moves.at(-1, OFFSET) || timeMs <= moves.at(-1, TIME)))
       moves.length = 0;
+    // The first row has the time of a look and not of a commit, so it goes once two moves follow.
+    this.#moveCount += 1;
+    if (this.#moveCount === 3 && moves.length === 2) moves.remove(0);
     // Looks come a little early or late, so nearly a step is one.
     if (moves.length > 1 && moves.at(-1, TIME) - moves.at(-2, TIME) < 0.95 * stepMs)
       moves.remove(-1);

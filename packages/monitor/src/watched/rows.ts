@@ -1,41 +1,51 @@
 /** 64 KiB. A slab is freed when the last of its tables is. */
-const SLAB_NUMBERS = 8_192;
-let slab = new Float64Array(0);
+const SLAB_NUMBERS = 16_384;
+/** An origin is a multiple of this, so that 32 bits reach every safe integer. */
+const ORIGIN_UNIT = 2 ** 24;
+let slab = new Int32Array(0);
 let slabUsed = 0;
 
 /**
- * A small table of numbers, oldest row first, that drops its oldest row when it is full. A large
+ * A small table of integers, oldest row first, that drops its oldest row when it is full. A large
  * cluster has 200,000 of them, so they share slabs outside the heap that the collector walks.
+ *
+ *   ┌─────────┬───────┬───────┬─ ─ ─
+ *   │ origins │ row 0 │ row 1 │        32 bits a cell: its distance from its column's origin
+ *   └─────────┴───────┴───────┴─ ─ ─
+ *
+ * Rows that are further than 2^31 from the newest (24 days, or two billion records) may be dropped.
  */
 export class Rows {
   length = 0;
-  readonly #numbers: Float64Array;
+  readonly #numbers: Int32Array;
   readonly #start: number;
   readonly #columns: number;
   readonly #capacity: number;
 
   constructor({ columns, capacity }: { readonly columns: number; readonly capacity: number }) {
-    if (slabUsed + columns * capacity > slab.length) {
-      slab = new Float64Array(SLAB_NUMBERS);
+    if (slabUsed + columns * (capacity + 1) > slab.length) {
+      slab = new Int32Array(SLAB_NUMBERS);
       slabUsed = 0;
     }
     this.#numbers = slab;
     this.#start = slabUsed;
     this.#columns = columns;
     this.#capacity = capacity;
-    slabUsed += columns * capacity;
+    slabUsed += columns * (capacity + 1);
   }
 
   /** A negative row counts from the end. The row must exist. */
   at(row: number, column: number): number {
-    return this.#numbers[this.#place(row) + column]!;
+    return this.#origin(column) + this.#numbers[this.#place(row) + column]!;
   }
 
+  /** The value must be near the others of its column. */
   set(row: number, column: number, value: number): void {
-    this.#numbers[this.#place(row) + column] = value;
+    this.#numbers[this.#place(row) + column] = value - this.#origin(column);
   }
 
   push(...row: number[]): void {
+    if (!this.#fits(row)) this.#moveOrigins(row);
     if (this.length === this.#capacity) this.remove(0);
     for (let column = 0; column < row.length; column += 1)
       this.set(this.length, column, row[column]!);
@@ -62,7 +72,28 @@ export class Rows {
     return low;
   }
 
+  #fits(row: readonly number[]): boolean {
+    return row.every((value, column) => Math.abs(value - this.#origin(column)) < 2 ** 31);
+  }
+
+  #moveOrigins(to: readonly number[]): void {
+    const rows: number[][] = [];
+    for (let row = 0; row < this.length; row += 1)
+      rows.push(to.map((_, column) => this.at(row, column)));
+    this.#numbers.set(
+      to.map((value) => value / ORIGIN_UNIT),
+      this.#start,
+    );
+    this.length = 0;
+    for (const row of rows.slice(rows.findLastIndex((each) => !this.#fits(each)) + 1))
+      this.push(...row);
+  }
+
+  #origin(column: number): number {
+    return this.#numbers[this.#start + column]! * ORIGIN_UNIT;
+  }
+
   #place(row: number): number {
-    return this.#start + (row < 0 ? this.length + row : row) * this.#columns;
+    return this.#start + (1 + (row < 0 ? this.length + row : row)) * this.#columns;
   }
 }

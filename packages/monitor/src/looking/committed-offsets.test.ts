@@ -1,0 +1,41 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Cluster } from "@naru/client/tools";
+import { Reader } from "@naru/protocol";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { WatchedCluster } from "../watched/watched-cluster.ts";
+import { WatchedGroup } from "../watched/watched-group.ts";
+import { readCommittedOffsets } from "./committed-offsets.ts";
+import { Look } from "./look.ts";
+
+// Our own broker refuses such a commit, so the coordinator is scripted.
+test("a group with an offset beyond 2^53 hides no other group, and its broker is not away", async () => {
+  const runtime = simulatedRuntime({ seed: 1 });
+  const requestNode = async (
+    _: number,
+    __: unknown,
+    { groups }: { groups: { groupId: string }[] },
+  ): Promise<object> => {
+    if (groups.some(({ groupId }) => groupId === "huge"))
+      new Reader(new Uint8Array(8).fill(0x7f)).int64("committedOffset");
+    return { groups: groups.map(({ groupId }) => ({ groupId, errorCode: 0, topics: [] })) };
+  };
+  const watched = new WatchedCluster();
+  for (const id of ["huge", "plain"])
+    watched.groups.set(id, Object.assign(new WatchedGroup(id, 0), { coordinatorId: 1 }));
+  const cluster = { runtime, requestNode } as unknown as Cluster;
+  const look = new Look({
+    cluster,
+    watched,
+    signal: new AbortController().signal,
+    intervalMs: 1,
+    lateAfterMs: 1,
+    onDenied: assert.fail,
+  });
+  await runtime.run(readCommittedOffsets(look));
+  assert.deepEqual(
+    Array.from(watched.groups.values(), ({ isAnswered }) => isAnswered),
+    [false, true],
+  );
+  assert.equal(look.isAway(1), false);
+});
