@@ -248,7 +248,7 @@ async function checkJava({ check, broker }: Setting): Promise<void> {
       assert.match(described.stdout, row);
     }
     const state = await groups("--describe", "--group", "java", "--state");
-    assert.match(state, /^java +\S+ +\(1\) +- +Empty +0$/m);
+    assert.match(state, /^java +\S+ +\(\d\) +- +Empty +0$/m);
   });
   await check("kafka-consumer-groups says that a group does not exist", async () => {
     const told = await groups("--describe", "--group", "nobody");

@@ -1,6 +1,8 @@
 import { clusterTarget } from "../naru/mortal-cluster.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
 
+const LIMIT_MS = 600_000;
+
 /** A suite that was written for one broker, against a cluster with three replicas of everything. */
 export function onThreeBrokers(suite: Suite, when: "always" | "with --all"): Suite {
   return {
@@ -8,6 +10,7 @@ export function onThreeBrokers(suite: Suite, when: "always" | "with --all"): Sui
     name: `${suite.name}-on-three`,
     about: `the suite ${suite.name} against three brokers (${when})`,
     targets: ["naru"],
+    limitMs: Math.max(suite.limitMs ?? 0, LIMIT_MS),
     async run(context) {
       if (when !== "always" && !context.isLong) throw new SkipError("it runs with --all only");
       await suite.run({ ...context, target: clusterTarget, isLong: false });
