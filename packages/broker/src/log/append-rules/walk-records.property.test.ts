@@ -1,0 +1,49 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { RecordBatch, RecordBatchBuilder } from "@naru/protocol";
+import fc from "fast-check";
+import { walkAnyRecords, walkPlainRecords } from "./walk-records.ts";
+
+const part = fc.constantFrom(
+  null,
+  ...[0, 1, 63, 64, 8_192].map((length) => new Uint8Array(length)),
+);
+const batches = fc
+  .array(fc.record({ timestamp: fc.nat(1_048_575), key: part, value: part }), { minLength: 1 })
+  .map((records) => {
+    const builder = new RecordBatchBuilder().begin();
+    for (const record of records) builder.append(record);
+    return RecordBatch.at(builder.build());
+  });
+
+test("the plain walk takes usual batches, and finds what the cursor finds", () => {
+  fc.assert(
+    fc.property(batches, (batch) => {
+      assert.deepEqual(
+        walkPlainRecords(batch, batch.recordsBytes),
+        walkAnyRecords(batch, batch.recordsBytes),
+      );
+    }),
+  );
+});
+
+test("of a damaged batch the plain walk says nothing, or the same as the cursor", () => {
+  fc.assert(
+    fc.property(
+      batches,
+      fc.nat(255),
+      fc.integer({ min: -2, max: 2 }),
+      (batch, byte, baseTimestamp) => {
+        const whole = batch.recordsBytes;
+        for (let at = 0; at < Math.min(whole.length, 80); at += 1) {
+          for (const bytes of [whole.with(at, byte), whole.subarray(0, -1 - at)]) {
+            for (const head of [batch, { count: batch.count, baseTimestamp }]) {
+              const plain = walkPlainRecords(head, bytes);
+              if (plain !== undefined) assert.deepEqual(plain, walkAnyRecords(head, bytes));
+            }
+          }
+        }
+      },
+    ),
+  );
+});
