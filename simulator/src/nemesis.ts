@@ -21,6 +21,7 @@ const PAUSE_MS_MAX = 6_000;
 /** Some faults outlast a broker's session (9 s), and a few the lag of a replica (30 s). */
 const FAULT_MS_MAX = [1_000, 15_000, 15_000, 50_000];
 const JUMP_MS_MAX = 7_200_000;
+const TOPIC_SEGMENT = /^\/data\/[a-z].*\.log$/;
 
 const faults: Readonly<Record<string, (harm: Harm) => void | Promise<void>>> = {
   kill: ({ cluster, node }) => cluster.kill(node),
@@ -82,20 +83,11 @@ const faults: Readonly<Record<string, (harm: Harm) => void | Promise<void>>> = {
     cluster.kill(one);
     await acknowledgement();
     cluster.kill(other);
-    undo(cluster.disk(one).slowBy(200));
-    start(cluster, one);
+    undo(startWithoutRoom(cluster, one));
   },
   "disk replaced": ({ cluster, brokers: [one], undo }) => {
     cluster.replaceDisk(one);
-    // It fetches, and for a while has no room for the records.
-    const disk = cluster.disk(one);
-    undo(
-      disk.failAt(
-        ({ kind, path }) => kind === "append" && /^\/data\/[a-z].*\.log$/.test(path),
-        "ENOSPC",
-      ),
-    );
-    start(cluster, one);
+    undo(startWithoutRoom(cluster, one));
   },
 };
 
@@ -147,6 +139,14 @@ export function shuffledBrokers(random: Random): [string, string, string] {
 /** A failed start is among the cluster's failures. */
 function start(cluster: SimulatedCluster, name: string): void {
   cluster.start(name).catch(() => {});
+}
+
+/** The broker fetches, and cannot catch up until the returned function is called. */
+function startWithoutRoom(cluster: SimulatedCluster, name: string): () => void {
+  start(cluster, name);
+  return cluster
+    .disk(name)
+    .failAt(({ kind, path }) => kind === "append" && TOPIC_SEGMENT.test(path), "ENOSPC");
 }
 
 function pick<Item>(random: Random, items: readonly Item[]): Item {
