@@ -24,6 +24,9 @@ export async function start(): Promise<string> {
 }
 `;
 
+/** Only Naru's own ES modules import these, so they need no CommonJS form. */
+const internalEntries = ["./tools", "./parts", "./node"];
+
 /** The packed packages, as a user installs them. */
 export const packedPackages: Suite = {
   name: "packed-packages",
@@ -46,7 +49,8 @@ export const packedPackages: Suite = {
       });
       await check(`are-the-types-wrong finds nothing in ${name}`, async () => {
         const program = toolFile("@arethetypeswrong/cli/dist/index.js");
-        await output(process.execPath, [program, tarball, "--no-color"]);
+        const internal = ["--exclude-entrypoints", ...internalEntries];
+        await output(process.execPath, [program, tarball, "--no-color", ...internal]);
       });
     }
     await check("the types of both forms compile, without skipLibCheck", async () => {
