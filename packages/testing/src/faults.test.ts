@@ -38,10 +38,16 @@ test("the state comes from brokers that hear the controller", () =>
 
 test("a controller that was paused for longer than a session fences nobody", () =>
   withShop({}, async ({ cluster, kafka }) => {
+    await cluster.createTopic("each", { replicasAssignments: [[1], [2], [3]] });
     cluster.controller.pause();
     await cluster.advance(20_000);
     cluster.controller.resume();
     await cluster.advance(5_000);
-    const [end] = await kafka.admin().listOffsets([{ topic: "orders", partition: 0 }]);
-    assert.equal(end?.leaderEpoch, 0);
+    const ends = await kafka
+      .admin()
+      .listOffsets([0, 1, 2].map((partition) => ({ topic: "each", partition })));
+    assert.deepEqual(
+      ends.map(({ leaderEpoch }) => leaderEpoch),
+      [0, 0, 0],
+    );
   }));
