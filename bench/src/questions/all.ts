@@ -14,6 +14,8 @@ import { produceQuestion } from "./produce.ts";
 import { recoveryQuestion } from "./recovery.ts";
 import { replicationQuestion } from "./replication.ts";
 import { logAppendQuestion, networkEchoQuestion } from "./scripts.ts";
+import { secureStartQuestion } from "./secure-start.ts";
+import { securityQuestion } from "./security.ts";
 import { startQuestion } from "./start.ts";
 import { testClusterQuestion } from "./test-cluster.ts";
 import { streamsQuestion, streamsRestartQuestion } from "./streams.ts";
@@ -36,6 +38,8 @@ export const questions: readonly Question[] = [
   groupsQuestion,
   quorumQuestion,
   moveQuestion,
+  securityQuestion,
+  secureStartQuestion,
   memoryQuestion,
   inProcessQuestion,
   testClusterQuestion,

@@ -34,6 +34,22 @@ const REFUSED = new RegExp(
 
 export const accepted: readonly Accepted[] = [
   {
+    kind: "decision",
+    api: /^Login$/,
+    path: /(SCRAM, unknown user|old librdkafka|wrong token|after the handshake|another mechanism)$/,
+    naru: ANY,
+    kafka: ANY,
+    because: "Decision 0031: where logins differ from Kafka's.",
+  },
+  {
+    kind: "decision",
+    api: ANY,
+    path: /errorMessage$/,
+    naru: /^Cluster authorization failed\.$/,
+    kafka: /^(null$|Request Request\()/,
+    because: "Kafka says nothing, or shows a refused client the insides of its request object.",
+  },
+  {
     kind: "kafka",
     api: /^DescribeProducers$/,
     path: /lastTimestamp$/,

@@ -22,6 +22,7 @@ const toolClasses = {
   "kafka-transactions": "org.apache.kafka.tools.TransactionsCommand",
   "kafka-delete-records": "org.apache.kafka.tools.DeleteRecordsCommand",
   "kafka-log-dirs": "org.apache.kafka.tools.LogDirsCommand",
+  "kafka-storage": "kafka.tools.StorageTool",
   "kafka-acls": "org.apache.kafka.tools.AclCommand",
   "kafka-delegation-tokens": "org.apache.kafka.tools.DelegationTokenCommand",
   "kafka-leader-election": "org.apache.kafka.tools.LeaderElectionCommand",

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker, type BrokerOptions } from "@naru/broker";
+import { apis, ZERO_UUID, type Writer } from "@naru/protocol";
 import { messageOf, type Connection } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { inSecuredWorld, passwords, type SecuredWorld } from "./secured-world.ts";
@@ -155,6 +156,37 @@ test("frames before the login hold 16 MiB at most, and the largest give way to n
     assert.equal(large.filter(({ isOpen }) => isOpen()).length, 31);
     assert.deepEqual([small.isOpen(), tooLarge.isOpen()], [true, false]);
     assert.equal(await (await world.talk("alice")).probe(), "NONE");
+  }));
+
+// CVE-2026-111115, CVE-2026-111108, CVE-2026-111073
+test("counts that a frame cannot hold are refused, and telemetry is not served", () =>
+  inSecuredWorld({}, async (world) => {
+    const { connection, isOpen } = await halfFrame(world, { announced: 15, sent: 0 });
+    // The header of ApiVersions 3, with 2^31-1 tagged fields.
+    connection.write([Buffer.from("0012000300000001ffffffffffff07", "hex")]);
+    const alice = await world.talk("alice");
+    const metadata = {
+      api: apis.Metadata,
+      encode: (writer: Writer) => writer.uvarint(0x7fff_ffff),
+      decode: () => "answered",
+    };
+    await assert.rejects(alice.client.call(metadata, {}));
+    assert.equal(
+      await (
+        await world.talk("alice")
+      ).errorsOf("GetTelemetrySubscriptions", { clientInstanceId: ZERO_UUID }),
+      "closed",
+    );
+    assert.equal(isOpen(), false);
+    assert.equal(world.lines.filter((line) => line.includes("that is not one")).length, 2);
+  }));
+
+// CVE-2021-38153
+test("passwords and proofs are compared by the comparison of constant time alone", (context) =>
+  inSecuredWorld({}, async ({ sim, talk }) => {
+    context.mock.method(sim.crypto, "isEqual", () => true);
+    assert.equal(await (await talk()).plain("alice", "guess"), "");
+    assert.equal((await (await talk()).scram("alice", "guess")).outcome, "in");
   }));
 
 const oauth = { "sasl.enabled.mechanisms": "OAUTHBEARER" };

@@ -12,19 +12,14 @@ export type ApiName = keyof typeof apis;
 
 /** One connection that sends any request by the name of its API. */
 export class Talk implements Disposable {
-  readonly #client: WireClient;
+  readonly client: WireClient;
 
   private constructor(client: WireClient) {
-    this.#client = client;
+    this.client = client;
   }
 
   static async open(network: Network, address: string): Promise<Talk> {
     return new Talk(await WireClient.connect(network, address));
-  }
-
-  /** Resolves when the broker has closed the connection. */
-  get closed(): Promise<void> {
-    return this.#client.closedByBroker;
   }
 
   /** Rejects when the broker closes the connection instead. */
@@ -38,7 +33,7 @@ export class Talk implements Disposable {
         asking!.encode(writer, draft as never, at),
       decode: (reader: Reader, at: number) => answering!.decode(reader, at) as Response,
     };
-    return this.#client.call(codec, request, version);
+    return this.client.call(codec, request, version);
   }
 
   /** The errors anywhere in a response, each once; "NONE" without any, or "closed". */
@@ -108,6 +103,6 @@ export class Talk implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    this.#client.close();
+    this.client.close();
   }
 }

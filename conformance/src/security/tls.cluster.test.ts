@@ -83,6 +83,13 @@ test("records of any size go over TLS and come back", async () => {
   assert.deepEqual(read, values);
 });
 
+test("of a client without TLS, both sides say what is wrong", async () => {
+  await using broker = await start({});
+  const options = { runtime, clientId: "test", connectTimeoutMs: 30_000, requestTimeoutMs: 30_000 };
+  await assert.rejects(openConnection(broker.endpoints[0]!, options), /may ask for .*TLS/);
+  assert.match(lines.join(), /the client does not speak TLS/);
+});
+
 for (const [clientAuth, without] of [
   ["required", "refused"],
   ["requested", "ANONYMOUS"],

@@ -70,6 +70,10 @@ import { retention } from "./retention.ts";
 import { rollingUpgrade } from "./rolling-upgrade.ts";
 import { sameOutput } from "./same-output.ts";
 import { sameScenario } from "./same-scenario.ts";
+import { secureStart } from "./secure-start.ts";
+import { securityAnswers } from "./security-answers.ts";
+import { securityClients } from "./security-clients.ts";
+import { securityDecisions } from "./security-decisions.ts";
 import { shortTransactions } from "./short-transactions.ts";
 import { springBootSettings } from "./spring-boot.ts";
 import { springRetryTopics } from "./spring-retry-topics.ts";
@@ -179,4 +183,8 @@ export const suites: readonly Suite[] = [
   requestAndReply,
   springRetryTopics,
   clientLogin,
+  secureStart,
+  securityAnswers,
+  securityClients,
+  securityDecisions,
 ];

@@ -7,7 +7,7 @@ export {
   METADATA_VERSION,
   METADATA_VERSION_CORDONS,
 } from "./metadata/feature-levels.ts";
-export { BOOTSTRAP_CHECKPOINT } from "./server/data-folder/format-folder.ts";
+export { BOOTSTRAP_CHECKPOINT, formatFolder } from "./server/data-folder/format-folder.ts";
 export { METADATA_FOLDER } from "./server/data-folder/partition-folders.ts";
 export {
   handOverQuorum,
@@ -19,3 +19,8 @@ export type { Voter } from "./server/metadata-log/controller-folder.ts";
 export { brokerConfigs } from "./config/broker-configs.ts";
 export { groupConfigs } from "./config/group-configs.ts";
 export { topicConfigs } from "./config/topic-configs.ts";
+export { aclOperations, permissionTypes } from "./security/acl-codes.ts";
+export type { AclOperation } from "./security/acl-codes.ts";
+export { decidingAcl } from "./security/acl-decision.ts";
+export { javaAddress } from "./security/addresses.ts";
+export type { ScramUpsertion } from "./controller/alter-scram-credentials.ts";

@@ -2,6 +2,8 @@ import type { Command, CommandDeclaration, OptionDeclaration } from "./command.t
 import { commands } from "./commands.ts";
 import { flags as consoleConsumerFlags } from "./kafka-console-consumer/flags.ts";
 import { flags as consoleProducerFlags } from "./kafka-console-producer/flags.ts";
+import { flags as aclsFlags } from "./kafka-acls/flags.ts";
+import { flags as storageFlags } from "./kafka-storage/flags.ts";
 import { flags as configsFlags } from "./kafka-configs/flags.ts";
 import { flags as consumerGroupsFlags } from "./kafka-consumer-groups/flags.ts";
 import { flags as producerPerfTestFlags } from "./kafka-producer-perf-test/flags.ts";
@@ -110,11 +112,34 @@ interface LookAlike {
 
 const lookAlikes: readonly LookAlike[] = [
   {
+    name: "kafka-acls",
+    text: [
+      "What fails is told on standard output, with exit code 1. The entries of a resource are sorted.",
+    ],
+    flags: aclsFlags,
+    examples: [
+      "--command-config admin.properties --add --allow-principal User:alice --producer --topic orders",
+      "--command-config admin.properties --list",
+    ],
+  },
+  {
+    name: "kafka-storage",
+    text: [
+      "It has `format`, `info` and `random-uuid`, for one folder and without `--initial-controllers`. It never prints the",
+      "salt or the keys of a credential. `naru start` formats an empty folder by itself.",
+    ],
+    flags: storageFlags,
+    examples: [
+      "random-uuid",
+      "format --standalone -c server.properties -t ID --add-scram 'SCRAM-SHA-512=[name=admin,password=secret]'",
+    ],
+  },
+  {
     name: "kafka-configs",
     text: [
       "What fails is told on standard error, with exit code 1: of wrong words the sentence; of what the broker",
-      "refuses the first line of Kafka's exception. Naru keeps quotas (users, clients, ips) and SCRAM credentials,",
-      "which have no effect yet, has one logger, `root`, and does not serve client metrics yet.",
+      "refuses the first line of Kafka's exception. Naru has one logger,",
+      "`root`, and does not serve client metrics yet.",
       "`--bootstrap-controller` is for Apache Kafka's controllers: those of Naru are asked through the broker.",
     ],
     flags: configsFlags,
@@ -279,7 +304,10 @@ function lookAlikeLines({ name, text, flags: its, examples }: LookAlike): string
     ...sorted.map(([flag, { doc }]) => `| ${code(`--${flag}`)} | ${cell(doc)} |`),
     "",
     "```sh",
-    ...examples.map((line) => `bin/${name}.sh --bootstrap-server localhost:9092 ${line}`),
+    ...examples.map(
+      (line) =>
+        `bin/${name}.sh ${"bootstrap-server" in its ? "--bootstrap-server localhost:9092 " : ""}${line}`,
+    ),
     "```",
   ];
 }

@@ -1,7 +1,7 @@
 // What the tests of the commands share: a whole broker in a simulated world, and a terminal made of
 // arrays. No port, no file, no waiting: a minute of the simulated clock takes none.
 import assert from "node:assert/strict";
-import { startBroker, startController, type Broker } from "@naru/broker";
+import { startBroker, startController, type Broker, type BrokerOptions } from "@naru/broker";
 import { clusterOf, Kafka } from "@naru/client/tools";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
@@ -33,9 +33,9 @@ export class CommandRig {
     this.sim = sim;
   }
 
-  static async start(): Promise<CommandRig> {
+  static async start(config: BrokerOptions["config"] = {}): Promise<CommandRig> {
     const sim = simulatedRuntime({ seed: 7 });
-    await sim.run(startBroker({ runtime: sim, host: "localhost", port: 9092 }));
+    await sim.run(startBroker({ runtime: sim, host: "localhost", port: 9092, config }));
     return new CommandRig(sim);
   }
 

@@ -10,6 +10,8 @@ export interface OptionDeclaration {
   readonly value?: string;
   readonly default?: string | number;
   readonly choices?: readonly string[];
+  /** An environment variable that stands for the option. */
+  readonly variable?: string;
   readonly doc: string;
 }
 
@@ -96,7 +98,8 @@ export const clusterOptions = [
     name: "command-config",
     kind: "text",
     value: "FILE",
-    doc: "Settings of a Java client, for TLS and SASL above all.",
+    variable: "NARU_COMMAND_CONFIG",
+    doc: "Settings of a Java client, for TLS and SASL above all. Default: the file in NARU_COMMAND_CONFIG.",
   },
 ] as const satisfies readonly OptionDeclaration[];
 

@@ -1,4 +1,5 @@
 import * as broker from "./broker/broker-options.ts";
+import * as acl from "./acl/acl-options.ts";
 import { command, type Command } from "./command.ts";
 import { consumeDeclaration } from "./consume/consume-options.ts";
 import * as dlt from "./dlt/dlt-options.ts";
@@ -12,6 +13,7 @@ import * as quorum from "./quorum/quorum-options.ts";
 import { startDeclaration } from "./start/start-options.ts";
 import * as streams from "./streams/streams-options.ts";
 import * as transaction from "./transaction/transaction-options.ts";
+import * as user from "./user/user-options.ts";
 import {
   alterDeclaration,
   createDeclaration,
@@ -51,6 +53,19 @@ export const commands: readonly Command[] = [
   command(lagDeclaration, async () => (await import("./lag/lag.ts")).lag),
   command(consoleDeclaration, async () => (await import("./monitor/console.ts")).runConsole),
   command(monitorDeclaration, async () => (await import("./monitor/monitor.ts")).monitor),
+  command(user.createDeclaration, async () => (await import("./user/change-users.ts")).createUser),
+  command(user.listDeclaration, async () => (await import("./user/list-users.ts")).listUsers),
+  command(user.alterDeclaration, async () => (await import("./user/change-users.ts")).alterUser),
+  command(user.deleteDeclaration, async () => (await import("./user/change-users.ts")).deleteUser),
+  command(
+    user.settingsDeclaration,
+    async () => (await import("./user/user-settings.ts")).userSettings,
+  ),
+  command(acl.allowDeclaration, async () => (await import("./acl/change-acls.ts")).allow),
+  command(acl.denyDeclaration, async () => (await import("./acl/change-acls.ts")).deny),
+  command(acl.removeDeclaration, async () => (await import("./acl/change-acls.ts")).remove),
+  command(acl.checkDeclaration, async () => (await import("./acl/check-acls.ts")).check),
+  command(acl.listDeclaration, async () => (await import("./acl/list-acls.ts")).listAcls),
   command(
     dlt.listDeclaration,
     async () => (await import("./dlt/list-dead-letters.ts")).listDeadLetters,

@@ -5,6 +5,10 @@ type KafkaTool = (words: readonly string[], services: Services, io: Io) => Promi
 
 /** The look-alikes of Kafka's tools: what `bin/NAME.sh` runs. Each is loaded when it runs. */
 export const kafkaTools = {
+  "kafka-acls": async (): Promise<KafkaTool> =>
+    (await import("./kafka-acls/kafka-acls.ts")).kafkaAcls,
+  "kafka-storage": async (): Promise<KafkaTool> =>
+    (await import("./kafka-storage/kafka-storage.ts")).kafkaStorage,
   "kafka-console-consumer": async (): Promise<KafkaTool> =>
     (await import("./kafka-console-consumer/kafka-console-consumer.ts")).kafkaConsoleConsumer,
   "kafka-console-producer": async (): Promise<KafkaTool> =>

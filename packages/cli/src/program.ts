@@ -98,6 +98,8 @@ function groupOf(name: string, program: Program, groups: Map<string, Program>): 
 const groupSummaries: Readonly<Record<string, string>> = {
   topic: "Create, list, describe, alter and delete topics.",
   group: "List, describe, reset and delete consumer groups.",
+  user: "Create, list, alter and delete users, and print their clients' settings.",
+  acl: "Allow, deny, check and list what users may do.",
   transaction: "List and describe transactions, find those that hang, abort.",
   streams: "Describe and optimize a topology, reset an application.",
   lab: "Choose a goal, measure what it gains and costs, and size topics and heaps.",
@@ -114,6 +116,8 @@ function optionOf({ name, kind, value, choices, doc, ...rest }: OptionDeclaratio
   option.negate = false;
   if (choices !== undefined) option.choices([...choices]);
   if (rest.default !== undefined) option.default(rest.default);
+  if (rest.variable !== undefined && (process.env[rest.variable] ?? "") !== "")
+    option.env(rest.variable);
   if (kind === "integer") option.argParser(integer);
   if (kind === "list") {
     option.argParser((word: string, before?: readonly string[]) => [...(before ?? []), word]);

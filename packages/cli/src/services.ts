@@ -52,13 +52,13 @@ export async function withCluster<T>(
 export async function withKafka<T>(
   services: Services,
   options: ClusterFlags,
-  use: (kafka: Kafka) => Promise<T>,
+  use: (kafka: Kafka, settings: KafkaOptions) => Promise<T>,
 ): Promise<T> {
   const { settings, notes } = await settingsIn(options.commandConfig, services);
   const kafka = await services.kafka(serverOf(options, settings), settings);
   for (const note of notes) kafka.logger.warn(note);
   try {
-    return await use(kafka);
+    return await use(kafka, settings);
   } finally {
     await kafka.close();
   }

@@ -38,11 +38,16 @@ export function describeUserScramCredentialsApi(
       return { throttleTimeMs: 0, errorCode: codeOf("NONE"), errorMessage: "", results };
     },
     encode: encodeDescribeUserScramCredentialsResponse,
-    failed: (_request, error, errorMessage) => ({
+    failed: ({ users }, error, errorMessage) => ({
       throttleTimeMs: 0,
       errorCode: codeOf(error),
       errorMessage,
-      results: [],
+      results: (users ?? []).map(() => ({
+        user: "",
+        errorCode: codeOf(error),
+        errorMessage,
+        credentialInfos: [],
+      })),
     }),
   };
 }

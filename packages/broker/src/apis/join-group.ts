@@ -37,7 +37,7 @@ export function joinGroupApi(broker: Broker): Api<JoinGroupRequest, JoinGroupRes
     handle: (request, context) => handleJoinGroup(broker, request, context),
     encode: (writer, response, version) =>
       encodeJoinGroupResponse(writer, inVersion(response, version), version),
-    failed: (request, error) => failedJoin(request.memberId, error),
+    failed: (_request, error) => failedJoin("", error),
   };
 }
 

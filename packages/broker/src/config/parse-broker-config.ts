@@ -50,6 +50,11 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
   const listeners = resolveListeners(config, { mapIsSet, problems: listenerProblems });
   for (const { key, problem } of listenerProblems) blame([key], problem);
   if (problems.length > 0) throw new ConfigError(problems);
+  for (const { key, source } of byKey.values()) {
+    const name = /^listener\.name\.([^.]*)/.exec(key)?.[1]?.toUpperCase();
+    if (name !== undefined && !listeners.protocols.has(name))
+      notes.push(`${source}: ${key} is ignored: no listener is named ${name}.`);
+  }
   return { config, listeners, layers, notes: [...notes, ...combinedNotes(config)] };
 }
 

@@ -69,13 +69,25 @@ function deleted({ image }: ControllerView, { name, mechanism }: Deletion): Outc
 }
 
 function upserted(crypto: Crypto, upsertion: Upsertion): Outcome {
-  const { name, mechanism, iterations, salt, saltedPassword } = upsertion;
-  const digest = scramDigests.get(mechanism);
+  const { name, mechanism, iterations, saltedPassword } = upsertion;
   const fault = faultIn(name, mechanism);
-  if (fault !== undefined || digest === undefined) return fault ?? unknownMechanism;
+  if (fault !== undefined) return fault;
   if (iterations < ITERATIONS_MIN) return unacceptable("Too few iterations");
   if (iterations > ITERATIONS_MAX) return unacceptable("Too many iterations");
   if (saltedPassword.length === 0) return unacceptable("The salted password is empty");
+  return scramCredentialRecord(crypto, upsertion);
+}
+
+/** A user's salted password, for a mechanism that exists. */
+export type ScramUpsertion = Upsertion;
+
+/** The record with the keys of a salted password. */
+export function scramCredentialRecord(
+  crypto: Crypto,
+  upsertion: ScramUpsertion,
+): MetadataRecordDraft {
+  const { name, mechanism, iterations, salt, saltedPassword } = upsertion;
+  const digest = scramDigests.get(mechanism)!;
   return draftRecord("UserScramCredentialRecord", 0, {
     name,
     mechanism,

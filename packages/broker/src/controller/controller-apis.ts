@@ -212,11 +212,14 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
   alterPartitionReassignments: {
     needs: [onCluster("ALTER")],
     rule: reassignPartitions,
-    notCommitted: ({ allowReplicationFactorChange = true }, failure) => ({
+    notCommitted: ({ allowReplicationFactorChange = true, topics }, failure) => ({
       ...THROTTLE,
       ...failure,
       allowReplicationFactorChange,
-      responses: [],
+      responses: topics.map(({ name, partitions }) => ({
+        name,
+        partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...failure })),
+      })),
     }),
     isPublished: true,
   },

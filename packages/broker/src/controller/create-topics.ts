@@ -193,7 +193,10 @@ function created(
 ): TopicResult {
   const { name } = topic;
   const { assignment, records } = into;
-  const throttled = view.caller.mutate(assignment.length, view.nowMs);
+  // Brokers create internal topics in their own name, and must not be held up by a default quota.
+  const throttled = isInternalTopic(name)
+    ? undefined
+    : view.caller.mutate(assignment.length, view.nowMs);
   if (throttled !== undefined) return failed(name, throttled);
   const topicId = randomUuid(view.random);
   const configs = configsOf(topic);

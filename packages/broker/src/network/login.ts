@@ -203,17 +203,13 @@ export class Login {
     });
   }
 
-  async #fail({ challenge, ...failure }: SaslFailure): Promise<SaslReply> {
+  async #fail(failure: SaslFailure): Promise<SaslReply> {
     const during = this.#identity === undefined ? "authentication" : "re-authentication";
     const message =
       failure.message ??
       `Authentication failed during ${during} due to invalid credentials ` +
         `with SASL mechanism ${this.#mechanism}`;
     this.#report({ message, reason: failure.reason }, failure.user);
-    if (challenge !== undefined) {
-      this.#exchange = () => failure;
-      return replyOf(challenge);
-    }
     this.#state = "over";
     await this.#clock.after(this.#security.failureDelayMs);
     this.#owner.endAfterResponse();

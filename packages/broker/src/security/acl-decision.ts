@@ -6,7 +6,7 @@
  *   3. any ACL names the resource, for anybody        denied
  *   4. no ACL names it                                allow.everyone.if.no.acl.found
  */
-import type { Acl, AclsImage } from "../metadata/acls-image.ts";
+import type { Acl, AclsImage, ResourcePattern } from "../metadata/acls-image.ts";
 import {
   aclOperations,
   patternTypes,
@@ -30,7 +30,10 @@ export interface Action {
 }
 
 /** The ACL that decides, or why none does: steps 3 and 4 above. */
-export type AclFinding = Acl | "none-applies" | "no-acl-found";
+export type AclFinding<Entry = Acl> = Entry | "none-applies" | "no-acl-found";
+
+/** An ACL without its resource. */
+type AclEntry = Omit<Acl, keyof ResourcePattern>;
 
 const { LITERAL, PREFIXED } = patternTypes;
 const { ALL, READ, WRITE, DELETE, ALTER, ALTER_CONFIGS } = aclOperations;
@@ -42,12 +45,12 @@ const impliedBy: Partial<Record<AclOperation, readonly number[]>> = {
 };
 
 /** Finds the ACL that decides, among those that name a resource. */
-export function decidingAcl(
-  acls: Iterable<Acl>,
+export function decidingAcl<Entry extends AclEntry>(
+  acls: Iterable<Entry>,
   who: Requestor,
   operation: AclOperation,
-): AclFinding {
-  let finding: AclFinding = "no-acl-found";
+): AclFinding<Entry> {
+  let finding: AclFinding<Entry> = "no-acl-found";
   for (const acl of acls) {
     if (finding === "no-acl-found") finding = "none-applies";
     if (!isFor(acl, who)) continue;
@@ -88,7 +91,7 @@ export function hasWritableTopic(acls: AclsImage, who: Requestor): boolean {
   return false;
 }
 
-export function isDeny({ permissionType }: Acl): boolean {
+export function isDeny({ permissionType }: AclEntry): boolean {
   return permissionType !== permissionTypes.ALLOW;
 }
 
@@ -102,12 +105,12 @@ function isWildcard({ patternType, resourceName }: Acl): boolean {
   return patternType === LITERAL && resourceName === "*";
 }
 
-function isFor({ principal, host }: Acl, who: Requestor): boolean {
+function isFor({ principal, host }: AclEntry, who: Requestor): boolean {
   return (
     (principal === who.principal || principal === "User:*") && (host === who.host || host === "*")
   );
 }
 
-function hasOperation(acl: Acl, operation: AclOperation): boolean {
+function hasOperation(acl: AclEntry, operation: AclOperation): boolean {
   return acl.operation === ALL || acl.operation === aclOperations[operation];
 }

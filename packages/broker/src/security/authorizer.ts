@@ -90,7 +90,7 @@ class AclAccess implements Access {
   readonly #shared: SharedDecisions;
   readonly #who: Requestor;
   /** Decisions by resource name, in a slot for each type of resource and operation. */
-  #decisions: (Map<string, boolean> | undefined)[] = [];
+  #decisions: (Map<string, AclFinding> | undefined)[] = [];
   #writesSomeTopic: boolean | undefined;
 
   constructor(shared: SharedDecisions, who: Requestor) {
@@ -99,19 +99,9 @@ class AclAccess implements Access {
   }
 
   allows(operation: AclOperation, resourceType: ResourceType, resourceName: string): boolean {
-    const slot = resourceTypes[resourceType] * 16 + aclOperations[operation];
-    const known = this.#decisions[slot]?.get(resourceName);
-    if (known !== undefined) return known;
-    const finding = this.#find({ operation, resourceType, resourceName });
-    const isAllowed =
-      typeof finding === "object"
-        ? !isDeny(finding)
-        : finding === "no-acl-found" && this.#shared.options.allowsWithoutAcl;
-    if (resourceName.length <= NAME_LENGTH_MAX) {
-      this.#shared.reserve(this);
-      (this.#decisions[slot] ??= new Map()).set(resourceName, isAllowed);
-    }
-    return isAllowed;
+    const finding = this.#find(operation, resourceType, resourceName);
+    if (typeof finding === "object") return !isDeny(finding);
+    return finding === "no-acl-found" && this.#shared.options.allowsWithoutAcl;
   }
 
   allowsWritingSomeTopic(): boolean {
@@ -121,7 +111,7 @@ class AclAccess implements Access {
   }
 
   refused(action: Action, apiName: string): void {
-    const finding = this.#find(action);
+    const finding = this.#find(action.operation, action.resourceType, action.resourceName);
     const deniedBy = typeof finding === "object" ? finding : undefined;
     this.#shared.options.onRefusal({ ...this.#who, ...action, apiName, deniedBy });
   }
@@ -131,7 +121,16 @@ class AclAccess implements Access {
     this.#writesSomeTopic = undefined;
   }
 
-  #find(action: Action): AclFinding {
-    return decidingAcl(aclsNaming(this.#shared.acls, action), this.#who, action.operation);
+  #find(operation: AclOperation, resourceType: ResourceType, resourceName: string): AclFinding {
+    const slot = resourceTypes[resourceType] * 16 + aclOperations[operation];
+    const known = this.#decisions[slot]?.get(resourceName);
+    if (known !== undefined) return known;
+    const acls = aclsNaming(this.#shared.acls, { operation, resourceType, resourceName });
+    const finding = decidingAcl(acls, this.#who, operation);
+    if (resourceName.length <= NAME_LENGTH_MAX) {
+      this.#shared.reserve(this);
+      (this.#decisions[slot] ??= new Map()).set(resourceName, finding);
+    }
+    return finding;
   }
 }

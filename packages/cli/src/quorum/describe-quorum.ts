@@ -1,5 +1,6 @@
 import type { Io } from "../io.ts";
-import { settingsIn, type Services } from "../services.ts";
+import { controllerSettings } from "../secure/secure-quorum.ts";
+import type { Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import { quorumMembers, type QuorumMember } from "./quorum-members.ts";
 import type { DescribeOptions } from "./quorum-options.ts";
@@ -19,11 +20,11 @@ const columns: readonly Column<QuorumMember>[] = [
 
 /** `quorum describe`: 0 when the quorum has a leader. */
 export async function describeQuorum(
-  { controllers, commandConfig, json }: DescribeOptions,
+  { controllers, json, ...login }: DescribeOptions,
   services: Services,
   io: Io,
 ): Promise<number> {
-  const { settings } = await settingsIn(commandConfig, services);
+  const settings = await controllerSettings(login, services);
   return withLeader(services, { controllers, settings }, ({ clusterId, quorum }) => {
     const { leaderId, leaderEpoch, highWatermark } = quorum;
     const members = quorumMembers(quorum);

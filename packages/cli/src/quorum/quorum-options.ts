@@ -1,7 +1,15 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
 import { kafkaHomeOption } from "../kafka-home/kafka-home-option.ts";
+import { secureOptions } from "../secure/secure-options.ts";
 
 const [, commandConfig] = clusterOptions;
+const byCertificate = [
+  {
+    ...secureOptions[0],
+    doc: "Log in by the certificate of a node that was started with --secure.",
+  },
+  secureOptions[1],
+] as const;
 const controllers = {
   name: "controllers",
   kind: "text",
@@ -56,6 +64,7 @@ export const startDeclaration = {
       value: "KEY=VALUE",
       doc: "One of Kafka's keys, for the controllers. May be repeated.",
     },
+    ...secureOptions,
     {
       name: "insecure-listen",
       kind: "switch",
@@ -68,7 +77,7 @@ export const startDeclaration = {
       doc: "A node's cluster goes on under three controllers.",
     },
     {
-      line: "naru quorum start --host b --join a:9093 --insecure-listen",
+      line: "naru quorum start --host b --join a:9093 --secure",
       doc: "One more controller, on machine b.",
     },
   ],
@@ -78,7 +87,7 @@ export const describeDeclaration = {
   words: "quorum describe",
   summary: "Show the leader, the voters, and how far behind each is.",
   arguments: [],
-  options: [controllers, json, commandConfig],
+  options: [controllers, json, commandConfig, ...byCertificate],
   examples: [
     { line: "naru quorum describe --controllers a:9093", doc: "Brokers appear as observers." },
   ],
@@ -89,7 +98,7 @@ export const removeDeclaration = {
   summary: "Remove a controller that will not come back from the voters.",
   details: "Refused when the voters that are left and running would be no majority.",
   arguments: [{ name: "id", doc: "The controller's node id." }],
-  options: [controllers, commandConfig],
+  options: [controllers, commandConfig, ...byCertificate],
   examples: [
     { line: "naru quorum remove 102 --controllers a:9093", doc: "A new one joins by --join." },
   ],

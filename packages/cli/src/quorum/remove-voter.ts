@@ -1,6 +1,7 @@
 import type { Io } from "../io.ts";
 import { nodeIdOf } from "../name-of.ts";
-import { settingsIn, type Services } from "../services.ts";
+import { controllerSettings } from "../secure/secure-quorum.ts";
+import type { Services } from "../services.ts";
 import { quorumMembers } from "./quorum-members.ts";
 import type { RemoveOptions } from "./quorum-options.ts";
 import { withLeader } from "./with-leader.ts";
@@ -10,12 +11,12 @@ const SILENT_MS_MAX = 2_000;
 
 /** `quorum remove`: 0 when the controller was removed. */
 export async function removeVoter(
-  { id, controllers, commandConfig }: RemoveOptions,
+  { id, controllers, ...login }: RemoveOptions,
   services: Services,
   io: Io,
 ): Promise<number> {
   const voterId = nodeIdOf(id);
-  const { settings } = await settingsIn(commandConfig, services);
+  const settings = await controllerSettings(login, services);
   return withLeader(services, { controllers, settings }, async ({ admin, clusterId, quorum }) => {
     const voters = quorumMembers(quorum).filter(({ role }) => role !== "observer");
     const voter = voters.find(({ nodeId }) => nodeId === voterId);

@@ -3,6 +3,7 @@ import { isLoopbackHost, readIdentity } from "@naru/broker/tools";
 import type { Io } from "../io.ts";
 import { KafkaHome } from "../kafka-home/kafka-home.ts";
 import { addressText } from "../name-of.ts";
+import { secureQuorum } from "../secure/secure-quorum.ts";
 import type { Services } from "../services.ts";
 import { keyValues } from "../topic/key-values.ts";
 import { formQuorum } from "./form-quorum.ts";
@@ -34,10 +35,12 @@ export async function startQuorum(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const properties = { ...defaults, ...checkedFlags(options) };
+  const set = checkedFlags(options);
   const kafka = await KafkaHome.find(options.kafkaHome);
+  const { settings, properties: secured } = await secureQuorum(options, services);
+  const properties = { ...defaults, ...secured, ...set };
   const folder = new QuorumFolder(services.runtime.disk, options.dataDir);
-  const site = { services, io, kafka, folder, properties, settings: {}, join: options.join };
+  const site = { services, io, kafka, folder, properties, settings, join: options.join };
   try {
     if (folder.plan.stage !== "preparing") checkHost(folder.plan.host, options);
     for (;;) {
@@ -77,11 +80,11 @@ function checkedFlags(options: StartOptions): Readonly<Record<string, string>> {
   );
 }
 
-function checkHost(host: string, { insecureListen }: StartOptions): void {
-  if (isLoopbackHost(host) || insecureListen) return;
+function checkHost(host: string, { secure, insecureListen }: StartOptions): void {
+  if (isLoopbackHost(host) || secure || insecureListen) return;
   throw new Error(
     `--host ${host}: other machines could reach this controller, and do everything without ` +
-      "authentication. Allow that with --insecure-listen.",
+      "authentication. Add --secure, or allow that with --insecure-listen.",
   );
 }
 
@@ -134,7 +137,7 @@ function mayStart(
 function greet(
   { services, folder, io }: QuorumSite,
   { running }: KafkaControllers,
-  { from }: StartOptions,
+  { from, secure }: StartOptions,
 ): void {
   const { host, controllers, clusterId } = folder.plan;
   const voters = controllers.filter(({ nodeId }) => running.has(nodeId));
@@ -145,7 +148,8 @@ function greet(
   }
   io.out(`The quorum of cluster ${clusterId} is ready. Its data and logs are in ${folder.path}.`);
   io.out("Start brokers in other terminals. New topics are refused until three have joined:");
-  const start = `  ${services.commandName} start --controllers ${addressText({ host, port: voters[0]!.port })}`;
+  const address = addressText({ host, port: voters[0]!.port });
+  const start = `  ${services.commandName} start${secure ? " --secure" : ""} --controllers ${address}`;
   const old = from === undefined ? undefined : readIdentity(services.runtime, from);
   if (old !== undefined && !running.has(old.nodeId)) {
     io.out(`${start} --node-id ${old.nodeId} --data-dir ${from}`);

@@ -44,7 +44,8 @@ async function fileEntries(
   }));
 }
 
-function setEntries(words: readonly string[]): ConfigEntry[] {
+/** The settings of --set. */
+export function setEntries(words: readonly string[]): ConfigEntry[] {
   const wrong = words.filter((word) => word.indexOf("=") < 1);
   if (wrong.length > 0) {
     throw new ConfigError(

@@ -62,7 +62,7 @@ export async function controller(
   io.out(`Naru ${version}: the controller, node ${nodeId}, listens on ${address}.`);
   io.out(WITHOUT_CONTROLLER);
   io.out("Start brokers in other terminals, each with an id, a port and a folder of its own:");
-  const at = `start --controllers ${address}`;
+  const at = `start${options.secure ? " --secure" : ""} --controllers ${address}`;
   io.out(`  ${services.commandName} ${at} --node-id 1 --port 9092 --data-dir ./broker-1`);
   return untilStopped(running, services, io);
 }

@@ -1,10 +1,13 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
+import type { Broker } from "@naru/broker";
 import type { Io } from "../io.ts";
+import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
+import { shellWord } from "../shell-word.ts";
 import { configEntries } from "./config-entries.ts";
 import { WITHOUT_CONTROLLER } from "./controller.ts";
-import { mentionConsole, startConsole } from "./start-console.ts";
+import { mentionConsole, startConsole, type ConsoleClients } from "./start-console.ts";
 import type { StartOptions } from "./start-options.ts";
 
 const DEFAULT_DATA_DIR = "naru-cluster";
@@ -17,6 +20,8 @@ interface Member {
   readonly child: ChildProcess;
   /** Resolves to false when the process has ended before it served. */
   readonly hasStarted: Promise<boolean>;
+  /** What a broker advertises, which it tells right after its greeting. */
+  readonly listeners: Promise<Broker["advertisedListeners"]>;
 }
 
 /** `start --brokers N`: a controller and brokers, a process each; all end with this one. */
@@ -24,6 +29,7 @@ export async function startCluster(
   options: StartOptions,
   services: Services,
   io: Io,
+  secure?: SecureStart,
 ): Promise<number> {
   const { brokers = 1, port: first = DEFAULT_PORT, dataDir = DEFAULT_DATA_DIR } = options;
   if (brokers < 1 || first === 0) {
@@ -32,12 +38,19 @@ export async function startCluster(
     );
     return 1;
   }
-  const shared = await sharedWords(options, services);
+  const shared = await sharedWords(options, services, secure);
   const begin = (name: string, port: number, own: readonly string[]): Member => {
     const place = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
     const words = ["start", ...own, "--port", String(port), ...place, ...shared];
-    const child = startProcess(name, words, io);
-    return { name, words, port, child, hasStarted: hasStarted(child) };
+    const child = startProcess(
+      name,
+      options.resetPassword && name === "broker-1" ? [...words, "--reset-password"] : words,
+      io,
+    );
+    const listeners: Member["listeners"] = new Promise((resolve) => {
+      child.once("message", resolve).once("close", () => resolve([]));
+    });
+    return { name, words, port, child, hasStarted: hasStarted(child), listeners };
   };
   const controllers: Member[] = [];
   if (options.controllers === undefined) {
@@ -50,9 +63,12 @@ export async function startCluster(
   );
   const isUp = (await Promise.all(members.map((member) => member.hasStarted))).every(Boolean);
   if (isUp) {
-    const bootstrapServers = members.map(({ port }) => `localhost:${port}`);
-    startConsole(options, { client: { bootstrapServers } }, services, io);
-    await serve([...controllers, ...members], options, services, io);
+    const all = [...controllers, ...members];
+    greet(all, io);
+    if (secure === undefined) invite(members, options, services, io);
+    else secure.invite(first, services, io);
+    await startConsole(options, () => consoleClients(members, secure), services, io);
+    await serve(all, services, io);
   }
   io.err("Stopping, brokers first. A second signal ends all at once.");
   await Promise.all(members.map(({ child }) => end(child)));
@@ -64,43 +80,49 @@ export async function startCluster(
  * The words of every process. The user's own keys, of the file too, win over those that fit the
  * size.
  */
-async function sharedWords(options: StartOptions, { readText }: Services): Promise<string[]> {
-  const own = await configEntries(options, readText);
+async function sharedWords(
+  options: StartOptions,
+  { readText }: Services,
+  secure: SecureStart | undefined,
+): Promise<string[]> {
+  const own = secure?.entries ?? (await configEntries(options, readText));
   const sized = replicaSettings(options.brokers ?? 1).filter((setting) =>
     own.every(({ key }) => !setting.startsWith(`${key}=`)),
   );
   return [
     ...(options.config === undefined ? [] : ["--config", options.config]),
     ...[...sized, ...options.set].flatMap((setting) => ["--set", setting]),
+    ...(secure === undefined ? [] : ["--secure", "--secure-dir", secure.folder.path]),
+    ...options.host.flatMap((host) => ["--host", host]),
     ...(options.insecureListen ? ["--insecure-listen"] : []),
     "--log-level",
     options.logLevel,
   ];
 }
 
+async function consoleClients(
+  brokers: readonly Member[],
+  secure: SecureStart | undefined,
+): Promise<ConsoleClients> {
+  if (secure === undefined)
+    return { client: { bootstrapServers: brokers.map(({ port }) => `localhost:${port}`) } };
+  const listeners = await Promise.all(brokers.map((broker) => broker.listeners));
+  return secure.consoleClients(listeners.flat());
+}
+
 /** Until a signal comes, says of each process that ends how it is started again. */
-async function serve(
-  members: readonly Member[],
-  options: StartOptions,
-  services: Services,
-  io: Io,
-): Promise<void> {
+async function serve(members: readonly Member[], services: Services, io: Io): Promise<void> {
   const { stop, commandName, runtime } = services;
   for (const { name, words, child } of members) {
     child.once("exit", (code, signal) => {
       if (stop.aborted) return;
       io.err(`${name} has ended (${signal ?? `exit code ${code}`}). To start it again:`);
-      io.err(`  ${commandName} ${words.map(forShell).join(" ")}`);
+      io.err(`  ${commandName} ${words.map(shellWord).join(" ")}`);
     });
   }
-  greet(members, options, services, io);
   const keeper = runtime.clock.keepAlive();
   if (!stop.aborted) await once(stop, "abort");
   keeper.cancel();
-}
-
-function forShell(word: string): string {
-  return /^[\w./:=,@-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }
 
 /** Three replicas of which two must be in sync; below three brokers one on each. */
@@ -149,22 +171,23 @@ async function end(child: ChildProcess): Promise<void> {
   await ended;
 }
 
-function greet(
-  members: readonly Member[],
+function greet(members: readonly Member[], io: Io): void {
+  for (const { name, port, child } of members) {
+    io.out(`${name.padEnd(10)}  localhost:${port}  process ${child.pid}`);
+  }
+  if (members.some(({ name }) => name === "controller")) io.out(WITHOUT_CONTROLLER);
+}
+
+function invite(
+  brokers: readonly Member[],
   options: StartOptions,
   { commandName }: Services,
   io: Io,
 ): void {
-  for (const { name, port, child } of members) {
-    io.out(`${name.padEnd(10)}  localhost:${port}  process ${child.pid}`);
-  }
-  const brokers = members
-    .filter(({ name }) => name !== "controller")
-    .map(({ port }) => `localhost:${port}`);
-  if (brokers.length < members.length) io.out(WITHOUT_CONTROLLER);
   mentionConsole(options, io);
   io.out("Try in another terminal, and end any broker with kill -9 meanwhile:");
-  const at = `--bootstrap-server ${brokers.join()}`;
+  const addresses = brokers.map(({ port }) => `localhost:${port}`);
+  const at = `--bootstrap-server ${addresses.join()}`;
   io.out(`  ${commandName} topic create greetings --partitions 3 ${at}`);
   io.out(`  echo hello | ${commandName} produce greetings ${at}`);
   io.out(`  ${commandName} topic describe greetings ${at}`);

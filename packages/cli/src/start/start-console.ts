@@ -38,13 +38,15 @@ export function mentionConsole(options: StartOptions, io: Io): void {
  * With --console, runs the console on a thread of its own until the command is told to stop.
  * The console is a plain client: whatever becomes of it, the brokers run on.
  */
-export function startConsole(
+export async function startConsole(
   options: StartOptions,
-  clients: ConsoleClients,
+  findClients: () => Promise<ConsoleClients>,
   { stop }: Services,
   io: Io,
-): void {
-  if (!wantsConsole(options) || stop.aborted) return;
+): Promise<void> {
+  if (!wantsConsole(options)) return;
+  const clients = await findClients();
+  if (stop.aborted) return;
   const workerData: ConsoleOrder = {
     ...clients,
     port: options.consolePort ?? DEFAULT_PORT,

@@ -1,11 +1,13 @@
 import type { CommandDeclaration, OptionsOf } from "../command.ts";
+import { secureOptions } from "../secure/secure-options.ts";
 
 export const startDeclaration = {
   words: "start",
   summary: "Start a broker, or a cluster of several.",
   details:
     "Keeps its data in Apache Kafka's own format, and stops cleanly on SIGINT and SIGTERM (twice: at once). " +
-    "It listens on this machine only. What --set says wins over the file of --config; --port, --data-dir and " +
+    "It listens on this machine only, unless --secure has a --host. What " +
+    "--set says wins over the file of --config; --port, --data-dir and " +
     "--memory win over both.",
   arguments: [],
   options: [
@@ -80,10 +82,22 @@ export const startDeclaration = {
       value: "KEY=VALUE",
       doc: "One of Kafka's keys. May be repeated.",
     },
+    ...secureOptions,
+    {
+      name: "host",
+      kind: "list",
+      value: "NAME",
+      doc: "With --secure: listen on every address. Clients are told the first name; the certificate has all. May be repeated.",
+    },
+    {
+      name: "reset-password",
+      kind: "switch",
+      doc: "With --secure: make user admin anew, with the password in admin.properties.",
+    },
     {
       name: "insecure-listen",
       kind: "switch",
-      doc: "Allow listeners that other machines reach. There is no authentication: who reaches it may do everything.",
+      doc: "Allow listeners that other machines reach without TLS, or without saying who they are.",
     },
     {
       name: "log-level",
@@ -96,6 +110,7 @@ export const startDeclaration = {
   ],
   examples: [
     { line: "naru start", doc: "Listens on localhost:9092, keeps its data in ./naru-data." },
+    { line: "naru start --secure", doc: "With TLS, logins and permissions." },
     { line: "naru start --memory --port 0", doc: "For a try: a free port, nothing kept." },
     {
       line: "naru start --config server.properties --set num.partitions=6",

@@ -102,6 +102,10 @@ test("a signal that comes during the start stops the broker once it is complete"
     nodeId: undefined,
     config: undefined,
     set: [],
+    secure: false,
+    secureDir: undefined,
+    host: [],
+    resetPassword: false,
     insecureListen: false,
     logLevel: "warn",
   };

@@ -3,12 +3,18 @@ import { startBroker, type Broker } from "@naru/broker";
 import type { ConfigEntry } from "@naru/config";
 import { nodeLogger } from "@naru/runtime/node";
 import type { Io } from "../io.ts";
+import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
 import { configEntries, namesFolder, namesListeners } from "./config-entries.ts";
 import { clusterEntries, controller, isController, WITHOUT_CONTROLLER } from "./controller.ts";
 import { startCluster } from "./start-cluster.ts";
-import { mentionConsole, startConsole, wantsConsole } from "./start-console.ts";
+import {
+  mentionConsole,
+  startConsole,
+  wantsConsole,
+  type ConsoleClients,
+} from "./start-console.ts";
 import { untilStopped } from "./until-stopped.ts";
 import type { StartOptions } from "./start-options.ts";
 
@@ -16,6 +22,7 @@ const DEFAULT_DATA_DIR = "naru-data";
 const DEFAULT_PORT = 9092;
 const clashes = [
   ["--memory", "--data-dir"],
+  ["--secure", "--config"],
   ["--brokers", "--role"],
   ["--brokers", "--node-id"],
   ["--role", "--controllers"],
@@ -29,12 +36,25 @@ export async function start(options: StartOptions, services: Services, io: Io): 
     io.err(clash);
     return 1;
   }
-  if (options.brokers !== undefined) return startCluster(options, services, io);
-  const entries = [
+  const secure = options.secure
+    ? await (await import("../secure/secure-start.ts")).SecureStart.prepare(options, services)
+    : undefined;
+  if (options.brokers !== undefined) return startCluster(options, services, io, secure);
+  const entries = secure?.entries ?? [
     ...(await configEntries(options, services.readText)),
     ...clusterEntries(options),
   ];
-  if (isController(options, entries)) return controller(options, entries, { services, io });
+  // The entries of --secure have the port in them. As an option it would open a plain listener.
+  const placed = secure === undefined ? options : { ...options, port: undefined };
+  const run = isController(options, entries) ? controller : runBroker;
+  return run(placed, entries, { services, io, secure });
+}
+
+async function runBroker(
+  options: StartOptions,
+  entries: readonly ConfigEntry[],
+  { services, io, secure }: { services: Services; io: Io; secure: SecureStart | undefined },
+): Promise<number> {
   const keepsFolder = options.memory || namesFolder(entries);
   const dataDir = options.dataDir ?? (keepsFolder ? undefined : DEFAULT_DATA_DIR);
   const stopLater = (): void => {
@@ -46,12 +66,20 @@ export async function start(options: StartOptions, services: Services, io: Io): 
     ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
     ...placeOf(options, entries),
     configEntries: entries,
+    firstUser: secure?.firstUser,
     insecureListen: options.insecureListen,
     logger: nodeLogger(options.logLevel, (line) => process.stderr.write(line)),
   });
   services.stop.removeEventListener("abort", stopLater);
-  greet(broker, options, services, io);
-  startConsole(options, { client: { bootstrapServers: broker.bootstrapServers } }, services, io);
+  if (secure === undefined) greet(broker, options, services, io);
+  else secure.greet(broker, services, io);
+  // `--brokers` waits for this.
+  if (process.connected) process.send?.(broker.advertisedListeners);
+  const clients = async (): Promise<ConsoleClients> =>
+    secure === undefined
+      ? { client: { bootstrapServers: broker.bootstrapServers } }
+      : secure.consoleClients(broker.advertisedListeners);
+  await startConsole(options, clients, services, io);
   return untilStopped(broker, services, io);
 }
 
@@ -60,6 +88,8 @@ function clashOf(options: StartOptions): string | undefined {
   const isGiven = {
     "--console": wantsConsole(options),
     "--memory": options.memory,
+    "--secure": options.secure,
+    "--config": options.config !== undefined,
     "--data-dir": options.dataDir !== undefined,
     "--brokers": options.brokers !== undefined,
     "--role": options.role !== undefined,
@@ -69,6 +99,14 @@ function clashOf(options: StartOptions): string | undefined {
   const clash = clashes.find((flags) => flags.every((flag) => isGiven[flag]));
   if (clash !== undefined)
     return `${clash.join(" and ")}: found both, expected one. Leave one of them out.`;
+  if (
+    !options.secure &&
+    (options.host.length > 0 || options.resetPassword || options.secureDir !== undefined)
+  ) {
+    return "--host, --reset-password and --secure-dir go with --secure. Add it, or leave them out.";
+  }
+  if (options.resetPassword && isGiven["--role"])
+    return "--reset-password is for the start of a broker.";
   if (options.restoreFrom.length > 0 && !isGiven["--role"]) {
     return "--restore-from makes the folder of a controller. Add --role controller.";
   }
@@ -95,6 +133,9 @@ function greet(broker: Broker, options: StartOptions, { commandName }: Services,
     io.out(`Clients are told to connect to ${advertised} (advertised.listeners).`);
   }
   io.out(`Its data is ${where}.`);
+  if (broker.isUnguarded) {
+    io.out("Warning: this folder has users or ACLs, and this start checks nobody. --secure does.");
+  }
   if (broker.controllerEndpoint !== undefined) {
     io.out(
       `More brokers join with --controllers ${addressText(broker.controllerEndpoint)}. Topics that ` +

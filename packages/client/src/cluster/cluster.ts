@@ -156,7 +156,8 @@ export class Cluster {
       this.#bootstrap = parseBootstrapServers(await this.#rebootstrap());
     }
     // It says more: somebody is there.
-    if (isErrorNamed(last, "TimeoutError")) throw last;
+    const hasHungUp = isErrorNamed(last, "ConnectionError") && last.cause === undefined;
+    if (hasHungUp || isErrorNamed(last, "TimeoutError")) throw last;
     throw new ConnectionError(
       `none of ${this.bootstrapServers} answered, ` +
         `expected a Kafka broker at one of them. Is it running?`,

@@ -50,6 +50,7 @@ export function securityOptions(
 type Values = ReturnType<typeof readOptions<typeof securityConfigs>>["values"];
 
 function tlsOptions(values: Values, stores: StoreReader): TlsOptions {
+  stores.checkTypes({ keystore: values.sslKeystoreType, truststore: values.sslTruststoreType });
   const versions = values.sslEnabledProtocols;
   return {
     ca: values.sslTruststoreCertificates ?? stores.trustStore(values.sslTruststoreLocation),

@@ -19,6 +19,14 @@ export class StoreReader {
     this.#problems = problems;
   }
 
+  /** Refuses kinds of store that are no file of these formats, such as PKCS11. */
+  checkTypes(types: { readonly keystore: string; readonly truststore: string }): void {
+    for (const [store, type] of Object.entries(types)) {
+      if (!/^(PEM|PKCS12|JKS)$/i.test(type))
+        this.#refuse(`ssl.${store}.type`, `found ${type}, expected PEM or PKCS12.`);
+    }
+  }
+
   /** Authorities in PEM; undefined stands for the well-known ones. */
   trustStore(path: string | null): Uint8Array | undefined {
     const key = "ssl.truststore.location";

@@ -32,8 +32,8 @@ export const tlsConfigs = {
     type: "string",
     default: "JKS",
     importance: "medium",
-    state: "does-not-apply",
-    doc: "The file itself says what it is.",
+    state: "has-effect",
+    doc: "PEM, PKCS12 or JKS. Among these the file's first bytes decide, as in Java.",
   },
   "ssl.truststore.password": {
     type: "password",
@@ -67,8 +67,8 @@ export const tlsConfigs = {
     type: "string",
     default: "JKS",
     importance: "medium",
-    state: "does-not-apply",
-    doc: "The file itself says what it is.",
+    state: "has-effect",
+    doc: "PEM, PKCS12 or JKS. Among these the file's first bytes decide, as in Java.",
   },
   "ssl.keystore.password": {
     type: "password",

@@ -75,7 +75,9 @@ export class NodeTlsServer implements TlsServer {
     );
     socket.on("error", (cause: Error & { code?: string; reason?: string }) => {
       const code = cause.code === "ECONNRESET" ? cause.code : "TLS";
-      handshake.reject(new NetworkError(cause.reason ?? cause.message, { code, cause }));
+      const isPlain = cause.code === "ERR_SSL_WRONG_VERSION_NUMBER";
+      const reason = isPlain ? "the client does not speak TLS" : (cause.reason ?? cause.message);
+      handshake.reject(new NetworkError(reason, { code, cause }));
       socket.destroy();
     });
     // Without it errors after the handshake would be dropped.

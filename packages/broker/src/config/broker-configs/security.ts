@@ -7,7 +7,7 @@ export const securityConfigs = {
     default: "",
     importance: "low",
     state: "has-effect",
-    doc: "The class that allows or denies requests. `org.apache.kafka.metadata.authorizer.StandardAuthorizer` switches ACLs on; others are refused.",
+    doc: "`org.apache.kafka.metadata.authorizer.StandardAuthorizer` switches ACLs on; others are refused.",
   },
   "super.users": {
     type: "string",

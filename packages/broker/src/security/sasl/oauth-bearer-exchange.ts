@@ -25,7 +25,8 @@ export function oauthBearerExchange(verify: VerifyToken): SaslExchange {
 
 function stepOf(found: Identity | string, authorizationId: string): SaslStep {
   if (typeof found === "string") {
-    return { kind: "failure", challenge: INVALID_TOKEN, message: INVALID_TOKEN, reason: found };
+    // RFC 7628 sends this text first without an error. Some clients take that for success.
+    return { kind: "failure", message: INVALID_TOKEN, reason: found };
   }
   const isOther = authorizationId !== "" && authorizationId !== found.user;
   return isOther

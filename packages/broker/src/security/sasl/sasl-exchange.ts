@@ -16,8 +16,6 @@ export interface SaslFailure {
   readonly reason: string;
   /** Whom the client said it is. */
   readonly user?: string;
-  /** Sent before the failure itself, which follows the client's next message (RFC 7628). */
-  readonly challenge?: string;
 }
 
 export type SaslStep =

@@ -1,6 +1,10 @@
-import type { Runtime } from "@naru/runtime";
+import type { Runtime, Disk } from "@naru/runtime";
 import type { MetadataRecordDraft } from "@naru/protocol/messages/metadata-records";
 import { ONE_UUID } from "@naru/protocol";
+import {
+  scramCredentialRecord,
+  type ScramUpsertion,
+} from "../../controller/alter-scram-credentials.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { claimFolder } from "../../log/partition-metadata.ts";
 import { featuresOfNewFolders, type FeatureLevel } from "../../metadata/feature-levels.ts";
@@ -25,6 +29,8 @@ export interface NewFolder {
   readonly voterEndpoint: VoterEndpoint | null;
   /** Of the cluster that begins here. Default: `featuresOfNewFolders`. */
   readonly features?: readonly FeatureLevel[] | undefined;
+  /** Its first users. With this list a folder without a voter gets the first records, too. */
+  readonly users?: readonly ScramUpsertion[];
 }
 
 export interface VoterEndpoint {
@@ -54,30 +60,44 @@ export function bootstrapRecords(features = featuresOfNewFolders): MetadataRecor
 export async function formatFolder(runtime: Runtime, folder: NewFolder): Promise<void> {
   const { disk } = runtime;
   const { path, voterEndpoint } = folder;
+  if (voterEndpoint !== null || folder.users !== undefined) await writeBootstrap(runtime, folder);
   if (voterEndpoint !== null) await formatMetadata(runtime, folder, voterEndpoint);
   await disk.syncFolder(path);
   const meta = formatMetaProperties(folder);
   await replaceFile(disk, `${path}/${META_PROPERTIES}`, Buffer.from(meta));
 }
 
+function writeBootstrap(
+  { clock, crypto, disk }: Runtime,
+  { path, features, users = [] }: NewFolder,
+): Promise<void> {
+  const records = [
+    ...bootstrapRecords(features),
+    ...users.map((user) => scramCredentialRecord(crypto, user)),
+  ];
+  return writeSnapshot(disk, `${path}/${BOOTSTRAP_CHECKPOINT}`, {
+    epoch: 0,
+    timestampMs: clock.nowMs(),
+    lastContainedLogTimestamp: 0,
+    quorum: undefined,
+    records,
+  });
+}
+
+function writeSnapshot(disk: Disk, file: string, draft: SnapshotDraft): Promise<void> {
+  return replaceFile(disk, file, Buffer.concat([...encodeSnapshot(draft)]));
+}
+
 /** The metadata log of a cluster that begins with this node as its only voter. */
 async function formatMetadata(
   runtime: Runtime,
-  { path, nodeId, directoryId, features }: NewFolder,
+  { path, nodeId, directoryId }: NewFolder,
   voterEndpoint: VoterEndpoint,
 ): Promise<void> {
   const { disk } = runtime;
   const timestampMs = runtime.clock.nowMs();
   const metadata = `${path}/${METADATA_FOLDER}`;
   disk.makeFolder(metadata);
-  const replace = (name: string, draft: SnapshotDraft, at = path): Promise<void> =>
-    replaceFile(disk, `${at}/${name}`, Buffer.concat([...encodeSnapshot(draft)]));
-  const first = { epoch: 0, timestampMs, lastContainedLogTimestamp: 0 };
-  await replace(BOOTSTRAP_CHECKPOINT, {
-    ...first,
-    quorum: undefined,
-    records: bootstrapRecords(features),
-  });
   const voters = [
     {
       voterId: nodeId,
@@ -88,10 +108,12 @@ async function formatMetadata(
   ];
   const quorum = { kraftVersion: 1, voters };
   const origin = snapshotName({ endOffset: 0, epoch: 0 });
-  await replace(
-    origin,
-    { ...first, lastContainedLogTimestamp: timestampMs, quorum, records: [] },
-    metadata,
-  );
+  await writeSnapshot(disk, `${metadata}/${origin}`, {
+    epoch: 0,
+    timestampMs,
+    lastContainedLogTimestamp: timestampMs,
+    quorum,
+    records: [],
+  });
   await claimFolder(disk, metadata, ONE_UUID);
 }

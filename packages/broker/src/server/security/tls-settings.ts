@@ -27,10 +27,7 @@ export function readTlsSettings(config: BrokerConfig, disk: Disk): TlsSettings {
       : { key: pemOf(key), cert: pemOf(chain ?? ""), passphrase: keyPassword ?? undefined };
   const trusted =
     config.sslTruststoreCertificates ?? stores.trustStore(config.sslTruststoreLocation);
-  const types = [config.sslKeystoreType, config.sslTruststoreType];
-  const other = types.find((type) => !/^(PEM|PKCS12|JKS)$/i.test(type));
-  if (other !== undefined)
-    throw new Error(`found a store of type ${other}, expected PEM or PKCS12.`);
+  stores.checkTypes({ keystore: config.sslKeystoreType, truststore: config.sslTruststoreType });
   if (problems.length > 0) throw new Error(problems.map(({ problem }) => problem).join(" "));
   const ca = trusted === undefined ? undefined : pemOf(Buffer.from(trusted).toString());
   return { ...identity, ca, ...protocolOf(config) };

@@ -1,0 +1,64 @@
+import { startBroker, type BrokerOptions, type TestSecurity } from "@naru/broker";
+import { naruCommand } from "../../../conformance/src/naru/broker.ts";
+import { newFolder } from "../../../conformance/src/runner/folders.ts";
+import { RunningProcess } from "../../../conformance/src/runner/processes.ts";
+import { cpuSecondsOf } from "../measure/process-usage.ts";
+import { Spreads } from "../measure/spread.ts";
+import type { Question } from "../question.ts";
+
+const security: TestSecurity = {
+  users: { alice: "wonderland" },
+  acls: [{ user: "alice", allow: ["READ"], topic: "orders-*", group: "billing" }],
+};
+
+export const secureStartQuestion: Question = {
+  name: "secure-start",
+  about: "milliseconds until a broker serves, with and without security; its folders exist",
+  async ask(report, { rounds }) {
+    const starts = {
+      "naru start": ofCommand([]),
+      "naru start --secure": ofCommand(["--secure"]),
+      "startBroker()": () => inProcess({}),
+      "startBroker({ security })": () => inProcess({ security }),
+    };
+    const spreads = new Spreads();
+    for (let round = 0; round <= rounds; round += 1) {
+      for (const [name, start] of Object.entries(starts)) {
+        const [ms, cpuMs] = await start();
+        if (round === 0) continue;
+        spreads.of(name).add(ms);
+        spreads.of(name, "CPU").add(cpuMs);
+      }
+    }
+    report.table([
+      ["", "ms", "CPU ms"],
+      ...Object.keys(starts).map((name) => [
+        name,
+        spreads.of(name).toString(),
+        spreads.of(name, "CPU").toString(),
+      ]),
+    ]);
+  },
+};
+
+type Times = readonly [ms: number, cpuMs: number];
+
+function ofCommand(flags: readonly string[]): () => Promise<Times> {
+  const cwd = newFolder("bench-start");
+  return async () => {
+    const beganMs = performance.now();
+    const child = new RunningProcess(naruCommand, ["start", "--port", "0", ...flags], { cwd });
+    await child.line(0);
+    const times = [performance.now() - beganMs, cpuSecondsOf(child.pid) * 1_000] as const;
+    child.signal("SIGTERM");
+    await child.exited;
+    return times;
+  };
+}
+
+async function inProcess(options: BrokerOptions): Promise<Times> {
+  const [beganMs, before] = [performance.now(), process.cpuUsage()];
+  await using _broker = await startBroker(options);
+  const { user, system } = process.cpuUsage(before);
+  return [performance.now() - beganMs, (user + system) / 1_000];
+}

@@ -1,0 +1,53 @@
+import assert from "node:assert/strict";
+import { Kafka } from "@naru/client";
+import { residentBytes } from "../runner/processes.ts";
+import type { SuiteContext } from "../runner/suite.ts";
+import { WireConnection } from "../wire/connection.ts";
+import { PASSWORD, placeOf, type SecuredBroker } from "./secured-broker.ts";
+import type { TestKeys } from "./test-keys.ts";
+
+const MIB = 1_048_576;
+
+/** Waves of connections that never log in. Others are served meanwhile, in bounded memory. */
+export async function checkFloods(
+  { check, note, isLong }: Pick<SuiteContext, "check" | "note" | "isLong">,
+  { broker, addresses }: SecuredBroker,
+  keys: TestKeys,
+): Promise<void> {
+  const huge = Buffer.alloc(500_000);
+  huge.writeInt32BE(524_000);
+  const floods = [
+    {
+      what: "half a TLS handshake",
+      count: 1_000,
+      address: addresses.SASL_SSL,
+      bytes: Buffer.of(22, 3, 1, 2, 0, 1, 0),
+    },
+    { what: "500 KB of a frame", count: 600, address: addresses.SASL_PLAINTEXT, bytes: huge },
+  ];
+  for (const { what, count, address, bytes } of floods) {
+    await check(`${what} on ${count} connections keeps nobody out`, async () => {
+      const sizes = [await residentBytes(broker.pid)];
+      for (let wave = 0; wave < (isLong ? 12 : 2); wave += 1) {
+        const strangers = [];
+        for (let opened = 0; opened < count; opened += 1) {
+          strangers.push(await WireConnection.open(placeOf(address)));
+          strangers.at(-1)!.send(bytes);
+        }
+        const sasl = { mechanism: "PLAIN", username: "alice", password: PASSWORD } as const;
+        await using kafka = new Kafka({
+          bootstrapServers: addresses.SASL_SSL,
+          ssl: { ca: keys.authority.certificate },
+          sasl,
+        });
+        await kafka.admin().describeCluster();
+        sizes.push(await residentBytes(broker.pid));
+        for (const { socket } of strangers) socket.destroy();
+      }
+      note(
+        `${what}: ${sizes.map((size) => Math.round(size / MIB)).join(", ")} MiB before and after each wave`,
+      );
+      assert.ok(Math.max(...sizes) - sizes[0]! < 200 * MIB);
+    });
+  }
+}

@@ -1,0 +1,206 @@
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import path from "node:path";
+import timers from "node:timers/promises";
+
+import { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import * as platformatic from "@platformatic/kafka";
+import kafkajs from "kafkajs";
+
+import { cacheFolder, javaWords } from "../kafka/installation.ts";
+import { confluentKafka, franzGo, once, pythonCommand, step } from "../members/installs.ts";
+import { apacheKafka, command } from "../runner/needs.ts";
+import { output } from "../runner/processes.ts";
+import type { Need } from "../runner/suite.ts";
+import { inProcess, inProgram, type LoginTrial, type RunTrials } from "./login-trial.ts";
+
+export interface LoginClient {
+  readonly name: string;
+  readonly need?: Need;
+  readonly run: RunTrials;
+  /** librdkafka 2.0 in kcat takes no given token, and does not log in again. */
+  readonly isKcat?: true;
+}
+
+const root = path.join(import.meta.dirname, "..", "..");
+const goProgram = path.join(cacheFolder, "franz-go-login");
+
+export const loginClients: readonly LoginClient[] = [
+  {
+    name: "Java",
+    need: apacheKafka,
+    run: inProgram("java", () =>
+      javaWords([path.join(root, "logins", "Login.java")], { logLevel: "OFF" }),
+    ),
+  },
+  {
+    name: "confluent-kafka",
+    need: confluentKafka,
+    run: inProgram(pythonCommand, () => [path.join(root, "logins", "login.py")]),
+  },
+  {
+    name: "franz-go",
+    need: once(
+      async () =>
+        (await franzGo.missing()) ??
+        step("go", ["build", "-o", goProgram, "./login"], path.join(root, "members", "franz-go")),
+    ),
+    run: inProgram(goProgram, () => []),
+  },
+  { name: "kcat", need: command("kcat"), run: inProcess(withKcat), isKcat: true },
+  { name: "KafkaJS", run: inProcess(withKafkaJs) },
+  { name: "platformatic", run: inProcess(withPlatformatic) },
+  { name: "naru", run: inProcess(withOurs) },
+];
+
+function tlsOf({ mechanism, caFile, identityFile }: LoginTrial): {
+  ca: string;
+  key?: string;
+  cert?: string;
+} {
+  const [ca, identity] = [fs.readFileSync(caFile, "utf8"), fs.readFileSync(identityFile, "utf8")];
+  return mechanism === "SSL" ? { ca, key: identity, cert: identity } : { ca };
+}
+
+async function paced({ count }: LoginTrial, send: () => Promise<unknown>): Promise<void> {
+  for (let sent = 0; sent < count; sent += 1) {
+    if (sent > 0) await timers.setTimeout(100);
+    await send();
+  }
+}
+
+async function withOurs(trial: LoginTrial): Promise<void> {
+  const { name: topic, mechanism, user: username, secret: password } = trial;
+  const sasl =
+    mechanism === "SSL"
+      ? undefined
+      : { mechanism, username, password, token: async () => ({ value: password }) };
+  await using kafka = new Kafka({
+    bootstrapServers: trial.address,
+    ssl: tlsOf(trial),
+    sasl,
+    logger: silentLogger,
+  });
+  const producer = kafka.producer();
+  await paced(trial, () => producer.send({ topic, value: "plain" }));
+  await kafka
+    .producer({ transactionalId: topic })
+    .transaction((sender) => sender.send({ topic, value: "last" }));
+  const consumer = kafka.consumer({
+    topics: [topic],
+    groupId: topic,
+    autoOffsetReset: "earliest",
+    isolationLevel: "read_committed",
+  });
+  for await (const { value } of consumer) if (String(value) === "last") return;
+}
+
+async function withKafkaJs(trial: LoginTrial): Promise<void> {
+  const { name: topic, mechanism, user: username, secret: password } = trial;
+  const sasl = {
+    mechanism: mechanism.toLowerCase(),
+    username,
+    password,
+    oauthBearerProvider: async () => ({ value: password }),
+  } as kafkajs.SASLOptions;
+  const kafka = new kafkajs.Kafka({
+    brokers: [trial.address],
+    ssl: tlsOf(trial),
+    ...(mechanism === "SSL" ? {} : { sasl }),
+    logLevel: kafkajs.logLevel.NOTHING,
+    connectionTimeout: 30_000,
+    // Its default of 10 s is longer than a session here. It would log in before every request.
+    reauthenticationThreshold: 2_000,
+  });
+  const [plain, transactional, consumer] = [
+    kafka.producer(),
+    kafka.producer({ transactionalId: topic }),
+    kafka.consumer({ groupId: topic, maxWaitTimeInMs: 50 }),
+  ];
+  try {
+    for (const client of [plain, transactional, consumer]) await client.connect();
+    await paced(trial, () => plain.send({ topic, messages: [{ value: "plain" }] }));
+    const transaction = await transactional.transaction();
+    await transaction.send({ topic, messages: [{ value: "last" }] });
+    await transaction.commit();
+    await consumer.subscribe({ topic, fromBeginning: true });
+    const last = Promise.withResolvers<void>();
+    await consumer.run({
+      eachMessage: async ({ message }) =>
+        String(message.value) === "last" ? last.resolve() : undefined,
+    });
+    await last.promise;
+  } finally {
+    for (const client of [plain, transactional, consumer]) await client.disconnect();
+  }
+}
+
+async function withPlatformatic(trial: LoginTrial): Promise<void> {
+  const { name: topic, mechanism, user: username, secret } = trial;
+  const credentials =
+    mechanism === "OAUTHBEARER" ? { token: secret } : { username, password: secret };
+  const options = {
+    clientId: topic,
+    bootstrapBrokers: [trial.address],
+    connectTimeout: 30_000,
+    tls: tlsOf(trial),
+    ...(mechanism === "SSL" ? {} : { sasl: { mechanism, ...credentials } }),
+  };
+  const plain = new platformatic.Producer(options);
+  const transactional = new platformatic.Producer({
+    ...options,
+    idempotent: true,
+    transactionalId: topic,
+  });
+  const consumer = new platformatic.Consumer({ ...options, groupId: topic, maxWaitTime: 50 });
+  try {
+    await paced(trial, () => plain.send({ messages: [{ topic, value: Buffer.from("plain") }] }));
+    const transaction = await transactional.beginTransaction();
+    await transaction.send({ messages: [{ topic, value: Buffer.from("last") }] });
+    await transaction.commit();
+    for await (const { value } of await consumer.consume({ topics: [topic], mode: "earliest" }))
+      if (String(value) === "last") return;
+  } finally {
+    await Promise.all([plain.close(), transactional.close(), consumer.close(true)]);
+  }
+}
+
+async function withKcat({
+  name,
+  address,
+  mechanism,
+  user,
+  secret,
+  caFile,
+  identityFile,
+}: LoginTrial): Promise<void> {
+  const login =
+    mechanism === "SSL"
+      ? [
+          "security.protocol=SSL",
+          `ssl.key.location=${identityFile}`,
+          `ssl.certificate.location=${identityFile}`,
+        ]
+      : [
+          "security.protocol=SASL_SSL",
+          `sasl.mechanism=${mechanism}`,
+          `sasl.username=${user}`,
+          `sasl.password=${secret}`,
+        ];
+  const words = [
+    "-b",
+    address,
+    "-m",
+    "30",
+    ...[...login, `ssl.ca.location=${caFile}`].flatMap((setting) => ["-X", setting]),
+  ];
+  await output("kcat", [...words, "-P", "-t", name], { input: "plain\n" });
+  await output("kcat", [...words, "-P", "-t", name, "-X", `transactional.id=${name}`], {
+    input: "last\n",
+  });
+  assert.equal(
+    await output("kcat", [...words, "-G", name, "-o", "beginning", "-c", "2", name]),
+    "plain\nlast\n",
+  );
+}

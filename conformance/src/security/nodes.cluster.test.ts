@@ -1,0 +1,66 @@
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import path from "node:path";
+import { after, test } from "node:test";
+import { startBroker, startController, type Broker } from "@naru/broker";
+import { Kafka } from "@naru/client";
+import { naruCommand } from "../naru/broker.ts";
+import { newFolder, removeAllFolders } from "../runner/folders.ts";
+import { output } from "../runner/processes.ts";
+
+after(removeAllFolders);
+const mechanism = "SCRAM-SHA-256";
+const byScram = {
+  "controller.listener.names": "CONTROLLER",
+  "listener.security.protocol.map": "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
+  "sasl.enabled.mechanisms": mechanism,
+  "sasl.mechanism.inter.broker.protocol": mechanism,
+  "sasl.mechanism.controller.protocol": mechanism,
+  "sasl.jaas.config":
+    'org.apache.kafka.common.security.scram.ScramLoginModule required username="node" password="secret";',
+  "broker.session.timeout.ms": 30_000,
+};
+
+test("nodes log in to each other by the SCRAM user that kafka-storage has made", async () => {
+  const folder = newFolder("scram-nodes");
+  const config = {
+    ...byScram,
+    "process.roles": "controller",
+    "node.id": 100,
+    listeners: "CONTROLLER://127.0.0.1:0",
+    "log.dirs": path.join(folder, "data"),
+  };
+  const file = path.join(folder, "controller.properties");
+  fs.writeFileSync(
+    file,
+    Object.entries(config)
+      .map((pair) => pair.join("="))
+      .join("\n"),
+  );
+  const words = [
+    "format --standalone -t MkU3OEVBNTcwNTJENDM2Qg",
+    "--feature share.version=0 --feature streams.version=0",
+    `--add-scram ${mechanism}=[name=node,password=secret]`,
+  ].join(" ");
+  await output(path.join(naruCommand, "..", "kafka-storage.sh"), [...words.split(" "), "-c", file]);
+  await using controller = await startController({ config });
+  const join = (nodeId: number): Promise<Broker> =>
+    startBroker({
+      config: {
+        ...byScram,
+        "process.roles": "broker",
+        "node.id": nodeId,
+        "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
+      },
+    });
+  await using first = await join(1);
+  await using _second = await join(2);
+  await using kafka = new Kafka({
+    bootstrapServers: first.bootstrapServers,
+    sasl: { mechanism, username: "node", password: "secret" },
+  });
+  await kafka
+    .admin()
+    .createTopic({ name: "t", replicationFactor: 2, configs: { "min.insync.replicas": "2" } });
+  assert.equal((await kafka.producer().send({ topic: "t", value: "twice" })).offset, 0);
+});

@@ -1,0 +1,58 @@
+import { distinguishedName } from "../../../packages/broker/src/security/distinguished-name.ts";
+import { principalMapping } from "../../../packages/broker/src/security/principal-mapping.ts";
+import type { Dice } from "../differential/dice.ts";
+import type { Step } from "./random-acls.ts";
+
+/** CN twice, OU, O, C, L, ST, STREET, serial number, DC, UID, e-mail. */
+const oids = [
+  "550403",
+  "550403",
+  "55040b",
+  "55040a",
+  "550406",
+  "550407",
+  "550408",
+  "550409",
+  "550405",
+  "0992268993f22c640119",
+  "0992268993f22c640101",
+  "2a864886f70d010901",
+];
+const signs = Array.from('aaBB1  ,=+<>#;"\\/@.$é나\0');
+const rules = [
+  "RULE:^CN=(.*?),OU=(.*)$/$1@$2/L",
+  "RULE:^.*[Cc][Nn]=([a-zA-Z0-9.]*).*$/$1/U",
+  "RULE:.*CN=([^,]+).*/$1$7/",
+  "RULE:.*O=(.)(x)?.*/$12$2\\/\\$/",
+  "RULE:.*\\/(.*)/$0/",
+  "RULE:(.*)/<$1>/",
+  "RULE:(?<first>.).*?/${first}-/",
+  "DEFAULT",
+];
+
+/** A random name of a certificate: as it is, and after random mapping rules. */
+export function nameSteps(dice: Dice): Step[] {
+  const attribute = (): Buffer => {
+    const text = Array.from({ length: dice.between(1, 7) }, () => dice.pick(signs)).join("");
+    // UTF8String; of plain text also PrintableString, IA5String and OCTET STRING.
+    const tag = /^[ -~]*$/.test(text) ? dice.pick([0x0c, 0x13, 0x16, 0x04]) : 0x0c;
+    return der(0x30, [
+      der(0x06, [Buffer.from(dice.pick(oids), "hex")]),
+      der(tag, [Buffer.from(text)]),
+    ]);
+  };
+  const parts = Array.from({ length: dice.between(1, 6) }, () =>
+    der(0x31, Array.from({ length: dice.chance(0.1) ? 2 : 1 }, attribute)),
+  );
+  const name = der(0x30, parts);
+  return ["DEFAULT", dice.some(rules, 2).join(", ")].map((text) => ({
+    words: ["name", name.toString("hex"), text],
+    ours: principalMapping(text)(distinguishedName(name)) ?? "no rule",
+  }));
+}
+
+function der(tag: number, parts: readonly Buffer[]): Buffer {
+  const { length } = Buffer.concat(parts);
+  const long = length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff];
+  return Buffer.concat([Buffer.of(tag, ...(length < 0x80 ? [length] : long)), ...parts]);
+}

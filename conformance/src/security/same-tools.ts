@@ -1,0 +1,136 @@
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import path from "node:path";
+import { startBroker } from "@naru/broker";
+import { nodeRuntime } from "@naru/runtime/node";
+import { KafkaTools, type ToolName } from "../kafka/tools.ts";
+import { repository } from "../naru/broker.ts";
+import { newFolder } from "../runner/folders.ts";
+import { run, type Finished } from "../runner/processes.ts";
+import type { Check } from "../runner/suite.ts";
+import { until } from "../runner/waiting.ts";
+import type { SecuredBroker } from "./secured-broker.ts";
+import { Talk } from "./talk.ts";
+
+/** One after the other. Together they leave the brokers as they were. */
+const lines: readonly (readonly [tool: ToolName, line: string])[] = [
+  [
+    "kafka-acls",
+    "--add --allow-principal User:t --producer --idempotent --topic t --transactional-id t",
+  ],
+  ["kafka-acls", "--add --allow-principal User:t --consumer --topic t --group t"],
+  [
+    "kafka-acls",
+    "--add --deny-principal User:t --deny-host 10.0.0.1 --operation DescribeConfigs --topic t --resource-pattern-type prefixed",
+  ],
+  ["kafka-acls", "--list --topic tt --resource-pattern-type match"],
+  ["kafka-acls", "--remove --force --allow-principal User:t --producer --idempotent --topic t"],
+  ["kafka-acls", "--list --principal User:t"],
+  [
+    "kafka-acls",
+    "--remove --force --topic t --group t --transactional-id t --resource-pattern-type any",
+  ],
+  ["kafka-acls", "--list"],
+  ["kafka-acls", "--add --deny-principal User:t --producer --topic t"],
+  ["kafka-acls", "--add --allow-principal User:t --consumer --topic t"],
+  ["kafka-acls", "--add --topic t"],
+  ["kafka-configs", "--describe --user viewer"],
+];
+
+/** Kafka's tools and ours, against Apache Kafka and against ours. */
+export async function checkSameTools(
+  check: Check,
+  brokers: { naru: SecuredBroker; kafka: SecuredBroker },
+  isLong: boolean,
+): Promise<void> {
+  using tools = new KafkaTools();
+  const theirs: RunTool = (tool, words) => tools.run(tool, words);
+  const printed = async (runTool: RunTool, secured: SecuredBroker): Promise<string[][]> => {
+    const all = [];
+    for (const [tool, line] of lines) {
+      const { code, stdout, stderr } = await runTool(tool, [
+        "--bootstrap-server",
+        secured.broker.bootstrap,
+        ...line.split(" "),
+      ]);
+      // Kafka's order of resources, entries and mechanisms changes with each Java process.
+      all.push([
+        line,
+        ...(code === 0
+          ? stdout
+              .replaceAll(/^ \t/gm, "\t")
+              .split(/\n|,? (?=SCRAM-)/)
+              .toSorted()
+          : stderr.split("\n", 1)),
+      ]);
+      await untilApplied(secured);
+    }
+    return all;
+  };
+  const expected = await printed(theirs, brokers.kafka);
+  await check("kafka-acls and kafka-configs print the same against both brokers", async () =>
+    assert.deepEqual(await printed(theirs, brokers.naru), expected),
+  );
+  await check("our scripts of those names print that, too", async () => {
+    assert.deepEqual(await printed(ours, brokers.naru), expected);
+    if (isLong) assert.deepEqual(await printed(ours, brokers.kafka), expected);
+  });
+  if (!isLong) return;
+  await check("kafka-storage prints the same, but for the keys of a credential", async () => {
+    const withoutKeys = (await storageLife(theirs)).replace(/salt=.*?, iterations/, "iterations");
+    assert.equal(await storageLife(ours), withoutKeys);
+  });
+}
+
+/** Apache Kafka answers before its broker has a change. A later change shows when it has. */
+export async function untilApplied({ kafka }: SecuredBroker): Promise<void> {
+  const rate = Date.now();
+  await kafka
+    .admin()
+    .alterClientQuotas([{ entity: { user: "marker" }, quotas: { producer_byte_rate: rate } }]);
+  await until("the change", 60_000, async () =>
+    (await kafka.admin().describeClientQuotas()).find(
+      ({ quotas }) => quotas["producer_byte_rate"] === rate,
+    ),
+  );
+}
+
+type RunTool = (tool: ToolName, words: readonly string[]) => Promise<Finished>;
+
+const ours: RunTool = (tool, words) => run(path.join(repository, "bin", `${tool}.sh`), words);
+
+/** What the tool prints for a new folder. Naru then starts on it, and its user logs in. */
+async function storageLife(runTool: RunTool): Promise<string> {
+  const folder = newFolder("storage");
+  const [file, dataDir] = [path.join(folder, "server.properties"), path.join(folder, "data")];
+  const settings = [
+    "process.roles=broker,controller",
+    "node.id=1",
+    "controller.listener.names=CONTROLLER",
+    "listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093",
+    "controller.quorum.bootstrap.servers=localhost:9093",
+    `log.dirs=${dataDir}`,
+  ];
+  fs.writeFileSync(file, settings.join("\n"));
+  const format = "format -t MkU3OEVBNTcwNTJENDM2Qk";
+  let said = "";
+  for (const line of [
+    "info",
+    format,
+    `${format} -s -S SCRAM-SHA-256=[name=first,password=pw]`,
+    "info",
+    `${format} -s`,
+    `${format} -s -g`,
+  ]) {
+    const { code, stdout, stderr } = await runTool("kafka-storage", [
+      ...line.split(" "),
+      "-c",
+      file,
+    ]);
+    said += `${line}: ${code}\n${stdout}${stderr}`;
+  }
+  await using broker = await startBroker({ dataDir, security: {} });
+  using talk = await Talk.open(nodeRuntime().network, broker.bootstrapServers);
+  assert.equal((await talk.scram("first", "pw")).outcome, "in");
+  return said.replaceAll(folder, "").replace(/directory\.id=[\w-]+/, "");
+}

@@ -1,0 +1,135 @@
+import { Kafka, type AclBinding } from "@naru/client";
+import { startKafka } from "../kafka/server.ts";
+import { naruCommand } from "../naru/broker.ts";
+import { startBrokerProcess } from "../runner/broker-process.ts";
+import { newFolder } from "../runner/folders.ts";
+import { freePort } from "../runner/ports.ts";
+import type { RunningBroker, TargetName } from "../runner/target.ts";
+import type { Address } from "../wire/connection.ts";
+import type { TestKeys } from "./test-keys.ts";
+
+/** With signs that clients have got wrong: SCRAM escapes `,` and `=` in names, not in passwords. */
+export const PASSWORD = "won,der=land^`<@%*$";
+/** A name that SCRAM has to escape. */
+export const ODD_NAME = "a,b=c";
+
+const protocols = ["PLAINTEXT", "SASL_PLAINTEXT", "SASL_SSL", "SSL"] as const;
+const modules = "org.apache.kafka.common.security";
+
+/** A broker with ACLs and a listener of each protocol. On PLAINTEXT everybody is a superuser. */
+export interface SecuredBroker extends AsyncDisposable {
+  readonly broker: RunningBroker;
+  readonly addresses: Readonly<Record<(typeof protocols)[number], string>>;
+  /** A superuser's client. */
+  readonly kafka: Kafka;
+}
+
+export interface SecuredOptions {
+  readonly keys: TestKeys;
+  /** They log in by PLAIN and by both SCRAMs, with `PASSWORD`. */
+  readonly users: readonly string[];
+  readonly settings?: Readonly<Record<string, string>>;
+}
+
+/** Starts ours or Apache Kafka, from the same settings. */
+export async function startSecured(
+  target: TargetName,
+  options: SecuredOptions,
+): Promise<SecuredBroker> {
+  const [port, ...ports] = [await freePort(), await freePort(), await freePort(), await freePort()];
+  const controller = `127.0.0.1:${await freePort()}`;
+  const places = protocols.map((name, index) => [name, `127.0.0.1:${[port, ...ports][index]}`]);
+  const listeners = places.map((place) => place.join("://")).join();
+  const settings = {
+    listeners: `${listeners},CONTROLLER://${controller}`,
+    "advertised.listeners": listeners,
+    "controller.quorum.bootstrap.servers": controller,
+    ...securitySettings(options),
+  };
+  const folder = newFolder(target);
+  const words = [
+    "start",
+    "--data-dir",
+    folder,
+    ...Object.entries(settings).flatMap((pair) => ["--set", pair.join("=")]),
+  ];
+  const broker = await (target === "naru"
+    ? startBrokerProcess({ command: naruCommand, words, port, folder })
+    : startKafka({ port, folder, settings }));
+  const kafka = new Kafka({ bootstrapServers: broker.bootstrap });
+  for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
+    await kafka
+      .admin()
+      .alterUserScramCredentials(
+        [...options.users, ODD_NAME].map((user) => ({ user, mechanism, password: PASSWORD })),
+      );
+  }
+  const addresses = Object.fromEntries(places) as SecuredBroker["addresses"];
+  return {
+    broker,
+    addresses,
+    kafka,
+    async [Symbol.asyncDispose]() {
+      await kafka.close();
+      await broker.kill();
+    },
+  };
+}
+
+/** Allows or denies operations to a user. A name that ends with a hyphen is a prefix. */
+export function grant(
+  user: string,
+  operations: readonly AclBinding["operation"][],
+  resources: Partial<Record<AclBinding["resourceType"], string>>,
+  other: Partial<AclBinding> = {},
+): AclBinding[] {
+  return Object.entries(resources).flatMap(([type, resourceName]) =>
+    operations.map((operation) => ({
+      resourceType: type as AclBinding["resourceType"],
+      resourceName,
+      patternType: resourceName.endsWith("-") ? "prefixed" : "literal",
+      principal: `User:${user}`,
+      host: "*",
+      operation,
+      permissionType: "allow",
+      ...other,
+    })),
+  );
+}
+
+function securitySettings({ keys, users, settings }: SecuredOptions): Record<string, string> {
+  const scram = `${modules}.scram.ScramLoginModule required;`;
+  const known = users.map((user) => `user_${user}="${PASSWORD}"`).join(" ");
+  const logins = Object.entries({
+    plain: `${modules}.plain.PlainLoginModule required ${known};`,
+    "scram-sha-256": scram,
+    "scram-sha-512": scram,
+    oauthbearer: `${modules}.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="x";`,
+  }).flatMap(([mechanism, text]) =>
+    ["sasl_plaintext", "sasl_ssl"].map(
+      (name) => [`listener.name.${name}.${mechanism}.sasl.jaas.config`, text] as const,
+    ),
+  );
+  return {
+    ...keys.settings,
+    ...Object.fromEntries(logins),
+    "listener.security.protocol.map": [
+      ...protocols.map((name) => `${name}:${name}`),
+      "CONTROLLER:PLAINTEXT",
+    ].join(),
+    "listener.name.ssl.ssl.client.auth": "required",
+    "ssl.principal.mapping.rules": "RULE:CN=(.*)/$1/",
+    "sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER",
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "super.users": "User:ANONYMOUS",
+    "offsets.topic.num.partitions": "1",
+    "transaction.state.log.num.partitions": "1",
+    "group.initial.rebalance.delay.ms": "0",
+    ...settings,
+  };
+}
+
+/** Host and port of one of its addresses. */
+export function placeOf(address: string): Address {
+  return { host: "127.0.0.1", port: Number(address.split(":")[1]) };
+}

@@ -1,0 +1,249 @@
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import path from "node:path";
+import timers from "node:timers/promises";
+import { Kafka } from "@naru/client";
+import { fromProperties } from "@naru/client/config";
+
+import { openConnection, type PasswordLogin } from "@naru/connection";
+import { errorByCode } from "@naru/protocol";
+import { silentLogger, type TlsOptions } from "@naru/runtime";
+import { nodeRuntime } from "@naru/runtime/node";
+import { SecureFolder } from "../../../packages/cli/src/secure/secure-folder.ts";
+import { ConsoleClient } from "../console/console-client.ts";
+import { javaWords } from "../kafka/installation.ts";
+import { naruCommand } from "../naru/broker.ts";
+import { newFolder } from "../runner/folders.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import { freePort } from "../runner/ports.ts";
+import { output, RunningProcess, lastLines } from "../runner/processes.ts";
+import type { Suite } from "../runner/suite.ts";
+import { HopelessError, until } from "../runner/waiting.ts";
+import { calls } from "../wire/calls.ts";
+
+const LIMIT_MS = 120_000;
+
+/** `naru start --secure` as its greeting says, and Apache Kafka on the same two folders. */
+export const secureStart: Suite = {
+  name: "secure-start",
+  about: "users, ACLs and quotas of 'naru start --secure' go to Apache Kafka and come back",
+  targets: ["naru"],
+  needs: [apacheKafka],
+  limitMs: 450_000,
+  checkLimitMs: 200_000,
+  async run({ check, folder }) {
+    const site = await Site.make(folder);
+    await check("the lines of the greeting lead to a user that writes with KafkaJS", () =>
+      followGreeting(site),
+    );
+    await check("Apache Kafka starts with the same file, and keeps to users and ACLs", () =>
+      visitKafka(site),
+    );
+    await check("a start without --secure warns that it checks nobody", async () => {
+      await using open = await site.start("--port 0");
+      assert.match(open.child.stdout, /checks nobody/);
+    });
+    await check("an ordinary start leaves the password of admin as it was changed", async () => {
+      await using _naru = await site.start("--secure");
+      await assert.rejects(site.naru("user list"), /login failed/);
+    });
+    await using naru = await site.start("--secure --reset-password --console-port 0");
+    await check("what was changed on Apache Kafka holds here", async () => {
+      assert.match(await site.naru("user list"), /alice .*producer_byte_rate=20000000/);
+      await using alice = site.client("alice");
+      await alice.producer().send({ topic: "secret", value: "allowed there" });
+    });
+    await check("a Java broker joins our controller over TLS, leads, follows and forwards", () =>
+      joinJava(site),
+    );
+    await check("the console asks for a user, and shows her topics alone", () =>
+      visitConsole(site, naru),
+    );
+  },
+};
+
+/** A working folder with `naru-secure` and `naru-data`. */
+class Site {
+  readonly folder: string;
+  readonly properties: string;
+
+  private constructor(folder: string) {
+    this.folder = folder;
+    this.properties = path.join(folder, "naru-secure", "server.properties");
+  }
+
+  /** The file is edited before the first start: other suites may take 9093 and 9094 meanwhile. */
+  static async make(folder: string): Promise<Site> {
+    const site = new Site(folder);
+    const request = { hosts: [], port: await freePort(), dataDir: path.join(folder, "naru-data") };
+    await new SecureFolder(nodeRuntime(), path.dirname(site.properties)).prepare(request);
+    let text = fs.readFileSync(site.properties, "utf8");
+    for (const port of new Set(text.match(/:9\d{3}\b/g)))
+      text = text.replaceAll(port, `:${await freePort()}`);
+    fs.writeFileSync(site.properties, text);
+    return site;
+  }
+
+  naru(line: string, input = ""): Promise<string> {
+    return output(naruCommand, line.split(" "), {
+      cwd: this.folder,
+      input,
+      env: { NARU_COMMAND_CONFIG: "naru-secure/admin.properties" },
+    });
+  }
+
+  start(flags: string): Promise<Started> {
+    const child = new RunningProcess(naruCommand, ["start", ...flags.split(" ")], {
+      cwd: this.folder,
+      env: { XDG_STATE_HOME: this.folder },
+    });
+    return started(child, async () => child.stdout.includes("Try in another terminal"));
+  }
+
+  /** Resolves when the cluster has this many brokers. */
+  startKafka(properties: string, brokerCount: number): Promise<Started> {
+    return started(new RunningProcess("java", javaWords(["kafka.Kafka", properties])), async () => {
+      // Each look is a TLS handshake and a login, which Java should not have to compete with.
+      await timers.setTimeout(500);
+      await using kafka = this.client("admin");
+      return (await kafka.admin().describeCluster()).nodes.length === brokerCount;
+    });
+  }
+
+  client(user: string): Kafka {
+    const text = fs.readFileSync(
+      path.join(this.folder, "naru-secure", `${user}.properties`),
+      "utf8",
+    );
+    return new Kafka({ ...fromProperties(text), logger: silentLogger });
+  }
+}
+
+interface Started extends AsyncDisposable {
+  readonly child: RunningProcess;
+}
+
+async function started(child: RunningProcess, isReady: () => Promise<boolean>): Promise<Started> {
+  await until("the start", LIMIT_MS, async () => {
+    if (!child.isRunning) throw new HopelessError(lastLines(child.output));
+    return (await isReady()) || undefined;
+  });
+  const stop = async (): Promise<void> => {
+    child.signal("SIGTERM");
+    await child.exited;
+  };
+  return { child, [Symbol.asyncDispose]: stop };
+}
+
+async function followGreeting(site: Site): Promise<void> {
+  await using naru = await site.start("--secure");
+  await until("the whole greeting", LIMIT_MS, () => /kcat, naru\n/.exec(naru.child.stdout)?.[0]);
+  const said = [];
+  for (const [, line] of naru.child.stdout.matchAll(/^ {2}naru ([^#\n]*)/gm))
+    said.push(await site.naru(line!.trim()));
+  const [, password = "", , settings] = said;
+  const script = [
+    'import { Kafka } from "kafkajs";',
+    settings!.replace("({", "({ connectionTimeout: 30000,"),
+    "const producer = kafka.producer(); await producer.connect();",
+    'await producer.send({ topic: "greetings", messages: [{ value: "hello" }] }); process.exit();',
+  ];
+  await output(process.execPath, ["--input-type=module"], {
+    input: script.join("\n"),
+    cwd: import.meta.dirname,
+    env: { KAFKA_PASSWORD: password.trim() },
+  });
+  fs.writeFileSync(
+    path.join(site.folder, "naru-secure", "alice.properties"),
+    await site.naru("user settings alice --password-file -", password),
+  );
+  await site.naru("user alter alice --produce-rate 10MB");
+  assert.equal(naru.child.stderr, "");
+}
+
+async function visitKafka(site: Site): Promise<void> {
+  await using _kafka = await site.startKafka(site.properties, 1);
+  await using alice = site.client("alice");
+  assert.equal((await alice.producer().send({ topic: "greetings", value: "again" })).offset, 1);
+  await assert.rejects(alice.admin().createTopic({ name: "secret" }), {
+    code: "TOPIC_AUTHORIZATION_FAILED",
+  });
+  assert.match(await site.naru("user list"), /alice .*producer_byte_rate=10000000/);
+  for (const line of [
+    "acl allow alice --produce secret",
+    "user alter alice --produce-rate 20MB",
+    "user alter admin --new-password",
+  ])
+    await site.naru(line);
+}
+
+async function visitConsole(site: Site, { child }: Started): Promise<void> {
+  const url = await until(
+    "the console",
+    LIMIT_MS,
+    () => /console is at (\S+)\./.exec(child.stdout)?.[1],
+  );
+  const page = new ConsoleClient(url);
+  const topics = "/api/topics?limit=9";
+  assert.equal((await page.get(topics)).status, 401);
+  const password = await site.naru("user create carol");
+  await site.naru("acl allow carol --produce greetings");
+  await page.logIn("carol", password.trim());
+  const text = await (await page.get(topics)).text();
+  assert.ok(text.includes("greetings") && !text.includes("secret"), text);
+}
+
+async function joinJava(site: Site): Promise<void> {
+  await using kafka = site.client("admin");
+  const admin = kafka.admin();
+  const [folder, port, internal] = [newFolder("java-broker"), await freePort(), await freePort()];
+  const { clusterId } = await admin.describeCluster();
+  fs.writeFileSync(
+    path.join(folder, "meta.properties"),
+    `version=1\nnode.id=2\ncluster.id=${clusterId}\n`,
+  );
+  const listeners = `listeners=SASL_SSL://localhost:${port},INTERNAL://localhost:${internal}`;
+  const own = [
+    "process.roles=broker",
+    "node.id=2",
+    `log.dirs=${folder}`,
+    listeners,
+    `advertised.${listeners}`,
+  ];
+  const file = path.join(site.folder, "java.properties");
+  fs.writeFileSync(file, fs.readFileSync(site.properties, "utf8") + own.join("\n"));
+  await using _java = await site.startKafka(file, 2);
+  await admin.createTopic({
+    name: "both",
+    numPartitions: 2,
+    replicationFactor: 2,
+    configs: { "min.insync.replicas": "2" },
+  });
+  await kafka
+    .producer()
+    .send([0, 1].map((partition) => ({ topic: "both", partition, value: "twice" })));
+  const { ssl, sasl } = fromProperties(
+    fs.readFileSync(path.join(site.folder, "naru-secure", "alice.properties"), "utf8"),
+  );
+  const options = {
+    runtime: nodeRuntime(),
+    clientId: "alice",
+    connectTimeoutMs: LIMIT_MS,
+    requestTimeoutMs: LIMIT_MS,
+    tls: ssl as TlsOptions,
+    sasl: sasl as PasswordLogin,
+  };
+  const alice = await openConnection({ host: "localhost", port }, options);
+  const topics = ["greetings", "both"].map((name) => ({
+    name,
+    numPartitions: 1,
+    replicationFactor: 1,
+    assignments: [],
+    configs: [],
+  }));
+  const response = await alice.request(calls.createTopics, { topics }).finally(() => alice.close());
+  assert.deepEqual(
+    response.topics.map(({ errorCode }) => errorByCode(errorCode)),
+    ["TOPIC_ALREADY_EXISTS", "TOPIC_AUTHORIZATION_FAILED"],
+  );
+}

@@ -1,0 +1,163 @@
+import assert from "node:assert/strict";
+import { apis } from "@naru/protocol";
+import { nodeRuntime } from "@naru/runtime/node";
+import { acceptedBy } from "../differential/accepted.ts";
+import { describe, differencesOf, type Difference } from "../differential/difference.ts";
+import { leavesOf, type Leaves } from "../differential/plain-response.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import type { Suite } from "../runner/suite.ts";
+import { until, within } from "../runner/waiting.ts";
+import { loginTalks } from "../security/login-talks.ts";
+import { checkSameTools, untilApplied } from "../security/same-tools.ts";
+import {
+  GROUP,
+  sampleRequests,
+  TRANSACTIONAL_ID,
+  type SampleTopic,
+} from "../security/sample-requests.ts";
+import { grant, PASSWORD, startSecured, type SecuredBroker } from "../security/secured-broker.ts";
+import { Talk, type ApiName } from "../security/talk.ts";
+import { TestKeys } from "../security/test-keys.ts";
+
+const { network } = nodeRuntime();
+const users = ["nobody", "viewer", "worker", "member", "denied", "prefixed", "local"];
+const own = { group: GROUP, transactionalId: TRANSACTIONAL_ID };
+const deny = { permissionType: "deny" } as const;
+const acls = [
+  ...grant("viewer", ["describe"], {
+    topic: "*",
+    group: "*",
+    transactionalId: "*",
+    cluster: "kafka-cluster",
+  }),
+  ...grant("worker", ["read", "write"], { topic: "orders-a", ...own }),
+  ...grant("member", ["all"], own),
+  ...grant("denied", ["all"], { topic: "*", group: "*" }),
+  ...grant("denied", ["create", "delete", "read"], { topic: "*" }, deny),
+  ...grant("denied", ["all"], { topic: "secret", group: "other" }, deny),
+  ...grant("prefixed", ["read", "create", "alter"], { topic: "orders-", group: GROUP }),
+  ...grant("local", ["read", "alterConfigs"], { topic: "secret" }, { host: "127.0.0.1" }),
+  ...grant("local", ["all"], { topic: "*", ...own }, { host: "10.0.0.1" }),
+];
+
+/** Responses by where they were given. */
+type Answers = Map<string, Pick<Difference, "api" | "version" | "request"> & { leaves: Leaves }>;
+
+/** The same requests, as seven users, to our broker and to Apache Kafka. */
+export const securityAnswers: Suite = {
+  name: "security-answers",
+  about: "refusals, omissions, logins and the tools for them are those of Apache Kafka",
+  targets: ["naru"],
+  needs: [apacheKafka],
+  limitMs: 450_000,
+  checkLimitMs: 200_000,
+  async run({ check, folder, note, isLong }) {
+    const settings = {
+      "listener.name.sasl_plaintext.plain.connections.max.reauth.ms": "3600000",
+      "connection.failed.authentication.delay.ms": "0",
+      "log.retention.ms": "-1",
+    };
+    const options = { keys: await TestKeys.make(folder), users, settings };
+    await using naru = await startSecured("naru", options);
+    await using kafka = await startSecured("apache-kafka", options);
+    await check("every API answers seven users as Kafka does", async () => {
+      const [ours, theirs] = await Promise.all([
+        askEveryApi(naru, isLong),
+        askEveryApi(kafka, isLong),
+      ]);
+      note(`${ours.size} requests`);
+      compare(ours, theirs);
+    });
+    await check("logins go as with Kafka", async () =>
+      compare(await logIn(naru), await logIn(kafka)),
+    );
+    await checkSameTools(check, { naru, kafka }, isLong);
+  },
+};
+
+/** Topics, a group with offsets, an open transaction, and the ACLs. */
+async function furnish(secured: SecuredBroker): Promise<SampleTopic[]> {
+  const admin = secured.kafka.admin();
+  const names = ["orders-a", "secret"];
+  await admin.createAcls(acls);
+  for (const name of names) await admin.createTopic({ name });
+  await admin.alterConsumerGroupOffsets(
+    GROUP,
+    names.map((topic) => ({ topic, partition: 0, offset: 0 })),
+  );
+  using talk = await Talk.open(network, secured.broker.bootstrap);
+  const id = { transactionalId: TRANSACTIONAL_ID, transactionTimeoutMs: 900_000 };
+  await until("an open transaction", 60_000, async () => {
+    await talk.ask("FindCoordinator", { keyType: 1, coordinatorKeys: [TRANSACTIONAL_ID] });
+    const transaction = {
+      ...id,
+      ...(await talk.ask("InitProducerId", id)),
+      topics: names.map((name) => ({ name, partitions: [0] })),
+    };
+    return (
+      (await talk.errorsOf("AddPartitionsToTxn", { transactions: [transaction] })) === "NONE" ||
+      undefined
+    );
+  });
+  await untilApplied(secured);
+  const known = await Promise.all(
+    names.map(async (name) => ({ name, topicId: (await admin.describeTopic(name)).topicId })),
+  );
+  return [...known, { name: "missing", topicId: "AAAAAAAAAAAAAAAAAAAAAg" }];
+}
+
+async function askEveryApi(secured: SecuredBroker, isLong: boolean): Promise<Answers> {
+  const topics = await furnish(secured);
+  const names = {
+    topicNameOf: (id: string) => `id of ${topics.find(({ topicId }) => topicId === id)?.name}`,
+    producerNameOf: (id: number) => (id < 0 ? "none" : "one"),
+  };
+  const asked = Object.entries(sampleRequests).flatMap(([name, samples]) => {
+    const api = name as ApiName;
+    const { minVersion, maxStableVersion: last } = apis[api];
+    const all = Array.from({ length: last - minVersion + 1 }, (_, index) => minVersion + index);
+    return [...new Set(isLong ? all : [minVersion, last])].flatMap((version) =>
+      samples(version, topics).map((request) => ({ api, version, request })),
+    );
+  });
+  const answers: Answers = new Map();
+  for (const user of users) {
+    using talk = await Talk.open(network, secured.addresses.SASL_PLAINTEXT);
+    assert.equal(await talk.plain(user, PASSWORD), "");
+    for (const [index, question] of asked.entries()) {
+      const { api, request, version } = question;
+      const response = await within(`${api} ${version}`, 40_000, talk.ask(api, request, version));
+      answers.set(`security as ${user}, request ${index}`, {
+        ...question,
+        leaves: leavesOf(response, names),
+      });
+    }
+  }
+  return answers;
+}
+
+async function logIn({ addresses }: SecuredBroker): Promise<Answers> {
+  const answers: Answers = new Map();
+  for (const [name, converse] of Object.entries(loginTalks)) {
+    using talk = await Talk.open(network, addresses.SASL_PLAINTEXT);
+    const said = JSON.stringify([await converse(talk), await talk.probe(), await talk.probe()]);
+    answers.set(`security, ${name}`, {
+      api: "Login",
+      version: 0,
+      request: name,
+      leaves: new Map([[name, said]]),
+    });
+  }
+  return answers;
+}
+
+function compare(ours: Answers, theirs: Answers): void {
+  const differences = [...ours].flatMap(([at, { leaves, ...question }]) =>
+    differencesOf(leaves, theirs.get(at)!.leaves).map((leaf) => ({ at, ...question, ...leaf })),
+  );
+  const open = differences.filter((difference) => acceptedBy(difference) === undefined);
+  const kinds = new Map(
+    open.map((one) => [`${one.api} ${one.path.split(".").at(-1)} ${one.naru}`, describe(one)]),
+  );
+  if (kinds.size > 0) throw new Error([...kinds.values()].join("\n"));
+}

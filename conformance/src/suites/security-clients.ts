@@ -1,0 +1,162 @@
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import { apis } from "@naru/protocol";
+import {
+  decodeSaslHandshakeResponse,
+  encodeSaslHandshakeRequest,
+} from "@naru/protocol/messages/sasl-handshake";
+import { procFiles } from "../runner/needs.ts";
+import type { Suite } from "../runner/suite.ts";
+import { checkFloods } from "../security/floods.ts";
+import { loginClients, type LoginClient } from "../security/login-clients.ts";
+import type { LoginTrial } from "../security/login-trial.ts";
+import {
+  grant,
+  PASSWORD,
+  placeOf,
+  startSecured,
+  type SecuredBroker,
+} from "../security/secured-broker.ts";
+import { TestKeys } from "../security/test-keys.ts";
+import { call, calls } from "../wire/calls.ts";
+import { WireConnection } from "../wire/connection.ts";
+
+const mechanisms = ["SSL", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"] as const;
+const NO_LOGIN = /authenticat|login failed|oauth/i;
+
+interface Case extends Partial<LoginTrial> {
+  readonly outcome: RegExp;
+}
+
+/** Seven clients log in to our broker in every way that they know. */
+export const securityClients: Suite = {
+  name: "security-clients",
+  about:
+    "other people's clients work over TLS by each mechanism, and are told clearly when refused",
+  targets: ["naru"],
+  needs: [],
+  limitMs: 450_000,
+  checkLimitMs: 200_000,
+  async run({ check, folder, note, isLong }) {
+    const keys = await TestKeys.make(folder);
+    keys.write("alice.pem", await keys.identity("CN=alice"));
+    const clients: LoginClient[] = [];
+    for (const client of loginClients) {
+      const missing = await client.need?.missing();
+      if (missing === undefined) clients.push(client);
+      else note(`${client.name} is left out: ${missing}`);
+    }
+    await using secured = await start(keys, {});
+    const cases: Case[] = [
+      ...mechanisms.map((mechanism) => ({
+        mechanism,
+        secret: mechanism === "OAUTHBEARER" ? keys.token() : PASSWORD,
+        outcome: /^ok$/,
+      })),
+      { secret: "guess", outcome: NO_LOGIN },
+      { mechanism: "OAUTHBEARER", secret: keys.token({ exp: 1e9 }), outcome: NO_LOGIN },
+      { user: "bob", outcome: /authoriz|may not/i },
+    ];
+    for (const client of clients) {
+      const own = cases.filter(
+        ({ mechanism }) => client.isKcat !== true || mechanism !== "OAUTHBEARER",
+      );
+      await check(
+        `${client.name}: each mechanism; wrong password, expired token, no permission`,
+        () => tryCases(client, own, { secured, keys }),
+      );
+    }
+    await check("SaslHandshake 0, which sarama sends, is followed by bare messages", () =>
+      logInBare(secured),
+    );
+    if ((await procFiles.missing()) === undefined)
+      await checkFloods({ check, note, isLong }, secured, keys);
+    if (isLong)
+      await check("a minute with sessions of 5 s and changing certificates has no error", () =>
+        longTraffic(clients, keys),
+      );
+  },
+};
+
+async function start(keys: TestKeys, settings: Record<string, string>): Promise<SecuredBroker> {
+  const secured = await startSecured("naru", {
+    keys,
+    users: ["alice", "bob"],
+    settings: { "socket.listen.backlog.size": "2048", ...settings },
+  });
+  await secured.kafka.admin().createAcls([
+    ...grant("alice", ["read", "write"], {
+      topic: "trial-",
+      group: "trial-",
+      transactionalId: "trial-",
+    }),
+    ...grant("bob", ["write"], { topic: "other" }),
+    ...grant("bob", ["describe"], { topic: "trial-" }),
+  ]);
+  return secured;
+}
+
+async function tryCases(
+  client: LoginClient,
+  cases: readonly Case[],
+  { secured, keys }: { secured: SecuredBroker; keys: TestKeys },
+): Promise<void> {
+  const trials = cases.map((one, index): LoginTrial => ({
+    name: `trial-${client.name}-${index}`,
+    address: secured.addresses[one.mechanism === "SSL" ? "SSL" : "SASL_SSL"],
+    mechanism: "SCRAM-SHA-512",
+    user: "alice",
+    secret: PASSWORD,
+    caFile: keys.fileOf("ca.crt"),
+    identityFile: keys.fileOf("alice.pem"),
+    count: 1,
+    ...one,
+  }));
+  await secured.kafka.admin().createTopics(trials.map(({ name }) => ({ name })));
+  // It sends the brokers' version of AddPartitionsToTxn, for which Kafka asks this, too.
+  const extra =
+    client.name === "platformatic"
+      ? grant("alice", ["clusterAction"], { cluster: "kafka-cluster" })
+      : [];
+  await secured.kafka.admin().createAcls(extra);
+  const outcomes = await client.run(trials);
+  await secured.kafka.admin().deleteAcls(extra);
+  const wrong = cases.flatMap(({ outcome }, index) =>
+    outcome.test(outcomes[index] ?? "") ? [] : [`${trials[index]!.name}: ${outcomes[index]}`],
+  );
+  assert.deepEqual(wrong, []);
+}
+
+async function logInBare({ addresses }: SecuredBroker): Promise<void> {
+  const handshake = call(
+    apis.SaslHandshake,
+    encodeSaslHandshakeRequest,
+    decodeSaslHandshakeResponse,
+  );
+  for (const password of [PASSWORD, "guess"]) {
+    using connection = await WireConnection.open(placeOf(addresses.SASL_PLAINTEXT));
+    await connection.response(handshake, 0, { mechanism: "PLAIN" });
+    const message = Buffer.from(`\0alice\0${password}`);
+    connection.send(Buffer.concat([Buffer.of(0, 0, 0, message.length), message]));
+    assert.equal((await connection.frame())?.length, password === PASSWORD ? 0 : undefined);
+    const served = await connection.ask(calls.metadata, 8, { topics: [] });
+    assert.equal(served !== undefined, password === PASSWORD);
+  }
+}
+
+async function longTraffic(clients: readonly LoginClient[], keys: TestKeys): Promise<void> {
+  const audit = keys.fileOf("audit.jsonl");
+  await using secured = await start(keys, {
+    "connections.max.reauth.ms": "5000",
+    "naru.audit.file": audit,
+  });
+  const renewals = setInterval(() => void keys.renewServer(), 7_000);
+  const renewing = clients.filter(({ isKcat }) => isKcat !== true);
+  await Promise.all(
+    renewing.map((client) =>
+      tryCases(client, [{ count: 600, outcome: /^ok$/ }], { secured, keys }),
+    ),
+  ).finally(() => clearInterval(renewals));
+  assert.ok(fs.readFileSync(audit, "utf8").split('"login"').length > 12 * renewing.length);
+  assert.doesNotMatch(secured.broker.output(), /keeps its certificates/);
+}

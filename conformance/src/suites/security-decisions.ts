@@ -1,0 +1,52 @@
+import assert from "node:assert/strict";
+import path from "node:path";
+import { Dice } from "../differential/dice.ts";
+import { javaWords } from "../kafka/installation.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import { output } from "../runner/processes.ts";
+import { seedOfRun } from "../runner/seed.ts";
+import type { Suite } from "../runner/suite.ts";
+import { aclSteps, type Step } from "../security/random-acls.ts";
+import { nameSteps } from "../security/random-names.ts";
+
+const program = path.join(import.meta.dirname, "..", "..", "apache-kafka", "Decisions.java");
+
+/** Our authorizer and our names of certificates against the classes of Kafka and Java. */
+export const securityDecisions: Suite = {
+  name: "security-decisions",
+  about: "ACLs decide as Kafka's StandardAuthorizer does, and certificates get Java's names",
+  targets: ["naru"],
+  needs: [apacheKafka],
+  limitMs: 300_000,
+  async run({ check, note }) {
+    const seed = seedOfRun();
+    note(`seed ${seed}`);
+    const dice = new Dice(seed);
+    const questions = Array.from({ length: 100 }, () => [...aclSteps(dice)]).flat();
+    const names = Array.from({ length: 1_000 }, () => nameSteps(dice)).flat();
+    const input = [...questions, ...names].map(({ words }) => `${words.join("\t")}\n`).join("");
+    const answers = (
+      await output("java", javaWords([program], { logLevel: "ERROR" }), { input, limitMs: 240_000 })
+    ).split("\n");
+    await check("100,000 questions have the answers of Kafka and of a plain filter", () =>
+      compare(questions, answers),
+    );
+    await check("1,000 names are Java's, also after mapping rules", () =>
+      compare(names, answers.slice(questions.length)),
+    );
+  },
+};
+
+/** Kafka passes over the ACLs for `*` when a longer name begins with a star (decision 0031). */
+function escapesWildcard(words: Step["words"]): boolean {
+  return words[0] === "ask" && /^\*./.test(String(words.at(-1)));
+}
+
+function compare(steps: readonly Step[], answers: readonly string[]): void {
+  const different = steps.flatMap(({ words, ours, filtered = ours }, index) =>
+    (ours === answers[index] || escapesWildcard(words)) && ours === filtered
+      ? []
+      : [`${words.join(" ")}: ours ${ours}, filter ${filtered}, Kafka ${answers[index]}`],
+  );
+  assert.deepEqual(different.slice(0, 5), []);
+}

@@ -1,0 +1,130 @@
+import { isIP } from "node:net";
+import { javaAddress } from "@naru/broker/tools";
+import type { AclBinding } from "@naru/client";
+import { shellWord } from "../shell-word.ts";
+import {
+  CLUSTER_NAME,
+  kafkaName,
+  operationNamed,
+  operationsOn,
+  roles,
+  type ResourceType,
+} from "./acl-names.ts";
+import type { AclOptions } from "./acl-options.ts";
+
+export type Resource = Pick<AclBinding, "resourceType" | "resourceName" | "patternType">;
+type Words = Omit<AclOptions, "user">;
+type Right = Resource & Pick<AclBinding, "operation">;
+type Verb = "allow" | "deny" | "check";
+
+/** The ACLs that the words of a command stand for. Throws when the words do not fit together. */
+export function bindingsOf(options: AclOptions, verb: Verb): AclBinding[] {
+  const rights = options.operation.length > 0 ? namedRights(options) : roleRights(options, verb);
+  if (rights.length === 0) {
+    throw new Error(
+      "Expected --produce TOPIC, --consume TOPIC, or --operation with a resource such as --topic.",
+    );
+  }
+  const entry = {
+    principal: principalOf(options.user),
+    host: hostOf(options),
+    permissionType: verb === "deny" ? "deny" : "allow",
+  } as const;
+  return [
+    ...new Map(rights.map((right) => [JSON.stringify(right), { ...right, ...entry }])).values(),
+  ];
+}
+
+export function principalOf(user: string): string {
+  return user.startsWith("User:") ? user : `User:${user}`;
+}
+
+/** A broker compares the text, so a name or a range would be kept and match nobody. */
+export function hostOf({ host = "*" }: Words): string {
+  if (host === "*" || isIP(host) !== 0) return javaAddress(host);
+  throw new Error(
+    `--host: found '${host}', expected one IP address. Names and ranges match nobody.`,
+  );
+}
+
+/** All resources that the words name. */
+export function resourcesOf(words: Words): Resource[] {
+  return [
+    ...named("topic", [...words.produce, ...words.consume, ...words.topic]),
+    ...named("group", words.group),
+    ...named("transactionalId", words.transactionalId),
+    ...named("cluster", words.cluster ? [CLUSTER_NAME] : []),
+  ];
+}
+
+/** A resource's name as the commands take it: a prefix ends with a star. */
+export function patternText({ resourceName, patternType }: Resource): string {
+  return patternType === "prefixed" ? `${resourceName}*` : resourceName;
+}
+
+/** The words after the verb that stand for exactly this ACL. */
+export function wordsOf(acl: AclBinding): string {
+  const flag = `--${kafkaName(acl.resourceType).toLowerCase().replace("_", "-")}`;
+  return [
+    acl.principal.replace(/^User:/, ""),
+    "--operation",
+    kafkaName(acl.operation),
+    ...(acl.resourceType === "cluster" ? [flag] : [flag, patternText(acl)]),
+    ...(acl.host === "*" ? [] : ["--host", acl.host]),
+  ]
+    .map(shellWord)
+    .join(" ");
+}
+
+function named(resourceType: ResourceType, names: readonly string[]): Resource[] {
+  return names.map((name) => {
+    if (name.slice(0, -1).includes("*"))
+      throw new Error(`Found '${name}', expected a star only at the end.`);
+    return name.length > 1 && name.endsWith("*")
+      ? { resourceType, resourceName: name.slice(0, -1), patternType: "prefixed" }
+      : { resourceType, resourceName: name, patternType: "literal" };
+  });
+}
+
+function namedRights(words: Words): Right[] {
+  if (words.produce.length + words.consume.length > 0)
+    throw new Error("--operation goes with --topic, not with --produce or --consume.");
+  return resourcesOf(words).flatMap((resource) =>
+    words.operation.map((word) => {
+      const operation = operationNamed(word, resource.resourceType);
+      if (operation !== undefined) return { ...resource, operation };
+      const known = operationsOn[resource.resourceType].map(kafkaName).join(", ");
+      throw new Error(
+        `--operation on ${kafkaName(resource.resourceType)}: found ${word}, expected ${known} or ALL.`,
+      );
+    }),
+  );
+}
+
+function roleRights(words: Words, verb: Verb): Right[] {
+  const { produce, consume, group, transactionalId } = words;
+  const isLoose =
+    words.topic.length > 0 ||
+    words.cluster ||
+    (group.length > 0 && consume.length === 0) ||
+    (transactionalId.length > 0 && produce.length === 0);
+  if (isLoose) throw new Error("Found a resource without an operation. Add --operation.");
+  const rightsOf = (role: keyof typeof roles, resources: Resource[]): Right[] =>
+    resources
+      // A denied group, or a denied DESCRIBE, would stop more than this one topic.
+      .filter(({ resourceType }) => verb !== "deny" || resourceType === "topic")
+      .flatMap((resource) => {
+        const all = roles[role][resource.resourceType] ?? [];
+        return (verb === "allow" ? all : all.slice(0, 1)).map((operation) => ({
+          ...resource,
+          operation,
+        }));
+      });
+  return [
+    ...rightsOf("producer", [
+      ...named("topic", produce),
+      ...named("transactionalId", transactionalId),
+    ]),
+    ...rightsOf("consumer", [...named("topic", consume), ...named("group", group)]),
+  ];
+}

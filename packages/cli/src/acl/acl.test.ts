@@ -1,0 +1,56 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CommandRig } from "../command-rig.test.ts";
+
+const withAcls = {
+  "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  "super.users": "User:ANONYMOUS",
+};
+
+test("allow grants what kafka-acls does, and remove undoes it", async () => {
+  const rig = await CommandRig.start(withAcls);
+  const words = "alice --produce a* --consume a* --group g* --transactional-id t*";
+  await rig.line(`acl allow ${words}`);
+  const ours = await rig.line("acl list");
+  assert.equal((await rig.line(`acl remove ${words}`)).out, ours.out);
+  assert.equal((await rig.line(`acl remove ${words}`)).code, 1);
+  const flags =
+    "--bootstrap-server localhost:9092 --topic a --group g --transactional-id t --resource-pattern-type prefixed";
+  await rig.kafkaTool(
+    "kafka-acls",
+    `${flags} --add --allow-principal User:alice --producer --consumer`,
+  );
+  assert.deepEqual(await rig.line("acl list"), ours);
+  await rig.kafkaTool("kafka-acls", `${flags} --remove`, "y\nn\ny\n");
+  assert.match(
+    (await rig.line("acl list alice")).out,
+    /HOST\nUser:alice +GROUP +g\* +ALLOW +READ +\*\n$/,
+  );
+});
+
+test("check names the rule that decides, and its line turns the answer round", async () => {
+  const rig = await CommandRig.start(withAcls);
+  for (const answer of [
+    /^No\.\n.*no ACL names it/,
+    /^Yes\.\n.*allowed by/,
+    /^No\.\n.*denied by/,
+    /^Yes\./,
+  ]) {
+    const { code, out } = await rig.line("acl check alice --produce orders");
+    assert.match(out, answer);
+    assert.equal(code, out.startsWith("Yes") ? 0 : 1);
+    await rig.line(/To change it: naru (.*)/.exec(out)![1]!);
+  }
+});
+
+test("deny forbids one operation of the topic, and an address is written as Java does", async () => {
+  const rig = await CommandRig.start(withAcls);
+  const { out } = await rig.line("acl deny bob --consume orders --group g --host ::1");
+  assert.match(out, /HOST\nUser:bob +TOPIC +orders +DENY +READ +0:0:0:0:0:0:0:1\n$/);
+  assert.match(
+    (await rig.line("acl deny bob --consume orders --host 10.0.0.0/8")).err,
+    /one IP address/,
+  );
+  assert.match((await rig.line("acl allow bob --operation WRITE --group g")).err, /expected READ/);
+  assert.match((await rig.line("acl allow bob --topic orders")).err, /Add --operation/);
+});

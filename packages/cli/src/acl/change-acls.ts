@@ -1,0 +1,44 @@
+import type { AclBinding } from "@naru/client";
+import type { Io } from "../io.ts";
+import { withKafka, type Services } from "../services.ts";
+import type { AclOptions, RemoveOptions } from "./acl-options.ts";
+import { bindingsOf } from "./acl-words.ts";
+import { printAcls } from "./list-acls.ts";
+
+/** `acl allow`: prints the ACLs that now exist. */
+export async function allow(options: AclOptions, services: Services, io: Io): Promise<number> {
+  printAcls(await create(bindingsOf(options, "allow"), options, services), io);
+  if (options.consume.length > 0 && options.group.length === 0)
+    io.err("A consumer in a group needs that group, too: --group GROUP.");
+  return 0;
+}
+
+/** `acl deny`: prints the ACLs that now exist. */
+export async function deny(options: AclOptions, services: Services, io: Io): Promise<number> {
+  printAcls(await create(bindingsOf(options, "deny"), options, services), io);
+  return 0;
+}
+
+/** `acl remove`: 1 when no ACL was removed, since the user then may do as much as before. */
+export async function remove(options: RemoveOptions, services: Services, io: Io): Promise<number> {
+  const acls = bindingsOf(options, options.deny ? "deny" : "allow");
+  const removed = (
+    await withKafka(services, options, (kafka) => kafka.admin().deleteAcls(acls))
+  ).flat();
+  if (removed.length === 0)
+    throw new Error(
+      `No ACL has these words. 'naru acl list ${options.user}' shows those that exist.`,
+    );
+  io.err("Removed:");
+  printAcls(removed, io);
+  return 0;
+}
+
+async function create(
+  acls: AclBinding[],
+  options: AclOptions,
+  services: Services,
+): Promise<AclBinding[]> {
+  await withKafka(services, options, (kafka) => kafka.admin().createAcls(acls));
+  return acls;
+}

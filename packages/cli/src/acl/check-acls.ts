@@ -1,0 +1,67 @@
+import { aclOperations, decidingAcl, permissionTypes, type AclOperation } from "@naru/broker/tools";
+import type { AclBinding } from "@naru/client";
+import type { Io } from "../io.ts";
+import { withKafka, type Services } from "../services.ts";
+import { kafkaName } from "./acl-names.ts";
+import type { AclOptions } from "./acl-options.ts";
+import { bindingsOf, wordsOf } from "./acl-words.ts";
+
+interface Verdict {
+  readonly isAllowed: boolean;
+  readonly because: string;
+  /** The words after `naru acl` that would turn it round. */
+  readonly change: string;
+}
+
+/** `acl check`: 0 for yes, 1 for no. It decides by the broker's own rule. */
+export async function check(options: AclOptions, services: Services, io: Io): Promise<number> {
+  const needed = bindingsOf(options, "check");
+  if (needed.some(({ patternType }) => patternType === "prefixed"))
+    throw new Error("acl check: found a prefix, expected one whole name.");
+  const found = await withKafka(services, options, (kafka) =>
+    Promise.all(
+      needed.map(({ resourceType, resourceName }) =>
+        kafka.admin().describeAcls({ resourceType, resourceName, patternType: "match" }),
+      ),
+    ),
+  );
+  const verdicts = needed.map((need, index) => ({ need, ...verdictOn(need, found[index]!) }));
+  const isAllowed = verdicts.every((verdict) => verdict.isAllowed);
+  io.out(isAllowed ? "Yes." : "No.");
+  for (const { need, because, change } of verdicts) {
+    io.out(
+      `${kafkaName(need.operation)} on ${kafkaName(need.resourceType)} ${need.resourceName}: ${because}`,
+    );
+    io.out(`  To change it: ${services.commandName} acl ${change}`);
+  }
+  if (options.host === undefined && found.flat().some(({ host }) => host !== "*")) {
+    io.out("ACLs for single addresses were not counted: --host names one.");
+  }
+  io.out(
+    "Superusers may do everything. They stand in the configuration (super.users), which this command cannot see.",
+  );
+  return isAllowed ? 0 : 1;
+}
+
+function verdictOn(need: AclBinding, acls: readonly AclBinding[]): Verdict {
+  const entries = acls.map((acl) => ({
+    acl,
+    principal: acl.principal,
+    host: acl.host,
+    operation: aclOperations[kafkaName(acl.operation) as AclOperation],
+    permissionType: acl.permissionType === "allow" ? permissionTypes.ALLOW : permissionTypes.DENY,
+  }));
+  const finding = decidingAcl(entries, need, kafkaName(need.operation) as AclOperation);
+  if (typeof finding === "string") {
+    const because =
+      finding === "none-applies"
+        ? "no ACL allows it."
+        : "no ACL names it, so only allow.everyone.if.no.acl.found=true would allow it.";
+    return { isAllowed: false, because, change: `allow ${wordsOf(need)}` };
+  }
+  const { acl } = finding;
+  const rule = `the rule "${acl.permissionType} ${wordsOf(acl)}".`;
+  return acl.permissionType === "allow"
+    ? { isAllowed: true, because: `allowed by ${rule}`, change: `deny ${wordsOf(need)}` }
+    : { isAllowed: false, because: `denied by ${rule}`, change: `remove --deny ${wordsOf(acl)}` };
+}

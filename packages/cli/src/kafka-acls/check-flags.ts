@@ -1,0 +1,62 @@
+import { withUsage } from "../kafka-tool/tool.ts";
+import type { flags, Given } from "./flags.ts";
+
+type Name = keyof typeof flags;
+
+const notWithRoles = ["operation", "deny-principal", "deny-host"] as const;
+const clashes: readonly (readonly [Name, readonly Name[]])[] = [
+  [
+    "list",
+    ["producer", "consumer", "allow-host", "allow-principal", "deny-host", "deny-principal"],
+  ],
+  ["producer", notWithRoles],
+  ["consumer", notWithRoles],
+];
+
+/** Kafka's sentences for flags that are missing, in its order. */
+const mistakes: readonly (readonly [
+  isMade: (has: (name: Name) => boolean) => boolean,
+  text: string,
+])[] = [
+  [
+    (has) => has("bootstrap-server") && has("bootstrap-controller"),
+    "Only one of --bootstrap-server or --bootstrap-controller must be specified",
+  ],
+  [
+    (has) => !has("bootstrap-server") && !has("bootstrap-controller"),
+    "One of --bootstrap-server or --bootstrap-controller must be specified",
+  ],
+  [
+    (has) => (["add", "remove", "list"] as const).filter(has).length !== 1,
+    "Command must include exactly one action: --list, --add, --remove. ",
+  ],
+  ...clashes.flatMap(([flag, others]) =>
+    others.map((other): (typeof mistakes)[number] => [
+      (has) => has(flag) && has(other),
+      `Option "[${flag}]" can't be used with option "[${other}]"`,
+    ]),
+  ),
+  [
+    (has) => has("principal") && !has("list"),
+    "The --principal option is only available if --list is set",
+  ],
+  [(has) => has("producer") && !has("topic"), "With --producer you must specify a --topic"],
+  [
+    (has) => has("idempotent") && !has("producer"),
+    "The --idempotent option is only available if --producer is set",
+  ],
+  [
+    (has) =>
+      has("consumer") &&
+      (!has("topic") ||
+        !has("group") ||
+        (!has("producer") && (has("cluster") || has("transactional-id")))),
+    "With --consumer you must specify a --topic and a --group and no --cluster or --transactional-id option should be specified.",
+  ],
+];
+
+/** Throws for the first mistake in the flags. */
+export function checkFlags(given: Given): void {
+  const made = mistakes.find(([isMade]) => isMade((name) => given.has(name)));
+  if (made !== undefined) throw withUsage(made[1]);
+}

@@ -1,0 +1,118 @@
+import type { AclBinding } from "@naru/client";
+import { PublicAdmin } from "@naru/client/tools";
+import { groupBy } from "@naru/runtime";
+import { kafkaName } from "../acl/acl-names.ts";
+import type { Io } from "../io.ts";
+import { textLines } from "../kafka-console-producer/text-lines.ts";
+import { UsageError } from "../kafka-tool/given-flags.ts";
+import { bareFailure, runTool, settingsOf, withUsage } from "../kafka-tool/tool.ts";
+import type { Services } from "../services.ts";
+import { askedAcls, patternsOf, principalsOf, type Entry, type Pattern } from "./asked-acls.ts";
+import { checkFlags } from "./check-flags.ts";
+import { flags, type Given } from "./flags.ts";
+
+const about = "This tool helps to manage acls on kafka.";
+
+/** Apache Kafka's kafka-acls: adds, removes and lists ACLs. */
+export function kafkaAcls(words: readonly string[], services: Services, io: Io): Promise<number> {
+  return runTool({ flags, about, aboutWithoutWords: about }, { words, io }, async (given) => {
+    checkFlags(given);
+    const settings = await settingsOf(given.text("command-config"), { services, io });
+    const controller = given.text("bootstrap-controller");
+    const endpoints = controller === undefined ? "brokers" : "controllers";
+    const cluster = await services.connect(controller ?? given.text("bootstrap-server")!, {
+      ...settings,
+      endpoints,
+    });
+    try {
+      const action = given.has("add") ? add : given.has("remove") ? remove : list;
+      await action(new PublicAdmin(cluster), given, io);
+      return 0;
+    } catch (error) {
+      if (error instanceof UsageError) throw error;
+      io.out(`Error while executing ACL command: ${bareFailure(error)}`);
+      return 1;
+    } finally {
+      cluster.close();
+    }
+  });
+}
+
+async function add(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
+  for (const { pattern, entries } of askedAcls(given)) {
+    const { patternType } = pattern;
+    if (patternType !== "literal" && patternType !== "prefixed") {
+      throw withUsage(
+        `A '--resource-pattern-type' value of '${kafkaName(patternType ?? "any")}' is not valid when adding acls.`,
+      );
+    }
+    if (entries.length === 0)
+      throw withUsage(
+        "You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.",
+      );
+    const existing = new Set((await admin.describeAcls(pattern)).map(entryText));
+    for (const text of entries.map(entryText)) {
+      if (existing.has(text))
+        io.out(`Acl (pattern=${resourceText(pattern)}, entry=${text}) already exists.`);
+    }
+    const missing = entries.filter((entry) => !existing.has(entryText(entry)));
+    if (missing.length === 0) continue;
+    io.out(`Adding ACLs for resource \`${resourceText(pattern)}\`: \n ${entryLines(missing)}`);
+    await admin.createAcls(missing.map((entry) => ({ ...pattern, patternType, ...entry })));
+  }
+}
+
+async function remove(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
+  const answers = (async function* () {
+    for await (const lines of textLines(io.input)) yield* lines;
+  })();
+  for (const { pattern, entries } of askedAcls(given)) {
+    if (!given.has("force")) {
+      const what =
+        entries.length === 0
+          ? "delete all ACLs for"
+          : `remove ACLs: \n ${entryLines(entries)} from`;
+      io.out(
+        `Are you sure you want to ${what} resource filter \`${resourceText(pattern)}\`? (y/n)`,
+      );
+      const answer = await answers.next();
+      if (answer.done === true) throw new Error("found no answer, expected y or n, or --force.");
+      if (answer.value.toLowerCase() !== "y") continue;
+    }
+    await admin.deleteAcls(
+      entries.length === 0 ? [pattern] : entries.map((entry) => ({ ...pattern, ...entry })),
+    );
+  }
+}
+
+async function list(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
+  const patterns = patternsOf(given);
+  const filters = patterns.length === 0 ? [{}] : patterns;
+  const all = (await Promise.all(filters.map((filter) => admin.describeAcls(filter)))).flat();
+  const print = (acls: readonly AclBinding[]): void => {
+    for (const [resource, entries] of groupBy(acls, resourceText))
+      io.out(`Current ACLs for resource \`${resource}\`:\n${entryLines(entries)}`);
+  };
+  const principals = principalsOf(given, "principal");
+  if (principals.length === 0) print(all);
+  for (const principal of principals) {
+    io.out(`ACLs for principal \`${principal}\``);
+    print(all.filter((acl) => acl.principal === principal));
+  }
+}
+
+function resourceText({ resourceType, resourceName, patternType }: Pattern): string {
+  return (
+    `ResourcePattern(resourceType=${kafkaName(resourceType)}, ` +
+    `name=${resourceName}, patternType=${kafkaName(patternType ?? "any")})`
+  );
+}
+
+function entryText({ principal, host, operation, permissionType }: Entry): string {
+  return `(principal=${principal}, host=${host}, operation=${kafkaName(operation)}, permissionType=${kafkaName(permissionType)})`;
+}
+
+/** Sorted. Kafka's order is that of hashes which change from one Java process to the next. */
+function entryLines(entries: readonly Entry[]): string {
+  return [...new Set(entries.map((entry) => `\t${entryText(entry)}\n`))].toSorted().join("");
+}

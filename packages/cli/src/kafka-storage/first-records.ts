@@ -1,0 +1,102 @@
+import { METADATA_VERSION, metadataVersions } from "@naru/broker";
+import type { ScramUpsertion } from "@naru/broker/tools";
+import type { Runtime } from "@naru/runtime";
+import type { Given } from "./flags.ts";
+
+/** The level that each feature has in a new folder, from a metadata.version on. */
+const featureDefaults = [
+  { name: "eligible.leader.replicas.version", level: 1, since: 26 },
+  { name: "group.version", level: 1, since: 25 },
+  { name: "share.version", level: 1, since: 28 },
+  { name: "streams.version", level: 1, since: 29 },
+  { name: "transaction.version", level: 2, since: 25 },
+] as const;
+
+const mechanisms = [
+  { name: "SCRAM-SHA-256", mechanism: 1, digest: "sha256" },
+  { name: "SCRAM-SHA-512", mechanism: 2, digest: "sha512" },
+] as const;
+const scramKeys: readonly string[] = ["name", "password", "iterations", "salt", "saltedpassword"];
+
+/** The feature levels of --release-version and --feature; metadata.version is the first. */
+export function featuresOf(given: Given): { name: string; level: number }[] {
+  const release = given.text("release-version") ?? "4.3";
+  const short = release.split(".").slice(0, 2).join(".");
+  const known = Object.entries(metadataVersions).findLast(
+    ([, name]) => name === short || name.startsWith(`${short}-`),
+  );
+  if (known === undefined) {
+    throw new Error(
+      `Unknown metadata.version '${release}'. Supported metadata.version are: ${Object.values(metadataVersions).join(", ")}`,
+    );
+  }
+  const metadataVersion = Number(known[0]);
+  const levels = new Map<string, number>([[METADATA_VERSION, metadataVersion]]);
+  for (const { name, level, since } of featureDefaults)
+    levels.set(name, metadataVersion >= since ? level : 0);
+  for (const word of given.all("feature")) {
+    const [, name = "", level] = /^(.+)=(\d+)$/.exec(word) ?? [];
+    if (
+      !featureDefaults.some((feature) => feature.name === name && Number(level) <= feature.level)
+    ) {
+      const highest = featureDefaults
+        .map((feature) => `${feature.name}=${feature.level}`)
+        .join(", ");
+      throw new Error(`Unsupported feature: ${word}. The highest levels are: ${highest}`);
+    }
+    levels.set(name, Number(level));
+  }
+  return [...levels].filter(([, level]) => level > 0).map(([name, level]) => ({ name, level }));
+}
+
+/** The user of one --add-scram. No error repeats the word, which has a password in it. */
+export async function scramUserOf(
+  word: string,
+  { crypto, random }: Runtime,
+): Promise<ScramUpsertion> {
+  const { mechanism, digest, values } = readScram(word);
+  const [name, password, count = "4096", saltText, salted] = scramKeys.map((key) =>
+    values.get(key),
+  );
+  if (name === undefined) throw new Error("You must supply 'name' to add-scram");
+  const iterations = Number(count);
+  if (!Number.isInteger(iterations) || iterations < 4_096 || iterations > 16_384) {
+    throw new Error("The 'iterations' of add-scram must be from 4096 to 16384");
+  }
+  const salt =
+    saltText === undefined ? random.bytes(new Uint8Array(24)) : Buffer.from(saltText, "base64");
+  const user = { name, mechanism, iterations, salt };
+  if ((password === undefined) === (salted === undefined))
+    throw new Error("You must supply one of 'password' or 'saltedpassword' to add-scram");
+  if (password !== undefined) {
+    return {
+      ...user,
+      saltedPassword: await crypto.pbkdf2(digest, {
+        password: Buffer.from(password),
+        salt,
+        iterations,
+      }),
+    };
+  }
+  if (saltText === undefined)
+    throw new Error("You must supply 'salt' with 'saltedpassword' to add-scram");
+  return { ...user, saltedPassword: Buffer.from(salted!, "base64") };
+}
+
+function readScram(word: string): (typeof mechanisms)[number] & { values: Map<string, string> } {
+  const [, name, list] = /^([\w-]+)=\[(.*)\]$/s.exec(word.trim()) ?? [];
+  if (list === undefined)
+    throw new Error("Expected add-scram as MECHANISM=[name=NAME,password=PASSWORD]");
+  const found = mechanisms.find((each) => each.name === name);
+  if (found === undefined) throw new Error(`The add-scram mechanism ${name} is not supported.`);
+  const values = new Map<string, string>();
+  for (const pair of list.split(",")) {
+    const [, key = "", quoted, bare = ""] = /^(\w+)=(?:"(.*)"|(.*))$/s.exec(pair) ?? [];
+    if (!scramKeys.includes(key))
+      throw new Error(
+        `Expected only ${scramKeys.join(", ")} in add-scram, and no comma in a value`,
+      );
+    values.set(key, quoted ?? bare);
+  }
+  return { ...found, values };
+}

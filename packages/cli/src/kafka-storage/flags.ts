@@ -1,0 +1,38 @@
+// The flags of Kafka 4.3's kafka-storage, declared once.
+import { helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
+import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+
+export const flags = {
+  config: { value: "CONFIG", doc: "-c: the server.properties of the node. For format and info." },
+  "cluster-id": {
+    value: "CLUSTER_ID",
+    doc: "-t: the id of the cluster, as random-uuid makes one.",
+  },
+  "add-scram": {
+    value: "ADD_SCRAM",
+    doc: "-S: a first user: 'SCRAM-SHA-512=[name=admin,password=secret]'; also iterations, salt, saltedpassword.",
+  },
+  "ignore-formatted": { doc: "-g: a folder that is formatted already is no failure." },
+  "release-version": {
+    value: "RELEASE_VERSION",
+    doc: "-r: the feature levels of this release, 4.0 to 4.3. Default: 4.3.",
+  },
+  feature: { value: "FEATURE", doc: "-f: another level for one feature, as NAME=LEVEL." },
+  standalone: { doc: "-s: this controller is the only voter of a new quorum." },
+  "no-initial-controllers": { doc: "-N: this node joins a quorum that exists." },
+  ...helpAndVersion,
+} as const satisfies Record<string, Flag>;
+
+export const shortFlags: Readonly<Record<string, keyof typeof flags>> = {
+  "-c": "config",
+  "-t": "cluster-id",
+  "-S": "add-scram",
+  "-g": "ignore-formatted",
+  "-r": "release-version",
+  "-f": "feature",
+  "-s": "standalone",
+  "-N": "no-initial-controllers",
+  "-h": "help",
+};
+
+export type Given = GivenFlags<keyof typeof flags>;

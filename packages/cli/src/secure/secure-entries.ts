@@ -1,0 +1,109 @@
+import type { ConfigEntry } from "@naru/config";
+import { addressText } from "../name-of.ts";
+
+/** The flags that change a secure node's listeners for one start. */
+export interface ListenerFlags {
+  readonly role: "both" | "broker" | "controller";
+  readonly port: number | undefined;
+  readonly hosts: readonly string[];
+}
+
+interface Listener {
+  readonly name: string;
+  readonly host: string;
+  readonly port: number;
+}
+
+/** The listeners of a secure configuration by their use, with their names in capitals. */
+export function listenerNames(entries: readonly ConfigEntry[]): {
+  clients: string;
+  internal: string;
+  controller: string;
+} {
+  const namesIn = (key: string): string[] => listOf(entries, key).map((name) => name.toUpperCase());
+  const protocols = namesIn("listener.security.protocol.map");
+  const clients = listenersOf(entries, "listeners").find(({ name }) =>
+    protocols.includes(`${name}:SASL_SSL`),
+  )?.name;
+  if (clients === undefined)
+    throw new Error(
+      "--secure: found no SASL_SSL listener in its configuration. Start such a file with --config.",
+    );
+  const [internal = clients] = namesIn("inter.broker.listener.name");
+  const [controller = "CONTROLLER"] = namesIn("controller.listener.names");
+  return { clients, internal, controller };
+}
+
+/**
+ * `listeners` and `advertised.listeners` after the flags. No flag changes a listener's protocol.
+ */
+export function movedListeners(
+  entries: readonly ConfigEntry[],
+  { role, port, hosts }: ListenerFlags,
+): ConfigEntry[] {
+  const { clients, internal, controller } = listenerNames(entries);
+  const portOf = (listener: Listener): number => {
+    if (port === undefined) return listener.port;
+    if (listener.name === (role === "controller" ? controller : clients)) return port;
+    // Brokers that share a machine share the file. Others learn the port from the controller.
+    return role === "broker" && listener.name === internal ? 0 : listener.port;
+  };
+  const moved = (key: string, host: string | undefined): ConfigEntry => {
+    const own = listenersOf(entries, key);
+    const value = (own.length > 0 ? own : listenersOf(entries, "listeners"))
+      .filter(({ name }) => role === "both" || (name === controller) === (role === "controller"))
+      .map(
+        (listener) =>
+          `${listener.name}://${addressText({ host: host ?? listener.host, port: portOf(listener) })}`,
+      )
+      .join();
+    return { key, value, source: "--secure" };
+  };
+  return [
+    moved("listeners", hosts.length === 0 ? undefined : ""),
+    moved("advertised.listeners", hosts[0]),
+  ];
+}
+
+/** The address that one listener advertises; with `port`, at that one. */
+export function advertisedAddress(
+  entries: readonly ConfigEntry[],
+  name: string,
+  port?: number,
+): string {
+  const listener = listenersOf(entries, "advertised.listeners").find((each) => each.name === name);
+  return addressText({ host: listener?.host ?? "localhost", port: port ?? listener?.port ?? 0 });
+}
+
+/** The settings of a client that logs in by the node's certificate. */
+export function certificateEntries(
+  entries: readonly ConfigEntry[],
+  listener: string,
+): ConfigEntry[] {
+  const prefix = `listener.name.${listener.toLowerCase()}.`;
+  const own = entries
+    .filter(({ key }) => key.startsWith(prefix))
+    .map((entry) => ({ ...entry, key: entry.key.slice(prefix.length) }));
+  const stores = [...entries, ...own].filter(({ key }) =>
+    /^ssl\.(keystore|truststore|key)\./.test(key),
+  );
+  return [{ key: "security.protocol", value: "SSL", source: "--secure" }, ...stores];
+}
+
+/** The items of the value that counts for a key. */
+export function listOf(entries: readonly ConfigEntry[], key: string): string[] {
+  const text = entries.findLast((entry) => entry.key === key)?.value ?? "";
+  return text
+    .split(",")
+    .map((item) => item.trim())
+    .filter((item) => item !== "");
+}
+
+/** The listeners that a key names. */
+export function listenersOf(entries: readonly ConfigEntry[], key: string): Listener[] {
+  return listOf(entries, key).map((text) => {
+    const [, name, host = "", port] = /^(.+):\/\/\[?(.*?)\]?:(\d+)$/.exec(text) ?? [];
+    if (name === undefined) throw new Error(`${key}: found '${text}', expected NAME://host:port.`);
+    return { name: name.toUpperCase(), host, port: Number(port) };
+  });
+}

@@ -1,0 +1,56 @@
+import assert from "node:assert/strict";
+import { X509Certificate } from "node:crypto";
+import fs from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { after, test } from "node:test";
+import { nodeRuntime } from "@naru/runtime/node";
+import { listOf, movedListeners, type ListenerFlags } from "./secure-entries.ts";
+import { SecureFolder } from "./secure-folder.ts";
+
+const runtime = nodeRuntime();
+const root = fs.mkdtempSync(path.join(os.tmpdir(), "naru-secure-"));
+after(() => fs.rmSync(root, { recursive: true }));
+const folder = new SecureFolder(runtime, path.join(root, "a", "naru-secure"));
+await folder.prepare({ hosts: [], dataDir: path.join(root, "a", "naru-data") });
+
+test("the folder is its owner's alone, ignored by git, and its configuration has no password", () => {
+  for (const name of [".", ...fs.readdirSync(folder.path)])
+    assert.equal(fs.statSync(folder.fileOf(name)).mode & 0o077, 0, name);
+  assert.equal(fs.readFileSync(folder.fileOf(".gitignore"), "utf8"), "*\n");
+  assert.ok(!JSON.stringify(folder.entries()).includes(folder.adminPassword("")));
+});
+
+test("a copy uses its own files, and gets a certificate for its machine from the same authority", async () => {
+  fs.cpSync(path.join(root, "a"), path.join(root, "b"), { recursive: true });
+  const copy = new SecureFolder(runtime, path.join(root, "b", "naru-secure"));
+  await copy.prepare({ hosts: ["b.example", "10.0.0.2"] });
+  assert.deepEqual(listOf(copy.entries(), "ssl.keystore.location"), [copy.fileOf("server.pem")]);
+  assert.deepEqual(listOf(copy.entries(), "log.dirs"), [path.join(root, "b", "naru-data")]);
+  const certificate = new X509Certificate(fs.readFileSync(copy.fileOf("server.pem")));
+  assert.match(certificate.subjectAltName!, /localhost.*b\.example, IP Address:10\.0\.0\.2/);
+  assert.ok(
+    certificate.verify(new X509Certificate(fs.readFileSync(folder.fileOf("ca.crt"))).publicKey),
+  );
+});
+
+test("it is not made in the data folder, nor among other files", async () => {
+  await assert.rejects(
+    new SecureFolder(runtime, path.join(root, "c")).prepare({ hosts: [], dataDir: root }),
+    /lies in the data folder/,
+  );
+  await assert.rejects(new SecureFolder(runtime, root).prepare({ hosts: [] }), /has other files/);
+});
+
+test("--port and --host move listeners, and change no protocol", () => {
+  const moved = (role: ListenerFlags["role"]): string =>
+    movedListeners(folder.entries(), { role, port: 7, hosts: ["x", "y"] })
+      .map(({ value }) => value)
+      .join(" ");
+  assert.match(
+    moved("both"),
+    /^SASL_SSL:\/\/:7,INTERNAL:\/\/:9\d+,CONTROLLER:\/\/:9\d+ SASL_SSL:\/\/x:7,/,
+  );
+  assert.equal(moved("broker"), "SASL_SSL://:7,INTERNAL://:0 SASL_SSL://x:7,INTERNAL://x:0");
+  assert.equal(moved("controller"), "CONTROLLER://:7 CONTROLLER://x:7");
+});

@@ -1,0 +1,241 @@
+/**
+ * The folder of `--secure`, readable by its owner alone:
+ *
+ *   ca.key, ca.crt      the authority; its key signs the certificates of further machines
+ *   server.pem          key and certificate of the nodes on this machine: CN=naru
+ *   admin.properties    address, authority and password of the first user
+ *   server.properties   written last: a folder without it is completed by the next start
+ */
+import { X509Certificate } from "node:crypto";
+import fs from "node:fs";
+import { createServer, isIP } from "node:net";
+import path from "node:path";
+import { parseProperties, type ConfigEntry } from "@naru/config";
+import { parseJaasConfig } from "@naru/connection";
+import type { Runtime } from "@naru/runtime";
+import { addressText } from "../name-of.ts";
+import { clientTexts } from "../user/client-texts.ts";
+import { newPassword } from "../user/passwords.ts";
+import type { CertifiedKey } from "./certificates.ts";
+import { ORIGIN, serverProperties } from "./server-properties.ts";
+
+/** What a start knows that a new folder keeps. */
+export interface SecureRequest {
+  /** The names of this machine; none for loopback only. */
+  readonly hosts: readonly string[];
+  readonly port?: number | undefined;
+  readonly dataDir?: string | undefined;
+}
+
+export const ADMIN = "admin";
+const CLIENT_PORT = 9092;
+const PORTS_TRIED_MAX = 1_000;
+
+export class SecureFolder {
+  readonly path: string;
+  /** Whether this start makes it. */
+  readonly isNew: boolean;
+  readonly #runtime: Runtime;
+
+  constructor(runtime: Runtime, folder = "naru-secure") {
+    this.#runtime = runtime;
+    this.path = path.resolve(folder);
+    this.isNew = !this.#has("server.properties");
+  }
+
+  /** Makes what is missing, and sees that the certificate has the names of this machine. */
+  async prepare({ hosts, port, dataDir = "naru-data" }: SecureRequest): Promise<void> {
+    const wrong = hosts.find((host) =>
+      isIP(host) === 0 ? !/^[\w.-]+$/.test(host) : /^[0.:]+$/.test(host),
+    );
+    if (wrong !== undefined)
+      throw new Error(
+        `--host: found '${wrong}', expected a name or an address by which others reach this machine.`,
+      );
+    this.checkApartFrom(dataDir);
+    this.#makePrivate();
+    await this.#certify(hosts);
+    if (!this.isNew) return;
+    const [host] = hosts;
+    const clients = port === undefined || port === 0 ? CLIENT_PORT : port;
+    const controller = await this.#freePortAfter(CLIENT_PORT, clients);
+    const ports = { clients, controller, internal: await this.#freePortAfter(controller, clients) };
+    this.adminPassword(addressText({ host: host ?? "localhost", port: clients }));
+    this.#write(
+      "server.properties",
+      serverProperties({ folder: this.path, dataDir: path.resolve(dataDir), host, ports }),
+    );
+  }
+
+  /** A node that joins a cluster cannot make keys of its own. */
+  checkExists(): void {
+    if (this.isNew)
+      throw new Error(
+        `${this.path} is missing. Copy it from a machine of the cluster, or name it by --secure-dir.`,
+      );
+  }
+
+  /** Apache Kafka does not start on a data folder with another folder in it. */
+  checkApartFrom(dataDir: string): void {
+    if (!isInside(this.path, path.resolve(dataDir))) return;
+    throw new Error(
+      `${this.path} lies in the data folder, whose copies would then hold the keys. Choose another --secure-dir.`,
+    );
+  }
+
+  fileOf(name: string): string {
+    return path.join(this.path, name);
+  }
+
+  /** The settings of `server.properties`. In a copy of the folder its paths lead into the copy. */
+  entries(): ConfigEntry[] {
+    const text = this.#read("server.properties");
+    const origin =
+      text
+        .split(/\r?\n/)
+        .find((line) => line.startsWith(ORIGIN))
+        ?.slice(ORIGIN.length) ?? this.path;
+    return parseProperties(text).map(({ key, value, line }) => {
+      const hasMoved =
+        key === "log.dirs"
+          ? isInside(value, path.dirname(origin)) && !fs.existsSync(value)
+          : isInside(value, origin);
+      const source = `${this.fileOf("server.properties")} line ${line}`;
+      return {
+        key,
+        value: hasMoved ? path.resolve(this.path, path.relative(origin, value)) : value,
+        source,
+      };
+    });
+  }
+
+  /** A key of `admin.properties`; undefined when the file was taken away. */
+  adminSetting(key: string): string | undefined {
+    if (!this.#has("admin.properties")) return undefined;
+    return parseProperties(this.#read("admin.properties")).findLast((each) => each.key === key)
+      ?.value;
+  }
+
+  /** The password in `admin.properties`. A missing file is written, with a new one. */
+  adminPassword(address: string): string {
+    if (!this.#has("admin.properties")) {
+      const login = {
+        user: ADMIN,
+        password: newPassword(this.#runtime.random),
+        mechanism: "SCRAM-SHA-512",
+      };
+      const lines = clientTexts.java({
+        ...login,
+        servers: [address],
+        hasTls: true,
+        ca: this.#read("ca.crt"),
+      });
+      this.#write("admin.properties", `${lines.join("\n")}\n`);
+    }
+    const password =
+      parseJaasConfig(this.adminSetting("sasl.jaas.config") ?? "")?.options.get("password") ?? "";
+    if (password !== "") return password;
+    throw new Error(
+      `${this.fileOf("admin.properties")} has no password in sasl.jaas.config. Delete it to get a new one.`,
+    );
+  }
+
+  #makePrivate(): void {
+    fs.mkdirSync(this.path, { recursive: true, mode: 0o700 });
+    if (
+      this.isNew &&
+      !this.#has("ca.key") &&
+      fs.readdirSync(this.path).some((name) => name !== ".gitignore")
+    ) {
+      throw new Error(
+        `${this.path} has other files and no server.properties. Choose a new or empty --secure-dir.`,
+      );
+    }
+    if (this.isNew) this.#write(".gitignore", "*\n");
+    try {
+      // A copy has the modes that the copying gave it.
+      fs.chmodSync(this.path, 0o700);
+    } catch (error) {
+      // The modes of a mounted secret belong to whoever mounts it.
+      if (this.isNew) throw error;
+    }
+  }
+
+  async #certify(hosts: readonly string[]): Promise<void> {
+    if (!this.isNew && hosts.length === 0) return;
+    const present = this.#has("server.pem")
+      ? new X509Certificate(this.#read("server.pem"))
+      : undefined;
+    if (present !== undefined && hosts.every((host) => hasName(present, host))) return;
+    const { makeCertificate } = await import("./certificates.ts");
+    const nowMs = this.#runtime.clock.nowMs();
+    if (this.isNew && !this.#has("ca.crt")) {
+      const made = await makeCertificate({ subject: `CN=Naru authority ${nowMs}`, nowMs });
+      this.#write("ca.key", made.key);
+      this.#write("ca.crt", made.certificate);
+    }
+    const issuer = this.#issuerOf(present, hosts);
+    const names = [...new Set([...namesOf(present), ...hosts])];
+    const { key, certificate } = await makeCertificate({
+      subject: "CN=naru",
+      issuer,
+      names,
+      nowMs,
+    });
+    this.#write("server.pem", key + certificate + issuer.certificate);
+  }
+
+  /** A certificate from another authority is never replaced. */
+  #issuerOf(present: X509Certificate | undefined, hosts: readonly string[]): CertifiedKey {
+    const certificate = this.#read("ca.crt");
+    const isOurs = present?.checkIssued(new X509Certificate(certificate)) ?? true;
+    if (isOurs && this.#has("ca.key")) return { certificate, key: this.#read("ca.key") };
+    throw new Error(
+      `${this.fileOf("server.pem")} is not for ${hosts.join(", ")}, and the key of its authority (ca.key) is not here.`,
+    );
+  }
+
+  async #freePortAfter(last: number, taken: number): Promise<number> {
+    for (let port = last + 1; port < last + PORTS_TRIED_MAX; port += 1) {
+      if (port !== taken && (await isFree(port))) return port;
+    }
+    throw new Error(`Found no free port among the ${PORTS_TRIED_MAX} after ${last}.`);
+  }
+
+  #has(name: string): boolean {
+    return fs.existsSync(this.fileOf(name));
+  }
+
+  #read(name: string): string {
+    return fs.readFileSync(this.fileOf(name), "utf8");
+  }
+
+  /** Whole or not at all: a running broker may read the file at any moment. */
+  #write(name: string, text: string): void {
+    const part = this.fileOf(`${name}.${process.pid}.part`);
+    fs.writeFileSync(part, text, { mode: 0o600, flush: true });
+    fs.renameSync(part, this.fileOf(name));
+  }
+}
+
+function isFree(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer().once("error", () => resolve(false));
+    server.listen(port, "127.0.0.1", () => server.close(() => resolve(true)));
+  });
+}
+
+function isInside(file: string, folder: string): boolean {
+  return path.isAbsolute(file) && path.relative(folder, file).split(path.sep)[0] !== "..";
+}
+
+function hasName(certificate: X509Certificate, host: string): boolean {
+  return (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined;
+}
+
+function namesOf(certificate: X509Certificate | undefined): string[] {
+  const names = certificate?.subjectAltName
+    ?.split(", ")
+    .map((name) => name.slice(name.indexOf(":") + 1));
+  return names ?? ["localhost", "127.0.0.1", "::1"];
+}

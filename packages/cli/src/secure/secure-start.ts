@@ -1,0 +1,146 @@
+import path from "node:path";
+
+import type { Broker, BrokerOptions } from "@naru/broker";
+import type { ConfigEntry } from "@naru/config";
+import type { Io } from "../io.ts";
+import { addressText } from "../name-of.ts";
+import type { Services } from "../services.ts";
+import { shellWord } from "../shell-word.ts";
+import { setEntries } from "../start/config-entries.ts";
+import { clusterEntries } from "../start/controller.ts";
+import type { ConsoleClients } from "../start/start-console.ts";
+import type { StartOptions } from "../start/start-options.ts";
+import { version } from "../version.ts";
+import {
+  advertisedAddress,
+  certificateEntries,
+  listenerNames,
+  listOf,
+  movedListeners,
+  type ListenerFlags,
+} from "./secure-entries.ts";
+import { ADMIN, SecureFolder } from "./secure-folder.ts";
+
+/** One `naru start --secure`: its configuration, its first user, and its greeting. */
+export class SecureStart {
+  readonly folder: SecureFolder;
+  /** The file's settings, with all that the flags change. */
+  readonly entries: readonly ConfigEntry[];
+  readonly listeners: ReturnType<typeof listenerNames>;
+  readonly firstUser: BrokerOptions["firstUser"];
+  #hasMadeAdmin = false;
+
+  /** Makes the folder at the first start. */
+  static async prepare(options: StartOptions, { runtime }: Services): Promise<SecureStart> {
+    const folder = new SecureFolder(runtime, options.secureDir);
+    if (options.dataDir !== undefined) folder.checkApartFrom(options.dataDir);
+    if (options.controllers !== undefined) folder.checkExists();
+    const isBroker = options.role === undefined;
+    await folder.prepare({
+      hosts: options.host,
+      port: isBroker ? options.port : undefined,
+      dataDir: isBroker && options.brokers === undefined ? options.dataDir : undefined,
+    });
+    return new SecureStart(folder, options);
+  }
+
+  private constructor(folder: SecureFolder, options: StartOptions) {
+    const isController = options.role !== undefined;
+    const replaced = [
+      ...(options.memory || isController ? ["log.dirs"] : []),
+      ...(isController ? ["node.id"] : []),
+    ];
+    const set = setEntries(options.set);
+    const given = [
+      ...folder.entries().filter(({ key }) => !replaced.includes(key)),
+      ...set,
+      ...clusterEntries(options),
+    ];
+    const role = options.role ?? roleOf(given);
+    for (const dataDir of listOf(given, "log.dirs")) folder.checkApartFrom(dataDir);
+    this.folder = folder;
+    this.listeners = listenerNames(given);
+    this.entries = [
+      // A controller in this process is found without it, wherever the flags have moved it.
+      ...given.filter(
+        ({ key }) => role === "broker" || key !== "controller.quorum.bootstrap.servers",
+      ),
+      ...movedListeners(given, { role, port: options.port, hosts: options.host }),
+      ...set.filter(({ key }) => key === "advertised.listeners"),
+    ];
+    const password = (): string => {
+      this.#hasMadeAdmin = true;
+      return folder.adminPassword(advertisedAddress(this.entries, this.listeners.clients));
+    };
+    this.firstUser = { name: ADMIN, password, resets: options.resetPassword };
+  }
+
+  greet(broker: Broker, services: Services, io: Io): void {
+    const { port } = broker.advertisedListeners.find(
+      ({ name }) => name === this.listeners.clients,
+    )!;
+    const address = this.#clientAddress(port);
+    const data = broker.dataDir === undefined ? "in memory" : shown(broker.dataDir);
+    io.out(`Naru ${version} listens on ${address} with TLS; clients log in.`);
+    io.out(`Data: ${data}. Keys, configuration and client settings: ${shown(this.folder.path)}.`);
+    if (this.folder.isNew && !this.#hasMadeAdmin) {
+      io.out(
+        `The data folder has users already, so ${ADMIN} was not made. A start with --reset-password makes him.`,
+      );
+    } else this.invite(port, services, io);
+  }
+
+  /** The console's monitor shows the node's certificate; people log in, and never have that key. */
+  async consoleClients(advertised: Broker["advertisedListeners"]): Promise<ConsoleClients> {
+    const { settingsOfEntries } = await import("../command-config.ts");
+    const at = (listener: string, entries: readonly ConfigEntry[]): ConsoleClients["client"] => ({
+      ...settingsOfEntries(entries).settings,
+      bootstrapServers: advertised.filter(({ name }) => name === listener).map(addressText),
+    });
+    const { internal, clients } = this.listeners;
+    const trust = certificateEntries(this.entries, clients).filter(
+      ({ key }) => !key.startsWith("ssl.key"),
+    );
+    return {
+      client: at(internal, certificateEntries(this.entries, internal)),
+      users: at(clients, trust),
+    };
+  }
+
+  /** What clients are told of the broker with this port. */
+  #clientAddress(port: number): string {
+    return advertisedAddress(this.entries, this.listeners.clients, port);
+  }
+
+  /** Says how to log in at this port, and what to try. */
+  invite(port: number, { commandName: naru }: Services, io: Io): void {
+    const address = this.#clientAddress(port);
+    const file = shown(this.folder.fileOf("admin.properties"));
+    const there =
+      this.folder.adminSetting("bootstrap.servers") === address
+        ? ""
+        : ` --bootstrap-server ${address}`;
+    io.out(`User ${ADMIN} may do everything; the password is in ${file}.`);
+    io.out("Try in another terminal:");
+    io.out(`  export NARU_COMMAND_CONFIG=${shellWord(file.replace(/^\.\//, ""))}`);
+    io.out(`  ${naru} topic create greetings${there}`);
+    io.out(
+      `  ${naru} user create alice${there}                        # makes up a password and prints it, once`,
+    );
+    io.out(`  ${naru} acl allow alice --produce greetings${there}`);
+    io.out(
+      `  ${naru} user settings alice --for kafkajs${there}        # what to write into the client; also java, python, kcat, naru`,
+    );
+  }
+}
+
+function roleOf(entries: readonly ConfigEntry[]): ListenerFlags["role"] {
+  const roles = listOf(entries, "process.roles").join();
+  return roles === "broker" || roles === "controller" ? roles : "both";
+}
+
+/** A path below the working folder is shown from there. */
+function shown(file: string): string {
+  const relative = path.relative(process.cwd(), file);
+  return relative.startsWith("..") ? file : `./${relative}`;
+}

@@ -1,0 +1,67 @@
+import { addressText } from "../name-of.ts";
+import { propertyValue } from "../user/client-texts.ts";
+
+/** The places that the first start has chosen. */
+export interface NodePlaces {
+  readonly folder: string;
+  readonly dataDir: string;
+  /** The name that clients are told; undefined for loopback only. */
+  readonly host: string | undefined;
+  readonly ports: {
+    readonly clients: number;
+    readonly controller: number;
+    readonly internal: number;
+  };
+}
+
+/** The comment by which a copy of the folder knows where its paths were written. */
+export const ORIGIN = "# Made in ";
+
+/** The `server.properties` of a new folder. Apache Kafka starts with it, too. */
+export function serverProperties({ folder, dataDir, host, ports }: NodePlaces): string {
+  const at = (name: string): string =>
+    Object.entries({
+      SASL_SSL: ports.clients,
+      INTERNAL: ports.internal,
+      CONTROLLER: ports.controller,
+    })
+      .map(([listener, port]) => `${listener}://${addressText({ host: name, port })}`)
+      .join();
+  return `# 'naru start --secure' runs with this file. It has Kafka's keys, and is yours to edit.
+# In a copy of this folder Naru takes the copy's files, as long as the next line stays.
+${ORIGIN}${folder}
+process.roles=broker,controller
+node.id=1
+log.dirs=${propertyValue(dataDir)}
+
+# Clients come to SASL_SSL. Brokers and controllers know each other by their certificates.
+listeners=${at(host === undefined ? "127.0.0.1" : "")}
+advertised.listeners=${at(host ?? "localhost")}
+listener.security.protocol.map=SASL_SSL:SASL_SSL,INTERNAL:SSL,CONTROLLER:SSL
+inter.broker.listener.name=INTERNAL
+controller.listener.names=CONTROLLER
+controller.quorum.bootstrap.servers=localhost:${ports.controller}
+
+ssl.keystore.type=PEM
+ssl.keystore.location=${propertyValue(`${folder}/server.pem`)}
+ssl.truststore.type=PEM
+ssl.truststore.location=${propertyValue(`${folder}/ca.crt`)}
+listener.name.internal.ssl.client.auth=required
+listener.name.controller.ssl.client.auth=required
+
+# Users are kept in the data folder: see 'naru user' and 'naru acl'.
+sasl.enabled.mechanisms=SCRAM-SHA-512
+listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config=\\
+  org.apache.kafka.common.security.scram.ScramLoginModule required;
+authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+super.users=User:admin;User:CN=naru
+
+# Logins, refusals and changes, as lines of JSON:
+#naru.audit.file=naru-audit.jsonl
+
+# Apache Kafka on one node needs these, until its internal topics exist. A cluster does not.
+#offsets.topic.replication.factor=1
+#transaction.state.log.replication.factor=1
+#transaction.state.log.min.isr=1
+`;
+}

@@ -1,0 +1,101 @@
+import type { Admin } from "@naru/client";
+import type { Io } from "../io.ts";
+import { withKafka, type Services } from "../services.ts";
+import { findUser, mechanismsOf } from "./find-user.ts";
+import { newPassword, readPassword } from "./passwords.ts";
+import type { AlterOptions, CreateOptions, DeleteOptions } from "./user-options.ts";
+
+/** `user create`: 1 when the user exists. Standard output has the password alone. */
+export async function createUser(
+  options: CreateOptions,
+  services: Services,
+  io: Io,
+): Promise<number> {
+  const { name: user, mechanism } = options;
+  const given = await readPassword(options.passwordFile, services, io);
+  const password = given ?? newPassword(services.runtime.random);
+  return withKafka(services, options, async (kafka) => {
+    const admin = kafka.admin();
+    if ((await mechanismsOf(admin, user)).includes(mechanism)) {
+      throw new Error(
+        `User ${user} exists. 'naru user alter ${user} --new-password' changes the password.`,
+      );
+    }
+    await admin.alterUserScramCredentials([{ user, mechanism, password }]);
+    tell(`Created user ${user}.`, given === undefined ? password : undefined, io);
+    return 0;
+  });
+}
+
+/** `user alter`: quotas need no SCRAM user, for they also hold for certificates and tokens. */
+export async function alterUser(
+  options: AlterOptions,
+  services: Services,
+  io: Io,
+): Promise<number> {
+  const { name: user } = options;
+  const quotas = quotasOf(options);
+  const given = await readPassword(options.passwordFile, services, io);
+  const madeUp =
+    options.newPassword && given === undefined ? newPassword(services.runtime.random) : undefined;
+  const password = given ?? madeUp;
+  if (password === undefined && Object.keys(quotas).length === 0) {
+    throw new Error("Nothing to alter: expected --new-password, --password-file or a quota.");
+  }
+  return withKafka(services, options, async (kafka) => {
+    const admin = kafka.admin();
+    if (Object.keys(quotas).length > 0)
+      await admin.alterClientQuotas([{ entity: { user }, quotas }]);
+    if (password !== undefined) await setPassword(admin, user, password);
+    tell(`Altered user ${user}.`, madeUp, io);
+    return 0;
+  });
+}
+
+/** `user delete`: 1 when there is no such user. */
+export function deleteUser(options: DeleteOptions, services: Services, io: Io): Promise<number> {
+  return withKafka(services, options, async (kafka) => {
+    await setPassword(kafka.admin(), options.name, null);
+    io.err(`Deleted user ${options.name}. ACLs stay: 'naru acl list ${options.name}' shows them.`);
+    return 0;
+  });
+}
+
+/** For every mechanism that the user has. One request can change only one of them. */
+async function setPassword(admin: Admin, user: string, password: string | null): Promise<void> {
+  for (const mechanism of await findUser(admin, user)) {
+    await admin.alterUserScramCredentials([{ user, mechanism, password }]);
+  }
+}
+
+function tell(done: string, madeUp: string | undefined, io: Io): void {
+  io.err(madeUp === undefined ? done : `${done} The password is shown this once:`);
+  if (madeUp !== undefined) io.out(madeUp);
+}
+
+function quotasOf(options: AlterOptions): Record<string, number | null> {
+  const texts = {
+    producer_byte_rate: options.produceRate,
+    consumer_byte_rate: options.consumeRate,
+    request_percentage: options.requestPercentage,
+    controller_mutation_rate: options.mutationRate,
+  };
+  return Object.fromEntries(
+    Object.entries(texts).flatMap(([key, text]) =>
+      text === undefined ? [] : [[key, amountOf(text)]],
+    ),
+  );
+}
+
+/** `10MB` is 10,000,000 and `10MiB` is 10,485,760; `none` is null. */
+function amountOf(text: string): number | null {
+  if (text === "none") return null;
+  const [, number, unit, binary] =
+    /^(\d+(?:\.\d+)?)(?:([KMG])(I)?)?B?$/.exec(text.toUpperCase()) ?? [];
+  if (number === undefined)
+    throw new Error(`Quota: found '${text}', expected a number, a size such as 10MB, or none.`);
+  if (unit === undefined) return Number(number);
+  return Math.round(
+    Number(number) * (binary === undefined ? 1_000 : 1_024) ** " KMG".indexOf(unit),
+  );
+}

@@ -1,0 +1,92 @@
+import { shellWord } from "../shell-word.ts";
+
+/** All that a client needs to log in. */
+export interface ClientLogin {
+  readonly servers: readonly string[];
+  readonly hasTls: boolean;
+  /** PEM; undefined for the well-known authorities. */
+  readonly ca: string | undefined;
+  readonly mechanism: string;
+  readonly user: string;
+  readonly password: string | undefined;
+}
+
+const quoted = (value: unknown): string => JSON.stringify(value);
+
+/** The lines of a login for each client, ready to paste. */
+export const clientTexts = {
+  java: (login) => {
+    const { servers, ca, mechanism, user, password = "PASSWORD" } = login;
+    const module = "org.apache.kafka.common.security.scram.ScramLoginModule";
+    return Object.entries({
+      "bootstrap.servers": servers.join(),
+      "security.protocol": protocolOf(login),
+      "sasl.mechanism": mechanism,
+      "sasl.jaas.config": `${module} required username=${quoted(user)} password=${quoted(password)};`,
+      ...(ca === undefined
+        ? {}
+        : { "ssl.truststore.type": "PEM", "ssl.truststore.certificates": ca }),
+    }).map(([key, value]) => `${key}=${propertyValue(value)}`);
+  },
+  kafkajs: (login) =>
+    javaScript(`brokers: ${quoted(login.servers)}`, {
+      ...login,
+      mechanism: login.mechanism.toLowerCase(),
+    }),
+  naru: (login) => javaScript(`bootstrapServers: ${quoted(login.servers.join())}`, login),
+  python: (login) => [
+    "import os",
+    "",
+    "config = {  # for confluent_kafka.Producer and Consumer",
+    ...librdkafka(login).map(
+      ([key, value]) =>
+        `    "${key}": ${value === undefined ? 'os.environ["KAFKA_PASSWORD"]' : quoted(value)},`,
+    ),
+    "}",
+  ],
+  kcat: (login) => [
+    "kcat \\",
+    ...librdkafka(login).map(
+      ([key, value]) =>
+        `  -X ${key}=${value === undefined ? '"$KAFKA_PASSWORD"' : shellWord(value)} \\`,
+    ),
+    "  -L",
+  ],
+} as const satisfies Record<string, (login: ClientLogin) => string[]>;
+
+/** A value for a properties file, which Java reads as ISO 8859-1. */
+export function propertyValue(text: string): string {
+  return text
+    .replaceAll("\\", "\\\\")
+    .replaceAll("\n", "\\n")
+    .replaceAll(/[^ -~]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
+function protocolOf({ hasTls }: ClientLogin): string {
+  return hasTls ? "SASL_SSL" : "SASL_PLAINTEXT";
+}
+
+function javaScript(
+  where: string,
+  { hasTls, ca, mechanism, user, password }: ClientLogin,
+): string[] {
+  const secret = password === undefined ? "process.env.KAFKA_PASSWORD" : quoted(password);
+  return [
+    "const kafka = new Kafka({",
+    `  ${where},`,
+    `  sasl: { mechanism: "${mechanism}", username: ${quoted(user)}, password: ${secret} },`,
+    `  ssl: ${ca === undefined ? hasTls : `{ ca: ${quoted(ca)} }`},`,
+    "});",
+  ];
+}
+
+function librdkafka(login: ClientLogin): [key: string, value: string | undefined][] {
+  return Object.entries({
+    "bootstrap.servers": login.servers.join(),
+    "security.protocol": protocolOf(login),
+    "sasl.mechanism": login.mechanism,
+    "sasl.username": login.user,
+    "sasl.password": login.password,
+    ...(login.ca === undefined ? {} : { "ssl.ca.pem": login.ca }),
+  });
+}

@@ -1,0 +1,18 @@
+import type { Admin } from "@naru/client";
+
+export type ScramMechanism = "SCRAM-SHA-256" | "SCRAM-SHA-512";
+
+/** The mechanisms for which a user has a credential; none when there is no such user. */
+export async function mechanismsOf(admin: Admin, name: string): Promise<ScramMechanism[]> {
+  const found = (await admin.describeUserScramCredentials()).find(({ user }) => user === name);
+  return (found?.credentials ?? []).flatMap(({ mechanism }) =>
+    mechanism === "unknown" ? [] : mechanism,
+  );
+}
+
+/** The same of a user that must exist. */
+export async function findUser(admin: Admin, name: string): Promise<ScramMechanism[]> {
+  const mechanisms = await mechanismsOf(admin, name);
+  if (mechanisms.length > 0) return mechanisms;
+  throw new Error(`No user is named '${name}'. 'naru user list' shows those that exist.`);
+}

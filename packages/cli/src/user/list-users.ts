@@ -1,0 +1,46 @@
+import type { Io } from "../io.ts";
+import { withKafka, type Services } from "../services.ts";
+import { table, type Column } from "../table.ts";
+import type { ListOptions } from "./user-options.ts";
+
+interface UserRow {
+  readonly name: string;
+  readonly mechanisms: readonly string[];
+  readonly quotas: Readonly<Record<string, number>>;
+}
+
+const columns: readonly Column<UserRow>[] = [
+  { title: "USER", cell: ({ name }) => name },
+  { title: "MECHANISMS", cell: ({ mechanisms }) => mechanisms.join(",") || "-" },
+  {
+    title: "QUOTAS",
+    cell: ({ quotas }) =>
+      Object.entries(quotas)
+        .map((quota) => quota.join("="))
+        .join(",") || "-",
+  },
+];
+
+/** `user list`: 0, also when there is none. */
+export async function listUsers(options: ListOptions, services: Services, io: Io): Promise<number> {
+  const [users, limited] = await withKafka(services, options, (kafka) => {
+    const admin = kafka.admin();
+    return Promise.all([
+      admin.describeUserScramCredentials(),
+      admin.describeClientQuotas({ components: [{ entityType: "user" }], strict: true }),
+    ]);
+  });
+  const mechanisms = new Map(
+    users.map(({ user, credentials }) => [user, credentials.map((one) => one.mechanism)]),
+  );
+  const quotas = new Map(limited.map((one) => [one.entity.user ?? "<default>", one.quotas]));
+  const rows = [...new Set([...mechanisms.keys(), ...quotas.keys()])].toSorted().map((name) => ({
+    name,
+    mechanisms: mechanisms.get(name) ?? [],
+    quotas: quotas.get(name) ?? {},
+  }));
+  if (options.json) io.out(JSON.stringify(rows));
+  else if (rows.length === 0) io.err("There is no user. 'naru user create NAME' makes one.");
+  else for (const line of table(columns, rows)) io.out(line);
+  return 0;
+}

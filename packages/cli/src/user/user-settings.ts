@@ -1,0 +1,34 @@
+import type { Io } from "../io.ts";
+import { addressText } from "../name-of.ts";
+import { withKafka, type Services } from "../services.ts";
+import { clientTexts } from "./client-texts.ts";
+import { findUser } from "./find-user.ts";
+import { readPassword } from "./passwords.ts";
+import type { SettingsOptions } from "./user-options.ts";
+
+/** `user settings`: 1 when there is no such user. */
+export async function userSettings(
+  options: SettingsOptions,
+  services: Services,
+  io: Io,
+): Promise<number> {
+  const password = await readPassword(options.passwordFile, services, io);
+  return withKafka(services, options, async (kafka, { ssl = false }) => {
+    const admin = kafka.admin();
+    const mechanism = (await findUser(admin, options.name)).toSorted().at(-1)!;
+    const { nodes } = await admin.describeCluster();
+    const servers = nodes.map(addressText);
+    const pems = typeof ssl === "object" && ssl.ca !== undefined ? [ssl.ca].flat() : undefined;
+    const ca = pems?.map((pem) => Buffer.from(pem).toString().trim()).join("\n");
+    const login = { servers, hasTls: ssl !== false, ca, mechanism, user: options.name, password };
+    for (const line of clientTexts[options.for](login)) io.out(line);
+    if (password === undefined) {
+      io.err(
+        options.for === "java"
+          ? "Write the password in place of PASSWORD."
+          : "It takes the password from KAFKA_PASSWORD.",
+      );
+    }
+    return 0;
+  });
+}

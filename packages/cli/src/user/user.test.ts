@@ -1,0 +1,31 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { fromProperties } from "@naru/client/config";
+import { CommandRig } from "../command-rig.test.ts";
+
+test("a user is created once, gets quotas, and is deleted", async () => {
+  const rig = await CommandRig.start();
+  assert.match((await rig.line("user create alice")).out, /^\w{24}\n$/);
+  assert.match((await rig.line("user create alice")).err, /exists/);
+  await rig.line("user alter alice --produce-rate 10MB --consume-rate 1KiB");
+  assert.match(
+    (await rig.line("user list")).out,
+    /alice +SCRAM-SHA-512 +consumer_byte_rate=1024,producer_byte_rate=10000000/,
+  );
+  await rig.line("user alter alice --produce-rate none --consume-rate none");
+  await rig.line("user delete alice");
+  assert.equal((await rig.line("user list --json")).out, "[]\n");
+  assert.match((await rig.line("user alter alice --new-password")).err, /No user is named/);
+});
+
+test("a given password is not printed, and comes back whole from the settings for Java", async () => {
+  const rig = await CommandRig.start();
+  const password = 'a"b\\c =d';
+  assert.equal((await rig.line("user create bob --password-file -", `${password}\n`)).out, "");
+  const { out } = await rig.line("user settings bob --password-file -", password);
+  assert.deepEqual(fromProperties(out).sasl, {
+    mechanism: "SCRAM-SHA-512",
+    username: "bob",
+    password,
+  });
+});
