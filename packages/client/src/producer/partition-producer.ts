@@ -13,7 +13,10 @@ import { RecordAccumulator } from "./record-accumulator.ts";
 import { Sender } from "./sender.ts";
 
 /** Settings in place of Kafka's defaults. They are taken as they are, unchecked. */
-export type PartitionProducerOptions = Partial<ProducerSettings>;
+export interface PartitionProducerOptions extends Partial<ProducerSettings> {
+  /** Whether a topic that was deleted may be created again for the writes that wait. */
+  readonly allowAutoTopicCreation: boolean;
+}
 
 /** The place of a write in its log. Numbers that the broker did not tell are -1. */
 export interface Written extends TopicPartition {
@@ -44,6 +47,7 @@ export class PartitionProducer implements MetadataFollower {
   readonly #accumulator: RecordAccumulator;
   readonly #sender: Sender;
   readonly #lane: string;
+  readonly #mayCreateTopics: boolean;
   readonly #queues = new Map<string, PartitionQueue[]>();
   readonly #identified = deferred<void>();
 
@@ -57,6 +61,7 @@ export class PartitionProducer implements MetadataFollower {
     producerCount += 1;
     this.#lane = `partition-producer-${producerCount}`;
     this.#cluster = cluster;
+    this.#mayCreateTopics = options.allowAutoTopicCreation;
     if (transactionalId !== null) {
       this.transactions = new TransactionalIdentity({
         ...settings,
@@ -81,6 +86,8 @@ export class PartitionProducer implements MetadataFollower {
       onFirstSend: () => {},
     });
     cluster.updates.follow(this);
+    // The first update starts those by `metadata.max.age.ms`.
+    void cluster.updates.update();
   }
 
   get followedTopics(): Iterable<string> {
@@ -88,6 +95,12 @@ export class PartitionProducer implements MetadataFollower {
   }
 
   metadataChanged(): void {
+    const { metadata, updates } = this.#cluster;
+    const deleted = Array.from(this.#accumulator.waiting, ({ topic }) => topic).filter(
+      (topic) => metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION",
+    );
+    if (this.#mayCreateTopics && deleted.length > 0)
+      void updates.update(deleted, { allowAutoTopicCreation: true });
     this.#sender.wake();
   }
 

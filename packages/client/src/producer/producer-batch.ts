@@ -76,6 +76,8 @@ export class ProducerBatch implements NumberedBatch {
   identity: ProducerIdentity | undefined;
   baseSequence = -1;
   isRenumbered = false;
+  /** It comes from a split, and may be split again. */
+  isHalf = false;
   /** A request that carried it had no response: a socket may still read its bytes. */
   isUnanswered = false;
   #isSettled = false;
@@ -215,6 +217,7 @@ export class ProducerBatch implements NumberedBatch {
         batch.tryAppend(record, Number.POSITIVE_INFINITY);
       }
       batch.closedBy = "full";
+      batch.isHalf = true;
       return batch;
     };
     const halves = [part(0, middle, this.reservedBytes), part(middle, records.length, 0)];

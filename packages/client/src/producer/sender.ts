@@ -178,7 +178,7 @@ export class Sender {
     if (first.compressing !== "done") return false;
     if (identity !== "none") return queue.sequences.mayLeave(first, identity);
     // Without numbers, order holds only when one batch is on its way at a time.
-    const isOrdered = this.#options.settings.maxInFlightRequestsPerConnection === 1;
+    const isOrdered = first.isHalf || this.#options.settings.maxInFlightRequestsPerConnection === 1;
     return !isOrdered || queue.inFlightCount === 0;
   }
 
