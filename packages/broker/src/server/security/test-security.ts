@@ -41,7 +41,8 @@ export interface TestAcl {
 /** What `new Kafka()` of KafkaJS takes. `sasl` is there when the broker has `security`. */
 export interface ClientSettings {
   readonly brokers: string[];
-  readonly sasl?: { readonly mechanism: "plain" | "scram-sha-256" } & Credentials;
+  readonly sasl?: ({ readonly mechanism: "plain" } | { readonly mechanism: "scram-sha-256" }) &
+    Credentials;
 }
 
 /** What `new Kafka()` of Naru's client takes. */
@@ -116,7 +117,10 @@ export function clientSettingsOf({ bootstrapServers, sasl }: ClientOptions): Cli
   if (sasl === undefined) return { brokers };
   return {
     brokers,
-    sasl: { ...sasl, mechanism: sasl.mechanism === "PLAIN" ? "plain" : "scram-sha-256" },
+    sasl:
+      sasl.mechanism === "PLAIN"
+        ? { ...sasl, mechanism: "plain" }
+        : { ...sasl, mechanism: "scram-sha-256" },
   };
 }
 
