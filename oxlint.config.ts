@@ -16,7 +16,7 @@ const runtimeProperties = [
 ];
 /** Where Node 20 is served; the build (`lib` in tsconfig.base.json) refuses the rest of ES2024. */
 const clientPackages =
-  "packages/{runtime,protocol,config,connection,client,streams,listener,nestjs}/**";
+  "packages/{runtime,protocol,config,connection,client,streams,kafkajs,listener,nestjs}/**";
 const newerThanNode20 = [
   { object: "Promise", property: "withResolvers", instead: "deferred" },
   { object: "Map", property: "groupBy", instead: "groupBy" },
@@ -115,8 +115,13 @@ export default defineConfig({
     },
     {
       // A module of NestJS is a class without a body.
-      files: ["conformance/nestjs/**"],
+      files: ["conformance/nestjs/**", "examples/nestjs-kafkajs/**"],
       rules: { "typescript/no-extraneous-class": "off" },
+    },
+    {
+      // KafkaJS's types have `any`, and programs that were written for them need it.
+      files: ["packages/kafkajs/types/**"],
+      rules: { "typescript/no-explicit-any": "off" },
     },
     ...importOverrides,
   ],

@@ -9,6 +9,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { build } from "esbuild";
+import { commonJsOptions } from "./commonjs-options.mjs";
 import { extractTypes } from "./extract-types.mjs";
 import { jobEntries, sourceFiles } from "./job-entries.mjs";
 import { bundledInto, manifestsOf } from "./tidy/manifests.ts";
@@ -17,17 +18,8 @@ import { readTree } from "./tidy/tree.ts";
 const root = path.dirname(import.meta.dirname);
 const manifests = manifestsOf(readTree(root));
 
-/** Jobs and native codecs are found from `import.meta.url`, which CommonJS does not have. */
-const importMetaUrl = {
-  define: { "import.meta.url": "importMetaUrl" },
-  banner: {
-    js: `const importMetaUrl = require("node:url").pathToFileURL(__filename).href;`,
-  },
-};
-
 async function bundle(manifest, parts) {
   const folder = path.join(root, manifest.folder);
-  const { engines } = JSON.parse(fs.readFileSync(path.join(folder, "package.json"), "utf8"));
   const outFolder = path.dirname(path.join(folder, manifest.commonJsEntries[0].file));
   const bundled = new Set(parts.map(({ name }) => name));
   const needed = [manifest, ...parts].flatMap((part) =>
@@ -42,17 +34,10 @@ async function bundle(manifest, parts) {
   );
   fs.rmSync(outFolder, { recursive: true, force: true });
   await build({
-    absWorkingDir: root,
+    ...commonJsOptions(folder),
     entryPoints: { ...Object.fromEntries(entries), ...jobEntries(files) },
     outdir: outFolder,
-    bundle: true,
-    format: "cjs",
-    platform: "node",
-    target: engines.node.replace(">=", "node"),
-    conditions: ["@naru/source"],
     external: needed.filter((name) => !bundled.has(name)),
-    logLevel: "warning",
-    ...importMetaUrl,
   });
   // The package around it says "module".
   fs.writeFileSync(path.join(outFolder, "package.json"), `{ "type": "commonjs" }\n`);

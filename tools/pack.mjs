@@ -11,6 +11,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { parseArgs } from "node:util";
 import { manifestsOf } from "./tidy/manifests.ts";
+import { standIns } from "./tidy/rooms.ts";
 import { readTree } from "./tidy/tree.ts";
 
 const root = path.dirname(import.meta.dirname);
@@ -39,7 +40,9 @@ function isNamed(name) {
 const packed = new Set(
   positionals.length > 0
     ? manifests.filter((manifest) => positionals.some((name) => isNamed(name)(manifest)))
-    : manifests.filter(({ commonJsEntries }) => commonJsEntries.length > 0),
+    : manifests.filter(
+        ({ name, commonJsEntries }) => commonJsEntries.length > 0 || standIns.includes(name),
+      ),
 );
 // A set that grows while it is walked: the packages that those need are packed as well.
 for (const { dependencies } of packed) {

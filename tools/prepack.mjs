@@ -9,9 +9,11 @@ import { writePage } from "./console-page.mjs";
 
 const root = path.dirname(import.meta.dirname);
 const folder = process.cwd();
-const { bin, exports = {} } = JSON.parse(
-  fs.readFileSync(path.join(folder, "package.json"), "utf8"),
-);
+const {
+  name: packageName,
+  bin,
+  exports = {},
+} = JSON.parse(fs.readFileSync(path.join(folder, "package.json"), "utf8"));
 
 function run(...words) {
   // Standard output is npm's: it prints the names of what it packed.
@@ -22,7 +24,8 @@ function run(...words) {
 
 // The compiler never removes what a source that is gone left behind.
 fs.rmSync(path.join(folder, "dist"), { recursive: true, force: true });
-run(path.join(root, "node_modules/typescript/bin/tsc"), "-b", "tsconfig.build.json");
+if (packageName === "@naru/kafkajs") run(path.join(root, "tools/kafkajs-bundle.mjs"));
+else run(path.join(root, "node_modules/typescript/bin/tsc"), "-b", "tsconfig.build.json");
 if (Object.values(exports).some((target) => target.require !== undefined)) {
   run(path.join(root, "tools/commonjs.mjs"), path.basename(folder));
 }

@@ -2,7 +2,7 @@ import { builtinModules } from "node:module";
 import type { Finding } from "./finding.ts";
 import { type Import, importsOf, packageNameOf } from "./imports.ts";
 import { bundledInto, type Manifest, manifestFor, manifestsOf } from "./manifests.ts";
-import { nodeFolders, packageLayers, realTestSuffixes, testModules } from "./rooms.ts";
+import { nodeFolders, packageLayers, realTestSuffixes, standIns, testModules } from "./rooms.ts";
 import { isInside, isSource, isTest, type Tree, type TreeFile } from "./tree.ts";
 
 /**
@@ -53,6 +53,7 @@ function undeclared(file: TreeFile, found: Import, manifests: readonly Manifest[
     ...own.dependencies,
     ...own.peerDependencies,
     ...own.optionalDependencies,
+    ...(standIns.includes(own.name) && own.devDependencies),
   };
   if (name in declared) return [];
   const isShipped =
@@ -73,7 +74,7 @@ function misdeclared(manifest: Manifest, manifests: readonly Manifest[]): Findin
   const file = manifest.folder === "" ? "package.json" : `${manifest.folder}/package.json`;
   const version = manifests[0]?.version;
   const findings: Finding[] = [];
-  if (manifest.version !== version) {
+  if (manifest.version !== version && !standIns.includes(manifest.name)) {
     findings.push({
       file,
       message: `has version ${manifest.version}, expected the root's ${version}.`,
@@ -81,7 +82,7 @@ function misdeclared(manifest: Manifest, manifests: readonly Manifest[]): Findin
   }
   for (const [name, range] of Object.entries(manifest.dependencies)) {
     if (packageLayers[name] === undefined) continue;
-    if (range !== version) {
+    if (range !== version && !standIns.includes(name)) {
       findings.push({ file, message: `names ${name} at ${range}, expected exactly ${version}.` });
     }
     const allowed = packageLayers[manifest.name];

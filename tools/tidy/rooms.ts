@@ -17,6 +17,7 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
   "@naru/broker": belowBrokerAndClient,
   "@naru/client": belowBrokerAndClient,
   "@naru/streams": [...belowBrokerAndClient, "@naru/client"],
+  "@naru/kafkajs": [...belowBrokerAndClient, "@naru/client"],
   "@naru/listener": [...belowBrokerAndClient, "@naru/client"],
   "@naru/nestjs": [...belowBrokerAndClient, "@naru/client", "@naru/listener"],
   "@naru/monitor": [...belowBrokerAndClient, "@naru/client"],
@@ -35,6 +36,12 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
     "@naru/lab",
   ],
 };
+
+/**
+ * Packages that are installed in place of somebody else's. They have the version of that interface,
+ * and no dependencies: the workspace packages that they import are bundled in.
+ */
+export const standIns: readonly string[] = ["@naru/kafkajs"];
 
 /** Private folders at the root. They ship to nobody and may import any package. */
 export const freeFolders: readonly string[] = [
@@ -88,6 +95,8 @@ export const nodeFolders: readonly string[] = [
   "packages/monitor/src/node",
   "packages/streams/src/node",
   "packages/lab/src/node",
+  "packages/kafkajs/src/node",
+  "packages/kafkajs/types",
   "packages/console",
   "packages/cli",
   ...freeFolders,

@@ -1,0 +1,170 @@
+import { apiCall } from "@naru/connection";
+import { apis } from "@naru/protocol";
+import {
+  decodeCreateAclsResponse,
+  encodeCreateAclsRequest,
+} from "@naru/protocol/messages/create-acls";
+import {
+  decodeDeleteAclsResponse,
+  encodeDeleteAclsRequest,
+} from "@naru/protocol/messages/delete-acls";
+import {
+  decodeDescribeAclsResponse,
+  encodeDescribeAclsRequest,
+} from "@naru/protocol/messages/describe-acls";
+import type {
+  Acl,
+  AclFilter,
+  AclResource,
+  DeleteAclResponse,
+  DescribeAclResponse,
+} from "../../types/index.js";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+import {
+  AclOperationTypes,
+  AclPermissionTypes,
+  AclResourceTypes,
+  ResourcePatternTypes,
+} from "../enums.ts";
+import { check, checkArray, checkEach, isText } from "../errors/check.ts";
+import { throwFirstError } from "../errors/translate.ts";
+import { askController, SPREAD_MS, untilShown, type ArgumentOf } from "./brokers.ts";
+
+const createAclsCall = apiCall(apis.CreateAcls, encodeCreateAclsRequest, decodeCreateAclsResponse);
+const describeAclsCall = apiCall(
+  apis.DescribeAcls,
+  encodeDescribeAclsRequest,
+  decodeDescribeAclsResponse,
+);
+const deleteAclsCall = apiCall(apis.DeleteAcls, encodeDeleteAclsRequest, decodeDeleteAclsResponse);
+
+const textFields = ["principal", "host", "resourceName"] as const;
+/** Each with its values, and its name in errors. */
+const enumFields = [
+  ["operation", Object.values<number>(AclOperationTypes), "operation"],
+  ["resourcePatternType", Object.values<number>(ResourcePatternTypes), "resource pattern"],
+  ["permissionType", Object.values<number>(AclPermissionTypes), "permission"],
+  ["resourceType", Object.values<number>(AclResourceTypes), "resource"],
+] as const;
+
+export async function createAcls(
+  link: ClusterLink,
+  { acl }: ArgumentOf<"createAcls">,
+): Promise<boolean> {
+  checkList(acl, "ACL", isText);
+  throwFirstError(
+    await askController(link, createAclsCall, { creations: acl }, ({ results }) => results),
+  );
+  await untilShown(link, SPREAD_MS, () => exists(link, acl.at(-1)!));
+  return true;
+}
+
+export async function describeAcls(
+  link: ClusterLink,
+  filter: AclFilter,
+): Promise<DescribeAclResponse> {
+  checkEach(
+    textFields,
+    (field) => isTextOrAbsent(filter[field]),
+    (field) => `Invalid ${field}, the ${field} have to be a valid string`,
+  );
+  for (const [field, values, name] of enumFields) {
+    check(
+      values.includes(filter[field]),
+      `Invalid ${name}${field === "resourcePatternType" ? " filter" : ""} type ${filter[field]}`,
+    );
+  }
+  const responses = await askController(link, describeAclsCall, wireFilter(filter), (response) => [
+    response,
+  ]);
+  throwFirstError(responses);
+  const resources = responses[0]!.resources.map((each) => ({
+    ...resourceOf(each),
+    acls: each.acls.map(aclOf),
+  }));
+  // KafkaJS declares more fields than it gives, here and in `deleteAcls`.
+  return { resources } as DescribeAclResponse;
+}
+
+export async function deleteAcls(
+  link: ClusterLink,
+  { filters }: ArgumentOf<"deleteAcls">,
+): Promise<DeleteAclResponse> {
+  checkList(filters, "ACL Filter", isTextOrAbsent);
+  const results = await askController(
+    link,
+    deleteAclsCall,
+    { filters: filters.map(wireFilter) },
+    ({ filterResults }) => filterResults,
+  );
+  throwFirstError([...results, ...results.flatMap(({ matchingAcls }) => matchingAcls)]);
+  const filterResponses = results.map(({ errorCode, errorMessage, matchingAcls }) => ({
+    errorCode,
+    errorMessage,
+    matchingAcls: matchingAcls.map((each) => ({
+      errorCode: each.errorCode,
+      errorMessage: each.errorMessage,
+      ...resourceOf(each),
+      ...aclOf(each),
+    })),
+  }));
+  const last = filterResponses.flatMap(({ matchingAcls }) => matchingAcls).at(-1);
+  if (last !== undefined)
+    await untilShown(link, SPREAD_MS, async () => !(await exists(link, last)));
+  return { filterResponses } as DeleteAclResponse;
+}
+
+async function exists(link: ClusterLink, acl: AclFilter): Promise<boolean> {
+  return (await describeAcls(link, acl)).resources.length > 0;
+}
+
+function wireFilter(filter: AclFilter) {
+  return {
+    resourceTypeFilter: filter.resourceType,
+    resourceNameFilter: filter.resourceName ?? null,
+    patternTypeFilter: filter.resourcePatternType,
+    principalFilter: filter.principal ?? null,
+    hostFilter: filter.host ?? null,
+    operation: filter.operation,
+    permissionType: filter.permissionType,
+  };
+}
+
+function resourceOf({
+  resourceType,
+  resourceName,
+  patternType,
+}: Omit<AclResource, "resourcePatternType"> & { patternType: number }): AclResource {
+  return { resourceType, resourceName, resourcePatternType: patternType };
+}
+
+function aclOf({ principal, host, operation, permissionType }: Acl): Acl {
+  return { principal, host, operation, permissionType };
+}
+
+function isTextOrAbsent(value: unknown): boolean {
+  return value === undefined || isText(value);
+}
+
+function checkList(
+  list: readonly AclFilter[],
+  what: string,
+  isRightText: (value: unknown) => boolean,
+): void {
+  checkArray(list, `Invalid ${what} array`);
+  check(list.length > 0, `Empty ${what} array`);
+  for (const field of textFields) {
+    checkEach(
+      list,
+      (each) => isRightText(each[field]),
+      `Invalid ${what} array, the ${field}s have to be a valid string`,
+    );
+  }
+  for (const [field, values, name] of enumFields) {
+    checkEach(
+      list,
+      (each) => values.includes(each[field]),
+      (each) => `Invalid ${name} type ${each[field]}: ${JSON.stringify(each)}`,
+    );
+  }
+}

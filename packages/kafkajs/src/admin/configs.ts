@@ -1,0 +1,182 @@
+import { apiCall, type ApiCall } from "@naru/connection";
+import { apis } from "@naru/protocol";
+import {
+  decodeAlterConfigsResponse,
+  encodeAlterConfigsRequest,
+} from "@naru/protocol/messages/alter-configs";
+import {
+  decodeDescribeConfigsResponse,
+  encodeDescribeConfigsRequest,
+} from "@naru/protocol/messages/describe-configs";
+import { groupBy } from "@naru/runtime";
+import type {
+  DescribeConfigResponse,
+  IResourceConfig,
+  ResourceConfigQuery,
+} from "../../types/index.js";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+import { ConfigResourceTypes, ConfigSource } from "../enums.ts";
+import { check, checkArray, checkEach, isText } from "../errors/check.ts";
+import { KafkaJSBrokerNotFound } from "../errors/error-classes.ts";
+import { throwFirstError } from "../errors/translate.ts";
+import { askController, SPREAD_MS, untilShown, type ArgumentOf } from "./brokers.ts";
+
+const describeConfigsCall = apiCall(
+  apis.DescribeConfigs,
+  encodeDescribeConfigsRequest,
+  decodeDescribeConfigsResponse,
+);
+const alterConfigsCall = apiCall(
+  apis.AlterConfigs,
+  encodeAlterConfigsRequest,
+  decodeAlterConfigsResponse,
+);
+
+const BROKER_TYPES: readonly number[] = [
+  ConfigResourceTypes.BROKER,
+  ConfigResourceTypes.BROKER_LOGGER,
+];
+const DEFAULT_SOURCE: number = ConfigSource.DEFAULT_CONFIG;
+
+interface Resource {
+  readonly resourceType: number;
+  readonly resourceName: string;
+}
+
+interface Result extends Resource {
+  readonly errorCode: number;
+  readonly errorMessage: string | null;
+}
+
+export async function describeConfigs(
+  link: ClusterLink,
+  { resources: given, includeSynonyms }: ArgumentOf<"describeConfigs">,
+): Promise<DescribeConfigResponse> {
+  checkResources(given);
+  checkField(given, "configNames", (names) => Array.isArray(names ?? []));
+  const resources = given.map(({ type, name, configNames }) => ({
+    resourceType: type,
+    resourceName: name,
+    configurationKeys: configNames?.length ? configNames : null,
+  }));
+  const results = await askOwners(
+    link,
+    describeConfigsCall,
+    { resources, includeSynonyms },
+    (response) => response.results,
+  );
+  const described = results.map((result) => ({
+    ...outcomeOf(result),
+    configEntries: result.configs.map(
+      ({ name, value, readOnly, configSource, isSensitive, synonyms }) => ({
+        configName: name,
+        configValue: value!,
+        readOnly,
+        isDefault: configSource === DEFAULT_SOURCE,
+        configSource,
+        isSensitive,
+        configSynonyms: synonyms.map((each) => ({
+          configName: each.name,
+          configValue: each.value!,
+          configSource: each.source,
+        })),
+      }),
+    ),
+  }));
+  // KafkaJS declares a `throttleTime`, and gives none.
+  return { resources: described } as DescribeConfigResponse;
+}
+
+export async function alterConfigs(
+  link: ClusterLink,
+  {
+    resources: given,
+    validateOnly = false,
+  }: { resources: IResourceConfig[]; validateOnly?: boolean },
+): Promise<{ resources: Result[] }> {
+  checkResources(given);
+  checkField(given, "configEntries", Array.isArray);
+  checkEach(
+    given,
+    ({ configEntries }) => configEntries.every(({ name, value }) => isText(name) && isText(value)),
+    (resource) => `Invalid resource config value: ${JSON.stringify(resource)}`,
+  );
+  const resources = given.map(({ type, name, configEntries }) => ({
+    resourceType: type,
+    resourceName: name,
+    configs: configEntries,
+  }));
+  const results = await askOwners(
+    link,
+    alterConfigsCall,
+    { resources, validateOnly },
+    ({ responses }) => responses,
+  );
+  if (!validateOnly) await untilShown(link, SPREAD_MS, () => hasValues(link, given.at(-1)!));
+  return { resources: results.map(outcomeOf) };
+}
+
+async function hasValues(link: ClusterLink, resource: IResourceConfig): Promise<boolean> {
+  const wanted = new Map(resource.configEntries.map(({ name, value }) => [name, value]));
+  const { resources } = await describeConfigs(link, {
+    resources: [resource],
+    includeSynonyms: false,
+  });
+  return resources[0]!.configEntries.every(
+    ({ configName, configValue, isSensitive }) =>
+      isSensitive || configValue === (wanted.get(configName) ?? configValue),
+  );
+}
+
+/** A broker is asked about itself, and the controller about all else. */
+async function askOwners<
+  Draft extends { readonly resources: readonly Resource[] },
+  Response,
+  Entry extends Result,
+>(
+  link: ClusterLink,
+  call: ApiCall<Draft, Response>,
+  request: NoInfer<Draft>,
+  entriesOf: (response: Response) => readonly Entry[],
+): Promise<Entry[]> {
+  const byOwner = groupBy(request.resources, ({ resourceType, resourceName }) =>
+    BROKER_TYPES.includes(resourceType) ? resourceName : undefined,
+  );
+  const asked = Array.from(byOwner, ([broker, resources]) => {
+    const part = { ...request, resources };
+    if (broker === undefined) return askController(link, call, part, entriesOf);
+    return link.call(async (cluster) => {
+      const { brokers } = await cluster.refresh([]);
+      if (!brokers.has(Number(broker)))
+        throw new KafkaJSBrokerNotFound(`Broker ${broker} not found in the cached metadata`);
+      return entriesOf(await cluster.requestNode(Number(broker), call, part));
+    });
+  });
+  const results = (await Promise.all(asked)).flat();
+  throwFirstError(results);
+  return results;
+}
+
+function outcomeOf({ errorCode, errorMessage, resourceType, resourceName }: Result): Result {
+  return { errorCode, errorMessage, resourceType, resourceName };
+}
+
+function checkResources(resources: readonly ResourceConfigQuery[]): void {
+  checkArray(resources, "Invalid resources array");
+  check(resources.length > 0, "Resources array cannot be empty");
+  checkField(resources, "type", (type) => Object.values(ConfigResourceTypes).includes(type));
+  checkField(resources, "name", (name) => name && isText(name));
+}
+
+function checkField<Item, Field extends keyof Item & string>(
+  resources: readonly Item[],
+  field: Field,
+  isRight: (value: Item[Field]) => unknown,
+): void {
+  checkEach(
+    resources,
+    (resource) => isRight(resource[field]),
+    (resource) =>
+      `Invalid resource ${field} ${String(resource[field])}: ${JSON.stringify(resource)}`,
+  );
+}

@@ -1,0 +1,122 @@
+import { EARLIEST, LATEST } from "@naru/client/parts";
+import { apiCall } from "@naru/connection";
+import { apis } from "@naru/protocol";
+import {
+  decodeOffsetCommitResponse,
+  encodeOffsetCommitRequest,
+} from "@naru/protocol/messages/offset-commit";
+import {
+  decodeOffsetFetchResponse,
+  encodeOffsetFetchRequest,
+} from "@naru/protocol/messages/offset-fetch";
+import type { Admin } from "../../types/index.js";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+import { placeOf, type OffsetList } from "../consumer/offset-lists.ts";
+import { check } from "../errors/check.ts";
+import { throwFirstError } from "../errors/translate.ts";
+import { atCoordinator, type ArgumentOf } from "./brokers.ts";
+import { describeGroup } from "./groups.ts";
+import { fetchTopicOffsets, partitionsOf } from "./topic-offsets.ts";
+
+// Later versions have a list of groups, and topic ids in place of names.
+const offsetFetchCall = apiCall(
+  { ...apis.OffsetFetch, maxStableVersion: 7 },
+  encodeOffsetFetchRequest,
+  decodeOffsetFetchResponse,
+);
+const offsetCommitCall = apiCall(
+  { ...apis.OffsetCommit, maxStableVersion: 9 },
+  encodeOffsetCommitRequest,
+  decodeOffsetCommitResponse,
+);
+
+export async function fetchOffsets(
+  link: ClusterLink,
+  { groupId, topics: given, resolveOffsets = false }: ArgumentOf<"fetchOffsets">,
+): ReturnType<Admin["fetchOffsets"]> {
+  check(groupId, `Invalid groupId ${groupId}`);
+  const names = given ?? [];
+  check(Array.isArray(names), "Expected topics array to be set");
+  const lists = await atCoordinator(link, groupId, async (cluster, { nodeId }) => {
+    const topics = await Promise.all(
+      names.map(async (name) => ({ name, partitionIndexes: await partitionsOf(cluster, name) })),
+    );
+    const response = await cluster.requestNode(nodeId, offsetFetchCall, {
+      groupId,
+      topics: topics.length === 0 ? null : topics,
+    });
+    throwFirstError([response, ...response.topics.flatMap(({ partitions }) => partitions)]);
+    return response.topics.map(({ name, partitions }) => ({
+      topic: name,
+      partitions: partitions.map((each) => ({
+        partition: each.partitionIndex,
+        offset: String(each.committedOffset),
+        metadata: each.metadata || null,
+      })),
+    }));
+  });
+  if (resolveOffsets) await Promise.all(lists.map((list) => resolve(link, groupId, list)));
+  return lists;
+}
+
+export async function resetOffsets(
+  link: ClusterLink,
+  { groupId, topic, earliest }: ArgumentOf<"resetOffsets">,
+): Promise<void> {
+  checkNames(groupId, topic);
+  const offset = String(earliest ? EARLIEST : LATEST);
+  const all = await link.call((cluster) => partitionsOf(cluster, topic));
+  await setOffsets(link, {
+    groupId,
+    topic,
+    partitions: all.map((partition) => ({ partition, offset })),
+  });
+}
+
+export async function setOffsets(
+  link: ClusterLink,
+  { groupId, topic, partitions: given }: OffsetList & { groupId: string },
+): Promise<void> {
+  checkNames(groupId, topic);
+  check(given?.length, "Invalid partitions");
+  const partitions = given.map((each) => {
+    const { partition, offset } = placeOf({ topic, ...each }, EARLIEST);
+    return {
+      partitionIndex: partition,
+      committedOffset: offset,
+      committedMetadata: each.metadata ?? null,
+    };
+  });
+  const { state } = await describeGroup(link, groupId);
+  check(
+    state === "Empty" || state === "Dead",
+    `The consumer group must have no running instances, current state: ${state}`,
+  );
+  const request = {
+    groupId,
+    memberId: "",
+    generationIdOrMemberEpoch: -1,
+    topics: [{ name: topic, partitions }],
+  };
+  await atCoordinator(link, groupId, async (cluster, { nodeId }) => {
+    const { topics } = await cluster.requestNode(nodeId, offsetCommitCall, request);
+    throwFirstError(topics.flatMap((each) => each.partitions));
+  });
+}
+
+/** Puts real offsets in place of "-2" and "-1", in the list and in the group. */
+async function resolve(link: ClusterLink, groupId: string, list: OffsetList): Promise<void> {
+  const ends = new Map(
+    (await fetchTopicOffsets(link, list.topic)).map((each) => [each.partition, each]),
+  );
+  for (const entry of list.partitions) {
+    const { low, high } = ends.get(entry.partition)!;
+    entry.offset = { [EARLIEST]: low, [LATEST]: high }[entry.offset] ?? entry.offset;
+  }
+  await setOffsets(link, { groupId, ...list });
+}
+
+function checkNames(groupId: string, topic: string): void {
+  check(groupId, `Invalid groupId ${groupId}`);
+  check(topic, `Invalid topic ${topic}`);
+}

@@ -1,0 +1,149 @@
+import { apiCall } from "@naru/connection";
+import { apis } from "@naru/protocol";
+import {
+  decodeAlterPartitionReassignmentsResponse,
+  encodeAlterPartitionReassignmentsRequest,
+} from "@naru/protocol/messages/alter-partition-reassignments";
+import {
+  decodeListPartitionReassignmentsResponse,
+  encodeListPartitionReassignmentsRequest,
+} from "@naru/protocol/messages/list-partition-reassignments";
+import type {
+  ListPartitionReassignmentsResponse,
+  PartitionReassignment,
+} from "../../types/index.js";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+import { check, checkEach, shown } from "../errors/check.ts";
+import {
+  KafkaJSAggregateError,
+  KafkaJSAlterPartitionReassignmentsError,
+} from "../errors/error-classes.ts";
+import { protocolError, throwFirstError } from "../errors/translate.ts";
+import { askController, CONTROLLER_MS, type ArgumentOf } from "./brokers.ts";
+import { checkTopicList } from "./topics.ts";
+
+const alterPartitionReassignmentsCall = apiCall(
+  apis.AlterPartitionReassignments,
+  encodeAlterPartitionReassignmentsRequest,
+  decodeAlterPartitionReassignmentsResponse,
+);
+const listPartitionReassignmentsCall = apiCall(
+  apis.ListPartitionReassignments,
+  encodeListPartitionReassignmentsRequest,
+  decodeListPartitionReassignmentsResponse,
+);
+
+export async function alterPartitionReassignments(
+  link: ClusterLink,
+  { topics: given, timeout: timeoutMs = CONTROLLER_MS }: ArgumentOf<"alterPartitionReassignments">,
+): Promise<void> {
+  checkTopicList(given);
+  for (const each of given) checkReassignment(each);
+  const topics = given.map(({ topic, partitionAssignment }) => ({
+    name: topic,
+    partitions: partitionAssignment.map(({ partition, replicas }) => ({
+      partitionIndex: partition,
+      replicas,
+    })),
+  }));
+  const [response] = await askController(
+    link,
+    alterPartitionReassignmentsCall,
+    { topics, timeoutMs },
+    (whole) => [whole],
+  );
+  const { errorCode, responses } = response!;
+  if (errorCode !== 0) throw new KafkaJSAlterPartitionReassignmentsError(protocolError(errorCode));
+  const errors = responses.flatMap(({ name, partitions }) =>
+    partitions
+      .filter((each) => each.errorCode !== 0)
+      .map(
+        (each) =>
+          new KafkaJSAlterPartitionReassignmentsError(
+            protocolError(each.errorCode),
+            name,
+            each.partitionIndex,
+          ),
+      ),
+  );
+  if (errors.length > 0)
+    throw new KafkaJSAggregateError("Errors altering partition reassignments", errors);
+}
+
+export async function listPartitionReassignments(
+  link: ClusterLink,
+  {
+    topics: given,
+    timeout: timeoutMs = CONTROLLER_MS,
+  }: ArgumentOf<"listPartitionReassignments"> = {},
+): Promise<ListPartitionReassignmentsResponse> {
+  checkTopicList(given ?? []);
+  const topics = given?.map(({ topic, partitions }) => {
+    const invalid = `Invalid partition array: ${String(partitions)} for topic: ${topic}`;
+    check(Array.isArray(partitions), invalid);
+    checkEach(
+      partitions,
+      isIndex,
+      `${invalid}. The partition indices have to be a valid number greater than 0.`,
+    );
+    return { name: topic, partitionIndexes: partitions };
+  });
+  const responses = await askController(
+    link,
+    listPartitionReassignmentsCall,
+    { topics: topics ?? null, timeoutMs },
+    (whole) => [whole],
+  );
+  throwFirstError(responses);
+  // KafkaJS gives `name` and `partition`, and declares `topic` and `partitionIndex`. Both work.
+  return {
+    topics: responses[0]!.topics.map(({ name, partitions }) =>
+      withAlias(
+        {
+          name,
+          partitions: partitions.map(
+            ({ partitionIndex, replicas, addingReplicas, removingReplicas }) =>
+              withAlias(
+                {
+                  partition: partitionIndex,
+                  replicas: [...replicas],
+                  addingReplicas: [...addingReplicas],
+                  removingReplicas: [...removingReplicas],
+                },
+                "partitionIndex",
+                partitionIndex,
+              ),
+          ),
+        },
+        "topic",
+        name,
+      ),
+    ),
+  };
+}
+
+/** Adds a field that comparisons and JSON do not see. */
+function withAlias<Fields, Name extends string, Value>(
+  fields: Fields,
+  name: Name,
+  value: Value,
+): Fields & Record<Name, Value> {
+  return Object.defineProperty(fields, name, { value }) as never;
+}
+
+function checkReassignment({ topic, partitionAssignment }: PartitionReassignment): void {
+  check(
+    Array.isArray(partitionAssignment),
+    `Invalid partitions array: ${shown(partitionAssignment)} for topic: ${topic}`,
+  );
+  for (const { partition, replicas } of partitionAssignment) {
+    check(isIndex(partition), `Invalid partitions index: ${partition} for topic: ${topic}`);
+    const invalid = `Invalid replica assignment: ${String(replicas)} for topic: ${topic} on partition: ${partition}`;
+    check(Array.isArray(replicas), invalid);
+    checkEach(replicas, isIndex, `${invalid}. Replicas must be a non negative number`);
+  }
+}
+
+function isIndex(value: unknown): boolean {
+  return typeof value === "number" && value >= 0;
+}

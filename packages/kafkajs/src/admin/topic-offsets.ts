@@ -1,0 +1,139 @@
+import { EARLIEST, LATEST, type Cluster } from "@naru/client/parts";
+import { apiCall } from "@naru/connection";
+import { apis } from "@naru/protocol";
+import {
+  decodeDeleteRecordsResponse,
+  encodeDeleteRecordsRequest,
+} from "@naru/protocol/messages/delete-records";
+import { groupBy } from "@naru/runtime";
+import type { Admin, PartitionOffset, TopicOffsets } from "../../types/index.js";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+import { numberOf } from "../cluster/cluster-options.ts";
+import { offsetsAt, refreshTopics, TOPIC_ON_ITS_WAY } from "../cluster/topic-metadata.ts";
+import { check, isText, offsetOf } from "../errors/check.ts";
+import {
+  KafkaJSBrokerNotFound,
+  KafkaJSDeleteTopicRecordsError,
+  KafkaJSNonRetriableError,
+} from "../errors/error-classes.ts";
+import { protocolError } from "../errors/translate.ts";
+import { CONTROLLER_MS } from "./brokers.ts";
+import { checkTopic } from "./topics.ts";
+
+const deleteRecordsCall = apiCall(
+  apis.DeleteRecords,
+  encodeDeleteRecordsRequest,
+  decodeDeleteRecordsResponse,
+);
+
+/** Asks for a topic now, and gives the numbers of its partitions. */
+export async function partitionsOf(cluster: Cluster, topic: string): Promise<number[]> {
+  await refreshTopics(cluster, [topic]);
+  return cluster.metadata.topic(topic)?.partitions.map(({ index }) => index) ?? [];
+}
+
+export async function fetchTopicOffsets(
+  link: ClusterLink,
+  topic: string,
+): ReturnType<Admin["fetchTopicOffsets"]> {
+  const found = await offsetsAndEnds(link, topic, EARLIEST);
+  return found.map(({ partition, offset: low, high }) => ({ partition, offset: high, high, low }));
+}
+
+export async function fetchTopicOffsetsByTimestamp(
+  link: ClusterLink,
+  topic: string,
+  timestamp?: number,
+): Promise<PartitionOffset[]> {
+  const found = await offsetsAndEnds(link, topic, numberOf(timestamp, LATEST));
+  return found.map(({ partition, offset, high }) => ({
+    partition,
+    offset: offset === "-1" ? high : offset,
+  }));
+}
+
+export async function deleteTopicRecords(
+  link: ClusterLink,
+  { topic, partitions }: TopicOffsets,
+): Promise<void> {
+  check(topic && isText(topic), `Invalid topic "${topic}"`);
+  check(partitions?.length, "Invalid partitions");
+  const starts = new Map(
+    (await fetchTopicOffsets(link, topic)).map(({ partition, low }) => [partition, Number(low)]),
+  );
+  const unknown = partitions.filter(({ partition }) => !starts.has(partition));
+  if (unknown.length > 0) {
+    const error = new KafkaJSBrokerNotFound("Could not find the leader for the partition", {
+      retriable: false,
+    });
+    throw new KafkaJSDeleteTopicRecordsError({
+      partitions: unknown.map(({ partition, offset }) => ({ partition, offset, error })),
+    });
+  }
+  for (const { partition, offset } of partitions) {
+    if (offsetOf(offset) === LATEST || offsetOf(offset) >= starts.get(partition)!) continue;
+    link.logger.warn(
+      "The requested offset is before the earliest offset maintained on the partition - no records will be deleted from this partition",
+      { topic, partition, offset },
+    );
+  }
+  // A repetition of "-1" would also delete the records that have come since.
+  const open = new Map(partitions.map(({ partition, offset }) => [partition, offset]));
+  await link.call(
+    async (cluster, retryCount) => {
+      if (retryCount > 0) await refreshTopics(cluster, [topic]);
+      await deleteAtLeaders(cluster, topic, open);
+    },
+    ["KafkaJSDeleteTopicRecordsError"],
+  );
+}
+
+/** Takes the partitions that are done out of `open`. */
+async function deleteAtLeaders(
+  cluster: Cluster,
+  topic: string,
+  open: Map<number, string>,
+): Promise<void> {
+  const byLeader = groupBy(
+    [...open],
+    ([partition]) => cluster.metadata.leaderOf(topic, partition) ?? -1,
+  );
+  const failed = [];
+  for (const [leaderId, some] of byLeader) {
+    const partitions = some.map(([partitionIndex, offset]) => ({
+      partitionIndex,
+      offset: offsetOf(offset),
+    }));
+    const { topics } = await cluster.requestNode(leaderId, deleteRecordsCall, {
+      topics: [{ name: topic, partitions }],
+      timeoutMs: CONTROLLER_MS,
+    });
+    for (const { partitionIndex: partition, errorCode } of topics.flatMap(
+      (each) => each.partitions,
+    )) {
+      if (errorCode === 0) open.delete(partition);
+      else failed.push({ partition, offset: open.get(partition), error: protocolError(errorCode) });
+    }
+  }
+  if (failed.length === 0) return;
+  const cause = new KafkaJSDeleteTopicRecordsError({ partitions: failed });
+  throw cause.retriable ? cause : new KafkaJSNonRetriableError(cause, { cause });
+}
+
+/** The ends are asked first: a record that comes between the two is then not passed over. */
+async function offsetsAndEnds(
+  link: ClusterLink,
+  topic: string,
+  timestamp: number,
+): Promise<(PartitionOffset & { high: string })[]> {
+  checkTopic(topic);
+  return link.call(async (cluster) => {
+    const query = { topic, partitions: await partitionsOf(cluster, topic), isCommittedOnly: true };
+    const ends = await offsetsAt(cluster, { ...query, timestamp: LATEST });
+    const highs = new Map(ends.map(({ partition, offset }) => [partition, offset]));
+    const found = await offsetsAt(cluster, { ...query, timestamp });
+    return found
+      .map((each) => ({ ...each, high: highs.get(each.partition)! }))
+      .toSorted((a, b) => a.partition - b.partition);
+  }, TOPIC_ON_ITS_WAY);
+}

@@ -1,0 +1,226 @@
+import { apiCall } from "@naru/connection";
+import { apis, codeOf, errorByCode, isRetriable } from "@naru/protocol";
+import {
+  decodeCreatePartitionsResponse,
+  encodeCreatePartitionsRequest,
+} from "@naru/protocol/messages/create-partitions";
+import {
+  decodeCreateTopicsResponse,
+  encodeCreateTopicsRequest,
+} from "@naru/protocol/messages/create-topics";
+import {
+  decodeDeleteTopicsResponse,
+  encodeDeleteTopicsRequest,
+} from "@naru/protocol/messages/delete-topics";
+import type { MetadataResponse } from "@naru/protocol/messages/metadata";
+import type { Admin, ITopicConfig } from "../../types/index.js";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+import { numberOf } from "../cluster/cluster-options.ts";
+import { describeTopics, metadataCall } from "../cluster/topic-metadata.ts";
+import { check, checkArray, checkEach, isText } from "../errors/check.ts";
+import {
+  KafkaJSAggregateError,
+  KafkaJSCreateTopicError,
+  KafkaJSTimeout,
+} from "../errors/error-classes.ts";
+import { protocolError, throwFirstError } from "../errors/translate.ts";
+import { askController, CONTROLLER_MS, SPREAD_MS, untilShown, type ArgumentOf } from "./brokers.ts";
+
+const createTopicsCall = apiCall(
+  apis.CreateTopics,
+  encodeCreateTopicsRequest,
+  decodeCreateTopicsResponse,
+);
+const createPartitionsCall = apiCall(
+  apis.CreatePartitions,
+  encodeCreatePartitionsRequest,
+  decodeCreatePartitionsResponse,
+);
+// Version 6 has another list, for topic ids.
+const deleteTopicsCall = apiCall(
+  { ...apis.DeleteTopics, maxStableVersion: 5 },
+  encodeDeleteTopicsRequest,
+  decodeDeleteTopicsResponse,
+);
+
+/** KafkaJS's default for `waitForLeaders`. */
+const LEADERS_MS = 10_000;
+
+export async function listTopics(link: ClusterLink): Promise<string[]> {
+  return (await describeTopics(link)).topicMetadata.map(({ topic }) => topic);
+}
+
+export async function fetchTopicMetadata(
+  link: ClusterLink,
+  { topics = [] }: { topics?: string[] } = {},
+): ReturnType<Admin["fetchTopicMetadata"]> {
+  for (const topic of topics) checkTopic(topic);
+  const { topicMetadata } = await describeTopics(link, topics);
+  return {
+    topics: topicMetadata.map(({ topic: name, partitionMetadata: partitions }) => ({
+      name,
+      partitions,
+    })),
+  };
+}
+
+export async function createTopics(
+  link: ClusterLink,
+  { topics, timeout, validateOnly = false, waitForLeaders = true }: ArgumentOf<"createTopics">,
+): Promise<boolean> {
+  checkTopicList(topics);
+  for (const topic of topics) checkConfigEntries(topic);
+  const request = {
+    validateOnly,
+    timeoutMs: numberOf(timeout, CONTROLLER_MS),
+    topics: topics.map(
+      ({ topic, numPartitions, replicationFactor, replicaAssignment = [], configEntries }) => ({
+        name: topic,
+        numPartitions: numberOf(numPartitions, -1),
+        replicationFactor: numberOf(replicationFactor, -1),
+        assignments: replicaAssignment.map(({ partition, replicas }) => ({
+          partitionIndex: partition,
+          brokerIds: replicas,
+        })),
+        configs: configEntries ?? [],
+      }),
+    ),
+  };
+  const results = await askController(
+    link,
+    createTopicsCall,
+    request,
+    (response) => response.topics,
+  );
+  const failed = results
+    .filter(({ errorCode }) => errorCode !== 0)
+    .toSorted((a, b) => a.name.localeCompare(b.name));
+  if (failed.some(({ errorCode }) => errorCode !== codeOf("TOPIC_ALREADY_EXISTS"))) {
+    throw new KafkaJSAggregateError(
+      "Topic creation errors",
+      failed.map(
+        ({ errorCode, name }) => new KafkaJSCreateTopicError(protocolError(errorCode), name),
+      ),
+    );
+  }
+  const created = results
+    .filter(({ errorCode }) => errorCode === 0 && !validateOnly)
+    .map(({ name }) => name);
+  if (
+    waitForLeaders &&
+    !(await brokersAgree(link, created, numberOf(timeout, LEADERS_MS), hasLeaders))
+  ) {
+    throw new KafkaJSTimeout("Timed out while waiting for topic leaders");
+  }
+  return failed.length === 0;
+}
+
+export async function createPartitions(
+  link: ClusterLink,
+  {
+    topicPartitions,
+    validateOnly = false,
+    timeout: timeoutMs = CONTROLLER_MS,
+  }: ArgumentOf<"createPartitions">,
+): Promise<void> {
+  checkTopicList(topicPartitions, "topic partitions");
+  check(topicPartitions.length > 0, "Empty topic partitions array");
+  const topics = topicPartitions.map(({ topic: name, count, assignments = [] }) => ({
+    name,
+    count: numberOf(count, -1),
+    assignments: assignments.length === 0 ? null : assignments.map((brokerIds) => ({ brokerIds })),
+  }));
+  throwFirstError(
+    await askController(
+      link,
+      createPartitionsCall,
+      { topics, validateOnly, timeoutMs },
+      ({ results }) => results,
+    ),
+  );
+  if (validateOnly) return;
+  const counts = new Map(topics.map(({ name, count }) => [name, count]));
+  await brokersAgree(
+    link,
+    [...counts.keys()],
+    SPREAD_MS,
+    ({ name, partitions }) => partitions.length >= counts.get(name!)!,
+  );
+}
+
+export async function deleteTopics(
+  link: ClusterLink,
+  { topics, timeout: timeoutMs = CONTROLLER_MS }: ArgumentOf<"deleteTopics">,
+): Promise<void> {
+  checkArray(topics, "Invalid topics array");
+  checkEach(topics, isText, "Invalid topics array, the names must be a valid string");
+  const results = await askController(
+    link,
+    deleteTopicsCall,
+    { topicNames: topics, timeoutMs },
+    ({ responses }) => responses,
+  );
+  // KafkaJS throws this after retries, which cannot help: the controller knows all topics.
+  if (
+    results.find(({ errorCode }) => errorCode !== 0)?.errorCode ===
+    codeOf("UNKNOWN_TOPIC_OR_PARTITION")
+  ) {
+    throw link.retry.exceeded(protocolError("UNKNOWN_TOPIC_OR_PARTITION"));
+  }
+  throwFirstError(results);
+  await brokersAgree(link, topics, SPREAD_MS, ({ errorCode }) => errorCode !== 0);
+}
+
+export function checkTopic(topic: string): void {
+  check(topic && isText(topic), `Invalid topic ${topic}`);
+}
+
+/** Refuses all but an array that names each topic once. */
+export function checkTopicList(list: readonly { topic: string }[], what = "topics"): void {
+  const invalid = `Invalid ${what} array`;
+  checkArray(list, invalid);
+  const names = list.map(({ topic }) => topic);
+  checkEach(names, isText, `${invalid}, the topic names have to be a valid string`);
+  check(
+    new Set(names).size === names.length,
+    `${invalid}, it cannot have multiple entries for the same topic`,
+  );
+}
+
+function checkConfigEntries({ topic, configEntries }: ITopicConfig): void {
+  const invalid = `Invalid configEntries for topic "${topic}"`;
+  const entries = configEntries ?? [];
+  check(Array.isArray(entries), `${invalid}, must be an array`);
+  for (const [index, entry] of entries.entries()) {
+    check(entry && typeof entry === "object", `${invalid}. Entry ${index} must be an object`);
+    checkEach(
+      ["name", "value"] as const,
+      (field) => isText(entry[field]),
+      (field) => `${invalid}. Entry ${index} must have a valid "${field}" property`,
+    );
+  }
+}
+
+type DescribedTopic = MetadataResponse["topics"][number];
+
+/** A topic that may be created but not described cannot be waited for. */
+function hasLeaders({ errorCode, partitions }: DescribedTopic): boolean {
+  return !isRetriable(errorByCode(errorCode)) && partitions.every(({ leaderId }) => leaderId >= 0);
+}
+
+/** Waits until all brokers describe the topics so; false when the time is over first. */
+async function brokersAgree(
+  link: ClusterLink,
+  names: readonly string[],
+  timeoutMs: number,
+  isSo: (topic: DescribedTopic) => boolean,
+): Promise<boolean> {
+  const { cluster } = link;
+  if (cluster === undefined || names.length === 0) return true;
+  const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
+  const agrees = (nodeId: number) =>
+    untilShown(link, timeoutMs, async () =>
+      (await cluster.requestNode(nodeId, metadataCall, request)).topics.every(isSo),
+    );
+  return (await Promise.all(Array.from(cluster.metadata.brokers.keys(), agrees))).every(Boolean);
+}

@@ -1,0 +1,133 @@
+import { Cluster, isRetriable, type OffsetToCommit } from "@naru/client/parts";
+import type { Clock, Runtime } from "@naru/runtime";
+import type { KafkaConfig, Logger, ProducerConfig } from "../../types/index.js";
+import { KafkaJSConnectionError, KafkaJSNonRetriableError } from "../errors/error-classes.ts";
+import { translate } from "../errors/translate.ts";
+import { Events, type ClientKind } from "../events.ts";
+import { RetryPolicy } from "../retry-policy.ts";
+import { clusterOptions, numberOf } from "./cluster-options.ts";
+
+/** The state that the clients of one `Kafka` share. */
+export interface KafkaContext {
+  readonly config: KafkaConfig;
+  readonly runtime: Runtime;
+  readonly logger: Logger;
+  /** Running consumers, which learn here of the offsets that a transaction has sent. */
+  readonly offsetListeners: Set<(groupId: string, offsets: readonly OffsetToCommit[]) => void>;
+}
+
+type LinkOptions = Pick<
+  ProducerConfig,
+  "retry" | "metadataMaxAge" | "maxInFlightRequests" | "allowAutoTopicCreation"
+>;
+
+const namespaces = { admin: "Admin", consumer: "Consumer", producer: "Producer" } as const;
+/** KafkaJS asks only when it needs metadata; here a timer does, which must not spin. */
+const METADATA_AGE_MS_MIN = 20;
+
+/** The connections of one client, which can be closed and opened again, its events and retries. */
+export class ClusterLink {
+  readonly context: KafkaContext;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly events: Events;
+  readonly retry: RetryPolicy;
+  readonly allowAutoTopicCreation: boolean;
+  readonly metadataMaxAgeMs: number;
+  /** Topics whose metadata is kept fresh. */
+  readonly followedTopics = new Set<string>();
+  /** undefined while it is not connected. */
+  cluster: Cluster | undefined;
+  readonly #maxInFlightRequests: number | undefined;
+  #opening: Promise<Cluster> | undefined;
+  #closing = new AbortController();
+
+  constructor(context: KafkaContext, kind: ClientKind, options: LinkOptions) {
+    this.context = context;
+    this.clock = context.runtime.clock;
+    this.logger = context.logger.namespace(namespaces[kind]);
+    this.events = new Events(kind, this.clock, this.logger);
+    this.retry = new RetryPolicy(context.runtime, context.config.retry, options.retry);
+    this.allowAutoTopicCreation = options.allowAutoTopicCreation ?? true;
+    this.metadataMaxAgeMs = Math.max(
+      METADATA_AGE_MS_MIN,
+      numberOf(options.metadataMaxAge, 300_000),
+    );
+    this.#maxInFlightRequests = numberOf(options.maxInFlightRequests, 0) || undefined;
+  }
+
+  /** Connects unless it is connected. Callers at the same time share the attempts. */
+  open(): Promise<Cluster> {
+    const { signal } = this.#closing;
+    this.#opening ??= this.#open(signal).catch((error: unknown) => {
+      if (!signal.aborted) this.#opening = undefined;
+      throw translate(error);
+    });
+    return this.#opening;
+  }
+
+  /** Ends the connections. Calls that are under way reject. */
+  close(): void {
+    this.#closing.abort(
+      new KafkaJSNonRetriableError("The client was disconnected during this call"),
+    );
+    this.#closing = new AbortController();
+    this.#opening = undefined;
+    this.cluster = undefined;
+  }
+
+  /**
+   * Runs `attempt`, connecting first if need be. It is retried when a connection fails, and after
+   * protocol errors whose `type` is among `passing`.
+   */
+  async call<Result>(
+    attempt: (cluster: Cluster, retryCount: number) => Promise<Result>,
+    passing: readonly string[] = [],
+  ): Promise<Result> {
+    const { signal } = this.#closing;
+    const cluster = await this.open();
+    const mayPass = (error: Error & { type?: string }): boolean =>
+      error instanceof KafkaJSConnectionError || passing.includes(error.type ?? error.name);
+    return this.retry.run((retryCount) => attempt(cluster, retryCount), { mayPass, signal });
+  }
+
+  async #open(signal: AbortSignal): Promise<Cluster> {
+    const options = await clusterOptions(this.context, this.events);
+    signal.throwIfAborted();
+    const cluster = new Cluster({
+      ...options,
+      metadataMaxAgeMs: this.metadataMaxAgeMs,
+      maxInFlightRequests: this.#maxInFlightRequests,
+    });
+    const close = (): void => cluster.close();
+    signal.addEventListener("abort", close);
+    try {
+      // As in KafkaJS, connecting goes by the `retry` of the `Kafka` alone.
+      const retry = new RetryPolicy(this.context.runtime, this.context.config.retry);
+      await retry.run((retryCount) => this.#greet(cluster, retryCount), {
+        mayPass: isRetriable,
+        signal,
+      });
+      signal.throwIfAborted();
+    } catch (error) {
+      signal.removeEventListener("abort", close);
+      close();
+      throw error;
+    }
+    cluster.updates.follow(this);
+    this.cluster = cluster;
+    return cluster;
+  }
+
+  async #greet(cluster: Cluster, retryCount: number): Promise<void> {
+    try {
+      await cluster.refresh([]);
+    } catch (thrown) {
+      const error: Error & { broker?: string } = translate(thrown);
+      this.context.logger
+        .namespace("Connection")
+        .error(error.message, { broker: error.broker, retryCount });
+      throw error;
+    }
+  }
+}

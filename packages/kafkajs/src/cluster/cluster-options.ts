@@ -1,0 +1,78 @@
+import type { ClusterOptions } from "@naru/client/parts";
+import type { RequestWatch } from "@naru/connection";
+import { messageOf, type Clock, type Runtime, type TlsOptions } from "@naru/runtime";
+import type { KafkaConfig, Logger } from "../../types/index.js";
+import { check, isText } from "../errors/check.ts";
+import { KafkaJSConnectionError } from "../errors/error-classes.ts";
+import { requestFields } from "../errors/translate.ts";
+import type { Events } from "../events.ts";
+import { loginOf } from "./login.ts";
+
+/** In place of no timeout: 24 days. */
+const NO_TIMEOUT_MS = 2 ** 31 - 1;
+
+/** KafkaJS's options of a `Kafka`, with its defaults, as those of our client. */
+export async function clusterOptions(
+  { config, runtime, logger }: { config: KafkaConfig; runtime: Runtime; logger: Logger },
+  events: Events,
+): Promise<ClusterOptions> {
+  const { brokers, ssl, sasl } = config;
+  const clientId = config.clientId ?? "kafkajs";
+  return {
+    runtime,
+    clientId,
+    logger: logger.namespace("Cluster"),
+    bootstrapServers: await seedsOf(brokers),
+    rebootstrap: typeof brokers === "function" ? () => seedsOf(brokers) : undefined,
+    tls: ssl ? ((typeof ssl === "object" ? ssl : {}) as TlsOptions) : undefined,
+    sasl: sasl ? loginOf(sasl, runtime, logger) : undefined,
+    connectTimeoutMs: numberOf(config.connectionTimeout, 1_000),
+    loginTimeoutMs: numberOf(config.authenticationTimeout, 10_000),
+    renewLoginBeforeMs: numberOf(config.reauthenticationThreshold, 10_000),
+    requestTimeoutMs:
+      config.enforceRequestTimeout === false
+        ? NO_TIMEOUT_MS
+        : numberOf(config.requestTimeout, 30_000),
+    connectionsMaxIdleMs: -1,
+    // Short, because it adds to the waits of `retry`.
+    reconnectBackoffMaxMs: 200,
+    watch: watchOf(events, runtime.clock, clientId),
+  };
+}
+
+/** A numeric option. KafkaJS works with numbers as text, as the environment has them. */
+export function numberOf(given: number | string | null | undefined, fallback: number): number {
+  const value = Number(given ?? fallback);
+  return Number.isNaN(value) ? fallback : value;
+}
+
+async function seedsOf(brokers: KafkaConfig["brokers"]): Promise<string[]> {
+  let seeds: string[];
+  try {
+    seeds = typeof brokers === "function" ? await brokers() : brokers;
+  } catch (cause) {
+    const error = new KafkaJSConnectionError(
+      `Failed to connect: "config.brokers" threw: ${messageOf(cause)}`,
+    );
+    throw Object.assign(error, { cause });
+  }
+  check(seeds, "Failed to connect: brokers should not be null");
+  check(Array.isArray(seeds), `Failed to connect: brokers is a ${typeof seeds}, expected an array`);
+  check(seeds.length > 0, "Failed to connect: brokers array is empty");
+  const at = seeds.findIndex((seed) => !isText(seed) || seed === "");
+  check(at === -1, `Failed to connect: broker at index ${at} is invalid "${typeof seeds[at]}"`);
+  return seeds.flatMap((seed) => seed.split(","));
+}
+
+function watchOf(events: Events, clock: Clock, clientId: string): RequestWatch {
+  return {
+    answered(request, size) {
+      if (!events.hasListeners("REQUEST")) return;
+      const duration = clock.nowMs() - request.sentAtMs;
+      events.emit("REQUEST", { ...requestFields(request), clientId, size, duration });
+    },
+    timedOut: (request) => events.emit("REQUEST_TIMEOUT", { ...requestFields(request), clientId }),
+    queueChanged: (broker, queueSize) =>
+      events.emit("REQUEST_QUEUE_SIZE", { broker, clientId, queueSize }),
+  };
+}

@@ -1,0 +1,62 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { rootLogger } from "../root-logger.ts";
+import { loginOf } from "./login.ts";
+
+/** The messages of a login, with a broker that accepts all. */
+async function messagesOf(sasl: object): Promise<string[]> {
+  const runtime = simulatedRuntime({ seed: 1 });
+  const login = loginOf(sasl as never, runtime, rootLogger({}, runtime.clock));
+  const messages = [login.mechanism];
+  await login.converse(
+    async (bytes) => {
+      messages.push(Buffer.from(bytes).toString());
+      return new Uint8Array();
+    },
+    { host: "broker", port: 9092 },
+  );
+  return messages;
+}
+
+test("the built-in mechanisms send the fields that KafkaJS sends", async () => {
+  assert.deepEqual(
+    await messagesOf({
+      mechanism: "plain",
+      username: "u",
+      password: "p",
+      authorizationIdentity: "as",
+    }),
+    ["PLAIN", "as\0u\0p"],
+  );
+  assert.deepEqual(
+    await messagesOf({
+      mechanism: "aws",
+      authorizationIdentity: "as",
+      accessKeyId: "k",
+      secretAccessKey: "s",
+    }),
+    ["AWS", "as\0k\0s\0"],
+  );
+  const oauthBearerProvider = () => ({ value: "token", extensions: { logicalCluster: "c" } });
+  assert.deepEqual(await messagesOf({ mechanism: "oauthbearer", oauthBearerProvider }), [
+    "OAUTHBEARER",
+    "n,,\u0001auth=Bearer token\u0001logicalCluster=c\u0001\u0001",
+  ]);
+});
+
+test("a login without its credentials fails for good", async () => {
+  for (const mechanism of [
+    "plain",
+    "scram-sha-256",
+    "scram-sha-512",
+    "aws",
+    "oauthbearer",
+    "own",
+  ]) {
+    await assert.rejects(messagesOf({ mechanism, username: "u" }), {
+      name: "KafkaJSSASLAuthenticationError",
+      retriable: false,
+    });
+  }
+});

@@ -1,0 +1,122 @@
+import { oauthBearerLogin, scramLogin, type CustomLogin, type Exchange } from "@naru/connection";
+import { messageOf, type Runtime } from "@naru/runtime";
+import type {
+  AuthenticationProviderArgs,
+  KafkaConfig,
+  Logger,
+  Mechanism,
+  SASLMechanismOptionsMap,
+} from "../../types/index.js";
+import { KafkaJSSASLAuthenticationError } from "../errors/error-classes.ts";
+import { translate } from "../errors/translate.ts";
+
+/** The fields of all mechanisms. Each checks its own: often an environment variable is unset. */
+type Credentials = Partial<
+  Mechanism &
+    SASLMechanismOptionsMap["plain"] &
+    SASLMechanismOptionsMap["aws"] &
+    SASLMechanismOptionsMap["oauthbearer"]
+>;
+type BuiltIn = (sasl: Credentials, exchange: Exchange, runtime: Runtime) => Promise<void>;
+
+const LENGTH_BYTES = 4;
+
+/** The login that KafkaJS's `sasl` option describes. */
+export function loginOf(
+  sasl: NonNullable<KafkaConfig["sasl"]>,
+  runtime: Runtime,
+  root: Logger,
+): CustomLogin {
+  const credentials: Credentials = sasl;
+  need(credentials.mechanism, "SASL: Missing mechanism");
+  const mechanism = sasl.mechanism.toUpperCase();
+  const logger = root.namespace(`SaslAuthenticator-${mechanism}`);
+  return {
+    mechanism,
+    async converse(exchange, { host, port }) {
+      if (credentials.authenticationProvider) {
+        const saslAuthenticate = withLengths(exchange);
+        return credentials
+          .authenticationProvider({ host, port, logger, saslAuthenticate })
+          .authenticate();
+      }
+      const login = builtIn[mechanism];
+      need(login, `SASL ${mechanism}: Missing authenticationProvider`);
+      return login(credentials, exchange, runtime);
+    },
+  };
+}
+
+const builtIn: Readonly<Record<string, BuiltIn>> = {
+  async PLAIN({ authorizationIdentity = "", username, password }, exchange) {
+    for (const part of [username, password]) need(part, "SASL Plain: Invalid username or password");
+    await named("PLAIN", exchange(joined([authorizationIdentity, username, password])));
+  },
+  "SCRAM-SHA-256": scram(256),
+  "SCRAM-SHA-512": scram(512),
+  async OAUTHBEARER({ oauthBearerProvider }, exchange, runtime) {
+    need(oauthBearerProvider, "SASL OAUTHBEARER: Missing OAuth bearer token provider");
+    const token = await oauthBearerProvider();
+    need(token.value, "SASL OAUTHBEARER: Invalid OAuth bearer token");
+    const login = { mechanism: "OAUTHBEARER", token: async () => token } as const;
+    await named("OAUTHBEARER", oauthBearerLogin(login, runtime, exchange));
+  },
+  async AWS(sasl, exchange) {
+    const fields = ["authorizationIdentity", "accessKeyId", "secretAccessKey"] as const;
+    for (const field of fields) need(sasl[field] || undefined, `SASL AWS-IAM: Missing ${field}`);
+    await named(
+      "AWS-IAM",
+      exchange(joined([...fields.map((field) => sasl[field]), sasl.sessionToken])),
+    );
+  },
+};
+
+function scram(bits: 256 | 512): BuiltIn {
+  const name = `SCRAM SHA${bits}`;
+  const missing = `SASL ${name} authentication: Invalid username or password`;
+  return async ({ username, password }, exchange, runtime) => {
+    need(username, missing);
+    need(password, missing);
+    await named(
+      name,
+      scramLogin({ mechanism: `SCRAM-SHA-${bits}`, username, password }, runtime, exchange),
+    );
+  };
+}
+
+/** KafkaJS's mechanisms write, and expect, the length before the bytes of each message. */
+function withLengths(exchange: Exchange): AuthenticationProviderArgs["saslAuthenticate"] {
+  return async ({ request, response }) => {
+    const message = (await request.encode()).subarray(LENGTH_BYTES);
+    const answer = await exchange(message).catch((error: unknown) => {
+      throw Object.assign(translate(error), { message: reasonOf(error) });
+    });
+    if (!response) return undefined;
+    const framed = Buffer.alloc(LENGTH_BYTES + answer.length);
+    framed.set(answer, framed.writeInt32BE(answer.length));
+    return response.parse(await response.decode(framed));
+  };
+}
+
+async function named(mechanism: string, login: Promise<unknown>): Promise<void> {
+  try {
+    await login;
+  } catch (error) {
+    throw new KafkaJSSASLAuthenticationError(
+      `SASL ${mechanism} authentication failed: ${reasonOf(error)}`,
+    );
+  }
+}
+
+/** The broker's own words, without those that the connection puts before them. */
+function reasonOf(error: unknown): string {
+  return messageOf(error).replace(/^the \S+ login failed: /, "");
+}
+
+function joined(parts: readonly (string | undefined)[]): Buffer {
+  return Buffer.from(parts.join("\0"));
+}
+
+function need<Value>(value: Value, message: string): asserts value is NonNullable<Value> {
+  if (value === undefined || value === null) throw new KafkaJSSASLAuthenticationError(message);
+}

@@ -1,0 +1,132 @@
+import { offsetsFor, type Cluster, type TopicView } from "@naru/client/parts";
+import { apiCall } from "@naru/connection";
+import { apis, codeOf } from "@naru/protocol";
+import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
+import type { BrokerMetadata, PartitionMetadata, PartitionOffset } from "../../types/index.js";
+import { KafkaJSProtocolError } from "../errors/error-classes.ts";
+import { protocolError, throwFirstError } from "../errors/translate.ts";
+import type { ClusterLink } from "./cluster-link.ts";
+
+export const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
+
+/** A broker learns of a new topic a moment after the controller. */
+export const TOPIC_ON_ITS_WAY = ["UNKNOWN_TOPIC_OR_PARTITION", "LEADER_NOT_AVAILABLE"];
+
+/** How long that is waited for, whatever `retry` says: it is no failure. */
+const CREATION_MS = 10_000;
+const CREATION_LOOK_MS = 100;
+
+/** Views are replaced and never changed, so each is converted once. */
+const converted = new WeakMap<TopicView, PartitionMetadata[]>();
+
+/** The partitions of a known topic, in the cluster's order; none for another topic. */
+export function partitionMetadata({ metadata }: Cluster, topic: string): PartitionMetadata[] {
+  const view = metadata.topic(topic);
+  if (view === undefined) return [];
+  let partitions = converted.get(view);
+  if (partitions === undefined) {
+    partitions = view.order.map((partitionId) => {
+      const { error, leaderId: leader, replicas, isr } = view.partitions[partitionId]!;
+      const offlineReplicas = replicas.filter((nodeId) => !metadata.brokers.has(nodeId));
+      return {
+        partitionErrorCode: codeOf(error),
+        partitionId,
+        leader,
+        replicas: [...replicas],
+        isr: [...isr],
+        offlineReplicas,
+      };
+    });
+    converted.set(view, partitions);
+  }
+  return partitions;
+}
+
+/** Asks for these topics, and throws the first error among them. */
+export async function refreshTopics(
+  cluster: Cluster,
+  topics: readonly string[],
+  options: { readonly allowAutoTopicCreation?: boolean } = {},
+): Promise<void> {
+  for (const { error } of (await cluster.refresh(topics, options)).topics.values()) {
+    if (error !== "NONE") throw protocolError(error);
+  }
+}
+
+/** Loads topics and keeps them fresh. Waits for those that the cluster may be creating. */
+export async function followTopics(link: ClusterLink, topics: readonly string[]): Promise<void> {
+  const { clock, allowAutoTopicCreation } = link;
+  await link.call(async (cluster) => {
+    const deadlineMs = clock.monotonicMs() + (allowAutoTopicCreation ? CREATION_MS : 0);
+    for (;;) {
+      try {
+        return await refreshTopics(cluster, topics, link);
+      } catch (error) {
+        const isOnItsWay =
+          error instanceof KafkaJSProtocolError && TOPIC_ON_ITS_WAY.includes(error.type);
+        if (!isOnItsWay || clock.monotonicMs() >= deadlineMs) throw error;
+      }
+      await clock.after(CREATION_LOOK_MS);
+    }
+  });
+  for (const topic of topics) link.followedTopics.add(topic);
+}
+
+/** A Metadata response in KafkaJS's shape. No topics mean all of them. */
+export async function describeTopics(
+  link: ClusterLink,
+  names: readonly string[] = [],
+): Promise<BrokerMetadata> {
+  const request = {
+    topics: names.length === 0 ? null : names.map((name) => ({ name })),
+    allowAutoTopicCreation: false,
+  };
+  const { topics, ...rest } = await link.call((cluster) =>
+    cluster.requestAny(metadataCall, request),
+  );
+  throwFirstError(topics);
+  const topicMetadata = topics.map(({ errorCode, name, isInternal, partitions }) => ({
+    topicErrorCode: errorCode,
+    topic: name!,
+    isInternal,
+    partitionMetadata: partitions.map((partition) => ({
+      partitionErrorCode: partition.errorCode,
+      partitionId: partition.partitionIndex,
+      leader: partition.leaderId,
+      replicas: [...partition.replicaNodes],
+      isr: [...partition.isrNodes],
+      offlineReplicas: [...partition.offlineReplicas],
+    })),
+  }));
+  const brokers = rest.brokers.map(({ nodeId, host, port, rack }) => ({
+    nodeId,
+    host,
+    port,
+    rack: rack!,
+  }));
+  return { ...rest, brokers, topicMetadata };
+}
+
+export interface OffsetsQuery {
+  readonly topic: string;
+  readonly partitions: readonly number[];
+  /** Milliseconds since 1970, EARLIEST or LATEST. */
+  readonly timestamp: number;
+  readonly isCommittedOnly: boolean;
+}
+
+/** The first offsets at or after a time; "-1" where there is none. */
+export async function offsetsAt(
+  cluster: Cluster,
+  { topic, partitions, timestamp, isCommittedOnly }: OffsetsQuery,
+): Promise<PartitionOffset[]> {
+  const queries = partitions.map((partition) => ({ topic, partition, timestamp }));
+  const found = await offsetsFor(cluster, queries, {
+    isCommittedOnly,
+    timeoutMs: LEADER_CHANGE_MS,
+  });
+  return found.map(({ partition, offset }) => ({ partition, offset: String(offset) }));
+}
+
+/** How long one attempt waits for a partition's new leader. */
+const LEADER_CHANGE_MS = 5_000;

@@ -1,0 +1,50 @@
+import {
+  compress,
+  compressionCodecs,
+  decompress,
+  hasZstd,
+  type CompressionType,
+} from "@naru/protocol";
+import { asBuffer } from "./as-buffer.ts";
+import { KafkaJSNonRetriableError, KafkaJSNotImplemented } from "./errors/error-classes.ts";
+
+export interface Codec {
+  compress(encoder: { readonly buffer: Buffer }): Promise<Buffer>;
+  decompress(bytes: Buffer): Promise<Buffer>;
+}
+
+const builtIn: Readonly<Record<number, () => Codec>> = Object.fromEntries(
+  (["gzip", "snappy", "lz4", "zstd"] as const).map((type) => [
+    compressionCodecs[type],
+    () => codecOf(type),
+  ]),
+);
+
+/** By the numbers of `CompressionTypes`. Programs put codecs of their own here. */
+export const CompressionCodecs: Record<number, () => Codec> = { ...builtIn };
+
+/**
+ * The entry that a program has put in place of the built-in codec; undefined when there is none.
+ * Throws KafkaJSNotImplemented for zstd on a Node without it.
+ */
+export function customCodec(codec: number): (() => Codec) | undefined {
+  const entry = CompressionCodecs[codec];
+  if (entry !== undefined && entry !== builtIn[codec]) return entry;
+  if (codec === compressionCodecs.zstd && !hasZstd) {
+    throw new KafkaJSNotImplemented(
+      "ZSTD compression not implemented by this Node. Use Node 22.15 or newer, or put a codec into CompressionCodecs",
+    );
+  }
+  return undefined;
+}
+
+function codecOf(type: CompressionType): Codec {
+  return {
+    compress: async ({ buffer }) => Buffer.from(compress(type, buffer)),
+    decompress: async (bytes) => {
+      const opened = decompress(type, bytes);
+      if (opened.ok) return asBuffer(opened.bytes);
+      throw new KafkaJSNonRetriableError(`Failed to decompress ${type}: ${opened.reason}`);
+    },
+  };
+}

@@ -1,0 +1,224 @@
+import { deferred } from "@naru/runtime";
+import { asyncContext } from "@naru/runtime/node";
+import type {
+  Batch,
+  ConsumerRunConfig,
+  EachBatchHandler,
+  EachMessageHandler,
+} from "../../types/index.js";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+import { offsetOf } from "../errors/check.ts";
+import { KafkaJSError } from "../errors/error-classes.ts";
+import { protocolError } from "../errors/translate.ts";
+import { batchEventOf, batchOf } from "./batch-of.ts";
+import type { Commits } from "./commits.ts";
+import { failureOf } from "./failures.ts";
+import type { HeldPartition } from "./held-partition.ts";
+import type { Lease } from "./lease.ts";
+import { MessageReader } from "./message-reader.ts";
+import type { Steering } from "./steering.ts";
+
+/** The parts of a run that its handlers work with. */
+export interface RunParts {
+  readonly link: ClusterLink;
+  readonly config: ConsumerRunConfig;
+  readonly steering: Steering;
+  readonly commits: Commits;
+  readonly lease: Lease;
+  readonly isRunning: () => boolean;
+}
+
+/** Handlers that never wait for I/O would keep heartbeats from being sent for a whole batch. */
+const TURN_MS_MAX = 20;
+
+/** The call whose handler the running code belongs to. */
+export const currentCall = asyncContext<object>("kafkajs.handler");
+
+/** Gives one batch to the program's handler. */
+export class BatchCall {
+  readonly held: HeldPartition;
+  /** Resolves when `stop` and rebalances need not wait for it any more. */
+  readonly released = deferred<void>();
+  readonly #parts: RunParts;
+  #turnEndMs: number;
+  #hasSaidStale = false;
+  #hasEnded = false;
+
+  constructor(parts: RunParts, held: HeldPartition) {
+    this.#parts = parts;
+    this.held = held;
+    this.#turnEndMs = parts.link.clock.monotonicMs() + TURN_MS_MAX;
+  }
+
+  /** Rejects with the handler's error. Reading goes on after the last resolved record. */
+  async run(): Promise<void> {
+    const { held } = this;
+    const reader = new MessageReader(held.beginBatch());
+    try {
+      await reader.prepare();
+      await this.#parts.lease.awaitOverdueHeartbeat();
+      if (this.#mayHandOut(this.#parts.link.clock.monotonicMs()))
+        await currentCall.run(this, () => this.#handle(reader));
+    } finally {
+      held.endBatch(reader.endOffset);
+      this.#hasEnded = true;
+      this.released.resolve();
+    }
+  }
+
+  async #handle(reader: MessageReader): Promise<void> {
+    const { eachMessage, eachBatch } = this.#parts.config;
+    const { events, clock } = this.#parts.link;
+    if (
+      eachMessage &&
+      !events.hasListeners("START_BATCH_PROCESS") &&
+      !events.hasListeners("END_BATCH_PROCESS")
+    ) {
+      await this.#eachMessage(eachMessage, reader);
+      return;
+    }
+    const batch = batchOf(this.held.assigned, reader);
+    const event = batchEventOf(batch);
+    const beganMs = clock.nowMs();
+    events.emit("START_BATCH_PROCESS", event);
+    if (batch.isEmpty()) this.held.resolve(reader.endOffset);
+    else if (eachMessage) await this.#eachMessage(eachMessage, readerOf(batch));
+    else await this.#eachBatch(eachBatch!, batch);
+    events.emit("END_BATCH_PROCESS", { ...event, duration: clock.nowMs() - beganMs });
+  }
+
+  async #eachMessage(handler: EachMessageHandler, reader: Messages): Promise<void> {
+    const {
+      commits,
+      link: { clock },
+    } = this.#parts;
+    const { topic, partition } = this.held.assigned;
+    let nowMs = clock.monotonicMs();
+    for (let message = reader.next(); message !== undefined; message = reader.next()) {
+      if (!this.#mayHandOut(nowMs)) return;
+      try {
+        await handler({
+          topic,
+          partition,
+          message,
+          heartbeat: this.#heartbeat,
+          pause: this.#pause,
+        });
+      } catch (error) {
+        throw this.#logged(error, "eachMessage", String(reader.offset));
+      }
+      this.held.resolve(reader.offset + 1);
+      nowMs = clock.monotonicMs();
+      const isDue = commits.isAutomatic && commits.isDue(nowMs);
+      if (!isDue && nowMs < this.#turnEndMs) continue;
+      if (isDue) await commits.commitAutomatically();
+      await this.#nextTurn();
+      nowMs = clock.monotonicMs();
+    }
+    this.held.resolve(reader.endOffset);
+  }
+
+  async #eachBatch(handler: EachBatchHandler, batch: Batch): Promise<void> {
+    const {
+      commits,
+      config,
+      isRunning,
+      link: { clock },
+    } = this.#parts;
+    const lastMessage = Number(batch.messages.at(-1)!.offset);
+    const endOffset = Number(batch.lastOffset()) + 1;
+    try {
+      await handler({
+        batch,
+        // The last message takes the markers behind it along, or the group would lag for ever.
+        resolveOffset: (given) => {
+          const offset = offsetOf(given);
+          this.#resolve(offset === lastMessage ? endOffset : Math.max(0, offset + 1));
+        },
+        heartbeat: this.#heartbeat,
+        pause: this.#pause,
+        commitOffsetsIfNecessary: async (offsets) => {
+          if (!offsets && !commits.isDue(clock.monotonicMs())) return;
+          if (this.held.assigned.isGone) throw protocolError("REBALANCE_IN_PROGRESS");
+          await commits.commit(offsets?.topics);
+        },
+        uncommittedOffsets: commits.uncommitted,
+        isRunning,
+        isStale: () => (this.#hasSaidStale ||= this.#isStale(clock.monotonicMs())),
+      });
+    } catch (error) {
+      throw this.#logged(error, "eachBatch", batch.firstOffset());
+    }
+    // A handler that was told of a stale batch has left the rest of it.
+    if ((config.eachBatchAutoResolve ?? true) && !this.#hasSaidStale) this.#resolve(endOffset);
+  }
+
+  /** A program may resolve after its handler has returned. That only moves the position forward. */
+  #resolve(offset: number): void {
+    if (!this.#hasEnded || offset > this.held.resolved) this.held.resolve(offset);
+  }
+
+  #isStale(nowMs: number): boolean {
+    const { steering, lease } = this.#parts;
+    return (
+      this.held.assigned.isGone || steering.seeks.has(this.held.name) || lease.hasLapsed(nowMs)
+    );
+  }
+
+  #mayHandOut(nowMs: number): boolean {
+    const { assigned } = this.held;
+    return (
+      this.#parts.isRunning() &&
+      !assigned.isRevoked &&
+      !this.#parts.steering.isPaused(assigned) &&
+      !this.#isStale(nowMs)
+    );
+  }
+
+  /** Heartbeats have a timer of their own. This gives it a turn, and tells what it has learnt. */
+  readonly #heartbeat = async (): Promise<void> => {
+    if (this.#parts.link.clock.monotonicMs() >= this.#turnEndMs) await this.#nextTurn();
+    if (this.held.assigned.isRevoked && !this.#hasEnded)
+      throw protocolError("REBALANCE_IN_PROGRESS");
+  };
+
+  readonly #pause = (): (() => void) => {
+    const { topic, partition } = this.held.assigned;
+    const choice = [{ topic, partitions: [partition] }];
+    this.#parts.steering.set(choice, { isPaused: true });
+    return () => this.#parts.steering.set(choice, { isPaused: false });
+  };
+
+  async #nextTurn(): Promise<void> {
+    const { clock } = this.#parts.link;
+    await new Promise<void>((resolve) => clock.atEndOfTurn(resolve));
+    await this.#parts.lease.awaitOverdueHeartbeat();
+    this.#turnEndMs = clock.monotonicMs() + TURN_MS_MAX;
+  }
+
+  #logged(error: unknown, handler: string, offset: string | null): unknown {
+    if (error instanceof KafkaJSError) return error;
+    const { topic, partition } = this.held.assigned;
+    const { stack } = failureOf(error);
+    this.#parts.link.logger
+      .namespace("Runner")
+      .error(`Error when calling ${handler}`, { topic, partition, offset, stack, error });
+    return error;
+  }
+}
+
+type Messages = Pick<MessageReader, "next" | "offset" | "endOffset">;
+
+/** Goes over messages that were read already. */
+function readerOf(batch: Batch): Messages {
+  const messages = batch.messages.values();
+  return {
+    offset: -1,
+    endOffset: Number(batch.lastOffset()) + 1,
+    next() {
+      const { value } = messages.next();
+      this.offset = Number(value?.offset);
+      return value;
+    },
+  };
+}

@@ -1,0 +1,117 @@
+import { isRetriable, type GroupMember, type OffsetToCommit } from "@naru/client/parts";
+import type { ConsumerRunConfig, Offsets } from "../../types/index.js";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+import { numberOf } from "../cluster/cluster-options.ts";
+import { protocolError, translate } from "../errors/translate.ts";
+import { meansRejoin } from "./failures.ts";
+import type { HeldPartition } from "./held-partition.ts";
+import { flatOffsets, nameOf, offsetLists, type OffsetList } from "./offset-lists.ts";
+
+/** The commits of one run. They go one after the other, so that no older offset follows a newer. */
+export class Commits {
+  readonly isAutomatic: boolean;
+  readonly #link: ClusterLink;
+  readonly #member: GroupMember;
+  readonly #held: ReadonlyMap<string, HeldPartition>;
+  readonly #intervalMs: number;
+  readonly #threshold: number;
+  readonly #ending = new AbortController();
+  #last: Promise<unknown> = Promise.resolve();
+  #committedMs: number;
+
+  constructor(
+    link: ClusterLink,
+    member: GroupMember,
+    held: ReadonlyMap<string, HeldPartition>,
+    config: ConsumerRunConfig,
+  ) {
+    this.#link = link;
+    this.#member = member;
+    this.#held = held;
+    this.isAutomatic = config.autoCommit ?? true;
+    this.#intervalMs = numberOf(config.autoCommitInterval, Number.POSITIVE_INFINITY);
+    this.#threshold = numberOf(config.autoCommitThreshold, Number.POSITIVE_INFINITY);
+    this.#committedMs = link.clock.monotonicMs();
+  }
+
+  /** As in KafkaJS, and against its types, the partitions are text. */
+  readonly uncommitted = (): Offsets => {
+    const open = [...this.#held.values()]
+      .filter(({ uncommittedCount }) => uncommittedCount !== 0)
+      .toSorted((a, b) => a.assigned.partition - b.assigned.partition);
+    return {
+      topics: offsetLists(
+        open.map(({ assigned: { topic, partition }, resolved }) => ({
+          topic,
+          partition: String(partition) as never,
+          offset: String(resolved),
+        })),
+      ),
+    };
+  };
+
+  /** Whether `autoCommitInterval` or `autoCommitThreshold` is reached. */
+  isDue(nowMs: number): boolean {
+    if (nowMs >= this.#committedMs + this.#intervalMs) return true;
+    if (this.#threshold === Number.POSITIVE_INFINITY) return false;
+    let count = 0;
+    for (const { uncommittedCount } of this.#held.values()) count += uncommittedCount;
+    return count >= this.#threshold;
+  }
+
+  /** Commits `topics`; without them, what is resolved when its turn comes. */
+  commit(topics?: OffsetList[]): Promise<void> {
+    const named = flatOffsets(topics ?? []).flatMap((place) => this.#held.get(nameOf(place)) ?? []);
+    const commit = this.#last.then(() => {
+      if (named.some(({ assigned }) => assigned.isGone))
+        throw protocolError("REBALANCE_IN_PROGRESS");
+      return this.#send(topics ?? this.uncommitted().topics);
+    });
+    this.#last = commit.catch(() => {});
+    return commit;
+  }
+
+  /** With `autoCommit`, commits what is resolved. Rejects only when no later commit can succeed. */
+  async commitAutomatically(): Promise<void> {
+    if (!this.isAutomatic) return;
+    try {
+      await this.commit();
+    } catch (error) {
+      if (!meansRejoin(error) && !isRetriable(error)) throw error;
+      const { groupId } = this.#member.metadata;
+      this.#link.logger.warn("Offsets were not committed, their messages may come again", {
+        groupId,
+        error: translate(error).message,
+      });
+    }
+  }
+
+  /** Resolves when the commits that were asked for so far have ended. */
+  async settled(): Promise<void> {
+    await this.#last;
+  }
+
+  /** These were committed, here or by a transaction. */
+  readonly note = (groupId: string, offsets: readonly OffsetToCommit[]): void => {
+    if (groupId !== this.#member.metadata.groupId) return;
+    for (const place of offsets) this.#held.get(nameOf(place))?.committed(place.offset);
+  };
+
+  /** Gives up the commits that are still being tried. */
+  end(): void {
+    this.#ending.abort(protocolError("REQUEST_TIMED_OUT"));
+  }
+
+  async #send(topics: OffsetList[]): Promise<void> {
+    const offsets = flatOffsets(topics);
+    if (offsets.length > 0) {
+      const { groupId, memberId, generationId: groupGenerationId } = this.#member.metadata;
+      await this.#member
+        .commit(offsets, this.#ending)
+        .catch((error: unknown) => Promise.reject(translate(error)));
+      this.note(groupId, offsets);
+      this.#link.events.emit("COMMIT_OFFSETS", { groupId, memberId, groupGenerationId, topics });
+    }
+    this.#committedMs = this.#link.clock.monotonicMs();
+  }
+}

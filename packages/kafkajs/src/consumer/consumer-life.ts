@@ -1,0 +1,166 @@
+import type { ConsumerSettings } from "@naru/client/parts";
+import { messageOf } from "@naru/runtime";
+import type { Assigner, ConsumerRunConfig } from "../../types/index.js";
+import { assignorOf } from "../assigners/partition-assigners.ts";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+import { translate } from "../errors/translate.ts";
+import { mayRestart } from "./failures.ts";
+import { GroupRun } from "./group-run.ts";
+import { Steering } from "./steering.ts";
+
+/** One start of a consumer. It has a group once it is connected. */
+export interface Start {
+  readonly steering: Steering;
+  group?: GroupRun;
+  /** Resolves after the first join, or when the start ends before it. */
+  joined?: Promise<void>;
+  stopped?: Promise<void>;
+}
+
+/** Starts and stops a consumer, and starts it anew after a crash. */
+export class ConsumerLife {
+  /** `fromBeginning` by topic. */
+  readonly subscriptions = new Map<string, boolean>();
+  /** undefined while the consumer does not run. */
+  current: Start | undefined;
+  readonly #link: ClusterLink;
+  readonly #settings: ConsumerSettings;
+  readonly #groupId: string;
+  readonly #assigners: readonly Assigner[];
+  /** Aborts when the program stops or runs the consumer itself: no restart may follow then. */
+  #restarts = new AbortController();
+
+  constructor(link: ClusterLink, settings: ConsumerSettings, assigners: readonly Assigner[]) {
+    this.#link = link;
+    this.#settings = settings;
+    this.#groupId = settings.groupId!;
+    this.#assigners = assigners;
+  }
+
+  async connect(): Promise<void> {
+    await this.#link.open();
+    this.#link.events.emit("CONNECT");
+  }
+
+  async run(config: ConsumerRunConfig): Promise<void> {
+    if (this.current !== undefined) {
+      this.#link.logger.warn("consumer#run was called, but the consumer is already running", {
+        groupId: this.#groupId,
+      });
+      return;
+    }
+    this.#restarts.abort();
+    this.#restarts = new AbortController();
+    await this.#start({ ...config }, this.#restarts.signal);
+  }
+
+  async stop(): Promise<void> {
+    this.#restarts.abort();
+    this.current?.group?.dispatcher.excuseCaller();
+    await this.#stopCurrent();
+  }
+
+  async disconnect(): Promise<void> {
+    await this.stop();
+    this.#close();
+  }
+
+  async #start(config: ConsumerRunConfig, restarts: AbortSignal): Promise<void> {
+    const start: Start = (this.current = { steering: new Steering() });
+    let crashed: Promise<void> | undefined;
+    const onCrash = (error: Error): void => {
+      if (start.stopped === undefined) crashed = this.#crash(error, config, restarts);
+    };
+    this.#link.logger.info("Starting", { groupId: this.#groupId });
+    start.joined = this.#join(start, config, onCrash).catch((error: unknown) =>
+      onCrash(translate(error)),
+    );
+    await start.joined;
+    await crashed;
+  }
+
+  async #join(
+    start: Start,
+    config: ConsumerRunConfig,
+    onCrash: (error: Error) => void,
+  ): Promise<void> {
+    const link = this.#link;
+    const cluster = await link.open();
+    if (start.stopped !== undefined) return;
+    const topics = [...this.subscriptions.keys()];
+    const settings = {
+      ...this.#settings,
+      assignors: this.#assigners.map((assigner) => assignorOf(assigner, topics)),
+      earliestTopics: new Set(topics.filter((topic) => this.subscriptions.get(topic))),
+    };
+    start.group = new GroupRun({
+      link,
+      cluster,
+      settings,
+      topics,
+      config,
+      steering: start.steering,
+      onCrash,
+    });
+    const joined = start.group.start();
+    link.events.emit("CONNECT");
+    await joined;
+  }
+
+  async #stopCurrent(): Promise<void> {
+    const start = this.current;
+    if (start === undefined) return;
+    start.stopped ??= Promise.resolve(start.group?.stop()).then(() => {
+      this.current = undefined;
+      this.#link.events.emit("STOP");
+      this.#link.logger.info("Stopped", { groupId: this.#groupId });
+    });
+    await start.stopped;
+  }
+
+  #close(): void {
+    // A listener of STOP may have run the consumer again.
+    if (this.current === undefined) this.#link.close();
+    this.#link.events.emit("DISCONNECT");
+  }
+
+  async #crash(
+    error: Error & { retryCount?: number; retryTime?: number },
+    config: ConsumerRunConfig,
+    restarts: AbortSignal,
+  ): Promise<void> {
+    const { logger, events, retry } = this.#link;
+    const { retryCount, retryTime = retry.options.initialRetryTime, stack } = error;
+    const groupId = this.#groupId;
+    logger.error(`Crash: ${error.name}: ${error.message}`, { groupId, retryCount, stack });
+    await this.#stopCurrent();
+    this.#close();
+    const restart = mayRestart(error) && (await this.#wantsRestart(error)) && !restarts.aborted;
+    events.emit("CRASH", { error, groupId, restart });
+    if (!restart) return;
+    logger.error(`Restarting the consumer in ${retryTime}ms`, { retryCount, retryTime, groupId });
+    void this.#startAfter(retryTime, config, restarts);
+  }
+
+  async #startAfter(
+    delayMs: number,
+    config: ConsumerRunConfig,
+    restarts: AbortSignal,
+  ): Promise<void> {
+    await this.#link.clock.after(delayMs, restarts).catch(() => {});
+    if (!restarts.aborted) await this.#start(config, restarts);
+  }
+
+  async #wantsRestart(error: Error): Promise<boolean> {
+    const { restartOnFailure } = this.#link.retry.options;
+    try {
+      return !restartOnFailure || (await restartOnFailure(error));
+    } catch (thrown) {
+      this.#link.logger.error(
+        'Caught error when invoking user-provided "restartOnFailure" callback. Defaulting to restarting.',
+        { error: messageOf(thrown), cause: error.message, groupId: this.#groupId },
+      );
+      return true;
+    }
+  }
+}

@@ -1,0 +1,147 @@
+import { EARLIEST, isRetriable } from "@naru/client/parts";
+import type {
+  Consumer,
+  ConsumerConfig,
+  ConsumerSubscribeTopic,
+  ConsumerSubscribeTopics,
+  TopicPartitionOffsetAndMetadata,
+} from "../../types/index.js";
+import { describeGroup } from "../admin/groups.ts";
+import { listTopics } from "../admin/topics.ts";
+import { assignerCluster } from "../assigners/assigner-cluster.ts";
+import { byTopic, PartitionAssigners } from "../assigners/partition-assigners.ts";
+import { ClusterLink, type KafkaContext } from "../cluster/cluster-link.ts";
+import { followTopics } from "../cluster/topic-metadata.ts";
+import { check, checkEach, isText, shown } from "../errors/check.ts";
+import { translate } from "../errors/translate.ts";
+import { ConsumerLife, type Start } from "./consumer-life.ts";
+import { nonRetriable } from "./failures.ts";
+import { nameOf, offsetLists, placeOf } from "./offset-lists.ts";
+import { settingsOf } from "./settings-of.ts";
+import type { PartitionChoice } from "./steering.ts";
+
+/** KafkaJS's consumer. Its functions work without their object, as those of KafkaJS do. */
+export function createConsumer(context: KafkaContext, config: ConsumerConfig): Consumer {
+  const settings = settingsOf(config);
+  // As in KafkaJS, a consumer without `retry` has five retries, whatever its Kafka has.
+  const {
+    groupId,
+    retry = { retries: 5 },
+    partitionAssigners = [PartitionAssigners.roundRobin],
+  } = config;
+  const link = new ClusterLink(context, "consumer", { ...config, retry });
+  const { logger, events } = link;
+  const cluster = assignerCluster(link, { isCommittedOnly: !config.readUncommitted });
+  const life = new ConsumerLife(
+    link,
+    settings,
+    partitionAssigners.map((create) => create({ groupId, logger, cluster })),
+  );
+  const steer =
+    (verb: "pause" | "resume") =>
+    (topicPartitions: PartitionChoice[] = []): void => {
+      checkChoices(topicPartitions, verb);
+      const isPaused = verb === "pause";
+      running(life).steering.set(topicPartitions, { isPaused });
+      logger
+        .namespace("ConsumerGroup")
+        .info(
+          `${isPaused ? "Pausing" : "Resuming"} fetching from ${topicPartitions.length} topics`,
+          { topicPartitions },
+        );
+    };
+  return {
+    connect: () => life.connect(),
+    disconnect: () => life.disconnect(),
+    subscribe: (subscription) => subscribe(link, life, subscription),
+    stop: () => life.stop(),
+    run: (runConfig = {}) => life.run(runConfig),
+    commitOffsets: (offsets) => commitOffsets(link, life, offsets),
+    seek(given) {
+      const place = placeOf(given, EARLIEST);
+      running(life).steering.seek(nameOf(place), place.offset);
+    },
+    describeGroup: () => describeGroup(link, groupId),
+    pause: steer("pause"),
+    paused() {
+      const start = life.current;
+      const paused = start?.group?.assignment.filter((each) => start.steering.isPaused(each)) ?? [];
+      return Object.entries(byTopic(paused)).map(([topic, partitions]) => ({ topic, partitions }));
+    },
+    resume: steer("resume"),
+    on: events.on,
+    events: events.names<"consumer">(),
+    logger: () => logger,
+  };
+}
+
+function running({ current }: ConsumerLife): Start {
+  check(current, "Consumer group was not initialized, consumer#run must be called first");
+  return current;
+}
+
+async function subscribe(
+  link: ClusterLink,
+  life: ConsumerLife,
+  {
+    topic,
+    topics,
+    fromBeginning = false,
+  }: Partial<ConsumerSubscribeTopic & ConsumerSubscribeTopics>,
+): Promise<void> {
+  check(life.current === undefined, "Cannot subscribe to topic while consumer is running");
+  check(topic || topics, 'Missing required argument "topics"');
+  const wanted = topics ?? [topic!];
+  check(Array.isArray(wanted), 'Argument "topics" must be an array');
+  checkEach(
+    wanted,
+    (each) => isText(each) || each instanceof RegExp,
+    (each) =>
+      `Invalid topic ${String(each)} (${typeof each}), the topic name has to be a String or a RegExp`,
+  );
+  const existing = wanted.every(isText) ? [] : await listTopics(link);
+  // Not `test`: with the flag g it remembers where it ended, and misses every other topic.
+  const names = wanted.flatMap((each) =>
+    isText(each) ? each : existing.filter((name) => name.search(each) >= 0),
+  );
+  // Before the cluster is asked: programs call `run` without awaiting this.
+  for (const name of names) life.subscriptions.set(name, fromBeginning);
+  await followTopics(link, names);
+}
+
+async function commitOffsets(
+  link: ClusterLink,
+  life: ConsumerLife,
+  given: TopicPartitionOffsetAndMetadata[] = [],
+): Promise<void> {
+  const offsets = given.map(({ metadata = null, ...rest }) => {
+    const place = placeOf(rest);
+    check(
+      metadata === null || isText(metadata),
+      `Invalid offset metadata, expected string or null, received ${metadata}`,
+    );
+    return { ...place, offset: String(place.offset), metadata };
+  });
+  const start = running(life);
+  await start.joined;
+  try {
+    await start.group?.commits.commit(offsetLists(offsets));
+  } catch (thrown) {
+    const error = translate(thrown);
+    if (isRetriable(error)) throw link.retry.exceeded(error);
+    // With its `type`, a commit that a rebalance has refused does not end the handler's consumer.
+    throw Object.assign(nonRetriable(error), "type" in error && { type: error.type });
+  }
+}
+
+function checkChoices(choices: readonly (PartitionChoice | undefined)[], verb: string): void {
+  for (const choice of choices) {
+    check(choice?.topic, `Invalid topic ${shown(choice)}`);
+    const { partitions = [] } = choice;
+    const isRight = Array.isArray(partitions) && !partitions.map(Number).some(Number.isNaN);
+    check(
+      isRight,
+      `Array of valid partitions required to ${verb} specific partitions instead of ${String(partitions)}`,
+    );
+  }
+}

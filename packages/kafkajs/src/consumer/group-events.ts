@@ -1,0 +1,121 @@
+import type { FetchWatch, GroupMetadata } from "@naru/client/parts";
+import type { Timer } from "@naru/runtime";
+import type { Logger, TopicPartition } from "../../types/index.js";
+import { byTopic } from "../assigners/partition-assigners.ts";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+
+/** Tells a program of its member's joins, heartbeats and fetches, in KafkaJS's events and logs. */
+export class GroupEvents implements FetchWatch {
+  /** As the last JoinGroup said. The consumer protocol has no leader. */
+  generation: { readonly leader: string; readonly protocolName: string | null } = {
+    leader: "",
+    protocolName: "consumer",
+  };
+  readonly #link: ClusterLink;
+  readonly #logger: Logger;
+  /** undefined between a join and the next rebalance. */
+  #joiningSinceMs: number | undefined;
+  #fetchCount = 0;
+  #hasFetched = false;
+  #idleTimer: Timer | undefined;
+
+  constructor(link: ClusterLink) {
+    this.#link = link;
+    this.#logger = link.logger.namespace("ConsumerGroup");
+    this.#joiningSinceMs = link.clock.nowMs();
+  }
+
+  /** Emits once for each rebalance, and not before the first join. */
+  rebalancing({ groupId, memberId }: GroupMetadata): void {
+    if (this.#joiningSinceMs !== undefined) return;
+    this.#joiningSinceMs = this.#link.clock.nowMs();
+    this.#logger
+      .namespace("Runner")
+      .warn("The group is rebalancing, re-joining", { groupId, memberId });
+    this.#link.events.emit("REBALANCING", { groupId, memberId });
+  }
+
+  joined(member: GroupMetadata, partitions: readonly TopicPartition[]): void {
+    this.rebalancing(member);
+    const { groupId, memberId } = member;
+    const { leader: leaderId, protocolName } = this.generation;
+    const duration = this.#link.clock.nowMs() - this.#joiningSinceMs!;
+    const payload = {
+      groupId,
+      memberId,
+      leaderId,
+      isLeader: leaderId === memberId,
+      memberAssignment: byTopic(partitions),
+      groupProtocol: protocolName ?? "",
+      duration,
+    };
+    this.#joiningSinceMs = undefined;
+    this.#link.events.emit("GROUP_JOIN", payload);
+    this.#logger.info("Consumer has joined the group", payload);
+  }
+
+  /** Tells of assigned topics that are not subscribed to, if there are any. */
+  assigned(
+    { groupId, generationId, memberId }: GroupMetadata,
+    partitions: readonly TopicPartition[],
+    topicsSubscribed: string[],
+  ): void {
+    const assignedTopics = Object.keys(byTopic(partitions));
+    const topicsNotSubscribed = assignedTopics.filter((topic) => !topicsSubscribed.includes(topic));
+    if (topicsNotSubscribed.length === 0) return;
+    const payload = {
+      groupId,
+      generationId,
+      memberId,
+      assignedTopics,
+      topicsSubscribed,
+      topicsNotSubscribed,
+    };
+    this.#link.events.emit("RECEIVED_UNSUBSCRIBED_TOPICS", payload);
+    this.#logger.warn("Consumer group received unsubscribed topics", payload);
+  }
+
+  heartbeat({ groupId, memberId, generationId: groupGenerationId }: GroupMetadata): void {
+    if (memberId !== "")
+      this.#link.events.emit("HEARTBEAT", { groupId, memberId, groupGenerationId });
+  }
+
+  started(nodeId: number): void {
+    this.#fetchCount += 1;
+    this.#hasFetched = true;
+    this.#link.events.emit("FETCH_START", { nodeId: String(nodeId) as never });
+  }
+
+  ended(nodeId: number, durationMs: number): void {
+    this.#fetchCount -= 1;
+    if (this.#idleTimer === undefined) return;
+    this.#link.events.emit("FETCH", {
+      numberOfBatches: 0,
+      duration: Math.round(durationMs),
+      nodeId: String(nodeId) as never,
+    });
+  }
+
+  /**
+   * KafkaJS emits FETCH after each `maxWaitTimeInMs` also when all partitions are paused, or there
+   * are none. Health checks take that for a sign of life.
+   */
+  emitWhileIdle(intervalMs: number, isIdle: () => boolean): void {
+    this.#hasFetched = false;
+    this.#idleTimer = this.#link.clock.schedule(intervalMs, () => {
+      const isQuiet =
+        !this.#hasFetched && this.#fetchCount === 0 && this.#joiningSinceMs === undefined;
+      for (const nodeId of (isQuiet && isIdle() && this.#link.cluster?.metadata.brokers.keys()) ||
+        []) {
+        this.started(nodeId);
+        this.ended(nodeId, intervalMs);
+      }
+      this.emitWhileIdle(intervalMs, isIdle);
+    });
+  }
+
+  stop(): void {
+    this.#idleTimer?.cancel();
+    this.#idleTimer = undefined;
+  }
+}

@@ -1,0 +1,215 @@
+/**
+ * A consumer from `run` until it stops or crashes: the client's group member and fetcher, with
+ * KafkaJS's handlers in place of a loop over records.
+ *
+ *   assigned --> handlers get batches --> revoked: nothing more is handed out, heartbeat() throws
+ *                        |                    |  the handler returns, or the rebalance cannot wait
+ *                        | lost               v
+ *                        '--------------> gone: isStale() is true, nothing more is committed
+ *
+ * Resolved offsets are committed between "revoked" and "gone".
+ */
+import {
+  fetchCommitted,
+  memberFor,
+  Reading,
+  type Cluster,
+  type ConsumerSettings,
+  type GroupMember,
+  type PartitionOwner,
+} from "@naru/client/parts";
+import type { ErrorName } from "@naru/protocol";
+import { deferred } from "@naru/runtime";
+import type { TopicPartition } from "../../types/index.js";
+import { translate } from "../errors/translate.ts";
+import { within } from "../within.ts";
+import type { RunParts } from "./batch-call.ts";
+import { Commits } from "./commits.ts";
+import { Dispatcher } from "./dispatcher.ts";
+import { nonRetriable, type Failure } from "./failures.ts";
+import { GroupEvents } from "./group-events.ts";
+import { HeldPartition } from "./held-partition.ts";
+import { Lease } from "./lease.ts";
+import { nameOf } from "./offset-lists.ts";
+
+export interface GroupRunOptions extends Pick<RunParts, "link" | "config" | "steering"> {
+  readonly cluster: Cluster;
+  readonly settings: ConsumerSettings;
+  readonly topics: string[];
+  /** Called once at most, and not after `stop`. It must stop the run. */
+  readonly onCrash: (error: Error) => void;
+}
+
+/** How long GROUP_JOIN waits for the first positions. A partition may have no leader. */
+const POSITIONS_MS = 5_000;
+/** For the last commit and LeaveGroup, half each. */
+const LEAVE_MS = 8_000;
+const IDLE_FETCH_MS_MIN = 10;
+
+export class GroupRun implements PartitionOwner {
+  readonly commits: Commits;
+  readonly dispatcher: Dispatcher;
+  readonly #options: GroupRunOptions;
+  readonly #held = new Map<string, HeldPartition>();
+  readonly #member: GroupMember;
+  readonly #reading: Reading;
+  readonly #lease: Lease;
+  readonly #events: GroupEvents;
+  readonly #started = deferred<void>();
+
+  #hasJoined = false;
+  #isRunning = true;
+
+  constructor(options: GroupRunOptions) {
+    const { link, cluster, settings, config } = options;
+    this.#options = options;
+    this.#events = new GroupEvents(link);
+    this.#lease = new Lease(link.clock, settings);
+    this.#member = memberFor(cluster, settings, this);
+    this.#reading = new Reading({
+      cluster,
+      settings,
+      watch: this.#events,
+      serdesOf: () => undefined,
+      committed: (partitions) => fetchCommitted(cluster, settings, partitions),
+    });
+    this.commits = new Commits(link, this.#member, this.#held, config);
+    this.dispatcher = new Dispatcher({
+      ...options,
+      commits: this.commits,
+      lease: this.#lease,
+      reading: this.#reading,
+      held: this.#held,
+      isCommittedOnly: settings.isolationLevel === "read_committed",
+      isRunning: () => this.#isRunning,
+      onCrash: (error) => this.#crash(error),
+    });
+  }
+
+  /** In the order of the subscription, and then by number. */
+  get assignment(): TopicPartition[] {
+    const { topics } = this.#options;
+    return [...this.#reading.assignment.partitions].toSorted(
+      (a, b) => topics.indexOf(a.topic) - topics.indexOf(b.topic) || a.partition - b.partition,
+    );
+  }
+
+  /** Resolves after the first join, or when the run ends before it. */
+  start(): Promise<void> {
+    const { link, steering, topics, settings } = this.#options;
+    const isIdle = (): boolean =>
+      this.assignment.every((partition) => steering.isPaused(partition));
+    steering.onChange = () => this.#reading.changed();
+    link.context.offsetListeners.add(this.commits.note);
+    this.#events.emitWhileIdle(Math.max(IDLE_FETCH_MS_MIN, settings.fetchMaxWaitMs), isIdle);
+    this.#member.subscribe({ kind: "topics", topics });
+    this.#member.start();
+    this.#read().catch((error: unknown) => this.membershipFailed(error));
+    return this.#started.promise;
+  }
+
+  /** Waits for handlers as long as they take, and for brokers a few seconds. Never rejects. */
+  async stop(): Promise<void> {
+    const { clock, context } = this.#options.link;
+    const alive = clock.keepAlive();
+    this.#isRunning = false;
+
+    this.#reading.close();
+    await this.dispatcher.released();
+    this.#events.stop();
+    await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "the consumer is being stopped" });
+    this.commits.end();
+    this.#drop(this.assignment);
+    context.offsetListeners.delete(this.commits.note);
+    this.#started.resolve();
+    alive.cancel();
+  }
+
+  async partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void> {
+    if (!this.#isRunning) return;
+    const { link, topics } = this.#options;
+    this.#lease.renew(link.clock.monotonicMs(), { isStable: true });
+    this.#events.assigned(this.#member.metadata, partitions, topics);
+    const added = this.#reading.add(partitions.filter(({ topic }) => topics.includes(topic)));
+    // Programs send right after GROUP_JOIN, and expect those records without `fromBeginning`, too.
+    for (const assigned of added) assigned.isPaused = true;
+    await within(link.clock, POSITIONS_MS, this.#reading.positioned(added));
+    if (!this.#isRunning) return;
+    for (const assigned of added) this.#held.set(assigned.name, new HeldPartition(assigned));
+    this.#hasJoined = true;
+    this.#events.joined(this.#member.metadata, this.assignment);
+    this.#started.resolve();
+    this.#reading.changed();
+  }
+
+  async partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void> {
+    const { link, settings } = this.#options;
+    const revoked = partitions.flatMap((each) => this.#held.get(nameOf(each)) ?? []);
+    for (const { assigned } of revoked) assigned.isRevoked = true;
+    await within(link.clock, this.#lease.rebalanceLeftMs, this.dispatcher.released(revoked));
+    await this.commits
+      .commitAutomatically()
+      .catch((error: unknown) => this.membershipFailed(error));
+    await this.commits.settled();
+    this.#drop(partitions);
+    // With the consumer protocol no join follows that would tell of the smaller assignment.
+    if (settings.groupProtocol === "consumer" && this.#isRunning)
+      this.#events.joined(this.#member.metadata, this.assignment);
+  }
+
+  async partitionsLost(partitions: readonly TopicPartition[]): Promise<void> {
+    this.#drop(partitions);
+  }
+
+  membershipFailed(thrown: unknown): void {
+    const error: Failure = translate(thrown);
+    if (!this.#hasJoined) this.#crash(error);
+    else
+      this.#crash(
+        error.retriable === false ? nonRetriable(error) : this.#options.link.retry.exceeded(error),
+      );
+  }
+
+  joining(): void {
+    this.#lease.joining();
+    if (this.#isRunning) this.#events.rebalancing(this.#member.metadata);
+  }
+
+  joined(generation: GroupEvents["generation"]): void {
+    this.#events.generation = generation;
+  }
+
+  heartbeatAnswered(error: ErrorName, sentMs: number): void {
+    if (error !== "NONE" && error !== "REBALANCE_IN_PROGRESS") return;
+    const hadLapsed = this.#lease.hasLapsed();
+    this.#lease.renew(sentMs, { isStable: error === "NONE" });
+    if (error === "NONE") this.#events.heartbeat(this.#member.metadata);
+    if (hadLapsed) this.#reading.changed();
+  }
+
+  /** The client would try for ever. Programs expect CRASH when their cluster is gone. */
+  heartbeatFailed(error: Error): void {
+    if (this.#lease.hasLapsed()) this.membershipFailed(error);
+  }
+
+  async #read(): Promise<void> {
+    while (this.#isRunning) {
+      const news = this.#reading.wait({});
+      this.#reading.check();
+      this.dispatcher.dispatch();
+      await news;
+    }
+  }
+
+  #drop(partitions: readonly TopicPartition[]): void {
+    this.#reading.assignment.remove(partitions);
+    for (const name of partitions.map(nameOf)) {
+      this.#held.get(name)?.backoff?.cancel();
+      this.#held.delete(name);
+    }
+  }
+
+  #crash(error: Error): void {
+    if (this.#isRunning) this.#options.onCrash(error);
+  }
+}

@@ -1,0 +1,27 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { Lease } from "./lease.ts";
+
+test("an overdue heartbeat is awaited until it is answered, and only once when it is not", async () => {
+  const sim = simulatedRuntime({ seed: 1 });
+  const { clock } = sim;
+  const lease = new Lease(clock, {
+    sessionTimeoutMs: 30_000,
+    heartbeatIntervalMs: 3_000,
+    maxPollIntervalMs: 60_000,
+  });
+  const answer = (): void => lease.renew(clock.monotonicMs(), { isStable: true });
+  const secondsWaitedAfter = async (handlerMs: number): Promise<number> => {
+    await sim.run(clock.after(handlerMs));
+    const beganMs = clock.monotonicMs();
+    await sim.run(lease.awaitOverdueHeartbeat());
+    return Math.round((clock.monotonicMs() - beganMs) / 1_000);
+  };
+  answer();
+  assert.equal(await secondsWaitedAfter(3_000), 0);
+  clock.schedule(12_000, answer);
+  assert.equal(await secondsWaitedAfter(10_000), 2);
+  assert.equal(await secondsWaitedAfter(10_000), 4);
+  assert.equal(await secondsWaitedAfter(10_000), 0);
+});

@@ -1,0 +1,173 @@
+import type { FetchedChunk } from "@naru/client/parts";
+import {
+  openRecords,
+  ProtocolError,
+  RecordCursor,
+  VarintCursor,
+  type RecordBatch,
+} from "@naru/protocol";
+import type { IHeaders, KafkaMessage } from "../../types/index.js";
+import { asBuffer } from "../as-buffer.ts";
+import { customCodec } from "../compression-codecs.ts";
+import { translate } from "../errors/translate.ts";
+
+/** Turns what a fetch brought of one partition into KafkaJS's messages, one at a time. */
+export class MessageReader {
+  readonly fetchOffset: number;
+  /** The offset after all that was fetched, markers and aborted records included. */
+  readonly endOffset: number;
+  /** Whether it begins with a marker or with aborted records. */
+  isFirstPassedOver = false;
+  /** The offset of the message that `next` gave last. */
+  offset = -1;
+  readonly #chunk: FetchedChunk;
+  /** The next one last. `records` are there when a codec of the program has opened them. */
+  readonly #batches: { batch: RecordBatch; records: Uint8Array | undefined }[] = [];
+  #open: OpenBatch | undefined;
+
+  constructor(chunk: FetchedChunk) {
+    this.#chunk = chunk;
+    this.fetchOffset = chunk.nextOffset;
+    this.endOffset = chunk.end().offset;
+  }
+
+  /** Checks the batches, and runs the program's codecs. It comes before `next`. */
+  async prepare(): Promise<void> {
+    const chunk = this.#chunk;
+    try {
+      let batch = chunk.nextBatch();
+      this.isFirstPassedOver = chunk.nextOffset > this.fetchOffset;
+      for (; batch !== undefined; batch = chunk.nextBatch()) {
+        if (batch.count === 0) continue;
+        const codec = customCodec(batch.compressionCodec);
+        this.#batches.push({
+          batch,
+          records: codec && (await codec().decompress(asBuffer(batch.recordsBytes))),
+        });
+      }
+    } catch (error) {
+      throw translate(error);
+    }
+    this.#batches.reverse();
+  }
+
+  /** undefined after the last one. */
+  next(): KafkaMessage | undefined {
+    try {
+      for (;;) {
+        while (this.#open?.advance() === true) {
+          this.offset = this.#open.offset;
+          if (this.offset >= this.fetchOffset) return this.#open.message();
+        }
+        const next = this.#batches.pop();
+        if (next === undefined) return undefined;
+        this.#open = new OpenBatch(next.batch, asBuffer(next.records ?? openRecords(next.batch)));
+      }
+    } catch (error) {
+      throw translate(error);
+    }
+  }
+}
+
+class OpenBatch {
+  offset = -1;
+  readonly #bytes: Buffer;
+  readonly #cursor: RecordCursor;
+  readonly #context: ReturnType<typeof contextOf>;
+  readonly #baseOffset: number;
+  readonly #baseTimestamp: number;
+  #leftCount: number;
+  /** Neighbours mostly have the same timestamp, and its text is costly. */
+  #timestampDelta = 0;
+  #timestamp: string;
+
+  constructor(batch: RecordBatch, bytes: Buffer) {
+    this.#bytes = bytes;
+    this.#cursor = new RecordCursor(bytes);
+    this.#context = contextOf(batch);
+    this.#baseOffset = batch.baseOffset;
+    this.#baseTimestamp = batch.baseTimestamp;
+    this.#leftCount = batch.count;
+    this.#timestamp = this.#context.firstTimestamp;
+  }
+
+  advance(): boolean {
+    if (this.#leftCount <= 0) return false;
+    if (!this.#cursor.next()) {
+      throw new ProtocolError(
+        "CORRUPT_MESSAGE",
+        `a record of the batch at offset ${this.#baseOffset} cannot be read, ${this.#cursor.fault ?? "it is missing"}.`,
+      );
+    }
+    this.#leftCount -= 1;
+    this.offset = this.#baseOffset + this.#cursor.offsetDelta;
+    return true;
+  }
+
+  /** A plain object with all fields of KafkaJS: programs spread, log and change messages. */
+  message(): KafkaMessage {
+    const { keyAt, keyLength, valueAt, valueLength, headerCount, timestampDelta } = this.#cursor;
+    const batchContext = this.#context;
+    if (timestampDelta !== this.#timestampDelta) {
+      this.#timestampDelta = timestampDelta;
+      this.#timestamp = String(this.#baseTimestamp + timestampDelta);
+    }
+    const message = {
+      magicByte: batchContext.magicByte,
+      attributes: 0,
+      timestamp:
+        batchContext.timestampType === LOG_APPEND_TIME
+          ? batchContext.maxTimestamp
+          : this.#timestamp,
+      offset: String(this.offset),
+      key: this.#view(keyAt, keyLength),
+      value: this.#view(valueAt, valueLength),
+      headers: headerCount === 0 ? {} : this.#headers(),
+      isControlRecord: false,
+      batchContext,
+    };
+    return message;
+  }
+
+  #view(at: number, length: number): Buffer | null {
+    return length < 0 ? null : this.#bytes.subarray(at, at + length);
+  }
+
+  #headers(): IHeaders {
+    const varints = new VarintCursor(this.#bytes, this.#cursor.headersAt);
+    const part = (): Buffer => {
+      const length = varints.varint();
+      const view = this.#view(varints.position, length);
+      varints.skip(Math.max(0, length));
+      return view!;
+    };
+    // A Map, because a header may be named "__proto__" or "constructor".
+    const headers = new Map<string, Buffer | Buffer[]>();
+    for (let index = 0; index < this.#cursor.headerCount; index += 1) {
+      const name = part().toString();
+      const before = headers.get(name);
+      if (Array.isArray(before)) before.push(part());
+      else headers.set(name, before === undefined ? part() : [before, part()]);
+    }
+    return Object.fromEntries(headers);
+  }
+}
+
+const LOG_APPEND_TIME = 1;
+
+function contextOf(batch: RecordBatch) {
+  return {
+    firstOffset: String(batch.baseOffset),
+    firstTimestamp: String(batch.baseTimestamp),
+    partitionLeaderEpoch: batch.partitionLeaderEpoch,
+    inTransaction: batch.isTransactional,
+    isControlBatch: false,
+    lastOffsetDelta: batch.lastOffsetDelta,
+    producerId: String(batch.producerId),
+    producerEpoch: batch.producerEpoch,
+    firstSequence: batch.baseSequence,
+    maxTimestamp: String(batch.maxTimestamp),
+    timestampType: batch.timestampType === "LogAppendTime" ? LOG_APPEND_TIME : 0,
+    magicByte: batch.magic,
+  };
+}

@@ -1,0 +1,46 @@
+import type { OffsetToCommit } from "@naru/client/parts";
+import { groupBy } from "@naru/runtime";
+import type { PartitionOffset, TopicPartition, TopicPartitionOffset } from "../../types/index.js";
+import { numberOf } from "../cluster/cluster-options.ts";
+import { check, offsetOf } from "../errors/check.ts";
+
+/** Offsets of one topic, as KafkaJS lists them. */
+export interface OffsetList {
+  topic: string;
+  partitions: (PartitionOffset & { metadata?: string | null })[];
+}
+
+export function nameOf({ topic, partition }: TopicPartition): string {
+  return `${topic}-${partition}`;
+}
+
+/** Checks a place that a program names. Offsets below `offsetMin` are refused. */
+export function placeOf(
+  { topic, partition, offset }: TopicPartitionOffset,
+  offsetMin = 0,
+): OffsetToCommit {
+  check(topic, `Invalid topic ${topic}`);
+  const index = numberOf(partition, Number.NaN);
+  check(!Number.isNaN(index), `Invalid partition, expected a number received ${partition}`);
+  const place = { topic, partition: index, offset: offsetOf(offset) };
+  check(place.offset >= offsetMin, "Offset must not be a negative number");
+  return place;
+}
+
+export function flatOffsets(lists: readonly OffsetList[]): OffsetToCommit[] {
+  return lists.flatMap(({ topic, partitions }) =>
+    partitions.map((each) => ({
+      ...placeOf({ topic, ...each }, -Infinity),
+      metadata: each.metadata,
+    })),
+  );
+}
+
+export function offsetLists(
+  offsets: readonly (OffsetList["partitions"][number] & { topic: string })[],
+): OffsetList[] {
+  return Array.from(
+    groupBy(offsets, ({ topic }) => topic),
+    ([topic, some]) => ({ topic, partitions: some.map(({ topic: _topic, ...rest }) => rest) }),
+  );
+}

@@ -1,0 +1,54 @@
+import { consumerSettings, type ConsumerSettings } from "@naru/client/parts";
+import type { ConsumerConfig } from "../../types/index.js";
+import { numberOf } from "../cluster/cluster-options.ts";
+import { check } from "../errors/check.ts";
+
+/** KafkaJS takes 0 for "after each message". A timer must not spin. */
+const HEARTBEAT_MS_MIN = 10;
+/** With the consumer protocol the session is the broker's, which does not tell it: its default. */
+const BROKER_SESSION_MS = 45_000;
+/** How long a commit, or the lookup of an offset, is retried: as long as KafkaJS's five retries. */
+const CALL_MS = 10_000;
+
+/** KafkaJS's options of a consumer, with its defaults, as the settings of our client. */
+export function settingsOf(config: ConsumerConfig): ConsumerSettings {
+  const { groupId, groupInstanceId = null, groupProtocol = "classic" } = config;
+  check(groupId, "Consumer groupId must be a non-empty string.");
+  check(
+    ["classic", "consumer"].includes(groupProtocol),
+    `Invalid groupProtocol ${groupProtocol}, expected "classic" or "consumer"`,
+  );
+  const isClassic = groupProtocol === "classic";
+  for (const name of ["partitionAssigners", "sessionTimeout", "heartbeatInterval"] as const) {
+    check(
+      isClassic || config[name] === undefined,
+      `Consumer ${name} cannot be set with groupProtocol "consumer": the broker decides it. Leave it out`,
+    );
+  }
+  const sessionTimeoutMs = numberOf(config.sessionTimeout, isClassic ? 30_000 : BROKER_SESSION_MS);
+  const heartbeatMs = numberOf(config.heartbeatInterval, isClassic ? 3_000 : BROKER_SESSION_MS / 3);
+  check(
+    heartbeatMs < sessionTimeoutMs,
+    `Consumer heartbeatInterval (${heartbeatMs}) must be lower than sessionTimeout (${sessionTimeoutMs}). ` +
+      `It is recommended to set heartbeatInterval to approximately a third of the sessionTimeout.`,
+  );
+  return {
+    ...consumerSettings({}),
+    groupId,
+    groupInstanceId,
+    groupProtocol,
+    sessionTimeoutMs,
+    heartbeatIntervalMs: Math.max(HEARTBEAT_MS_MIN, heartbeatMs),
+    maxPollIntervalMs: numberOf(config.rebalanceTimeout, 60_000),
+    fetchMinBytes: numberOf(config.minBytes, 1),
+    fetchMaxBytes: numberOf(config.maxBytes, 10_485_760),
+    fetchMaxWaitMs: numberOf(config.maxWaitTimeInMs, 5_000),
+    maxPartitionFetchBytes: numberOf(config.maxBytesPerPartition, 1_048_576),
+    metadataMaxAgeMs: numberOf(config.metadataMaxAge, 300_000),
+    isolationLevel: config.readUncommitted ? "read_uncommitted" : "read_committed",
+    clientRack: config.rackId ?? "",
+    allowAutoCreateTopics: config.allowAutoTopicCreation ?? true,
+    defaultApiTimeoutMs: CALL_MS,
+    fetchesAhead: false,
+  };
+}

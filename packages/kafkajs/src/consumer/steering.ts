@@ -1,0 +1,43 @@
+import type { TopicPartition } from "../../types/index.js";
+
+export interface PartitionChoice {
+  readonly topic: string;
+  /** Default: all of the topic. */
+  readonly partitions?: readonly number[];
+}
+
+/** The pauses and seeks of one run. They may name partitions that are assigned only later. */
+export class Steering {
+  /** Offsets by the name of their partition, until they are applied. */
+  readonly seeks = new Map<string, number>();
+  /** Called after each change. */
+  onChange = (): void => {};
+  /** The state of each topic, and the partitions that differ from it. */
+  readonly #topics = new Map<string, { isPaused: boolean; exceptions: Set<number> }>();
+
+  seek(name: string, offset: number): void {
+    this.seeks.set(name, offset);
+    this.onChange();
+  }
+
+  set(choices: readonly PartitionChoice[], { isPaused }: { isPaused: boolean }): void {
+    for (const { topic, partitions } of choices) {
+      const whole = {
+        isPaused: isPaused && partitions === undefined,
+        exceptions: new Set<number>(),
+      };
+      const state = (partitions && this.#topics.get(topic)) ?? whole;
+      this.#topics.set(topic, state);
+      for (const partition of partitions?.map(Number) ?? []) {
+        if (state.isPaused === isPaused) state.exceptions.delete(partition);
+        else state.exceptions.add(partition);
+      }
+    }
+    this.onChange();
+  }
+
+  isPaused({ topic, partition }: TopicPartition): boolean {
+    const state = this.#topics.get(topic);
+    return state !== undefined && state.isPaused !== state.exceptions.has(partition);
+  }
+}

@@ -1,0 +1,18 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { rootLogger } from "../root-logger.ts";
+
+test("the default logger prints a line of JSON, also for an error with a circle", (context) => {
+  const print = context.mock.method(console, "error", () => {});
+  const error = new Error("down");
+  rootLogger({}, { nowMs: () => 0 })
+    .namespace("Runner")
+    .error("Failed", { error: Object.assign(error, { error }) });
+  assert.deepEqual(JSON.parse(print.mock.calls[0]!.arguments[0]), {
+    level: "ERROR",
+    timestamp: "1970-01-01T00:00:00.000Z",
+    logger: "kafkajs",
+    message: "[Runner] Failed",
+    error: "Error: down",
+  });
+});

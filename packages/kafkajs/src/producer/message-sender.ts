@@ -1,0 +1,185 @@
+import {
+  isRetriable,
+  PartitionProducer,
+  type Cluster,
+  type PartitionProducerOptions,
+  type WriteTerms,
+} from "@naru/client/parts";
+import type { RecordToWrite } from "@naru/protocol";
+import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
+import type { ProducerBatch, RecordMetadata, TopicMessages } from "../../types/index.js";
+import type { ClusterLink } from "../cluster/cluster-link.ts";
+import { partitionMetadata, refreshTopics, TOPIC_ON_ITS_WAY } from "../cluster/topic-metadata.ts";
+import { KafkaJSNonRetriableError, KafkaJSProtocolError } from "../errors/error-classes.ts";
+import { protocolError, translate } from "../errors/translate.ts";
+import { within } from "../within.ts";
+import type { Partitioner } from "./partitioners.ts";
+import { recordOf } from "./record-of.ts";
+import { SendOutcome } from "./send-outcome.ts";
+import { TermsCache } from "./terms-cache.ts";
+
+/** How long open sends are still retried after `disconnect` was called. */
+const CLOSING_RETRIES_MS = 3_000;
+/** How long a request in flight is waited for after that. */
+const CLOSING_RESPONSE_MS = 30_000;
+
+/** The records of one send for one partition. */
+interface Write {
+  readonly topic: string;
+  readonly partition: number;
+  readonly records: RecordToWrite[];
+}
+
+/** Places the messages of each send, and hands them to a producer in the order of the calls. */
+export class MessageSender {
+  readonly producer: PartitionProducer;
+  readonly #link: ClusterLink;
+  readonly #cluster: Cluster;
+  readonly #partitioner: Partitioner;
+  readonly #terms = new TermsCache();
+  /** Requests for the metadata of new topics. */
+  readonly #loading = new Map<string, Promise<void>>();
+  /** By topic, the last send that waits for metadata. Later sends wait behind it. */
+  readonly #lastWaiting = new Map<string, Promise<void>>();
+  #openCount = 0;
+  #alive: Timer | undefined;
+  #idle: Deferred<void> | undefined;
+  #closedBy: Error | undefined;
+
+  constructor(
+    link: ClusterLink,
+    cluster: Cluster,
+    partitioner: Partitioner,
+    options: PartitionProducerOptions,
+  ) {
+    this.#link = link;
+    this.#cluster = cluster;
+    this.#partitioner = partitioner;
+    this.producer = new PartitionProducer(cluster, options);
+  }
+
+  send(topics: readonly TopicMessages[], options: ProducerBatch): Promise<RecordMetadata[]> {
+    return new Promise((resolve, reject) => {
+      const terms = this.#terms.of(options);
+      const outcome = new SendOutcome((error, results) => {
+        if (error === undefined) resolve(terms.acks === 0 ? [] : results);
+        else reject(this.#failure(error));
+        this.#ended();
+      });
+      // A send that waits for a retry may have no socket to keep the process alive.
+      if (this.#openCount === 0) this.#alive = this.#link.clock.keepAlive();
+      this.#openCount += 1;
+      if (topics.every(this.#isReady)) this.#write(topics, terms, outcome);
+      else
+        this.#writeLater(
+          topics.map(({ topic, messages }) => ({ topic, messages: [...messages] })),
+          terms,
+          outcome,
+        );
+    });
+  }
+
+  /** Resolves when no send is open. */
+  async flush(): Promise<void> {
+    if (this.#openCount > 0) await (this.#idle ??= deferred()).promise;
+  }
+
+  /** Lets open sends end, and rejects those that cannot. */
+  async close(): Promise<void> {
+    const { clock } = this.#link;
+    await within(clock, CLOSING_RETRIES_MS, this.flush());
+    this.#closedBy = new KafkaJSNonRetriableError(
+      "The producer was disconnected before the messages were acknowledged",
+    );
+    await within(clock, CLOSING_RESPONSE_MS, this.producer.giveUp(this.#closedBy));
+    await within(clock, CLOSING_RETRIES_MS, this.producer.close(this.#closedBy));
+  }
+
+  readonly #isReady = ({ topic }: TopicMessages): boolean =>
+    this.#cluster.metadata.topic(topic) !== undefined && !this.#lastWaiting.has(topic);
+
+  #writeLater(topics: readonly TopicMessages[], terms: WriteTerms, outcome: SendOutcome): void {
+    const names = topics.map(({ topic }) => topic);
+    const before = names.flatMap((name) => this.#lastWaiting.get(name) ?? []);
+    const turn = Promise.allSettled([...before, ...names.map((name) => this.#load(name))]).then(
+      (waits) => {
+        for (const name of names)
+          if (this.#lastWaiting.get(name) === turn) this.#lastWaiting.delete(name);
+        const error: unknown =
+          waits.find((wait) => wait.status === "rejected")?.reason ?? this.#closedBy;
+        if (error === undefined) this.#write(topics, terms, outcome);
+        else outcome.failed(toError(error));
+      },
+    );
+    for (const name of names) this.#lastWaiting.set(name, turn);
+  }
+
+  async #load(topic: string): Promise<void> {
+    if (this.#cluster.metadata.topic(topic) !== undefined) return;
+    const passing = [...TOPIC_ON_ITS_WAY, "KafkaJSRequestTimeoutError"];
+    const loading =
+      this.#loading.get(topic) ??
+      this.#link
+        .call((cluster) => refreshTopics(cluster, [topic], this.#link), passing)
+        .finally(() => this.#loading.delete(topic));
+    this.#loading.set(topic, loading);
+    try {
+      await loading;
+    } catch (cause) {
+      // KafkaJS wraps an error of Metadata, and not one of Produce.
+      throw cause instanceof KafkaJSProtocolError
+        ? new KafkaJSNonRetriableError(cause, { cause })
+        : cause;
+    }
+  }
+
+  /** Nothing is written when a message is wrong, or the partitioner throws. */
+  #write(topics: readonly TopicMessages[], terms: WriteTerms, outcome: SendOutcome): void {
+    const writes: Write[] = [];
+    try {
+      for (const each of topics) this.#place(each, writes);
+    } catch (error) {
+      outcome.failed(toError(error));
+      return;
+    }
+    for (const write of writes) this.producer.write(write, write.records, terms, outcome.expect());
+    outcome.done();
+  }
+
+  #place({ topic, messages }: TopicMessages, writes: Write[]): void {
+    const partitions = partitionMetadata(this.#cluster, topic);
+    if (partitions.length === 0) throw protocolError("UNKNOWN_TOPIC_OR_PARTITION");
+    const nowMs = this.#link.clock.nowMs();
+    const byPartition: RecordToWrite[][] = [];
+    for (const message of messages) {
+      const chosen: unknown = this.#partitioner({ topic, partitionMetadata: partitions, message });
+      const partition = Math.trunc(Number(chosen));
+      if (partitions[partition] === undefined) {
+        // It may have been added lately: then the next send finds it.
+        void this.#cluster.updates.update([topic]);
+        throw new KafkaJSNonRetriableError(
+          `Invalid partition ${String(chosen)} for topic "${topic}", expected 0 to ${partitions.length - 1}`,
+        );
+      }
+      const record = recordOf(message, nowMs);
+      const records = byPartition[partition];
+      if (records === undefined)
+        writes.push({ topic, partition, records: (byPartition[partition] = [record]) });
+      else records.push(record);
+    }
+  }
+
+  /** An error that may pass comes here only when the retries are used up. */
+  #failure(thrown: Error): Error {
+    const error = translate(thrown);
+    return isRetriable(error) ? this.#link.retry.exceeded(error) : error;
+  }
+
+  #ended(): void {
+    this.#openCount -= 1;
+    if (this.#openCount > 0) return;
+    this.#alive?.cancel();
+    this.#idle?.resolve();
+    this.#idle = undefined;
+  }
+}

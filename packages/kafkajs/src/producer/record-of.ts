@@ -1,0 +1,42 @@
+import type { HeaderToWrite, RecordToWrite } from "@naru/protocol";
+import type { IHeaders, Message } from "../../types/index.js";
+import { KafkaJSNonRetriableError } from "../errors/error-classes.ts";
+
+/** A message as it goes into a batch. Throws when a part of it has a wrong type. */
+export function recordOf(
+  { key, value, headers, timestamp }: Message,
+  nowMs: number,
+): RecordToWrite {
+  const timestampMs = timestamp ? Number(timestamp) : nowMs;
+  if (!Number.isSafeInteger(timestampMs)) {
+    throw new KafkaJSNonRetriableError(
+      `Invalid timestamp ${timestamp}, expected whole milliseconds since 1970`,
+    );
+  }
+  return {
+    timestamp: timestampMs,
+    key: payloadOf(key, "key"),
+    value: payloadOf(value, "value"),
+    headers: headers ? headersOf(headers) : undefined,
+  };
+}
+
+function headersOf(headers: IHeaders): HeaderToWrite[] {
+  const all: HeaderToWrite[] = [];
+  for (const [key, given] of Object.entries(headers)) {
+    for (const value of Array.isArray(given) ? given : [given]) {
+      if (value !== undefined) all.push({ key, value: payloadOf(value, `header "${key}"`) });
+    }
+  }
+  return all;
+}
+
+function payloadOf(given: unknown, part: string): Uint8Array | string | null {
+  if (given === undefined || given === null) return null;
+  if (typeof given === "string" || Buffer.isBuffer(given)) return given;
+  if (ArrayBuffer.isView(given))
+    return new Uint8Array(given.buffer, given.byteOffset, given.byteLength);
+  throw new TypeError(
+    `The ${part} of a message is of type ${typeof given}, expected a string, a Buffer or null`,
+  );
+}

@@ -1,0 +1,60 @@
+import { groupBy } from "@naru/runtime";
+import type {
+  Message,
+  ProducerBatch,
+  RecordMetadata,
+  Sender,
+  TopicMessages,
+} from "../../types/index.js";
+import { check } from "../errors/check.ts";
+import type { MessageSender } from "./message-sender.ts";
+
+/** `send` and `sendBatch` of a producer or transaction. `sender` throws when it takes no sends. */
+export function sendFunctions({
+  sender,
+  isIdempotent,
+}: {
+  sender: () => MessageSender;
+  isIdempotent: boolean;
+}): Sender {
+  // Not async: a send that is made many at a time should cost one promise.
+  function sendAll(
+    topics: readonly TopicMessages[],
+    options: ProducerBatch,
+  ): Promise<RecordMetadata[]> {
+    try {
+      for (const { topic } of topics) check(topic, "Invalid topic");
+      check(
+        !isIdempotent || (options.acks ?? -1) === -1,
+        "Not requiring ack for all messages invalidates the idempotent producer's EoS guarantees",
+      );
+      for (const each of topics) checkMessages(each);
+      return sender().send(topics.length > 1 ? merged(topics) : topics, options);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+  return {
+    send: (record) => sendAll([record], record),
+    sendBatch: async (batch) => sendAll(batch.topicMessages ?? [], batch),
+  };
+}
+
+function checkMessages({ topic, messages }: TopicMessages): void {
+  if (!Array.isArray(messages))
+    check(false, `Invalid messages array [${String(messages)}] for topic "${topic}"`);
+  const wrong = messages.find(hasNoValue);
+  if (wrong)
+    check(false, `Invalid message without value for topic "${topic}": ${JSON.stringify(wrong)}`);
+}
+
+function hasNoValue({ value }: Message): boolean {
+  return value === undefined;
+}
+
+function merged(topics: readonly TopicMessages[]): TopicMessages[] {
+  return Array.from(
+    groupBy(topics, ({ topic }) => topic),
+    ([topic, parts]) => ({ topic, messages: parts.flatMap(({ messages }) => messages) }),
+  );
+}

@@ -1,0 +1,39 @@
+import type { WriteTerms } from "@naru/client/parts";
+import { compressionTypeOf } from "@naru/protocol";
+import type { ProducerBatch } from "../../types/index.js";
+import { asBuffer } from "../as-buffer.ts";
+import { numberOf } from "../cluster/cluster-options.ts";
+import { customCodec } from "../compression-codecs.ts";
+import { check } from "../errors/check.ts";
+import { protocolError } from "../errors/translate.ts";
+
+/** A program may compute a new `timeout` for each send. */
+const KEPT_COUNT_MAX = 16;
+
+/** Gives sends with equal options the same terms, so that they share batches. */
+export class TermsCache {
+  readonly #kept: (WriteTerms & { readonly codec: unknown })[] = [];
+
+  of(options: ProducerBatch): WriteTerms {
+    const acks = numberOf(options.acks, -1);
+    const timeoutMs = numberOf(options.timeout, 30_000);
+    const type = options.compression ?? 0;
+    const compression = compressionTypeOf(type);
+    const codec = customCodec(type);
+    const kept = this.#kept.find(
+      (each) =>
+        each.acks === acks &&
+        each.timeoutMs === timeoutMs &&
+        each.compression === compression &&
+        each.codec === codec,
+    );
+    if (kept !== undefined) return kept;
+    if (acks !== -1 && acks !== 0 && acks !== 1) throw protocolError("INVALID_REQUIRED_ACKS");
+    check(compression, `Invalid compression ${type}, expected one of CompressionTypes`);
+    const compress =
+      codec && (async (records: Uint8Array) => codec().compress({ buffer: asBuffer(records) }));
+    if (this.#kept.unshift({ acks, timeoutMs, compression, codec, compress }) > KEPT_COUNT_MAX)
+      this.#kept.pop();
+    return this.#kept[0]!;
+  }
+}

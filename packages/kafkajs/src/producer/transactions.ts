@@ -1,0 +1,107 @@
+import type { PartitionProducer } from "@naru/client/parts";
+import { ProtocolError } from "@naru/protocol";
+import type { Transaction } from "../../types/index.js";
+import type { KafkaContext } from "../cluster/cluster-link.ts";
+import { flatOffsets } from "../consumer/offset-lists.ts";
+import { check } from "../errors/check.ts";
+import { translate } from "../errors/translate.ts";
+import type { MessageSender } from "./message-sender.ts";
+import { sendFunctions } from "./send-functions.ts";
+
+const ENDED = "Cannot continue to use transaction once ended";
+
+/** One transaction. After a commit or abort that has "failed", either may be called again. */
+interface Progress {
+  state: "open" | "ending" | "failed" | "ended";
+  /** The calls of `sendOffsets`, which its end waits for. */
+  readonly offsets: Promise<void>[];
+}
+
+/** The transactions of one connected producer, one at a time. */
+export class Transactions {
+  readonly #context: KafkaContext;
+  readonly #sender: MessageSender;
+  readonly #identity: NonNullable<PartitionProducer["transactions"]>;
+  readonly #checkConnected: () => unknown;
+  #last: Progress = { state: "ended", offsets: [] };
+
+  constructor(context: KafkaContext, sender: MessageSender, checkConnected: () => unknown) {
+    this.#context = context;
+    this.#sender = sender;
+    this.#identity = sender.producer.transactions!;
+    this.#checkConnected = checkConnected;
+  }
+
+  async begin(): Promise<Transaction> {
+    if (this.#last.state === "failed") await this.#settleFailed(this.#last);
+    check(
+      this.#last.state === "ended",
+      "There is already an ongoing transaction for this producer. Please end the transaction before beginning another.",
+    );
+    const progress: Progress = (this.#last = { state: "open", offsets: [] });
+    try {
+      await this.#identity.begin();
+    } catch (error) {
+      progress.state = "ended";
+      throw translate(error);
+    }
+    const sender = (): MessageSender => {
+      this.#checkConnected();
+      return this.#sender;
+    };
+    const sends = sendFunctions({ sender, isIdempotent: true });
+    const whileOpen = async <Result>(call: () => Promise<Result>): Promise<Result> => {
+      check(progress.state === "open", ENDED);
+      return call();
+    };
+    return {
+      send: (record) => whileOpen(() => sends.send(record)),
+      sendBatch: (batch) => whileOpen(() => sends.sendBatch(batch)),
+      sendOffsets: (offsets) => whileOpen(() => this.#sendOffsets(progress, offsets)),
+      commit: () => this.#end(progress, "commit"),
+      abort: () => this.#end(progress, "abort"),
+      isActive: () => progress.state === "open",
+    };
+  }
+
+  /** An open transaction is left to its timeout, or to the next producer with this id. */
+  async close(): Promise<void> {
+    await this.#sender.close();
+    this.#last.state = "ended";
+  }
+
+  /** A commit without a response cannot be aborted: only its repetition tells how it went. */
+  async #settleFailed(progress: Progress): Promise<void> {
+    await this.#end(progress, "abort").catch(() => this.#end(progress, "commit"));
+  }
+
+  async #sendOffsets(
+    progress: Progress,
+    { consumerGroupId: groupId, topics }: Parameters<Transaction["sendOffsets"]>[0],
+  ): Promise<void> {
+    check(groupId, "Missing consumerGroupId");
+    check(topics, "Missing offset topics");
+    const offsets = flatOffsets(topics);
+    if (offsets.length === 0) return;
+    const group = { groupId, memberId: "", generationId: -1, groupInstanceId: null };
+    const sent = this.#identity.commitOffsets({ offsets, group });
+    progress.offsets.push(sent);
+    await sent.catch((error: unknown) => Promise.reject(translate(error)));
+    for (const listener of this.#context.offsetListeners) listener(groupId, offsets);
+  }
+
+  async #end(progress: Progress, how: "commit" | "abort"): Promise<void> {
+    check(progress.state === "open" || progress.state === "failed", ENDED);
+    progress.state = "ending";
+    try {
+      await Promise.allSettled([this.#sender.flush(), ...progress.offsets]);
+      if (how === "abort")
+        this.#identity.fail(new ProtocolError("TRANSACTION_ABORTABLE", "abort was called."));
+      await this.#identity[how]();
+      progress.state = "ended";
+    } catch (error) {
+      progress.state = "failed";
+      throw translate(error);
+    }
+  }
+}

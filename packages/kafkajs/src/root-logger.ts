@@ -1,0 +1,42 @@
+import type { Clock } from "@naru/runtime";
+import type { KafkaConfig, Logger, logLevel as Level } from "../types/index.js";
+import { logLevel } from "./enums.ts";
+import { environment, printEntry } from "./node/process.ts";
+
+/** The logger of one `Kafka`, from which those of its parts are made. */
+export function rootLogger(
+  config: Pick<KafkaConfig, "logLevel" | "logCreator">,
+  clock: Pick<Clock, "nowMs">,
+): Logger {
+  let sharedLevel = forcedLevel() ?? config.logLevel ?? logLevel.INFO;
+  const write = config.logCreator?.(sharedLevel) ?? printEntry;
+
+  function loggerOf(namespace: string | undefined, ownLevel: Level | undefined): Logger {
+    const method =
+      (label: keyof typeof logLevel) =>
+      (message: string, extra?: object): void => {
+        const level = logLevel[label];
+        if (level > (ownLevel ?? sharedLevel)) return;
+        // oxlint-disable-next-line no-restricted-globals -- It only formats the runtime's time.
+        const timestamp = new Date(clock.nowMs()).toISOString();
+        const log = { timestamp, logger: "kafkajs", message, ...extra };
+        write({ namespace: namespace as string, level, label, log });
+      };
+    return {
+      debug: method("DEBUG"),
+      info: method("INFO"),
+      warn: method("WARN"),
+      error: method("ERROR"),
+      namespace: (name, level) => loggerOf(name, forcedLevel() ?? level),
+      setLogLevel: (level) => {
+        sharedLevel = level;
+      },
+    };
+  }
+
+  return loggerOf(undefined, undefined);
+}
+
+function forcedLevel(): Level | undefined {
+  return logLevel[environment("KAFKAJS_LOG_LEVEL").toUpperCase() as keyof typeof logLevel];
+}

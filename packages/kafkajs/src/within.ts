@@ -1,0 +1,12 @@
+import type { Clock } from "@naru/runtime";
+
+/** Waits until `work` has settled, however it did, and for `timeoutMs` at most. */
+export async function within(
+  clock: Clock,
+  timeoutMs: number,
+  work: Promise<unknown>,
+): Promise<void> {
+  const done = new AbortController();
+  await Promise.race([work, clock.after(Math.max(0, timeoutMs), done.signal)]).catch(() => {});
+  done.abort();
+}

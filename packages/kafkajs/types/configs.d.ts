@@ -1,0 +1,62 @@
+// The numbers of the enums are those on the wire.
+
+export enum ConfigResourceTypes {
+  UNKNOWN = 0,
+  TOPIC = 2,
+  BROKER = 4,
+  BROKER_LOGGER = 8,
+}
+
+export enum ConfigSource {
+  UNKNOWN = 0,
+  TOPIC_CONFIG = 1,
+  DYNAMIC_BROKER_CONFIG = 2,
+  DYNAMIC_DEFAULT_BROKER_CONFIG = 3,
+  STATIC_BROKER_CONFIG = 4,
+  DEFAULT_CONFIG = 5,
+  DYNAMIC_BROKER_LOGGER_CONFIG = 6,
+}
+
+export interface ResourceConfigQuery {
+  type: ConfigResourceTypes;
+  /** A topic, or the node id of a broker. */
+  name: string;
+  /** Default: all. */
+  configNames?: string[];
+}
+
+export interface IResourceConfigEntry {
+  name: string;
+  value: string;
+}
+
+export interface IResourceConfig extends Omit<ResourceConfigQuery, "configNames"> {
+  configEntries: IResourceConfigEntry[];
+}
+
+/** A value, and the place where it was set. */
+export interface ConfigSynonyms {
+  configName: string;
+  configValue: string;
+  configSource: ConfigSource;
+}
+
+export interface ConfigEntries extends ConfigSynonyms {
+  /** All places that set it, the winning one first. Empty without `includeSynonyms`. */
+  configSynonyms: ConfigSynonyms[];
+  readOnly: boolean;
+  isDefault: boolean;
+  /** The value of a sensitive key is null. */
+  isSensitive: boolean;
+}
+
+export interface DescribeConfigResponse {
+  throttleTime: number;
+  resources: Array<{
+    resourceType: ConfigResourceTypes;
+    resourceName: string;
+    configEntries: ConfigEntries[];
+    errorCode: number;
+    errorMessage: string;
+  }>;
+}

@@ -1,0 +1,37 @@
+// Makes the files of @naru/kafkajs that are published: CommonJS, with our client inside, in the
+// places where tracers look for those of KafkaJS (docs/decisions/0036).
+//
+//   node tools/kafkajs-bundle.mjs
+import * as fs from "node:fs";
+import { createRequire } from "node:module";
+import * as path from "node:path";
+import { build } from "esbuild";
+import { commonJsOptions } from "./commonjs-options.mjs";
+
+const folder = path.join(path.dirname(import.meta.dirname), "packages/kafkajs");
+const bundle = path.join(folder, "dist/bundle.js");
+
+await build({
+  ...commonJsOptions(folder),
+  entryPoints: [path.join(folder, "src/index.ts")],
+  outfile: bundle,
+});
+
+const names = Object.keys(createRequire(import.meta.url)(bundle)).filter(
+  (name) => name !== "Kafka",
+);
+
+// Datadog's tracer replaces the export of this file.
+fs.writeFileSync(
+  path.join(folder, "src/index.js"),
+  `module.exports = require("../dist/bundle.js").Kafka;\n`,
+);
+
+// Plain assignments: Node finds the names for ES modules, and Jest can replace the values. There is
+// no `__esModule` mark, with which compiled code would find no default export.
+const lines = [
+  `const bundle = require("./dist/bundle.js");`,
+  `exports.Kafka = require("./src/index.js");`,
+  ...names.map((name) => `exports.${name} = bundle.${name};`),
+];
+fs.writeFileSync(path.join(folder, "index.js"), `${lines.join("\n")}\n`);
