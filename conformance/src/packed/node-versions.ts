@@ -2,8 +2,9 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { cacheFolder } from "../kafka/installation.ts";
-import { once, step } from "../members/installs.ts";
+import { once } from "../members/installs.ts";
 import type { Need } from "../runner/suite.ts";
+import { npmProject } from "./npm-project.ts";
 
 /** What comes with the suite: the list of versions, and the program that each runs. */
 export const nodeVersionsSource = path.join(import.meta.dirname, "../../node-versions");
@@ -14,15 +15,7 @@ export const nodeVersions: Need = once(async () => {
     return `the versions of Node are for linux-x64, this is ${process.platform}-${process.arch}`;
   }
   const wanted = fs.readFileSync(path.join(nodeVersionsSource, "package.json"), "utf8");
-  const complete = path.join(folder, "complete");
-  if (fs.existsSync(complete) && fs.readFileSync(complete, "utf8") === wanted) return undefined;
-  fs.rmSync(folder, { recursive: true, force: true });
-  fs.mkdirSync(folder, { recursive: true });
-  fs.writeFileSync(path.join(folder, "package.json"), wanted);
-  const words = ["install", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
-  const fault = await step("npm", words, folder);
-  if (fault === undefined) fs.writeFileSync(complete, wanted);
-  return fault;
+  return npmProject(folder, wanted).missing();
 });
 
 export function nodeProgram(major: number): string {

@@ -5,29 +5,18 @@ import conformance from "../../package.json" with { type: "json" };
 import { manifestsOf } from "../../../tools/tidy/manifests.ts";
 import { readTree } from "../../../tools/tidy/tree.ts";
 import { cacheFolder } from "../kafka/installation.ts";
-import { once, step } from "../members/installs.ts";
 import { output } from "../runner/processes.ts";
 import type { Need } from "../runner/suite.ts";
+import { npmProject, npmQuietly } from "./npm-project.ts";
 
 const root = path.join(import.meta.dirname, "..", "..", "..");
 const toolsManifest = path.join(root, "conformance/test-runners/package.json");
 /** The project lies below the tools, where Node finds them and npm leaves them alone. */
 const toolsFolder = path.join(cacheFolder, "test-runners");
 const PACK_LIMIT_MS = 400_000;
-const npmQuietly = ["--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
 
 /** Jest, vitest, publint and are-the-types-wrong, in the versions that `test-runners` names. */
-export const testRunners: Need = once(async () => {
-  const stamp = fs.readFileSync(toolsManifest, "utf8");
-  const complete = path.join(toolsFolder, "complete");
-  if (fs.existsSync(complete) && fs.readFileSync(complete, "utf8") === stamp) return undefined;
-  fs.rmSync(toolsFolder, { recursive: true, force: true });
-  fs.mkdirSync(toolsFolder, { recursive: true });
-  fs.copyFileSync(toolsManifest, path.join(toolsFolder, "package.json"));
-  const fault = await step("npm", ["install", ...npmQuietly], toolsFolder);
-  if (fault === undefined) fs.writeFileSync(complete, stamp);
-  return fault;
-});
+export const testRunners: Need = npmProject(toolsFolder, fs.readFileSync(toolsManifest, "utf8"));
 
 /** The main file of a tool that `testRunners` brought. */
 export function toolFile(file: string): string {

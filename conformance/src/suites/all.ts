@@ -23,6 +23,7 @@ import { exactlyOnce } from "./exactly-once.ts";
 import { filledFolder } from "./filled-folder.ts";
 import { flights } from "./flights.ts";
 import { folderSwap } from "./folder-swap.ts";
+import { fromKafkajs } from "./from-kafkajs.ts";
 import { golden } from "./golden.ts";
 import { groupFifty } from "./group-fifty.ts";
 import { groupLife } from "./group-life.ts";
@@ -63,6 +64,7 @@ import { nestjs } from "./nestjs.ts";
 import { onThreeBrokers } from "./on-three-brokers.ts";
 import { ordersAndPayments } from "./orders-and-payments.ts";
 import { packedClient } from "./packed-client.ts";
+import { packedKafkajs } from "./packed-kafkajs.ts";
 import { packedPackages } from "./packed-packages.ts";
 import { platformatic } from "./platformatic.ts";
 import { requestAndReply } from "./request-and-reply.ts";
@@ -98,11 +100,13 @@ export const suites: readonly Suite[] = [
   consoleSuite,
   kcat,
   kafkajs,
+  fromKafkajs,
   kafkaTs,
   kafkaPythonSuite,
   platformatic,
   packedPackages,
   packedClient,
+  packedKafkajs,
   testRunners,
   nestjs,
   consumerGroups,

@@ -1,0 +1,195 @@
+// Libraries that were written for KafkaJS, used as their READMEs say. Each gets a process, since
+// tracers must be loaded first. The process must end by itself.
+//
+//   node company.cjs NAME BOOTSTRAP
+const assert = require("node:assert/strict");
+const { once } = require("node:events");
+const http = require("node:http");
+
+const [name, bootstrap] = process.argv.slice(2);
+
+function newKafka(config) {
+  const { Kafka, logLevel } = require("kafkajs");
+  return new Kafka({
+    brokers: [bootstrap],
+    connectionTimeout: 30_000,
+    logLevel: logLevel.ERROR,
+    ...config,
+  });
+}
+
+/** Sends one record, and resolves to what `read` makes of it inside the handler. */
+async function roundTrip({
+  value = "hello",
+  compression,
+  prepare,
+  read = (message) => String(message.value),
+} = {}) {
+  const kafka = newKafka();
+  const topic = `${name}-${compression ?? 0}`;
+  const [producer, consumer] = [kafka.producer(), kafka.consumer({ groupId: topic })];
+  prepare?.(producer, consumer);
+  await Promise.all([producer.connect(), consumer.connect()]);
+  await producer.send({ topic, compression, messages: [{ value }] });
+  await consumer.subscribe({ topic, fromBeginning: true });
+  const result = await new Promise(
+    (resolve) => void consumer.run({ eachMessage: async ({ message }) => resolve(read(message)) }),
+  );
+  await Promise.all([producer.disconnect(), consumer.disconnect()]);
+  return result;
+}
+
+/** An HTTP server on loopback that gives one response to all; resolves to its URL. */
+async function serve(response, onBody = () => {}) {
+  const server = http.createServer((request, reply) => {
+    void request.toArray().then((chunks) => {
+      onBody(Buffer.concat(chunks));
+      reply
+        .writeHead(200, { "content-type": "application/json", connection: "close" })
+        .end(JSON.stringify(response));
+    });
+  });
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  return `http://127.0.0.1:${server.address().port}`;
+}
+
+const programs = {
+  async alone() {
+    const kafkajs = require("kafkajs");
+    const imported = await import("kafkajs");
+    for (const each of Object.keys(require("real-kafkajs")))
+      assert.ok(imported[each] && imported[each] === kafkajs[each], each);
+    assert.equal(kafkajs.__esModule, undefined);
+    assert.equal(require("kafkajs/src/index.js"), imported.default.Kafka);
+    const { GZIP, Snappy, LZ4, ZSTD } = kafkajs.CompressionTypes;
+    const value = "hello ".repeat(99);
+    assert.deepEqual(
+      await Promise.all(
+        [GZIP, Snappy, LZ4].map((compression) => roundTrip({ value, compression })),
+      ),
+      [value, value, value],
+    );
+    const producer = newKafka().producer();
+    await producer.connect();
+    await assert.rejects(
+      producer.send({ topic: name, compression: ZSTD, messages: [{ value }] }),
+      /Node 22.15/,
+    );
+    await producer.disconnect();
+  },
+
+  async opentelemetry() {
+    const { context, propagation, trace } = require("@opentelemetry/api");
+    const { AsyncLocalStorageContextManager } = require("@opentelemetry/context-async-hooks");
+    const { W3CTraceContextPropagator } = require("@opentelemetry/core");
+    const { KafkaJsInstrumentation } = require("@opentelemetry/instrumentation-kafkajs");
+    const {
+      InMemorySpanExporter,
+      SimpleSpanProcessor,
+      TracerProvider,
+    } = require("@opentelemetry/sdk-trace");
+    const exporter = new InMemorySpanExporter();
+    context.setGlobalContextManager(new AsyncLocalStorageContextManager());
+    propagation.setGlobalPropagator(new W3CTraceContextPropagator());
+    trace.setGlobalTracerProvider(
+      new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] }),
+    );
+    new KafkaJsInstrumentation().enable();
+    const traceId = await roundTrip({ read: () => trace.getActiveSpan()?.spanContext().traceId });
+    assert.deepEqual(
+      exporter.getFinishedSpans().map((span) => [span.name, span.spanContext().traceId]),
+      [
+        [`send ${name}-0`, traceId],
+        [`process ${name}-0`, traceId],
+      ],
+    );
+  },
+
+  async "dd-trace"() {
+    let reported = "";
+    const url = await serve({}, (body) => (reported += body));
+    Object.assign(process.env, {
+      DD_INSTRUMENTATION_TELEMETRY_ENABLED: "false",
+      DD_REMOTE_CONFIGURATION_ENABLED: "false",
+      DD_CRASHTRACKING_ENABLED: "false",
+    });
+    const tracer = require("dd-trace")
+      .init({ url, flushInterval: 0, plugins: false })
+      .use("kafkajs");
+    const [sent, handled] = await roundTrip({
+      read: ({ headers }) => [
+        String(headers["x-datadog-trace-id"]),
+        tracer.scope().active()?.context().toTraceId(),
+      ],
+    });
+    assert.equal(handled, sent);
+    await once(process, "beforeExit");
+    assert.match(reported, /kafka\.produce[^]*kafka\.consume/);
+  },
+
+  async "kafkajs-snappy"() {
+    const { CompressionCodecs, CompressionTypes } = require("kafkajs");
+    let useCount = 0;
+    CompressionCodecs[CompressionTypes.Snappy] = () =>
+      (useCount += 1) && require("kafkajs-snappy")();
+    assert.deepEqual(
+      [await roundTrip({ compression: CompressionTypes.Snappy }), useCount],
+      ["hello", 2],
+    );
+  },
+
+  async "confluent-schema-registry"() {
+    const { SchemaRegistry } = require("@kafkajs/confluent-schema-registry");
+    const schema = {
+      type: "record",
+      name: "Order",
+      namespace: "shop",
+      fields: [{ name: "item", type: "string" }],
+    };
+    const registry = new SchemaRegistry({ host: await serve({ schema: JSON.stringify(schema) }) });
+    const order = await roundTrip({
+      value: await registry.encode(7, { item: "pen" }),
+      read: ({ value }) => registry.decode(value),
+    });
+    assert.equal(order.item, "pen");
+  },
+
+  async "prometheus-exporter"() {
+    const exporter = require("@christiangalsterer/kafkajs-prometheus-exporter");
+    const { register } = require("prom-client");
+    await roundTrip({
+      prepare(producer, consumer) {
+        exporter.monitorKafkaJSProducer(producer, register);
+        exporter.monitorKafkaJSConsumer(consumer, register);
+      },
+    });
+    const metrics = await register.metrics();
+    for (const metric of [
+      "producer_request_size_total",
+      "consumer_request_total",
+      "consumer_fetch_total",
+      "consumer_batch_size_total",
+      "consumer_connection_close_total",
+    ]) {
+      assert.match(metrics, new RegExp(`^kafka_${metric}\\S* [1-9]`, "m"));
+    }
+    assert.doesNotMatch(metrics, /NaN|undefined/);
+  },
+
+  async "msk-iam"() {
+    const { createMechanism } = require("@jm18457/kafkajs-msk-iam-authentication-mechanism");
+    const adminOf = (accessKeyId) =>
+      newKafka({
+        sasl: createMechanism({
+          region: "eu-west-1",
+          credentials: { accessKeyId, secretAccessKey: "example" },
+        }),
+      }).admin();
+    const admin = adminOf("KNOWN");
+    await admin.connect();
+    await admin.disconnect();
+    await assert.rejects(adminOf("STRANGER").connect(), /Access denied/);
+  },
+};
+
+void programs[name]().then(() => console.log("done"));

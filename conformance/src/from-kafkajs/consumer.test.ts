@@ -1,0 +1,200 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { PartitionAssigners, type EachBatchPayload } from "@naru/kafkajs";
+import { payloads } from "./stage.ts";
+import { groupId, into, inWorld, topic } from "./world.ts";
+
+test("a handler that takes longer than session and rebalanceTimeout stays in its group", () =>
+  inWorld(async (world) => {
+    let calls = 0;
+    const consumer = await world.member(
+      { eachMessage: () => world.clock.after(20_000 * (calls += 1)) },
+      { sessionTimeout: 6_000, rebalanceTimeout: 6_000 },
+    );
+    const joins = payloads(consumer, "GROUP_JOIN");
+    await world.send("a");
+    await world.until(() => calls);
+    await consumer.stop();
+    assert.deepEqual([calls, joins, (await world.committed())[0]], [1, [], "1"]);
+  }));
+
+test("a handler that a rebalance has given up on is stale, and commits nothing", () =>
+  inWorld(async (world) => {
+    const config = { rebalanceTimeout: 10_000 };
+    let stuck: EachBatchPayload | undefined;
+    await world.send("abc");
+    const eachBatch = async (payload: EachBatchPayload): Promise<void> => {
+      (stuck = payload).resolveOffset("0");
+      await new Promise(() => {});
+    };
+    await world.member({ eachBatch }, config);
+    await world.until(() => stuck);
+    await world.member({}, config);
+    assert.equal(stuck!.isStale(), true);
+    const all = { topics: [{ topic, partitions: [{ partition: 0, offset: "3" }] }] };
+    await assert.rejects(stuck!.commitOffsetsIfNecessary(all), { type: "REBALANCE_IN_PROGRESS" });
+    assert.equal((await world.committed())[0], "1");
+  }));
+
+test("a member that is cut off hands out nothing after its session, and goes on later", () =>
+  inWorld(async (world) => {
+    await world.send("x".repeat(20));
+    const offsets = new Set<string>();
+    await world.member(
+      { eachMessage: ({ message }) => offsets.add(message.offset) && world.clock.after(1_000) },
+      { sessionTimeout: 6_000 },
+    );
+    await world.until(() => offsets.size);
+    world.cluster.disconnect(["clients"], [1]);
+    await world.clock.after(15_000);
+    assert.ok(offsets.size <= 6, `${offsets.size} records`);
+    await world.cluster.heal();
+    await world.until(() => offsets.size === 20);
+  }));
+
+test("a consumer whose cluster is gone crashes with restart, and reads on when it is back", () =>
+  inWorld(async (world) => {
+    const values: string[] = [];
+    const crashes = payloads(await world.member(into(values), { sessionTimeout: 6_000 }), "CRASH");
+    await world.cluster.brokers[0]!.kill();
+    await world.until(() => crashes.length === 2);
+    for (const { restart, error } of crashes)
+      assert.deepEqual([restart, error.name], [true, "KafkaJSNumberOfRetriesExceeded"]);
+    await world.cluster.heal();
+    await world.send("a");
+    await world.until(() => values.length);
+  }));
+
+test("a consumer disconnects within seconds while its broker is silent", () =>
+  inWorld(async (world) => {
+    let isCut = false;
+    await world.send("a");
+    const consumer = await world.member(
+      {
+        async eachMessage() {
+          world.cluster.disconnect(["clients"], [1]);
+          isCut = true;
+        },
+      },
+      { retry: { retries: Infinity } },
+    );
+    await world.until(() => isCut);
+    assert.ok((await world.timeOf(() => consumer.disconnect())) < 9_000);
+  }));
+
+test("a consumer that is disconnected during its crash does not start anew", () =>
+  inWorld(async (world) => {
+    const restartOnFailure = (): Promise<boolean> => consumer.disconnect().then(() => true);
+    const consumer = await world.member(
+      { eachMessage: () => Promise.reject(null) },
+      { retry: { retries: 0, restartOnFailure } },
+    );
+    const [crashes, joins] = [payloads(consumer, "CRASH"), payloads(consumer, "GROUP_JOIN")];
+    await world.send("a");
+    await world.clock.after(3_000);
+    assert.deepEqual([crashes.map(({ restart }) => restart), joins], [[false], []]);
+  }));
+
+test("a partition that is busy, or was paused, does not wait for the fetch of idle ones", () =>
+  inWorld(async (world) => {
+    let count = 0;
+    const consumer = await world.member({
+      eachMessage: () => world.clock.after(10).then(() => void (count += 1)),
+    });
+    const sendAndRead = async (): Promise<void> => {
+      const before = count;
+      await Promise.all([world.send("a"), world.until(() => count > before)]);
+    };
+    for (let round = 0; round < 3; round += 1) assert.ok((await world.timeOf(sendAndRead)) < 250);
+    consumer.pause([{ topic, partitions: [0] }]);
+    await world.clock.after(6_000);
+    consumer.resume([{ topic }]);
+    assert.ok((await world.timeOf(sendAndRead)) < 250);
+  }));
+
+test("a seek to -1 goes to the end, whatever fromBeginning says", () =>
+  inWorld(async (world) => {
+    const values: string[] = [];
+    await world.send("ab");
+    (await world.member(into(values))).seek({ topic, partition: 0, offset: "-1" });
+    await world.until(async () => (await world.committed())[0] === "2");
+    await world.send("c");
+    await world.until(() => values.length);
+    assert.deepEqual(values, ["c"]);
+  }));
+
+test("a topic that is made anew while a handler runs is read from its beginning", () =>
+  inWorld(async (world) => {
+    const values: string[] = [];
+    await world.send("a");
+    await world.member(
+      {
+        async eachMessage({ message }) {
+          if (values.push(String(message.value)) > 1) return;
+          await world.kafka.admin().deleteTopics({ topics: [topic] });
+          await world.kafka.admin().createTopics({ topics: [{ topic, numPartitions: 4 }] });
+          await world.send("xy");
+          await world.clock.after(2_000);
+        },
+      },
+      { allowAutoTopicCreation: false, metadataMaxAge: 1_000 },
+    );
+    await world.until(() => values.includes("y"));
+    assert.deepEqual(values, ["a", "x", "y"]);
+  }));
+
+test("subscribe waits for the topic that it creates, also without retries", () =>
+  inWorld(async (world) => {
+    const subscribe = (allowAutoTopicCreation: boolean) =>
+      world.kafka
+        .consumer({ groupId, allowAutoTopicCreation, retry: { retries: 0 } })
+        .subscribe({ topic: "new" });
+    await assert.rejects(subscribe(false), { type: "UNKNOWN_TOPIC_OR_PARTITION" });
+    await subscribe(true);
+  }));
+
+test("a static member comes back without a rebalance", () =>
+  inWorld(async (world) => {
+    const first = await world.member({}, { groupInstanceId: "one" });
+    const second = await world.member({}, { groupInstanceId: "two" });
+    const rebalances = payloads(first, "REBALANCING");
+    await second.disconnect();
+    await world.member({}, { groupInstanceId: "two" });
+    assert.deepEqual(rebalances, []);
+  }));
+
+for (const [protocol, config, interrupted] of [
+  ["range", { partitionAssigners: [PartitionAssigners.range] }, 4],
+  ["cooperative-sticky", { partitionAssigners: [PartitionAssigners.cooperativeSticky] }, 2],
+  ["uniform", { groupProtocol: "consumer" as const }, 2],
+] as const) {
+  test(`a second member of a ${protocol} group interrupts ${interrupted} of four handlers`, () =>
+    inWorld(async (world) => {
+      const [running, ended] = [new Set<number>(), new Set<number>()];
+      for (const partition of [0, 1, 2, 3]) await world.send("a", partition);
+      const eachBatch = async (payload: EachBatchPayload): Promise<void> => {
+        running.add(payload.batch.partition);
+        await world
+          .until(() => payload.heartbeat())
+          .finally(() => ended.add(payload.batch.partition));
+      };
+      const first = await world.member(
+        { partitionsConsumedConcurrently: 4, eachBatch },
+        config as never,
+      );
+      await world.until(() => running.size === 4);
+      const joins = payloads(first, "GROUP_JOIN");
+      const values: string[] = [];
+      await world.member(into(values), config as never);
+      await world.until(() => values.length === 2);
+      const group = await first.describeGroup();
+      assert.deepEqual(
+        [ended.size, joins.at(-1)!.memberAssignment[topic]!.length],
+        [interrupted, 2],
+      );
+      assert.deepEqual(
+        [group.groupId, group.protocol, group.members.length],
+        [groupId, protocol, 2],
+      );
+    }));
+}

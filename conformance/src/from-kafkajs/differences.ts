@@ -1,0 +1,138 @@
+/**
+ * A note of a program that differs between the two packages, with both values and the reason.
+ *
+ *   mended    a fault of KafkaJS
+ *   added     more than KafkaJS has
+ *   left out  an inner part of KafkaJS
+ */
+export interface Difference {
+  readonly program: string;
+  readonly note: string;
+  readonly kafkajs: unknown;
+  readonly ours: unknown;
+  readonly kind: "mended" | "added" | "left out";
+  readonly because: string;
+}
+
+export const differences: readonly Difference[] = [
+  {
+    program: "errors of the language",
+    note: "story",
+    kafkajs: "a STOP DISCONNECT CRASH",
+    ours: "a a b b c c d d",
+    kind: "mended",
+    because: "One record that is no JSON must not end a consumer for good.",
+  },
+  {
+    program: "three records that fail once each",
+    note: "story",
+    kafkajs: "a a b b c STOP DISCONNECT asked CRASH CONNECT GROUP_JOIN c d",
+    ours: "a a b b c c d",
+    kind: "mended",
+    because: "Retries are counted for each record.",
+  },
+  {
+    program: "a partition that waits for its next try",
+    note: "otherGoesOn",
+    kafkajs: false,
+    ours: true,
+    kind: "mended",
+    because: "A back-off belongs to its partition.",
+  },
+  {
+    program: "disconnect that a handler awaits",
+    note: "returns",
+    kafkajs: false,
+    ours: true,
+    kind: "mended",
+    because: "KafkaJS waits for the handler, which waits for it.",
+  },
+  {
+    program: "a handler that takes longer than rebalanceTimeout",
+    note: "heartbeatsGoOn",
+    kafkajs: false,
+    ours: true,
+    kind: "mended",
+    because: "Heartbeats have a timer of their own.",
+  },
+  {
+    program: "a handler that takes longer than rebalanceTimeout",
+    note: "becomesStale",
+    kafkajs: false,
+    ours: true,
+    kind: "mended",
+    because: "A handler must be able to learn that another member has its records.",
+  },
+  {
+    program: "disconnect while the broker is silent",
+    note: "returns",
+    kafkajs: false,
+    ours: true,
+    kind: "mended",
+    because: "A process must be able to end while its cluster is away.",
+  },
+  {
+    program: "a lost response among the sends of an idempotent producer",
+    note: "isOnceAndInOrder",
+    kafkajs: false,
+    ours: true,
+    kind: "mended",
+    because: "KafkaJS gives the sequence number of a failed send to the next one.",
+  },
+  {
+    program: "events of requests",
+    note: "warnings",
+    kafkajs: ["TimeoutNegativeWarning"],
+    ours: [],
+    kind: "mended",
+    because: "KafkaJS sets a timer in the past after each response.",
+  },
+  {
+    program: "sends of an idempotent producer that are made together",
+    note: "requests",
+    kafkajs: 10,
+    ours: 1,
+    kind: "mended",
+    because: "Sends that are made together share a batch.",
+  },
+  {
+    program: "sends that are refused",
+    note: "missingPartition",
+    kafkajs: "",
+    ours: 'KafkaJSNonRetriableError: Invalid partition 9 for topic "NAME", expected 0 to 1',
+    kind: "mended",
+    because: "KafkaJS drops the record and resolves.",
+  },
+  {
+    program: "sends that are refused",
+    note: "undefinedHeader",
+    kafkajs: false,
+    ours: true,
+    kind: "mended",
+    because: "KafkaJS's types allow a header that is undefined, and its encoder throws.",
+  },
+  {
+    program: "codecs",
+    note: "read",
+    kafkajs: "abc",
+    ours: "abc234",
+    kind: "added",
+    because: "Snappy, LZ4 and zstd are built in.",
+  },
+  {
+    program: "exports and error classes",
+    note: "assigners",
+    kafkajs: ["roundRobin"],
+    ours: ["roundRobin", "range", "cooperativeSticky"],
+    kind: "added",
+    because: "They let a group be shared with Java's and librdkafka's members.",
+  },
+  {
+    program: "an assigner of the program's",
+    note: "broker",
+    kafkajs: "a broker",
+    ours: "KafkaJSNotImplemented",
+    kind: "left out",
+    because: "A Broker is KafkaJS's whole protocol layer.",
+  },
+];

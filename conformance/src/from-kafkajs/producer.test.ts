@@ -1,0 +1,135 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  CompressionCodecs,
+  CompressionTypes,
+  type Producer,
+  type ProducerConfig,
+} from "@naru/kafkajs";
+import { into, inWorld, topic, type World } from "./world.ts";
+
+const one = (value: string) => ({ topic, messages: [{ value, partition: 0 }] });
+
+/** It has sent "first". */
+async function producerOf(world: World, config?: ProducerConfig): Promise<Producer> {
+  const producer = world.kafka.producer(config);
+  await producer.connect();
+  await producer.send(one("first"));
+  return producer;
+}
+
+test("a send fails after its retries while the broker is down, and the next one works later", () =>
+  inWorld(async (world) => {
+    const producer = await producerOf(world, {
+      retry: { retries: 3, initialRetryTime: 1_000, factor: 0 },
+    });
+    await world.cluster.brokers[0]!.kill();
+    const tookMs = await world.timeOf(() =>
+      assert.rejects(producer.send(one("lost")), {
+        name: "KafkaJSNumberOfRetriesExceeded",
+        retryCount: 3,
+        retryTime: 8_000,
+      }),
+    );
+    assert.ok(tookMs >= 7_000 && tookMs < 11_000, `${tookMs} ms`);
+    await world.cluster.heal();
+    await producer.send(one("last"));
+    assert.deepEqual(await world.cluster.values(topic), ["first", "last"]);
+  }));
+
+test("disconnect delivers open sends, and rejects those that would be retried without end", () =>
+  inWorld(async (world) => {
+    const producer = await producerOf(world, { idempotent: true });
+    await Promise.all([producer.send(one("open")), producer.disconnect()]);
+    await producer.connect();
+    await producer.send(one("again"));
+    await world.cluster.brokers[0]!.kill();
+    const sent = assert.rejects(producer.send(one("lost")), /disconnected before/);
+    await world.clock.after(30_000);
+    assert.ok((await world.timeOf(() => producer.disconnect())) < 4_000);
+    await sent;
+  }));
+
+test("a send that the broker refuses fails none that shared its batch", () =>
+  inWorld(async (world) => {
+    await world.cluster.createTopic("latest", {
+      numPartitions: 1,
+      configs: { "cleanup.policy": "compact" },
+    });
+    for (const idempotent of [false, true]) {
+      const producer = await producerOf(world, { idempotent });
+      const sends = [["a"], ["b", null], ["c", "d"]].map((keys) =>
+        producer.send({ topic: "latest", messages: keys.map((key) => ({ key, value: key })) }),
+      );
+      assert.deepEqual(
+        (await Promise.allSettled(sends)).map(({ status }) => status),
+        ["fulfilled", "rejected", "fulfilled"],
+      );
+    }
+    assert.equal((await world.cluster.values("latest")).join(""), "acdacd");
+  }));
+
+test("sends keep their order behind a slow codec, and a codec that throws fails its send alone", (context) =>
+  inWorld(async (world) => {
+    const builtIn = CompressionCodecs[CompressionTypes.LZ4]();
+    context.mock.method(CompressionCodecs, String(CompressionTypes.LZ4) as never, () => ({
+      async compress(encoder: { buffer: Buffer }) {
+        await world.clock.after(100);
+        if (encoder.buffer.includes("bad")) throw new Error("no");
+        return builtIn.compress(encoder);
+      },
+    }));
+    const producer = await producerOf(world, { idempotent: true });
+    const packed = (value: string) =>
+      producer.send({ ...one(value), compression: CompressionTypes.LZ4 });
+    await Promise.all([
+      packed("a"),
+      producer.send(one("b")),
+      assert.rejects(packed("bad"), /no/),
+      producer.send(one("c")),
+    ]);
+    assert.deepEqual(await world.cluster.values(topic), ["first", "a", "b", "c"]);
+  }));
+
+test("the timeout of a send ends the leader's wait for its followers", () =>
+  inWorld(
+    async (world) => {
+      const producer = await producerOf(world, { retry: { retries: 0 } });
+      const leader = await world.cluster.leader(topic, 0);
+      for (const broker of world.cluster.brokers) if (broker !== leader) broker.pause();
+      await producer.send({ ...one("leader alone"), acks: 1 });
+      const tookMs = await world.timeOf(() =>
+        assert.rejects(producer.send({ ...one("all"), timeout: 700 }), /The request timed out/),
+      );
+      assert.ok(tookMs >= 700 && tookMs < 1_000, `${tookMs} ms`);
+      await world.cluster.heal();
+    },
+    { brokers: 2 },
+  ));
+
+test("a transaction whose commit has failed does not keep the next one from beginning", () =>
+  inWorld(async (world) => {
+    const producer = await producerOf(world, { transactionalId: "t" });
+    const failed = await producer.transaction();
+    await failed.send(one("aborted"));
+    await assert.rejects(failed.send(one("x".repeat(1_100_000))), { type: "MESSAGE_TOO_LARGE" });
+    await assert.rejects(failed.commit(), { type: "MESSAGE_TOO_LARGE" });
+    const next = await producer.transaction();
+    await Promise.all([next.send(one("committed")), next.commit()]);
+    const values: string[] = [];
+    await world.member(into(values));
+    await world.until(() => values.includes("committed"));
+    assert.deepEqual(values, ["first", "committed"]);
+  }));
+
+test("a producer learns of new partitions after metadataMaxAge, and creates a deleted topic again", () =>
+  inWorld(async (world) => {
+    const producer = await producerOf(world, { idempotent: true, metadataMaxAge: 2_000 });
+    const admin = world.kafka.admin();
+    await admin.createPartitions({ topicPartitions: [{ topic, count: 5 }] });
+    await world.clock.after(2_500);
+    await producer.send({ topic, messages: [{ partition: 4, value: "new" }] });
+    await admin.deleteTopics({ topics: [topic] });
+    await producer.send(one("again"));
+    assert.deepEqual(await world.cluster.values(topic), ["again"]);
+  }));

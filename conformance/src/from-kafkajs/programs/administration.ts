@@ -1,0 +1,142 @@
+import { outcome, quickRetry, type Programs } from "../stage.ts";
+
+const sorted = <Item extends { partition: number }>(items: Item[]): Item[] =>
+  items.toSorted((a, b) => a.partition - b.partition);
+
+export const administration: Programs = {
+  async "topics and their partitions"(stage) {
+    const admin = stage.kafka.admin({ retry: quickRetry });
+    const topic = `${stage.name}-new`;
+    const create = (config: object = {}, options: object = {}) =>
+      outcome(() =>
+        admin.createTopics({
+          waitForLeaders: false,
+          timeout: 30_000,
+          topics: [{ topic, ...config }],
+          ...options,
+        }),
+      );
+    const grow = (count: number) =>
+      outcome(() =>
+        admin.createPartitions({ timeout: 30_000, topicPartitions: [{ topic, count }] }),
+      );
+    const remove = () => outcome(() => admin.deleteTopics({ timeout: 30_000, topics: [topic] }));
+    const created = [
+      await create({ replicationFactor: 9 }),
+      await create({}, { validateOnly: true }),
+      await create(),
+      await create(),
+    ];
+    await stage.until(async () => (await admin.listTopics()).includes(topic));
+    return {
+      created,
+      metadata: await admin.fetchTopicMetadata({ topics: [topic] }),
+      missing: [
+        await outcome(() => admin.fetchTopicMetadata({ topics: ["missing"] })),
+        await outcome(() => admin.fetchTopicOffsets("missing")),
+      ],
+      grown: [await grow(3), await grow(2)],
+      moves: await admin.listPartitionReassignments({}),
+      deleted: [await remove(), await remove()],
+    };
+  },
+
+  async "offsets of a topic, and deleting its records"({ admin, producer, name: topic }) {
+    const nowMs = Date.now();
+    await producer.send({
+      topic,
+      messages: [0, 10, 20].map((ms) => ({
+        value: "x",
+        partition: 0,
+        timestamp: String(nowMs + ms),
+      })),
+    });
+    const remove = (partition: number, offset: string) =>
+      outcome(() => admin.deleteTopicRecords({ topic, partitions: [{ partition, offset }] }));
+    return {
+      byTime: [
+        sorted(await admin.fetchTopicOffsetsByTimestamp(topic, nowMs + 5)),
+        sorted(await admin.fetchTopicOffsetsByTimestamp(topic, nowMs + 99)),
+      ],
+      deleted: [await remove(0, "2"), await remove(0, "99"), await remove(7, "1")],
+      offsets: sorted(await admin.fetchTopicOffsets(topic)),
+    };
+  },
+
+  async "a group and its offsets"(stage) {
+    const { admin, name: topic, name: groupId } = stage;
+    await stage.send("abc");
+    const consumer = await stage.consumer();
+    await consumer.run({ eachMessage: async () => {} });
+    const reset = () => outcome(() => admin.resetOffsets({ groupId, topic, earliest: true }));
+    const whileRunning = [await reset(), await outcome(() => admin.deleteGroups([groupId]))];
+    await consumer.disconnect();
+    await reset();
+    return {
+      whileRunning,
+      reset: await stage.committed(),
+      listed: (await admin.listGroups()).groups.filter((group) => group.groupId === groupId),
+      described: await admin.describeGroups([groupId, "unknown"]),
+      deleted: await admin.deleteGroups([groupId]),
+    };
+  },
+
+  async "offsets that are resolved"(stage) {
+    await stage.send("abc");
+    const [list] = await stage.admin.fetchOffsets({
+      groupId: stage.name,
+      topics: [stage.name],
+      resolveOffsets: true,
+    });
+    return { resolved: sorted(list!.partitions), committed: await stage.committed() };
+  },
+
+  async configurations(stage) {
+    const resource = { type: stage.kafkajs.ConfigResourceTypes.TOPIC, name: stage.name };
+    const alter = (value: string) =>
+      outcome(() =>
+        stage.admin.alterConfigs({
+          validateOnly: false,
+          resources: [{ ...resource, configEntries: [{ name: "cleanup.policy", value }] }],
+        }),
+      );
+    const describe = (of = resource, key = "cleanup.policy") =>
+      stage.admin.describeConfigs({
+        includeSynonyms: true,
+        resources: [{ ...of, configNames: [key] }],
+      });
+    const altered = [await alter("never"), await alter("compact")];
+    await stage.until(async () => JSON.stringify(await describe()).includes("compact"));
+    return {
+      altered,
+      topic: await describe(),
+      broker: await describe(
+        { type: stage.kafkajs.ConfigResourceTypes.BROKER, name: "1" },
+        "num.partitions",
+      ),
+    };
+  },
+
+  async ACLs(stage) {
+    const { admin, kafkajs } = stage;
+    const filter = {
+      resourceName: `${stage.name}-guarded`,
+      resourceType: kafkajs.AclResourceTypes.TOPIC,
+      resourcePatternType: kafkajs.ResourcePatternTypes.LITERAL,
+      operation: kafkajs.AclOperationTypes.READ,
+      permissionType: kafkajs.AclPermissionTypes.ALLOW,
+    };
+    const created = await admin.createAcls({
+      acl: [{ ...filter, principal: "User:alice", host: "*" }],
+    });
+    await stage.until(async () => (await admin.describeAcls(filter)).resources.length);
+    return {
+      created,
+      described: await admin.describeAcls(filter),
+      denied: await outcome(() =>
+        stage.kafka.consumer({ groupId: "g" }).subscribe({ topic: filter.resourceName }),
+      ),
+      deleted: await admin.deleteAcls({ filters: [filter] }),
+    };
+  },
+};

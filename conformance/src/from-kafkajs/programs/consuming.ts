@@ -1,0 +1,200 @@
+import * as timers from "node:timers/promises";
+import type { ConsumerRunConfig } from "@naru/kafkajs";
+import {
+  letters,
+  outcome,
+  payloads,
+  shape,
+  type Notes,
+  type Programs,
+  type Stage,
+} from "../stage.ts";
+
+/** The commits of a consumer that reads one batch of five records. */
+async function commitsOf(stage: Stage, config: ConsumerRunConfig): Promise<Notes> {
+  await stage.send("abcde");
+  const consumer = await stage.consumer();
+  const commits = payloads(consumer, "COMMIT_OFFSETS");
+  const ends = payloads(consumer, "END_BATCH_PROCESS");
+  await consumer.run(config);
+  await stage.until(() => ends.length);
+  await consumer.disconnect();
+  return { commits: commits.map(({ topics }) => topics), committed: await stage.committed() };
+}
+
+const nothing = async (): Promise<void> => {};
+
+export const consuming: Programs = {
+  "a commit after each batch": (stage) => commitsOf(stage, { eachMessage: nothing }),
+  autoCommitThreshold: (stage) =>
+    commitsOf(stage, { autoCommitThreshold: 2, eachMessage: nothing }),
+  autoCommitInterval: (stage) =>
+    commitsOf(stage, { autoCommitInterval: 1, eachMessage: () => timers.setTimeout(5) }),
+  "without autoCommit": (stage) =>
+    commitsOf(stage, { autoCommit: false, autoCommitThreshold: 1, eachMessage: nothing }),
+  commitOffsetsIfNecessary: (stage) =>
+    commitsOf(stage, {
+      autoCommit: false,
+      autoCommitThreshold: 3,
+      async eachBatch(payload) {
+        for (const { offset } of payload.batch.messages) {
+          payload.resolveOffset(offset);
+          await payload.commitOffsetsIfNecessary();
+        }
+        await payload.commitOffsetsIfNecessary(payload.uncommittedOffsets());
+      },
+    }),
+
+  async "a batch that is resolved in parts, up to its transaction marker"(stage) {
+    const producer = stage.kafka.producer({ transactionalId: stage.name });
+    await producer.connect();
+    const transaction = await producer.transaction();
+    await transaction.send({
+      topic: stage.name,
+      messages: ["a", "b", "c"].map((value) => ({ value, partition: 0 })),
+    });
+    await transaction.commit();
+    const consumer = await stage.consumer();
+    const starts = payloads(consumer, "START_BATCH_PROCESS");
+    const calls: unknown[] = [];
+    await consumer.run({
+      eachBatchAutoResolve: false,
+      async eachBatch(payload) {
+        const { batch } = payload;
+        payload.resolveOffset(batch.messages[0]!.offset);
+        calls.push([
+          shape(payload),
+          letters(batch.messages),
+          batch.isEmpty(),
+          payload.isStale(),
+          payload.isRunning(),
+          payload.uncommittedOffsets(),
+        ]);
+      },
+    });
+    await stage.until(() => calls.length === 3);
+    await consumer.stop();
+    return { starts, calls, committed: await stage.committed() };
+  },
+
+  async "commits by hand"(stage) {
+    const consumer = await stage.consumer();
+    const commit = (offset: string) =>
+      outcome(() =>
+        consumer.commitOffsets([{ topic: stage.name, partition: 0, offset, metadata: "note" }]),
+      );
+    const early = await commit("1");
+    await stage.send("abc");
+    await consumer.run({ autoCommit: false, eachMessage: nothing });
+    return {
+      early,
+      outcomes: [await commit("-1"), await commit("x"), await commit("2")],
+      offsets: await stage.admin.fetchOffsets({ groupId: stage.name }),
+    };
+  },
+
+  async "fromBeginning of each subscription, by name and by RegExp"(stage) {
+    const other = `${stage.name}-other`;
+    const send = (value: string) => stage.producer.send({ topic: other, messages: [{ value }] });
+    await Promise.all([send("old"), stage.send("a")]);
+    const consumer = await stage.consumer();
+    await consumer.subscribe({ topics: [new RegExp(`^${stage.name}-OTH`, "i")] });
+    const read: string[] = [];
+    await consumer.run({
+      eachMessage: async ({ message }) => void read.push(String(message.value)),
+    });
+    await stage.until(() => read.length);
+    await send("new");
+    await stage.until(() => read.includes("new"));
+    return { read, late: await outcome(() => consumer.subscribe({ topic: other })) };
+  },
+
+  async "pause and resume"(stage) {
+    await stage.send("abc");
+    const consumer = await stage.consumer();
+    let read = "";
+    let resume = (): void => {};
+    await consumer.run({
+      async eachMessage(payload) {
+        read += String(payload.message.value);
+        if (read === "a") resume = payload.pause();
+      },
+    });
+    await stage.until(() => read);
+    await stage.send("x", 1);
+    await stage.until(() => read.includes("x"));
+    const paused = [consumer.paused()];
+    consumer.pause([{ topic: stage.name }]);
+    paused.push(consumer.paused());
+    const fetches = payloads(consumer, "FETCH");
+    await stage.until(() => fetches.length > 2);
+    resume();
+    await stage.until(() => read.includes("c"));
+    return { read, paused: [...paused, consumer.paused()] };
+  },
+
+  async seek(stage) {
+    await stage.send("abcde");
+    const consumer = await stage.consumer();
+    const seek = (offset: string) => consumer.seek({ topic: stage.name, partition: 0, offset });
+    const offsets = ["1", "99", "-2"];
+    const calls: unknown[] = [];
+    void consumer.run({
+      async eachBatch(payload) {
+        if (calls.length < offsets.length) seek(offsets[calls.length]!);
+        calls.push([letters(payload.batch.messages), payload.isStale()]);
+      },
+    });
+    seek("3");
+    await stage.until(() => calls.length > offsets.length);
+    await consumer.stop();
+    return { calls, committed: await stage.committed() };
+  },
+
+  async partitionsConsumedConcurrently(stage) {
+    await Promise.all([stage.send("ab"), stage.send("cd", 1)]);
+    const most = [];
+    for (const count of [1, 2]) {
+      const consumer = await stage.consumer({ groupId: `${stage.name}-${count}` });
+      const running: number[] = [];
+      let now = 0;
+      await consumer.run({
+        partitionsConsumedConcurrently: count,
+        async eachMessage() {
+          running.push((now += 1));
+          await Promise.all([timers.setTimeout(10), stage.until(() => running.includes(count))]);
+          now -= 1;
+        },
+      });
+      await stage.until(() => running.length === 4);
+      most.push(Math.max(...running));
+    }
+    return { most };
+  },
+
+  async "stop and run, disconnect and connect, and all events"(stage) {
+    const consumer = await stage.consumer();
+    const story: string[] = [];
+    const shapes: Notes = {};
+    for (const name of Object.values(consumer.events)) {
+      consumer.on(name, ({ type, payload }) => {
+        if (/connect|stop|join|batch|commit/.test(type)) story.push(type);
+        shapes[type] = payload && shape(payload);
+      });
+    }
+    for (const [letter, end] of [
+      ["a", "stop"],
+      ["b", "disconnect"],
+      ["c", "disconnect"],
+    ] as const) {
+      await stage.send(letter);
+      await consumer.run({
+        eachMessage: async ({ message }) => void story.push(String(message.value)),
+      });
+      await stage.until(() => story.includes(letter) && shapes["consumer.heartbeat"]);
+      await consumer[end]();
+      await consumer.connect();
+    }
+    return { story, shapes };
+  },
+};

@@ -1,0 +1,110 @@
+import { payloads, quickRetry, type Notes, type Programs, type Stage } from "../stage.ts";
+
+/** Reads "abcd" until the end, or until the consumer has ended. `errorOf` may fail each call. */
+async function storyOf(
+  stage: Stage,
+  errorOf: (letter: string, attempt: number) => Error | false,
+  wantsRestart = true,
+): Promise<Notes> {
+  await stage.send("abcd");
+  const story: string[] = [];
+  const restartOnFailure = async () => story.push("asked") > 0 && wantsRestart;
+  const consumer = await stage.consumer({ retry: { ...quickRetry, restartOnFailure } });
+  const crashes = payloads(consumer, "CRASH");
+  await consumer.run({
+    async eachMessage({ message }) {
+      const letter = String(message.value);
+      story.push(letter);
+      const error = errorOf(letter, story.filter((each) => each === letter).length);
+      if (error) throw error;
+    },
+  });
+  for (const key of ["STOP", "DISCONNECT", "CRASH", "CONNECT", "GROUP_JOIN"] as const)
+    consumer.on(consumer.events[key], () => story.push(key));
+  await stage.until(
+    async () => crashes.at(-1)?.restart === false || (await stage.committed())[0] === "4",
+  );
+  return { story: story.join(" "), crashes, committed: await stage.committed() };
+}
+
+const onlyStory = async (notes: Promise<Notes>): Promise<Notes> => ({
+  story: (await notes)["story"],
+});
+
+export const failing: Programs = {
+  async "disconnect while the broker is silent"(stage) {
+    let [isSilent, hasReturned] = [false, false];
+    const consumer = stage
+      .lossyKafka(() => isSilent, { enforceRequestTimeout: false })
+      .consumer({ groupId: stage.name });
+    await consumer.subscribe({ topic: stage.name });
+    await consumer.run({ eachMessage: async () => {} });
+    isSilent = true;
+    void consumer.disconnect().then(() => (hasReturned = true));
+    return { returns: await stage.happens(() => hasReturned) };
+  },
+
+  "a handler that fails once": (stage) =>
+    storyOf(stage, (letter, attempt) => letter === "b" && attempt === 1 && new Error("down")),
+  "a handler that uses up its retries": (stage) =>
+    storyOf(stage, (letter, attempt) => letter === "b" && attempt <= 3 && new Error("down")),
+  "restartOnFailure says no": (stage) =>
+    storyOf(stage, (letter) => letter === "b" && new Error("down"), false),
+  "an error that is not retriable": (stage) =>
+    storyOf(
+      stage,
+      (letter) => letter === "b" && Object.assign(new Error("never"), { retriable: false }),
+    ),
+  "errors of the language": (stage) =>
+    onlyStory(
+      storyOf(
+        stage,
+        (letter, attempt) =>
+          attempt === 1 &&
+          new [SyntaxError, TypeError, RangeError, ReferenceError]["abcd".indexOf(letter)]!("oops"),
+      ),
+    ),
+  "three records that fail once each": (stage) =>
+    onlyStory(
+      storyOf(stage, (letter, attempt) => letter < "d" && attempt === 1 && new Error("down")),
+    ),
+
+  async "a partition that waits for its next try"(stage) {
+    await stage.send("a");
+    const consumer = await stage.consumer({
+      retry: { initialRetryTime: 600_000, maxRetryTime: 600_000 },
+    });
+    const seen = new Set<number>();
+    await consumer.run({
+      async eachMessage({ partition }) {
+        seen.add(partition);
+        if (partition === 0) throw new Error("down");
+      },
+    });
+    await stage.until(() => seen.has(0));
+    await stage.send("b", 1);
+    return { otherGoesOn: await stage.happens(() => seen.has(1)) };
+  },
+
+  async "disconnect that a handler awaits"(stage) {
+    await stage.send("ab");
+    const consumer = await stage.consumer();
+    let hasReturned = false;
+    await consumer.run({
+      async eachMessage() {
+        await consumer.disconnect();
+        hasReturned = true;
+      },
+    });
+    return { returns: await stage.happens(() => hasReturned), committed: await stage.committed() };
+  },
+
+  async "disconnect that a handler does not await"(stage) {
+    await stage.send("ab");
+    const consumer = await stage.consumer();
+    const disconnects = payloads(consumer, "DISCONNECT");
+    await consumer.run({ eachMessage: async () => void consumer.disconnect() });
+    await stage.until(() => disconnects.length);
+    return { committed: await stage.committed() };
+  },
+};

@@ -1,0 +1,138 @@
+import assert from "node:assert/strict";
+import * as timers from "node:timers/promises";
+import * as ours from "@naru/kafkajs";
+import real from "kafkajs";
+import { until } from "../runner/waiting.ts";
+import { socketFactory } from "./stage.ts";
+
+const MEMBERS = 6;
+const PARTITIONS = 12;
+const LIMIT_MS = 90_000;
+const topic = "rolling";
+const groupId = "rolling";
+
+interface Member {
+  readonly consumer: ours.Consumer;
+  handledCount: number;
+}
+
+/**
+ * Replaces six members of KafkaJS by ours, one by one and under load, and back again. Resolves to
+ * the number of records, and of calls of handlers.
+ */
+export async function rollingChange(
+  bootstrap: string,
+): Promise<{ records: number; calls: number }> {
+  const group = new Group(bootstrap);
+  const kafka = new ours.Kafka(group.config);
+  const [admin, producer] = [kafka.admin(), kafka.producer({ idempotent: true })];
+  await admin.createTopics({ timeout: LIMIT_MS, topics: [{ topic, numPartitions: PARTITIONS }] });
+  // KafkaJS crashes when it meets a coordinator that is still loading.
+  await until("the coordinator", LIMIT_MS, () => admin.fetchOffsets({ groupId }));
+  await producer.connect();
+  const end = new AbortController();
+  const load = writeUntil(producer, end.signal);
+  const members = await Promise.all(
+    Array.from({ length: MEMBERS }, () => group.join(real as never)),
+  );
+  try {
+    for (const kafkajs of [ours, real as never]) {
+      for (let seat = 0; seat < MEMBERS; seat += 1) {
+        [, members[seat]] = await Promise.all([
+          members[seat]!.consumer.disconnect(),
+          group.join(kafkajs),
+        ]);
+        for (const member of members) member.handledCount = 0;
+        await until(
+          "every member goes on",
+          LIMIT_MS,
+          () => members.every(({ handledCount }) => handledCount > 0) || undefined,
+        );
+      }
+    }
+    end.abort();
+    const rounds = await load;
+    await until("all is committed", LIMIT_MS, async () => {
+      const [list] = await admin.fetchOffsets({ groupId, topics: [topic] });
+      return list!.partitions.every(({ offset }) => Number(offset) === rounds) || undefined;
+    });
+    assert.deepEqual(group.faults, []);
+    assert.deepEqual(new Set(group.next), new Set([rounds]));
+    return { records: rounds * PARTITIONS, calls: group.callCount };
+  } finally {
+    end.abort();
+    await Promise.all(
+      [admin, producer, ...members.map(({ consumer }) => consumer)].map((client) =>
+        client.disconnect(),
+      ),
+    );
+  }
+}
+
+/** One record for each partition in each round; resolves to the number of rounds. */
+async function writeUntil(producer: ours.Producer, signal: AbortSignal): Promise<number> {
+  const messages = Array.from({ length: PARTITIONS }, (_, partition) => ({
+    partition,
+    value: "x",
+  }));
+  let rounds = 0;
+  for (; !signal.aborted; rounds += 1)
+    await Promise.all([producer.send({ topic, messages }), timers.setTimeout(10)]);
+  return rounds;
+}
+
+class Group {
+  readonly config: ours.KafkaConfig;
+  /** By partition, the first offset that no handler has finished. */
+  readonly next = Array.from({ length: PARTITIONS }, () => 0);
+  readonly faults: string[] = [];
+  callCount = 0;
+
+  constructor(bootstrap: string) {
+    this.config = {
+      brokers: [bootstrap],
+      connectionTimeout: 30_000,
+      logLevel: ours.logLevel.NOTHING,
+    };
+  }
+
+  async join({ Kafka }: typeof ours): Promise<Member> {
+    const consumer = new Kafka({
+      ...this.config,
+      ...(Kafka !== ours.Kafka && { socketFactory }),
+    }).consumer({
+      groupId,
+      heartbeatInterval: 100,
+      maxWaitTimeInMs: 100,
+    });
+    const member = { consumer, handledCount: 0 };
+    consumer.on(consumer.events.COMMIT_OFFSETS, ({ payload }) => {
+      for (const { partition, offset } of payload.topics[0]!.partitions)
+        this.#check("a commit", partition, offset);
+    });
+    if (Kafka === ours.Kafka)
+      consumer.on(consumer.events.CRASH, ({ payload }) =>
+        this.faults.push(`a crash: ${payload.error.message}`),
+      );
+    await consumer.connect();
+    await consumer.subscribe({ topic, fromBeginning: true });
+    await consumer.run({
+      eachMessage: async ({ partition, message: { offset } }) => {
+        this.#check("a handler", partition, offset);
+        await timers.setImmediate();
+        this.next[partition] = Math.max(this.next[partition]!, Number(offset) + 1);
+        this.callCount += 1;
+        member.handledCount += 1;
+      },
+    });
+    return member;
+  }
+
+  #check(who: string, partition: number, offset: string): void {
+    const next = this.next[partition]!;
+    if (Number(offset) > next)
+      this.faults.push(
+        `partition ${partition}: ${who} is at ${offset}, and ${next} was not handled.`,
+      );
+  }
+}

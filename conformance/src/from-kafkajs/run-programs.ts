@@ -1,0 +1,69 @@
+// Runs all programs with one package, and prints their notes as JSON. It is a process of its own,
+// because some of them leave KafkaJS hanging.
+//
+//   node --conditions=@naru/source run-programs.ts SIDE BOOTSTRAP [TITLE]
+import * as ours from "@naru/kafkajs";
+import real from "kafkajs";
+import { programs } from "./programs/all.ts";
+import { Stage, type Side } from "./stage.ts";
+
+const AT_ONCE = 6;
+const ERROR_FIELDS = [
+  "name",
+  "message",
+  "type",
+  "code",
+  "retriable",
+  "retryCount",
+  "broker",
+  "topic",
+  "cause",
+  "errors",
+  "groups",
+  "partitions",
+];
+
+const [side, bootstrap, only] = process.argv.slice(2) as [Side, string, string?];
+const prefix = crypto.randomUUID().slice(0, 8);
+const kafkajs = side === "ours" ? ours : (real as unknown as typeof ours);
+// All names have one length, and so have all bytes that hold them.
+const all = Object.entries(programs)
+  .filter(([title]) => title === (only ?? title))
+  .map(([title, program], index) => ({
+    title,
+    program,
+    name: `${prefix}-program-${100 + index}`,
+  }));
+
+const admin = new ours.Kafka({ brokers: [bootstrap], connectionTimeout: 30_000 }).admin();
+await admin.createTopics({
+  timeout: 60_000,
+  topics: all.map(({ name }) => ({ topic: name, numPartitions: 2 })),
+});
+
+const notes: Record<string, unknown> = {};
+const open = all.values();
+await Promise.all(
+  Array.from({ length: AT_ONCE }, async () => {
+    for (const { title, program, name } of open) {
+      const stage = new Stage(kafkajs, { side, name, bootstrap });
+      try {
+        await Promise.all([stage.admin.connect(), stage.producer.connect()]);
+        notes[title] = JSON.parse(
+          JSON.stringify(await program(stage), plain).replaceAll(name, "NAME"),
+        );
+        await stage.close();
+      } catch (error) {
+        notes[title] = (error as Error).stack;
+      }
+    }
+  }),
+);
+process.stdout.write(JSON.stringify(notes), () => process.exit(0));
+
+function plain(this: Record<string, unknown>, key: string, value: unknown): unknown {
+  const given = this[key];
+  if (Buffer.isBuffer(given)) return `bytes ${given.toString("latin1")}`;
+  if (!(given instanceof Error)) return value;
+  return Object.fromEntries(ERROR_FIELDS.map((field) => [field, Reflect.get(given, field)]));
+}

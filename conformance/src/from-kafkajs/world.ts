@@ -1,0 +1,92 @@
+import assert from "node:assert/strict";
+import {
+  Kafka,
+  logLevel,
+  type Consumer,
+  type ConsumerConfig,
+  type ConsumerRunConfig,
+  type KafkaConfig,
+} from "@naru/kafkajs";
+import type { Clock } from "@naru/runtime";
+import { startCluster, type Cluster, type ClusterOptions } from "@naru/testing";
+
+export const topic = "orders";
+export const groupId = "billing";
+const LIMIT_MS = 300_000;
+
+/** Runs a program beside a cluster in virtual time, which has the topic with four partitions. */
+export async function inWorld(
+  program: (world: World) => Promise<void>,
+  options: ClusterOptions = {},
+): Promise<void> {
+  await using cluster = await startCluster({ time: "virtual", seed: 1, brokers: 1, ...options });
+  await cluster.createTopic(topic, { numPartitions: 4 });
+  await cluster.run(() => program(new World(cluster)));
+}
+
+export class World {
+  readonly cluster: Cluster;
+  readonly clock: Clock;
+  readonly kafka: Kafka;
+
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
+    this.clock = cluster.runtime("shop").clock;
+    this.kafka = this.newKafka();
+  }
+
+  newKafka(config: Partial<KafkaConfig> = {}): Kafka {
+    return new Kafka({
+      ...this.cluster.clientSettings(),
+      runtime: this.cluster.runtime("shop"),
+      logLevel: logLevel.NOTHING,
+      ...config,
+    });
+  }
+
+  /** Sends one batch, with a record for each letter. */
+  async send(letters: string, partition = 0): Promise<void> {
+    const producer = this.kafka.producer();
+    await producer.connect();
+    await producer.send({
+      topic,
+      messages: letters.split("").map((value) => ({ value, partition })),
+    });
+    await producer.disconnect();
+  }
+
+  /** Resolves when the member has joined. */
+  async member(run: ConsumerRunConfig, config: Partial<ConsumerConfig> = {}): Promise<Consumer> {
+    const consumer = this.kafka.consumer({ groupId, ...config });
+    await consumer.subscribe({ topic, fromBeginning: true });
+    await consumer.run(run);
+    return consumer;
+  }
+
+  async committed(): Promise<string[]> {
+    const admin = this.kafka.admin();
+    const [list] = await admin.fetchOffsets({ groupId, topics: [topic] });
+    await admin.disconnect();
+    return list!.partitions.map(({ offset }) => offset);
+  }
+
+  async until(isSo: () => unknown): Promise<void> {
+    const endMs = this.clock.monotonicMs() + LIMIT_MS;
+    while (!(await isSo())) {
+      assert.ok(this.clock.monotonicMs() < endMs, `not seen: ${String(isSo)}`);
+      await this.clock.after(50);
+    }
+  }
+
+  /** The virtual milliseconds that a call takes. */
+  async timeOf(call: () => Promise<unknown>): Promise<number> {
+    const beganMs = this.clock.monotonicMs();
+    await call();
+    return this.clock.monotonicMs() - beganMs;
+  }
+}
+
+/** A handler that adds each value to a list. */
+export function into(values: string[]): ConsumerRunConfig {
+  return { eachMessage: async ({ message }) => void values.push(String(message.value)) };
+}

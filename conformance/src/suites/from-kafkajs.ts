@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import * as path from "node:path";
+import { differences } from "../from-kafkajs/differences.ts";
+import { rollingChange } from "../from-kafkajs/rolling-change.ts";
+import type { Notes, Side } from "../from-kafkajs/stage.ts";
+import { output } from "../runner/processes.ts";
+import { bothTargets, type Suite } from "../runner/suite.ts";
+
+const program = path.join(import.meta.dirname, "../from-kafkajs/run-programs.ts");
+const LIMIT_MS = 300_000;
+
+const settings = {
+  "group.initial.rebalance.delay.ms": "0",
+  "offsets.topic.num.partitions": "1",
+  "transaction.state.log.num.partitions": "1",
+  "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  "allow.everyone.if.no.acl.found": "true",
+};
+
+/** `@naru/kafkajs` beside the real KafkaJS. */
+export const fromKafkajs: Suite = {
+  name: "from-kafkajs",
+  about: "the same programs with KafkaJS and with @naru/kafkajs, and both in one group",
+  targets: bothTargets,
+  needs: [],
+  limitMs: 2 * LIMIT_MS,
+  checkLimitMs: LIMIT_MS,
+  async run({ target, check, note }) {
+    await using broker = await target.start({ settings });
+    await check("six members change to ours and back, and no record is passed over", async () => {
+      const { records, calls } = await rollingChange(broker.bootstrap);
+      note(`${records} records in ${calls} calls of handlers`);
+    });
+    const [kafkajs, ours] = await Promise.all([
+      notesOf("kafkajs", broker.bootstrap),
+      notesOf("ours", broker.bootstrap),
+    ]);
+    for (const title of new Set([
+      ...Object.keys(ours),
+      ...differences.map((each) => each.program),
+    ])) {
+      await check(title, async () => {
+        const expected = unlisted(title, "ours", ours[title]);
+        try {
+          assert.deepEqual(expected, unlisted(title, "kafkajs", kafkajs[title]));
+        } catch {
+          // KafkaJS has races of its own on a busy machine. It alone gets a second run.
+          note(`KafkaJS runs again: ${title}`);
+          const again = await notesOf("kafkajs", broker.bootstrap, title);
+          assert.deepEqual(expected, unlisted(title, "kafkajs", again[title]));
+        }
+      });
+    }
+  },
+};
+
+/** A program that has failed has its stack in place of notes. */
+async function notesOf(
+  side: Side,
+  bootstrap: string,
+  ...only: string[]
+): Promise<Record<string, Notes | string>> {
+  return JSON.parse(
+    await output(
+      process.execPath,
+      ["--conditions=@naru/source", program, side, bootstrap, ...only],
+      {
+        limitMs: LIMIT_MS,
+      },
+    ),
+  );
+}
+
+/** Checks the notes that are listed as differences, and returns the others. */
+function unlisted(
+  title: string,
+  side: Side,
+  notes: Notes | string = "there is no such program",
+): Notes {
+  if (typeof notes === "string") assert.fail(`${side}: ${notes}`);
+  const listed = differences.filter((each) => each.program === title);
+  for (const each of listed) assert.deepEqual({ [side]: notes[each.note] }, { [side]: each[side] });
+  return Object.fromEntries(
+    Object.entries(notes).filter(([name]) => !listed.some(({ note }) => note === name)),
+  );
+}

@@ -1,0 +1,178 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import example from "../../../examples/nestjs-kafkajs/package.json" with { type: "json" };
+import { scriptedMsk } from "../from-kafkajs/scripted-msk.ts";
+import { writeTypePrograms } from "../from-kafkajs/type-programs.ts";
+import { cacheFolder } from "../kafka/installation.ts";
+import { repository } from "../naru/broker.ts";
+import { nodeProgram, nodeVersions } from "../packed/node-versions.ts";
+import { npmProject, npmQuietly } from "../packed/npm-project.ts";
+import { pack, testRunners, toolFile } from "../packed/project.ts";
+import { output } from "../runner/processes.ts";
+import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
+
+const LIMIT_MS = 180_000;
+const source = path.join(repository, "conformance/kafkajs-company");
+const exampleFolder = path.join(repository, "examples/nestjs-kafkajs");
+/** CommonJS, with NestJS 11, TypeScript 4.9 and the libraries. */
+const older = path.join(cacheFolder, "kafkajs-company");
+/** The example's own project: ECMAScript modules, with NestJS 12. */
+const newer = path.join(cacheFolder, "kafkajs-nestjs");
+const tsc7 = [
+  path.join(repository, "node_modules/typescript/bin/tsc"),
+  "--typeRoots",
+  path.join(repository, "node_modules/@types"),
+];
+const settings = {
+  "group.initial.rebalance.delay.ms": "0",
+  "offsets.topic.num.partitions": "1",
+  "num.partitions": "3",
+};
+
+/** `@naru/kafkajs` under the name `kafkajs`, in projects that had the real one. */
+export const packedKafkajs: Suite = {
+  name: "packed-kafkajs",
+  about: "@naru/kafkajs installed as kafkajs: types, tracers and other libraries, NestJS 11 and 12",
+  targets: bothTargets,
+  needs: [
+    testRunners,
+    nodeVersions,
+    npmProject(older, fs.readFileSync(path.join(source, "package.json"), "utf8")),
+    npmProject(
+      newer,
+      JSON.stringify({
+        type: example.type,
+        dependencies: { ...example.dependencies, kafkajs: "2.2.4" },
+      }),
+    ),
+  ],
+  buildsPackages: true,
+  limitMs: 1_200_000,
+  checkLimitMs: 2 * LIMIT_MS,
+  async run(context) {
+    const [tarball] = await pack(context.folder, ["kafkajs"]);
+    for (const cwd of [older, newer]) {
+      await output(
+        "npm",
+        ["install", ...npmQuietly, "--no-save", "--prefer-offline", `kafkajs@file:${tarball}`],
+        { cwd, limitMs: LIMIT_MS },
+      );
+      for (const file of ["company.cjs", "nestjs-trial.cjs"])
+        fs.copyFileSync(path.join(source, file), path.join(cwd, file));
+    }
+    await context.check(
+      "no library has kept a KafkaJS of its own, and ours brings no package",
+      () => {
+        const { packages } = JSON.parse(
+          fs.readFileSync(path.join(older, "node_modules/.package-lock.json"), "utf8"),
+        );
+        const found = Object.keys(packages).filter((name) => name.endsWith("node_modules/kafkajs"));
+        assert.deepEqual(
+          found.map((name) => [packages[name].name, packages[name].dependencies]),
+          [["@naru/kafkajs", undefined]],
+        );
+      },
+    );
+    await checkTypes(context);
+    await checkCompany(context);
+    await checkNest(context);
+  },
+};
+
+async function checkTypes({ check, note }: SuiteContext): Promise<void> {
+  const { files, nameCount } = writeTypePrograms(older);
+  note(`KafkaJS declares ${nameCount} names`);
+  const common = [
+    ..."--strict --noEmit --target es2022 --lib es2022 --types node".split(" "),
+    ...files,
+  ];
+  await check(
+    "the types are those of KafkaJS, for TypeScript 4.9 with moduleResolution node",
+    async () => {
+      await node(older, [
+        "node_modules/typescript/bin/tsc",
+        "--moduleResolution",
+        "node",
+        "--esModuleInterop",
+        "--skipDefaultLibCheck",
+        ...common,
+      ]);
+    },
+  );
+  await check("the types are those of KafkaJS, for TypeScript 7 with nodenext", async () => {
+    await node(older, [...tsc7, "--ignoreConfig", "--module", "nodenext", ...common]);
+  });
+}
+
+async function checkCompany({ check, target }: SuiteContext): Promise<void> {
+  await using broker = await target.start({ settings });
+  const run = async (
+    name: string,
+    bootstrap = broker.bootstrap,
+    program = process.execPath,
+  ): Promise<void> => {
+    assert.match(
+      await output(program, ["company.cjs", name, bootstrap], { cwd: older, limitMs: LIMIT_MS }),
+      /^done$/m,
+    );
+  };
+  await check("Node 20.19 loads it in every way, and its codecs need no other package", () =>
+    run("alone", broker.bootstrap, nodeProgram(20)),
+  );
+  for (const name of [
+    "opentelemetry",
+    "dd-trace",
+    "kafkajs-snappy",
+    "confluent-schema-registry",
+    "prometheus-exporter",
+  ]) {
+    await check(`${name} works unchanged`, () => run(name));
+  }
+  const msk = await scriptedMsk();
+  await check("the IAM mechanism of Amazon MSK works unchanged", () =>
+    run("msk-iam", `${msk.host}:${msk.port}`),
+  );
+  await msk.close();
+}
+
+async function checkNest({ check, target }: SuiteContext): Promise<void> {
+  const jest = [
+    toolFile("jest/bin/jest.js"),
+    "--config",
+    JSON.stringify({ transform: {}, testRegex: "nestjs-trial", testTimeout: LIMIT_MS }),
+  ];
+  for (const [title, project, words] of [
+    ["11 in Jest", older, jest],
+    ["12", newer, ["nestjs-trial.cjs"]],
+  ] as const) {
+    await check(
+      `NestJS ${title}: three instances of each side, failures and a rebalance`,
+      async () => {
+        for (const file of ["src", "tsconfig.json"])
+          fs.cpSync(path.join(exampleFolder, file), path.join(project, file), { recursive: true });
+        await node(project, [...tsc7, "-p", "."]);
+        await using broker = await target.start({ settings });
+        await node(project, words, { BROKER: broker.bootstrap });
+      },
+    );
+  }
+  await check("examples/nestjs-kafkajs prints what its header says", async () => {
+    await using broker = await target.start({ settings });
+    const promised = fs
+      .readFileSync(path.join(exampleFolder, "src/main.ts"), "utf8")
+      .match(/(?<=^\/\/ {3}).*/gm);
+    assert.deepEqual(
+      (await node(newer, ["dist/main.js", broker.bootstrap])).trimEnd().split("\n"),
+      promised,
+    );
+  });
+}
+
+function node(
+  cwd: string,
+  words: readonly string[],
+  env: Record<string, string> = {},
+): Promise<string> {
+  return output(process.execPath, words, { cwd, env, limitMs: LIMIT_MS });
+}
