@@ -5,6 +5,7 @@ import { fetchersQuestion } from "./fetchers.ts";
 import { groupsQuestion } from "./groups.ts";
 import { inProcessQuestion } from "./in-process.ts";
 import { labQuestion } from "./lab.ts";
+import { kafkajsQuestion } from "./kafkajs.ts";
 import { listenerQuestion } from "./listener.ts";
 import { memoryQuestion } from "./memory.ts";
 import { consoleCostQuestion } from "./console-cost.ts";
@@ -28,6 +29,7 @@ export const questions: readonly Question[] = [
   consumeQuestion,
   clientsQuestion,
   labQuestion,
+  kafkajsQuestion,
   listenerQuestion,
   monitorQuestion,
   consoleQuestion,
