@@ -57,6 +57,7 @@ function optionsOf(broker: string, groupId: string): NonNullable<KafkaOptions["o
   return {
     client: { brokers: [broker], connectionTimeout: 10_000 },
     consumer: { groupId, heartbeatInterval: 300 },
+    subscribe: { fromBeginning: true },
   };
 }
 
@@ -67,7 +68,7 @@ export function billingService(broker: string): Promise<INestMicroservice> {
     transport: Transport.KAFKA,
     options: {
       ...optionsOf(broker, "billing"),
-      subscribe: { fromBeginning: true },
+
       run: { autoCommit: false },
     },
   });
