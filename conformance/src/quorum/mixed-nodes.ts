@@ -39,6 +39,7 @@ const commonSettings: Settings = {
   "group.initial.rebalance.delay.ms": 0,
   "log.cleaner.dedupe.buffer.size": 4_194_304,
   "auto.create.topics.enable": "false",
+  "initial.broker.registration.timeout.ms": PATIENCE_MS,
 };
 
 /** A quorum of Apache Kafka with brokers. Either kind runs on a broker's folder and properties. */

@@ -17,8 +17,6 @@ const RECORDS = 100_000;
 const settings = {
   "default.replication.factor": 3,
   "min.insync.replicas": 2,
-  "broker.session.timeout.ms": 4_000,
-  "broker.heartbeat.interval.ms": 500,
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": 1_000,
 };
 

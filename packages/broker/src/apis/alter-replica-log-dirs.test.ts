@@ -30,6 +30,6 @@ test("a replica may lie in its broker's folder and in no other", async () => {
   assert.equal(response.results.length, 1);
   assert.deepEqual(
     response.results[0]!.partitions.map(({ errorCode }) => errorByCode(errorCode)),
-    ["NONE", "UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_OR_PARTITION", "LOG_DIR_NOT_FOUND"],
+    ["NONE", "REPLICA_NOT_AVAILABLE", "UNKNOWN_TOPIC_OR_PARTITION", "LOG_DIR_NOT_FOUND"],
   );
 });

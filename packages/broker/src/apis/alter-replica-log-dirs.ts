@@ -48,7 +48,9 @@ function moveError(
   if (dir === undefined) return "LOG_DIR_NOT_FOUND";
   if (dir.error !== "NONE") return dir.error;
   const replicas = broker.image().topics.byName(topic)?.partitions.get(partition)?.replicas;
-  return replicas?.includes(broker.nodeId) === true ? "NONE" : "UNKNOWN_TOPIC_OR_PARTITION";
+  if (replicas === undefined) return "UNKNOWN_TOPIC_OR_PARTITION";
+  // A reassignment may be on its way here: kafka-reassign-partitions then asks again.
+  return replicas.includes(broker.nodeId) ? "NONE" : "REPLICA_NOT_AVAILABLE";
 }
 
 /** The results by topic. When a request sends a partition to two folders, the last one counts. */
