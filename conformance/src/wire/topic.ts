@@ -26,7 +26,8 @@ export interface Appended {
 }
 
 const PRODUCE_VERSION = 9;
-const FETCH_VERSION = 12;
+/** The last version that only leaders serve. A follower's high watermark may be behind. */
+const FETCH_VERSION = 10;
 const TIMEOUT_MS = 10_000;
 const FETCH_BYTES = 8 * 1024 * 1024;
 

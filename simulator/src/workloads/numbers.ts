@@ -179,7 +179,12 @@ export class Numbers implements Workload {
       enableAutoCommit: false,
       autoOffsetReset: "earliest",
     });
-    const producer = kafka.producer({ transactionalId: "copier", maxBlockMs: PATIENCE_MS });
+    // Two faults in a row can outlast the default of a minute, and the coordinator would fence it.
+    const producer = kafka.producer({
+      transactionalId: "copier",
+      transactionTimeoutMs: PATIENCE_MS,
+      maxBlockMs: PATIENCE_MS,
+    });
     over.addEventListener("abort", () => consumer.stop());
     let copied = 0;
     for await (const batch of consumer.batches()) {
