@@ -3,7 +3,7 @@
 //
 //   node company.cjs NAME BOOTSTRAP
 const assert = require("node:assert/strict");
-const { once } = require("node:events");
+const events = require("node:events");
 const http = require("node:http");
 
 const [name, bootstrap] = process.argv.slice(2);
@@ -49,7 +49,7 @@ async function serve(response, onBody = () => {}) {
         .end(JSON.stringify(response));
     });
   });
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  await events.once(server.listen(0, "127.0.0.1").unref(), "listening");
   return `http://127.0.0.1:${server.address().port}`;
 }
 
@@ -123,7 +123,7 @@ const programs = {
       ],
     });
     assert.equal(handled, sent);
-    await once(process, "beforeExit");
+    await events.once(process, "beforeExit");
     assert.match(reported, /kafka\.produce[^]*kafka\.consume/);
   },
 

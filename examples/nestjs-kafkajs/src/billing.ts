@@ -35,6 +35,7 @@ class BillingController {
     return { total: count * PRICE };
   }
 
+  // oxlint-disable-next-line no-unnecessary-type-arguments -- Without it NestJS 12 refuses a typed context.
   @EventPattern<string>("order.placed")
   async bill(@Payload() { id, count }: Order, @Ctx() context: KafkaContext): Promise<void> {
     if (count > 9 && !this.#tried.has(id)) {
