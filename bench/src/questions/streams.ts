@@ -60,6 +60,7 @@ export const streamsQuestion: Question = {
       `\n${LINES} lines of two words out of ${WORDS}, 6 partitions, default settings; from ` +
         `the start of the process to the last count.`,
     );
+    report.line("CPU-seconds and memory are those of the application here, not of the broker.");
     report.line("At least once, Java's last counts wait for its commit, up to 30 s.");
     report.table([
       ["", ...columns],
