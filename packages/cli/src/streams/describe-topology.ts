@@ -1,10 +1,9 @@
-import { pathToFileURL } from "node:url";
 import type { ConsumerRecord, Kafka } from "@naru/client";
 import { messageOf } from "@naru/runtime";
-import type { StreamsBuilder } from "@naru/streams";
 import { repartitionBytes, topicsRead } from "@naru/streams/tools";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
+import { importBuilder } from "./import-builder.ts";
 import type { DescribeOptions } from "./streams-options.ts";
 
 const SAMPLE_COUNT = 1_000;
@@ -71,23 +70,6 @@ export async function describeTopology(
       : lines.join("\n"),
   );
   return 0;
-}
-
-async function importBuilder({ file, export: wanted }: DescribeOptions): Promise<StreamsBuilder> {
-  const exported = (await import(pathToFileURL(file).href).catch((cause: unknown) => {
-    throw new Error(`${file} could not be imported: ${messageOf(cause)}`, { cause });
-  })) as Record<string, Partial<StreamsBuilder> | null | undefined>;
-  // By its methods, for the file has its own copy of the package.
-  const names = Object.keys(exported).filter(
-    (name) => name === (wanted ?? name) && typeof exported[name]?.globalTable === "function",
-  );
-  if (new Set(names.map((name) => exported[name])).size === 1)
-    return exported[names[0]!] as StreamsBuilder;
-  if (names.length > 0)
-    throw new Error(`${file} exports the builders ${names.join(", ")}. Choose one with --export.`);
-  throw new Error(
-    `${file} exports no such StreamsBuilder. Add: export const ${wanted ?? "builder"} = new StreamsBuilder();`,
-  );
 }
 
 async function newestRecords(kafka: Kafka, topic: string): Promise<ConsumerRecord[]> {
