@@ -94,6 +94,8 @@ async function runComparison(
   io.err("");
   for (const line of options.json ? [JSON.stringify(comparison)] : lab.comparisonLines(comparison))
     io.out(line);
+  if (!options.json)
+    for (const line of ["", "Limits:", ...site.limits.map((limit) => `  ${limit}`)]) io.out(line);
   fs.writeFileSync(options.report, page);
   io.err(`\nThe report is in ${options.report}.`);
   return findings.troubles.length === 0 ? 0 : 1;

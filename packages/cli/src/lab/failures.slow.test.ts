@@ -102,3 +102,13 @@ test("a cluster that does not come back has a gap, and no figure for its loss", 
   between(gapSeconds, 130, 131);
   assert.equal(lostCount, undefined);
 });
+
+test("brokers that are down are started again when the trial breaks off", async () => {
+  const started: number[] = [];
+  const change = {
+    losePower: () => assert.fail("the user's command failed"),
+    start: async (id: number) => void started.push(id),
+  };
+  await assert.rejects(fail("one broker left", "", { change }), /command failed/);
+  assert.deepEqual(started, [2, 3]);
+});

@@ -108,6 +108,8 @@ test("--why names the setting that did it, and the one that only loses records",
   findings.trials["leader killed"] = indexes(40).map((kill) =>
     producers.map((each) => outcome(each["acks"] === "1" && kill < 3 ? 0.002 : 0)),
   );
+  // The last contestant has acks=1, too, and was lucky.
+  for (const kill of findings.trials["leader killed"]) kill.splice(-1, 1, outcome(0));
   const text = comparisonLines(compare(plan, findings)).join("\n");
   assert.match(text, /MB\/s +40 +160 +4\.0 x better/);
   assert.match(text, /none in 40 +lost in 3 of 40.*one of 13/s);
@@ -116,6 +118,7 @@ test("--why names the setting that did it, and the one that only loses records",
     text,
     /acks=1 brought nothing and loses records: leave it at all\. .* batch\.size did the rest\.$/,
   );
+  assert.match(text, /fetch\.min\.bytes made no difference/);
   // Idempotence goes with acks=1, and comes back without it.
   for (const each of producers)
     assert.equal(each["enable.idempotence"], String(each["acks"] === "all"));

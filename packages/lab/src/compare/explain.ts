@@ -22,12 +22,19 @@ export function explain(contestants: readonly Contestant[], rows: readonly Row[]
   const effects = contestants.flatMap(({ without }, seat): Effect[] => {
     if (without === undefined) return [];
     const whole = contestants.findIndex(({ name }) => name === without.goal);
-    const differences = rows.flatMap((row) => {
-      const [present, absent] = [row.figures[whole], row.figures[seat]];
-      if (row.isDetail || present === undefined || absent === undefined) return [];
-      const verdict = rules[row.goal](present.values, absent.values);
-      return verdict.kind === "same" ? [] : { row, verdict };
-    });
+    // With acks=1 on both sides, chance decides which of the two loses records with a leader.
+    const isByChance = ({ goal, failure }: Row): boolean =>
+      goal === "durability" &&
+      failure === "leader killed" &&
+      [whole, seat].every((each) => contestants[each]!.settings.producer["acks"] !== "all");
+    const differences = rows
+      .filter((row) => !isByChance(row))
+      .flatMap((row) => {
+        const [present, absent] = [row.figures[whole], row.figures[seat]];
+        if (row.isDetail || present === undefined || absent === undefined) return [];
+        const verdict = rules[row.goal](present.values, absent.values);
+        return verdict.kind === "same" ? [] : { row, verdict };
+      });
     return [{ ...without, differences }];
   });
   return [...groupBy(effects, ({ goal }) => goal)].flatMap(([goal, own]) => {
