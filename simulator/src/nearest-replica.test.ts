@@ -112,3 +112,28 @@ test("another selector class is refused with the name of the one that is served"
     /RackAwareReplicaSelector/,
   );
 });
+
+test("a consumer that is sent to a broker which its metadata lacks asks for metadata", () =>
+  withOneRecord(async (cluster, writer) => {
+    await cluster.brokers[1]!.stop();
+    await using kafka = new Kafka({
+      bootstrapServers: "broker-1:9092",
+      runtime: cluster.runtime("reader"),
+      logger: silentLogger,
+    });
+    const consumer = kafka.consumer({
+      topics: ["orders"],
+      autoOffsetReset: "earliest",
+      clientRack: "b",
+    });
+    const records = consumer[Symbol.asyncIterator]();
+    await records.next();
+    await cluster.heal();
+    await cluster.until((state) => state.topic("orders").isInSync);
+    await cluster.advance(1_000);
+    await writer.producer().send({ topic: "orders", value: "pen" });
+    const next = await Promise.race([records.next(), cluster.advance(WAIT_MS)]);
+    consumer.stop();
+    await records.return?.();
+    assert.equal(next?.done, false);
+  }));

@@ -297,6 +297,9 @@ export class Fetcher {
     if (data.preferredReadReplica >= 0) {
       const untilMs = this.#clock.monotonicMs() + settings.metadataMaxAgeMs;
       partition.nearest = { nodeId: data.preferredReadReplica, untilMs };
+      // The leader would name it again and again, and never send records.
+      if (!cluster.metadata.brokers.has(data.preferredReadReplica))
+        this.#errors.failed(partition, "REPLICA_NOT_AVAILABLE");
     }
     if ((data.records?.length ?? 0) === 0) return;
     this.counts.received(data.records?.length ?? 0);
