@@ -10,7 +10,8 @@ export function failureText(error: unknown): string {
 }
 
 const nextSteps: Readonly<Record<string, string>> = {
-  CONNECTION_FAILED: " 'naru start' starts one; --bootstrap-server names another.",
+  CONNECTION_FAILED:
+    " 'naru start' starts one; --bootstrap-server names another, --command-config its login.",
   // Of dead letters.
   IN_USE: " 'naru group members' shows who it is.",
   NO_RETRY_TOPIC: " --to names the topic.",
