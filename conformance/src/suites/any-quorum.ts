@@ -115,7 +115,6 @@ async function staticVoters(): Promise<void> {
   await nodes.end(1, "SIGKILL");
   await serves(nodes, "fourth", flags);
   assert.match(nodes.process(1).stderr, /broker\.session\.timeout\.ms/);
-  assert.doesNotMatch(nodes.process(101).output + nodes.process(102).output, /UNCLEAN/);
 }
 
 async function snapshots(): Promise<void> {

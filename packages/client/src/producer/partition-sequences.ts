@@ -66,7 +66,7 @@ export class PartitionSequences {
     if (this.#isUnresolved) return false;
     if (oldest === undefined) return true;
     // A leader takes any sequence from a producer that it does not know. If it refused the first
-    // batch and took the second, the first could never be written (KAFKA-15591).
+    // batch and took the second, the first could never be written.
     if (this.#lastAcked === -1) return false;
     const numberedSince = this.#numberedCount - (this.#ordinals.get(oldest) ?? 0);
     return this.#identity === identity && numberedSince < REMEMBERED_COUNT;
