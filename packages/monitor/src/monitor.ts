@@ -1,4 +1,5 @@
 import type { Cluster } from "@naru/client/tools";
+import { isConnectionError } from "@naru/protocol";
 import { deferred, isError, messageOf, type Clock, type Logger } from "@naru/runtime";
 import { Alerting, type Receiver } from "./alerts/alerting.ts";
 import type { GroupLag, LagHistory, MonitorStatus, Notice } from "./findings.ts";
@@ -195,11 +196,9 @@ export class Monitor implements AsyncDisposable {
 
   #failed(error: unknown): void {
     if (this.#closing.signal.aborted) return;
-    const cause =
-      isError(error) && isError(error.cause) && !error.message.includes(error.cause.message)
-        ? ` (${error.cause.message})`
-        : "";
-    const failure = `${messageOf(error)}${cause}`;
+    // "None of these brokers answered" has the reason in its cause.
+    const cause = isError(error) ? error.cause : undefined;
+    const failure = messageOf(isConnectionError(cause) ? cause : error);
     if (this.#status.failure === null)
       this.logger.warn(`the cluster does not answer, and the monitor tries on: ${failure}`);
     this.#status = { ...this.#status, isUp: false, failure };

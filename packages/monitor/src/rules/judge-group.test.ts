@@ -156,3 +156,9 @@ test("work that was done before the first look does not count as speed", () => {
   const { recordsPerSecond } = model.live(15, { in: 100, out: 90, commitEverySeconds: 300 });
   assertNear(recordsPerSecond!.out, 90, 1);
 });
+
+test("two good minutes after long growth are no recovery yet", () => {
+  const model = new ModelledGroup();
+  model.live(20, { in: 100, out: 70, commitEverySeconds: 60 });
+  assert.equal(model.live(2, { in: 100, out: 130, commitEverySeconds: 60 }).health, "behind");
+});
