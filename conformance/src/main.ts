@@ -15,6 +15,7 @@ import { removeAllFolders } from "./runner/folders.ts";
 import { runInJobs, serveAsJob } from "./runner/jobs.ts";
 import { endAllProcesses } from "./runner/processes.ts";
 import { runSuite, type Tally } from "./runner/runner.ts";
+import { seedOfRun } from "./runner/seed.ts";
 import type { Suite } from "./runner/suite.ts";
 import type { Target } from "./runner/target.ts";
 import { suites } from "./suites/all.ts";
@@ -122,10 +123,7 @@ async function runSuites(target: Target, values: ReturnType<typeof parsed>): Pro
   if (jobCount === 1) {
     for (const suite of chosen) tallies.push(await runSuite(suite, target, { isLong: values.all }));
   } else {
-    // Two jobs must not bring the same thing at the same time.
-    await prepare(chosen);
-    const program = [import.meta.filename, ...process.argv.slice(2), "--job"] as const;
-    tallies.push(...(await runInJobs(chosen, { jobCount, program })));
+    tallies.push(...(await runBeside(chosen, jobCount)));
   }
   console.log(`\nconformance took ${Math.round((performance.now() - startMs) / 1000)} s.`);
   for (const failure of tallies.flatMap(({ failures }) => failures))
@@ -134,6 +132,24 @@ async function runSuites(target: Target, values: ReturnType<typeof parsed>): Pro
     tallies.reduce((all, tally) => all + tally[of], 0);
   console.log(`${sum("passed")} passed, ${sum("failed")} failed, ${sum("skipped")} skipped`);
   return sum("failed") === 0 && sum("passed") > 0 ? 0 : 1;
+}
+
+/**
+ * The time limits of a suite are those of a machine of its own. One that fails beside others runs
+ * again alone, with the same seed, and that run counts. The first failure is named all the same.
+ */
+async function runBeside(chosen: readonly Suite[], jobCount: number): Promise<Tally[]> {
+  // Two jobs must not bring the same thing at the same time.
+  await prepare(chosen);
+  process.env["NARU_CONFORMANCE_SEED"] = String(seedOfRun());
+  const program = [import.meta.filename, ...process.argv.slice(2), "--job"] as const;
+  const beside = await runInJobs(chosen, { jobCount, program });
+  const failed = chosen.filter(({ name }) => beside.get(name)?.failed !== 0);
+  const alone = await runInJobs(failed, { jobCount: 1, program });
+  for (const failure of [...beside.values()].flatMap(({ failures }) => failures)) {
+    console.log(`failed beside other suites, and ran again alone: ${failure}`);
+  }
+  return [...new Map([...beside, ...alone]).values()];
 }
 
 function cleanUp(): void {

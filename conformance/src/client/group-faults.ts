@@ -23,6 +23,9 @@ export interface GroupOutcome {
   readonly powerLosses: number;
 }
 
+/** A session of 45 s, and a rebalance. */
+const TAKE_OVER_MS = 60_000;
+
 interface Member {
   readonly machine: SimulatedNode;
   readonly close: () => Promise<void>;
@@ -67,6 +70,8 @@ export class GroupUnderFaults {
     if (this.#members.length === 0) this.#join();
     await writing;
     while (this.#done.size < RECORDS) await this.#sim.clock.after(100);
+    // Records that a killed member did are committed when another has done them again.
+    if (this.#counts.killed > 0) await this.#sim.clock.after(TAKE_OVER_MS);
     await Promise.all(this.#members.map(({ close }) => close()));
     const committed = await this.#checkCommits(kafka);
     assert.equal(committed, RECORDS, `seed ${this.#seed}: all is committed when members have left`);

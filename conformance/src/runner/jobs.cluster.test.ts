@@ -14,7 +14,7 @@ test("suites that build the packages run in one job, and others beside them", as
     { name: "c" },
   ];
   const tallies = await runInJobs(suites, { jobCount: 2, program });
-  const jobs = new Map(tallies.map(({ failures: [name, pid] }) => [name, pid]));
+  const jobs = new Map([...tallies.values()].map(({ failures: [name, pid] }) => [name, pid]));
   assert.equal(jobs.size, 3);
   assert.equal(jobs.get("a"), jobs.get("b"));
   assert.notEqual(jobs.get("a"), jobs.get("c"));
@@ -23,7 +23,7 @@ test("suites that build the packages run in one job, and others beside them", as
 test("a suite that ends its process has failed, and the next one runs", async () => {
   const tallies = await runInJobs([{ name: "crash" }, { name: "next" }], { jobCount: 1, program });
   assert.deepEqual(
-    tallies.map(({ failures }) => failures[0]),
+    [...tallies.values()].map(({ failures }) => failures[0]),
     ["crash: its process ended with 3", "next"],
   );
 });

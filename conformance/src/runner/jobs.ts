@@ -15,21 +15,21 @@ interface JobsOptions {
   readonly program: readonly [file: string, ...words: string[]];
 }
 
-/** Runs the suites, and returns the tally of each. */
+/** Runs the suites, and returns the tally of each by its name. */
 export async function runInJobs(
   suites: readonly Pick<Suite, "name" | "buildsPackages">[],
   { jobCount, program }: JobsOptions,
-): Promise<Tally[]> {
+): Promise<Map<string, Tally>> {
   const building = suites.filter(({ buildsPackages }) => buildsPackages === true);
   const others = suites.filter((suite) => !building.includes(suite));
-  const tallies: Tally[] = [];
+  const tallies = new Map<string, Tally>();
   const work = async (own: typeof building): Promise<void> => {
     let job: Job | undefined;
     for (;;) {
       const suite = own.shift() ?? others.shift();
       if (suite === undefined) break;
       if (job?.isRunning !== true) job = new Job(program);
-      tallies.push(await job.run(suite.name));
+      tallies.set(suite.name, await job.run(suite.name));
     }
     job?.end();
   };
