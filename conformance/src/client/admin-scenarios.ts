@@ -40,6 +40,7 @@ async function topics(admin: Admin): Promise<void> {
   assert.equal(made.numPartitions, 2);
   await admin.createTopics([{ name: "admin-checked" }], { validateOnly: true });
   await admin.createPartitions([{ name: "admin-topic", totalCount: 3 }]);
+  await until(async () => (await admin.describeTopic("admin-topic")).partitions.length === 3);
   const listed = await admin.listTopics();
   const names = listed.map(({ name }) => name).filter((name) => name.startsWith("admin-"));
   assert.ok(names.includes("admin-topic") && !names.includes("admin-checked"));
@@ -105,6 +106,10 @@ async function configs(admin: Admin): Promise<void> {
     { ...resource, set: { "retention.bytes": "5000" }, append: { "cleanup.policy": "compact" } },
   ]);
   await admin.incrementalAlterConfigs([{ ...resource, delete: ["retention.ms"] }]);
+  await until(async () => {
+    const [seen] = await admin.describeConfigs([resource]);
+    return seen!.entries.get("retention.ms")!.isDefault;
+  });
   const [config] = await admin.describeConfigs([resource]);
   const values = ["retention.ms", "retention.bytes", "cleanup.policy"].map((key) => {
     const { value, isDefault } = config!.entries.get(key)!;
@@ -126,8 +131,10 @@ async function configs(admin: Admin): Promise<void> {
 
 async function configResources(admin: Admin): Promise<void> {
   const { name } = await admin.createTopic({ name: "admin-listed-configs" });
-  const listed = await admin.listConfigResources(["topic"]);
-  assert.ok(listed.some((resource) => resource.name === name));
+  await until(async () => {
+    const listed = await admin.listConfigResources(["topic"]);
+    return listed.some((resource) => resource.name === name);
+  });
 }
 
 async function groupOffsets(admin: Admin): Promise<void> {
