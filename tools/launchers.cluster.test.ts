@@ -12,6 +12,7 @@ const root = path.dirname(import.meta.dirname);
 const copied = [
   "bin",
   "tools/bundle.mjs",
+  "tools/console-page.mjs",
   "tools/job-entries.mjs",
   "packages/cli/bin",
   "package.json",
@@ -37,6 +38,9 @@ beforeEach(() => {
     fs.cpSync(path.join(root, name), path.join(folder, name), { recursive: true });
   }
   fs.symlinkSync(path.join(root, "node_modules"), path.join(folder, "node_modules"));
+  for (const name of ["main.tsx", "main.css", "index.html", "icon.svg"]) {
+    write(`packages/console/page/${name}`, "");
+  }
   write("packages/cli/src/main.ts", command);
   write("packages/cli/src/lazy.ts", 'export const made: string = "first";\n');
 });

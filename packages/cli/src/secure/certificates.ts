@@ -1,5 +1,4 @@
 // Loaded only when certificates are made: the library takes a third of a second.
-// oxlint-disable-next-line import/no-unassigned-import -- the library does not load without it.
 import { dateAt } from "@naru/runtime/node";
 import "reflect-metadata";
 

@@ -1,5 +1,6 @@
 import { createReadStream } from "node:fs";
 import { messageOf, toError } from "../is-error.ts";
+import { clearTimeout, setTimeout } from "./real-time.ts";
 
 export interface DownloadOptions {
   readonly maxBytes: number;
@@ -11,7 +12,17 @@ export interface DownloadOptions {
 
 /** Reads a small text from a `file:`, `http:` or `https:` address. It follows no redirect. */
 export async function download(url: string, options: DownloadOptions): Promise<string> {
-  const signal = AbortSignal.timeout(options.timeoutMs);
+  const late = new AbortController();
+  const reason = new Error(`not read within the timeout of ${options.timeoutMs} ms`);
+  const timer = setTimeout(() => late.abort(reason), options.timeoutMs).unref();
+  try {
+    return await read(url, options, late.signal);
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+async function read(url: string, options: DownloadOptions, signal: AbortSignal): Promise<string> {
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of await open(new URL(url), options.form, signal)) {
