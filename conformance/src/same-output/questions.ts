@@ -131,8 +131,13 @@ export const clusterQuestions: readonly Question[] = [
   ["kafka-broker-api-versions", "", { ...part, plain: servedApis }],
   ["kafka-log-dirs", "--describe --topic-list k-second", { plain: withoutFolder }],
   ["kafka-log-dirs", "--describe --broker-list 7 --topic-list k-second", { plain: withoutFolder }],
-  ["kafka-acls", "--list"],
-  ["kafka-acls", "--add --allow-principal User:a --operation Read --topic k-second"],
+  // Without an authorizer Kafka's tool prints a Java stack, and ours the reason alone.
+  ["kafka-acls", "--list", { isTheirsAlone: true }],
+  [
+    "kafka-acls",
+    "--add --allow-principal User:a --operation Read --topic k-second",
+    { isTheirsAlone: true },
+  ],
   ["kafka-delegation-tokens", "--describe --command-config /dev/null"],
   ["kafka-leader-election", "--election-type preferred --all-topic-partitions"],
   ["kafka-leader-election", "--election-type unclean --topic k-second --partition 0"],

@@ -1,10 +1,11 @@
 // Loaded only when certificates are made: the library takes a third of a second.
-import { dateAt } from "@naru/runtime/node";
+// It does not load without this one before it.
 import "reflect-metadata";
 
 import { createPrivateKey, KeyObject, webcrypto } from "node:crypto";
 import { isIP } from "node:net";
 
+import { dateAt } from "@naru/runtime/node";
 import * as x509 from "@peculiar/x509";
 
 /** A certificate and its key, both in PEM. The key is PKCS#8, the only form that Java reads. */
