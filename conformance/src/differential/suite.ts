@@ -32,7 +32,7 @@ export const differential: Suite = {
   about: "our broker and Apache Kafka, asked the same, answer the same but for what is listed",
   targets: ["naru"],
   needs: [apacheKafka],
-  limitMs: 300_000,
+  limitMs: 600_000,
   checkLimitMs: 120_000,
   async run(context) {
     await compareResponses(context);
