@@ -53,6 +53,8 @@ export class ClassicMember implements GroupMember {
   readonly #leader: GroupLeader;
   readonly #loop: MemberLoop<ClassicStep>;
   #joined: JoinGroupResponse | undefined;
+  /** Ends a SyncGroup that goes on while this member leaves. */
+  #owedSync: AbortController | undefined;
 
   constructor(options: ClassicMemberOptions) {
     const { cluster, settings, owner } = options;
@@ -125,8 +127,9 @@ export class ClassicMember implements GroupMember {
   async leave({ timeoutMs, reason, isForGood = false }: LeaveOptions): Promise<void> {
     if (!this.#loop.isRunning) return;
     this.#rules.leave();
-    this.#coordinator.stopWaiting();
+    if (this.#owedSync === undefined) this.#coordinator.stopWaiting();
     await this.#loop.end(() => this.#sayGoodbye(reason, isForGood), timeoutMs);
+    this.#owedSync?.abort();
     this.#watch.stop();
     this.#coordinator.close();
   }
@@ -143,7 +146,7 @@ export class ClassicMember implements GroupMember {
         await this.#join(signal);
         break;
       case "sync":
-        await this.#sync(this.#joined!, signal);
+        await this.#syncUnlessLeaving(this.#joined!, signal);
         break;
       case "revoke":
         await owner.partitionsRevoked(step.partitions);
@@ -208,6 +211,20 @@ export class ClassicMember implements GroupMember {
     this.#rules.joined(response);
     this.#options.owner.joined?.(response);
     this.#heartbeats.start(settings.heartbeatIntervalMs);
+  }
+
+  /**
+   * A leader with partitions finishes its SyncGroup even when it leaves: the coordinator refuses
+   * every commit until it has the assignment, this member's last commit among them.
+   */
+  async #syncUnlessLeaving(joined: JoinGroupResponse, leaving: AbortSignal): Promise<void> {
+    const isOwed = joined.leader === joined.memberId && this.#rules.owned.length > 0;
+    this.#owedSync = isOwed ? new AbortController() : undefined;
+    try {
+      await this.#sync(joined, this.#owedSync?.signal ?? leaving);
+    } finally {
+      this.#owedSync = undefined;
+    }
   }
 
   async #sync(joined: JoinGroupResponse, signal: AbortSignal): Promise<void> {
