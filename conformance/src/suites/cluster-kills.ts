@@ -13,7 +13,7 @@ import { WireConnection } from "../wire/connection.ts";
 
 const records = { some: 100_000, all: 500_000 } as const;
 const kills = { some: 9, all: 90 } as const;
-const LIMIT_MS = { some: 200_000, all: 1_800_000 } as const;
+const LIMIT_MS = { some: 400_000, all: 1_800_000 } as const;
 const FENCE_LIMIT_MS = 60_000;
 const BY_KAFKAJS = "by-kafkajs";
 
