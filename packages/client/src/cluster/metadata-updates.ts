@@ -114,6 +114,9 @@ export class MetadataUpdates {
     this.#askedMs = clock.monotonicMs();
     try {
       const topics = this.#topics(round);
+      // Topics that were found while this round waited may be deleted by now, and shall stay so.
+      const isUnknown = (name: string): boolean => metadata.topic(name) === undefined;
+      round.allowAutoTopicCreation &&= [...round.names].some(isUnknown);
       // A request for all topics creates none, and says nothing of one that is missing.
       if (topics === null && round.names.size > 0) {
         metadata.merge(await this.#options.ask([...round.names], round));
