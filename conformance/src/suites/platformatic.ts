@@ -18,7 +18,7 @@ const codecs = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 /** @platformatic/kafka: its producer in every codec, and what its admin can do without groups. */
 export const platformatic: Suite = {
   name: "platformatic",
-  about: "@platformatic/kafka 2.12.1: producer and admin",
+  about: "@platformatic/kafka 2.15.0: producer and admin",
   targets: bothTargets,
   needs: [],
   async run({ target, check }) {
