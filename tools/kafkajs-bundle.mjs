@@ -11,8 +11,21 @@ import { commonJsOptions } from "./commonjs-options.mjs";
 const folder = path.join(path.dirname(import.meta.dirname), "packages/kafkajs");
 const bundle = path.join(folder, "dist/bundle.js");
 
+// The package has no dependencies, and must not look for native modules beside its own file: a
+// program that bundles it into an ES module has no `__filename`.
+const withoutNativeModules = {
+  name: "without-native-modules",
+  setup(bundler) {
+    bundler.onLoad({ filter: /native-module\.ts$/ }, () => ({
+      contents: "export function loadLz4() {} export function loadCrc32() {}",
+    }));
+  },
+};
+
 await build({
   ...commonJsOptions(folder),
+  banner: { js: `"use strict";` },
+  plugins: [withoutNativeModules],
   entryPoints: [path.join(folder, "src/index.ts")],
   outfile: bundle,
 });

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { build } from "esbuild";
 import example from "../../../examples/nestjs-kafkajs/package.json" with { type: "json" };
 import { scriptedMsk } from "../from-kafkajs/scripted-msk.ts";
 import { writeTypePrograms } from "../from-kafkajs/type-programs.ts";
@@ -120,6 +121,22 @@ async function checkCompany({ check, target }: SuiteContext): Promise<void> {
   await check("Node 20.19 loads it in every way, and its codecs need no other package", () =>
     run("alone", broker.bootstrap, nodeProgram(20)),
   );
+  await check("a program may bundle it into an ES module, as for AWS Lambda", async () => {
+    await build({
+      stdin: {
+        contents: `import { Kafka } from "kafkajs"; new Kafka({ brokers: [] }).producer();`,
+        resolveDir: older,
+      },
+      banner: {
+        js: `const require = process.getBuiltinModule("module").createRequire(import.meta.url);`,
+      },
+      bundle: true,
+      platform: "node",
+      format: "esm",
+      outfile: path.join(older, "bundled.mjs"),
+    });
+    await node(older, ["bundled.mjs"]);
+  });
   for (const name of [
     "opentelemetry",
     "dd-trace",
