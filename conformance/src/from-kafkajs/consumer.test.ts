@@ -198,3 +198,62 @@ for (const [protocol, config, interrupted] of [
       );
     }));
 }
+
+test("a new group's first record is not passed over by the restart that its failures cause", () =>
+  inWorld(async (world) => {
+    let calls = 0;
+    const consumer = world.kafka.consumer({ groupId, retry: { retries: 0 } });
+    await consumer.subscribe({ topic });
+    await consumer.run({ eachMessage: async () => assert.equal((calls += 1), 2) });
+    await world.send("a");
+    await world.until(() => calls === 2);
+  }));
+
+test("batches that handlers have do not keep other partitions from being fetched", () =>
+  inWorld(async (world) => {
+    const running = new Set<number>();
+    for (const partition of [0, 1, 2, 3]) await world.send("abcdefgh", partition);
+    await world.member(
+      {
+        partitionsConsumedConcurrently: 4,
+        eachMessage: ({ partition }) => new Promise(() => void running.add(partition)),
+      },
+      { maxBytes: 100 },
+    );
+    await world.until(() => running.size === 4);
+  }));
+
+test("partitions with a backlog take turns when two of them fill maxBytes", () =>
+  inWorld(async (world) => {
+    const order: number[] = [];
+    for (let index = 0; index < 20; index += 1) await world.send("abcdefgh", index % 4);
+    await world.member(
+      {
+        eachBatch: ({ batch }) =>
+          world.clock.after(100).then(() => void order.push(batch.partition)),
+      },
+      { maxBytes: 250, maxBytesPerPartition: 125 },
+    );
+    await world.until(() => order.length >= 6);
+    assert.equal(new Set(order).size, 4, order.join());
+  }));
+
+test("a topic that is deleted under its handler holds up no other topic", () =>
+  inWorld(async (world) => {
+    const topics: string[] = [];
+    await world.cluster.createTopic("other", { numPartitions: 1 });
+    const producer = world.kafka.producer();
+    await producer.connect();
+    const consumer = world.kafka.consumer({ groupId, allowAutoTopicCreation: false });
+    await consumer.subscribe({ topics: [topic, "other"], fromBeginning: true });
+    await consumer.run({
+      async eachMessage(payload) {
+        if (topics.push(payload.topic) > 1) return;
+        await world.kafka.admin().deleteTopics({ topics: [topic] });
+        await world.clock.after(500);
+        await producer.send({ topic: "other", messages: [{ value: "b" }] });
+      },
+    });
+    await world.send("a");
+    assert.ok((await world.timeOf(() => world.until(() => topics.includes("other")))) < 3_000);
+  }));

@@ -133,3 +133,18 @@ test("a producer learns of new partitions after metadataMaxAge, and creates a de
     await producer.send(one("again"));
     assert.deepEqual(await world.cluster.values(topic), ["again"]);
   }));
+
+test("sends to a partition that was just added arrive, in their order", () =>
+  inWorld(async (world) => {
+    const producer = await producerOf(world);
+    await world.clock.after(1_000);
+    await world.kafka.admin().createPartitions({ topicPartitions: [{ topic, count: 5 }] });
+    const send = (partition: number) =>
+      producer.send({ topic, messages: [{ partition, value: "" }] });
+    const results = await Promise.all([send(4), send(4)]);
+    assert.deepEqual(
+      results.flat().map(({ baseOffset }) => baseOffset),
+      ["0", "1"],
+    );
+    await assert.rejects(send(5), /Invalid partition 5/);
+  }));

@@ -109,6 +109,36 @@ export const consuming: Programs = {
     return { read, late: await outcome(() => consumer.subscribe({ topic: other })) };
   },
 
+  async "a subscription that was refused, beside one that was not"(stage) {
+    await stage.send("a");
+    const consumer = await stage.consumer();
+    const refusal = await outcome(() => consumer.subscribe({ topic: "no name" }));
+    const crashes = payloads(consumer, "CRASH");
+    let count = 0;
+    await consumer.run({ eachMessage: async () => void (count += 1) });
+    await stage.until(() => count + crashes.length);
+    return { refusal, count };
+  },
+
+  async "numbers with fractions, and as text"(stage) {
+    const { producer, admin, name: topic } = stage;
+    await producer.send({ topic, timeout: 100_000 / 3, messages: [{ value: "a" }] });
+    const messages = await stage.read(1, { sessionTimeout: 100_000 / 3, maxBytes: 1.1 * 2 ** 20 });
+    await admin.deleteTopics({ topics: [topic], timeout: "30000" as never });
+    return { count: messages.length };
+  },
+
+  async "a commit by hand beside autoCommit, just before disconnect"(stage) {
+    await stage.send("abc");
+    const consumer = await stage.consumer();
+    const commits = payloads(consumer, "COMMIT_OFFSETS");
+    await consumer.run({ eachMessage: nothing });
+    await stage.until(() => commits.length);
+    await consumer.commitOffsets([{ topic: stage.name, partition: 0, offset: "1" }]);
+    await consumer.disconnect();
+    return { committed: await stage.committed() };
+  },
+
   async "pause and resume"(stage) {
     await stage.send("abc");
     const consumer = await stage.consumer();

@@ -42,6 +42,8 @@ export class AssignedPartition implements TopicPartition {
   /** It was given back or lost. */
   isGone = false;
   isInFlight = false;
+  /** A reader of whole fetches is working on `firstChunk`. */
+  isChunkInHand = false;
   /** When a fetch of it was answered last, in monotonic milliseconds. */
   fetchedMs = 0;
   /** Not fetched again before this, after an error; Infinity: until somebody asks for records. */

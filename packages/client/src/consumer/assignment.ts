@@ -63,6 +63,12 @@ export class Assignment {
     }
   }
 
+  /** Puts a partition last for reads and fetches, so that a busy one starves no other. */
+  served(partition: AssignedPartition): void {
+    this.#partitions.delete(partition.name);
+    this.#partitions.set(partition.name, partition);
+  }
+
   /** The next record of whichever partition has one, in hand from now on. */
   next(): RecordView | undefined {
     const record = this.#next();
@@ -106,9 +112,7 @@ export class Assignment {
       const record = partition.next("any fetch");
       if (record === undefined) continue;
       this.#current = partition;
-      // It goes to the end, so that a busy partition starves no other.
-      this.#partitions.delete(partition.name);
-      this.#partitions.set(partition.name, partition);
+      this.served(partition);
       this.inHand.add(partition);
       return record;
     }

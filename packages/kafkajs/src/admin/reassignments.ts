@@ -13,6 +13,7 @@ import type {
   PartitionReassignment,
 } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
+import { numberOf } from "../cluster/cluster-options.ts";
 import { check, checkEach, shown } from "../errors/check.ts";
 import {
   KafkaJSAggregateError,
@@ -35,7 +36,7 @@ const listPartitionReassignmentsCall = apiCall(
 
 export async function alterPartitionReassignments(
   link: ClusterLink,
-  { topics: given, timeout: timeoutMs = CONTROLLER_MS }: ArgumentOf<"alterPartitionReassignments">,
+  { topics: given, timeout }: ArgumentOf<"alterPartitionReassignments">,
 ): Promise<void> {
   checkTopicList(given);
   for (const each of given) checkReassignment(each);
@@ -49,7 +50,7 @@ export async function alterPartitionReassignments(
   const [response] = await askController(
     link,
     alterPartitionReassignmentsCall,
-    { topics, timeoutMs },
+    { topics, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
     (whole) => [whole],
   );
   const { errorCode, responses } = response!;
@@ -72,10 +73,7 @@ export async function alterPartitionReassignments(
 
 export async function listPartitionReassignments(
   link: ClusterLink,
-  {
-    topics: given,
-    timeout: timeoutMs = CONTROLLER_MS,
-  }: ArgumentOf<"listPartitionReassignments"> = {},
+  { topics: given, timeout }: ArgumentOf<"listPartitionReassignments"> = {},
 ): Promise<ListPartitionReassignmentsResponse> {
   checkTopicList(given ?? []);
   const topics = given?.map(({ topic, partitions }) => {
@@ -91,7 +89,7 @@ export async function listPartitionReassignments(
   const responses = await askController(
     link,
     listPartitionReassignmentsCall,
-    { topics: topics ?? null, timeoutMs },
+    { topics: topics ?? null, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
     (whole) => [whole],
   );
   throwFirstError(responses);

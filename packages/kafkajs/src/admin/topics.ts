@@ -117,11 +117,7 @@ export async function createTopics(
 
 export async function createPartitions(
   link: ClusterLink,
-  {
-    topicPartitions,
-    validateOnly = false,
-    timeout: timeoutMs = CONTROLLER_MS,
-  }: ArgumentOf<"createPartitions">,
+  { topicPartitions, validateOnly = false, timeout }: ArgumentOf<"createPartitions">,
 ): Promise<void> {
   checkTopicList(topicPartitions, "topic partitions");
   check(topicPartitions.length > 0, "Empty topic partitions array");
@@ -134,7 +130,7 @@ export async function createPartitions(
     await askController(
       link,
       createPartitionsCall,
-      { topics, validateOnly, timeoutMs },
+      { topics, validateOnly, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
       ({ results }) => results,
     ),
   );
@@ -150,14 +146,14 @@ export async function createPartitions(
 
 export async function deleteTopics(
   link: ClusterLink,
-  { topics, timeout: timeoutMs = CONTROLLER_MS }: ArgumentOf<"deleteTopics">,
+  { topics, timeout }: ArgumentOf<"deleteTopics">,
 ): Promise<void> {
   checkArray(topics, "Invalid topics array");
   checkEach(topics, isText, "Invalid topics array, the names must be a valid string");
   const results = await askController(
     link,
     deleteTopicsCall,
-    { topicNames: topics, timeoutMs },
+    { topicNames: topics, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
     ({ responses }) => responses,
   );
   // KafkaJS throws this after retries, which cannot help: the controller knows all topics.

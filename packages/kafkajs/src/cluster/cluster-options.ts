@@ -40,10 +40,10 @@ export async function clusterOptions(
   };
 }
 
-/** A numeric option. KafkaJS works with numbers as text, as the environment has them. */
+/** An option as a whole number. KafkaJS takes fractions, and text as the environment has it. */
 export function numberOf(given: number | string | null | undefined, fallback: number): number {
   const value = Number(given ?? fallback);
-  return Number.isNaN(value) ? fallback : value;
+  return Number.isNaN(value) ? fallback : Math.trunc(value);
 }
 
 async function seedsOf(brokers: KafkaConfig["brokers"]): Promise<string[]> {

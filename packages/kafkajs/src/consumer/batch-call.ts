@@ -178,8 +178,8 @@ export class BatchCall {
   /** Heartbeats have a timer of their own. This gives it a turn, and tells what it has learnt. */
   readonly #heartbeat = async (): Promise<void> => {
     if (this.#parts.link.clock.monotonicMs() >= this.#turnEndMs) await this.#nextTurn();
-    if (this.held.assigned.isRevoked && !this.#hasEnded)
-      throw protocolError("REBALANCE_IN_PROGRESS");
+    const mustEnd = this.held.assigned.isRevoked || this.#parts.lease.hasLapsed();
+    if (mustEnd && !this.#hasEnded) throw protocolError("REBALANCE_IN_PROGRESS");
   };
 
   readonly #pause = (): (() => void) => {

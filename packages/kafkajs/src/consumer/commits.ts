@@ -10,6 +10,8 @@ import { flatOffsets, nameOf, offsetLists, type OffsetList } from "./offset-list
 /** The commits of one run. They go one after the other, so that no older offset follows a newer. */
 export class Commits {
   readonly isAutomatic: boolean;
+  /** The last automatic commit has failed, and no other has begun since. */
+  hasFailed = false;
   readonly #link: ClusterLink;
   readonly #member: GroupMember;
   readonly #held: ReadonlyMap<string, HeldPartition>;
@@ -37,7 +39,10 @@ export class Commits {
   /** As in KafkaJS, and against its types, the partitions are text. */
   readonly uncommitted = (): Offsets => {
     const open = [...this.#held.values()]
-      .filter(({ uncommittedCount }) => uncommittedCount !== 0)
+      .filter(
+        ({ uncommittedCount, assigned }) =>
+          uncommittedCount !== 0 && !this.#isDeleted(assigned.topic),
+      )
       .toSorted((a, b) => a.assigned.partition - b.assigned.partition);
     return {
       topics: offsetLists(
@@ -74,10 +79,12 @@ export class Commits {
   /** With `autoCommit`, commits what is resolved. Rejects only when no later commit can succeed. */
   async commitAutomatically(): Promise<void> {
     if (!this.isAutomatic) return;
+    this.hasFailed = false;
     try {
       await this.commit();
     } catch (error) {
       if (!meansRejoin(error) && !isRetriable(error)) throw error;
+      this.hasFailed = true;
       const { groupId } = this.#member.metadata;
       this.#link.logger.warn("Offsets were not committed, their messages may come again", {
         groupId,
@@ -100,6 +107,11 @@ export class Commits {
   /** Gives up the commits that are still being tried. */
   end(): void {
     this.#ending.abort(protocolError("REQUEST_TIMED_OUT"));
+  }
+
+  /** A commit for a deleted topic would be retried until its timeout, with all others behind it. */
+  #isDeleted(topic: string): boolean {
+    return this.#link.cluster?.metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION";
   }
 
   async #send(topics: OffsetList[]): Promise<void> {

@@ -13,7 +13,8 @@ import { byTopic, PartitionAssigners } from "../assigners/partition-assigners.ts
 import { ClusterLink, type KafkaContext } from "../cluster/cluster-link.ts";
 import { followTopics } from "../cluster/topic-metadata.ts";
 import { check, checkEach, isText, shown } from "../errors/check.ts";
-import { translate } from "../errors/translate.ts";
+import { KafkaJSProtocolError } from "../errors/error-classes.ts";
+import { protocolError, translate } from "../errors/translate.ts";
 import { ConsumerLife, type Start } from "./consumer-life.ts";
 import { nonRetriable } from "./failures.ts";
 import { nameOf, offsetLists, placeOf } from "./offset-lists.ts";
@@ -59,7 +60,9 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     commitOffsets: (offsets) => commitOffsets(link, life, offsets),
     seek(given) {
       const place = placeOf(given, EARLIEST);
-      running(life).steering.seek(nameOf(place), place.offset);
+      const { steering, group } = running(life);
+      const name = nameOf(place);
+      if (!group?.dispatcher.isCallerStale(name)) steering.seek(name, place.offset);
     },
     describeGroup: () => describeGroup(link, groupId),
     pause: steer("pause"),
@@ -104,9 +107,17 @@ async function subscribe(
   const names = wanted.flatMap((each) =>
     isText(each) ? each : existing.filter((name) => name.search(each) >= 0),
   );
+  const added = names.filter((name) => !life.subscriptions.has(name));
   // Before the cluster is asked: programs call `run` without awaiting this.
   for (const name of names) life.subscriptions.set(name, fromBeginning);
-  await followTopics(link, names);
+  try {
+    await followTopics(link, names);
+  } catch (error) {
+    // A program may catch this and run with its other topics. A refused one would fail each join.
+    if (error instanceof KafkaJSProtocolError && !error.retriable)
+      for (const name of added) life.subscriptions.delete(name);
+    throw error;
+  }
 }
 
 async function commitOffsets(
@@ -125,6 +136,9 @@ async function commitOffsets(
   const start = running(life);
   await start.joined;
   try {
+    // The coordinator would take it, since the member has joined the next generation.
+    if (offsets.some((place) => start.group?.dispatcher.isCallerStale(nameOf(place))))
+      throw protocolError("REBALANCE_IN_PROGRESS");
     await start.group?.commits.commit(offsetLists(offsets));
   } catch (thrown) {
     const error = translate(thrown);

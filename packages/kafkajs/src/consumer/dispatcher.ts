@@ -8,8 +8,9 @@ import type { HeldPartition } from "./held-partition.ts";
 
 export interface DispatcherOptions extends RunParts {
   readonly reading: Reading;
-  /** In the order in which they are served. */
-  readonly held: Map<string, HeldPartition>;
+  readonly held: ReadonlyMap<string, HeldPartition>;
+  /** The topics with `fromBeginning`. */
+  readonly earliestTopics: ReadonlySet<string> | undefined;
   readonly isCommittedOnly: boolean;
   readonly onCrash: (error: Error) => void;
 }
@@ -31,22 +32,23 @@ export class Dispatcher {
       eachMessage || eachBatch ? Math.max(1, numberOf(partitionsConsumedConcurrently, 1)) : 0;
   }
 
+  /** Whether no handler runs, and no commit of its batch is under way. */
+  get isIdle(): boolean {
+    return this.#calls.size === 0;
+  }
+
   /** Applies pauses and seeks, and starts the handlers that can start. */
   dispatch(): void {
-    const { held: all, lease } = this.#options;
+    const { held: all, lease, reading } = this.#options;
     const hasLapsed = lease.hasLapsed();
-    for (const held of all.values()) {
-      if (held.assigned.isRevoked || held.isSeeking || this.#calls.has(held.name)) continue;
-      this.#steer(held);
-      if (
-        hasLapsed ||
-        held.assigned.firstChunk === undefined ||
-        this.#calls.size >= this.#concurrency
-      )
+    for (const assigned of reading.assignment.partitions) {
+      const held = all.get(assigned.name);
+      if (held === undefined || assigned.isRevoked || held.isSeeking || this.#calls.has(held.name))
         continue;
-      // It goes to the end, so that a busy partition starves no other.
-      all.delete(held.name);
-      all.set(held.name, held);
+      this.#steer(held);
+      if (hasLapsed || assigned.firstChunk === undefined || this.#calls.size >= this.#concurrency)
+        continue;
+      reading.assignment.served(assigned);
       this.#call(held).catch(this.#crash);
     }
   }
@@ -61,11 +63,27 @@ export class Dispatcher {
 
   /** When the running code belongs to a handler, limits how long that one is waited for. */
   excuseCaller(): void {
-    const released = [...this.#calls.values()].find((call) => call === currentCall.get())?.released;
+    const released = this.#caller?.released;
     if (released !== undefined)
       void within(this.#options.link.clock, OWN_HANDLER_MS, released.promise).then(
         released.resolve,
       );
+  }
+
+  /** Whether the running code belongs to a handler of this partition that has lost it meanwhile. */
+  isCallerStale(name: string): boolean {
+    const held = this.#caller?.held;
+    return held?.name === name && held.assigned.isGone;
+  }
+
+  /** The partition is gone. A seek that waited for its handler does not outlive the assignment. */
+  dropped(held: HeldPartition): void {
+    held.backoff?.cancel();
+    if (this.#calls.has(held.name)) this.#options.steering.seeks.delete(held.name);
+  }
+
+  get #caller(): BatchCall | undefined {
+    return [...this.#calls.values()].find((call) => call === currentCall.get());
   }
 
   #steer(held: HeldPartition): void {
@@ -89,15 +107,14 @@ export class Dispatcher {
     const [end] =
       offset < 0 ? await link.call((cluster) => offsetsAt(cluster, query), TOPIC_ON_ITS_WAY) : [];
     held.resolve(Number(end?.offset ?? offset));
-    // It is committed also when it is the first position, which may have no commit.
-    if (commits.isAutomatic) held.committed(-1);
+    if (commits.isAutomatic) held.needsCommit();
     await commits.commitAutomatically();
     held.isSeeking = false;
     reading.changed();
   }
 
   async #call(held: HeldPartition): Promise<void> {
-    const { commits, reading, steering } = this.#options;
+    const { commits, reading } = this.#options;
     const call = new BatchCall(this.#options, held);
     this.#calls.set(held.name, call);
     try {
@@ -107,8 +124,7 @@ export class Dispatcher {
       this.#failed(held, failureOf(error));
     }
     // A handler that has sought back must not have the end of its batch committed.
-    if (held.assigned.isGone) steering.seeks.delete(held.name);
-    else this.#steer(held);
+    if (!held.assigned.isGone) this.#steer(held);
     reading.changed();
     await commits.commitAutomatically();
     this.#calls.delete(held.name);
@@ -116,7 +132,10 @@ export class Dispatcher {
   }
 
   #failed(held: HeldPartition, error: Failure): void {
-    const { link, reading, onCrash } = this.#options;
+    const { link, reading, onCrash, commits, earliestTopics } = this.#options;
+    const { topic, committed } = held.assigned;
+    // Without a commit, the next join would begin at the end of the log and pass this record over.
+    if (commits.isAutomatic && committed < 0 && !earliestTopics?.has(topic)) held.needsCommit();
     const isFailure = !meansRejoin(error);
     const attempt = isFailure ? held.failed() : 0;
     if (isFailure && error.retriable === false) onCrash(nonRetriable(error));

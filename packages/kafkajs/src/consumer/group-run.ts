@@ -80,6 +80,7 @@ export class GroupRun implements PartitionOwner {
       lease: this.#lease,
       reading: this.#reading,
       held: this.#held,
+      earliestTopics: settings.earliestTopics,
       isCommittedOnly: settings.isolationLevel === "read_committed",
       isRunning: () => this.#isRunning,
       onCrash: (error) => this.#crash(error),
@@ -147,9 +148,8 @@ export class GroupRun implements PartitionOwner {
     const revoked = partitions.flatMap((each) => this.#held.get(nameOf(each)) ?? []);
     for (const { assigned } of revoked) assigned.isRevoked = true;
     await within(link.clock, this.#lease.rebalanceLeftMs, this.dispatcher.released(revoked));
-    await this.commits
-      .commitAutomatically()
-      .catch((error: unknown) => this.membershipFailed(error));
+    // Stopping an idle consumer commits nothing: its positions would undo a `commitOffsets`.
+    if (this.#isRunning || !this.dispatcher.isIdle || this.commits.hasFailed) await this.#commit();
     await this.commits.settled();
     this.#drop(partitions);
     // With the consumer protocol no join follows that would tell of the smaller assignment.
@@ -183,13 +183,22 @@ export class GroupRun implements PartitionOwner {
     if (error !== "NONE" && error !== "REBALANCE_IN_PROGRESS") return;
     const hadLapsed = this.#lease.hasLapsed();
     this.#lease.renew(sentMs, { isStable: error === "NONE" });
-    if (error === "NONE") this.#events.heartbeat(this.#member.metadata);
     if (hadLapsed) this.#reading.changed();
+    if (error !== "NONE") return;
+    this.#events.heartbeat(this.#member.metadata);
+    // No further batch may come that would take these offsets along.
+    if (this.commits.hasFailed) void this.#commit();
   }
 
   /** The client would try for ever. Programs expect CRASH when their cluster is gone. */
   heartbeatFailed(error: Error): void {
     if (this.#lease.hasLapsed()) this.membershipFailed(error);
+  }
+
+  #commit(): Promise<void> {
+    return this.commits
+      .commitAutomatically()
+      .catch((error: unknown) => this.membershipFailed(error));
   }
 
   async #read(): Promise<void> {
@@ -204,7 +213,8 @@ export class GroupRun implements PartitionOwner {
   #drop(partitions: readonly TopicPartition[]): void {
     this.#reading.assignment.remove(partitions);
     for (const name of partitions.map(nameOf)) {
-      this.#held.get(name)?.backoff?.cancel();
+      const held = this.#held.get(name);
+      if (held !== undefined) this.dispatcher.dropped(held);
       this.#held.delete(name);
     }
   }

@@ -40,6 +40,7 @@ export class HeldPartition {
   beginBatch(): FetchedChunk {
     this.#committed ??= this.assigned.position;
     this.#resolvedInHand = this.assigned.position;
+    this.assigned.isChunkInHand = true;
     return (this.#inHand = this.assigned.firstChunk!);
   }
 
@@ -55,10 +56,17 @@ export class HeldPartition {
     if (this.hasBatch && this.resolved === endOffset) this.assigned.chunkDone(endOffset);
     else this.assigned.seek(this.resolved);
     this.#inHand = undefined;
+    this.assigned.isChunkInHand = false;
   }
 
   committed(offset: number): void {
     this.#committed = offset;
+    this.assigned.committed = offset;
+  }
+
+  /** Puts `resolved` into the next commit, also when it is still the first position. */
+  needsCommit(): void {
+    this.#committed = -1;
   }
 
   /** Counts a failure at `resolved`; returns how many came before it at the same offset. */

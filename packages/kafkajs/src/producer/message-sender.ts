@@ -70,12 +70,7 @@ export class MessageSender {
       if (this.#openCount === 0) this.#alive = this.#link.clock.keepAlive();
       this.#openCount += 1;
       if (topics.every(this.#isReady)) this.#write(topics, terms, outcome);
-      else
-        this.#writeLater(
-          topics.map(({ topic, messages }) => ({ topic, messages: [...messages] })),
-          terms,
-          outcome,
-        );
+      else this.#writeLater(topics, terms, outcome);
     });
   }
 
@@ -95,27 +90,35 @@ export class MessageSender {
     await within(clock, CLOSING_RETRIES_MS, this.producer.close(this.#closedBy));
   }
 
-  readonly #isReady = ({ topic }: TopicMessages): boolean =>
-    this.#cluster.metadata.topic(topic) !== undefined && !this.#lastWaiting.has(topic);
+  readonly #isReady = (each: TopicMessages): boolean =>
+    this.#isKnown(each) && !this.#lastWaiting.has(each.topic);
 
-  #writeLater(topics: readonly TopicMessages[], terms: WriteTerms, outcome: SendOutcome): void {
+  /** Whether the metadata has the topic, and the partitions that are named: they may be new. */
+  #isKnown({ topic, messages }: TopicMessages): boolean {
+    const count = this.#cluster.metadata.topic(topic)?.partitions.length;
+    return count !== undefined && !messages.some(({ partition = 0 }) => partition >= count);
+  }
+
+  #writeLater(given: readonly TopicMessages[], terms: WriteTerms, outcome: SendOutcome): void {
+    // The program may fill its arrays again as soon as `send` has returned.
+    const topics = given.map(({ topic, messages }) => ({ topic, messages: [...messages] }));
+    const loads = topics
+      .filter((each) => !this.#isKnown(each))
+      .map(({ topic }) => this.#load(topic));
     const names = topics.map(({ topic }) => topic);
     const before = names.flatMap((name) => this.#lastWaiting.get(name) ?? []);
-    const turn = Promise.allSettled([...before, ...names.map((name) => this.#load(name))]).then(
-      (waits) => {
-        for (const name of names)
-          if (this.#lastWaiting.get(name) === turn) this.#lastWaiting.delete(name);
-        const error: unknown =
-          waits.find((wait) => wait.status === "rejected")?.reason ?? this.#closedBy;
-        if (error === undefined) this.#write(topics, terms, outcome);
-        else outcome.failed(toError(error));
-      },
-    );
+    const turn = Promise.allSettled([...before, ...loads]).then((waits) => {
+      for (const name of names)
+        if (this.#lastWaiting.get(name) === turn) this.#lastWaiting.delete(name);
+      const error: unknown =
+        waits.find((wait) => wait.status === "rejected")?.reason ?? this.#closedBy;
+      if (error === undefined) this.#write(topics, terms, outcome);
+      else outcome.failed(toError(error));
+    });
     for (const name of names) this.#lastWaiting.set(name, turn);
   }
 
   async #load(topic: string): Promise<void> {
-    if (this.#cluster.metadata.topic(topic) !== undefined) return;
     const passing = [...TOPIC_ON_ITS_WAY, "KafkaJSRequestTimeoutError"];
     const loading =
       this.#loading.get(topic) ??
@@ -155,7 +158,7 @@ export class MessageSender {
       const chosen: unknown = this.#partitioner({ topic, partitionMetadata: partitions, message });
       const partition = Math.trunc(Number(chosen));
       if (partitions[partition] === undefined) {
-        // It may have been added lately: then the next send finds it.
+        // The program's partitioner may know of an added partition: the next send finds it.
         void this.#cluster.updates.update([topic]);
         throw new KafkaJSNonRetriableError(
           `Invalid partition ${String(chosen)} for topic "${topic}", expected 0 to ${partitions.length - 1}`,

@@ -42,8 +42,10 @@ export class SendOutcome implements WriteOutcome {
     this.#openCount -= 1;
     if (this.#openCount > 0) return;
     if (this.#results.length > 1)
-      this.#results.sort(
-        (a, b) => a.topicName.localeCompare(b.topicName) || a.partition - b.partition,
+      this.#results.sort((a, b) =>
+        a.topicName === b.topicName
+          ? a.partition - b.partition
+          : a.topicName.localeCompare(b.topicName),
       );
     this.#onEnd(this.#error, this.#results);
   }

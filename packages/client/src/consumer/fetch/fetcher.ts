@@ -102,8 +102,9 @@ export class Fetcher {
   get #roomBytes(): number {
     let readableBytes = 0;
     for (const partition of this.#options.partitions()) {
-      // What is paused or being given back must not hold up the others.
-      if (partition.isReadable) readableBytes += partition.bufferedBytes;
+      // A partition that is paused, revoked or with a handler must not hold up the others.
+      if (partition.isReadable && !partition.isChunkInHand)
+        readableBytes += partition.bufferedBytes;
     }
     return this.#options.settings.fetchMaxBytes - readableBytes;
   }

@@ -1,0 +1,88 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Consumer } from "@naru/kafkajs";
+import { deferred } from "@naru/runtime";
+import { outcome } from "./stage.ts";
+import { inWorld, topic, type World } from "./world.ts";
+
+const config = { rebalanceTimeout: 10_000 };
+const at = (offset: string) => ({ topic, partition: 0, offset });
+
+/**
+ * A member without autoCommit whose handler of "a" outlasts two rebalances, after which it has the
+ * partition again. `release` lets that handler go on with `rest`.
+ */
+async function overtaken(world: World, rest: (consumer: Consumer) => unknown = () => {}) {
+  const values: string[] = [];
+  const released = deferred<void>();
+  await world.send("abcd");
+  const consumer: Consumer = await world.member(
+    {
+      autoCommit: false,
+      async eachMessage({ message }) {
+        if (values.push(String(message.value)) > 1) return;
+        await released.promise;
+        await rest(consumer);
+      },
+    },
+    config,
+  );
+  await world.until(() => values.length);
+  const other = await world.member({}, config);
+  await other.commitOffsets([at("2")]);
+  await other.disconnect();
+  await new Promise((resolve) => void consumer.on(consumer.events.GROUP_JOIN, resolve));
+  const release = async (): Promise<string> => {
+    released.resolve();
+    await world.until(() => values.includes("d"));
+    return values.join("");
+  };
+  return { consumer, release };
+}
+
+test("a handler that a rebalance has given up on can neither commit nor seek its partition", () =>
+  inWorld(async (world) => {
+    let refusal: unknown;
+    const { release } = await overtaken(world, async (consumer) => {
+      consumer.seek(at("1"));
+      refusal = await outcome(() => consumer.commitOffsets([at("1")]));
+    });
+    assert.deepEqual([await release(), (await world.committed())[0]], ["acd", "2"]);
+    assert.partialDeepStrictEqual({ ...(refusal as object) }, { type: "REBALANCE_IN_PROGRESS" });
+  }));
+
+test("a seek after GROUP_JOIN holds while a handler of the former assignment still runs", () =>
+  inWorld(async (world) => {
+    const { consumer, release } = await overtaken(world);
+    consumer.seek(at("3"));
+    assert.equal(await release(), "ad");
+  }));
+
+test("heartbeat() throws once a member has been cut off for its whole session", () =>
+  inWorld(async (world) => {
+    let thrown: unknown;
+    await world.send("a");
+    await world.member(
+      {
+        async eachBatch(payload) {
+          world.cluster.disconnect(["clients"], [1]);
+          await world.clock.after(7_000);
+          thrown = (await outcome(() => payload.heartbeat())) ?? "nothing";
+        },
+      },
+      { sessionTimeout: 6_000 },
+    );
+    await world.until(() => thrown);
+    assert.match(String(thrown), /rebalancing/);
+  }));
+
+test("a commit that has failed is made later, also when no further record comes", () =>
+  inWorld(async (world) => {
+    let killed: Promise<void> | undefined;
+    await world.send("a");
+    await world.member({ eachMessage: () => (killed ??= world.cluster.brokers[0]!.kill()) });
+    await world.until(() => killed !== undefined);
+    await world.clock.after(15_000);
+    await world.cluster.heal();
+    await world.until(async () => (await world.committed())[0] === "1");
+  }));
