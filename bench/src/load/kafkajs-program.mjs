@@ -6,12 +6,19 @@ import { createRequire } from "node:module";
 
 const [file, kind, bootstrap, topic, countText] = process.argv.slice(2);
 const count = Number(countText);
-const loaded = createRequire(import.meta.url)(file);
+const require = createRequire(import.meta.url);
+const loaded = require(file);
 const isConfluent = "KafkaJS" in loaded;
 const { Kafka, logLevel } = loaded.KafkaJS ?? loaded;
 const configOf = (config) => (isConfluent ? { kafkaJS: config } : config);
 const kafka = new Kafka(configOf({ brokers: [bootstrap], logLevel: logLevel.NOTHING }));
 const value = Buffer.alloc(100, "x");
+
+/** Not `maxRSS`, which begins at the memory of the parent process. */
+function peakMb() {
+  const status = require("node:fs").readFileSync("/proc/self/status", "utf8");
+  return Number(/VmHWM:\s*(\d+)/.exec(status)[1]) / 1_024;
+}
 
 function begin() {
   const [cpu, beganMs] = [process.cpuUsage(), performance.now()];
@@ -20,7 +27,7 @@ function begin() {
     const figures = {
       "records/s": (count / (performance.now() - beganMs)) * 1e3,
       "records/CPU-s": (count / (user + system)) * 1e6,
-      "peak MB": process.resourceUsage().maxRSS / 1_024,
+      "peak MB": peakMb(),
     };
     console.log(JSON.stringify({ ...figures, ...more }));
     process.exit(0);

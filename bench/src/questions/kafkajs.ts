@@ -50,6 +50,13 @@ export const kafkajsQuestion: Question = {
     report.line(
       "CPU and memory here are those of the client's process. The broker is Naru, in the page cache.",
     );
+    const emptyKb = await output(process.execPath, [
+      "-p",
+      String.raw`/VmHWM:\s*(\d+)/.exec(fs.readFileSync("/proc/self/status"))[1]`,
+    ]);
+    report.line(
+      `Each peak includes the ${Math.round(Number(emptyKb) / 1_024)} MB of a Node process that does nothing.`,
+    );
     await using broker = await startNaru({
       settings: {
         "naru.acks.all.flush": "page-cache",
