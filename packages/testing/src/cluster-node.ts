@@ -1,4 +1,5 @@
 import type { Broker, Controller } from "@naru/broker";
+import { deferred, type Deferred } from "@naru/runtime";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 import type { Machine } from "./machine.ts";
 
@@ -21,6 +22,7 @@ export class ClusterNode {
   readonly #options: ClusterNodeOptions;
   #machine: Machine;
   #program: Program | undefined;
+  #starting: Deferred<void> | undefined;
   #endFaults: (() => void)[] = [];
   #isPaused = false;
   #hasFailingDisk = false;
@@ -42,7 +44,7 @@ export class ClusterNode {
     return this.#isPaused;
   }
 
-  /** Starts it again, on the port and with the disk that it had. */
+  /** Starts it again, with the port and the disk that it had. Rejects if it is killed meanwhile. */
   start(): Promise<void> {
     return this.#options.drive(() => this.begin());
   }
@@ -50,7 +52,20 @@ export class ClusterNode {
   /** The same inside a program that `run` drives already. */
   async begin(): Promise<void> {
     if (this.#program !== undefined) return;
-    const program = await this.#options.start(this.#machine);
+    if (this.#starting !== undefined) return this.#starting.promise;
+    const starting = (this.#starting = deferred());
+    this.#options
+      .start(this.#machine)
+      .then((program) => {
+        if (this.#starting === starting) this.#started(program);
+      })
+      .then(starting.resolve, starting.reject);
+    await starting.promise.finally(() => {
+      if (this.#starting === starting) this.#starting = undefined;
+    });
+  }
+
+  #started(program: Program): void {
     this.#program = program;
     this.#note("started");
     program.closed.catch((error: unknown) => {
@@ -67,10 +82,12 @@ export class ClusterNode {
   }
 
   async end(): Promise<void> {
+    this.resume();
+    // A failed start is told to its own caller.
+    if (this.#starting !== undefined) await this.#starting.promise.catch(() => {});
     const program = this.#program;
     this.#program = undefined;
     this.#note("stopped");
-    this.resume();
     await program?.close().catch((error: unknown) => {
       if (this.#endFaults.length === 0) this.failure = error;
     });
@@ -133,6 +150,8 @@ export class ClusterNode {
 
   #ended(how: string, machine: Machine): void {
     this.#note(how);
+    this.#starting?.reject(new Error(`${machine.name}: ${how} while it started.`));
+    this.#starting = undefined;
     this.#program = undefined;
     this.#machine = machine;
     this.#endFaults = [];

@@ -30,6 +30,30 @@ type Config = Readonly<Record<string, string | number | boolean>>;
 /** The node id of the controller, which runs apart from the brokers. */
 export const CONTROLLER_ID = 100;
 
+/** Throws for an option that cannot be served, or would have no effect. */
+export function checkOptions(options: ClusterOptions): void {
+  const problem = wrongValue(options) ?? withoutEffect(options);
+  if (problem !== undefined) throw new TypeError(problem);
+}
+
+function wrongValue({ brokers = 1, time = "real" }: ClusterOptions): string | undefined {
+  if (!Number.isInteger(brokers) || brokers < 1 || brokers >= CONTROLLER_ID) {
+    return `brokers: found ${brokers}, expected a whole number from 1 to ${CONTROLLER_ID - 1}.`;
+  }
+  if (["real", "virtual"].includes(time)) return undefined;
+  return `time: found ${JSON.stringify(time)}, expected "real" or "virtual".`;
+}
+
+function withoutEffect({ time, seed, dataDir, writeBackMs }: ClusterOptions): string | undefined {
+  if (time !== "virtual" && seed !== undefined) {
+    return 'seed: a run in real time cannot be repeated. Add time: "virtual", or leave it out.';
+  }
+  if (dataDir === undefined) return undefined;
+  if (time === "virtual") return "dataDir: a virtual cluster has simulated disks. Leave it out.";
+  if (writeBackMs === undefined) return undefined;
+  return "writeBackMs: real files cannot lose power. Leave out this or dataDir.";
+}
+
 /** Replicas and settings that fit this number of brokers. */
 export function clusterConfig(brokers: number): Config {
   const replicas = Math.min(3, brokers);

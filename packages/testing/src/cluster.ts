@@ -12,6 +12,7 @@ import type { ClusterNode } from "./cluster-node.ts";
 import { ClusterState } from "./cluster-state.ts";
 import { CLIENTS, OBSERVER, type World } from "./machine.ts";
 import { Observer } from "./observer.ts";
+import type { VirtualTime } from "./virtual-time.ts";
 
 /**
  * Vitest gives a test up after 5 s: what a cluster waits for is said before. Virtual time has
@@ -36,12 +37,6 @@ export interface ClusterParts {
   readonly release: () => Promise<void>;
   readonly time: VirtualTime | undefined;
   readonly security: TestSecurity | undefined;
-}
-
-/** How time passes in a virtual cluster. */
-export interface VirtualTime {
-  advance(byMs: number): Promise<void>;
-  jump(byMs: number): void;
 }
 
 /** Brokers and a controller inside a test, for any Kafka client. */
@@ -107,9 +102,10 @@ export class Cluster implements AsyncDisposable {
     return this.brokers.find(({ id }) => id === leader)!;
   }
 
-  /** The values of a topic as text, by partition and offset. */
+  /** The values of a topic as text, by partition and offset. Rejects for a missing topic. */
   values(topic: string): Promise<string[]> {
     return this.#drive(async () => {
+      await this.#observer.kafka.admin().describeTopics([topic]);
       const consumer = this.#observer.kafka.consumer({
         topics: [topic],
         autoOffsetReset: "earliest",
@@ -153,6 +149,12 @@ export class Cluster implements AsyncDisposable {
     { oneWay = false }: { readonly oneWay?: boolean } = {},
   ): void {
     const { world, note } = this.#parts;
+    const sides: Side[] = [...this.brokers.map(({ id }) => id), "controller", "clients"];
+    const unknown = [...one, ...other].find((side) => !sides.includes(side));
+    if (unknown !== undefined) {
+      const expected = sides.map((side) => JSON.stringify(side)).join(", ");
+      throw new TypeError(`disconnect: found ${JSON.stringify(unknown)}, expected ${expected}.`);
+    }
     note(`${one.join()} cut off from ${other.join()}${oneWay ? ", one way" : ""}`);
     if (one.includes("controller")) for (const side of other) this.#cutOff.add(side);
     if (other.includes("controller")) for (const side of one) this.#cutOff.add(side);
@@ -240,7 +242,7 @@ export class Cluster implements AsyncDisposable {
   #notMet(timeoutMs: number, state: ClusterState | Error): Error {
     const found = state instanceof ClusterState ? String(state) : state.message;
     return new Error(
-      `the cluster did not become so within ${timeoutMs} ms.\n${found}\n${this.#story}`,
+      `until: the condition was not met within ${timeoutMs} ms.\n${found}\n${this.#story}`,
     );
   }
 

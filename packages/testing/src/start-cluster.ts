@@ -5,15 +5,17 @@ import { nodeRuntime } from "@naru/runtime/node";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { ClusterNode } from "./cluster-node.ts";
 import {
+  checkOptions,
   clusterConfig,
   CONTROLLER_ID,
   impatientConfig,
   type ClusterOptions,
 } from "./cluster-options.ts";
-import { Cluster, type VirtualTime } from "./cluster.ts";
+import { Cluster } from "./cluster.ts";
 import { freePorts } from "./free-ports.ts";
 import type { Machine, World } from "./machine.ts";
 import { RealWorld } from "./real-world.ts";
+import { VirtualTime } from "./virtual-time.ts";
 import { VirtualWorld } from "./virtual-world.ts";
 
 type Drive = <Result>(program: () => Promise<Result>) => Promise<Result>;
@@ -34,9 +36,11 @@ const MEMORY_FOLDER = "/data";
 
 /**
  * Starts brokers and a controller inside this process, and resolves when clients may produce. Each
- * has a port of its own on localhost; their disks are in memory.
+ * has a port of its own on localhost; their disks are in memory. Rejects with a TypeError for options
+ * that contradict each other.
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
+  checkOptions(options);
   const place = options.time === "virtual" ? virtualPlace(options) : await realPlace(options);
   return place.drive(() => start(place, options));
 }
@@ -146,23 +150,11 @@ async function realPlace({
 
 function virtualPlace({ seed = 1, writeBackMs }: ClusterOptions): Place {
   const sim = simulatedRuntime({ seed, diskWriteBackMs: writeBackMs });
-  let isDriven = false;
+  const time = new VirtualTime(sim.clock);
   return {
     world: new VirtualWorld(sim),
-    // Inside a program that is driven already, time passes anyway.
-    drive: async (program) => {
-      if (isDriven) return program();
-      isDriven = true;
-      try {
-        return await sim.run(program);
-      } finally {
-        isDriven = false;
-      }
-    },
-    time: {
-      advance: (byMs) => (isDriven ? sim.clock.after(byMs) : sim.clock.advance(byMs)),
-      jump: (byMs) => sim.clock.jumpWall(byMs),
-    },
+    drive: (program) => time.run(program),
+    time,
     ports: [],
     release: async () => {},
   };

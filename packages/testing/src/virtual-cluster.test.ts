@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "./index.ts";
+import { withShop } from "./shop-rig.test.ts";
 
 test("in virtual time a cluster lives with Kafka's own time-outs", async () => {
   const cluster = await startCluster({ time: "virtual", seed: 7 });
@@ -22,4 +23,19 @@ test("in virtual time a cluster lives with Kafka's own time-outs", async () => {
   assert.deepEqual(await cluster.values("orders"), ["a pen", "a book"]);
   await cluster.run(kafka.close());
   await cluster.close();
+});
+
+test("a producer leaves a silent leader after one request.timeout.ms of virtual time", () =>
+  withShop({}, async ({ cluster, order }) => {
+    await order("a pen");
+    await cluster.brokers[0]!.losePower();
+    assert.notEqual(await Promise.race([order("a book"), cluster.advance(32_000)]), undefined);
+  }));
+
+test("time passes for calls that are awaited together, whichever ends first", async () => {
+  await using cluster = await startCluster({ time: "virtual" });
+  await Promise.all(cluster.brokers.map((broker) => broker.stop()));
+  await Promise.all([cluster.advance(1), ...cluster.brokers.map((broker) => broker.start())]);
+  await Promise.all([cluster.createTopic("orders"), cluster.advance(1_000)]);
+  assert.deepEqual(await cluster.values("orders"), []);
 });

@@ -1,0 +1,55 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startCluster, type ClusterOptions } from "./index.ts";
+import { withShop } from "./shop-rig.test.ts";
+
+const refusals: readonly [ClusterOptions, RegExp][] = [
+  [{ brokers: 0 }, /^brokers: found 0, expected a whole number from 1 to 99\.$/],
+  [{ brokers: 100, time: "virtual" }, /^brokers: found 100/],
+  [{ time: "fake" as "real" }, /^time: found "fake", expected "real" or "virtual"\.$/],
+  [{ seed: 7 }, /^seed: .* time: "virtual"/],
+  [{ time: "virtual", dataDir: "/nowhere" }, /^dataDir: .* simulated disks/],
+  [{ dataDir: "/dev/null/nowhere", writeBackMs: 1 }, /^writeBackMs: .* dataDir/],
+];
+
+for (const [options, message] of refusals) {
+  test(`a cluster with ${JSON.stringify(options)} is refused`, () =>
+    assert.rejects(startCluster(options), { message }));
+}
+
+test("a side that the cluster does not have cannot be cut off", () =>
+  withShop({}, async ({ cluster }) => {
+    assert.throws(() => cluster.disconnect([0], [1]), /found 0, expected 1, 2, 3, "controller"/);
+  }));
+
+test("the values of a missing topic are an error, and do not create it", () =>
+  withShop({}, async ({ cluster, kafka }) => {
+    await assert.rejects(cluster.values("odrers"), { code: "UNKNOWN_TOPIC_OR_PARTITION" });
+    assert.equal((await kafka.admin().listTopics()).length, 1);
+  }));
+
+test("a broker that is started twice at once runs once", () =>
+  withShop({}, async ({ cluster, untilInSync }) => {
+    const broker = cluster.brokers[0]!;
+    await broker.kill();
+    await Promise.all([broker.start(), cluster.heal()]);
+    await untilInSync(3);
+  }));
+
+test("a broker that is killed while it starts ends that start, and starts again", () =>
+  withShop({}, async ({ cluster, untilInSync }) => {
+    const broker = cluster.brokers[0]!;
+    await broker.kill();
+    await Promise.all([assert.rejects(broker.start(), /killed while it started/), broker.kill()]);
+    assert.equal(broker.isRunning, false);
+    await broker.start();
+    await untilInSync(3);
+  }));
+
+test("a broker that is stopped while it starts does not run on", () =>
+  withShop({}, async ({ cluster }) => {
+    const broker = cluster.brokers[0]!;
+    await broker.kill();
+    await Promise.all([broker.start(), broker.stop()]);
+    assert.equal(broker.isRunning, false);
+  }));
