@@ -149,6 +149,11 @@ export class BrokerConnection implements Receiver {
     return this.#error === undefined;
   }
 
+  /** Whether it was given up because the broker did not answer in time. */
+  get hasTimedOut(): boolean {
+    return this.#error?.name === "TimeoutError";
+  }
+
   /** Whether no request waits for its response. */
   get isIdle(): boolean {
     return this.#waiting.size === 0;

@@ -253,8 +253,10 @@ export class Cluster {
     const active = this.#isOfControllers ? brokers.get(controllerId) : undefined;
     const known = [...(active ? [active] : []), ...brokers.values(), ...this.#bootstrap];
     const addresses = [...new Map(known.map((address) => [nameOf(address), address])).values()];
+    // A broker that has lost power ends no connection: each lane would find that out by itself.
+    const silent = new Set([...this.#silent, ...this.#connections.timedOut()]);
     const hasFailed = (address: BrokerAddress): boolean =>
-      this.#silent.has(nameOf(address)) || this.#connections.isResting(address);
+      silent.has(nameOf(address)) || this.#connections.isResting(address);
     return addresses.toSorted((a, b) => Number(hasFailed(a)) - Number(hasFailed(b)));
   }
 

@@ -76,6 +76,23 @@ describe("metadata updates", () => {
     });
   }
 
+  test("create no topic that was found while their request waited for its turn", async () => {
+    const brokers = await ScriptedCluster.start();
+    const mayCreate: boolean[] = [];
+    const answer = ({ allowAutoTopicCreation }: MetadataRequest): MetadataResponseDraft => {
+      mayCreate.push(allowAutoTopicCreation);
+      const topics = [{ errorCode: 0, topicId: TOPIC_ID, name: "a", partitions: [] }];
+      return { brokers: [], clusterId: "c", controllerId: 1, topics };
+    };
+    brokers.on(apis.Metadata, script(decodeMetadataRequest, encodeMetadataResponse, answer));
+    const client = brokers.client();
+    const update = (): Promise<unknown> =>
+      client.updates.update(["a"], { allowAutoTopicCreation: true });
+    await brokers.run(Promise.all([update(), update()]));
+    assert.deepEqual(mayCreate, [true, false]);
+    client.close();
+  });
+
   test("warn once when no broker answers, and say that one does again", async () => {
     const brokers = await ScriptedCluster.start();
     const warnings: string[] = [];

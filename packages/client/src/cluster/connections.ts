@@ -55,6 +55,12 @@ export class Connections {
     return (failures?.notBeforeMs ?? 0) > this.#options.runtime.clock.monotonicMs();
   }
 
+  /** The addresses whose last connection in some lane has timed out, as `host:port`. */
+  timedOut(): string[] {
+    const slots = [...this.#slots.values()].filter(({ connection }) => connection?.hasTimedOut);
+    return slots.map(({ address }) => `${address.host}:${address.port}`);
+  }
+
   /** An open connection at once, or a promise of one; it waits until an address has rested. */
   to(
     address: BrokerAddress,
