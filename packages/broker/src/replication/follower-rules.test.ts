@@ -40,6 +40,11 @@ describe("a follower", () => {
     assert.deepEqual(afterFetch(log, { error, diverging: undefined }), { kind: "wait" });
   });
 
+  test("reports a refusal that no metadata will mend", () => {
+    const error = "TOPIC_AUTHORIZATION_FAILED";
+    assert.deepEqual(afterFetch(log, { error, diverging: undefined }), { kind: "report" });
+  });
+
   test("begins anew where the leader's log begins, and is cut to a leader that is shorter", () => {
     assert.deepEqual(afterFetch(log, { error: "OFFSET_OUT_OF_RANGE", diverging: undefined }), {
       kind: "find-start",

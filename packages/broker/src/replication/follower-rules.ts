@@ -26,11 +26,23 @@ export type FollowerStep =
   /** The leader does not have the offset: ask it where its log begins and ends. */
   | { readonly kind: "find-start" }
   /** New metadata is on its way to this broker or to the leader. */
-  | { readonly kind: "wait" };
+  | { readonly kind: "wait" }
+  /** No metadata will mend this, such as a missing right: the operator must hear of it. */
+  | { readonly kind: "report" };
+
+/** A leader answers with these while it and the follower have different metadata. */
+const passingErrors: ReadonlySet<ErrorName> = new Set([
+  "NOT_LEADER_OR_FOLLOWER",
+  "FENCED_LEADER_EPOCH",
+  "UNKNOWN_LEADER_EPOCH",
+  "UNKNOWN_TOPIC_OR_PARTITION",
+  "UNKNOWN_TOPIC_ID",
+  "INCONSISTENT_TOPIC_ID",
+]);
 
 export function afterFetch(log: FollowedLog, { error, diverging }: FetchOutcome): FollowerStep {
   if (error === "OFFSET_OUT_OF_RANGE") return { kind: "find-start" };
-  if (error !== "NONE") return { kind: "wait" };
+  if (error !== "NONE") return { kind: passingErrors.has(error) ? "wait" : "report" };
   if (diverging === undefined || diverging.epoch < 0) return { kind: "append" };
   return { kind: "truncate", offset: truncationOffset(log, diverging) };
 }

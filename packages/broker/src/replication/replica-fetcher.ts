@@ -71,6 +71,8 @@ interface Followed {
   readonly partition: Partition;
   retryAtMs: number;
   backoffMs: number;
+  /** What the log was last told of it, since its last append. */
+  problem?: string | undefined;
   /** No Fetch has asked for it in this leader epoch. */
   isNew: boolean;
   /** An append or a truncation that is under way. */
@@ -246,11 +248,10 @@ export class ReplicaFetcher {
       this.#longPoll?.interrupt?.cancel();
       this.#longPoll = undefined;
     });
+    const error = errorByCode(response.errorCode);
+    if (error.includes("FETCH_SESSION")) return this.#session.reset();
+    if (error !== "NONE") throw new Error(`It answered a Fetch with ${error}.`);
     this.#isFailing = false;
-    if (response.errorCode !== 0) {
-      this.#session.reset();
-      return;
-    }
     this.#session.answered(response);
     const working: Promise<void>[] = [];
     for (const { topicId, partitions } of response.responses) {
@@ -295,12 +296,15 @@ export class ReplicaFetcher {
       const appending = this.#append(partition, records, { highWatermark, logStartOffset });
       const outcome = await (followed.working = appending);
       this.#options.throttled.fetched(partition, { bytes: records.length, highWatermark });
-      if (outcome === "NONE") followed.backoffMs = 0;
-      else this.#backOff(followed, `it could not be appended: ${outcome}`);
+      if (outcome === "NONE") {
+followed.backoffMs = 0;
+followed.problem = undefined;
+} else this.#backOff(followed, `it could not be appended: ${outcome}`);
     } else if (step.kind === "truncate")
       await (followed.working = this.#truncate(partition, step.offset));
     else if (step.kind === "find-start") await this.#findStart(followed, connection);
-    else this.#backOff(followed, undefined);
+    else if (step.kind === "wait") this.#backOff(followed, undefined);
+    else this.#backOff(followed, refusalText(this.#options.leaderId, error));
   }
 
   async #append(
@@ -376,7 +380,10 @@ export class ReplicaFetcher {
   #backOff(followed: Followed, problem: string | undefined): void {
     const { runtime, logger, config } = this.#options;
     const { topic, index } = followed.partition;
-    if (problem !== undefined) logger.error(`${topic}-${index}: ${problem}. It is tried again.`);
+    if (problem !== undefined && problem !== followed.problem) {
+      logger.error(`${topic}-${index}: ${problem}. It is tried again.`);
+      followed.problem = problem;
+    }
     const doubledMs =
       problem === undefined ? Math.max(2 * followed.backoffMs, BACKOFF_MS_MIN) : Infinity;
     followed.backoffMs = Math.min(doubledMs, config().replicaFetchBackoffMs);
@@ -385,6 +392,12 @@ export class ReplicaFetcher {
 }
 
 const NOTHING = new Uint8Array();
+
+function refusalText(leaderId: number, error: ErrorName): string {
+  const hint =
+    error === "TOPIC_AUTHORIZATION_FAILED" ? ": brokers need CLUSTER_ACTION on the cluster" : "";
+  return `broker ${leaderId} refuses this follower with ${error}${hint}`;
+}
 
 function keyOf(topicId: string, index: number): string {
   return `${topicId} ${index}`;
