@@ -29,7 +29,7 @@ export function alterConfigsApi(
     name: "AlterConfigs",
     minVersion: 0,
     maxVersion: 2,
-    gaps: ["Topics, brokers and groups only: no client metrics."],
+    gaps: ["Naru's own controller refuses client metrics."],
     needs: checkedByController(controllerCalls.alterConfigs),
     decode: decodeAlterConfigsRequest,
     handle: (request, context) => {

@@ -10,12 +10,17 @@ import { listenerConfigBase, type BrokerConfigLayers } from "../config/config-la
 import { isStoreKey } from "../config/listener-config.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
 import { configRefusal, type Caller } from "../security/access.ts";
-import { refuseResourceType, type ConfigResourceName } from "./config-resources.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "nodeId" | "logger" | "configLayers" | "checkStores">;
 
-const { TOPIC, BROKER, BROKER_LOGGER, GROUP } = configResourceTypes;
+const { TOPIC, BROKER, BROKER_LOGGER, GROUP, CLIENT_METRICS } = configResourceTypes;
+
+/** The resource of a configuration (a topic, a group, a broker), as requests name it. */
+interface ConfigResourceName {
+  readonly resourceType: number;
+  readonly resourceName: string;
+}
 
 interface AlteredResource extends ConfigResourceName {
   readonly configs: readonly { readonly name: string }[];
@@ -44,7 +49,7 @@ export interface OwnResources<Resource> {
 
 /**
  * Checks the resources that concern this broker: its configuration and its loggers. Also refuses
- * resources that are named twice or have no configuration. The controller checks topics and groups.
+ * resources that are named twice or have no configuration. The controller checks the others.
  */
 export function checkAltered<Resource extends AlteredResource>(
   broker: Broker,
@@ -76,12 +81,12 @@ function refuse<Resource extends AlteredResource>(
 ): ApiError | undefined {
   const { resourceType, resourceName } = resource;
   if (resourceType === TOPIC) return resourceName === "" ? topicWithoutName : undefined;
-  if (resourceType === GROUP) return undefined;
+  if (resourceType === GROUP || resourceType === CLIENT_METRICS) return undefined;
   const refusal = configRefusal(own.caller, "ALTER_CONFIGS", resource);
   if (refusal !== undefined) return refusal;
   if (resourceType === BROKER_LOGGER && own.logger !== undefined) return own.logger(resource);
   if (resourceType !== BROKER)
-    return refuseResourceType(resourceType, `Unknown resource type ${resourceType}`);
+    return { error: "INVALID_REQUEST", message: `Unknown resource type ${resourceType}` };
   return refuseBroker(broker, resource, own.broker);
 }
 

@@ -112,7 +112,7 @@ const describeRefusals: readonly [type: number, name: string, code: number, mess
   [BROKER, "2", 42, /Unexpected broker id, expected 1 or empty string, but received 2/],
   [BROKER, "x", 42, /Broker id must be an integer, but it is: x/],
   [GROUP, "", 42, /^Group name must not be empty$/],
-  [CLIENT_METRICS, "m", 42, /^Client metrics are not served yet/],
+  [CLIENT_METRICS, "", 42, /^Client metrics subscription name must not be empty$/],
   [77, "x", 42, /malformed by the client library/],
 ];
 
@@ -155,6 +155,7 @@ test("a broker checks its own configuration, the controller the rest, and result
     [BROKER, "9", "log.retention.ms", SET, "5"],
     [BROKER, "", "log.retention.ms", SET, "5"],
     [GROUP, "g", "consumer.session.timeout.ms", SET, "5"],
+    [CLIENT_METRICS, "m", "interval.ms", SET, "5000"],
   );
   assert.deepEqual(
     responses.map(({ resourceName, errorCode }) => [resourceName, errorCode]),
@@ -164,6 +165,7 @@ test("a broker checks its own configuration, the controller the rest, and result
       ["9", 42],
       ["", 0],
       ["g", 0],
+      ["m", 0],
     ],
   );
   assert.match(responses[0]!.errorMessage ?? "", /Cannot update these configs dynamically/);

@@ -16,6 +16,7 @@ import { invalidTopicName } from "../controller/topic-names.ts";
 import { wrongBrokerName } from "../config/alter-broker-configs.ts";
 import {
   describeBrokerConfigs,
+  describeClientMetrics,
   describeClusterDefaults,
   describeGroupConfigs,
   describeTopicConfigs,
@@ -27,12 +28,11 @@ import { inHandler } from "../security/needs.ts";
 import { MALFORMED_REQUEST } from "./malformed-request.ts";
 import type { Api } from "./api.ts";
 import { describeLoggers } from "./broker-loggers.ts";
-import { refuseResourceType } from "./config-resources.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "nodeId" | "logger" | "image" | "configLayers">;
 
-const { TOPIC, BROKER, BROKER_LOGGER, GROUP } = configResourceTypes;
+const { TOPIC, BROKER, BROKER_LOGGER, GROUP, CLIENT_METRICS } = configResourceTypes;
 
 /** Describes the configuration of topics, groups, this broker, and the defaults of all brokers. */
 export function describeConfigsApi(
@@ -43,7 +43,7 @@ export function describeConfigsApi(
     name: "DescribeConfigs",
     minVersion: 1,
     maxVersion: 4,
-    gaps: ["No client metrics. A broker has one logger, `root`."],
+    gaps: ["A broker has one logger, `root`."],
     needs: [
       inHandler("DESCRIBE_CONFIGS", "TOPIC"),
       inHandler("DESCRIBE_CONFIGS", "GROUP"),
@@ -108,7 +108,8 @@ function configsOf(
   if (resourceType === TOPIC) return topicConfigs(broker, resourceName);
   if (resourceType === GROUP) return groupConfigs(broker, resourceName);
   if (resourceType === BROKER_LOGGER) return describeLoggers(broker, resourceName);
-  if (resourceType !== BROKER) return refuseResourceType(resourceType, MALFORMED_REQUEST);
+  if (resourceType === CLIENT_METRICS) return clientMetrics(broker, resourceName);
+  if (resourceType !== BROKER) return { error: "INVALID_REQUEST", message: MALFORMED_REQUEST };
   const wrongName = wrongBrokerName(resourceName, broker.nodeId, "describe");
   if (wrongName !== undefined) return wrongName;
   const layers = broker.configLayers();
@@ -129,6 +130,11 @@ function topicConfigs(broker: Broker, topic: string): DescribedConfig[] | ApiErr
 function groupConfigs(broker: Broker, groupId: string): DescribedConfig[] | ApiError {
   if (groupId === "") return { error: "INVALID_REQUEST", message: "Group name must not be empty" };
   return describeGroupConfigs(broker.image().configs.of(GROUP, groupId), broker.configLayers());
+}
+
+function clientMetrics(broker: Broker, name: string): DescribedConfig[] | ApiError {
+  if (name !== "") return describeClientMetrics(broker.image().configs.of(CLIENT_METRICS, name));
+  return { error: "INVALID_REQUEST", message: "Client metrics subscription name must not be empty" };
 }
 
 function refused(

@@ -29,7 +29,7 @@ export function incrementalAlterConfigsApi(
     name: "IncrementalAlterConfigs",
     minVersion: 0,
     maxVersion: 1,
-    gaps: ["No client metrics. A broker has one logger, `root`."],
+    gaps: ["Naru's own controller refuses client metrics. A broker has one logger, `root`."],
     needs: checkedByController(controllerCalls.incrementalAlterConfigs),
     decode: decodeIncrementalAlterConfigsRequest,
     handle: (request, context) => {

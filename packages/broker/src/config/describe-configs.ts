@@ -1,5 +1,6 @@
 import { parseConfigValue, type ConfigDefinition, type ConfigType } from "@naru/config";
 import { brokerConfigs, brokerConfigTable, type BrokerConfigKey } from "./broker-configs.ts";
+import { clientMetricsConfigs } from "./client-metrics-configs.ts";
 import {
   brokerSynonyms,
   effectiveText,
@@ -21,6 +22,7 @@ export const configSources = {
   STATIC_BROKER_CONFIG: 4,
   DEFAULT_CONFIG: 5,
   DYNAMIC_BROKER_LOGGER_CONFIG: 6,
+  CLIENT_METRICS_CONFIG: 7,
   GROUP_CONFIG: 8,
 } as const;
 
@@ -103,6 +105,16 @@ export function describeGroupConfigs(
   });
   const others = [...overrides].filter(([key]) => !Object.hasOwn(groupConfigs, key));
   return [...known, ...others.map(([key, value]) => otherGroupKey(key, value))];
+}
+
+/** The three keys of a subscription to clients' metrics, whether it exists or not. */
+export function describeClientMetrics(overrides: ConfigTexts): DescribedConfig[] {
+  return Object.entries(clientMetricsConfigs).map(([name, definition]) => {
+    const value = overrides.get(name) ?? definition.default;
+    const source = configSources.CLIENT_METRICS_CONFIG;
+    const synonyms = overrides.has(name) ? [{ name, value, source }] : [];
+    return described({ name, value, synonyms, definition, readOnly: false });
+  });
 }
 
 function groupKeyDefaults(

@@ -136,9 +136,7 @@ function alterResource(
     const current = image.configs.of(type, name);
     return alter.group({ groupId: name, current, layers: layersOf(view) });
   }
-  if (type !== configResourceTypes.BROKER) {
-    return { error: "INVALID_REQUEST", message: `Unexpected resource type ${type}.` };
-  }
+  if (type !== configResourceTypes.BROKER) return typeRefusal(type);
   // The layers of the named broker, which need not be the controller's own.
   const layers = { ...layersOf(view), broker: image.configs.of(type, name) };
   const result = alter.broker(layers, name === "" ? "clusterDefault" : "broker");
@@ -147,6 +145,14 @@ function alterResource(
   if (refusal !== undefined) return refusal;
   if (name === "" || image.brokers.has(Number(name))) return result;
   return { error: "BROKER_ID_NOT_REGISTERED", message: `No broker with id ${name} found.` };
+}
+
+function typeRefusal(type: number): ApiError {
+  const message =
+    type === configResourceTypes.CLIENT_METRICS
+      ? "Client metrics are not served yet."
+      : `Unexpected resource type ${type}.`;
+  return { error: "INVALID_REQUEST", message };
 }
 
 /** With ELR on, controller and leaders must agree on one min.insync.replicas (KIP-966). */

@@ -64,7 +64,8 @@ export function checkOnlyVoter(
     throw new DataFolderError(
       "WRONG_OWNER",
       `${node.path}: found a metadata quorum of the voters ${ids.join(", ")}, expected node ` +
-        `${node.id} alone. A broker of those controllers starts with --controllers HOST:PORT.`,
+        `${node.id} alone. A broker of those controllers starts with --controllers HOST:PORT.` +
+        (ids.includes(node.id) ? ` This node must first leave their quorum: naru quorum remove ${node.id}` : ""),
     );
   }
   const directoryId = quorum.voters?.[0]?.voterDirectoryId;

@@ -125,7 +125,7 @@ export class ControllerAddress {
     if (!isRedirect && ++this.#failures === this.#count) {
       const places = (this.#voters.length > 1 ? this.#voters : this.#configured).join(", ");
       logger.warn(
-        `No controller ${this.hasSeveral ? "leads" : "answers"} at ${places}, and is waited for. ` +
+        `No controller ${this.hasSeveral ? "leads" : "answers"} at ${places}. This broker waits for one. ` +
           `Until then nothing is elected, created or changed. ${messageOf(error)}`,
       );
     }
