@@ -19,8 +19,10 @@ export type Kind = "java" | "naru";
 type Settings = Readonly<Record<string, string | number>>;
 
 export interface NodesOptions {
-  /** Controllers of Apache Kafka, with ids from 100 on. */
+  /** Controllers, with ids from 100 on. */
   readonly controllers: number;
+  /** "naru" runs our controller, of which there is one. Default: "java". */
+  readonly controllerKind?: Kind;
   /** Brokers, with ids from 1 on, each in a rack of its own. */
   readonly brokers: number;
   readonly version?: string;
@@ -65,7 +67,7 @@ export class MixedNodes implements AsyncDisposable {
     for (const id of [...nodes.controllerIds, ...nodes.brokerIds])
       nodes.#ports.set(id, await freePort());
     await nodes.#format();
-    for (const id of nodes.controllerIds) nodes.launch(id);
+    for (const id of nodes.controllerIds) nodes.launch(id, options.controllerKind);
     return nodes;
   }
 
@@ -89,12 +91,22 @@ export class MixedNodes implements AsyncDisposable {
     return `127.0.0.1:${this.#ports.get(id)}`;
   }
 
+  place(id: number): { readonly host: string; readonly port: number } {
+    return { host: "127.0.0.1", port: this.#ports.get(id)! };
+  }
+
   dataDir(id: number): string {
     return path.join(this.#folder, `node-${id}`);
   }
 
   process(id: number): RunningProcess {
     return this.#running.get(id)!;
+  }
+
+  /** Rewrites the properties of a stopped node: with more keys, or at another address. */
+  configure(id: number, { port, set }: { readonly port?: number; readonly set?: Settings }): void {
+    if (port !== undefined) this.#ports.set(id, port);
+    writeProperties(`${this.dataDir(id)}.properties`, { ...this.#settingsOf(id), ...set });
   }
 
   /** Starts a node's process, of the kind that it had before unless another is given. */
@@ -149,8 +161,7 @@ export class MixedNodes implements AsyncDisposable {
     const newId = (): string => randomBytes(16).toString("base64url");
     const clusterId = newId();
     const directories = new Map(Array.from(this.#ports.keys(), (id) => [id, newId()]));
-    for (const id of directories.keys())
-      writeProperties(`${this.dataDir(id)}.properties`, this.#settingsOf(id));
+    for (const id of directories.keys()) this.configure(id, {});
     const first = this.dataDir(100);
     const voters = this.controllerIds.map(
       (id) => `${id}@${this.address(id)}:${directories.get(id)}`,
@@ -239,4 +250,12 @@ export async function eventually(what: string, assertions: () => unknown): Promi
     await assertions();
     return true;
   });
+}
+
+/** The values of a topic, as text. */
+export async function valuesOf({ kafka }: MixedNodes, topic: string): Promise<string[]> {
+  await using consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
+  const values = [];
+  for await (const { value } of consumer.records({ until: "end" })) values.push(String(value));
+  return values;
 }

@@ -15,7 +15,7 @@ const TOPIC = "moved";
 const REASSIGN = "kafka-reassign-partitions";
 const plan = (name: string): string => `--reassignment-json-file ${name}.json`;
 
-/** A step with --execute or --cancel changes the metadata; the next one waits for that. */
+/** A step with --execute, --cancel or --alter changes the metadata; the next one waits for that. */
 const whileThrottled: readonly Step[] = [
   [REASSIGN, "--generate --topics-to-move-json-file topics.json --broker-list 3"],
   [REASSIGN, "--generate --topics-to-move-json-file topics.json --broker-list 3,3"],
@@ -38,7 +38,11 @@ const whileThrottled: readonly Step[] = [
 const afterwards: readonly Step[] = [
   [REASSIGN, `--verify ${plan("wider")}`],
   ["kafka-leader-election", `--election-type preferred --topic ${TOPIC} --partition 0`],
+  ["kafka-leader-election", `--election-type unclean --topic ${TOPIC} --partition 0`],
+  ["kafka-leader-election", "--election-type preferred --topic nowhere --partition 0"],
   ["kafka-log-dirs", `--describe --topic-list ${TOPIC}`],
+  ["kafka-log-dirs", "--describe --broker-list 9"],
+  ["kafka-metadata-quorum", "describe --replication", (text) => inNoOrder(withoutNumbers(text).replaceAll(/[ \t]+/g, " "))],
   ["kafka-metadata-quorum", "describe --status", withoutNumbers],
   ["kafka-metadata-quorum", "remove-controller -i 7 -d AAAAAAAAAAAAAAAAAAABAQ"],
   ["kafka-features", "describe", finalizedLevels],
@@ -48,6 +52,9 @@ const afterwards: readonly Step[] = [
     "--alter --broker 3 --add-config cordoned.log.dirs=/nowhere",
     (text) => text.split("\n")[0]!,
   ],
+  ["kafka-configs", "--alter --client-metrics basic --add-config interval.ms=9000,metrics=[a,b]"],
+  ["kafka-configs", "--describe --client-metrics basic --all", inNoOrder],
+  ["kafka-configs", "--alter --client-metrics basic --delete-config interval.ms,metrics"],
   ["kafka-cluster", "unregister --id 7"],
 ];
 
@@ -66,7 +73,7 @@ export async function operatorSession(nodes: MixedNodes, run: RunTool): Promise<
     );
     const withoutTrace = stdout.replace(/^(Error: .*\n)[^]*/m, "$1");
     printed.push(`${tool} ${line}: ${code}\n${plain(withoutTrace)}${stderr.split("\n")[0]}`);
-    if (code === 0 && /--execute|--cancel/.test(line)) await untilMetadataArrived(nodes);
+    if (code === 0 && /--execute|--cancel|--alter/.test(line)) await untilMetadataArrived(nodes);
   };
   await createEverywhere(nodes, TOPIC, [[1]]);
   // Java's throttle lets a megabyte pass every eleven seconds, however low it is.

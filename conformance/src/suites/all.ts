@@ -12,6 +12,7 @@ import { clientSticky } from "./client-sticky.ts";
 import { cleanStop } from "./clean-stop.ts";
 import { differential } from "../differential/suite.ts";
 import { clusterKills } from "./cluster-kills.ts";
+import { clusterMishaps } from "./cluster-mishaps.ts";
 import { codecTables } from "./codec-tables.ts";
 import { compaction } from "./compaction.ts";
 import { consumerProtocol } from "./consumer-protocol.ts";
@@ -165,6 +166,7 @@ export const suites: readonly Suite[] = [
   exactlyOnce,
   clusterKills,
   manyKills,
+  clusterMishaps,
   startBrokers,
   onThreeBrokers(shortTransactions, "always"),
   ...[

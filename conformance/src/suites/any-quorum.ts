@@ -1,11 +1,19 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
+import { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
 import { apacheKafkaMissing, kafkaVersion } from "../kafka/installation.ts";
 import { KafkaTools } from "../kafka/tools.ts";
-import { eventually, MixedNodes, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
+import { naruCommand } from "../naru/broker.ts";
+import { segmentsOf } from "../quorum/equal-replicas.ts";
+import { eventually, MixedNodes, PATIENCE_MS, valuesOf } from "../quorum/mixed-nodes.ts";
 import { interrupt, quorumPort, Terminals } from "../quorum/terminals.ts";
 import { apacheKafka } from "../runner/needs.ts";
+import { freePort } from "../runner/ports.ts";
+import { output } from "../runner/processes.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
+import { WireConnection } from "../wire/connection.ts";
+import { createTopic } from "../wire/topic.ts";
 
 const OLDER_VERSIONS = ["4.0.2", "4.1.2", "4.2.1"];
 /** The second broker is only there to be refused. */
@@ -27,7 +35,7 @@ export const anyQuorum: Suite = {
     });
     if (!isLong)
       return note(
-        `--all adds: ${OLDER_VERSIONS.join(", ")}, static voters, snapshots, an old cluster`,
+        `--all adds: ${OLDER_VERSIONS.join(", ")}, static voters, snapshots, truncation, an old cluster`,
       );
     for (const version of OLDER_VERSIONS) {
       await check(`${version}: a node moves into its quorum, and a new cluster begins`, () =>
@@ -49,6 +57,8 @@ export const anyQuorum: Suite = {
       staticVoters,
     );
     await check("a broker that was away while the log was cut reads a snapshot", snapshots);
+    await check("metadata that a new leader truncates never takes effect", truncatedMetadata);
+    await check("a Java node that votes is refused until it has left the quorum", formerVoter);
   },
 };
 
@@ -75,13 +85,6 @@ async function serves(nodes: MixedNodes, topic: string, flags?: readonly string[
 async function write({ admin, kafka }: MixedNodes, topic: string): Promise<void> {
   await admin.createTopic({ name: topic });
   await kafka.producer().send({ topic, value: topic });
-}
-
-async function valuesOf({ kafka }: MixedNodes, topic: string): Promise<string[]> {
-  await using consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
-  const values = [];
-  for await (const { value } of consumer.records({ until: "end" })) values.push(String(value));
-  return values;
 }
 
 async function runsUnder(version: string): Promise<void> {
@@ -139,4 +142,66 @@ async function snapshots(): Promise<void> {
   await nodes.end(1, "SIGTERM");
   await nodes.start(1, "java");
   assert.deepEqual(await valuesOf(nodes, "before"), ["before"]);
+}
+
+/** Method: a leader without voters appends a topic. The broker fetches it, and the leader dies. */
+async function truncatedMetadata(): Promise<void> {
+  const settings = { "controller.quorum.fetch.timeout.ms": 6_000 };
+  await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1, settings });
+  await serves(nodes, "before");
+  const { leaderId } = await nodes.admin.describeMetadataQuorum();
+  const others = nodes.controllerIds.filter((id) => id !== leaderId);
+  const hasTopic = (id: number): boolean =>
+    segmentsOf(nodes, id, "__cluster_metadata-0").some((file) =>
+      fs.readFileSync(file).includes("never-committed"),
+    );
+  // Straight to the controller: a broker would forward the request again, to the next leader.
+  using direct = await WireConnection.open(nodes.place(leaderId));
+  await using watcher = new Kafka({ bootstrapControllers: nodes.address(leaderId), logger: silentLogger });
+  await Promise.all(others.map((id) => nodes.end(id, "SIGKILL")));
+  const creating = assert.rejects(createTopic(direct, "never-committed"));
+  await eventually("the topic in the leader's log", () => assert.ok(hasTopic(leaderId)));
+  await eventually("the broker at the leader's end", async () => {
+    const { voters, observers } = await watcher.admin().describeMetadataQuorum();
+    const leader = voters.find(({ replicaId }) => replicaId === leaderId)!;
+    assert.equal(observers[0]?.logEndOffset, leader.logEndOffset);
+  });
+  await nodes.end(leaderId, "SIGKILL");
+  await creating;
+  for (const id of others) nodes.launch(id);
+  await write(nodes, "after");
+  const topics = await nodes.admin.listTopics();
+  assert.deepEqual(topics.map(({ name }) => name).toSorted(), ["after", "before"]);
+  assert.equal(hasTopic(1), false);
+}
+
+/** docs/operating/replace-brokers.md, "A node that is also a controller". */
+async function formerVoter(): Promise<void> {
+  await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1 });
+  const listeners = `PLAINTEXT://127.0.0.1:${await freePort()}`;
+  const combined = {
+    "process.roles": "broker,controller",
+    listeners: `${listeners},CONTROLLER://${nodes.address(102)}`,
+  };
+  await nodes.end(102, "SIGKILL");
+  nodes.configure(102, { set: combined });
+  nodes.launch(102);
+  await nodes.start(1, "naru");
+  await eventually("a topic on the voter", () =>
+    nodes.admin.createTopic({ name: "kept", replicasAssignments: [[102]] }),
+  );
+  await nodes.kafka.producer().send({ topic: "kept", value: "by Java" });
+  await nodes.end(102, "SIGTERM");
+  for (const set of [combined, { "process.roles": "broker", listeners }]) {
+    nodes.configure(102, { set });
+    const refused = nodes.launch(102, "naru");
+    assert.notEqual((await refused.exited).code, 0);
+    assert.match(refused.stderr, /naru quorum remove/);
+  }
+  await eventually("its removal", () =>
+    output(naruCommand, ["quorum", "remove", "102", "--controllers", nodes.address(100)]),
+  );
+  nodes.launch(102, "naru");
+  await nodes.kafka.producer().send({ topic: "kept", value: "by Naru" });
+  assert.deepEqual(await valuesOf(nodes, "kept"), ["by Java", "by Naru"]);
 }

@@ -1,0 +1,75 @@
+import assert from "node:assert/strict";
+import { naruCommand } from "../naru/broker.ts";
+import { output } from "../runner/processes.ts";
+import { hasLog, readInGroup, untilPlaced, type Mishaps } from "./broker-mishaps.ts";
+import { eventually, valuesOf, type MixedNodes } from "./mixed-nodes.ts";
+import { createEverywhere, untilMetadataArrived } from "./mixed-replication.ts";
+
+/** They go on where `brokerMishaps` end: broker 3 is dead, so a move to it never completes. */
+export const moveMishaps: Mishaps = {
+  // linkedin/kafka#14
+  "a topic that is deleted during its move takes the move along": async (nodes) => {
+    await stuckMove(nodes, "deleted");
+    await nodes.admin.deleteTopics(["deleted"]);
+    assert.deepEqual(await nodes.admin.listPartitionReassignments(), []);
+    await eventually("its removal", () => assert.ok(!hasLog(nodes, 4, "deleted-0")));
+  },
+  // apache/kafka#6296
+  "a move to a dead broker is cancelled": async (nodes) => {
+    await stuckMove(nodes, "cancelled");
+    await move(nodes, "cancelled", null);
+    await untilPlaced(nodes, "cancelled", { replicas: [1, 2], isr: [1, 2] });
+    assert.deepEqual(await valuesOf(nodes, "cancelled"), ["kept"]);
+  },
+  // KAFKA-10125
+  "a partition that moves is not listed as under-replicated": async (nodes) => {
+    await stuckMove(nodes, "hung");
+    const listed = await naru(nodes, "kafka-topics --describe --under-replicated-partitions");
+    assert.match(listed, /orders/);
+    assert.doesNotMatch(listed, /hung/);
+  },
+  // deviceinsight/kafkactl#256
+  "a lower replication factor drops the replica that is down": async (nodes) => {
+    await naru(nodes, "topic alter orders --replication-factor 1");
+    assert.deepEqual(await valuesOf(nodes, "orders"), ["first", "second", "third"]);
+  },
+  // strimzi/strimzi-kafka-operator#11477
+  "a dead broker counts for the replicas of new topics": async (nodes) => {
+    await nodes.admin.createTopic({ name: "wide", replicationFactor: 4 });
+    await nodes.admin.deleteTopics(["wide"]);
+    await untilMetadataArrived(nodes);
+  },
+  // cruise-control-for-kafka/cruise-control#1800 and #141
+  "a dead broker is drained and removed, though a move to it hangs": async (nodes) => {
+    await naru(nodes, "broker drain 3");
+    await untilMetadataArrived(nodes);
+    await naru(nodes, "broker remove 3");
+    assert.deepEqual(await valuesOf(nodes, "hung"), ["kept"]);
+    await assert.rejects(nodes.admin.createTopic({ name: "wide", replicationFactor: 4 }), {
+      code: "INVALID_REPLICATION_FACTOR",
+    });
+  },
+  // KAFKA-4362, bitnami/charts#31596
+  "a group goes on when its offsets move to another broker, and back": async (nodes) => {
+    for (const [id, next] of [[4, "second"], [1, "third"]] as const) {
+      await move(nodes, "__consumer_offsets", [id]);
+      await untilPlaced(nodes, "__consumer_offsets", { replicas: [id], isr: [id] });
+      await readInGroup(nodes, next);
+    }
+  },
+};
+
+async function stuckMove(nodes: MixedNodes, topic: string): Promise<void> {
+  await createEverywhere(nodes, topic, [[1, 2]]);
+  await nodes.kafka.producer().send({ topic, value: "kept" });
+  await move(nodes, topic, [4, 3]);
+  await untilPlaced(nodes, topic, { replicas: [4, 3, 1, 2], isr: [1, 2, 4] });
+}
+
+function move({ admin }: MixedNodes, topic: string, targetReplicas: readonly number[] | null): Promise<void> {
+  return admin.alterPartitionReassignments([{ topic, partition: 0, targetReplicas }]);
+}
+
+function naru(nodes: MixedNodes, line: string): Promise<string> {
+  return output(naruCommand, [...line.split(" "), "--bootstrap-server", nodes.address(1)]);
+}

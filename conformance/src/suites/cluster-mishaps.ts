@@ -1,0 +1,31 @@
+import { brokerMishaps } from "../quorum/broker-mishaps.ts";
+import { MixedNodes, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
+import { moveMishaps } from "../quorum/move-mishaps.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import { bothTargets, type Suite } from "../runner/suite.ts";
+
+const settings = {
+  "offsets.topic.num.partitions": 1,
+  "auto.leader.rebalance.enable": "false",
+  "replica.fetch.max.bytes": 1_024,
+  "replica.fetch.response.max.bytes": 4_096,
+  "replica.fetch.backoff.ms": 100,
+  "broker.heartbeat.interval.ms": 200,
+};
+
+/** Each check repeats a public bug report. They share one cluster, and build on each other. */
+export const clusterMishaps: Suite = {
+  name: "cluster-mishaps",
+  about: "what operators have reported of brokers that go, change their address, or hold up a move",
+  targets: bothTargets,
+  needs: [apacheKafka],
+  limitMs: 3 * PATIENCE_MS,
+  async run({ check, target }) {
+    const kind = target.name === "naru" ? "naru" : "java";
+    await using nodes = await MixedNodes.create({ controllers: 1, controllerKind: kind, brokers: 4, settings });
+    await Promise.all([1, 2, 3].map((id) => nodes.start(id, kind)));
+    for (const [name, story] of Object.entries({ ...brokerMishaps, ...moveMishaps })) {
+      await check(name, () => story(nodes));
+    }
+  },
+};
