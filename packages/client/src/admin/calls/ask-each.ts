@@ -68,7 +68,8 @@ async function settleEach<Item, Value>(
     const answered = (at: number, outcome: Value | Error): void => {
       const index = indexes[at]!;
       outcomes[index] = outcome;
-      if (!isError(outcome) || !mayPass(call.place, outcome, attempts)) open.delete(index);
+      const isOpen = isError(outcome) && mayPass(cluster, call.place, { item: asked[at]!, error: outcome, attempt: attempts });
+      if (!isOpen) open.delete(index);
     };
     await askBrokers(cluster, call, { items: asked, attempt: attempts, answered });
     const [first] = open;

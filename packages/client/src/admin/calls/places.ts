@@ -18,6 +18,12 @@ export interface Place<Item> {
   readonly passing: ReadonlySet<ErrorName>;
   /** It learns of a new topic a moment after the controller has acknowledged it. */
   readonly isFollower?: boolean;
+  /** Whether another broker has the item in its metadata: then this one will learn of it, too. */
+  readonly isKnown?: (cluster: Cluster, item: Item) => boolean;
+}
+
+export function isKnownPartition({ metadata }: Cluster, { topic, partition }: TopicPartition): boolean {
+  return metadata.partition(topic, partition) !== undefined;
 }
 
 /** The controller, or the broker that passes requests on to it. */
@@ -82,13 +88,13 @@ export const leader: Place<TopicPartition> = {
     "OFFSET_NOT_AVAILABLE",
   ]),
   isFollower: true,
+  isKnown: isKnownPartition,
 };
 
 function leaderless(cluster: Cluster, where: TopicPartition): ProtocolError {
   const name = nameOfPartition(where);
   const error = cluster.metadata.errorOf(where.topic);
-  const isThere = cluster.metadata.partition(where.topic, where.partition) !== undefined;
-  if (isThere || error === "LEADER_NOT_AVAILABLE") {
+  if (isKnownPartition(cluster, where) || error === "LEADER_NOT_AVAILABLE") {
     return new ProtocolError("LEADER_NOT_AVAILABLE", `${name}: it has no leader now.`);
   }
   const code = error ?? "UNKNOWN_TOPIC_OR_PARTITION";
@@ -129,12 +135,12 @@ export const transactionCoordinator: Place<string> = coordinatorOf((id) => {
 const UNKNOWN_TOPIC_ATTEMPTS = 4;
 
 /** Whether the same may succeed at the next attempt. */
-export function mayPass(
-  { passing, isFollower = false }: Pick<Place<never>, "passing" | "isFollower">,
-  error: unknown,
-  attempt: number,
+export function mayPass<Item>(
+  cluster: Cluster,
+  { passing, isFollower = false, isKnown }: Place<Item>,
+  { item, error, attempt }: { readonly item: Item; readonly error: Error; readonly attempt: number },
 ): boolean {
   if (!isProtocolError(error)) return isRetriable(error);
-  const isUnknown = error.code === "UNKNOWN_TOPIC_OR_PARTITION";
-  return passing.has(error.code) || (isFollower && isUnknown && attempt < UNKNOWN_TOPIC_ATTEMPTS);
+  if (error.code !== "UNKNOWN_TOPIC_OR_PARTITION") return passing.has(error.code);
+  return (isFollower && attempt < UNKNOWN_TOPIC_ATTEMPTS) || isKnown?.(cluster, item) === true;
 }

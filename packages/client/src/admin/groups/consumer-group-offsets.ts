@@ -1,3 +1,4 @@
+import { codeOf } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { GroupMetadata } from "../../consumer/group/group-member.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
@@ -5,7 +6,7 @@ import { throwErrorOf, valuesOrErrors } from "../calls/answers.ts";
 import type { EachCall } from "../calls/ask-each.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { coordinatorOf, type Place } from "../calls/places.ts";
+import { coordinatorOf, isKnownPartition, type Place } from "../calls/places.ts";
 import { groupKey } from "./consumer-groups.ts";
 import {
   offsetCommitCall,
@@ -129,7 +130,7 @@ export function alterConsumerGroupOffsetsOf(
   const commitCall = isKept ? keptCommitCall : offsetCommitCall;
   return {
     failed: `offsets of group ${groupId} were not altered`,
-    place: inGroup(groupId),
+    place: { ...inGroup(groupId), isKnown: isKnownPartition },
     async ask(nodeId, offsets) {
       const response = await cluster.requestNode(nodeId, commitCall, {
         groupId,
@@ -146,6 +147,11 @@ export function alterConsumerGroupOffsetsOf(
           committedMetadata: metadata,
         })),
       });
+      const unknown = response.topics.filter(({ partitions }) =>
+        partitions.some(({ errorCode }) => errorCode === codeOf("UNKNOWN_TOPIC_OR_PARTITION")),
+      );
+      // Fresh metadata tells a missing topic from one that the coordinator has not heard of yet.
+      if (unknown.length > 0) await cluster.refresh(unknown.map(({ name }) => name));
       return valuesOrErrors(offsets, {
         what: (where) => `group ${groupId}, ${nameOfPartition(where)}`,
         answerTo: partitionsIn(response.topics),

@@ -56,6 +56,7 @@ export class CommitCalls {
     const { clock } = cluster.runtime;
     const deadlineMs = clock.monotonicMs() + settings.defaultApiTimeoutMs;
     const topicIds = new Map(offsets.map(({ topic }) => [topic, this.#idOf(topic)]));
+    const isMember = options.member().generationId >= 0;
     for (;;) {
       const leftMs = deadlineMs - clock.monotonicMs();
       const refusal = await this.#commitOnce(offsets, { ...options, timeoutMs: leftMs, topicIds });
@@ -65,7 +66,8 @@ export class CommitCalls {
         throw new TimeoutError(`${text} The last answer: ${refusal.message}`, { cause: refusal });
       }
       await clock.after(settings.retryBackoffMs, options.signal);
-      if (!options.owns()) throw refusal;
+      // A consumer that has assigned its partitions itself is no member, and cannot lose them.
+      if (isMember && !options.owns()) throw refusal;
     }
   }
 
