@@ -39,3 +39,10 @@ test("time passes for calls that are awaited together, whichever ends first", as
   await Promise.all([cluster.createTopic("orders"), cluster.advance(1_000)]);
   assert.deepEqual(await cluster.values("orders"), []);
 });
+
+test("the logs of a new topic wait for a slow disk together", () =>
+  withShop({}, async ({ cluster, kafka }) => {
+    for (const { disk } of cluster.brokers) disk.slow(100);
+    const creating = kafka.admin().createTopic({ name: "wide", numPartitions: 32 });
+    assert.notEqual(await Promise.race([creating, cluster.advance(32 * 100)]), undefined);
+  }));

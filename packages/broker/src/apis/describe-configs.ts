@@ -134,7 +134,10 @@ function groupConfigs(broker: Broker, groupId: string): DescribedConfig[] | ApiE
 
 function clientMetrics(broker: Broker, name: string): DescribedConfig[] | ApiError {
   if (name !== "") return describeClientMetrics(broker.image().configs.of(CLIENT_METRICS, name));
-  return { error: "INVALID_REQUEST", message: "Client metrics subscription name must not be empty" };
+  return {
+    error: "INVALID_REQUEST",
+    message: "Client metrics subscription name must not be empty",
+  };
 }
 
 function refused(

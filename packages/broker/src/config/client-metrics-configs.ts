@@ -7,7 +7,17 @@ const forJavaBrokers = { importance: "medium", state: "not-yet" } as const;
  * its Java brokers. A Naru broker describes them and forwards changes, and takes no metrics itself.
  */
 export const clientMetricsConfigs = {
-  "interval.ms": { ...forJavaBrokers, type: "int", default: "300000", doc: "How often clients push their metrics." },
+  "interval.ms": {
+    ...forJavaBrokers,
+    type: "int",
+    default: "300000",
+    doc: "How often clients push their metrics.",
+  },
   match: { ...forJavaBrokers, type: "list", default: "", doc: "Which clients push metrics." },
-  metrics: { ...forJavaBrokers, type: "list", default: "", doc: "Prefixes of the metrics that are pushed." },
+  metrics: {
+    ...forJavaBrokers,
+    type: "list",
+    default: "",
+    doc: "Prefixes of the metrics that are pushed.",
+  },
 } as const satisfies ConfigTable;

@@ -297,9 +297,9 @@ export class ReplicaFetcher {
       const outcome = await (followed.working = appending);
       this.#options.throttled.fetched(partition, { bytes: records.length, highWatermark });
       if (outcome === "NONE") {
-followed.backoffMs = 0;
-followed.problem = undefined;
-} else this.#backOff(followed, `it could not be appended: ${outcome}`);
+        followed.backoffMs = 0;
+        followed.problem = undefined;
+      } else this.#backOff(followed, `it could not be appended: ${outcome}`);
     } else if (step.kind === "truncate")
       await (followed.working = this.#truncate(partition, step.offset));
     else if (step.kind === "find-start") await this.#findStart(followed, connection);

@@ -45,6 +45,8 @@ export interface LogIdentity {
  * many fit where the system gives a process 256 files.
  */
 const OPEN_SEGMENTS_MAX = 32;
+/** A new log waits for several syncs, and later metadata, such as an election, waits behind it. */
+const OPENS_AT_ONCE = 8;
 
 /** The logs of a data folder, and the four checkpoint files with their offsets. */
 export class Logs {
@@ -108,7 +110,7 @@ export class Logs {
 
   /** How many calls of `open` should be under way at a time. */
   get opensAtOnce(): number {
-    return this.#recoveryWorkers === undefined ? 1 : this.#options.recoveryThreads;
+    return this.#recoveryWorkers === undefined ? OPENS_AT_ONCE : this.#options.recoveryThreads;
   }
 
   /** Ends the threads of the recovery. Call it when the logs that the folder had are open. */

@@ -115,7 +115,7 @@ export class MetadataPublisher {
     this.#show(delta);
   }
 
-  /** At the start as many logs are recovered at a time as there are threads for it. */
+  /** Several logs are created or recovered at a time. */
   async #takePartitions(delta: MetadataDelta): Promise<void> {
     const changes = [...changedPartitions(delta)].values();
     const lanes = Array.from({ length: this.#options.logs.opensAtOnce }, async () => {

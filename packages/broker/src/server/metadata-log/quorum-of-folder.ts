@@ -65,7 +65,9 @@ export function checkOnlyVoter(
       "WRONG_OWNER",
       `${node.path}: found a metadata quorum of the voters ${ids.join(", ")}, expected node ` +
         `${node.id} alone. A broker of those controllers starts with --controllers HOST:PORT.` +
-        (ids.includes(node.id) ? ` This node must first leave their quorum: naru quorum remove ${node.id}` : ""),
+        (ids.includes(node.id)
+          ? ` This node must first leave their quorum: naru quorum remove ${node.id}`
+          : ""),
     );
   }
   const directoryId = quorum.voters?.[0]?.voterDirectoryId;
