@@ -1,4 +1,5 @@
 import { output } from "../../../conformance/src/runner/processes.ts";
+import bench from "../../package.json" with { type: "json" };
 import { apacheKafka, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { clientNames, type ClientFigures, type ClientName } from "../load/clients/client-load.ts";
@@ -66,6 +67,8 @@ export const clientsQuestion: Question = {
   async ask(report, { rounds }) {
     const contestants = await present(report, [apacheKafka, naruInPageCache]);
     report.line("A CPU-second here is one of the client's process.");
+    const peers = Object.entries(bench.dependencies).filter(([name]) => name.includes("kafka") && !name.startsWith("@naru/"));
+    report.line(`${peers.map((peer) => peer.join(" ")).join(", ")}. Java's tools run without a warm-up.`);
     const running = await startAll(contestants, { "group.initial.rebalance.delay.ms": "0" });
     const program = await compiled("clients");
     const spreads = new Spreads();
