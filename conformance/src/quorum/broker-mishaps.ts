@@ -13,9 +13,14 @@ export const ORDERS = { topic: "orders", partition: 0 };
 export const brokerMishaps: Mishaps = {
   // confluentinc/librdkafka#1223
   "a record that is larger than a follower's fetch is copied": async (nodes) => {
-    await createEverywhere(nodes, "large", [[3, 1, 2], [3, 2, 1]]);
+    await createEverywhere(nodes, "large", [
+      [3, 1, 2],
+      [3, 2, 1],
+    ]);
     const value = "x".repeat(500_000);
-    await nodes.kafka.producer().send([0, 1].map((partition) => ({ topic: "large", partition, value })));
+    await nodes.kafka
+      .producer()
+      .send([0, 1].map((partition) => ({ topic: "large", partition, value })));
     await equalReplicas(nodes, ["large"]);
   },
   // KAFKA-948, tulios/kafkajs#1741
@@ -56,7 +61,11 @@ export const brokerMishaps: Mishaps = {
     const meta = fs.readFileSync(`${nodes.dataDir(4)}/meta.properties`, "utf8");
     fs.mkdirSync(folder);
     fs.writeFileSync(`${folder}/meta.properties`, meta.replace("node.id=4", "node.id=3"));
-    const set = { "node.id": 3, "log.dirs": folder, "initial.broker.registration.timeout.ms": 3_000 };
+    const set = {
+      "node.id": 3,
+      "log.dirs": folder,
+      "initial.broker.registration.timeout.ms": 3_000,
+    };
     nodes.configure(4, { set });
     assert.equal((await nodes.launch(4, nodes.kinds.get(3)).exited).code, 1);
     const [orders] = await nodes.admin.describeTopics(["orders"]);
@@ -87,7 +96,11 @@ export function untilPlaced(
 
 /** The group reads its next order, and commits it. */
 export async function readInGroup({ kafka }: MixedNodes, expected: string): Promise<void> {
-  await using consumer = kafka.consumer({ groupId: "billing", topics: ["orders"], enableAutoCommit: false });
+  await using consumer = kafka.consumer({
+    groupId: "billing",
+    topics: ["orders"],
+    enableAutoCommit: false,
+  });
   for await (const record of consumer) {
     assert.equal(String(record.value), expected);
     await consumer.commit(record);

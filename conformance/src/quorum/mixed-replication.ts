@@ -89,7 +89,9 @@ export async function createEverywhere(
 /** Waits until every running broker has applied the metadata that is committed now. */
 export async function untilMetadataArrived(nodes: MixedNodes): Promise<void> {
   const { highWatermark } = await nodes.admin.describeMetadataQuorum();
-  for (const nodeId of nodes.brokerIds.filter((id) => nodes.kinds.has(id) && nodes.process(id).isRunning)) {
+  for (const nodeId of nodes.brokerIds.filter(
+    (id) => nodes.kinds.has(id) && nodes.process(id).isRunning,
+  )) {
     await eventually(`metadata on broker ${nodeId}`, async () => {
       assert.ok((await nodes.admin.describeFeatures({ nodeId })).epoch >= highWatermark - 1);
     });

@@ -51,7 +51,10 @@ export const moveMishaps: Mishaps = {
   },
   // KAFKA-4362, bitnami/charts#31596
   "a group goes on when its offsets move to another broker, and back": async (nodes) => {
-    for (const [id, next] of [[4, "second"], [1, "third"]] as const) {
+    for (const [id, next] of [
+      [4, "second"],
+      [1, "third"],
+    ] as const) {
       await move(nodes, "__consumer_offsets", [id]);
       await untilPlaced(nodes, "__consumer_offsets", { replicas: [id], isr: [id] });
       await readInGroup(nodes, next);
@@ -66,7 +69,11 @@ async function stuckMove(nodes: MixedNodes, topic: string): Promise<void> {
   await untilPlaced(nodes, topic, { replicas: [4, 3, 1, 2], isr: [1, 2, 4] });
 }
 
-function move({ admin }: MixedNodes, topic: string, targetReplicas: readonly number[] | null): Promise<void> {
+function move(
+  { admin }: MixedNodes,
+  topic: string,
+  targetReplicas: readonly number[] | null,
+): Promise<void> {
   return admin.alterPartitionReassignments([{ topic, partition: 0, targetReplicas }]);
 }
 

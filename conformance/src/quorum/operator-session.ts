@@ -42,7 +42,11 @@ const afterwards: readonly Step[] = [
   ["kafka-leader-election", "--election-type preferred --topic nowhere --partition 0"],
   ["kafka-log-dirs", `--describe --topic-list ${TOPIC}`],
   ["kafka-log-dirs", "--describe --broker-list 9"],
-  ["kafka-metadata-quorum", "describe --replication", (text) => inNoOrder(withoutNumbers(text).replaceAll(/[ \t]+/g, " "))],
+  [
+    "kafka-metadata-quorum",
+    "describe --replication",
+    (text) => inNoOrder(withoutNumbers(text).replaceAll(/[ \t]+/g, " ")),
+  ],
   ["kafka-metadata-quorum", "describe --status", withoutNumbers],
   ["kafka-metadata-quorum", "remove-controller -i 7 -d AAAAAAAAAAAAAAAAAAABAQ"],
   ["kafka-features", "describe", finalizedLevels],

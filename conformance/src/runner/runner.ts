@@ -103,6 +103,9 @@ function fail(tally: Tally, name: string, error: unknown): void {
 
 function textOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
+  if ("suppressed" in error && "error" in error) {
+    return `${textOf(error.suppressed)}\nand while cleaning up: ${textOf(error.error)}`;
+  }
   const cause = error.cause === undefined ? "" : `\nbecause: ${textOf(error.cause)}`;
   const places = (error.stack ?? "").split("\n").filter((line) => line.includes("/suites/"));
   return `${error.message}\n${places.slice(0, 2).join("\n")}${cause}`;

@@ -1,7 +1,5 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
-import { Kafka } from "@naru/client";
-import { silentLogger } from "@naru/runtime";
 import { apacheKafkaMissing, kafkaVersion } from "../kafka/installation.ts";
 import { KafkaTools } from "../kafka/tools.ts";
 import { naruCommand } from "../naru/broker.ts";
@@ -157,14 +155,12 @@ async function truncatedMetadata(): Promise<void> {
     );
   // Straight to the controller: a broker would forward the request again, to the next leader.
   using direct = await WireConnection.open(nodes.place(leaderId));
-  await using watcher = new Kafka({ bootstrapControllers: nodes.address(leaderId), logger: silentLogger });
   await Promise.all(others.map((id) => nodes.end(id, "SIGKILL")));
   const creating = assert.rejects(createTopic(direct, "never-committed"));
   await eventually("the topic in the leader's log", () => assert.ok(hasTopic(leaderId)));
   await eventually("the broker at the leader's end", async () => {
-    const { voters, observers } = await watcher.admin().describeMetadataQuorum();
-    const leader = voters.find(({ replicaId }) => replicaId === leaderId)!;
-    assert.equal(observers[0]?.logEndOffset, leader.logEndOffset);
+    const words = ["quorum", "describe", "--controllers", nodes.address(leaderId)];
+    assert.match(await output(naruCommand, words), /^ *1 +observer +- +0 /m);
   });
   await nodes.end(leaderId, "SIGKILL");
   await creating;

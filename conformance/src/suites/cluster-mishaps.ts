@@ -22,7 +22,12 @@ export const clusterMishaps: Suite = {
   limitMs: 3 * PATIENCE_MS,
   async run({ check, target }) {
     const kind = target.name === "naru" ? "naru" : "java";
-    await using nodes = await MixedNodes.create({ controllers: 1, controllerKind: kind, brokers: 4, settings });
+    await using nodes = await MixedNodes.create({
+      controllers: 1,
+      controllerKind: kind,
+      brokers: 4,
+      settings,
+    });
     await Promise.all([1, 2, 3].map((id) => nodes.start(id, kind)));
     for (const [name, story] of Object.entries({ ...brokerMishaps, ...moveMishaps })) {
       await check(name, () => story(nodes));
