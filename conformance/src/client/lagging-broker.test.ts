@@ -1,5 +1,5 @@
 // Goal: a new topic can be used at once, though brokers learn of it one after the other.
-// Method: in virtual time, the brokers that did not create it get their metadata three seconds late.
+// Method: in virtual time, one of two brokers gets its metadata three seconds late.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
@@ -9,7 +9,10 @@ import { startCluster } from "@naru/testing";
 
 const LAG_MS = 3_000;
 /** The first is led by the broker that knows it, the second by one that lags. */
-const [known, late] = [{ topic: "new", partition: 0 }, { topic: "new", partition: 1 }];
+const [known, late] = [
+  { topic: "new", partition: 0 },
+  { topic: "new", partition: 1 },
+];
 
 const uses: Readonly<Record<string, (kafka: Kafka) => Promise<unknown>>> = {
   "a send": (kafka) => kafka.producer().send({ ...late, value: "a" }),

@@ -219,8 +219,10 @@ function decisive(errorCodes: readonly number[]): ErrorName {
 }
 
 function refusalOf({ type, id }: CoordinatorKey, api: string, error: ErrorName): ProtocolError {
-  // To a coordinator an old epoch means that a newer producer has the id.
-  const isFenced = error === "PRODUCER_FENCED" || error === "INVALID_PRODUCER_EPOCH";
+  // Only the transaction's coordinator can tell a newer producer from a transaction that has timed
+  // out. When a group's coordinator finds an old epoch, the abort that follows asks there.
+  const isFenced =
+    error === "PRODUCER_FENCED" || (error === "INVALID_PRODUCER_EPOCH" && type !== "group");
   if (!isFenced) return new ProtocolError(error, `${type} ${id}: ${api} was answered ${error}.`);
   return new ProtocolError(
     "PRODUCER_FENCED",

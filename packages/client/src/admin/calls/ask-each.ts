@@ -68,7 +68,9 @@ async function settleEach<Item, Value>(
     const answered = (at: number, outcome: Value | Error): void => {
       const index = indexes[at]!;
       outcomes[index] = outcome;
-      const isOpen = isError(outcome) && mayPass(cluster, call.place, { item: asked[at]!, error: outcome, attempt: attempts });
+      const isOpen =
+        isError(outcome) &&
+        mayPass(cluster, call.place, { item: asked[at]!, error: outcome, attempt: attempts });
       if (!isOpen) open.delete(index);
     };
     await askBrokers(cluster, call, { items: asked, attempt: attempts, answered });

@@ -22,7 +22,10 @@ export interface Place<Item> {
   readonly isKnown?: (cluster: Cluster, item: Item) => boolean;
 }
 
-export function isKnownPartition({ metadata }: Cluster, { topic, partition }: TopicPartition): boolean {
+export function isKnownPartition(
+  { metadata }: Cluster,
+  { topic, partition }: TopicPartition,
+): boolean {
   return metadata.partition(topic, partition) !== undefined;
 }
 
@@ -138,7 +141,11 @@ const UNKNOWN_TOPIC_ATTEMPTS = 4;
 export function mayPass<Item>(
   cluster: Cluster,
   { passing, isFollower = false, isKnown }: Place<Item>,
-  { item, error, attempt }: { readonly item: Item; readonly error: Error; readonly attempt: number },
+  {
+    item,
+    error,
+    attempt,
+  }: { readonly item: Item; readonly error: Error; readonly attempt: number },
 ): boolean {
   if (!isProtocolError(error)) return isRetriable(error);
   if (error.code !== "UNKNOWN_TOPIC_OR_PARTITION") return passing.has(error.code);
