@@ -1,6 +1,6 @@
 import { startBroker, startController, type Broker, type Controller } from "@naru/broker";
 import { Kafka, type KafkaOptions } from "@naru/client";
-import { silentLogger, type Logger, type LogLevel } from "@naru/runtime";
+import { isDiskError, silentLogger, type Logger, type LogLevel } from "@naru/runtime";
 import {
   simulatedRuntime,
   type SimulatedDisk,
@@ -48,6 +48,7 @@ export class SimulatedCluster {
   readonly #machines = new Map<string, SimulatedNode>();
   /** What runs now; a start that is under way counts. */
   readonly #running = new Map<string, Promise<Broker | Controller>>();
+  readonly #stopped = new WeakSet<Promise<Broker | Controller>>();
   /** Programs that ended without a fault of the simulation. */
   readonly failures: string[] = [];
 
@@ -93,6 +94,8 @@ export class SimulatedCluster {
       // What a machine that is off still does is nobody's concern.
       if (this.#running.get(name) !== running) return;
       this.#running.delete(name);
+      // A stop cannot be marked as clean on a full disk, and the broker says so.
+      if (this.#stopped.has(running) && isDiskError(error) && error.code === "ENOSPC") return;
       this.failures.push(`${name} has ended by itself: ${String(error)}`);
     }
   }
@@ -120,7 +123,9 @@ export class SimulatedCluster {
   /** A clean stop. */
   async stop(name: string): Promise<void> {
     const running = this.#running.get(name);
-    await (await running)?.close();
+    if (running === undefined) return;
+    this.#stopped.add(running);
+    await (await running).close();
     if (this.#running.get(name) === running) this.#running.delete(name);
   }
 

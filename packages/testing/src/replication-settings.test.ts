@@ -60,6 +60,22 @@ for (const [flush, leader] of [
     }));
 }
 
+test("a broker that started on a full disk stays eligible once it has had room", () =>
+  withShop({}, async ({ cluster, untilInSync, untilLedBy }) => {
+    const second = cluster.brokers[1]!;
+    await second.stop();
+    second.disk.fill();
+    await second.start();
+    await cluster.heal();
+    await untilInSync(3);
+    for (const broker of cluster.brokers.toReversed()) {
+      await broker.kill();
+      await cluster.advance(2_000);
+    }
+    await second.start();
+    await untilLedBy(2);
+  }));
+
 test("six brokers in three racks: a rack loses power under load, and nothing is lost", () =>
   withShop({ brokers: 6, racks: ["a", "b", "c"] }, async ({ cluster, kafka }) => {
     await cluster.createTopic("flights", { numPartitions: 12 });

@@ -36,8 +36,8 @@ const MEMORY_FOLDER = "/data";
 
 /**
  * Starts brokers and a controller inside this process, and resolves when clients may produce. Each
- * has a port of its own on localhost; their disks are in memory. Rejects with a TypeError for options
- * that contradict each other.
+ * has a port of its own on localhost; their disks are in memory. Rejects with a TypeError for
+ * options that contradict each other.
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions(options);

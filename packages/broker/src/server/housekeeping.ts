@@ -2,6 +2,7 @@ import { isDiskError } from "@naru/runtime";
 import type { Clock, Logger, Timer } from "@naru/runtime";
 import { LogCleaner } from "../log/cleaner/log-cleaner.ts";
 import type { BrokerConfig } from "../config/broker-config.ts";
+import type { DataFolder } from "./data-folder/data-folder.ts";
 import { cleanerConfigOf } from "./log-settings.ts";
 import type { Logs } from "./logs.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
@@ -20,6 +21,7 @@ export class Housekeeping {
     clock: Clock;
     logger: Logger;
     logs: Logs;
+    folder: Pick<DataFolder, "writePostponed">;
     publisher: MetadataPublisher;
     config: () => BrokerConfig;
     onFailure(error: unknown): void;
@@ -52,6 +54,7 @@ export class Housekeeping {
       () => {
         logs.maintain();
         publisher.makeMissingLogs();
+        return options.folder.writePostponed();
       },
     );
     every(

@@ -175,6 +175,7 @@ class BrokerStart {
       clock: runtime.clock,
       logger,
       logs,
+      folder: data.folder,
       publisher,
       config: () => configs.broker,
       onFailure: (error) => this.#fail(error),

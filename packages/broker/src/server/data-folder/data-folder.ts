@@ -1,4 +1,4 @@
-import type { DiskLock, Logger, Runtime } from "@naru/runtime";
+import { isDiskError, type DiskLock, type Logger, type Runtime } from "@naru/runtime";
 import { randomUuid } from "@naru/protocol";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { CLEAN_SHUTDOWN, formatCleanShutdown, parseCleanShutdown } from "./clean-shutdown.ts";
@@ -51,6 +51,8 @@ const SMALL_FILE_BYTES_MAX = 65_536;
 export class DataFolder {
   readonly #runtime: Runtime;
   readonly #lock: DiskLock;
+  /** The texts of files for which the disk was full, by name. */
+  readonly #postponed = new Map<string, string>();
   readonly path: string;
   readonly clusterId: string;
   readonly nodeId: number;
@@ -124,6 +126,21 @@ export class DataFolder {
     const suffix = `-${partition.partition}.${id}-stray`;
     // 255: what file systems allow a name to have.
     return `${this.path}/${partition.topic.slice(0, 255 - suffix.length)}${suffix}`;
+  }
+
+  /** Replaces a small file. On a full disk it is left to `writePostponed`. */
+  async writeWhenRoom(name: string, text: string): Promise<void> {
+    try {
+      await replaceFile(this.#runtime.disk, `${this.path}/${name}`, Buffer.from(text));
+      this.#postponed.delete(name);
+    } catch (error) {
+      if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
+      this.#postponed.set(name, text);
+    }
+  }
+
+  async writePostponed(): Promise<void> {
+    for (const [name, text] of this.#postponed) await this.writeWhenRoom(name, text);
   }
 
   /**

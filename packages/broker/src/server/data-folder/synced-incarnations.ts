@@ -10,8 +10,7 @@
  *
  * Apache Kafka ignores the file.
  */
-import { isDiskError, type Disk } from "@naru/runtime";
-import { replaceFile } from "../../log/checkpoint-file.ts";
+import type { Disk } from "@naru/runtime";
 import type { BrokerImage } from "../../metadata/brokers-image.ts";
 import type { DataFolder } from "./data-folder.ts";
 
@@ -29,7 +28,7 @@ export interface NewIncarnation {
 /** Returns PreviousBrokerEpoch for the registration: -1 when acknowledged records may be lost. */
 export async function beginIncarnation(
   disk: Disk,
-  folder: Pick<DataFolder, "path" | "cleanShutdown">,
+  folder: Pick<DataFolder, "path" | "cleanShutdown" | "writeWhenRoom">,
   { incarnationId, isSynced, registered }: NewIncarnation,
 ): Promise<number> {
   const path = `${folder.path}/${SYNCED_INCARNATIONS}`;
@@ -38,11 +37,9 @@ export async function beginIncarnation(
     (folder.cleanShutdown?.brokerEpoch === registered.epoch ||
       readIds(disk, path).includes(registered.incarnationId));
   if (isSynced) {
-    await writeIds(
-      disk,
-      path,
-      hasAll ? [registered.incarnationId, incarnationId] : [incarnationId],
-    );
+    const ids = hasAll ? [registered.incarnationId, incarnationId] : [incarnationId];
+    // A broker starts on a full disk, too. Until there is room, a kill counts as unclean.
+    await folder.writeWhenRoom(SYNCED_INCARNATIONS, `${ids.join("\n")}\n`);
   }
   return hasAll ? registered.epoch : -1;
 }
@@ -50,13 +47,4 @@ export async function beginIncarnation(
 function readIds(disk: Disk, path: string): string[] {
   if (disk.stat(path) === undefined) return [];
   return new TextDecoder().decode(disk.readWhole(path, FILE_BYTES_MAX)).split("\n");
-}
-
-async function writeIds(disk: Disk, path: string, ids: readonly string[]): Promise<void> {
-  try {
-    await replaceFile(disk, path, Buffer.from(`${ids.join("\n")}\n`));
-  } catch (error) {
-    // A broker starts on a full disk. A kill of this life then counts as unclean.
-    if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-  }
 }
