@@ -67,8 +67,12 @@ export const clientsQuestion: Question = {
   async ask(report, { rounds }) {
     const contestants = await present(report, [apacheKafka, naruInPageCache]);
     report.line("A CPU-second here is one of the client's process.");
-    const peers = Object.entries(bench.dependencies).filter(([name]) => name.includes("kafka") && !name.startsWith("@naru/"));
-    report.line(`${peers.map((peer) => peer.join(" ")).join(", ")}. Java's tools run without a warm-up.`);
+    const peers = Object.entries(bench.dependencies).filter(
+      ([name]) => name.includes("kafka") && !name.startsWith("@naru/"),
+    );
+    report.line(
+      `${peers.map((peer) => peer.join(" ")).join(", ")}. Java's tools run without a warm-up.`,
+    );
     const running = await startAll(contestants, { "group.initial.rebalance.delay.ms": "0" });
     const program = await compiled("clients");
     const spreads = new Spreads();

@@ -1,5 +1,6 @@
 // One client and one case in a process of its own; prints ClientFigures as JSON.
 //   node --conditions=@naru/source bench/src/load/clients/run.ts CLIENT CASE BOOTSTRAP TOPIC COUNT
+import { memoryOf } from "../../measure/process-usage.ts";
 import { percentile } from "../../measure/spread.ts";
 import type { ClientFigures, ClientName, MeasuredClient, OpenClient, Take } from "./client-load.ts";
 
@@ -49,7 +50,7 @@ async function measure(measured: MeasuredClient): Promise<ClientFigures> {
   return {
     seconds,
     cpuSeconds: (user + system) / 1e6,
-    rssMb: process.resourceUsage().maxRSS / 1_024,
+    rssMb: memoryOf(process.pid).peakMb,
     ...(latencies.length === 0
       ? {}
       : { p50: percentile(latencies, 0.5), p99: percentile(latencies, 0.99) }),
