@@ -70,6 +70,7 @@ export class TopicWriter {
       if (written === undefined) throw new Error("produce: the connection was closed.");
       // Right after the topic's creation its leader may not know that it leads.
       if (written.error === "NOT_LEADER_OR_FOLLOWER") continue;
+      if (written.error === "UNKNOWN_TOPIC_OR_PARTITION" && this.ends[partition] === 0) continue;
       if (written.error !== "NONE") throw new Error(`produce: ${written.error}`);
       this.ends[partition] = written.baseOffset + BATCH_RECORDS;
     }
