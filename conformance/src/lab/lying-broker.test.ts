@@ -6,6 +6,7 @@ import * as lab from "@naru/lab/tools";
 import { LyingBroker } from "./lying-broker.ts";
 
 const KB = 1_024;
+const HOUR_MS = 3_600_000;
 const { signal } = new AbortController();
 
 function settingsWith(...changes: (readonly [lab.Scope, string, number])[]): lab.Settings {
@@ -54,6 +55,19 @@ test("3 s of silence show in the latency of all records that were due meanwhile"
   near(turn.maxMs, 3_000);
   near(turn.p50Ms, 850, 0.15);
   near(turn.lateP99Ms, 1_750, 0.1);
+});
+
+test("records that are still missing at the end of a turn count, though later ones arrive", async () => {
+  const liar = await LyingBroker.start();
+  liar.copiesOf = (number) => (number % 12 === 0 ? 0 : 1);
+  const turn = await liar.sim.run(liar.bench().latency(settingsWith(), 4_000, 10 * KB));
+  near(turn.p50Ms, 20);
+  assert.deepEqual([turn.p99Ms, turn.isOverloaded], [10_000, true]);
+});
+
+test("a turn that is shorter than the time between two records has a latency, too", async () => {
+  const liar = await LyingBroker.start();
+  near((await liar.sim.run(liar.bench().latency(settingsWith(), 300, KB))).p99Ms, 20);
 });
 
 test("dropped and doubled records and the silence are counted", async () => {
@@ -121,6 +135,39 @@ test("an interrupted turn deletes its topic", async () => {
   assert.deepEqual(await leftovers(liar), []);
 });
 
+test("a turn leaves no configuration of its group behind", async () => {
+  const liar = await LyingBroker.start();
+  await liar.sim.run(
+    liar.bench().check(settingsWith(["group", "consumer.session.timeout.ms", 50_000])),
+  );
+  const admin = lab.connect(liar.cluster).admin();
+  assert.deepEqual(await liar.sim.run(admin.listConfigResources(["group"])), []);
+});
+
+test("a cluster that falls silent in a turn is named before the topics that are left", async () => {
+  const liar = await LyingBroker.start();
+  liar.sim.clock.schedule(500, () => liar.silence(HOUR_MS));
+  const turn = liar.bench().throughput(settingsWith(...oneRecordABatch), 8_000);
+  await assert.rejects(liar.sim.run(turn), /Is the cluster down\?.*naru topic delete/);
+});
+
+test("a broker of the lab's own that has died is named as the reason", async () => {
+  const liar = await LyingBroker.start();
+  const own: lab.OwnBrokers = {
+    configure: async () => "running",
+    cpuSeconds: () => 0,
+    checkAlive() {},
+  };
+  liar.sim.clock.schedule(500, () => {
+    liar.silence(HOUR_MS);
+    own.checkAlive = () => assert.fail("out of memory");
+  });
+  const turn = liar
+    .bench({ cluster: { ...liar.cluster, own } })
+    .latency(settingsWith(), 2_000, 10 * KB);
+  await assert.rejects(liar.sim.run(turn), { message: "out of memory" });
+});
+
 test("missing brokers and refused settings are found by the check", async () => {
   const liar = await LyingBroker.start();
   const refusals = [
@@ -178,6 +225,15 @@ test("a workload's JSON has its rates, and the broker's delay with linger.ms", a
   near(result["aggregatedPublishLatency99pct"], 25);
   near(result["aggregatedEndToEndLatency50pct"], 25, 0.05);
   assert.deepEqual(await leftovers(liar), []);
+});
+
+// openmessaging/benchmark#416
+test("a workload keeps its result when its topics cannot be deleted", async () => {
+  const liar = await LyingBroker.start();
+  liar.sim.clock.schedule(17_000, () => liar.silence(HOUR_MS));
+  const { result, trouble } = await runWorkload(liar, {});
+  near(result["publishRate"]?.[0], 10);
+  assert.match(trouble ?? "", /naru topic delete/);
 });
 
 test("a workload builds its backlog, and then drains it", async () => {

@@ -44,3 +44,4 @@ export type { TransactionDescription } from "./admin/transactions/describe-trans
 export type { ListedTransaction } from "./admin/transactions/list-transactions.ts";
 export type { ResourceConfigs } from "./admin/configs.ts";
 export { scramMechanisms } from "./admin/security/scram-credentials.ts";
+export { abortable } from "./abortable.ts";

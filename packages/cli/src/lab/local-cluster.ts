@@ -75,6 +75,13 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
     );
   }
 
+  checkAlive(): void {
+    for (const [id, { isRunning, lastWords }] of this.#processes) {
+      if (!isRunning)
+        throw new Error(`node ${id} of the lab's cluster has ended. ${lastWords.trim()}`);
+    }
+  }
+
   cpuSeconds(): number | undefined {
     const seconds = this.brokerPids.map(cpuSecondsOf);
     return seconds.every((each) => each !== undefined) ? sum(seconds) : undefined;
@@ -82,7 +89,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
 
   /** Changes the running brokers where they allow it, and else starts a new cluster. */
   async configure(settings: BrokerSettings): Promise<"running" | "started"> {
-    this.#checkProcesses();
+    this.checkAlive();
     const keepsRunning =
       isDeepStrictEqual(settings, this.#settings) || (await this.#alter(settings));
     if (!keepsRunning) await this.#startAll(settings);
@@ -162,7 +169,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
     // Each broker is asked, since each learns of the others in its own time.
     for (const bootstrapServers of this.access.bootstrapServers.split(",")) {
       const isUp = async (): Promise<boolean> => {
-        this.#checkProcesses();
+        this.checkAlive();
         await using kafka = connect({ access: { bootstrapServers }, runtime: this.runtime });
         const described = await kafka
           .admin()
@@ -182,13 +189,6 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
       throw new Error(
         `the lab's broker at ${bootstrapServers} did not start within ${START_LIMIT_MS} ms.`,
       );
-    }
-  }
-
-  #checkProcesses(): void {
-    for (const [id, { isRunning, lastWords }] of this.#processes) {
-      if (!isRunning)
-        throw new Error(`node ${id} of the lab's cluster has ended. ${lastWords.trim()}`);
     }
   }
 

@@ -85,6 +85,12 @@ test("a Spring file is reviewed, whatever its serializers and secrets are", asyn
   assert.match(out, /linger.ms=0 and batch.size=65536: /);
 });
 
+test("Spring's own default for commits is not taken for the user's tuning", async () => {
+  const rig = await CommandRig.start();
+  rig.files.set("application.yml", "spring.kafka.producer.compression-type: lz4");
+  assert.match((await rig.line("lab profile application.yml")).out, /is tuned for throughput\./);
+});
+
 test("a broker's defaults for topics count as settings of the topic", async () => {
   const rig = await CommandRig.start();
   rig.files.set("server.properties", "default.replication.factor=2\r\nmin.insync.replicas=2\r\n");

@@ -31,6 +31,8 @@ export interface Site extends AsyncDisposable {
 
 const KILL_FOR_POWER =
   "Kill -9 takes the place of lost power, so the page cache survives: a real loss of power loses more records.";
+const KILL_FOR_STOP =
+  'Without --stop the two brokers of "one broker left" are killed, and not stopped in order.';
 
 /** Starts nothing and writes nothing yet. Names what an earlier, killed run has left. */
 export function openSite(flags: SiteFlags, services: Services, io: Io): Promise<Site> {
@@ -115,6 +117,7 @@ async function usersSite(flags: SiteFlags, services: Services, io: Io): Promise<
     limits: [
       "All load comes from one machine, and shares the brokers with their other traffic.",
       ...(flags.kill === undefined ? [] : [KILL_FOR_POWER]),
+      ...(flags.kill !== undefined && flags.stop === undefined ? [KILL_FOR_STOP] : []),
     ],
     brokerObstacle: () => "the brokers of your cluster keep their settings",
     [Symbol.asyncDispose]: async () => {},

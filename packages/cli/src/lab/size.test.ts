@@ -102,3 +102,9 @@ test("a handler is not even loaded without consent", async () => {
   rig.isPrompted = true;
   assert.match((await rig.line(line, "no\n")).err, /Go on\?.*Nothing was done/s);
 });
+
+test("--set is refused where no partition is measured", async () => {
+  const rig = await CommandRig.start();
+  const { err } = await rig.line("lab size --rate 1/s --per-server 1/s --set acks=1");
+  assert.match(err, /--set: found 'acks=1', expected/);
+});

@@ -66,6 +66,13 @@ class Terms {
     const { perSecond: arriving, unit } =
       rateOf("rate", options.rate) ?? (await this.#busiestHour());
     await using site = unit === "bytes" && typedIn === undefined ? await this.#site() : undefined;
+    if (site === undefined && options.set.length > 0) {
+      refuse(
+        "set",
+        options.set[0]!,
+        "it only where a partition is measured: with a --rate in bytes, and without --per-partition",
+      );
+    }
     await this.#ask(site);
     const server = await this.#server();
     const perServer = await this.#convert(server.rate, unit);

@@ -15,6 +15,8 @@ export interface LabCluster {
 export interface OwnBrokers {
   /** Gives the brokers these settings, in place of those of the call before. */
   configure(settings: BrokerSettings): Promise<"running" | "started">;
+  /** Throws with the last words of a process that has ended by itself. */
+  checkAlive(): void;
   /** Processor time of all brokers so far; undefined where the system does not tell it. */
   cpuSeconds(): number | undefined;
 }

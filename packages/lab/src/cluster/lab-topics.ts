@@ -3,7 +3,7 @@ import { messageOf } from "@naru/runtime";
 import { partitionCountOf, replicaCountOf, type Settings } from "../goals/settings.ts";
 import { indexes } from "../statistics.ts";
 import { connect } from "./access.ts";
-import type { LabCluster } from "./lab-cluster.ts";
+import type { LabCluster, OwnBrokers } from "./lab-cluster.ts";
 
 /** The names of all topics and groups of the lab begin with this. */
 export const LAB_PREFIX = "naru-lab-";
@@ -13,13 +13,17 @@ const DELETE_TIMEOUT_MS = 15_000;
 export class LabTopics {
   readonly admin: Admin;
   readonly #kafka: Kafka;
+  readonly #own: OwnBrokers | undefined;
   readonly #prefix: string;
   readonly #topics: string[] = [];
   readonly #groups: string[] = [];
+  /** Brokers keep the configuration of a deleted group, so its keys are deleted by name. */
+  readonly #groupConfigs: { type: "group"; name: string; delete: string[] }[] = [];
   #nameCount = 0;
 
   constructor(cluster: LabCluster) {
     this.#kafka = connect(cluster);
+    this.#own = cluster.own;
     this.admin = this.#kafka.admin();
     this.#prefix = `${LAB_PREFIX}${cluster.runtime.random.integer(2 ** 31).toString(36)}`;
   }
@@ -56,6 +60,7 @@ export class LabTopics {
     this.#groups.push(name);
     if (Object.keys(group).length > 0) {
       await this.admin.incrementalAlterConfigs([{ type: "group", name, set: group }]);
+      this.#groupConfigs.push({ type: "group", name, delete: Object.keys(group) });
     }
     return name;
   }
@@ -81,10 +86,20 @@ export class LabTopics {
   /** Deletes all its topics and groups. Rejects with the names of topics that are left. */
   async close(): Promise<void> {
     try {
+      this.#own?.checkAlive();
       await this.#deleteAll();
     } finally {
       await this.abandon();
     }
+  }
+
+  /** Closes after a failure. Rejects with its reason, and then the names of topics that are left. */
+  async closeAfter(error: unknown): Promise<never> {
+    const left = await this.close().catch(messageOf);
+    this.#own?.checkAlive();
+    throw left === undefined
+      ? error
+      : new Error(`${messageOf(error)} Then ${left}`, { cause: error });
   }
 
   /** Closes the connections, and deletes nothing. */
@@ -95,6 +110,9 @@ export class LabTopics {
   async #deleteAll(): Promise<void> {
     const options = { timeoutMs: DELETE_TIMEOUT_MS };
     const [topics, groups] = [this.#topics, this.#groups];
+    if (this.#groupConfigs.length > 0) {
+      await this.admin.incrementalAlterConfigs(this.#groupConfigs, options).catch(() => {});
+    }
     // A group that never committed does not exist, and one that stays expires with its topic.
     if (groups.length > 0) await this.admin.deleteConsumerGroups(groups, options).catch(() => {});
     try {

@@ -124,6 +124,16 @@ test("--why names the setting that did it, and the one that only loses records",
     assert.equal(each["enable.idempotence"], String(each["acks"] === "all"));
 });
 
+test("--why gives no credit to a setting that helps only another goal", () => {
+  const plan = planWith({ why: true });
+  const findings = findingsOf([...plan.contestants.map(() => 40), 40]);
+  const seat = plan.contestants.findIndex(({ without }) => without?.setting.key === "acks");
+  for (const round of findings.latency) round[seat] = latencyTurn(9);
+  const conclusion = compare(plan, findings).explanation.at(-1)!;
+  assert.match(conclusion, /^throughput: acks=1 helps only latency\. /);
+  assert.doesNotMatch(conclusion, / did /);
+});
+
 test("a run drops its first round, halves the slowest rate, and outlives its cluster", async () => {
   const plan = planWith({ name: "<script>" });
   const rates = new Set<number>();

@@ -56,20 +56,33 @@ function effectLine({ goal, setting, differences }: Effect): string {
 }
 
 function conclusion(effects: readonly Effect[]): string {
-  const useful = effects.filter(({ differences }) =>
-    differences.some(({ verdict }) => verdict.kind === "better"),
+  const useful = effects.filter((effect) =>
+    goalsThatAre("better", effect).some((goal) => effect.goal.split(",").includes(goal)),
   );
   const idle = effects.filter(({ differences }) => differences.length === 0);
   const sentences = effects
     .filter((effect) => !useful.includes(effect) && !idle.includes(effect))
-    .map(({ setting, differences, baselineValue }) => {
-      const harm = [...new Set(differences.map(({ row }) => harms[row.goal]))].join(" and ");
-      return `${settingText(setting)} brought nothing and ${harm}: leave it at ${baselineValue}.`;
-    });
+    .map(uselessSentence);
   if (idle.length > 0) sentences.push(`${keysOf(idle)} made no difference when left out alone.`);
   if (useful.length > 0)
     sentences.push(`${keysOf(useful)} did ${sentences.length > 0 ? "the rest" : "it"}.`);
   return sentences.join(" ");
+}
+
+/** Of a setting that changes something, but does nothing for its own goal. */
+function uselessSentence(effect: Effect): string {
+  const helped = goalsThatAre("better", effect).join(" and ");
+  const harm = goalsThatAre("worse", effect)
+    .map((goal) => ` and ${harms[goal]}`)
+    .join("");
+  return helped === ""
+    ? `${settingText(effect.setting)} brought nothing${harm}: leave it at ${effect.baselineValue}.`
+    : `${settingText(effect.setting)} helps only ${helped}${harm}.`;
+}
+
+function goalsThatAre(kind: Verdict["kind"], { differences }: Effect): Goal[] {
+  const found = differences.filter(({ verdict }) => verdict.kind === kind);
+  return [...new Set(found.map(({ row }) => row.goal))];
 }
 
 function keysOf(effects: readonly Effect[]): string {

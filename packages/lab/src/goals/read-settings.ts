@@ -21,9 +21,9 @@ export interface FileSettings {
 
 /** The tuning in a file. Throws a ConfigError that names every wrong value with its place. */
 export function readSettings(file: SettingsFile, keys: SettingKeys): FileSettings {
-  const settings: Setting[] = [];
   const unusedKeys = new Set<string>();
-  const { entries, problems } = entriesOf(file);
+  const { entries, problems, implied = [] } = entriesOf(file);
+  const settings = [...implied];
   for (const entry of entries) {
     const key = entry.key.split("/").at(-1)!;
     if (isIdentityKey(key)) continue;
@@ -44,6 +44,7 @@ export function readSettings(file: SettingsFile, keys: SettingKeys): FileSetting
 interface Entries {
   readonly entries: readonly ConfigEntry[];
   readonly problems: ConfigProblem[];
+  readonly implied?: readonly Setting[];
 }
 
 function entriesOf(file: SettingsFile): Entries {
@@ -78,10 +79,10 @@ function springEntries({ name, text, env }: SettingsFile): Entries {
       `${name}: found nothing under spring.kafka, expected the settings of its clients.`,
     );
   }
-  // Spring's listener containers commit by themselves unless the file says otherwise.
-  const manualCommit = { key: "enable.auto.commit", value: "false", source: "(Spring's default)" };
   return {
-    entries: [manualCommit, ...read.common, ...sides],
+    // Spring's listener containers commit by themselves unless the file says otherwise.
+    implied: [{ scope: "consumer", key: "enable.auto.commit", value: "false", isImplied: true }],
+    entries: [...read.common, ...sides],
     problems: read.problems.filter(({ key }) => !SPRING_IDENTITY.test(key)),
   };
 }

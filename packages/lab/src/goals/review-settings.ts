@@ -25,7 +25,7 @@ export interface ReviewedSetting extends Setting {
 
 /** Holds settings against the table of goals. */
 export function reviewSettings(given: readonly Setting[]): Review {
-  const unique = listSettings(byScope(given));
+  const unique = listSettings(byScope(given.filter(({ isImplied }) => isImplied !== true)));
   const settings = unique.map(review);
   const scoreOf = (goal: Goal): number =>
     settings.filter(({ serves, isDefault }) => !isDefault && serves.includes(goal)).length;

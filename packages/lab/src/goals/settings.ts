@@ -1,7 +1,10 @@
 import { goals, goalSettings, scopes, type GoalSetting, type Scope } from "./goal-settings.ts";
 
 /** One value for one of Kafka's keys. An empty value leaves the key to the cluster. */
-export type Setting = Pick<GoalSetting, "scope" | "key" | "value">;
+export interface Setting extends Pick<GoalSetting, "scope" | "key" | "value"> {
+  /** The user's framework sets it unasked. */
+  readonly isImplied?: boolean;
+}
 
 /** Values by scope and key. `replication.factor` and `partitions` count as keys of the topic. */
 export type Settings = Readonly<Record<Scope, Readonly<Record<string, string>>>>;

@@ -6,6 +6,10 @@ import type { HistogramData } from "./histogram.ts";
 export interface LoadAgent {
   /** Creates the clients. Consumers begin to read; producers wait for `begin`. */
   open(spec: LoadSpec): Promise<void>;
+  /** The time of the clock that all agents share, in milliseconds since 1970. */
+  nowMs(): Promise<number>;
+  /** Leaves records that are due outside this span out of `received` and of the latencies. */
+  countOnly(span: Span): Promise<void>;
   begin(pace: Pace): Promise<void>;
   /** Raises `recordCountMax` of the pace. */
   allow(recordCountMax: number): Promise<void>;
@@ -48,6 +52,14 @@ export interface Pace {
   /** Infinity: as fast as possible. */
   readonly recordsPerSecond: number;
   readonly recordCountMax: number;
+  /** The whole millisecond at which the first record is due. Default: now. */
+  readonly startMs?: number;
+}
+
+/** A span of time that includes `fromMs` and excludes `untilMs`. */
+export interface Span {
+  readonly fromMs: number;
+  readonly untilMs: number;
 }
 
 /** Counts of records, unless the name says otherwise. */

@@ -1,5 +1,5 @@
 import { Histogram } from "./histogram.ts";
-import type { Latencies, RecordCounts } from "./load-agent.ts";
+import type { Latencies, RecordCounts, Span } from "./load-agent.ts";
 
 /** Where the producers and consumers of one agent count. */
 export class LoadMeter {
@@ -12,6 +12,11 @@ export class LoadMeter {
     markers: 0,
   };
   latencies = emptyLatencies();
+  counted: Span = { fromMs: -Infinity, untilMs: Infinity };
+
+  isCounted(dueMs: number): boolean {
+    return dueMs >= this.counted.fromMs && dueMs < this.counted.untilMs;
+  }
 
   takeLatencies(): Latencies<Histogram> {
     const taken = this.latencies;

@@ -43,7 +43,7 @@ export class LoadSender {
     this.#parts = parts;
     this.#recordsPerSecond = pace.recordsPerSecond;
     this.recordCountMax = pace.recordCountMax;
-    this.#startMs = Math.ceil(parts.nowMs());
+    this.#startMs = pace.startMs ?? Math.ceil(parts.nowMs());
     this.#sliceCount = Math.min(SLICE_RECORDS, Math.ceil(SLICE_BYTES / recordBytes));
     this.#unansweredMax = unansweredMax(parts.spec, pace, recordBytes);
   }
@@ -77,7 +77,7 @@ export class LoadSender {
   }
 
   #dueMs(index: number): number {
-    return this.#startMs + Math.floor((index * 1_000) / this.#recordsPerSecond);
+    return this.#startMs + dueAfterMs(index, this.#recordsPerSecond);
   }
 
   #sendableCount(): number {
@@ -108,7 +108,7 @@ export class LoadSender {
       let timestamp = Math.floor(sentMs);
       if (isPaced) {
         const dueMs = this.#dueMs(index);
-        meter.latencies.delay.record(sentMs - dueMs);
+        if (meter.isCounted(dueMs)) meter.latencies.delay.record(sentMs - dueMs);
         if (spec.timestamps === "due") timestamp = dueMs;
       }
       const key = keys?.[index % keys.length];
@@ -129,6 +129,17 @@ export class LoadSender {
       },
     );
   }
+}
+
+function dueAfterMs(index: number, recordsPerSecond: number): number {
+  return Math.floor((index * 1_000) / recordsPerSecond);
+}
+
+/** The exact number of records that are due in a sender's first `ms`. */
+export function dueCount({ recordsPerSecond, recordCountMax }: Pace, ms: number): number {
+  let count = Math.floor((ms * recordsPerSecond) / 1_000);
+  while (dueAfterMs(count, recordsPerSecond) < ms) count += 1;
+  return Math.min(count, recordCountMax);
 }
 
 /** At full speed a longer queue adds no throughput, and filling it would take much of a turn. */

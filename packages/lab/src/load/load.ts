@@ -1,6 +1,6 @@
 import type { Clock } from "@naru/runtime";
 import { waitUntil } from "../cluster/wait-until.ts";
-import { sum } from "../statistics.ts";
+import { indexes, sum } from "../statistics.ts";
 import { Histogram } from "./histogram.ts";
 import type {
   Latencies,
@@ -9,7 +9,9 @@ import type {
   Pace,
   ProcessUsage,
   RecordCounts,
+  Span,
 } from "./load-agent.ts";
+import { dueCount } from "./load-sender.ts";
 
 const READY_LIMIT_MS = 60_000;
 
@@ -60,20 +62,29 @@ export class Load implements AsyncDisposable {
     throw new Error(`the consumers did not read every partition within ${READY_LIMIT_MS} ms.`);
   }
 
+  get producerCount(): number {
+    return this.#spec.producers.length;
+  }
+
   /** The pace is that of all producers together. */
-  async begin({ recordsPerSecond, recordCountMax }: Pace): Promise<void> {
-    const { producing } = this.#agents;
-    const shareOf = (index: number): Pace => ({
-      recordsPerSecond: recordsPerSecond / producing.length,
-      recordCountMax: this.#share(recordCountMax, index),
-    });
-    await Promise.all(producing.map((agent, index) => agent.begin(shareOf(index))));
+  async begin(pace: Pace): Promise<void> {
+    const shares = this.#shares(pace);
+    await Promise.all(this.#agents.producing.map((agent, index) => agent.begin(shares[index]!)));
+  }
+
+  /** Begins, and counts only the records due in this span from now. Resolves to their number. */
+  async beginCounting(pace: Pace, { fromMs, untilMs }: Span): Promise<number> {
+    const startMs = Math.ceil(await this.#all[0]!.nowMs());
+    const span = { fromMs: startMs + fromMs, untilMs: startMs + untilMs };
+    await Promise.all(this.#all.map((agent) => agent.countOnly(span)));
+    await this.begin({ ...pace, startMs });
+    return sum(this.#shares(pace).map((each) => dueCount(each, untilMs) - dueCount(each, fromMs)));
   }
 
   async allow(recordCountMax: number): Promise<void> {
-    const { producing } = this.#agents;
+    const shares = this.#shares({ recordsPerSecond: 0, recordCountMax });
     await Promise.all(
-      producing.map((agent, index) => agent.allow(this.#share(recordCountMax, index))),
+      this.#agents.producing.map((agent, index) => agent.allow(shares[index]!.recordCountMax)),
     );
   }
 
@@ -117,9 +128,14 @@ export class Load implements AsyncDisposable {
     await Promise.allSettled(this.#all.map((agent) => agent.close()));
   }
 
-  /** The shares of all producing agents add up to `count`. */
-  #share(count: number, index: number): number {
-    return Math.floor((count + index) / this.#agents.producing.length);
+  /** The pace of each producing agent, by the number of its producers. They add up to `pace`. */
+  #shares(pace: Pace): Pace[] {
+    const count = this.producerCount;
+    return deal(indexes(count), this.#agents.producing.length).map((own) => ({
+      ...pace,
+      recordsPerSecond: (pace.recordsPerSecond * own.length) / count,
+      recordCountMax: sum(own.map((index) => Math.floor((pace.recordCountMax + index) / count))),
+    }));
   }
 
   get #all(): LoadAgent[] {

@@ -11,6 +11,7 @@ import type {
   LoadSpec,
   Pace,
   ProcessUsage,
+  Span,
 } from "./load-agent.ts";
 import { LoadMeter } from "./load-meter.ts";
 import { LoadSender } from "./load-sender.ts";
@@ -64,6 +65,14 @@ export class LocalAgent implements LoadAgent {
     for (const consumer of spec.consumers) {
       this.#read(session, consumer).catch((error: unknown) => (session.failure ??= toError(error)));
     }
+  }
+
+  async nowMs(): Promise<number> {
+    return this.#host.nowMs();
+  }
+
+  async countOnly(span: Span): Promise<void> {
+    this.#open.meter.counted = span;
   }
 
   async begin(pace: Pace): Promise<void> {
@@ -133,7 +142,7 @@ function countReceived(records: readonly ConsumerRecord[], meter: LoadMeter, now
   const { counts, latencies } = meter;
   for (const { serializedKeySize, serializedValueSize, timestamp } of records) {
     if (serializedValueSize < 0) counts.markers += 1;
-    else {
+    else if (meter.isCounted(timestamp)) {
       counts.received += 1;
       counts.receivedBytes += serializedValueSize + Math.max(0, serializedKeySize);
       latencies.endToEnd.record(nowMs - timestamp);

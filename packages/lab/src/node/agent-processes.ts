@@ -69,6 +69,8 @@ function agentProcess(originMs: number): LoadAgent & { kill(): void } {
     }) as LoadAgent[Method];
   return {
     open: remote("open"),
+    nowMs: remote("nowMs"),
+    countOnly: remote("countOnly"),
     begin: remote("begin"),
     allow: remote("allow"),
     pause: remote("pause"),

@@ -1,3 +1,4 @@
+import { messageOf } from "@naru/runtime";
 import { LabTopics } from "../cluster/lab-topics.ts";
 import { layeredSettings, replicaCountOf, type Setting, type Settings } from "../goals/settings.ts";
 import type { ConsumerSpec } from "../load/load-agent.ts";
@@ -63,43 +64,52 @@ export interface WorkloadRun extends SpeedBenchParts {
 
 /** Runs a workload of OpenMessaging Benchmark on topics of the lab, and deletes them afterwards. */
 export async function runWorkload(workload: Workload, run: WorkloadRun): Promise<WorkloadOutcome> {
+  await run.cluster.own?.configure(run.settings.broker);
+  const topics = new LabTopics(run.cluster);
+  const outcome = await runOn(topics, workload, run).catch((error: unknown) =>
+    topics.closeAfter(error),
+  );
+  const left = await topics.close().catch(messageOf);
+  if (left === undefined) return outcome;
+  return { ...outcome, trouble: `${outcome.trouble ?? "The run was complete."} Then ${left}` };
+}
+
+async function runOn(
+  labTopics: LabTopics,
+  workload: Workload,
+  run: WorkloadRun,
+): Promise<WorkloadOutcome> {
   const { cluster, settings, signal, payloads, bytesMax } = run;
   const { clock, random } = cluster.runtime;
-  await cluster.own?.configure(settings.broker);
-  const labTopics = new LabTopics(cluster);
-  try {
-    await checkBrokerCount(labTopics, settings);
-    const topics: string[] = [];
-    const groups: ConsumerSpec[] = [];
-    while (topics.length < workload.topics) {
-      signal.throwIfAborted();
-      const topic = await labTopics.create(settings);
-      topics.push(topic);
-      for (const _ of indexes(workload.subscriptionsPerTopic))
-        groups.push({ topic, groupId: await labTopics.createGroup(settings) });
-    }
-    for (const topic of topics) await labTopics.mark(topic, settings, signal);
-    await using load = new Load(clock, run.agents, {
-      access: cluster.access,
-      settings,
-      payloads,
-      producers: indexes(workload.producersPerTopic).flatMap(() => topics),
-      consumers: indexes(workload.consumerPerSubscription).flatMap(() => groups),
-      keys: keysOf(workload, random),
-      timestamps: "sent",
-    });
-    await load.open(groups.length * workload.partitionsPerTopic, signal);
-    const diskBytes = (workload.messageSize + DISK_OVERHEAD_BYTES) * replicaCountOf(settings);
-    const guard = new DiskGuard({ admin: labTopics.admin, topics, groups, bytesMax, diskBytes });
-    return await new WorkloadPhases({
-      workload,
-      load,
-      guard,
-      clock,
-      signal,
-      onPeriod: run.onPeriod,
-    }).run();
-  } finally {
-    await labTopics.close();
+  await checkBrokerCount(labTopics, settings);
+  const topics: string[] = [];
+  const groups: ConsumerSpec[] = [];
+  while (topics.length < workload.topics) {
+    signal.throwIfAborted();
+    const topic = await labTopics.create(settings);
+    topics.push(topic);
+    for (const _ of indexes(workload.subscriptionsPerTopic))
+      groups.push({ topic, groupId: await labTopics.createGroup(settings) });
   }
+  for (const topic of topics) await labTopics.mark(topic, settings, signal);
+  await using load = new Load(clock, run.agents, {
+    access: cluster.access,
+    settings,
+    payloads,
+    producers: indexes(workload.producersPerTopic).flatMap(() => topics),
+    consumers: indexes(workload.consumerPerSubscription).flatMap(() => groups),
+    keys: keysOf(workload, random),
+    timestamps: "sent",
+  });
+  await load.open(groups.length * workload.partitionsPerTopic, signal);
+  const diskBytes = (workload.messageSize + DISK_OVERHEAD_BYTES) * replicaCountOf(settings);
+  const guard = new DiskGuard({ admin: labTopics.admin, topics, groups, bytesMax, diskBytes });
+  return await new WorkloadPhases({
+    workload,
+    load,
+    guard,
+    clock,
+    signal,
+    onPeriod: run.onPeriod,
+  }).run();
 }

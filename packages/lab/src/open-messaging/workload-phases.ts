@@ -21,7 +21,7 @@ export type PhaseListener = (phase: Phase, period: Period) => void;
 export interface WorkloadOutcome {
   /** All after the warm-up. */
   readonly periods: readonly Period[];
-  /** Why the run ended early, or why its first failed record failed. */
+  /** Why the run ended early, why its first failed record failed, and which topics are left. */
   readonly trouble: string | undefined;
 }
 

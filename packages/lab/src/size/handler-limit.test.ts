@@ -4,8 +4,7 @@ import { SimulatedClock } from "@naru/runtime/simulated";
 import { indexes } from "../statistics.ts";
 import { handlerLimit } from "./handler-limit.ts";
 
-function search(clock: SimulatedClock, call: () => unknown) {
-  const { signal } = new AbortController();
+function search(clock: SimulatedClock, call: () => unknown, { signal } = new AbortController()) {
   return clock.run(
     handlerLimit(call, { clock, signal, stepMs: 1_000, threadsMax: 100, onStep() {} }),
   );
@@ -33,5 +32,14 @@ test("a handler that fails is not taken for a fast one", async () => {
   await assert.rejects(
     search(new SimulatedClock(), () => assert.fail("no SMTP")),
     /handler failed.*no SMTP/,
+  );
+});
+
+test("Ctrl-C ends the search while the handler hangs", async () => {
+  const [clock, stop] = [new SimulatedClock(), new AbortController()];
+  clock.schedule(1_000, () => stop.abort(new Error("Ctrl-C")));
+  await assert.rejects(
+    search(clock, () => new Promise(() => {}), stop),
+    /Ctrl-C/,
   );
 });

@@ -1,3 +1,4 @@
+import { abortable } from "@naru/client/tools";
 import { messageOf, type Clock } from "@naru/runtime";
 import { indexes } from "../statistics.ts";
 
@@ -23,10 +24,11 @@ export interface HandlerStep {
  * Calls a handler 1, 2, 4 ... times at once, until twice as many bring less than 10 % more.
  * Resolves to the last step that paid. Rejects at the first failure, for failing is often fast.
  */
-export async function handlerLimit(
-  call: () => unknown,
-  search: HandlerSearch,
-): Promise<HandlerStep> {
+export function handlerLimit(call: () => unknown, search: HandlerSearch): Promise<HandlerStep> {
+  return abortable(search, () => lastPayingStep(call, search));
+}
+
+async function lastPayingStep(call: () => unknown, search: HandlerSearch): Promise<HandlerStep> {
   // The first call may open connections and load modules, and does not count.
   await callsAtOnce(call, 1, (count) => count < 1);
   let best = await step(call, 1, search);

@@ -16,19 +16,20 @@ export interface LatencyTurn {
   readonly isOverloaded: boolean;
 }
 
-/** Sends at a fixed rate, and counts every record that arrives between warm-up and last record. */
+/** Sends at a fixed rate, and waits for every record that was due after the warm-up. */
 export async function measureLatency(turn: Turn, recordsPerSecond: number): Promise<LatencyTurn> {
   const { load, clock, signal, turnMs, recordCountMax } = turn;
   // The load goes on after the counted records. If it ended with them, the last ones would wait
   // for linger.ms and fetch.max.wait.ms in full, and make the p99.
-  const counted = Math.ceil(Math.min((recordsPerSecond * turnMs) / 1_000, recordCountMax * 0.8));
-  const countedMs = (counted * 1_000) / recordsPerSecond;
-  await load.begin({ recordsPerSecond, recordCountMax });
-  await clock.after(countedMs * WARM_UP_SHARE, signal);
-  await load.takeLatencies();
-  const wanted = Math.max(counted, (await load.sample()).received + 1);
-  await clock.after(countedMs * (1 - WARM_UP_SHARE), signal);
-  const missingCount = async (): Promise<number> => wanted - (await checkedSample(turn)).received;
+  const count = Math.min((recordsPerSecond * turnMs) / 1_000, recordCountMax * 0.8);
+  // A producer's first record falls into the warm-up, so each needs the time for two.
+  const untilMs = Math.ceil((Math.max(count, 2 * load.producerCount) * 1_000) / recordsPerSecond);
+  const counted = await load.beginCounting(
+    { recordsPerSecond, recordCountMax },
+    { fromMs: Math.floor(untilMs * WARM_UP_SHARE), untilMs },
+  );
+  await clock.after(untilMs, signal);
+  const missingCount = async (): Promise<number> => counted - (await checkedSample(turn)).received;
   await waitUntil(async () => (await missingCount()) <= 0, {
     clock,
     signal,
@@ -36,7 +37,7 @@ export async function measureLatency(turn: Turn, recordsPerSecond: number): Prom
     everyMs: 20,
   });
   const { endToEnd, delay } = await load.takeLatencies();
-  const missing = await missingCount();
+  const missing = counted - endToEnd.count;
   if (missing > 0) endToEnd.record(DRAIN_LIMIT_MS, missing);
   return {
     p50Ms: endToEnd.quantile(0.5),

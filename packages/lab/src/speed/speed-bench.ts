@@ -88,8 +88,7 @@ export class SpeedBench {
     await cluster.own?.configure(settings.broker);
     const topics = new LabTopics(cluster);
     const diskBytes = (this.recordBytes + DISK_OVERHEAD_BYTES) * replicaCountOf(settings);
-    let sent = 0;
-    try {
+    const run = async (): Promise<{ result: Result; sent: number }> => {
       await checkBrokerCount(topics, settings);
       const recordCountMax = await this.#reserve(topics, { turnMs, diskBytes });
       await using load = await this.#load(topics, settings, reading);
@@ -106,12 +105,12 @@ export class SpeedBench {
         brokerCpuSeconds: () => cluster.own?.cpuSeconds(),
       });
       await load.pause("producing");
-      ({ sent } = await load.sample());
-      return result;
-    } finally {
-      await topics.close();
-      this.#budget?.release(sent * diskBytes);
-    }
+      return { result, sent: (await load.sample()).sent };
+    };
+    const { result, sent } = await run().catch((error: unknown) => topics.closeAfter(error));
+    await topics.close();
+    this.#budget?.release(sent * diskBytes);
+    return result;
   }
 
   /** How many records of `diskBytes` each a turn may write. */
