@@ -1,23 +1,32 @@
+import * as fs from "node:fs";
+import * as os from "node:os";
 import * as path from "node:path";
 import { agentProcesses } from "@naru/lab/node";
 import { GB, layeredSettings, SpeedBench, type Agents } from "@naru/lab/tools";
 import { nodeRuntime } from "@naru/runtime/node";
 import { output } from "../../../conformance/src/runner/processes.ts";
+import { toolWords } from "../brokers/apache-kafka.ts";
 import { apacheKafka, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import type { ClientFigures } from "../load/clients/client-load.ts";
 import { compiled } from "../load/compiled.ts";
-import { consumerPerfTest } from "../load/consumer-perf-test.ts";
-import { producerPerfTest } from "../load/producer-perf-test.ts";
 import { withTopic } from "../load/topics.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Question } from "../question.ts";
 
 const [topic, partitions] = ["measured", 6];
-const [LARGE_COUNT, SMALL_COUNT] = [400_000, 1_500_000];
+const [LARGE_COUNT, SMALL_COUNT] = [1_500_000, 3_000_000];
 const TURN_MS = 2_500;
+const INTERVAL_MS = 100;
 const limits = { limitMs: 180_000 };
 const runtime = nodeRuntime();
+
+/** Records a second. */
+interface Rates {
+  readonly whole?: number;
+  /** Without the warm-up: a tool's second half, or all that the lab and the benchmark count. */
+  readonly warm: number;
+}
 
 /** Whether the lab's load and the look-alikes are as fast as the tools that they stand for. */
 export const labQuestion: Question = {
@@ -33,82 +42,126 @@ export const labQuestion: Question = {
     };
     const { broker } = (await startAll([naruInPageCache], settings))[0]!;
     using agents = agentProcesses(runtime.clock, 1);
-    const loads = Object.entries(loadsOn(broker, agents, await compiled("clients")));
+    using folder = fs.mkdtempDisposableSync(path.join(os.tmpdir(), "naru-bench-"));
+    const payloadFile = path.join(folder.path, "payloads.txt");
+    fs.writeFileSync(payloadFile, "x".repeat(1_024));
+    const turns = turnsOn(broker, agents, {
+      payloadFile,
+      clientProgram: await compiled("clients"),
+    });
     const spreads = new Spreads();
+    const take = async (turn: Turn): Promise<void> => {
+      for (const [name, run] of Object.entries(turn)) {
+        const { whole, warm } = await run();
+        if (whole !== undefined) spreads.of(name, "whole").add(whole);
+        spreads.of(name, "warm").add(warm);
+      }
+    };
     for (let round = 0; round < rounds; round += 1) {
-      await withTopic(broker, { topic, partitions }, async () => {
-        for (const [name, run] of loads) spreads.of(name).add(await run());
-      });
+      for (const turn of turns) await withTopic(broker, { topic, partitions }, () => take(turn));
     }
-    report.table([["", "records/s"], ...loads.map(([name]) => [name, String(spreads.of(name))])]);
+    const names = turns.flatMap((turn) => Object.keys(turn)).sort();
+    report.table([
+      ["records/s", "whole run", "without the warm-up"],
+      ...names.map((name) => [
+        name,
+        ...["whole", "warm"].map((part) => String(spreads.of(name, part))),
+      ]),
+    ]);
+    report.line(
+      `A tool's run has ${LARGE_COUNT.toLocaleString("en")} records, and its first half counts as the warm-up.`,
+    );
     await broker.stop();
   },
 };
 
-function loadsOn(
+/** Loads by name that follow each other on one fresh topic. */
+type Turn = Record<string, () => Promise<Rates>>;
+
+function turnsOn(
   broker: MeasuredBroker,
   agents: Agents,
-  clientProgram: string,
-): Record<string, () => Promise<number>> {
-  const lookAlike = async (name: string, flags: string[], figure: RegExp): Promise<number> => {
-    const script = path.join(import.meta.dirname, `../../../bin/kafka-${name}-perf-test.sh`);
-    const words = [
-      `--bootstrap-server=${broker.bootstrap}`,
-      `--topic=${topic}`,
-      `--num-records=${LARGE_COUNT}`,
-      ...flags,
-    ];
-    return Number(figure.exec(await output(script, words, limits))?.[1]);
-  };
-  const labLoad = async (bytes: number): Promise<number> => {
-    const cluster = { access: { bootstrapServers: broker.bootstrap }, runtime };
-    const { signal } = new AbortController();
-    const bench = new SpeedBench({
-      cluster,
-      agents,
-      payloads: [new Uint8Array(bytes)],
-      bytesMax: 10 * GB,
-      signal,
-    });
-    const settings = layeredSettings([
-      { scope: "topic", key: "partitions", value: partitions },
-      { scope: "topic", key: "replication.factor", value: 1 },
-    ]);
-    return (await bench.intake(settings, TURN_MS)).bytesPerSecond / bytes;
-  };
-  return {
-    "produce 1 KB: Kafka's tool": async () =>
-      (
-        await producerPerfTest(broker, {
-          topic,
-          records: LARGE_COUNT,
-          recordBytes: 1_024,
-          producer: {},
-        })
-      ).recordsPerSecond,
-    "produce 1 KB: the look-alike": () =>
-      lookAlike(
-        "producer",
-        ["--record-size=1024", "--throughput=-1"],
-        /([\d.]+) records\/sec.*50th/,
-      ),
-    "produce 1 KB: the lab's load": () => labLoad(1_024),
-    "consume 1 KB: Kafka's tool": () => consumerPerfTest(broker, topic, LARGE_COUNT),
-    "consume 1 KB: the look-alike": () => lookAlike("consumer", [], /([\d.]+)\n$/),
-    async "produce 108 B, 8 of them a key: the client's benchmark"() {
-      const words = [
-        clientProgram,
-        "naru",
-        "hundred",
-        broker.bootstrap,
-        topic,
-        String(SMALL_COUNT),
-      ];
-      return (
-        SMALL_COUNT /
-        (JSON.parse(await output(process.execPath, words, limits)) as ClientFigures).seconds
-      );
+  { payloadFile, clientProgram }: Record<"payloadFile" | "clientProgram", string>,
+): Turn[] {
+  const [drawn, fromFile] = ["--record-size=1024", `--payload-file=${payloadFile}`];
+  return [
+    { "produce 1 KB: Kafka's tool, --record-size": () => produce("Kafka's", broker, drawn) },
+    {
+      "produce 1 KB: Kafka's tool, --payload-file": () => produce("Kafka's", broker, fromFile),
+      "consume 1 KB: Kafka's tool": () => consume("Kafka's", broker),
     },
-    "produce 108 B: the lab's load": () => labLoad(108),
+    {
+      "produce 1 KB: the look-alike": () => produce("ours", broker, drawn),
+      "consume 1 KB: the look-alike": () => consume("ours", broker),
+    },
+    {
+      "produce 1 KB: the lab's load": () => labLoad(broker, agents, 1_024),
+      "produce 108 B: the lab's load": () => labLoad(broker, agents, 108),
+      async "produce 108 B: the client's benchmark (8 are a key)"() {
+        const words = [clientProgram, "naru", "hundred", broker.bootstrap, topic, `${SMALL_COUNT}`];
+        const figures: ClientFigures = JSON.parse(await output(process.execPath, words, limits));
+        return { warm: SMALL_COUNT / figures.seconds };
+      },
+    },
+  ];
+}
+
+async function labLoad(broker: MeasuredBroker, agents: Agents, bytes: number): Promise<Rates> {
+  const bench = new SpeedBench({
+    cluster: { access: { bootstrapServers: broker.bootstrap }, runtime },
+    agents,
+    payloads: [new Uint8Array(bytes)],
+    bytesMax: 10 * GB,
+    signal: new AbortController().signal,
+  });
+  const settings = layeredSettings([
+    { scope: "topic", key: "partitions", value: partitions },
+    { scope: "topic", key: "replication.factor", value: 1 },
+  ]);
+  return { warm: (await bench.intake(settings, TURN_MS)).bytesPerSecond / bytes };
+}
+
+type Whose = "Kafka's" | "ours";
+
+async function produce(whose: Whose, broker: MeasuredBroker, payload: string): Promise<Rates> {
+  const flags = [payload, "--throughput=-1", `--warmup-records=${LARGE_COUNT / 2}`];
+  const text = await perfTool(whose, "Producer", broker, flags);
+  const [whole, warm] = text.matchAll(/([\d.]+) records\/sec.*50th/g);
+  return { whole: Number(whole?.[1]), warm: Number(warm?.[1]) };
+}
+
+/** Joining the group is not counted. */
+async function consume(whose: Whose, broker: MeasuredBroker): Promise<Rates> {
+  const flags = ["--show-detailed-stats", `--reporting-interval=${INTERVAL_MS}`, "--hide-header"];
+  const lines = (await perfTool(whose, "Consumer", broker, flags)).trim().split("\n");
+  let ms = 0;
+  const totals = lines.map((line) => {
+    const [count = 0, , , fetchMs = 0] = line.split(", ").slice(4).map(Number);
+    ms += fetchMs;
+    return { count, ms };
+  });
+  const last = totals.at(-1)!;
+  const half = totals.findLast(({ count }) => count <= LARGE_COUNT / 2)!;
+  return {
+    whole: (last.count * 1_000) / last.ms,
+    warm: ((last.count - half.count) * 1_000) / (last.ms - half.ms),
   };
+}
+
+function perfTool(
+  whose: Whose,
+  side: "Producer" | "Consumer",
+  { bootstrap }: MeasuredBroker,
+  flags: readonly string[],
+): Promise<string> {
+  const words = [
+    `--bootstrap-server=${bootstrap}`,
+    `--topic=${topic}`,
+    `--num-records=${LARGE_COUNT}`,
+    ...flags,
+  ];
+  const script = `../../../bin/kafka-${side.toLowerCase()}-perf-test.sh`;
+  return whose === "ours"
+    ? output(path.join(import.meta.dirname, script), words, limits)
+    : output("java", toolWords(`org.apache.kafka.tools.${side}Performance`, words), limits);
 }
