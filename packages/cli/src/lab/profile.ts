@@ -12,6 +12,7 @@ import { withKafka, type Services } from "../services.ts";
 import { atMostOne, shellLine } from "./flag-values.ts";
 import { settingsInFile } from "./given-settings.ts";
 import type { ProfileOptions } from "./lab-options.ts";
+import { reachTopic } from "./reach-topic.ts";
 
 /** `lab profile`: the settings of goals, or the review of a file. */
 export async function profile(
@@ -37,9 +38,10 @@ async function ofGoals(options: ProfileOptions, services: Services, io: Io): Pro
     bootstrapServer,
     ...(commandConfig === undefined ? [] : ["--command-config", commandConfig]),
   ]);
-  return withKafka(services, options, (kafka) =>
-    topicChanges(kafka.admin(), { topic, settings, flags, signal: services.stop }),
-  );
+  return withKafka(services, options, async (kafka) => {
+    await reachTopic(kafka.admin(), topic, services.stop);
+    return topicChanges(kafka.admin(), { topic, settings, flags, signal: services.stop });
+  });
 }
 
 async function ofFile(

@@ -108,3 +108,10 @@ test("--set is refused where no partition is measured", async () => {
   const { err } = await rig.line("lab size --rate 1/s --per-server 1/s --set acks=1");
   assert.match(err, /--set: found 'acks=1', expected/);
 });
+
+test("a topic that does not exist is named, with the way to find the right one", async () => {
+  const rig = await CommandRig.start();
+  for (const line of ["size --group g", "profile latency"]) {
+    assert.match((await rig.line(`lab ${line} --topic typo`)).err, /No topic is named 'typo'/);
+  }
+});

@@ -9,6 +9,7 @@ import { atMostOne, bytesMaxOf, countOf, durationOf, rateOf, refuse } from "./fl
 import { settingsInWord } from "./given-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { SizeOptions } from "./lab-options.ts";
+import { reachTopic } from "./reach-topic.ts";
 import { askConsent, openSite, type Site } from "./site.ts";
 
 const HANDLER_THREADS_MAX = 4_096;
@@ -235,7 +236,7 @@ class Terms {
   async #partitions(subject: string): Promise<TopicPartition[]> {
     const { options, kafka, services } = this.#parts;
     if (options.topic === undefined) throw new Error(`--topic: expected it to measure ${subject}.`);
-    await lab.reachBrokers(kafka.admin(), services.stop);
+    await reachTopic(kafka.admin(), options.topic, services.stop);
     return lab.ledPartitions(kafka.admin(), [options.topic]);
   }
 }

@@ -93,13 +93,11 @@ export class LabTopics {
     }
   }
 
-  /** Closes after a failure. Rejects with its reason, and then the names of topics that are left. */
-  async closeAfter(error: unknown): Promise<never> {
+  /** Closes after a failure. Rejects with its reason, and the names of topics that are left. */
+  async closeAfter(cause: unknown): Promise<never> {
     const left = await this.close().catch(messageOf);
     this.#own?.checkAlive();
-    throw left === undefined
-      ? error
-      : new Error(`${messageOf(error)} Then ${left}`, { cause: error });
+    throw left === undefined ? cause : new Error(`${messageOf(cause)} Then ${left}`, { cause });
   }
 
   /** Closes the connections, and deletes nothing. */

@@ -6,14 +6,19 @@ import type { Heap } from "../heap/heaps.ts";
 /**
  * Runs inside the observed program, on whichever Node that has, so it is plain CommonJS. It writes
  * pauses as the JVM does. GCProfiler, unlike PerformanceObserver, also sees the pauses of a program
- * that never returns to its event loop.
+ * that never returns to its event loop. On Linux maxRSS begins at the parent's, so VmHWM is read.
  */
 const NODE_PROBE = String.raw`
+const fs = require("node:fs");
 const profiler = new (require("node:v8").GCProfiler)();
+function peakKb() {
+  const status = fs.existsSync("/proc/self/status") ? fs.readFileSync("/proc/self/status") : "";
+  return /VmHWM:\s+(\d+)/.exec(status)?.[1] ?? process.resourceUsage().maxRSS;
+}
 function write() {
   const lines = profiler.stop().statistics.map(({ cost }) => "Pause " + cost / 1000 + "ms\n");
-  lines.push("Memory " + process.resourceUsage().maxRSS + "kB\n");
-  require("node:fs").appendFileSync(__dirname + "/gc.log", lines.join(""));
+  lines.push("Memory " + peakKb() + "kB\n");
+  fs.appendFileSync(__dirname + "/gc.log", lines.join(""));
 }
 if (require("node:worker_threads").isMainThread) {
   profiler.start();

@@ -1,0 +1,12 @@
+import type { Admin } from "@naru/client";
+import { reachBrokers } from "@naru/lab/tools";
+import { noTopic } from "../topic/no-topic.ts";
+
+/** Throws, with the way out, unless the cluster answers and has this topic. */
+export async function reachTopic(admin: Admin, topic: string, signal: AbortSignal): Promise<void> {
+  await reachBrokers(admin, signal);
+  await admin.describeTopic(topic, { signal }).catch((error: unknown) => {
+    const isUnknown = (error as { code?: string }).code === "UNKNOWN_TOPIC_OR_PARTITION";
+    throw isUnknown ? new Error(noTopic(topic), { cause: error }) : error;
+  });
+}
