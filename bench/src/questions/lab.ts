@@ -15,8 +15,8 @@ import { Spreads } from "../measure/spread.ts";
 import type { Question } from "../question.ts";
 
 const [topic, partitions] = ["measured", 6];
-const [LARGE_COUNT, SMALL_COUNT] = [1_500_000, 3_000_000];
-const TURN_MS = 2_500;
+const [LARGE_COUNT, SMALL_COUNT] = [800_000, 1_500_000];
+const TURN_MS = 2_000;
 const INTERVAL_MS = 100;
 const limits = { limitMs: 180_000 };
 const runtime = nodeRuntime();
@@ -53,6 +53,7 @@ export const labQuestion: Question = {
     const take = async (turn: Turn): Promise<void> => {
       for (const [name, run] of Object.entries(turn)) {
         const { whole, warm } = await run();
+        console.error(`${name}: ${Math.round(warm)} records/s`);
         if (whole !== undefined) spreads.of(name, "whole").add(whole);
         spreads.of(name, "warm").add(warm);
       }
@@ -133,7 +134,7 @@ async function produce(whose: Whose, broker: MeasuredBroker, payload: string): P
 /** Joining the group is not counted. */
 async function consume(whose: Whose, broker: MeasuredBroker): Promise<Rates> {
   const flags = ["--show-detailed-stats", `--reporting-interval=${INTERVAL_MS}`, "--hide-header"];
-  const lines = (await perfTool(whose, "Consumer", broker, flags)).trim().split("\n");
+  const lines = (await perfTool(whose, "Consumer", broker, flags)).match(/^\d{4}-.*/gm) ?? [];
   let ms = 0;
   const totals = lines.map((line) => {
     const [count = 0, , , fetchMs = 0] = line.split(", ").slice(4).map(Number);
