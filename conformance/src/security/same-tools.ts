@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import fs from "node:fs";
 import path from "node:path";
 import { startBroker } from "@naru/broker";
+import { readNodes } from "@naru/broker/tools";
 import { nodeRuntime } from "@naru/runtime/node";
 import { KafkaTools, type ToolName } from "../kafka/tools.ts";
 import { repository } from "../naru/broker.ts";
@@ -80,6 +81,9 @@ export async function checkSameTools(
     const withoutKeys = (await storageLife(theirs)).replace(/salt=.*?, iterations/, "iterations");
     assert.equal(await storageLife(ours), withoutKeys);
   });
+  await check("kafka-storage formats several folders, and names initial controllers", async () =>
+    assert.deepEqual(await quorumFolders(ours), await quorumFolders(theirs)),
+  );
 }
 
 /** Apache Kafka answers before its broker has a change. A later change shows when it has. */
@@ -99,38 +103,59 @@ type RunTool = (tool: ToolName, words: readonly string[]) => Promise<Finished>;
 
 const ours: RunTool = (tool, words) => run(path.join(repository, "bin", `${tool}.sh`), words);
 
+const FORMAT = "format -t MkU3OEVBNTcwNTJENDM2Qk";
+
 /** What the tool prints for a new folder. Naru then starts on it, and its user logs in. */
 async function storageLife(runTool: RunTool): Promise<string> {
   const folder = newFolder("storage");
-  const [file, dataDir] = [path.join(folder, "server.properties"), path.join(folder, "data")];
+  const said = await runStorage(runTool, { folder, names: ["data"] }, [
+    "info",
+    FORMAT,
+    `${FORMAT} -s -S SCRAM-SHA-256=[name=first,password=pw]`,
+    "info",
+    `${FORMAT} -s`,
+    `${FORMAT} -s -g`,
+  ]);
+  await using broker = await startBroker({ dataDir: path.join(folder, "data"), security: {} });
+  using talk = await Talk.open(nodeRuntime().network, broker.bootstrapServers);
+  assert.equal((await talk.scram("first", "pw")).outcome, "in");
+  return said.replace(/directory\.id=[\w-]+/, "");
+}
+
+/** What the tool prints for two folders, and the voters that it writes. */
+async function quorumFolders(runTool: RunTool): Promise<unknown> {
+  const folder = newFolder("storage");
+  const voters = "1@localhost:9093:JEXY6aqzQY-32P5TStzaFg,2@other:9094:MvDxzVmcRsaTz33bUuRU6A";
+  const said = await runStorage(runTool, { folder, names: ["a", "b"] }, [
+    "info",
+    `${FORMAT} -s -f own=1`,
+    `${FORMAT} -r 4.1 -f kraft.version=1 -I ${voters}`,
+    "info",
+  ]);
+  // Kafka formats its folders in the order of their hashes.
+  return [said.split("\n").toSorted(), await readNodes(nodeRuntime(), path.join(folder, "a"))];
+}
+
+async function runStorage(
+  runTool: RunTool,
+  { folder, names }: { folder: string; names: readonly string[] },
+  commands: readonly string[],
+): Promise<string> {
+  const file = path.join(folder, "server.properties");
   const settings = [
     "process.roles=broker,controller",
     "node.id=1",
     "controller.listener.names=CONTROLLER",
     "listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093",
     "controller.quorum.bootstrap.servers=localhost:9093",
-    `log.dirs=${dataDir}`,
+    `log.dirs=${names.map((name) => path.join(folder, name)).join()}`,
   ];
   fs.writeFileSync(file, settings.join("\n"));
-  const format = "format -t MkU3OEVBNTcwNTJENDM2Qk";
   let said = "";
-  for (const line of [
-    "info",
-    format,
-    `${format} -s -S SCRAM-SHA-256=[name=first,password=pw]`,
-    "info",
-    `${format} -s`,
-    `${format} -s -g`,
-  ]) {
-    const { code, stdout, stderr } = await runTool("kafka-storage", [
-      ...line.split(" "),
-      "-c",
-      file,
-    ]);
+  for (const line of commands) {
+    const words = [...line.split(" "), "-c", file];
+    const { code, stdout, stderr } = await runTool("kafka-storage", words);
     said += `${line}: ${code}\n${stdout}${stderr}`;
   }
-  await using broker = await startBroker({ dataDir, security: {} });
-  using talk = await Talk.open(nodeRuntime().network, broker.bootstrapServers);
-  assert.equal((await talk.scram("first", "pw")).outcome, "in");
-  return said.replaceAll(folder, "").replace(/directory\.id=[\w-]+/, "");
+  return said.replaceAll(folder, "");
 }

@@ -15,7 +15,7 @@ export {
   readNodes,
   writeIdentity,
 } from "./server/metadata-log/controller-folder.ts";
-export type { Voter } from "./server/metadata-log/controller-folder.ts";
+export type { Voter } from "./server/data-folder/format-folder.ts";
 export { brokerConfigs } from "./config/broker-configs.ts";
 export { groupConfigs } from "./config/group-configs.ts";
 export { topicConfigs } from "./config/topic-configs.ts";

@@ -115,7 +115,8 @@ function roleRights(words: Words, verb: Verb): Right[] {
       .filter(({ resourceType }) => verb !== "deny" || resourceType === "topic")
       .flatMap((resource) => {
         const all = roles[role][resource.resourceType] ?? [];
-        return (verb === "allow" ? all : all.slice(0, 1)).map((operation) => ({
+        const needed = all.filter((operation) => operation !== "create");
+        return { allow: all, deny: all.slice(0, 1), check: needed }[verb].map((operation) => ({
           ...resource,
           operation,
         }));

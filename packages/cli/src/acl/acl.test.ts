@@ -54,3 +54,10 @@ test("deny forbids one operation of the topic, and an address is written as Java
   assert.match((await rig.line("acl allow bob --operation WRITE --group g")).err, /expected READ/);
   assert.match((await rig.line("acl allow bob --topic orders")).err, /Add --operation/);
 });
+
+test("check says no to a producer that may write to a topic and is denied its metadata", async () => {
+  const rig = await CommandRig.start(withAcls);
+  await rig.line("acl allow alice --produce orders");
+  await rig.line("acl deny alice --operation DESCRIBE --topic orders");
+  assert.match((await rig.line("acl check alice --produce orders")).out, /^No\..*DESCRIBE on/s);
+});

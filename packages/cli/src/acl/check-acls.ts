@@ -8,6 +8,8 @@ import { bindingsOf, wordsOf } from "./acl-words.ts";
 
 interface Verdict {
   readonly isAllowed: boolean;
+  /** Whether a DENY has decided. */
+  readonly isDenied?: boolean;
   readonly because: string;
   /** The words after `naru acl` that would turn it round. */
   readonly change: string;
@@ -25,7 +27,12 @@ export async function check(options: AclOptions, services: Services, io: Io): Pr
       ),
     ),
   );
-  const verdicts = needed.map((need, index) => ({ need, ...verdictOn(need, found[index]!) }));
+  const all = needed.map((need, index) => ({ need, ...verdictOn(need, found[index]!) }));
+  // READ and WRITE include DESCRIBE, so a role's DESCRIBE is news only when a rule denies it.
+  const verdicts = all.filter(
+    ({ need, isDenied }) =>
+      options.operation.length > 0 || need.operation !== "describe" || isDenied === true,
+  );
   const isAllowed = verdicts.every((verdict) => verdict.isAllowed);
   io.out(isAllowed ? "Yes." : "No.");
   for (const { need, because, change } of verdicts) {
@@ -63,5 +70,10 @@ function verdictOn(need: AclBinding, acls: readonly AclBinding[]): Verdict {
   const rule = `the rule "${acl.permissionType} ${wordsOf(acl)}".`;
   return acl.permissionType === "allow"
     ? { isAllowed: true, because: `allowed by ${rule}`, change: `deny ${wordsOf(need)}` }
-    : { isAllowed: false, because: `denied by ${rule}`, change: `remove --deny ${wordsOf(acl)}` };
+    : {
+        isAllowed: false,
+        isDenied: true,
+        because: `denied by ${rule}`,
+        change: `remove --deny ${wordsOf(acl)}`,
+      };
 }

@@ -35,15 +35,16 @@ export function featuresOf(given: Given): { name: string; level: number }[] {
   for (const { name, level, since } of featureDefaults)
     levels.set(name, metadataVersion >= since ? level : 0);
   for (const word of given.all("feature")) {
-    const [, name = "", level] = /^(.+)=(\d+)$/.exec(word) ?? [];
-    if (
-      !featureDefaults.some((feature) => feature.name === name && Number(level) <= feature.level)
-    ) {
-      const highest = featureDefaults
-        .map((feature) => `${feature.name}=${feature.level}`)
-        .join(", ");
-      throw new Error(`Unsupported feature: ${word}. The highest levels are: ${highest}`);
+    const [, name = word, level] = /^(.+)=(\d+)$/.exec(word) ?? [];
+    // The voters decide this one, and it has no record.
+    if (/^kraft\.version=[01]$/.test(word)) continue;
+    const feature = featureDefaults.find((each) => each.name === name);
+    if (feature === undefined || level === undefined) {
+      const names = ["kraft.version", ...featureDefaults.map((each) => each.name)].toSorted();
+      throw new Error(`Unsupported feature: ${name}. Supported features are: ${names.join(", ")}`);
     }
+    if (Number(level) > feature.level)
+      throw new Error(`No feature:${name} with feature level ${level}`);
     levels.set(name, Number(level));
   }
   return [...levels].filter(([, level]) => level > 0).map(([name, level]) => ({ name, level }));

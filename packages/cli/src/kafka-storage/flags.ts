@@ -20,6 +20,10 @@ export const flags = {
   feature: { value: "FEATURE", doc: "-f: another level for one feature, as NAME=LEVEL." },
   standalone: { doc: "-s: this controller is the only voter of a new quorum." },
   "no-initial-controllers": { doc: "-N: this node joins a quorum that exists." },
+  "initial-controllers": {
+    value: "INITIAL_CONTROLLERS",
+    doc: "-I: the voters of a new quorum, as ID@HOST:PORT:DIRECTORY_ID with commas between them.",
+  },
   ...helpAndVersion,
 } as const satisfies Record<string, Flag>;
 
@@ -32,6 +36,7 @@ export const shortFlags: Readonly<Record<string, keyof typeof flags>> = {
   "-f": "feature",
   "-s": "standalone",
   "-N": "no-initial-controllers",
+  "-I": "initial-controllers",
   "-h": "help",
 };
 

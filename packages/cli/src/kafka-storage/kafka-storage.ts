@@ -1,22 +1,27 @@
 import path from "node:path";
 import { metadataVersionName } from "@naru/broker";
-import { formatFolder, readIdentity } from "@naru/broker/tools";
+import { formatFolder, readIdentity, type ScramUpsertion } from "@naru/broker/tools";
 import type { ConfigEntry } from "@naru/config";
 import { randomUuid } from "@naru/protocol";
 import type { Runtime } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { fileProperties } from "../kafka-tool/client-properties.ts";
 import { orFailure, runTool, withUsage } from "../kafka-tool/tool.ts";
-import { listenersOf, listOf } from "../secure/secure-entries.ts";
+import { listOf } from "../secure/secure-entries.ts";
 import type { Services } from "../services.ts";
 import { featuresOf, scramUserOf } from "./first-records.ts";
+import { firstVoters } from "./first-voters.ts";
 import { flags, shortFlags, type Given } from "./flags.ts";
 
 const about = "usage: kafka-storage {info,format,random-uuid} ...";
+/** Kafka's default for `log.dir`. */
+const DEFAULT_FOLDER = "/tmp/kafka-logs";
 
-/** What a server.properties says of a node's folder. */
+/** What a server.properties says of a node's folders. */
 interface StorageConfig {
-  readonly path: string;
+  /** Sorted. Naru serves one; Apache Kafka may have several. */
+  readonly folders: readonly string[];
+  readonly metadataFolder: string;
   readonly nodeId: number;
   readonly entries: readonly ConfigEntry[];
 }
@@ -55,30 +60,43 @@ async function configOf(given: Given, services: Services): Promise<StorageConfig
     value,
     source,
   }));
-  const named = [...listOf(entries, "log.dirs"), ...listOf(entries, "metadata.log.dir")];
-  const [folder, ...more] = new Set(named.length > 0 ? named : listOf(entries, "log.dir"));
+  const logs = ["log.dirs", "log.dir"]
+    .map((key) => listOf(entries, key))
+    .find(({ length }) => length > 0);
+  const named = [...listOf(entries, "metadata.log.dir"), ...(logs ?? [DEFAULT_FOLDER])].map(
+    (folder) => path.resolve(folder),
+  );
   const nodeId = Number(listOf(entries, "node.id")[0]);
-  if (folder === undefined || more.length > 0 || !Number.isInteger(nodeId)) {
-    throw new Error(`${source}: expected node.id, and one folder in log.dirs.`);
-  }
-  return { path: path.resolve(folder), nodeId, entries };
+  if (!Number.isInteger(nodeId)) throw new Error(`${source}: expected a number in node.id.`);
+  return { folders: [...new Set(named)].toSorted(), metadataFolder: named[0]!, nodeId, entries };
 }
 
-function info({ path: folder }: StorageConfig, runtime: Runtime, io: Io): number {
-  if (runtime.disk.stat(folder) === undefined) {
-    io.out(`Found problem:\n  ${folder} does not exist\n`);
-    return 1;
+function info({ folders }: StorageConfig, runtime: Runtime, io: Io): number {
+  const list = (lines: readonly string[], [one, many]: readonly [string, string]): void => {
+    if (lines.length > 0)
+      io.out(`Found ${lines.length === 1 ? one : many}:\n  ${lines.join("\n  ")}\n`);
+  };
+  const found = folders.filter((folder) => runtime.disk.stat(folder) !== undefined);
+  const identities = folders.map((folder) => readIdentity(runtime, folder));
+  const first = identities.find((identity) => identity !== undefined);
+  const problems = folders.flatMap((folder, index) => {
+    const identity = identities[index];
+    if (!found.includes(folder)) return `${folder} does not exist`;
+    if (identity === undefined) return `${folder} is not formatted.`;
+    if (identity.clusterId !== first?.clusterId)
+      return "Mismatched cluster IDs between storage directories.";
+    return identity.nodeId === first.nodeId
+      ? []
+      : "Mismatched node IDs between storage directories.";
+  });
+  list(found, ["log directory", "log directories"]);
+  if (first !== undefined) {
+    io.out(
+      `Found metadata: {cluster.id=${first.clusterId}, directory.id=${first.directoryId}, node.id=${first.nodeId}, version=1}\n`,
+    );
   }
-  io.out(`Found log directory:\n  ${folder}\n`);
-  const meta = readIdentity(runtime, folder);
-  if (meta === undefined) {
-    io.out(`Found problem:\n  ${folder} is not formatted.\n`);
-    return 1;
-  }
-  io.out(
-    `Found metadata: {cluster.id=${meta.clusterId}, directory.id=${meta.directoryId}, node.id=${meta.nodeId}, version=1}\n`,
-  );
-  return 0;
+  list(problems, ["problem", "problems"]);
+  return problems.length === 0 ? 0 : 1;
 }
 
 async function format(
@@ -87,24 +105,53 @@ async function format(
   runtime: Runtime,
   io: Io,
 ): Promise<void> {
-  const { path: folder, nodeId } = config;
+  const { nodeId, entries } = config;
   const clusterId = required(given, "cluster-id");
-  const voterEndpoint = voterOf(given, config);
+  const quorum = firstVoters(given, entries, {
+    voterId: nodeId,
+    voterDirectoryId: randomUuid(runtime.random),
+  });
   const features = featuresOf(given);
   const users = await Promise.all(given.all("add-scram").map((word) => scramUserOf(word, runtime)));
+  const folders = config.folders.filter((folder) => isNew(folder, given, runtime));
+  if (folders.length === 0) return io.out("All of the log directories are already formatted.");
+  io.out(bootstrapLine(features, users));
+  const version = metadataVersionName(features[0]!.level);
+  const common = { clusterId, nodeId, features, users, voterEndpoint: null };
+  for (const folder of folders) {
+    const hasMetadata = folder === config.metadataFolder;
+    const voters = hasMetadata ? quorum : [];
+    const own = voters.find(({ voterId }) => voterId === nodeId);
+    const kind = `${voters.length > 0 ? "dynamic " : ""}${hasMetadata ? "metadata" : "data"}`;
+    io.out(
+      `Formatting ${kind}${own === undefined ? "" : " voter"} directory ${folder} with metadata.version ${version}.`,
+    );
+    runtime.disk.makeFolder(folder);
+    const directoryId = own?.voterDirectoryId ?? randomUuid(runtime.random);
+    await formatFolder(runtime, { ...common, path: folder, directoryId, voters });
+  }
+}
+
+/** Throws for a formatted folder, unless it is of this cluster and --ignore-formatted is given. */
+function isNew(folder: string, given: Given, runtime: Runtime): boolean {
   const present = readIdentity(runtime, folder);
-  if (present !== undefined) {
-    if (present.clusterId !== clusterId) {
-      throw new Error(
-        `Invalid cluster.id in: ${folder}/meta.properties. Expected ${clusterId}, but read ${present.clusterId}`,
-      );
-    }
-    if (given.has("ignore-formatted"))
-      return io.out("All of the log directories are already formatted.");
+  if (present === undefined) return true;
+  const clusterId = required(given, "cluster-id");
+  if (present.clusterId !== clusterId) {
     throw new Error(
-      `Log directory ${folder} is already formatted. Use --ignore-formatted to ignore this directory and format the others.`,
+      `Invalid cluster.id in: ${folder}/meta.properties. Expected ${clusterId}, but read ${present.clusterId}`,
     );
   }
+  if (given.has("ignore-formatted")) return false;
+  throw new Error(
+    `Log directory ${folder} is already formatted. Use --ignore-formatted to ignore this directory and format the others.`,
+  );
+}
+
+function bootstrapLine(
+  features: ReturnType<typeof featuresOf>,
+  users: readonly ScramUpsertion[],
+): string {
   const { level } = features[0]!;
   // Kafka prints salt and keys, too, from which a password can be guessed.
   const records = [
@@ -116,45 +163,5 @@ async function format(
         `UserScramCredentialRecord(name='${name}', mechanism=${mechanism}, iterations=${iterations})`,
     ),
   ].map((record) => `ApiMessageAndVersion(${record} at version 0)`);
-  io.out(
-    `Bootstrap metadata: BootstrapMetadata(records=[${records.join(", ")}], metadataVersionLevel=${level}, source=format command)`,
-  );
-  const kind = voterEndpoint === null ? "metadata" : "dynamic metadata voter";
-  io.out(
-    `Formatting ${kind} directory ${folder} with metadata.version ${metadataVersionName(level)}.`,
-  );
-  runtime.disk.makeFolder(folder);
-  await formatFolder(runtime, {
-    path: folder,
-    clusterId,
-    nodeId,
-    directoryId: randomUuid(runtime.random),
-    voterEndpoint,
-    features,
-    users,
-  });
-}
-
-/** Where the only voter of --standalone listens; null when the folder names no voter. */
-function voterOf(
-  given: Given,
-  { entries }: StorageConfig,
-): { name: string; host: string; port: number } | null {
-  const isStatic = listOf(entries, "controller.quorum.voters").length > 0;
-  if (!given.has("standalone")) {
-    const isController = listOf(entries, "process.roles").includes("controller");
-    if (!isController || isStatic || given.has("no-initial-controllers")) return null;
-    throw new Error(
-      "Because controller.quorum.voters is not set on this controller, you must specify one of the following: " +
-        "--standalone, --initial-controllers, or --no-initial-controllers.",
-    );
-  }
-  const [name = "CONTROLLER"] = listOf(entries, "controller.listener.names");
-  const listeners = ["advertised.listeners", "listeners"].flatMap((key) =>
-    listenersOf(entries, key),
-  );
-  const own = listeners.find((listener) => listener.name === name.toUpperCase());
-  if (own === undefined || isStatic)
-    throw new Error("--standalone needs a controller listener, and no controller.quorum.voters.");
-  return { ...own, host: own.host === "" ? "localhost" : own.host };
+  return `Bootstrap metadata: BootstrapMetadata(records=[${records.join(", ")}], metadataVersionLevel=${level}, source=format command)`;
 }

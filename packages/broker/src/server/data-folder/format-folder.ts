@@ -27,10 +27,19 @@ export interface NewFolder {
    * a broker whose controllers are elsewhere.
    */
   readonly voterEndpoint: VoterEndpoint | null;
+  /** The first voters of a quorum, in place of `voterEndpoint`. */
+  readonly voters?: readonly Voter[];
   /** Of the cluster that begins here. Default: `featuresOfNewFolders`. */
   readonly features?: readonly FeatureLevel[] | undefined;
   /** Its first users. With this list a folder without a voter gets the first records, too. */
   readonly users?: readonly ScramUpsertion[];
+}
+
+/** A controller as its quorum knows it (KIP-853). */
+export interface Voter {
+  readonly voterId: number;
+  readonly voterDirectoryId: string;
+  readonly endpoints: readonly VoterEndpoint[];
 }
 
 export interface VoterEndpoint {
@@ -59,9 +68,12 @@ export function bootstrapRecords(features = featuresOfNewFolders): MetadataRecor
  */
 export async function formatFolder(runtime: Runtime, folder: NewFolder): Promise<void> {
   const { disk } = runtime;
-  const { path, voterEndpoint } = folder;
-  if (voterEndpoint !== null || folder.users !== undefined) await writeBootstrap(runtime, folder);
-  if (voterEndpoint !== null) await formatMetadata(runtime, folder, voterEndpoint);
+  const { path, voterEndpoint, nodeId: voterId, directoryId: voterDirectoryId } = folder;
+  const own =
+    voterEndpoint === null ? [] : [{ voterId, voterDirectoryId, endpoints: [voterEndpoint] }];
+  const { voters = own } = folder;
+  if (voters.length > 0 || folder.users !== undefined) await writeBootstrap(runtime, folder);
+  if (voters.length > 0) await formatMetadata(runtime, path, voters);
   await disk.syncFolder(path);
   const meta = formatMetaProperties(folder);
   await replaceFile(disk, `${path}/${META_PROPERTIES}`, Buffer.from(meta));
@@ -88,24 +100,18 @@ function writeSnapshot(disk: Disk, file: string, draft: SnapshotDraft): Promise<
   return replaceFile(disk, file, Buffer.concat([...encodeSnapshot(draft)]));
 }
 
-/** The metadata log of a cluster that begins with this node as its only voter. */
+/** The metadata log of a cluster that begins with these voters. */
 async function formatMetadata(
   runtime: Runtime,
-  { path, nodeId, directoryId }: NewFolder,
-  voterEndpoint: VoterEndpoint,
+  path: string,
+  first: readonly Voter[],
 ): Promise<void> {
   const { disk } = runtime;
   const timestampMs = runtime.clock.nowMs();
   const metadata = `${path}/${METADATA_FOLDER}`;
   disk.makeFolder(metadata);
-  const voters = [
-    {
-      voterId: nodeId,
-      voterDirectoryId: directoryId,
-      endpoints: [voterEndpoint],
-      kRaftVersionFeature: { minSupportedVersion: 0, maxSupportedVersion: 1 },
-    },
-  ];
+  const kRaftVersionFeature = { minSupportedVersion: 0, maxSupportedVersion: 1 };
+  const voters = first.map((voter) => ({ ...voter, kRaftVersionFeature }));
   const quorum = { kraftVersion: 1, voters };
   const origin = snapshotName({ endOffset: 0, epoch: 0 });
   await writeSnapshot(disk, `${metadata}/${origin}`, {

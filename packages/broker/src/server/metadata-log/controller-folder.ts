@@ -1,7 +1,7 @@
 /** What `naru quorum start` does to the folder of a controller that is not running. */
 import { silentLogger, type Runtime } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import type { VoterEndpoint } from "../data-folder/format-folder.ts";
+import type { Voter } from "../data-folder/format-folder.ts";
 import {
   formatMetaProperties,
   META_PROPERTIES,
@@ -14,13 +14,6 @@ import { encodeControlBatch } from "./metadata-batch.ts";
 import { newSegment } from "./metadata-segments.ts";
 import { QUORUM_STATE } from "./quorum-state.ts";
 import { readStoredMetadata } from "./stored-metadata.ts";
-
-/** A controller as its quorum knows it (KIP-853). */
-export interface Voter {
-  readonly voterId: number;
-  readonly voterDirectoryId: string;
-  readonly endpoints: readonly VoterEndpoint[];
-}
 
 const META_BYTES_MAX = 65_536;
 
