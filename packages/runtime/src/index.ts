@@ -16,7 +16,7 @@ export type {
 export { Fifo } from "./fifo.ts";
 export { groupBy } from "./group-by.ts";
 export { isError, isErrorNamed, messageOf, toError } from "./is-error.ts";
-export { silentLogger } from "./logger.ts";
+export { escapeControls, silentLogger } from "./logger.ts";
 export type { Logger, LogLevel } from "./logger.ts";
 export { NetworkError } from "./network.ts";
 export type {

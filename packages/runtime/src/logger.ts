@@ -17,3 +17,11 @@ export const silentLogger: Logger = {
   info() {},
   debug() {},
 };
+
+/** Writes control characters as `\u001b`: a name that a client chose must not forge a log line. */
+export function escapeControls(text: string): string {
+  return text.replaceAll(
+    /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu,
+    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+}

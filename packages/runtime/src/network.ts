@@ -9,6 +9,8 @@ export interface Network {
   connect(address: ConnectAddress, receiver: Receiver): Promise<Connection>;
   /** The name by which others know this machine; its address when it has no name. */
   canonicalHostName(): Promise<string>;
+  /** The IP addresses of a host name; none when it is unknown. Never rejects. */
+  addressesOf(name: string): Promise<string[]>;
   /** How many connections and files together the process may have open; Infinity: not known. */
   readonly descriptorsMax: number;
 }

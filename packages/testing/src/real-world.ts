@@ -144,6 +144,7 @@ class RealMachine implements Machine {
   #network(network: Network): Network {
     return {
       descriptorsMax: network.descriptorsMax,
+      addressesOf: (name) => network.addressesOf(name),
       canonicalHostName: () => network.canonicalHostName(),
       listen: async (address, accept) => {
         const listener = await network.listen(address, (connection) => {

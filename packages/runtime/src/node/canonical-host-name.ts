@@ -22,7 +22,8 @@ export async function canonicalHostName(names: NameService = systemNames()): Pro
   return (await names.addressesOf(name)).includes(address) ? name : address;
 }
 
-function systemNames(): NameService {
+/** The name service of this machine. */
+export function systemNames(): NameService {
   return {
     hostName: os.hostname(),
     addressesOf: (name) =>

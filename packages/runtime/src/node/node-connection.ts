@@ -5,6 +5,7 @@ import type { TlsServer } from "../tls-server.ts";
 import { toNetworkError } from "./network-failure.ts";
 import { descriptorOf } from "./descriptors.ts";
 import type { NodeTlsServer } from "./node-tls-server.ts";
+import { readTlsInPlace } from "./read-tls-in-place.ts";
 import { sharedReceiveBuffer } from "./shared-receive-buffer.ts";
 
 /** Pieces below this are copied together: a vector of many small ones costs the kernel more. */
@@ -92,8 +93,20 @@ export class NodeConnection implements Connection {
   async acceptTls(server: TlsServer): Promise<Uint8Array | undefined> {
     // The end of the TLS socket ends the first one, whose listener tells the receiver.
     const { socket, certificate } = await (server as NodeTlsServer).accept(this.#socket);
-    this.#socket = socket.pause().on("data", this.arrived);
+    // Bytes that came with the end of the handshake wait in the stream, and must go first.
+    const leaveEvents = (): void => {
+      if (this.#isPaused || socket.readableLength > 0) return;
+      readTlsInPlace(socket.off("data", leaveEvents), this.arrived);
+    };
+    this.#socket = socket.pause().on("data", this.arrived).on("data", leaveEvents);
+    // The peer's end can come in one read with its last requests, which must still be served.
+    socket.allowHalfOpen = true;
+    socket.once("end", () => this.#followPeersEnd());
     return certificate;
+  }
+
+  #followPeersEnd(): void {
+    if (!this.#isPaused && this.#socket.readableEnded) this.#socket.end();
   }
 
   pause(): void {
@@ -104,6 +117,7 @@ export class NodeConnection implements Connection {
   resume(): void {
     this.#isPaused = false;
     this.#socket.resume();
+    this.#followPeersEnd();
   }
 
   end(): void {

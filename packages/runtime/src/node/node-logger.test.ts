@@ -15,3 +15,9 @@ test("a message is one line with time and level, down to the level asked for", (
   assert.match(lines[1]!, / WARN two\n$/);
   assert.match(lines[2]!, / INFO three\n$/);
 });
+
+test("a name in a message cannot move a terminal's cursor", () => {
+  let written = "";
+  nodeLogger("info", (line) => void (written = line)).info("Group \u001b[1Ax\u202e is stable.");
+  assert.match(written, / Group \\u001b\[1Ax\\u202e is stable/);
+});

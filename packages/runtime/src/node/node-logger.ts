@@ -1,4 +1,4 @@
-import type { Logger, LogLevel } from "../logger.ts";
+import { escapeControls, type Logger, type LogLevel } from "../logger.ts";
 import { RealDate } from "./real-time.ts";
 
 const severity = { error: 0, warn: 1, info: 2, debug: 3 } as const satisfies Record<
@@ -13,7 +13,8 @@ export function nodeLogger(level: LogLevel, write: (line: string) => void): Logg
     return (message: string): void => {
       if (severity[lineLevel] > severity[logger.level]) return;
       // A line break in a message (a client chooses names) must not look like a line of ours.
-      write(`[${new RealDate().toISOString()}] ${word} ${message.replaceAll(/[\r\n]+/g, " ")}\n`);
+      const line = escapeControls(message.replaceAll(/[\r\n\t]+/g, " "));
+      write(`[${new RealDate().toISOString()}] ${word} ${line}\n`);
     };
   };
   const logger = {

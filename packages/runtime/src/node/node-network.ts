@@ -12,7 +12,7 @@ import type {
 import { NetworkError } from "../network.ts";
 import { acceptByData, acceptOnRead } from "./accept-socket.ts";
 import type { AcceptSocket } from "./accept-socket.ts";
-import { canonicalHostName } from "./canonical-host-name.ts";
+import { canonicalHostName, systemNames } from "./canonical-host-name.ts";
 import { descriptorsMax } from "./descriptors.ts";
 import { NodeConnection } from "./node-connection.ts";
 import { toNetworkError } from "./network-failure.ts";
@@ -64,6 +64,10 @@ export class NodeNetwork implements Network {
 
   canonicalHostName(): Promise<string> {
     return canonicalHostName();
+  }
+
+  addressesOf(name: string): Promise<string[]> {
+    return systemNames().addressesOf(name);
   }
 
   connect(address: ConnectAddress, receiver: Receiver): Promise<Connection> {

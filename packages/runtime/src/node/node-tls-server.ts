@@ -1,4 +1,4 @@
-import { constants, X509Certificate } from "node:crypto";
+import { constants, createPrivateKey, X509Certificate } from "node:crypto";
 import net from "node:net";
 import type * as tls from "node:tls";
 import { deferred } from "../deferred.ts";
@@ -31,37 +31,36 @@ export class NodeTlsServer implements TlsServer {
   readonly validToMs: number;
   readonly #options: TlsServerOptions;
   readonly #authorities: readonly X509Certificate[];
-  readonly #context: tls.SecureContext;
+  readonly #chain: readonly X509Certificate[];
+  #context: tls.SecureContext | undefined;
 
   constructor(options: TlsServerOptions) {
     this.#options = options;
     const { clientAuth } = options;
-    const pems =
-      options.ca?.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-    this.#authorities = pems.map((pem) => new X509Certificate(pem));
-    if (clientAuth !== "none" && pems.length === 0)
+    this.#authorities = certificatesIn(options.ca ?? "");
+    if (clientAuth !== "none" && this.#authorities.length === 0)
       throw new Error("the trust store has no certificate");
-    this.#context = nodeTls().createSecureContext({
-      ...(options as tls.SecureContextOptions),
-      // An empty list, too, keeps Node from loading the well-known authorities.
-      ca: [...pems],
-      honorCipherOrder: true,
-      // Without tickets no session is resumed, so each connection's certificate is verified anew.
-      secureOptions: constants.SSL_OP_NO_RENEGOTIATION | constants.SSL_OP_NO_TICKET,
-      // As in Java, any certificate of the trust store ends a chain, a root or not.
-      allowPartialTrustChain: true,
-      sessionIdContext: "naru",
-    });
-    const own = ownCertificate(this.#context);
+    // Any authority in a context makes Node parse all well-known ones, which takes 15 ms. So the
+    // key is checked without them, and a listener that needs them waits for its first client.
+    const context = contextOf(options, []);
+    if (clientAuth === "none") this.#context = context;
+    this.#chain = ownChain(options, context);
+    const [own] = this.#chain;
+    if (own === undefined) throw new Error("the key store has no certificate for its key");
     this.subject = own.subject;
     this.alternativeNames = own.subjectAltName?.split(", ") ?? [];
     this.validFromMs = own.validFromDate.getTime();
     this.validToMs = own.validToDate.getTime();
   }
 
+  trustsItself(): boolean | undefined {
+    return this.#isTrusted(this.#chain) || (this.#options.pfx === undefined ? false : undefined);
+  }
+
   /** Rejects with a `NetworkError`: of code "TLS", unless the client just went away. */
   async accept(plain: net.Socket): Promise<SecuredSocket> {
     const { clientAuth } = this.#options;
+    this.#context ??= contextOf(this.#options, this.#authorities);
     const socket = new (nodeTls().TLSSocket)(plain, {
       isServer: true,
       secureContext: this.#context,
@@ -93,24 +92,20 @@ export class NodeTlsServer implements TlsServer {
     const isShown = Object.hasOwn(peer, "raw");
     if (!isShown && this.#options.clientAuth === "requested") return undefined;
     const fault = socket._handle.verifyError();
-    if (isShown && fault === null && this.#isTrusted(peer)) return peer.raw;
+    if (isShown && fault === null) {
+      // Node also trusts the authorities inside a PKCS#12 key store, which Java does not.
+      if (this.#options.pfx === undefined || this.#isTrusted(chainOf(peer))) return peer.raw;
+    }
     const reason = fault?.code ?? "its authority is not in the trust store";
     throw new NetworkError(`the client's certificate is not trusted: ${reason}`, { code: "TLS" });
   }
 
-  /** Node also trusts the authorities inside a PKCS#12 key store, which Java does not. */
-  #isTrusted(peer: tls.DetailedPeerCertificate): boolean {
-    if (this.#options.pfx === undefined) return true;
-    let link = peer;
-    for (let length = 0; length < CHAIN_LENGTH_MAX; length += 1) {
-      const certificate = new X509Certificate(link.raw);
-      if (this.#isVouchedFor(certificate)) return true;
-      const issuer = link.issuerCertificate as tls.DetailedPeerCertificate | undefined;
-      if (issuer === undefined || !isIssuedBy(certificate, new X509Certificate(issuer.raw)))
-        return false;
-      link = issuer;
-    }
-    return false;
+  /** Whether signatures lead from the first certificate of a chain to the trust store. */
+  #isTrusted([certificate, ...issuers]: readonly X509Certificate[]): boolean {
+    if (certificate === undefined) return false;
+    if (this.#isVouchedFor(certificate)) return true;
+    const [issuer] = issuers;
+    return issuer !== undefined && isIssuedBy(certificate, issuer) && this.#isTrusted(issuers);
   }
 
   #isVouchedFor(certificate: X509Certificate): boolean {
@@ -120,15 +115,58 @@ export class NodeTlsServer implements TlsServer {
   }
 }
 
+function contextOf(
+  options: TlsServerOptions,
+  authorities: readonly X509Certificate[],
+): tls.SecureContext {
+  return nodeTls().createSecureContext({
+    ...(options as tls.SecureContextOptions),
+    // An empty list, too, keeps Node from trusting the well-known authorities.
+    ca: authorities.map(String),
+    // Without parameters OpenSSL passes over the DHE suites that an operator has named.
+    ...(options.ciphers === undefined ? {} : { dhparam: "auto" }),
+    honorCipherOrder: true,
+    // Without tickets no session is resumed, so each connection's certificate is verified anew.
+    secureOptions: constants.SSL_OP_NO_RENEGOTIATION | constants.SSL_OP_NO_TICKET,
+    // As in Java, any certificate of the trust store ends a chain, a root or not.
+    allowPartialTrustChain: authorities.length > 0,
+    sessionIdContext: "naru",
+  });
+}
+
+function certificatesIn(text: string): X509Certificate[] {
+  const pems = text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  return pems.map((pem) => new X509Certificate(pem));
+}
+
+function chainOf(peer: tls.DetailedPeerCertificate): X509Certificate[] {
+  const links = new Set([peer]);
+  // A root is its own issuer, which ends the loop.
+  for (const { issuerCertificate } of links as Set<Partial<tls.DetailedPeerCertificate>>)
+    if (issuerCertificate !== undefined && links.size < CHAIN_LENGTH_MAX)
+      links.add(issuerCertificate);
+  return Array.from(links, ({ raw }) => new X509Certificate(raw));
+}
+
 function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
   return issuer.ca && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
 }
 
-/** Only a socket tells which certificate a context has, whatever store it came from. */
-function ownCertificate(secureContext: tls.SecureContext): X509Certificate {
+/** The key's certificate and its issuers. Of a `pfx` only a socket tells, and only the first. */
+function ownChain(
+  { cert, key = "", passphrase = "" }: TlsServerOptions,
+  secureContext: tls.SecureContext,
+): X509Certificate[] {
+  if (cert !== undefined) {
+    const chain = certificatesIn(Buffer.from(cert).toString());
+    // OpenSSL takes a key of another algorithm than the certificate's without a word.
+    const isPair = chain[0]?.checkPrivateKey(
+      createPrivateKey({ key: Buffer.from(key), passphrase }),
+    );
+    return isPair === true ? chain : [];
+  }
   const probe = new (nodeTls().TLSSocket)(new net.Socket(), { secureContext, isServer: true });
   const certificate = probe.getX509Certificate();
   probe.destroy();
-  if (certificate === undefined) throw new Error("the key store has no certificate for its key");
-  return certificate;
+  return certificate === undefined ? [] : [certificate];
 }

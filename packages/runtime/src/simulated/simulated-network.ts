@@ -52,6 +52,7 @@ export class SimulatedNetwork {
     return {
       listen: (address, accept) => this.#listen(name, address, accept),
       connect: (address, receiver) => this.#connect(name, address, receiver),
+      addressesOf: (host) => Promise.resolve([host]),
       canonicalHostName: () => Promise.resolve(name),
       descriptorsMax: Number.POSITIVE_INFINITY,
     };

@@ -95,6 +95,7 @@ function networkWhile(isOn: () => boolean, parts: SimulatedNodeParts): Network {
       check();
       return network.connect(address, receiver);
     },
+    addressesOf: (name) => network.addressesOf(name),
     canonicalHostName: () => network.canonicalHostName(),
     descriptorsMax: network.descriptorsMax,
   };

@@ -1,0 +1,27 @@
+import type * as net from "node:net";
+import { sharedReceiveBuffer } from "./shared-receive-buffer.ts";
+
+type PrivateParts = Record<symbol, unknown> & {
+  readonly _handle?: { useUserBuffer?(buffer: Uint8Array): void } | null;
+};
+
+/**
+ * Has an accepted TLS socket decrypt into the shared buffer. 'data' events allocate for each record
+ * of 16 KiB, which costs more than the decryption. Node drops the option `onread` on such a socket,
+ * so this sets the private fields that the option sets. Where they are missing it does nothing, and
+ * the events go on.
+ *
+ * The socket must be flowing, with nothing buffered. After a pause the records of one read still
+ * come.
+ */
+export function readTlsInPlace(socket: net.Socket, arrived: (bytes: Uint8Array) => void): void {
+  const parts = socket as unknown as PrivateParts;
+  const [buffer, callback] = ["kBuffer", "kBufferCb"].map((name) =>
+    Object.getOwnPropertySymbols(socket).find(({ description }) => description === name),
+  );
+  if (buffer === undefined || callback === undefined || parts._handle?.useUserBuffer === undefined)
+    return;
+  parts[buffer] = sharedReceiveBuffer;
+  parts[callback] = (length: number) => arrived(sharedReceiveBuffer.subarray(0, length));
+  parts._handle.useUserBuffer(sharedReceiveBuffer);
+}
