@@ -28,7 +28,7 @@ export async function checkFloods(
   for (const { what, count, address, bytes } of floods) {
     await check(`${what} on ${count} connections keeps nobody out`, async () => {
       const sizes = [await residentBytes(broker.pid)];
-      for (let wave = 0; wave < (isLong ? 12 : 2); wave += 1) {
+      for (let wave = 0; wave < (isLong ? 40 : 2); wave += 1) {
         const strangers = [];
         for (let opened = 0; opened < count; opened += 1) {
           strangers.push(await WireConnection.open(placeOf(address)));
@@ -48,6 +48,8 @@ export async function checkFloods(
         `${what}: ${sizes.map((size) => Math.round(size / MIB)).join(", ")} MiB before and after each wave`,
       );
       assert.ok(Math.max(...sizes) - sizes[0]! < 200 * MIB);
+      // The first waves fill the allocator. Later ones leave only garbage, which V8 collects late.
+      if (isLong) assert.ok(sizes.at(-1)! - sizes[20]! < 48 * MIB);
     });
   }
 }

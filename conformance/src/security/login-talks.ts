@@ -50,13 +50,17 @@ export const loginTalks: Readonly<Record<string, LoginTalk>> = {
   SCRAM: scram(USER, PASSWORD),
   "SCRAM, wrong password": scram(USER, "guess"),
   "SCRAM, unknown user": scram("mallory", "guess"),
+  // redpanda 11349
+  "SCRAM, no name": scram("", PASSWORD),
   "SCRAM, an escaped name": scram("a=2Cb=3Dc", PASSWORD),
   "SCRAM, a name that is not escaped": scram("a=b", PASSWORD),
+  // redpanda 28147
   "SCRAM, an extension": scram(USER, PASSWORD, { extensions: ",tokenauth=false" }),
   "SCRAM, a delegation token": scram(USER, PASSWORD, { extensions: ",tokenauth=true" }),
   "SCRAM, channel binding": scram(USER, PASSWORD, { header: "p=tls-unique,," }),
   "SCRAM, another authorization id": scram(USER, PASSWORD, { header: "n,a=root," }),
   "SCRAM, another nonce": scram(USER, PASSWORD, { nonceOf: (whole) => `x${whole}` }),
+  // kcat 462
   "SCRAM, the nonce of old librdkafka": scram(USER, PASSWORD, {
     nonceOf: (whole) => `client${whole}`,
   }),

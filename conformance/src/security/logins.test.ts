@@ -99,6 +99,37 @@ test("a deleted credential ends its connections, and a changed password ends non
     assert.match((await (await talk()).scram("bob", passwords.bob)).outcome, WRONG);
   }));
 
+test("a login that began before its password was changed does not end with the old one", () =>
+  inSecuredWorld({}, async ({ talk, admin }) => {
+    const meanwhile = async (): Promise<void> => {
+      for (const password of [null, "new"])
+        await admin.alterUserScramCredentials([
+          { user: "bob", mechanism: "SCRAM-SHA-256", password },
+        ]);
+    };
+    assert.match((await (await talk()).scram("bob", passwords.bob, { meanwhile })).outcome, WRONG);
+  }));
+
+test("unknown users get the salt lengths and iterations that users of their mechanism have", () =>
+  inSecuredWorld(
+    { acls: [{ user: "alice", allow: ["ALTER"], cluster: true }] },
+    async ({ talk }) => {
+      const upsertions = Object.keys(passwords).map((name) => ({
+        name,
+        mechanism: 1,
+        iterations: 8_192,
+        salt: new Uint8Array(90),
+        saltedPassword: new Uint8Array(32),
+      }));
+      await (await talk("alice")).ask("AlterUserScramCredentials", { deletions: [], upsertions });
+      for (const name of ["bob", ..."abcdefgh".split("")]) {
+        const stranger = await talk();
+        await stranger.handshake("SCRAM-SHA-256");
+        assert.match(await stranger.say(`n,,n=${name},r=a`), /,s=.{120},i=8192$/);
+      }
+    },
+  ));
+
 test("a session ends unless the same user logs in again", () =>
   inSecuredWorld({ config: { "connections.max.reauth.ms": 5_000 } }, async ({ talk, sim }) => {
     const [renewed, idle, turned] = [await talk("alice"), await talk("alice"), await talk("alice")];
@@ -158,6 +189,18 @@ test("frames before the login hold 16 MiB at most, and the largest give way to n
     assert.equal(await (await world.talk("alice")).probe(), "NONE");
   }));
 
+test("of more than 4,096 connections that have not logged in, the oldest is closed", () =>
+  inSecuredWorld({}, async (world) => {
+    const alice = await world.talk("alice");
+    const oldest = await world.talk();
+    await Promise.all(Array.from({ length: 4_096 }, () => world.talk()));
+    assert.equal(await oldest.handshake("PLAIN"), "closed");
+    assert.deepEqual(
+      [await alice.probe(), await (await world.talk("bob")).probe()],
+      ["NONE", "NONE"],
+    );
+  }));
+
 // CVE-2026-111115, CVE-2026-111108, CVE-2026-111073
 test("counts that a frame cannot hold are refused, and telemetry is not served", () =>
   inSecuredWorld({}, async (world) => {
@@ -215,6 +258,11 @@ const refusedStarts: readonly (readonly [string, NonNullable<BrokerOptions["conf
       "a key set over plain HTTP",
       { ...oauth, "sasl.oauthbearer.jwks.endpoint.url": "http://example.com/" },
       /http: on loopback/,
+    ],
+    [
+      "a password in the address of the key set",
+      { ...oauth, "sasl.oauthbearer.jwks.endpoint.url": "https://:hunter2@example.com/" },
+      /without a login/,
     ],
     [
       "delegation tokens",

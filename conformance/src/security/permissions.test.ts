@@ -3,6 +3,8 @@ import { test } from "node:test";
 import type { TestAcl } from "@naru/broker";
 import { Kafka } from "@naru/client";
 
+import { errorByCode } from "@naru/protocol";
+import type { FetchResponse } from "@naru/protocol/messages/fetch";
 import type { ConsumerGroupHeartbeatResponse } from "@naru/protocol/messages/consumer-group-heartbeat";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
@@ -126,6 +128,30 @@ test("a refusal is logged in Kafka's sentence, escaped, and then once a second w
       groups: Array.from({ length: 500 }, (_, index) => `g${index}`),
     });
     assert.equal(lines.length, 101);
+  }));
+
+test("a flood of refusals names its source, and does not hide those of another user", () =>
+  inSecuredWorld({}, async ({ talk, lines }) => {
+    const groups = Array.from({ length: 2_000 }, (_, index) => `g${index}`);
+    await (await talk("bob")).ask("DescribeGroups", { groups });
+    await (await talk("alice")).ask("DescribeGroups", { groups: ["g"] });
+    assert.match(lines.slice(-2).join(), /one by one, from User:bob .*User:alice is Denied/);
+  }));
+
+test("a user without rights cannot grow a fetch session by names that he makes up", () =>
+  inSecuredWorld({}, async ({ talk }) => {
+    const bob = await talk("bob");
+    const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1 }];
+    const errors = [];
+    let sessionId = 0;
+    for (const sessionEpoch of [0, 1, 2, 3]) {
+      const topics = [{ topic: String(sessionEpoch).repeat(30_000), partitions }];
+      const request = { maxWaitMs: 0, minBytes: 0, sessionId, sessionEpoch, topics };
+      const response = await bob.ask<FetchResponse>("Fetch", request, 12);
+      sessionId = response.sessionId;
+      errors.push(errorByCode(response.errorCode));
+    }
+    assert.deepEqual(errors, ["NONE", "NONE", "NONE", "FETCH_SESSION_ID_NOT_FOUND"]);
   }));
 
 test("a cluster replicates behind logins, and its controller checks forwarded requests", async () => {

@@ -88,6 +88,21 @@ test("connections beyond the rate of their address are closed", () =>
     assert.equal(answers.filter((answer) => answer === "closed").length, 5);
   }));
 
+test("limits on connections may name a host, and a name without an address is reported", (context) =>
+  inSecuredWorld({}, async ({ admin, talk, sim, lines }) => {
+    context.mock.method(sim.network, "addressesOf", async (name: string) =>
+      name === "shop.example" ? ["localhost"] : [],
+    );
+    const quotas = { connection_creation_rate: 1 };
+    await admin.alterClientQuotas([{ entity: { ip: "shop.example" }, quotas }]);
+    await Promise.all(Array.from({ length: 15 }, () => talk("alice")));
+    assert.match(lines.join(), /quota of 1 a second/);
+    const set = { "max.connections.per.ip.overrides": "gone.example:9,shop.example:2" };
+    await admin.incrementalAlterConfigs([{ type: "broker", name: "", set }]);
+    await talk("alice");
+    assert.match(lines.join(), /gone\.example has no address.*the limit is 2/);
+  }));
+
 for (const key of [
   "max.connection.creation.rate",
   "listener.name.plaintext.max.connection.creation.rate",

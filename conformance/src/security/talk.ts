@@ -73,7 +73,12 @@ export class Talk implements Disposable {
   async scram(
     user: string,
     password: string,
-    { header = "n,,", extensions = "", nonceOf = (whole: string) => whole } = {},
+    {
+      header = "n,,",
+      extensions = "",
+      nonceOf = (whole: string) => whole,
+      meanwhile = async () => {},
+    } = {},
   ): Promise<{ first: string; challenge: string; last: string; outcome: string }> {
     await this.handshake("SCRAM-SHA-256");
     const bare = `n=${user},r=client${extensions}`;
@@ -81,6 +86,7 @@ export class Talk implements Disposable {
     const challenge = await this.say(first);
     const [, nonce, salt = "", iterations] = /^r=(.*),s=(.*),i=(\d+)$/.exec(challenge) ?? [];
     if (nonce === undefined) return { first, challenge, last: "", outcome: `at once ${challenge}` };
+    await meanwhile();
     const salted = pbkdf2Sync(
       password,
       Buffer.from(salt, "base64"),

@@ -1,21 +1,24 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
 
-import fs from "node:fs";
 import { after, test } from "node:test";
 import tls from "node:tls";
 import { startBroker, type Broker, type BrokerOptions } from "@naru/broker";
 import { Kafka } from "@naru/client";
 
 import { openConnection } from "@naru/connection";
+import { deferred } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { makeCertificate } from "../../../packages/cli/src/secure/certificates.ts";
 import { newFolder, removeAllFolders } from "../runner/folders.ts";
 import { until } from "../runner/waiting.ts";
 import { adminCalls } from "../wire/admin-calls.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { loggerInto, passwords } from "./secured-world.ts";
+import { calls } from "../wire/calls.ts";
+import { requestFrame, WireConnection } from "../wire/connection.ts";
+import { batchOf, textRecord } from "../wire/topic.ts";
+import { loggerInto } from "./secured-world.ts";
 import { TestKeys } from "./test-keys.ts";
 
 after(removeAllFolders);
@@ -29,10 +32,15 @@ const lines: string[] = [];
 function start(config: BrokerOptions["config"], options: BrokerOptions = {}): Promise<Broker> {
   lines.length = 0;
   const listener = { listeners: "SSL://127.0.0.1:0", "inter.broker.listener.name": "SSL" };
+  // A store that is given as a value takes the place of its file.
+  const settings = { ...keys.settings };
+  if (config?.["ssl.truststore.certificates"] !== undefined)
+    delete settings["ssl.truststore.location"];
+  if (config?.["ssl.keystore.key"] !== undefined) delete settings["ssl.keystore.location"];
   return startBroker({
     ...options,
     logger: loggerInto(lines),
-    config: { ...keys.settings, ...listener, ...config },
+    config: { ...settings, ...listener, ...config },
   });
 }
 
@@ -81,6 +89,22 @@ test("records of any size go over TLS and come back", async () => {
     .records({ until: "end" }))
     read.push(String(value));
   assert.deepEqual(read, values);
+});
+
+test("requests that wait for their turn are served though their client has closed", async () => {
+  await using broker = await start({});
+  await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, ssl: { ca } });
+  await kafka.admin().createTopic({ name: "t" });
+  const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1 }];
+  const fetch = { maxWaitMs: 200, minBytes: 1, topics: [{ topic: "t", partitions }] };
+  const partitionData = [{ index: 0, records: batchOf([textRecord(null, "last")]) }];
+  const produce = { acks: 0, timeoutMs: 1_000, topicData: [{ name: "t", partitionData }] };
+  const frames = [
+    requestFrame(calls.fetch, 12, fetch, 0),
+    requestFrame(calls.produce, 12, produce, 1),
+  ];
+  await once((await shakeHands(broker)).end(Buffer.concat(frames)), "close");
+  assert.equal((await kafka.producer().send({ topic: "t", value: "next" })).offset, 1);
 });
 
 test("of a client without TLS, both sides say what is wrong", async () => {
@@ -199,6 +223,12 @@ test("stores that cannot serve end the start", async () => {
   await assert.rejects(startBroker({ config }), /there is no trust store/);
 });
 
+test("a listener's own trust store is never passed over for the general certificates", async () => {
+  const own = { "listener.name.ssl.ssl.truststore.location": keys.write("own.crt", alice) };
+  const started = start({ ...required, ...own, "ssl.truststore.certificates": ca });
+  await assert.rejects(started, /truststore\.certificates, expected one/);
+});
+
 test("cipher suites have Java's names, and a renegotiation is refused", async () => {
   const suite = "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256";
   await using broker = await start({ "ssl.cipher.suites": suite });
@@ -236,6 +266,10 @@ test("a changed certificate is taken, by the clock and by a request; a faulty on
     [{ subject: "CN=other" }, /allow\.dn\.changes/],
     [{ names: ["localhost"] }, /allow\.san\.changes/],
     [{ nowMs: 1e12 }, /valid only from/],
+    [
+      { issuer: await makeCertificate({ subject: "CN=Unknown", nowMs: Date.now() }) },
+      /nodes would refuse/,
+    ],
   ] as const;
   for (const [fault, reason] of faults) {
     await keys.renewServer(fault);
@@ -247,6 +281,30 @@ test("a changed certificate is taken, by the clock and by a request; a faulty on
   await keys.renewServer();
 });
 
+test("a trust store that a request has set holds after a restart", async () => {
+  const options = { dataDir: newFolder("trust") };
+  const other = await TestKeys.make(newFolder("other"));
+  const bob = await other.identity("CN=Bob");
+  const config = {
+    ...required,
+    "ssl.truststore.location": keys.write("both.crt", ca + other.authority.certificate),
+  };
+  {
+    await using broker = await start(config, options);
+    await using kafka = new Kafka({
+      bootstrapServers: broker.bootstrapServers,
+      ssl: { ca, key: bob, cert: bob },
+    });
+    const set = { "listener.name.ssl.ssl.truststore.location": keys.fileOf("ca.crt") };
+    await kafka.admin().incrementalAlterConfigs([{ type: "broker", name: "1", set }]);
+  }
+  await using broker = await start(config, options);
+  assert.deepEqual(
+    [await userOf(broker, alice), await userOf(broker, bob)],
+    ["CN=Alice,O=Shop", "refused"],
+  );
+});
+
 test("half a handshake ends at naru.login.timeout.ms", async () => {
   await using broker = await start({ "naru.login.timeout.ms": 50 });
   using half = await WireConnection.open(broker.endpoints[0]!);
@@ -255,54 +313,37 @@ test("half a handshake ends at naru.login.timeout.ms", async () => {
   assert.match(lines.join(), /no login within 50 ms/);
 });
 
-test("the audit file has logins, refusals and changes, no secret, and begins anew when moved", async () => {
-  const file = keys.fileOf("audit.jsonl");
-  const broker = await startBroker({
-    security: { users: passwords },
-    config: { "naru.audit.file": file },
+test("an accepted socket gives its bytes in order, through pauses, without a buffer for each", async () => {
+  const server = runtime.crypto.tlsServer({ key: alice, cert: alice, ca, clientAuth: "none" });
+  const [sent, got] = [randomBytes(4_000_000), createHash("sha256")];
+  const buffers = new Set<ArrayBufferLike>();
+  const ended = deferred<unknown>();
+  let [count, pausedBytes, pausedBytesMax] = [0, -1, 0];
+  const listener = await runtime.network.listen({ host: "127.0.0.1", port: 0 }, (connection) => {
+    const resume = (): void => {
+      pausedBytesMax = Math.max(pausedBytesMax, pausedBytes);
+      pausedBytes = -1;
+      connection.resume();
+    };
+    connection.pause();
+    connection.acceptTls!(server).then(() => setImmediate(resume), ended.reject);
+    const received = (bytes: Uint8Array): void => {
+      got.update(bytes);
+      buffers.add(bytes.buffer);
+      count += 1;
+      if (pausedBytes >= 0) pausedBytes += bytes.length;
+      else if (count % 7 === 1) {
+        pausedBytes = 0;
+        connection.pause();
+        setImmediate(resume);
+      }
+    };
+    return { receiveInto: () => undefined, received, drained() {}, closed: ended.resolve };
   });
-  fs.renameSync(file, `${file}.1`);
-  {
-    await using root = new Kafka(broker.clientOptions());
-    await using bob = new Kafka(broker.clientOptions("bob"));
-    await root.admin().createTopic({ name: "t", configs: { "retention.ms": "1000" } });
-    await root.admin().incrementalAlterConfigs([
-      { type: "topic", name: "t", set: { "retention.ms": "2000" } },
-      { type: "broker", name: "1", set: { "own.secret": "hunter2" } },
-    ]);
-    await root
-      .admin()
-      .alterUserScramCredentials([
-        { user: "carol", mechanism: "SCRAM-SHA-512", password: "hunter2" },
-      ]);
-    await assert.rejects(bob.admin().deleteTopic("t"));
-  }
-  await broker.close();
-  const text = fs.readFileSync(file, "utf8");
-  assert.doesNotMatch(text, /hunter2|builder|salt/);
-  assert.partialDeepStrictEqual(
-    text
-      .trimEnd()
-      .split("\n")
-      .map((line): unknown => JSON.parse(line)),
-    [
-      {
-        event: "change",
-        host: "127.0.0.1",
-        what: "topic",
-        name: "t",
-        before: null,
-        after: { partitions: 1 },
-      },
-      {
-        principal: "User:naru-superuser",
-        name: "TOPIC:t retention.ms",
-        before: "1000",
-        after: "2000",
-      },
-      { what: "credential", name: "carol" },
-      { event: "login", principal: "User:bob", mechanism: "SCRAM-SHA-256" },
-      { event: "refusal", principal: "User:bob", operation: "DELETE", resourceName: "t" },
-    ],
-  );
+  tls.connect(listener.port, listener.host, { ca }).resume().end(sent);
+  await ended.promise;
+  await listener.close();
+  assert.deepEqual(got.digest(), createHash("sha256").update(sent).digest());
+  assert.ok(buffers.size < count / 2, `${buffers.size} buffers for ${count} records`);
+  assert.ok(pausedBytesMax <= 131_072, `${pausedBytesMax} bytes in a pause`);
 });

@@ -41,6 +41,8 @@ function configOf(route: string): Record<string, string> {
     ...keys.settings,
     "sasl.enabled.mechanisms": "OAUTHBEARER,PLAIN",
     "sasl.oauthbearer.jwks.endpoint.url": address + route,
+    "sasl.oauthbearer.jwt.validator.class":
+      "org.apache.kafka.common.security.oauthbearer.BrokerJwtValidator",
   };
 }
 

@@ -23,6 +23,8 @@ const MIN_VERSION = 0;
 const MAX_VERSION = 4;
 const SOFTWARE_SINCE_VERSION = 3;
 const LEVEL_ZERO_SINCE_VERSION = 4;
+/** Longer names are not kept: a connection could hold 64 KiB in them before its login. */
+const SOFTWARE_LENGTH_MAX = 512;
 
 /** Kafka's rule for software names and versions: letters and digits, with `-` and `.` inside. */
 const softwarePattern = /^[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?$/;
@@ -60,8 +62,8 @@ function handleApiVersions(
     if (!softwarePattern.test(name) || !softwarePattern.test(version)) {
       return failed(request, "INVALID_REQUEST");
     }
-    context.clientSoftware.name = name;
-    context.clientSoftware.version = version;
+    if (name.length + version.length <= SOFTWARE_LENGTH_MAX)
+      Object.assign(context.clientSoftware, { name, version });
   }
   const { features, offset } = broker.image();
   const finalized = servedFinalizedFeatures(features);

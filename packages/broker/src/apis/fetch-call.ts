@@ -11,8 +11,21 @@ import { LaterResponse } from "../network/later-response.ts";
 import type { EventualResponse, RequestContext } from "./api.ts";
 import type { FetchPlan } from "./fetch-plan.ts";
 import { FetchRead, followerOf, readableBytesOf, type FetchingFollower } from "./fetch-read.ts";
+import type { FetchSessionCache } from "./fetch-session-cache.ts";
 import { endpointsOf } from "./node-endpoints.ts";
 import type { FetchBroker as Broker } from "./fetch-read.ts";
+
+/**
+ * The memory that a session may spend on partitions which do not exist or are refused. Anybody can
+ * make up any number of them, with long names, and each request could add more.
+ */
+const UNKNOWN_BYTES_MAX = 65_536;
+const SESSION_ENTRY_BYTES = 200;
+const unknownCodes: readonly number[] = [
+  codeOf("UNKNOWN_TOPIC_OR_PARTITION"),
+  codeOf("UNKNOWN_TOPIC_ID"),
+  codeOf("TOPIC_AUTHORIZATION_FAILED"),
+];
 
 /** A response with an error of the whole request. The client then begins a new fetch session. */
 export function refusedFetch(error: ErrorName, sessionId = 0): FetchResponseDraft {
@@ -28,6 +41,7 @@ export class FetchCall implements PartitionWaiter {
   readonly #request: FetchRequest;
   readonly #context: RequestContext;
   readonly #plan: FetchPlan;
+  readonly #sessions: FetchSessionCache;
   readonly #follower: FetchingFollower | undefined;
   readonly #minBytes: number;
   /**
@@ -43,12 +57,18 @@ export class FetchCall implements PartitionWaiter {
 
   constructor(
     broker: Broker,
-    options: { request: FetchRequest; context: RequestContext; plan: FetchPlan },
+    options: {
+      request: FetchRequest;
+      context: RequestContext;
+      plan: FetchPlan;
+      sessions: FetchSessionCache;
+    },
   ) {
     this.#broker = broker;
     this.#request = options.request;
     this.#context = options.context;
     this.#plan = options.plan;
+    this.#sessions = options.sessions;
     this.#follower = followerOf(options.request);
     // A `minBytes` above the most that a response holds could never be reached.
     const { minBytes, maxBytes } = options.request;
@@ -169,12 +189,26 @@ export class FetchCall implements PartitionWaiter {
     const response: FetchResponseDraft = {
       throttleTimeMs: 0,
       errorCode: 0,
-      sessionId: session?.id ?? 0,
+      sessionId: this.#keptSessionId(read),
       responses: this.#isThrottled(read) ? [] : this.#topicResponses(read),
     };
     if (read.hasMoved)
       response.nodeEndpoints = endpointsOf(this.#broker.image(), this.#context.listenerName);
     return response;
+  }
+
+  /** Evicts a session with too many unknown partitions. Its client then sends full requests. */
+  #keptSessionId({ responses }: FetchRead): number {
+    const { kind, session } = this.#plan;
+    if (session === undefined) return 0;
+    let bytes = 0;
+    for (const { asked, response } of responses) {
+      if (response.errorCode !== 0 && unknownCodes.includes(response.errorCode))
+        bytes += SESSION_ENTRY_BYTES + asked.topic.length;
+    }
+    if (bytes <= UNKNOWN_BYTES_MAX) return session.id;
+    this.#sessions.remove(session.id);
+    return kind === "full" ? 0 : session.id;
   }
 
   /** A consumer over its quota gets an empty response, and fetches the same records later. */

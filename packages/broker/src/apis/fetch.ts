@@ -54,5 +54,5 @@ function handleFetch(
   if (followerOf(request) === undefined) {
     request.maxBytes = Math.min(request.maxBytes, context.guard.quotas.fetchBytesMax(context));
   }
-  return new FetchCall(broker, { request, context, plan }).start();
+  return new FetchCall(broker, { request, context, plan, sessions }).start();
 }

@@ -10,6 +10,7 @@ import {
   type LeaveGroupResponseDraft,
 } from "@naru/protocol/messages/leave-group";
 import { leaveGroup } from "../coordinator/group/requests/leave-group.ts";
+import type { AuditedChange } from "../security/guard.ts";
 import { onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
@@ -28,19 +29,43 @@ export function leaveGroupApi(
     maxVersion: 5,
     needs: [onGroup("READ")],
     decode: decodeLeaveGroupRequest,
-    handle: ({ groupId, memberId, members }, { apiVersion }) => {
+    handle: ({ groupId, memberId, members }, caller) => {
       if (groupId === "") return failed("INVALID_GROUP_ID");
       const leavers =
-        apiVersion < MEMBERS_SINCE_VERSION ? [{ memberId, groupInstanceId: null }] : members;
-      return askGroup<LeaveGroupResponseDraft>(broker, groupId, {
+        caller.apiVersion < MEMBERS_SINCE_VERSION ? [{ memberId, groupInstanceId: null }] : members;
+      const left = askGroup<LeaveGroupResponseDraft>(broker, groupId, {
         run: (context, to) => leaveGroup(context, { groupId, leavers, to }),
         failed,
+      });
+      if (!caller.guard.hasAuditFile || !members.some(isNamedByAdmin)) return left;
+      return left.then((response) => {
+        caller.guard.changed(caller, removedMembers(groupId, response?.members ?? []));
+        return response;
       });
     },
     encode: (writer, response, version) =>
       encodeLeaveGroupResponse(writer, inVersion(response, version), version),
     failed: (_request, error) => failed(error),
   };
+}
+
+/** A member that leaves knows its id. Admin clients name an instance id, or give their reason. */
+function isNamedByAdmin({ memberId, reason }: LeaveGroupRequest["members"][number]): boolean {
+  return memberId === "" || reason?.includes("by an admin") === true;
+}
+
+function removedMembers(
+  groupId: string,
+  results: NonNullable<LeaveGroupResponseDraft["members"]>,
+): AuditedChange[] {
+  return results
+    .filter(({ errorCode }) => errorCode === 0)
+    .map(({ memberId, groupInstanceId }) => ({
+      what: "member",
+      name: groupId,
+      before: groupInstanceId ?? memberId,
+      after: null,
+    }));
 }
 
 function failed(error: ErrorName): LeaveGroupResponseDraft {

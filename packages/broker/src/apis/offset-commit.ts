@@ -21,6 +21,7 @@ import { may } from "../security/access.ts";
 import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
+import { AuditedOffsets } from "./audited-offsets.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "groups" | "image">;
@@ -54,13 +55,21 @@ function handleOffsetCommit(
   if (plan.known.length === 0) return { topics: plan.responses(new Map()) };
   const known = { ...request, topics: plan.known };
   const later = new LaterResponse<OffsetCommitResponseDraft>();
+  // Tools reset offsets by a commit without a member.
+  const isAudited = request.memberId === "" && caller.guard.hasAuditFile;
+  let audited: AuditedOffsets | undefined;
   askGroup<OffsetCommitResponseDraft>(broker, request.groupId, {
-    run: (context, to) => commitOffsets(context, { request: known, apiVersion, to }),
+    run: (context, to) => {
+      if (isAudited) audited = new AuditedOffsets(context.state, known);
+      commitOffsets(context, { request: known, apiVersion, to });
+    },
     failed: (error) => failedCommit(known, error),
     onlyWrites: true,
   }).whenSettled(
     (response) => {
-      later.resolve({ topics: plan.responses(codesOf(response?.topics ?? [])) });
+      const results = response?.topics ?? [];
+      if (audited !== undefined) caller.guard.changed(caller, audited.changes(results));
+      later.resolve({ topics: plan.responses(codesOf(results)) });
     },
     (error) => later.reject(error),
   );

@@ -8,10 +8,10 @@ import {
 } from "@naru/protocol/messages/offset-delete";
 import { deleteOffsets, failedOffsetDelete } from "../coordinator/group/offsets/delete-offsets.ts";
 import { may } from "../security/access.ts";
-import type { AuditedChange } from "../security/guard.ts";
 import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { askGroup } from "./ask-group.ts";
+import { AuditedOffsets } from "./audited-offsets.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 /** Deletes committed offsets of topics that no member of the group subscribes to. */
@@ -37,12 +37,16 @@ export function offsetDeleteApi(
         partitions: partitions.filter(({ partitionIndex }) => exists(name, partitionIndex)),
       }));
       const asked = { ...request, topics: known.filter(({ partitions }) => partitions.length > 0) };
+      let audited: AuditedOffsets | undefined;
       const response = await askGroup<OffsetDeleteResponseDraft>(broker, request.groupId, {
-        run: (context, to) => deleteOffsets(context, asked, to),
+        run: (context, to) => {
+          audited = new AuditedOffsets(context.state, asked);
+          deleteOffsets(context, asked, to);
+        },
         failed: failedOffsetDelete,
       });
       if (response === undefined || response.errorCode !== 0) return response;
-      caller.guard.changed(caller, deletedOffsets(request.groupId, response));
+      caller.guard.changed(caller, audited?.changes(response.topics) ?? []);
       const results = request.topics.map((topic) =>
         responseOf(
           topic,
@@ -58,18 +62,6 @@ export function offsetDeleteApi(
 }
 
 type TopicResponse = OffsetDeleteResponseDraft["topics"][number];
-
-function* deletedOffsets(
-  groupId: string,
-  { topics }: OffsetDeleteResponseDraft,
-): Generator<AuditedChange> {
-  for (const { name, partitions } of topics) {
-    const before = partitions
-      .filter(({ errorCode }) => errorCode === 0)
-      .map(({ partitionIndex }) => `${name}-${partitionIndex}`);
-    if (before.length > 0) yield { what: "offsets", name: groupId, before, after: null };
-  }
-}
 
 /** The result of each partition. Partitions that the coordinator did not get have `error`. */
 function responseOf(

@@ -16,7 +16,7 @@ import { LaterResponse } from "../network/later-response.ts";
 import { may } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
-import type { EventualResponse, Api } from "./api.ts";
+import type { EventualResponse, Api, RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 /**
@@ -41,7 +41,7 @@ export function writeTxnMarkersApi(
       const isNobodys = request.markers.some((one) => one.producerId < 0 || one.producerEpoch < 0);
       return isNobodys
         ? failedMarkers(request, "UNKNOWN_SERVER_ERROR")
-        : new MarkersCall(request).start(broker.markers);
+        : new MarkersCall(request).start(broker.markers, context);
     },
     encode: encodeWriteTxnMarkersResponse,
     failed: failedMarkers,
@@ -78,7 +78,10 @@ class MarkersCall {
     }));
   }
 
-  start(writer: MarkerWriter): EventualResponse<WriteTxnMarkersResponseDraft> {
+  start(
+    writer: MarkerWriter,
+    caller: RequestContext,
+  ): EventualResponse<WriteTxnMarkersResponseDraft> {
     const later = new LaterResponse<WriteTxnMarkersResponseDraft>();
     const close = (): void => {
       this.#open -= 1;
@@ -93,6 +96,7 @@ class MarkersCall {
         this.#open += 1;
         writer.write(marker, partition, (error) => {
           this.answered(marker.producerId, partition, error);
+          if (error === "NONE") auditAbort(caller, marker, partition);
           close();
         });
       }
@@ -122,6 +126,13 @@ class MarkersCall {
       })),
     };
   }
+}
+
+/** An admin client's abort has transaction version 0, as do those of producers before KIP-890. */
+function auditAbort(caller: RequestContext, marker: EndMarker, where: TopicPartition): void {
+  if (marker.outcome !== "ABORT" || marker.transactionVersion !== 0) return;
+  const name = `${where.topic}-${where.partition} producer ${marker.producerId}`;
+  caller.guard.changed(caller, [{ what: "transaction", name, before: "open", after: "aborted" }]);
 }
 
 function endMarkerOf(asked: AskedMarker): EndMarker {

@@ -216,6 +216,7 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
     const begin = async (): Promise<void> => {
       if (this.#state !== "open") return;
       if (refusal !== undefined) return this.refused(refusal);
+      if (this.login !== undefined) this.#countLoginMemory();
       await this.login?.begin(this.#connection);
       if (this.#state === "open") this.#connection.resume();
     };
@@ -294,7 +295,7 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
   }
 
   loggedIn(): void {
-    this.#shared.loginMemory.holds(this, 0);
+    this.#shared.loginMemory.release(this);
   }
 
   #restFor(delayMs: number, then: () => void): void {
@@ -367,7 +368,7 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
     this.#state = "over";
     this.#rest?.timer.cancel();
     this.login?.close();
-    this.#shared.loginMemory.holds(this, 0);
+    this.#shared.loginMemory.release(this);
     this.#frames.release();
     this.#shared.memory.released(this);
     this.#responses.abandonAll();

@@ -1,3 +1,4 @@
+import type { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 
 /** Where a connection comes from, and which listener it comes to. */
@@ -11,6 +12,11 @@ export class ConnectionCounts {
   total = 0;
   readonly #perListener = new Map<string, number>();
   readonly #perHost = new Map<string, number>();
+  readonly #hosts: HostNames;
+
+  constructor(hosts: HostNames) {
+    this.#hosts = hosts;
+  }
 
   /** Counts a new connection, or returns the limit that forbids it. */
   admit(
@@ -27,7 +33,7 @@ export class ConnectionCounts {
       return `${this.total} connections are open, the limit is ${limits.connectionsMax} (max.connections)`;
     }
     const ofHost = this.#perHost.get(host) ?? 0;
-    const override = limits.connectionsPerHostOverrides.get(host);
+    const override = this.#hosts.limitOf(host, limits.connectionsPerHostOverrides);
     const max = override ?? limits.connectionsPerHostMax;
     if (ofHost >= max) {
       const key =

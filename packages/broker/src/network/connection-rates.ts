@@ -1,6 +1,7 @@
 import type { ClientQuotas } from "../security/client-quotas.ts";
 import { SampledRate } from "../security/rates.ts";
 import type { ConnectionPlace } from "./connection-counts.ts";
+import type { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 
 /** The fate of a new connection: after the delay it is served, or closed for the reason given. */
@@ -18,11 +19,13 @@ const UNLIMITED = 2_147_483_647;
 /** The rates of new connections: of the node, of each listener, and of each address (KIP-612). */
 export class ConnectionRates {
   readonly #quotas: ClientQuotas;
+  readonly #hosts: HostNames;
   readonly #byAddress = new Map<string, SampledRate>();
   /** By the name of a listener, and under "" for the node. */
   readonly #queues = new Map<string, { readonly rate: SampledRate; nextTurnMs: number }>();
 
-  constructor(quotas: ClientQuotas) {
+  constructor(quotas: ClientQuotas, hosts: HostNames) {
+    this.#hosts = hosts;
     this.#quotas = quotas;
   }
 
@@ -47,9 +50,9 @@ export class ConnectionRates {
   }
 
   #ofAddress(address: string, nowMs: number): Admission | undefined {
-    const perSecond = this.#quotas.connectionRateOf(address);
+    const { connectionRates, defaultConnectionRate, window } = this.#quotas;
+    const perSecond = this.#hosts.limitOf(address, connectionRates) ?? defaultConnectionRate;
     if (perSecond === undefined) return undefined;
-    const { window } = this.#quotas;
     if (this.#byAddress.size >= ADDRESSES_MAX) this.#byAddress.clear();
     const rate = this.#byAddress.get(address) ?? new SampledRate(window);
     this.#byAddress.set(address, rate);

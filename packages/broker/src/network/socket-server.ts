@@ -16,6 +16,7 @@ import { ResponseWriter } from "./response-writer.ts";
 import { ClientConnection, type SharedByConnections } from "./client-connection.ts";
 import { ConnectionCounts } from "./connection-counts.ts";
 import { DescriptorBudget } from "./descriptor-budget.ts";
+import { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 import { RefusalLog } from "./refusal-log.ts";
 import { RequestDispatch, type RequestTable } from "./request-dispatch.ts";
@@ -34,8 +35,8 @@ export interface ListenerAddress {
 export interface ServerSecurity extends Guard {
   /** undefined for a PLAINTEXT listener. */
   ofListener(name: string): ListenerSecurity | undefined;
-  /** Calls back whenever credentials have changed. */
-  onCredentialsChanged(callback: () => void): void;
+  /** Calls back whenever credentials or quotas have changed. */
+  onChanged(callback: () => void): void;
 }
 
 export interface SocketServerOptions {
@@ -67,7 +68,8 @@ export interface SocketServerStats {
 export class SocketServer {
   readonly #runtime: Runtime;
   readonly #refusals: RefusalLog;
-  readonly #counts = new ConnectionCounts();
+  readonly #hosts: HostNames;
+  readonly #counts: ConnectionCounts;
   readonly #descriptors: DescriptorBudget;
   readonly #rates: ConnectionRates;
   readonly #security: ServerSecurity | undefined;
@@ -86,6 +88,7 @@ export class SocketServer {
   /** Listens on every address, or on none: then the promise rejects. */
   static async listen(options: SocketServerOptions): Promise<SocketServer> {
     const server = new SocketServer(options);
+    await server.#followHosts();
     try {
       for (const address of options.listeners) await server.#listen(address, options.backlog);
     } catch (error) {
@@ -103,9 +106,14 @@ export class SocketServer {
     this.#refusals = new RefusalLog(runtime.clock, logger);
     this.#descriptors = new DescriptorBudget(runtime.network.descriptorsMax);
     this.#security = options.security;
-    this.#security?.onCredentialsChanged(() => this.#closeRevoked());
+    this.#security?.onChanged(() => {
+      this.#closeRevoked();
+      void this.#followHosts();
+    });
     const guard = options.security ?? openGuard;
-    this.#rates = new ConnectionRates(guard.quotas);
+    this.#hosts = new HostNames(runtime.network, logger);
+    this.#counts = new ConnectionCounts(this.#hosts);
+    this.#rates = new ConnectionRates(guard.quotas, this.#hosts);
     this.#shared = {
       guard,
       loginMemory: new LoginMemory(),
@@ -149,6 +157,7 @@ export class SocketServer {
   updateLimits(limits: NetworkLimits): void {
     const before = this.#shared.limits;
     this.#shared.limits = limits;
+    void this.#followHosts();
     this.#shared.memory.limitBytes = limits.requestBytesInFlightMax;
     this.#shared.memory.wakeWaiting();
     const { idleMaxMs, frameTimeoutMs } = before;
@@ -168,6 +177,16 @@ export class SocketServer {
     for (const connection of this.#connections) connection.destroy();
     this.#timer?.timer.cancel();
     this.#timer = undefined;
+  }
+
+  #followHosts(): Promise<void> {
+    const { guard, limits } = this.#shared;
+    return this.#hosts.follow(
+      new Set([
+        ...guard.quotas.connectionRates.keys(),
+        ...limits.connectionsPerHostOverrides.keys(),
+      ]),
+    );
   }
 
   async #listen(address: ListenerAddress, backlog: number | undefined): Promise<void> {

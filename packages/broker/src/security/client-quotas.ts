@@ -1,5 +1,4 @@
 import { ClientQuotasImage, type QuotaEntity } from "../metadata/client-quotas-image.ts";
-import { javaAddress } from "./addresses.ts";
 import { SampledRate, TokenBucket, type QuotaWindow } from "./rates.ts";
 
 /** A client, as quotas tell it from others. */
@@ -23,13 +22,15 @@ const CLIENT_ID_LENGTH_MAX = 512;
 export class ClientQuotas {
   /** False while no user and no client id has a quota: requests then need no measuring. */
   isActive = false;
+  /** `connection_creation_rate` (KIP-612) by address or host name, and of all other addresses. */
+  readonly connectionRates = new Map<string, number>();
+  defaultConnectionRate: number | undefined;
   readonly window: QuotaWindow;
   readonly #produced: QuotaKind<SampledRate>;
   readonly #fetched: QuotaKind<SampledRate>;
   readonly #time: QuotaKind<SampledRate>;
   readonly #mutations: QuotaKind<TokenBucket>;
   #image = ClientQuotasImage.none;
-  #connectionRates = new Map<string | null, number | undefined>();
 
   constructor(windows: { readonly clients: QuotaWindow; readonly mutations: QuotaWindow }) {
     const rate = (): SampledRate => new SampledRate(windows.clients);
@@ -49,15 +50,16 @@ export class ClientQuotas {
     for (const kind of [this.#produced, this.#fetched, this.#time, this.#mutations])
       kind.follow(image);
     this.isActive = false;
-    this.#connectionRates = new Map();
+    this.connectionRates.clear();
+    this.defaultConnectionRate = undefined;
     for (const {
       entity: [part],
       values,
     } of image.entities()) {
-      if (part?.entityType === "ip") {
-        const address = part.entityName === null ? null : javaAddress(part.entityName);
-        this.#connectionRates.set(address, values.get("connection_creation_rate"));
-      } else this.isActive = true;
+      const rate = values.get("connection_creation_rate");
+      if (part?.entityType !== "ip") this.isActive = true;
+      else if (part.entityName === null) this.defaultConnectionRate = rate;
+      else if (rate !== undefined) this.connectionRates.set(part.entityName, rate);
     }
   }
 
@@ -91,11 +93,6 @@ export class ClientQuotas {
   mutated(client: QuotaClient, partitionCount: number, nowMs: number): number {
     const quota = this.#mutations.of(client);
     return quota?.meter.take(partitionCount, { perSecond: quota.perSecond, nowMs }) ?? 0;
-  }
-
-  /** `connection_creation_rate` of an address (KIP-612); undefined without one. */
-  connectionRateOf(address: string): number | undefined {
-    return this.#connectionRates.get(javaAddress(address)) ?? this.#connectionRates.get(null);
   }
 }
 

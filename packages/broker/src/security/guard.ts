@@ -23,6 +23,7 @@ export interface ChangeAuthor {
 /** The permissions, quotas and audit of one node, as its listeners and its controller use them. */
 export interface Guard {
   readonly hasAuthorizer: boolean;
+  readonly hasAuditFile: boolean;
   readonly quotas: ClientQuotas;
   accessOf(principal: string, address: string): Access;
   /** Writes changes to the audit file. Without that file `changes` is not iterated. */
@@ -35,6 +36,7 @@ export const defaultQuotaWindow: QuotaWindow = { sampleCount: 11, sampleMs: 1_00
 /** The guard of a node that checks nobody. */
 export const openGuard: Guard = {
   hasAuthorizer: false,
+  hasAuditFile: false,
   quotas: new ClientQuotas({ clients: defaultQuotaWindow, mutations: defaultQuotaWindow }),
   accessOf: () => fullAccess,
   changed() {},

@@ -78,6 +78,8 @@ export class StoreReader {
 
 function formatOf(bytes: Uint8Array): Format {
   if (bytes[0] === 0xfe && bytes[1] === 0xed) return "jks";
+  // JCEKS, which the same command converts.
+  if (bytes[0] === 0xce && bytes[1] === 0xce) return "jks";
   // An ASN.1 sequence, which no text begins with but for the digit 0.
   return bytes[0] === 0x30 && (bytes[1] ?? 0) >= 0x80 ? "pkcs12" : "pem";
 }

@@ -90,8 +90,8 @@ export const oauthConfigs = {
     type: "class",
     default: "org.apache.kafka.common.security.oauthbearer.DefaultJwtValidator",
     importance: "medium",
-    state: "not-yet",
-    doc: "Java class that checks tokens. Java classes cannot be loaded here.",
+    state: "has-effect",
+    doc: "Java class that checks tokens. Kafka's default and its BrokerJwtValidator may be named; others are refused.",
   },
   "sasl.oauthbearer.client.credentials.client.id": {
     type: "string",

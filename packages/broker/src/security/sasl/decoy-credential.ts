@@ -10,13 +10,15 @@ export type ScramKeys = Pick<ScramCredential, "salt" | "iterations" | "storedKey
 
 /** What a client sees of a credential besides its salt's bytes. Java's tools make salts of text. */
 interface Shape {
+  readonly mechanism: number;
   readonly iterations: number;
   readonly saltBytes: number;
   readonly isText: boolean;
 }
 
 const TEXT_SALT = "0123456789abcdefghijklmnopqrstuvwxyz";
-const usualShape: Shape = { iterations: 4_096, saltBytes: 25, isText: true };
+const SHA_512_BYTES = 64;
+const usualShape = { iterations: 4_096, saltBytes: 25, isText: true };
 const shapesByImage = new WeakMap<ScramCredentialsImage, readonly Shape[]>();
 
 /**
@@ -36,9 +38,12 @@ export function decoyCredential(
   const derive = (digest: DigestName, use: string): Uint8Array =>
     crypto.hmac(digest, server.decoyKey(), utf8(`${use} ${mechanism} ${user}`));
   const key = derive(scramDigests.get(mechanism)!, "key");
-  const shapes = shapesOf(server.credentials());
+  const shapes = shapesOf(server.credentials()).filter((shape) => shape.mechanism === mechanism);
   const { iterations, saltBytes, isText } = shapes[key[0]! % shapes.length] ?? usualShape;
-  const bytes = derive("sha512", "salt").subarray(0, saltBytes);
+  const blocks = Array.from({ length: Math.ceil(saltBytes / SHA_512_BYTES) }, (_, index) =>
+    derive("sha512", `salt${index}`),
+  );
+  const bytes = Buffer.concat(blocks, saltBytes);
   const salt = isText ? bytes.map((byte) => TEXT_SALT.charCodeAt(byte % TEXT_SALT.length)) : bytes;
   return { salt, iterations, storedKey: key, serverKey: key };
 }
@@ -50,7 +55,8 @@ function shapesOf(credentials: ScramCredentialsImage): readonly Shape[] {
   const found = new Map<string, Shape>();
   for (const { record } of credentials.records()) {
     const isText = record.salt.every((byte) => TEXT_SALT.includes(String.fromCharCode(byte)));
-    const shape = { iterations: record.iterations, saltBytes: record.salt.length, isText };
+    const { mechanism, iterations, salt } = record;
+    const shape = { mechanism, iterations, saltBytes: salt.length, isText };
     found.set(JSON.stringify(shape), shape);
   }
   const shapes = [...found.keys()].toSorted().map((key) => found.get(key)!);

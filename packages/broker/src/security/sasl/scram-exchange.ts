@@ -86,7 +86,9 @@ function finish(server: ScramServer, begun: Begun, message: string): SaslStep {
   const talk = utf8(`${begun.talk},${withoutProof}`);
   const signature = crypto.hmac(digest, credential.storedKey, talk);
   const clientKey = Buffer.from(proof, "base64").map((byte, at) => byte ^ (signature[at] ?? 0));
-  const isProven = crypto.isEqual(crypto.hash(digest, clientKey), credential.storedKey);
+  // Looked up again: the password may have been changed since the first message.
+  const { storedKey } = server.credentials().get(user, mechanism) ?? credential;
+  const isProven = crypto.isEqual(crypto.hash(digest, clientKey), storedKey);
   const isRevoked = (): boolean => !server.credentials().has(user, mechanism);
   if (isRevoked()) return failure("unknown user");
   if (!isProven) return failure("wrong password");

@@ -10,7 +10,10 @@ import {
   decodeFetchSnapshotResponse,
   encodeFetchSnapshotRequest,
 } from "@naru/protocol/messages/fetch-snapshot";
-import { decodeMetadataRecord } from "@naru/protocol/messages/metadata-records";
+import {
+  decodeMetadataRecord,
+  type MetadataRecord,
+} from "@naru/protocol/messages/metadata-records";
 import { deferred, isDiskError, type Deferred, type Logger } from "@naru/runtime";
 import type { SnapshotId } from "../../apis/controller/api-controller.ts";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
@@ -43,6 +46,11 @@ const WAIT_MS = 500;
 const BYTES_MAX = 8_388_608;
 const BEGINNING: LogEnd = { offset: 0, epoch: 0, timestampMs: 0 };
 
+type RecordWatcher = (
+  records: readonly MetadataRecord[],
+  images: { readonly before: MetadataImage; readonly after: MetadataImage },
+) => void;
+
 export interface FollowedMetadataOptions {
   readonly address: ControllerAddress;
   readonly nodeId: number;
@@ -64,6 +72,7 @@ export interface FollowedMetadataOptions {
 export class FollowedMetadata {
   readonly #options: FollowedMetadataOptions;
   readonly #listeners = new Set<(delta: MetadataDelta) => void>();
+  readonly #recordWatchers = new Set<RecordWatcher>();
   readonly #stop = new AbortController();
   #replay = new MetadataReplay(emptyImage);
   #quorum: FoundQuorum = noQuorum;
@@ -115,6 +124,12 @@ export class FollowedMetadata {
     listener(deltaFromNothing(this.image));
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
+  }
+
+  /** Calls back with each batch that is applied from the log. Returns a function that ends this. */
+  watchRecords(watcher: RecordWatcher): () => void {
+    this.#recordWatchers.add(watcher);
+    return () => this.#recordWatchers.delete(watcher);
   }
 
   /** Resolves when everything before this offset is applied, or nothing is any more. */
@@ -285,7 +300,12 @@ export class FollowedMetadata {
       this.#quorum = quorumAfter(this.#quorum, batch, { isInLog: true });
       const values = batch.controlTypes === undefined ? batch.values : [];
       const records = values.map((value) => decodeMetadataRecord(value));
-      return replay.batch(records, { lastOffset: end.offset - 1, epoch: end.epoch });
+      const delta = replay.batch(records, { lastOffset: end.offset - 1, epoch: end.epoch });
+      if (delta !== undefined && replay === this.#replay) {
+        for (const watcher of this.#recordWatchers)
+          watcher(records, { before: delta.previous, after: delta.image });
+      }
+      return delta;
     } catch (cause) {
       const found = `the controller's metadata before offset ${end.offset} cannot be read`;
       throw new CorruptLog(`${found}: ${String(cause)}`, { cause });

@@ -7,6 +7,7 @@ import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
 import { metadataLogConfigOf } from "../metadata-log/metadata-snapshots.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
 import type { NodeSecurity } from "../security/node-security.ts";
+import { auditedController } from "./audited-controller.ts";
 import {
   checkFeatures,
   checkNodeId,
@@ -31,18 +32,13 @@ export async function joinCluster(options: {
   readonly security: NodeSecurity;
   onFailure(error: unknown): void;
 }): Promise<OpenedData> {
-  const { runtime, logger, settings } = options;
+  const { runtime, logger, settings, security } = options;
   const { config } = settings;
   const { nodeId } = config;
   const path = dataPathOf(config);
   await checkNotOwnController(runtime.disk, path, nodeId);
-  const address = new ControllerAddress({
-    runtime,
-    logger,
-    config,
-    path,
-    security: options.security.listeners.toControllers,
-  });
+  const { toControllers } = security.listeners;
+  const address = new ControllerAddress({ runtime, logger, config, path, security: toControllers });
   const patiently = patience(address, runtime, config.initialBrokerRegistrationTimeoutMs);
   const { clusterId, highWatermark, voterIds, server } = await patiently(() => findQuorum(address));
   const node = { runtime, logger, nodeId, clusterId };
@@ -76,16 +72,19 @@ export async function joinCluster(options: {
     folder = await DataFolder.open({ ...node, path, voterEndpoint: null, approve });
     await address.keep();
     await metadata.keepIn(folder);
-    await options.security.start(metadata, { disk: runtime.disk, path });
+    await security.start(metadata, { disk: runtime.disk, path });
   } catch (error) {
     await metadata.close();
     folder?.release();
     throw error;
   }
-  const controller = new RemoteController({ address, metadata, clock: runtime.clock, config });
+  const remote = new RemoteController({ address, metadata, clock: runtime.clock, config });
+  const controller = security.hasAuditFile
+    ? auditedController(remote, metadata, security.audit)
+    : remote;
   const close = (): Promise<void> => {
-    options.security.close();
-    controller.close();
+    security.close();
+    remote.close();
     return metadata.close();
   };
   return { folder, controller, kraftVersion: () => metadata.kraftVersion, close, abandon: close };

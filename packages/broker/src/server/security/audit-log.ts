@@ -1,4 +1,4 @@
-import { messageOf, type Clock, type Logger, type Timer } from "@naru/runtime";
+import { escapeControls, messageOf, type Clock, type Logger, type Timer } from "@naru/runtime";
 import { dateAt } from "@naru/runtime/node";
 import type { LoginReport } from "../../network/listener-security.ts";
 import { namedAcl } from "../../security/acl-codes.ts";
@@ -15,8 +15,14 @@ export interface AuditLogOptions {
 type AuditEvent = { readonly event: string } & Readonly<Record<string, unknown>>;
 
 const WINDOW_MS = 1_000;
-/** Different sentences in one window. A client can make up any number of them. */
-const SENTENCES_MAX = 100;
+/**
+ * Different sentences in one window, of one source and of all. A client can make up any number of
+ * them, and must not crowd out those about other clients.
+ */
+const SOURCE_SENTENCES_MAX = 100;
+const SENTENCES_MAX = 1_000;
+/** The items of each list in a forwarded request's response that are written. */
+const ITEMS_MAX = 100;
 const NAME_LENGTH_MAX = 256;
 const TOO_MANY = "More refusals and failed logins came than are written one by one";
 
@@ -31,6 +37,8 @@ export class AuditLog {
     string,
     { readonly event: AuditEvent; readonly timer: Timer; count: number }
   >();
+  /** How many of those sentences each source has. */
+  readonly #bySource = new Map<string, number>();
   #unwritten = "";
   #isFailing = false;
 
@@ -58,6 +66,7 @@ export class AuditLog {
       .replaceAll(/(?:^|_)(.)/g, (_, first: string) => first.toUpperCase());
     const name = shortened(resourceName);
     this.#warn(
+      `${principal} at ${host}`,
       `Principal = ${principal} is Denied operation = ${operation} from host = ${host} ` +
         `on resource = ${type}:LITERAL:${name} for request = ${apiName} ` +
         `with resourceRefCount = 1 based on rule ${rule}`,
@@ -80,11 +89,15 @@ export class AuditLog {
     if (failure === undefined) return this.#write({ event: "login", ...who });
     const [message, reason] = [failure.message, failure.reason].map(shortened);
     const as = principal === undefined ? "" : ` as ${principal}`;
-    this.#warn(`Failed authentication with /${host} (${message}) on ${listener}${as}: ${reason}`, {
-      event: "failed-login",
-      ...who,
-      reason,
-    });
+    this.#warn(
+      host,
+      `Failed authentication with /${host} (${message}) on ${listener}${as}: ${reason}`,
+      {
+        event: "failed-login",
+        ...who,
+        reason,
+      },
+    );
   }
 
   changed(
@@ -94,6 +107,15 @@ export class AuditLog {
     if (this.#options.append === undefined) return;
     for (const change of changes)
       this.#write({ event: "change", principal, host, request, ...change });
+  }
+
+  /** A request that a controller elsewhere has decided, and the changes committed meanwhile. */
+  forwarded(
+    { principal, clientHost: host, apiName: request }: ChangeAuthor,
+    { response, changes }: { response: unknown; changes: readonly AuditedChange[] },
+  ): void {
+    const results: unknown = JSON.parse(JSON.stringify(response ?? null, resultField));
+    this.#write({ event: "forwarded", principal, host, request, results, changes });
   }
 
   /** Writes the counts that are still held back. */
@@ -106,26 +128,43 @@ export class AuditLog {
     this.#flush();
   }
 
-  #warn(sentence: string, event: AuditEvent): void {
-    const recent = this.#recent.get(sentence);
-    if (recent !== undefined) recent.count += 1;
-    else if (this.#recent.size < SENTENCES_MAX || sentence === TOO_MANY)
-      this.#openWindow(sentence, event, 1);
-    else this.#warn(TOO_MANY, { event: "left-out" });
+  /** `source` is an address, with the user once there is one. */
+  #warn(source: string, sentence: string, event: AuditEvent): void {
+    const isRecent = this.#recent.has(sentence);
+    if (!isRecent && this.#recent.size >= SENTENCES_MAX)
+      this.#count("", TOO_MANY, { event: "left-out" });
+    else if (!isRecent && (this.#bySource.get(source) ?? 0) >= SOURCE_SENTENCES_MAX)
+      this.#count(source, `${TOO_MANY}, from ${source}`, { event: "left-out", source });
+    else this.#count(source, sentence, event);
   }
 
-  #openWindow(sentence: string, event: AuditEvent, count: number): void {
+  #count(source: string, sentence: string, event: AuditEvent): void {
+    const recent = this.#recent.get(sentence);
+    if (recent !== undefined) {
+      recent.count += 1;
+      return;
+    }
+    this.#bySource.set(source, (this.#bySource.get(source) ?? 0) + 1);
+    this.#openWindow(source, sentence, event, 1);
+  }
+
+  #openWindow(source: string, sentence: string, event: AuditEvent, count: number): void {
     this.#tell(sentence, event, count);
     const timer = this.#options.clock.schedule(WINDOW_MS, () => {
+      if (recent.count > 0) return this.#openWindow(source, sentence, event, recent.count);
       this.#recent.delete(sentence);
-      if (recent.count > 0) this.#openWindow(sentence, event, recent.count);
+      const left = this.#bySource.get(source)! - 1;
+      if (left === 0) this.#bySource.delete(source);
+      else this.#bySource.set(source, left);
     });
     const recent = { event, timer, count: 0 };
     this.#recent.set(sentence, recent);
   }
 
   #tell(sentence: string, event: AuditEvent, count: number): void {
-    this.#options.logger.warn(escaped(count === 1 ? sentence : `${sentence} (${count} times)`));
+    this.#options.logger.warn(
+      escapeControls(count === 1 ? sentence : `${sentence} (${count} times)`),
+    );
     this.#write({ ...event, count });
   }
 
@@ -134,7 +173,7 @@ export class AuditLog {
     if (append === undefined) return;
     if (this.#unwritten === "") clock.atEndOfTurn(() => this.#flush());
     const time = dateAt(clock.nowMs()).toISOString();
-    this.#unwritten += `${escaped(JSON.stringify({ time, ...event }))}\n`;
+    this.#unwritten += `${escapeControls(JSON.stringify({ time, ...event }))}\n`;
   }
 
   #flush(): void {
@@ -158,10 +197,9 @@ function shortened(name: string): string {
   return name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX)}...` : name;
 }
 
-/** A name that a client has chosen must not begin a line, move a cursor or turn the text round. */
-function escaped(text: string): string {
-  return text.replaceAll(
-    /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
+/** Keeps the names and error codes of a response. An error's message may quote a secret. */
+function resultField(key: string, value: unknown): unknown {
+  if (["errorMessage", "configs", "throttleTimeMs"].includes(key)) return undefined;
+  if (typeof value === "string") return shortened(value);
+  return Array.isArray(value) ? value.slice(0, ITEMS_MAX) : value;
 }

@@ -17,6 +17,8 @@ export interface ListenerCertificatesOptions {
   readonly logger: Logger;
   readonly listenerName: string;
   readonly clientAuth: TlsServerOptions["clientAuth"];
+  /** Whether brokers or controllers reach each other here, with these same stores. */
+  readonly isBetweenNodes: boolean;
   /** Servers by their settings, shared by a node's listeners, which often have the same ones. */
   readonly servers: Map<string, TlsServer>;
 }
@@ -99,6 +101,16 @@ export class ListenerCertificates implements ListenerTls {
         `found a certificate without the names ${lost.join(", ")} (ssl.allow.san.changes).`,
       );
     }
+    if (
+      this.#options.isBetweenNodes &&
+      before.trustsItself() === true &&
+      after.trustsItself() === false
+    ) {
+      throw new Error(
+        "found a certificate whose authority is not in the trust store, so nodes would refuse each " +
+          "other. Add a new authority first, and remove the old one last.",
+      );
+    }
     return next;
   }
 
@@ -128,7 +140,11 @@ export class ListenerCertificates implements ListenerTls {
       servers.set(id, server);
       return { settings, server };
     } catch (cause) {
-      const expected = "a certificate with its key, and the right password";
+      // Java 8 encrypts PKCS#12 with RC2, which OpenSSL 3 no longer reads.
+      const isOld = (cause as { code?: unknown }).code === "ERR_CRYPTO_UNSUPPORTED_OPERATION";
+      const expected = isOld
+        ? `a newer cipher (keytool -importkeystore -srckeystore ${config.sslKeystoreLocation} -destkeystore new.p12)`
+        : "a certificate with its key, and the right password";
       throw new Error(`the stores cannot be used, expected ${expected}: ${messageOf(cause)}.`, {
         cause,
       });

@@ -44,10 +44,10 @@ const STORE_CHECK_MS = 10_000;
 export class NodeSecurity implements ServerSecurity {
   readonly quotas: ClientQuotas;
   readonly listeners: SecuredListeners;
+  readonly audit: AuditLog;
   readonly #options: NodeSecurityOptions;
-  readonly #audit: AuditLog;
   readonly #authorizer: Authorizer | undefined;
-  readonly #credentialWatchers: (() => void)[] = [];
+  readonly #watchers: (() => void)[] = [];
   #image = emptyImage;
   #decoyKey: Uint8Array = new Uint8Array(DECOY_KEY_BYTES);
   #storeCheck: Timer | undefined;
@@ -58,8 +58,8 @@ export class NodeSecurity implements ServerSecurity {
     const { runtime, logger, settings } = options;
     const { clock, crypto } = runtime;
     const { config } = settings;
-    this.#audit = new AuditLog({ clock, logger, append: auditFileOf(config) });
-    this.#authorizer = authorizerOf(options, this.#audit);
+    this.audit = new AuditLog({ clock, logger, append: auditFileOf(config) });
+    this.#authorizer = authorizerOf(options, this.audit);
     this.quotas = new ClientQuotas({
       clients: {
         sampleCount: config.quotaWindowNum,
@@ -81,8 +81,12 @@ export class NodeSecurity implements ServerSecurity {
         credentials: () => this.#image.scramCredentials,
         decoyKey: () => this.#decoyKey,
       },
-      report: (login) => this.#audit.login(login),
+      report: (login) => this.audit.login(login),
     });
+  }
+
+  get hasAuditFile(): boolean {
+    return this.#options.settings.config.naruAuditFile !== null;
   }
 
   get hasAuthorizer(): boolean {
@@ -114,7 +118,7 @@ export class NodeSecurity implements ServerSecurity {
 
   close(): void {
     this.#storeCheck?.cancel();
-    this.#audit.close();
+    this.audit.close();
   }
 
   accessOf(principal: string, address: string): Access {
@@ -122,15 +126,15 @@ export class NodeSecurity implements ServerSecurity {
   }
 
   changed(author: ChangeAuthor, changes: Iterable<AuditedChange>): void {
-    this.#audit.changed(author, changes);
+    this.audit.changed(author, changes);
   }
 
   ofListener(name: string): ListenerSecurity | undefined {
     return this.listeners.of(name);
   }
 
-  onCredentialsChanged(callback: () => void): void {
-    this.#credentialWatchers.push(callback);
+  onChanged(callback: () => void): void {
+    this.#watchers.push(callback);
   }
 
   /**
@@ -155,11 +159,13 @@ export class NodeSecurity implements ServerSecurity {
   }
 
   #follow({ image, configs }: MetadataDelta): void {
-    const hasNewCredentials = image.scramCredentials !== this.#image.scramCredentials;
+    const hasChanged =
+      image.scramCredentials !== this.#image.scramCredentials ||
+      image.clientQuotas !== this.#image.clientQuotas;
     this.#image = image;
     this.#authorizer?.follow(image.acls);
     this.quotas.follow(image.clientQuotas);
-    if (hasNewCredentials) for (const watcher of this.#credentialWatchers) watcher();
+    if (hasChanged) for (const watcher of this.#watchers) watcher();
     if (configs.some(({ type }) => type === configResourceTypes.BROKER))
       this.listeners.reload(this.#layers);
   }

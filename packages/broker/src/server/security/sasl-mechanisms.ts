@@ -23,10 +23,12 @@ export const loginModules = {
   oauth: `${PACKAGE}.oauthbearer.OAuthBearerLoginModule`,
 } as const;
 
-/** Kafka's own handlers, which do what Naru does anyway. */
+/** Kafka's own handlers and validators, which do what Naru does anyway. */
 const ownHandlers = [
   "oauthbearer.OAuthBearerValidatorCallbackHandler",
   "oauthbearer.OAuthBearerLoginCallbackHandler",
+  "oauthbearer.DefaultJwtValidator",
+  "oauthbearer.BrokerJwtValidator",
   "plain.internals.PlainServerCallbackHandler",
 ].map((name) => `${PACKAGE}.${name}`);
 
@@ -61,6 +63,7 @@ export function jaasOptions(config: BrokerConfig): ReadonlyMap<string, string> {
     module?.className,
     saslServerCallbackHandlerClass,
     saslLoginCallbackHandlerClass,
+    config.saslOauthbearerJwtValidatorClass,
   ]) {
     if (typeof name !== "string" || known.includes(name)) continue;
     throw new Error(

@@ -117,7 +117,11 @@ export class SecuredListeners {
           `ssl.client.auth does not count for a SASL_SSL listener, as in Kafka. ${key} does.`,
         );
       }
-      const options = { runtime, logger, listenerName, clientAuth, servers: this.#servers };
+      const { interBrokerListenerName, controllerListeners } = settings.listeners;
+      const isBetweenNodes =
+        listenerName === interBrokerListenerName || controllerListeners.includes(endpoint);
+      const servers = this.#servers;
+      const options = { runtime, logger, listenerName, clientAuth, isBetweenNodes, servers };
       this.#certificates.set(listenerName, new ListenerCertificates(options, config));
     }
     const named = (name: string): [string, SaslMechanism] => [

@@ -14,6 +14,7 @@ export type TlsSettings = Omit<TlsServerOptions, "clientAuth">;
 
 /** Reads a listener's `ssl.*` keys and their files. Throws an error that says what is wrong. */
 export function readTlsSettings(config: BrokerConfig, disk: Disk): TlsSettings {
+  checkOneSource(config);
   const problems: ConfigProblem[] = [];
   const stores = new StoreReader((path) => readStore(disk, path), problems);
   const [key, chain] = [config.sslKeystoreKey, config.sslKeystoreCertificateChain];
@@ -31,6 +32,18 @@ export function readTlsSettings(config: BrokerConfig, disk: Disk): TlsSettings {
   if (problems.length > 0) throw new Error(problems.map(({ problem }) => problem).join(" "));
   const ca = trusted === undefined ? undefined : pemOf(Buffer.from(trusted).toString());
   return { ...identity, ca, ...protocolOf(config) };
+}
+
+/** As in Kafka. A general value would else win over the stricter file of one listener. */
+function checkOneSource(config: BrokerConfig): void {
+  if (config.sslTruststoreCertificates !== null && config.sslTruststoreLocation !== null)
+    throw new Error("found ssl.truststore.location and ssl.truststore.certificates, expected one.");
+  if (config.sslKeystoreKey !== null && config.sslKeystoreLocation !== null)
+    throw new Error("found ssl.keystore.location and ssl.keystore.key, expected one.");
+  if ((config.sslKeystoreKey === null) !== (config.sslKeystoreCertificateChain === null))
+    throw new Error(
+      "found one of ssl.keystore.key and ssl.keystore.certificate.chain, expected both.",
+    );
 }
 
 /** A request can name the path, and a pipe or a device there would stop the event loop. */

@@ -83,8 +83,8 @@ export function issuerAddress(key: string, text: string | null): string {
   const url = URL.parse(text ?? "");
   const isLocal =
     url?.protocol === "http:" && isLoopbackHost(url.hostname.replaceAll(/[[\]]/g, ""));
-  if (url?.username === "" && (isLocal || url.protocol === "https:" || url.protocol === "file:"))
-    return url.href;
+  const isSafe = isLocal || /^(https|file):$/.test(url?.protocol ?? "");
+  if (isSafe && url?.username === "" && url.password === "") return url.href;
   const found = url === null ? "no address" : `${url.protocol}//${url.host}`;
   throw new Error(
     `${key}: found ${found}, expected https:, file:, or http: on loopback, without a login in it.`,
