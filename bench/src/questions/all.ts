@@ -15,6 +15,7 @@ import { produceQuestion } from "./produce.ts";
 import { recoveryQuestion } from "./recovery.ts";
 import { replicationQuestion } from "./replication.ts";
 import { logAppendQuestion, networkEchoQuestion } from "./scripts.ts";
+import { loginTimeQuestion } from "./login-time.ts";
 import { secureStartQuestion } from "./secure-start.ts";
 import { securityQuestion } from "./security.ts";
 import { startQuestion } from "./start.ts";
@@ -42,6 +43,7 @@ export const questions: readonly Question[] = [
   moveQuestion,
   securityQuestion,
   secureStartQuestion,
+  loginTimeQuestion,
   memoryQuestion,
   inProcessQuestion,
   testClusterQuestion,

@@ -25,6 +25,7 @@ import type { Question } from "../question.ts";
 
 const MB = 2 ** 20;
 const DEPTH = 5;
+const TURN_COUNT = 4;
 const columns = ["unbatched requests a CPU-second", "CPU ms a MB", "with TLS", "TLS more"];
 const authorizer = {
   "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -119,14 +120,17 @@ async function measure(side: Side, keys: TestKeys): Promise<number[]> {
     secondsPerRequest(broker, socket, { topic, bytes, count });
   const figures = [1 / (await cost(net.connect(port, "127.0.0.1"), 100, 50_000))];
   if (tlsPort !== undefined) {
-    const plain = 4_000 * (await cost(net.connect(port, "127.0.0.1"), MB / 4, 1_000));
-    const secured =
-      4_000 *
-      (await cost(
-        tls.connect(tlsPort, "127.0.0.1", { ca: keys.authority.certificate }),
-        MB / 4,
-        1_000,
-      ));
+    const ca = keys.authority.certificate;
+    let [plain, secured] = [0, 0];
+    // In turns, because a write costs more or less as the page cache fills.
+    for (let turn = 0; turn < TURN_COUNT; turn += 1) {
+      const msPerMb = async (socket: net.Socket): Promise<number> =>
+        (4_000 * (await cost(socket, MB / 4, 250))) / TURN_COUNT;
+      for (const hasTls of turn % 2 === 0 ? [false, true] : [true, false]) {
+        if (hasTls) secured += await msPerMb(tls.connect(tlsPort, "127.0.0.1", { ca }));
+        else plain += await msPerMb(net.connect(port, "127.0.0.1"));
+      }
+    }
     figures.push(plain, secured, secured - plain);
   }
   await kafka.admin().deleteTopic(topic);

@@ -77,6 +77,7 @@ import { secureStart } from "./secure-start.ts";
 import { securityAnswers } from "./security-answers.ts";
 import { securityClients } from "./security-clients.ts";
 import { securityDecisions } from "./security-decisions.ts";
+import { securityNodes } from "./security-nodes.ts";
 import { shortTransactions } from "./short-transactions.ts";
 import { springBootSettings } from "./spring-boot.ts";
 import { springRetryTopics } from "./spring-retry-topics.ts";
@@ -193,4 +194,5 @@ export const suites: readonly Suite[] = [
   securityAnswers,
   securityClients,
   securityDecisions,
+  securityNodes,
 ];

@@ -1,0 +1,61 @@
+import assert from "node:assert/strict";
+import { nodeRuntime } from "@naru/runtime/node";
+import { newFolder } from "../../../conformance/src/runner/folders.ts";
+import { startSecured } from "../../../conformance/src/security/secured-broker.ts";
+import { Talk } from "../../../conformance/src/security/talk.ts";
+import { TestKeys } from "../../../conformance/src/security/test-keys.ts";
+import { Spreads } from "../measure/spread.ts";
+import type { Question } from "../question.ts";
+
+const { network } = nodeRuntime();
+const LOGINS_PER_ROUND = 1_200;
+/** Two of each kind show how much names of one kind differ. */
+const names = ["known-1", "known-2", "other-1", "other-2"];
+const steps = ["SCRAM, first message", "SCRAM, last message", "PLAIN"];
+
+export const loginTimeQuestion: Question = {
+  name: "login-time",
+  about: "microseconds until a wrong password is answered, for users that exist and others",
+  async ask(report, { rounds }) {
+    await using secured = await startSecured("naru", {
+      keys: await TestKeys.make(newFolder("bench-keys")),
+      users: names.slice(0, 2),
+      settings: { "connection.failed.authentication.delay.ms": "0" },
+    });
+    const spreads = new Spreads();
+    // Round 0 warms up and counts for nothing.
+    for (let round = 0; round <= rounds; round += 1) {
+      const logins = new Spreads();
+      for (let count = 0; count < LOGINS_PER_ROUND; count += 1) {
+        const name = names[Math.floor(Math.random() * names.length)]!;
+        const times = await guess(secured.addresses.SASL_PLAINTEXT, name);
+        for (const [index, step] of steps.entries()) logins.of(name, step).add(times[index]!);
+      }
+      for (const name of round === 0 ? [] : names)
+        for (const step of steps) spreads.of(name, step).add(logins.of(name, step).median);
+    }
+    report.table([
+      ["", ...steps],
+      ...names.map((name) => [name, ...steps.map((step) => spreads.of(name, step).toString())]),
+    ]);
+  },
+};
+
+/** The microseconds of each step. */
+async function guess(address: string, name: string): Promise<number[]> {
+  const times: number[] = [];
+  const timed = async (talk: Talk, message: string): Promise<string> => {
+    const beganMs = performance.now();
+    const reply = await talk.say(message);
+    times.push((performance.now() - beganMs) * 1_000);
+    return reply;
+  };
+  using scram = await Talk.open(network, address);
+  await scram.handshake("SCRAM-SHA-512");
+  const [nonce] = (await timed(scram, `n,,n=${name},r=a`)).split(",");
+  assert.match(await timed(scram, `c=biws,${nonce},p=${btoa("x".repeat(64))}`), /invalid cred/);
+  using plain = await Talk.open(network, address);
+  await plain.handshake("PLAIN");
+  assert.match(await timed(plain, `\0${name}\0guess`), /Invalid username/);
+  return times;
+}

@@ -1,0 +1,151 @@
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+import { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { javaWords } from "../kafka/installation.ts";
+import { naruCommand, repository } from "../naru/broker.ts";
+import { startBrokerProcess } from "../runner/broker-process.ts";
+import { newFolder } from "../runner/folders.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import { freePort } from "../runner/ports.ts";
+import { output } from "../runner/processes.ts";
+import type { Suite } from "../runner/suite.ts";
+import type { RunningBroker, TargetName } from "../runner/target.ts";
+import { TestKeys } from "../security/test-keys.ts";
+
+const MODULES = "org.apache.kafka.common.security";
+const OAUTH = `${MODULES}.oauthbearer.OAuthBearer`;
+const OWN = 'required username="node" password="secret"';
+const logins = {
+  "SCRAM-SHA-512": `scram.ScramLoginModule ${OWN}`,
+  "SCRAM-SHA-256": `scram.ScramLoginModule ${OWN}`,
+  PLAIN: `plain.PlainLoginModule ${OWN} user_node="secret"`,
+  OAUTHBEARER: "oauthbearer.OAuthBearerLoginModule required",
+  SSL: undefined,
+} as const;
+type Mechanism = keyof typeof logins;
+
+interface Pair {
+  readonly keys: TestKeys;
+  readonly mechanism: Mechanism;
+  readonly controller: TargetName;
+  readonly controllerPort: number;
+}
+
+/** A node of ours and one of Apache Kafka. Only the long form has every mechanism and both ways. */
+export const securityNodes: Suite = {
+  name: "security-nodes",
+  about: "brokers and controllers, ours and Java's, log in to each other by each mechanism",
+  targets: ["naru"],
+  needs: [apacheKafka],
+  limitMs: 600_000,
+  checkLimitMs: 150_000,
+  async run({ check, folder, isLong }) {
+    const keys = await TestKeys.make(folder);
+    keys.write("token", keys.token({ sub: "node" }));
+    const pairs = (Object.keys(logins) as Mechanism[]).flatMap((mechanism) =>
+      (["naru", "apache-kafka"] as const).map((controller) => ({ keys, mechanism, controller })),
+    );
+    for (const pair of isLong ? pairs : pairs.slice(0, 1)) {
+      await check(`${pair.mechanism}, under a controller of ${pair.controller}`, async () =>
+        replicate({ ...pair, controllerPort: await freePort() }),
+      );
+    }
+  },
+};
+
+/** Each broker leads one partition, and a record is acknowledged only when the other has it. */
+async function replicate(pair: Pair): Promise<void> {
+  const audit = pair.keys.write("audit.jsonl", "");
+  await using _first = await startNode(pair.controller, pair);
+  await using second = await startNode(pair.controller === "naru" ? "apache-kafka" : "naru", pair);
+  await using kafka = new Kafka({ bootstrapServers: second.bootstrap, logger: silentLogger });
+  const configs = { "min.insync.replicas": "2" };
+  await kafka.admin().createTopic({ name: "t", numPartitions: 2, replicationFactor: 2, configs });
+  await kafka.producer().send([0, 1].map((partition) => ({ topic: "t", partition, value: "a" })));
+  const login = `"login","principal":"User:node".*"INTERNAL","mechanism":"${pair.mechanism}"`;
+  assert.match(fs.readFileSync(audit, "utf8"), new RegExp(login));
+}
+
+async function startNode(target: TargetName, pair: Pair): Promise<RunningBroker> {
+  const [folder, port] = [newFolder(target), await freePort()];
+  const hasController = target === pair.controller;
+  const controller = `127.0.0.1:${pair.controllerPort}`;
+  const listeners = `PLAINTEXT://127.0.0.1:${port},INTERNAL://127.0.0.1:${await freePort()}`;
+  const settings = {
+    "process.roles": hasController ? "broker,controller" : "broker",
+    "node.id": hasController ? "1" : "2",
+    "log.dirs": folder,
+    listeners: hasController ? `${listeners},CONTROLLER://${controller}` : listeners,
+    "controller.quorum.bootstrap.servers": controller,
+    ...securityOf(pair),
+  };
+  const lines = Object.entries(settings).map((entry) => entry.join("="));
+  const file = pair.keys.write(`${target}.properties`, lines.join("\n"));
+  const users = [256, 512].map((bits) => `-S SCRAM-SHA-${bits}=[name=node,password=secret]`);
+  const format = [
+    "format -t MkU3OEVBNTcwNTJENDM2Qg -r 4.0",
+    ...(hasController ? ["-s", ...users] : []),
+  ];
+  await output(path.join(repository, "bin", "kafka-storage.sh"), [
+    ...format.join(" ").split(" "),
+    "-c",
+    file,
+  ]);
+  if (target === "naru")
+    return startBrokerProcess({
+      command: naruCommand,
+      words: ["start", "--config", file],
+      port,
+      folder,
+    });
+  const urls = ["jwks.json", "token"].map((name) => pathToFileURL(pair.keys.fileOf(name)).href);
+  const allowed = `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=${urls.join()}`;
+  return startBrokerProcess({
+    command: "java",
+    words: javaWords([allowed, "kafka.Kafka", file]),
+    port,
+    folder,
+  });
+}
+
+function securityOf({ keys, mechanism }: Pair): Record<string, string> {
+  const protocol = mechanism === "SSL" ? "SSL" : "SASL_SSL";
+  const protocols = `PLAINTEXT:PLAINTEXT,INTERNAL:${protocol},CONTROLLER:${protocol}`;
+  const common = {
+    ...keys.settings,
+    "controller.listener.names": "CONTROLLER",
+    "inter.broker.listener.name": "INTERNAL",
+    "listener.security.protocol.map": protocols,
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "super.users": "User:node;User:ANONYMOUS",
+    "naru.audit.file": keys.fileOf("audit.jsonl"),
+  };
+  if (mechanism === "SSL")
+    return {
+      ...common,
+      "ssl.client.auth": "required",
+      "ssl.principal.mapping.rules": "RULE:CN=naru/node/",
+    };
+  const own = Object.entries({
+    "sasl.jaas.config": `${MODULES}.${logins[mechanism]};`,
+    ...(mechanism === "OAUTHBEARER" && {
+      "sasl.login.callback.handler.class": `${OAUTH}LoginCallbackHandler`,
+      "sasl.server.callback.handler.class": `${OAUTH}ValidatorCallbackHandler`,
+    }),
+  }).flatMap(([key, value]) =>
+    ["internal", "controller"].map(
+      (name) => [`listener.name.${name}.${mechanism.toLowerCase()}.${key}`, value] as const,
+    ),
+  );
+  return {
+    ...common,
+    ...Object.fromEntries(own),
+    "sasl.enabled.mechanisms": mechanism,
+    "sasl.mechanism.inter.broker.protocol": mechanism,
+    "sasl.mechanism.controller.protocol": mechanism,
+    "sasl.oauthbearer.token.endpoint.url": pathToFileURL(keys.fileOf("token")).href,
+  };
+}
