@@ -1,16 +1,18 @@
 import * as timers from "node:timers/promises";
-import { WireConnection } from "../wire/connection.ts";
-import type { Address } from "../wire/connection.ts";
-import { batchOf, createTopic, produce, textRecord } from "../wire/topic.ts";
+import { Kafka, type Producer } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { WireConnection, type Address } from "../wire/connection.ts";
+import { createTopic } from "../wire/topic.ts";
 
 const PAUSE_MS = 100;
-const BATCH_RECORDS = 3;
+const VALUES = ["0", "1", "2"];
 
 /** Writes a few records to every partition of a topic again and again. */
 export class TopicWriter {
   /** The end of each partition: how many records it holds. */
   readonly ends: number[];
-  readonly #connection: WireConnection;
+  readonly #kafka: Kafka;
+  readonly #producer: Producer;
   readonly #topic: string;
   #isOver = false;
   #isPaused = false;
@@ -18,17 +20,18 @@ export class TopicWriter {
   #round: Promise<void> | undefined;
   #running: Promise<unknown> | undefined;
 
-  private constructor(connection: WireConnection, topic: string, partitions: number) {
-    this.#connection = connection;
+  private constructor({ host, port }: Address, topic: string, partitions: number) {
+    this.#kafka = new Kafka({ bootstrapServers: `${host}:${port}`, logger: silentLogger });
+    this.#producer = this.#kafka.producer();
     this.#topic = topic;
     this.ends = Array.from({ length: partitions }, () => 0);
   }
 
   /** Creates the topic and begins. */
   static async start(address: Address, topic: string, partitions: number): Promise<TopicWriter> {
-    const connection = await WireConnection.open(address);
+    using connection = await WireConnection.open(address);
     await createTopic(connection, topic, { partitions });
-    const writer = new TopicWriter(connection, topic, partitions);
+    const writer = new TopicWriter(address, topic, partitions);
     writer.#running = writer.#run().catch((error: unknown) => (writer.#fault = error));
     return writer;
   }
@@ -47,32 +50,25 @@ export class TopicWriter {
   async stop(): Promise<void> {
     this.#isOver = true;
     await this.#running;
-    this.#connection[Symbol.dispose]();
+    await this.#kafka.close();
     if (this.#fault !== undefined) throw this.#fault;
   }
 
   async #run(): Promise<void> {
-    const records = Array.from({ length: BATCH_RECORDS }, (_, i) => textRecord(null, `${i}`));
-    const batch = batchOf(records);
     while (!this.#isOver) {
       if (!this.#isPaused) {
-        this.#round = this.#writeAll(batch);
+        this.#round = this.#writeAll();
         await this.#round;
       }
       await timers.setTimeout(PAUSE_MS);
     }
   }
 
-  async #writeAll(batch: Uint8Array): Promise<void> {
-    for (const partition of this.ends.keys()) {
-      const at = { topic: this.#topic, partition };
-      const written = await produce(this.#connection, at, batch);
-      if (written === undefined) throw new Error("produce: the connection was closed.");
-      // Right after the topic's creation its leader may not know that it leads.
-      if (written.error === "NOT_LEADER_OR_FOLLOWER") continue;
-      if (written.error === "UNKNOWN_TOPIC_OR_PARTITION" && this.ends[partition] === 0) continue;
-      if (written.error !== "NONE") throw new Error(`produce: ${written.error}`);
-      this.ends[partition] = written.baseOffset + BATCH_RECORDS;
-    }
+  async #writeAll(): Promise<void> {
+    const records = this.ends.flatMap((_, partition) =>
+      VALUES.map((value) => ({ topic: this.#topic, partition, value })),
+    );
+    const sent = await this.#producer.send(records);
+    for (const { partition, offset } of sent) this.ends[partition] = offset + 1;
   }
 }

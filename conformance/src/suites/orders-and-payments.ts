@@ -7,6 +7,7 @@ import { MortalBroker } from "../runner/mortal-broker.ts";
 import { describeFailure, run, RunningProcess } from "../runner/processes.ts";
 import { seedOfRun } from "../runner/seed.ts";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
+import { until } from "../runner/waiting.ts";
 
 const example = path.join(repository, "examples", "orders-and-payments", "src", "main.ts");
 const RESULT = /^Each of \d+ paid orders was shipped once\.$/m;
@@ -62,6 +63,12 @@ async function killBroker(
   program: RunningProcess,
   { kills, dice }: { kills: number; dice: Dice },
 ): Promise<void> {
+  // A CreateTopics that is sent again after a kill finds its own topics, and the example ends.
+  await until(
+    "the example's start",
+    RUN_LIMIT_MS,
+    () => program.stdout !== "" || !program.isRunning || undefined,
+  );
   // A redrive that is interrupted may send some orders back twice.
   const isRedriven = (): boolean => program.stdout.includes("were given up");
   for (let kill = 0; kill < kills && program.isRunning && !isRedriven(); kill += 1) {
