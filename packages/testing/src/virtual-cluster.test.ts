@@ -46,3 +46,20 @@ test("the logs of a new topic wait for a slow disk together", () =>
     const creating = kafka.admin().createTopic({ name: "wide", numPartitions: 32 });
     assert.notEqual(await Promise.race([creating, cluster.advance(32 * 100)]), undefined);
   }));
+
+test("a group of the consumer protocol gets its assignments after the clock was set back", () =>
+  withShop({}, async ({ cluster, kafka, order }) => {
+    await order("book");
+    for (const pattern of ["orders", "ord.*"]) {
+      await using consumer = kafka.consumer({
+        groupId: "billing",
+        groupProtocol: "consumer",
+        topics: { pattern },
+        autoOffsetReset: "earliest",
+        enableAutoCommit: false,
+      });
+      const first = consumer[Symbol.asyncIterator]().next();
+      assert.notEqual(await Promise.race([first, cluster.advance(30_000)]), undefined, pattern);
+      cluster.jump(-3_600_000);
+    }
+  }));

@@ -30,7 +30,8 @@ export function resolvePatternsSoon(
   const { step } = context;
   const { groupId, patterns, resolvedPatterns } = group;
   if (patterns.size === 0 || group.isResolving) return;
-  const sinceMs = step.nowMs - (last?.timestampMs ?? -Infinity);
+  // The clock may have been set back since.
+  const sinceMs = Math.abs(step.nowMs - (last?.timestampMs ?? -Infinity));
   if (sinceMs <= RESOLVE_INTERVAL_MS) return;
   const isDue =
     isNew ||

@@ -49,7 +49,8 @@ function isTooSoon(
 ): boolean {
   const { assignmentIntervalMs } = state.consumerGroupConfig(groupId);
   if (assignmentTimestampMs === 0 || assignmentIntervalMs === 0) return false;
-  return nowMs < assignmentTimestampMs + assignmentIntervalMs;
+  // A clock that was set back, or is behind the last coordinator's, must not hold the group up.
+  return Math.abs(nowMs - assignmentTimestampMs) < assignmentIntervalMs;
 }
 
 function groupToAssign(state: GroupShardState, group: ConsumerGroup): GroupToAssign {
