@@ -18,6 +18,8 @@ import { enteredFrom, type TransactionState } from "./transaction-state.ts";
 /** Offsets that a transaction commits for a consumer's group. */
 export interface GroupOffsets {
   readonly group: GroupMetadata;
+  /** Gives the member's newest generation, for another try after ILLEGAL_GENERATION. */
+  readonly currentGroup?: () => GroupMetadata;
   readonly offsets: readonly OffsetToCommit[];
 }
 

@@ -47,6 +47,8 @@ const commitOffsetsCall = apiCall(
 
 /** How soon to ask again while the transaction before is being completed, as Kafka's producer. */
 const CONCURRENT_BACKOFF_MS = 20;
+/** Waits for the JoinGroup response with the next generation, which is on its way already. */
+const GENERATION_BACKOFFS_MS = [10, 100, 500];
 
 export interface TransactionRequestsOptions {
   readonly cluster: Cluster;
@@ -96,7 +98,7 @@ export class TransactionRequests {
           return {};
         }
         case "TxnOffsetCommit":
-          return await this.#commitOffsets(signature, request, asker);
+          return await this.#commitAcrossRebalance(signature, request, asker);
         case "EndTxn":
           return await this.#end(signature, request, asker);
       }
@@ -138,6 +140,25 @@ export class TransactionRequests {
       ),
     );
     return {};
+  }
+
+  async #commitAcrossRebalance(
+    signature: Signature,
+    { group, currentGroup, offsets }: GroupOffsets,
+    asker: Asker,
+  ): Promise<TransactionAnswer> {
+    const { cluster, signal } = this.#options;
+    for (const backoffMs of GENERATION_BACKOFFS_MS) {
+      try {
+        return await this.#commitOffsets(signature, { group, offsets }, asker);
+      } catch (error) {
+        if (currentGroup === undefined || (error as ProtocolError).code !== "ILLEGAL_GENERATION")
+          throw error;
+        await cluster.runtime.clock.after(backoffMs, signal);
+        group = currentGroup();
+      }
+    }
+    return this.#commitOffsets(signature, { group, offsets }, asker);
   }
 
   async #commitOffsets(

@@ -58,11 +58,19 @@ export class Transaction implements AsyncDisposable {
   /**
    * Commits a consumer's offsets with the transaction: those of the next records to be read. Fails
    * when the consumer's partitions have gone to others meanwhile.
+   *
+   * A rebalance that ends meanwhile fails the transaction with ILLEGAL_GENERATION, unless there is
+   * a `currentGroup`: the offsets are then sent again with its result. It must throw once their
+   * partitions may have had another owner.
    */
-  sendOffsets(offsets: readonly OffsetToCommit[], group: GroupMetadata): Promise<void> {
+  sendOffsets(
+    offsets: readonly OffsetToCommit[],
+    group: GroupMetadata,
+    options: { readonly currentGroup?: () => GroupMetadata } = {},
+  ): Promise<void> {
     if (this.#isClosed) return Promise.reject(this.#closedError());
     if (offsets.length === 0) return Promise.resolve();
-    const sent = this.#options.identity.commitOffsets({ offsets, group });
+    const sent = this.#options.identity.commitOffsets({ ...options, offsets, group });
     // The commit fails with it.
     this.#offsets.push(sent.catch(() => undefined));
     return sent;

@@ -115,10 +115,14 @@ export class ClassicMember implements GroupMember {
     return this.#commits.commit(offsets, {
       ...options,
       member: () => this.metadata,
-      mayPass: (error, { generationId }) => {
+      mayPass: (error, { generationId, memberId }) => {
         this.#rules.commitRefused(error, generationId);
         this.#loop.wake();
-        return error === "REBALANCE_IN_PROGRESS";
+        // The commit crossed the JoinGroup response that brings this member its next generation.
+        const isStillMember = this.#rules.generationId >= 0 && this.#rules.memberId === memberId;
+        return (
+          error === "REBALANCE_IN_PROGRESS" || (error === "ILLEGAL_GENERATION" && isStillMember)
+        );
       },
       owns: () => this.#rules.owns(offsets),
     });
