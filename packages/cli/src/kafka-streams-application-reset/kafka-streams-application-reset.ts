@@ -46,9 +46,13 @@ export function kafkaStreamsApplicationReset(
 async function reset(call: Call): Promise<number> {
   const { given, groupId, admin, io } = call;
   const dryRun = given.has("dry-run");
+  const inputs = listOf(given, "input");
+  const intermediates = listOf(given, "intermediate");
+  const named = [...inputs, ...intermediates];
   const { topics, internalTopics } = await stoppedApplication(admin, groupId, {
     force: given.has("force"),
     dryRun,
+    inputs: named,
   });
   const chosen = listOf(given, "internal");
   const foreign = chosen.find((topic) => !internalTopics.includes(topic));
@@ -60,9 +64,6 @@ async function reset(call: Call): Promise<number> {
     io.out(
       "----Dry run displays the actions which will be performed when running Streams Reset Tool----",
     );
-  const inputs = listOf(given, "input");
-  const intermediates = listOf(given, "intermediate");
-  const named = [...inputs, ...intermediates];
   if (named.length === 0) io.out("No input or intermediate topics specified. Skipping seek.");
   if (inputs.length > 0) io.out(`Reset-offsets for input topics [${inputs.join(", ")}]`);
   if (intermediates.length > 0)

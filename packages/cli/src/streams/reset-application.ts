@@ -12,7 +12,7 @@ export function resetApplication(
   const { application, dryRun } = options;
   return withKafka(services, options, async (kafka) => {
     const admin = kafka.admin();
-    const { hasGroup, topics, internalTopics } = await stoppedApplication(
+    const { hasGroup, read, internalTopics } = await stoppedApplication(
       admin,
       application,
       options,
@@ -23,9 +23,6 @@ export function resetApplication(
       );
       return 1;
     }
-    const read = (await admin.listConsumerGroupOffsets(application)).filter(({ topic }) =>
-      topics.includes(topic),
-    );
     const inputs = read.filter(({ topic }) => !internalTopics.includes(topic));
     if (!dryRun) {
       const starts = await admin.listOffsets(

@@ -1,4 +1,4 @@
-import type { Admin } from "@naru/client";
+import type { Admin, TopicPartition } from "@naru/client";
 import { internalTopicsAmong } from "@naru/streams/tools";
 
 /** An application that may be reset. */
@@ -6,6 +6,8 @@ export interface StoppedApplication {
   readonly hasGroup: boolean;
   /** All of the cluster. */
   readonly topics: readonly string[];
+  /** The partitions for which it has offsets. */
+  readonly read: readonly TopicPartition[];
   readonly internalTopics: readonly string[];
 }
 
@@ -13,7 +15,11 @@ export interface StoppedApplication {
 export async function stoppedApplication(
   admin: Admin,
   applicationId: string,
-  { force, dryRun }: { readonly force: boolean; readonly dryRun: boolean },
+  {
+    force,
+    dryRun,
+    inputs = [],
+  }: { readonly force: boolean; readonly dryRun: boolean; readonly inputs?: readonly string[] },
 ): Promise<StoppedApplication> {
   const groupIds = (await admin.listGroups()).map(({ groupId }) => groupId);
   const hasGroup = groupIds.includes(applicationId);
@@ -30,5 +36,15 @@ export async function stoppedApplication(
       reason: "the application is reset",
     });
   const topics = (await admin.listTopics()).map(({ name }) => name).sort();
-  return { hasGroup, topics, internalTopics: internalTopicsAmong(topics, applicationId, groupIds) };
+  const read = (await admin.listConsumerGroupOffsets(applicationId)).filter(({ topic }) =>
+    topics.includes(topic),
+  );
+  // An application commits no offsets for its own changelogs.
+  const isInput = (name: string): boolean =>
+    inputs.includes(name) ||
+    (name.endsWith("-changelog") && read.some(({ topic }) => topic === name));
+  const internalTopics = internalTopicsAmong(topics, applicationId, groupIds).filter(
+    (name) => !isInput(name),
+  );
+  return { hasGroup, topics, read, internalTopics };
 }

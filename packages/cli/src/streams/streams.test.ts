@@ -94,3 +94,18 @@ test("kafka-streams-application-reset --force removes a member that did not leav
   assert.match((await reset("--shift-by -1")).out, /^Topic: sales Partition: 0 Offset: 1$/m);
   assert.equal(await (await started(rig, "shop")).store("totals").get("a"), 1);
 });
+
+test("a reset keeps an input topic that is named like a changelog", async () => {
+  const rig = await rigWithSales("a\n");
+  const name = "shop-prices-changelog";
+  await rig.line(`topic create ${name} --partitions 1`);
+  const { out } = await rig.kafkaTool(
+    "kafka-streams-application-reset",
+    `--application-id shop --input-topics ${name}`,
+  );
+  assert.match(out, /^Deleting inferred internal topics \[\]$/m);
+  assert.equal(
+    (await rig.line("streams reset shop")).out,
+    `${name} will be read from its start.\n`,
+  );
+});
