@@ -2,8 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Dice } from "../differential/dice.ts";
 import { seedsOfTest } from "../runner/seed.ts";
-import { byKey, ourOutcome, type Outcome } from "./outcome.ts";
-import { branchesMeet, randomTrial } from "./trial.ts";
+import { changedResults, KEY_CHANGES, losesTopicBelow } from "./merge-checks.ts";
+import { ourOutcome, type Outcome } from "./outcome.ts";
+import { randomTrial } from "./trial.ts";
 
 test('"naru" gives each key the results of "none", with fewer repartition topics', () => {
   let mergedCount = 0;
@@ -12,15 +13,9 @@ test('"naru" gives each key the results of "none", with fewer repartition topics
     const trial = { ...randomTrial(new Dice(seed)), cacheBytes: 0 };
     const none = ourOutcome(trial);
     const naru = ourOutcome({ ...trial, optimization: "naru" });
-    for (const [index, { operator, topic = "" }] of trial.steps.entries()) {
-      // Of two branches, either of two equal timestamps may come first.
-      if (operator !== "to" || branchesMeet(trial.steps, index)) continue;
-      assert.deepEqual(
-        byKey(naru.topics[topic] ?? []),
-        byKey(none.topics[topic] ?? []),
-        `seed ${seed}, topic ${topic}`,
-      );
-    }
+    const outcomes = { none, merged: naru };
+    assert.deepEqual(changedResults(trial.steps, outcomes), [], `seed ${seed}`);
+    assert.ok(!losesTopicBelow(KEY_CHANGES, trial.steps, outcomes), `seed ${seed}`);
     if (repartitionCount(naru) < repartitionCount(none)) mergedCount += 1;
   }
   assert.ok(mergedCount >= 10, `only ${mergedCount} topologies were merged`);

@@ -148,6 +148,7 @@ class RandomSteps {
 
   #keepingKeys(from: number): number {
     const dice = this.#dice;
+    if (dice.chance(0.08)) return this.#join(from, "globalTable");
     if (dice.chance(0.4))
       return this.#add(from, dice.pick(["filter", "filter", "filterNot", "peek"]));
     if (dice.chance(0.75))

@@ -4,10 +4,10 @@ import { Dice } from "../differential/dice.ts";
 import { output } from "../runner/processes.ts";
 import { seedsOfTest } from "../runner/seed.ts";
 import type { Suite } from "../runner/suite.ts";
-import { buildSteps } from "../streams/build-steps.ts";
 import { compiledProgram, javaStreams, QUICK_START } from "../streams/java-streams.ts";
+import { KEY_CHANGES, losesTopicBelow, PROCESS_VALUES } from "../streams/merge-checks.ts";
 import { comparable, ourOutcome, type Outcome } from "../streams/outcome.ts";
-import { branchesMeet, randomTrial, type Trial } from "../streams/trial.ts";
+import { randomTrial, type Trial } from "../streams/trial.ts";
 
 const LIMIT_MS = 3_000_000;
 const parts = ["reuse.ktable.source.topics", "merge.repartition.topics", "single.store.self.join"];
@@ -22,23 +22,19 @@ export const streamsTopologies: Suite = {
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run({ check, note, folder, isLong }) {
-    await check("with none, all, and each part that changes something", async () => {
+    await check("with none, all, and each part alone", async () => {
       const words = [...QUICK_START, ...(await compiledProgram("Topologies", folder)), folder];
       const seeds = seedsOfTest({ first: 0, count: isLong ? 2_000 : 100 });
       const verdicts: (readonly [verdict: string, run: string])[] = [];
       while (seeds.length > 0) {
-        const runs = seeds.splice(0, 500).flatMap(runsOf);
+        const runs = seeds.splice(0, 500).flatMap((seed) => runsOf(seed, { isLong }));
         const input = runs.map(({ trial }) => JSON.stringify(trial)).join("\n");
         const lines = (await output("java", words, { input, limitMs: LIMIT_MS })).split("\n");
-        verdicts.push(
-          ...runs.map(
-            ({ seed, trial, ours }, at) =>
-              [
-                verdictOn(trial, ours, JSON.parse(lines[at]!)),
-                `${seed} ${trial.optimization}`,
-              ] as const,
-          ),
-        );
+        for (const [at, run] of runs.entries())
+          verdicts.push([
+            verdictOn(run, JSON.parse(lines[at]!)),
+            `${run.seed} ${run.trial.optimization}`,
+          ]);
       }
       for (const [verdict, { length }] of Map.groupBy(verdicts, ([each]) => each))
         note(`${length} runs: ${verdict}`);
@@ -52,47 +48,64 @@ export const streamsTopologies: Suite = {
   },
 };
 
-function runsOf(seed: number): { seed: number; trial: Trial; ours: Outcome }[] {
-  const runs = ["none", "all", ...parts].map((optimization) => {
-    const trial = { ...randomTrial(new Dice(seed)), optimization };
-    return { seed, trial, ours: ourOutcome(trial) };
-  });
-  // Where Java changes something and we do not, "all" shows it.
-  return runs.filter(({ ours }, index) => index < 2 || !isDeepStrictEqual(ours, runs[0]!.ours));
+interface Run {
+  readonly seed: number;
+  readonly trial: Trial;
+  readonly ours: Outcome;
+  /** Ours without optimization, which another run compares with Java's. */
+  readonly none: Outcome;
 }
 
-function verdictOn(trial: Trial, ours: Outcome, java: Outcome | { error: string }): string {
-  if (!("error" in java) && isDeepStrictEqual(comparable(ours), comparable(java))) {
+function runsOf(seed: number, { isLong }: { isLong: boolean }): Run[] {
+  const plain = randomTrial(new Dice(seed));
+  const none = ourOutcome(plain);
+  const runs = ["none", "all", ...parts].map((optimization, index) => {
+    const trial = { ...plain, optimization };
+    return { seed, trial, none, ours: index === 0 ? none : ourOutcome(trial) };
+  });
+  // The short form leaves out a part that changes nothing here. If it does in Java, "all" shows it.
+  return runs.filter(({ ours }, index) => isLong || index < 2 || !isDeepStrictEqual(ours, none));
+}
+
+/** A difference passes only where Java's own error or description shows a fault of its merge. */
+function verdictOn(
+  { trial: { steps }, ours, none }: Run,
+  java: Outcome | { error: string },
+): string {
+  if (losesTopicBelow(KEY_CHANGES, steps, { none, merged: ours }))
+    return "different: a new key misses its repartition topic here";
+  if ("error" in java) {
+    return java.error.includes("Found a null keyChangingChild")
+      ? "Java's build throws: Found a null keyChangingChild node"
+      : `different: ${java.error.slice(0, 200)}`;
+  }
+  if (isDeepStrictEqual(comparable(ours), comparable(java))) {
     // Java also counts the rows that a store drops because their retention is over.
-    const expiresRows = trial.steps.some(
+    const expiresRows = steps.some(
       ({ windows }) => windows !== undefined && !("sizeMs" in windows),
     );
     return expiresRows || ours.dropped === java.dropped
       ? "equal"
       : "different dropped-records-total";
   }
-  const error = "error" in java ? java.error : "";
-  return (
-    (/all|merge/.test(trial.optimization) && faultOfJavasMerge(trial, error)) ||
-    `different ${error.slice(0, 200)}`
-  );
+  if (losesTopicBelow(KEY_CHANGES, steps, { none, merged: java }))
+    return "in Java a new key misses its repartition topic";
+  if (losesTopicBelow(PROCESS_VALUES, steps, { none, merged: java }))
+    return "Java merges across processValues";
+  const joinsGlobalTable = steps.some(({ kind }) => kind === "globalTable");
+  const isMerged = ours.description !== none.description;
+  if (joinsGlobalTable && isMerged && isDeepStrictEqual(withoutQuotes(ours), withoutQuotes(java)))
+    return "equal, but Java writes the input of a global join with the serde of its results";
+  return "different";
 }
 
-function faultOfJavasMerge({ steps }: Trial, error: string): string | undefined {
-  if (error.includes("Found a null keyChangingChild"))
-    return "Java cannot build it: two groupings share a node below their key change";
-  const reasons = buildSteps(steps)
-    .build()
-    .explain()
-    .map(({ all }) => all.text)
-    .join();
-  if (/because (process|join|leftJoin)/.test(reasons))
-    return "Java merges across a processor or a join with a global table";
-  const rejoins = steps.some(
-    ({ operator, from, other }, at) =>
-      operator === "merge" && from !== other && branchesMeet(steps, at),
-  );
-  if (rejoins || /because (selectKey|map|flatMap) /.test(reasons))
-    return "Java lets one side of a merge miss the repartition topic";
-  return undefined;
+/** The two serdes of a trial's texts differ in JSON's quotes. Only repartition topics lose them. */
+function withoutQuotes(outcome: Outcome): object {
+  const topics = Object.entries(outcome.topics).map(([name, lines]) => [
+    name,
+    name.endsWith("-repartition")
+      ? lines.map((line) => line.replace(/^(\w+) 22(\w*)22 /, "$1 $2 "))
+      : lines,
+  ]);
+  return comparable({ ...outcome, topics: Object.fromEntries(topics) });
 }

@@ -2,9 +2,8 @@
  * `merge.repartition.topics`, as Java does it: the repartitions below a key change become one,
  * directly below that change, or below a `merge` that stands above all of them.
  *
- * It does not follow Java into wrong results. A repartition stays where it is below a processor or
- * a join with a global table, since the topic would get values that its serde was not made for; and
- * below a `merge` with another key change, whose records would miss the topic.
+ * It does not follow Java into wrong results. A repartition stays where it is below a processor,
+ * which may change keys and values; and below a `merge` whose other side would miss the topic.
  */
 import { labelOf, type GraphNode } from "./graph.ts";
 import { repartitionNode } from "./repartition-node.ts";
@@ -28,7 +27,7 @@ export function mergeAsJava(wiring: Wiring): MergeOutcomes {
       if (!wiring.nodes.includes(node)) return false;
       const obstacle = pathsTo(wiring, top, node)
         .slice(1)
-        .find(({ operator }) => !KEEPS_RECORDS.has(operator));
+        .find(({ operator }) => !MOVABLE.has(operator));
       if (obstacle !== undefined)
         outcomes.set(node, notMerged(node, `${labelOf(obstacle)} stands between`));
       return obstacle === undefined;
@@ -54,11 +53,15 @@ function mergeBelow(
     const text = `moved above ${labelOf(moved[0] ?? first)}, so it carries every record of ${labelOf(top)}`;
     outcomes.set(first, moved[0] === first ? notMerged(first, ALONE) : { topic, text });
   }
-  wiring.insert(
-    repartitionNode(top, { topic, operator: first.operator, serdes: first.serdes }),
-    top,
-    moved,
+  // Java takes the first one's serde also where it was made for the results of a join.
+  const alike = group.find((node) =>
+    pathsTo(wiring, top, node)
+      .slice(1)
+      .every(({ operator }) => KEEPS_RECORDS.has(operator)),
   );
+  const { value } = (alike ?? top).serdes;
+  const serdes = value.async ? first.serdes : { ...first.serdes, value };
+  wiring.insert(repartitionNode(top, { topic, operator: first.operator, serdes }), top, moved);
   for (const node of group) wiring.remove(node);
 }
 
@@ -83,7 +86,7 @@ function belowMerges(wiring: Wiring, groups: Groups): Groups {
 function pathsTo(wiring: Wiring, top: GraphNode, node: GraphNode): GraphNode[] {
   const found = new Set([node]);
   for (const each of found) {
-    if (each !== node && !KEEPS_RECORDS.has(each.operator)) continue;
+    if (each !== node && !MOVABLE.has(each.operator)) continue;
     for (const parent of wiring.parents(each)) {
       if (parent !== top && wiring.keyChangeAt(parent) !== undefined) found.add(parent);
     }
@@ -100,6 +103,9 @@ export const KEEPS_RECORDS: ReadonlySet<string> = new Set([
   "branch",
   "merge",
 ]);
+
+/** A join between a key change and its repartition is one with a global table. */
+const MOVABLE = new Set([...KEEPS_RECORDS, "join", "leftJoin"]);
 
 /** The node itself, or the first above it, depth first. */
 function findAbove(

@@ -6,11 +6,14 @@ import { repartitionBytes, topicsRead } from "../tools.ts";
 
 const sales = topic("sales", { key: serdes.string, value: serdes.string });
 const isTenth = (key: string): boolean => key === "0";
-type Below = (rekeyed: KStream<string, string | null>) => unknown;
+type Below = (rekeyed: KStream<string, string | null>, builder: StreamsBuilder) => unknown;
 
 function belowKeyChange(below: Below): StreamsBuilder {
   const builder = new StreamsBuilder();
-  below(builder.stream(sales).selectKey((_key, sale) => sale!.charAt(0)));
+  below(
+    builder.stream(sales).selectKey((_key, sale) => sale!.charAt(0)),
+    builder,
+  );
   return builder;
 }
 
@@ -86,6 +89,20 @@ test("no optimizer moves a repartition across processValues", () => {
       topic: "a-repartition",
       text: "not merged, because processValues (own) stands between",
     });
+});
+
+test('"all" moves a repartition above a join with a global table, with the serde of that place', async () => {
+  const joining: Below = (stream, builder) =>
+    stream
+      .leftJoin(
+        builder.globalTable(topic("prices", sales)),
+        (key) => key,
+        () => 1,
+        { value: serdes.long },
+      )
+      .groupByKey()
+      .count();
+  assert.deepEqual(await costs(joining), ["1: 90", "1: 1010", "1: 90"]);
 });
 
 test("toMermaid draws nodes, stores and topics", () => {

@@ -1,0 +1,70 @@
+import { isDeepStrictEqual } from "node:util";
+import { byKey, type Outcome } from "./outcome.ts";
+import { branchesMeet, type Step } from "./trial.ts";
+
+/** The nodes of these operators, and the generated names of their kind. */
+interface NodeKind {
+  readonly operators: readonly string[];
+  readonly generated: RegExp;
+}
+
+export const KEY_CHANGES: NodeKind = {
+  operators: ["selectKey", "map", "flatMap", "groupBy", "process"],
+  generated: /^KSTREAM-(KEY-SELECT|MAP|FLATMAP|PROCESSOR)-\d+$/,
+};
+export const PROCESS_VALUES: NodeKind = {
+  operators: ["processValues"],
+  generated: /^KSTREAM-PROCESSVALUES-\d+$/,
+};
+
+/**
+ * Whether a node of this kind has lost a repartition topic below it, by `describe()` alone. Below a
+ * key change that splits a key's state over tasks, which no driver with one partition shows.
+ */
+export function losesTopicBelow(
+  { operators, generated }: NodeKind,
+  steps: readonly Step[],
+  { none, merged }: Record<"none" | "merged", Outcome>,
+): boolean {
+  const before = childrenIn(none);
+  const after = childrenIn(merged);
+  const named = steps
+    .filter(({ operator }) => operators.includes(operator))
+    .map(({ name }) => name);
+  return [...before.keys()]
+    .filter((node) => generated.test(node) || named.includes(node))
+    .some((node) => {
+      const reached = reachedFrom(node, before);
+      return [...reachedFrom(node, after)].some(
+        (each) => !reached.has(each) && !each.includes("-repartition-"),
+      );
+    });
+}
+
+/** The target topics in which a key has other results. Both outcomes are made without a cache. */
+export function changedResults(
+  steps: readonly Step[],
+  { none, merged }: Record<"none" | "merged", Outcome>,
+): string[] {
+  return (
+    steps
+      // Of two branches, either of two equal timestamps may come first.
+      .filter(({ operator }, index) => operator === "to" && !branchesMeet(steps, index))
+      .map(({ topic }) => topic!)
+      .filter(
+        (topic) =>
+          !isDeepStrictEqual(byKey(none.topics[topic] ?? []), byKey(merged.topics[topic] ?? [])),
+      )
+  );
+}
+
+function childrenIn({ description }: Outcome): Map<string, string[]> {
+  const nodes = description.matchAll(/(?:Source|Processor): (\S+) .*\n +--> (.*)/g);
+  return new Map(Array.from(nodes, ([, name, children]) => [name!, children!.split(", ")]));
+}
+
+function reachedFrom(node: string, children: ReadonlyMap<string, string[]>): Set<string> {
+  const reached = new Set([node]);
+  for (const each of reached) for (const child of children.get(each) ?? []) reached.add(child);
+  return reached;
+}
