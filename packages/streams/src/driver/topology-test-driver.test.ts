@@ -212,3 +212,26 @@ test("a processor that closes writes nothing more", () => {
   driver.close();
   assert.equal(driver.getKeyValueStore(rows).get("k"), null);
 });
+
+test("a processor cannot forward, write or commit from a callback that runs later", () => {
+  const builder = new StreamsBuilder();
+  const rows = stores.keyValue("rows");
+  const callbacks: (() => void)[] = [];
+  builder.stream(input).processValues(
+    (context) => ({
+      init: () => context.getStateStore(rows).put("k", "first"),
+      process: (record) =>
+        callbacks.push(
+          () => context.forward(record),
+          () => context.getStateStore(rows).put("k", "late"),
+          () => context.commit(),
+        ),
+    }),
+    { stores: [rows] },
+  );
+  using driver = new TopologyTestDriver(builder);
+  driver.inputTopic(input).pipeInput("a");
+  assert.equal(callbacks.length, 3);
+  for (const callback of callbacks) assert.throws(callback, /outside of init, process/);
+  assert.equal(driver.getKeyValueStore(rows).get("k"), "first");
+});

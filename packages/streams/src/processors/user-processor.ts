@@ -80,13 +80,16 @@ interface ProcessorRules {
 /** The node of `process` and `processValues`. */
 export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeFactory {
   return ({ name, task, forward, guard }) => {
-    let current = BEFORE_START;
-    let isClosed = false;
-    // Its task may have another owner by then.
-    const cause = (): StreamRecord =>
-      isClosed
-        ? invalid(`${name}: a processor cannot forward or write once it is closing.`)
-        : current;
+    let current: StreamRecord | undefined;
+    const cause = (): StreamRecord => current ?? refuseLateCall(name);
+    const during = <Result>(record: StreamRecord, work: () => Result): Result => {
+      current = record;
+      try {
+        return refusePromise(work());
+      } finally {
+        current = undefined;
+      }
+    };
     const context: ProcessorContext<unknown, unknown> = {
       applicationId: task.applicationId,
       taskId: task.id,
@@ -105,33 +108,35 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
         );
       },
       schedule(intervalMs, type, punctuate) {
-        const run = guard((record) => {
-          current = record;
-          refusePromise(punctuate(record.timestamp));
-        });
+        const run = guard((record) => void during(record, () => punctuate(record.timestamp)));
         return task.schedule(intervalMs, type, (timestamp) => run(punctuation(timestamp)));
       },
       recordMetadata() {
-        const { origin } = current;
+        const origin = current?.origin;
         return (
           origin && { topic: origin.topic, partition: origin.partition, offset: origin.offset }
         );
       },
       currentStreamTimeMs: () => task.streamTime,
       currentSystemTimeMs: () => task.nowMs(),
-      commit: () => task.requestCommit(),
+      commit: () => (current === undefined ? refuseLateCall(name) : task.requestCommit()),
     };
-    const processor = refusePromise(supply(context));
-    refusePromise(processor.init?.(context));
-    task.onClose(() => {
-      isClosed = true;
-      processor.close?.();
-    });
+    const processor = during(BEFORE_START, () => supply(context));
+    during(BEFORE_START, () => processor.init?.(context));
+    task.onClose(() => processor.close?.());
     return (record) => {
-      const { key, value, timestamp, headers } = (current = record);
-      refusePromise(processor.process({ key, value, timestamp, headers }));
+      const { key, value, timestamp, headers } = record;
+      during(record, () => processor.process({ key, value, timestamp, headers }));
     };
   };
+}
+
+/** A later call could fall into the middle of a commit, or come after the task has moved. */
+function refuseLateCall(node: string): never {
+  invalid(
+    `${node}: a processor forwards, writes or commits outside of init, process and its ` +
+      `punctuators, as from a timer, a promise or close. Use context.schedule for later work.`,
+  );
 }
 
 const BEFORE_START = punctuation(0);
