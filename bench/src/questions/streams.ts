@@ -4,6 +4,7 @@ import { Dice } from "../../../conformance/src/differential/dice.ts";
 import { newFolder } from "../../../conformance/src/runner/folders.ts";
 import { RunningProcess } from "../../../conformance/src/runner/processes.ts";
 import { compiledProgram, javaStreams } from "../../../conformance/src/streams/java-streams.ts";
+import { mergeWalJob } from "../../../packages/streams/src/node/merge-wal.job.ts";
 import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import { compiled } from "../load/compiled.ts";
 import { cpuSecondsOf, memoryOf } from "../measure/process-usage.ts";
@@ -79,16 +80,26 @@ export const streamsRestartQuestion: Question = {
   async ask(report, { rounds }) {
     await using bench = await WordCountBench.start(report);
     await bench.write(KEYS_ON_DISK, (index) => `w${index}`);
-    let program = bench.startOurs("restarted");
-    await bench.counted(KEYS_ON_DISK, program);
-    program.endInput();
-    await program.exited;
-    const [p99, longest] = JSON.parse(program.stdout) as [number, number];
     report.line(
-      `\nPauses of the event loop while it counts ${KEYS_ON_DISK} new keys: p99 ` +
-        `${p99.toFixed(0)} ms, longest ${longest.toFixed(0)} ms`,
+      `\nPauses of the event loop while it counts ${KEYS_ON_DISK} new keys, one run each:`,
     );
-    program = bench.startOurs("restarted");
+    for (const [id, flags] of Object.entries({
+      restarted: [],
+      small: ["--max-semi-space-size=4"],
+    })) {
+      const counting = bench.startOurs(id, "at_least_once", flags);
+      await bench.counted(KEYS_ON_DISK, counting);
+      const cost = `${cpuSecondsOf(counting.pid)} CPU-seconds, peak ${memoryOf(counting.pid).peakMb.toFixed(0)} MB`;
+      counting.endInput();
+      await counting.exited;
+      const [p50, p99, longest] = (JSON.parse(counting.stdout) as number[]).map((ms) =>
+        ms.toFixed(1),
+      );
+      report.line(
+        `  ${["node", ...flags].join(" ")}: p50 ${p50} ms, p99 ${p99} ms, longest ${longest} ms; ${cost}`,
+      );
+    }
+    let program = bench.startOurs("restarted");
     const spreads = new Spreads();
     for (let round = 0; round < rounds; round += 1) {
       const latencies: number[] = [];
@@ -138,8 +149,10 @@ class WordCountBench implements AsyncDisposable {
 
   static async start(report: Report): Promise<WordCountBench> {
     const { broker } = (await startAll(await present(report, [naruInPageCache])))[0]!;
-    const bench = new WordCountBench(broker.bootstrap, await compiled("streams"), () =>
-      broker.stop(),
+    const bench = new WordCountBench(
+      broker.bootstrap,
+      await compiled("streams", [mergeWalJob]),
+      () => broker.stop(),
     );
     await bench.#kafka
       .admin()
@@ -147,14 +160,18 @@ class WordCountBench implements AsyncDisposable {
     return bench;
   }
 
-  startOurs(applicationId: string, processingGuarantee?: string): RunningProcess {
+  startOurs(
+    applicationId: string,
+    processingGuarantee?: string,
+    flags: readonly string[] = [],
+  ): RunningProcess {
     const options = {
       applicationId,
       processingGuarantee,
       bootstrapServers: this.bootstrap,
       stateDir: this.stateDir,
     };
-    return new RunningProcess(process.execPath, [this.#program, JSON.stringify(options)]);
+    return new RunningProcess(process.execPath, [...flags, this.#program, JSON.stringify(options)]);
   }
 
   async write(length: number, line: (index: number) => string): Promise<void> {

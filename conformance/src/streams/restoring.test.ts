@@ -122,3 +122,50 @@ test("at least once, a store does not remember a record whose result was never w
     await stage.send([["a", "duplicate"]]);
     assert.deepEqual(await stage.results(), ["a=first"]);
   }));
+
+test("a serde that fails while a source topic is restored fails the start, and loses no row", () =>
+  Stage.run(1, async (stage) => {
+    let isRegistryDown = false;
+    const value = {
+      serialize: (plain: string) => plain,
+      deserialize: (bytes: Buffer) => (isRegistryDown ? assert.fail("no registry") : String(bytes)),
+    };
+    const builder = new StreamsBuilder();
+    const table = builder.table(topic(input.name, { ...text, value }), { store: "rows" });
+    const start = () => stage.start(builder, { topologyOptimization: "all" });
+    const first = await start();
+    await stage.send([["k", "1"]]);
+    await first.close();
+    isRegistryDown = true;
+    await assert.rejects(start(), {
+      code: "DESERIALIZATION_FAILED",
+      message: /offset 0 failed: no registry/,
+    });
+    isRegistryDown = false;
+    assert.equal(await (await start()).store(table).get("k"), "1");
+  }));
+
+// Streamiz 271
+test("windows whose retention is over are restored, and read again after the offsets are reset", () =>
+  Stage.run(1, async (stage) => {
+    const builder = new StreamsBuilder();
+    builder
+      .stream(input)
+      .groupByKey()
+      .windowedBy({ sizeMs: 10, graceMs: 0 })
+      .reduce((_old, value) => value)
+      .toStream(({ key }) => key)
+      .to(output);
+    const first = await stage.start(builder);
+    await stage.send([
+      ["k", "old", 1],
+      ["k", "new", 900_000],
+    ]);
+    await first.close();
+    await stage.kafka
+      .admin()
+      .alterConsumerGroupOffsets("app", [{ topic: input.name, partition: 0, offset: 0 }]);
+    await stage.start(builder);
+    await stage.sim.clock.after(2_000);
+    assert.deepEqual(await stage.results(), ["k=old", "k=new", "k=old", "k=new"]);
+  }));

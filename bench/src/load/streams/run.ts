@@ -1,5 +1,5 @@
 // Word count until standard input ends: run.ts OPTIONS-AS-JSON. Its last line has the pauses of the
-// event loop in milliseconds, p99 and the longest.
+// event loop in milliseconds: p50, p99 and the longest.
 import { once } from "node:events";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { Kafka } from "@naru/client";
@@ -15,4 +15,4 @@ await streams.start();
 const pauses = monitorEventLoopDelay({ resolution: 1 });
 pauses.enable();
 await once(process.stdin.resume(), "end");
-console.log(JSON.stringify([pauses.percentile(99) / 1e6, pauses.max / 1e6]));
+console.log(JSON.stringify([50, 99, 100].map((share) => pauses.percentile(share) / 1e6)));

@@ -37,6 +37,7 @@ export class AssignedTask {
    */
   readonly #resetOffsets = new Map<string, number>();
   #restore: { readonly controller: AbortController; readonly done: Promise<void> } | undefined;
+  #beganAtLatest = false;
   #outcome: RestoredTask | Error | undefined;
 
   constructor(layout: TaskLayout, options: AssignedTaskOptions) {
@@ -53,6 +54,8 @@ export class AssignedTask {
     if (this.running !== undefined || this.#outcome === undefined) return;
     if (!("offsets" in this.#outcome)) throw this.#outcome;
     this.running = new RunningTask(this.#options, this.#options.consumer, this.#outcome);
+    // Without an offset, the start after a crash would pass over all records until then.
+    if (this.#beganAtLatest) this.running.task.requestCommit();
   }
 
   /** Forgets all that was not committed to its storages, and closes their files. */
@@ -107,7 +110,7 @@ export class AssignedTask {
     this.#storages.set(spec.name, storage);
     const store = createStore(host, { spec, storage, partition, marks });
     if (layout.topic(store.options.topic)?.partitions[partition] === undefined) return store;
-    const restore = new StoreRestore(this.#options, store, { signal });
+    const restore = new StoreRestore(this.#options, store, { signal, taskId: id });
     await restore.plan(
       [partition],
       offsets.find(({ topic }) => topic === store.options.topic)?.offset,
@@ -148,6 +151,7 @@ export class AssignedTask {
         [{ topic, partition }],
         { signal },
       );
+      this.#beganAtLatest ||= isLatest;
       this.#resetOffsets.set(topic, found!.offset);
     }
     return { topic, partition, offset: this.#resetOffsets.get(topic)! };

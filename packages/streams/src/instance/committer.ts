@@ -88,9 +88,11 @@ export class Committer {
     ) {
       const largest = stores.reduce((a, b) => (cachedBytesOf(a) >= cachedBytesOf(b) ? a : b));
       // Clean entries go first, a quarter at a time.
-      if (largest.logged.cleanBytes > 0)
-        largest.logged.shrink(cachedBytesOf(largest) * 0.75 - largest.dirtyBytes);
-      else await this.#parts.pacer.run(largest.flush(), () => this.#collector.drain());
+      const steps =
+        largest.logged.cleanBytes > 0
+          ? largest.logged.shrink(cachedBytesOf(largest) * 0.75 - largest.dirtyBytes)
+          : largest.flush();
+      await this.#parts.pacer.run(steps, () => this.#collector.drain());
     }
   }
 

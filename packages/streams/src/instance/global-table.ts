@@ -2,7 +2,6 @@ import { deferred } from "@naru/runtime";
 import type { Storage } from "../state/storage.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import { TaskMarks } from "../state/task-marks.ts";
-import { Failures } from "../task/failures.ts";
 import { createStore } from "../task/task-host.ts";
 import { CHECKPOINT_INTERVAL_MS, consumerOf, type InstanceParts } from "./instance-parts.ts";
 import { Retries } from "./retries.ts";
@@ -30,8 +29,6 @@ export class GlobalTable {
     const parts = this.#parts;
     const { kafka, host, folder, layout } = parts;
     const spec = this.#spec;
-    // Each instance reads the same bad record, so none writes a dead letter.
-    const failures = new Failures({ ...host, send: () => {} }, "global");
     await using consumer = consumerOf(parts);
     const retries = new Retries(kafka, host.settings.taskTimeoutMs, signal);
     return await retries.run(async () => {
@@ -42,7 +39,7 @@ export class GlobalTable {
         partition: 0,
         marks: new TaskMarks(),
       });
-      const attempt = new StoreRestore(parts, store, { signal, failures });
+      const attempt = new StoreRestore(parts, store, { signal, taskId: "global" });
       await attempt.plan(
         layout.topic(store.options.topic)!.partitions.map(({ partition }) => partition),
       );

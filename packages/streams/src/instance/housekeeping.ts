@@ -11,7 +11,7 @@ const INTERVAL_MS_MIN = 100;
  */
 export function housekeeping(
   parts: InstanceParts,
-  local: LocalTasks,
+  local: LocalTasks | undefined,
   signal: AbortSignal,
 ): Promise<never>[] {
   const { settings, logger } = parts.host;
@@ -20,22 +20,29 @@ export function housekeeping(
     subject: string,
     chore: () => Promise<void>,
   ): Promise<never> => {
-    for (let hasFailed = false; ;) {
+    for (let lastError: unknown; ;) {
       await parts.kafka.runtime.clock.after(Math.max(intervalMs, INTERVAL_MS_MIN), signal);
       try {
         await chore();
-        hasFailed = false;
+        lastError = undefined;
       } catch (error) {
         signal.throwIfAborted();
         // Only the second time counts: a broker that has just started may not know a topic yet.
-        if (hasFailed && isStreamsError(error)) throw error;
-        if (!hasFailed)
+        if (isStreamsError(lastError) && isStreamsError(error)) throw error;
+        if (lastError === undefined)
           logger.warn(`streams: ${subject} failed, and is tried again. ${messageOf(error)}`);
-        hasFailed = true;
+        lastError = error;
       }
     }
   };
+  const watch = every(WATCH_INTERVAL_MS, "checking the topics", async () => {
+    const before = local?.assignor.layout;
+    await parts.layout.refresh();
+    if (local?.assignor.layout !== before) local?.layoutChanged();
+  });
+  if (local === undefined) return [watch];
   return [
+    watch,
     every(
       settings.repartitionPurgeIntervalMs,
       "purging repartition topics",
@@ -46,11 +53,6 @@ export function housekeeping(
       "deleting the files of moved tasks",
       cleaning(parts, local),
     ),
-    every(WATCH_INTERVAL_MS, "checking the topics", async () => {
-      const before = local.assignor.layout;
-      await parts.layout.refresh();
-      if (local.assignor.layout !== before) local.layoutChanged();
-    }),
   ];
 }
 

@@ -104,7 +104,7 @@ export class Instance implements QueriedInstance {
   stop({ timeoutMs = CLOSE_TIMEOUT_MS, leaveGroup = this.#leavesGroup }: CloseOptions = {}): void {
     const { clock } = this.#kafka.runtime;
     if (this.phase === "created") this.phase = "ended";
-    if (this.phase === "ended" || timeoutMs >= this.#leftMs) return;
+    if (this.phase === "ended" || timeoutMs > this.#leftMs) return;
     this.phase = "stopping";
     this.#leavesGroup = leaveGroup;
     this.#deadline?.timer.cancel();
@@ -173,12 +173,12 @@ export class Instance implements QueriedInstance {
   async #runTasks(parts: InstanceParts): Promise<void> {
     const { signal } = this.#stopping;
     this.#hasOnlyGlobals = this.layout.tasks.length === 0;
-    if (this.#hasOnlyGlobals) return this.#announce();
-    const loop = new StreamLoop(parts, this.#collector, signal);
-    this.local = loop.local;
-    for (const chore of housekeeping(parts, loop.local, signal))
+    const loop = this.#hasOnlyGlobals ? undefined : new StreamLoop(parts, this.#collector, signal);
+    this.local = loop?.local;
+    for (const chore of housekeeping(parts, this.local, signal))
       chore.catch((error: unknown) => this.#fail(error));
-    await loop.run(() => this.#announce());
+    this.#announce();
+    await loop?.run(() => this.#announce());
   }
 
   #fail(error: unknown): void {

@@ -1,8 +1,8 @@
 import type { Clock } from "@naru/runtime";
-import type { Steps } from "../state/logged-rows.ts";
+import type { Steps } from "../state/steps.ts";
 
-/** The event loop is to get a turn every 10 ms. The rest is for sending the slice's results. */
-const SLICE_MS = 6;
+/** The event loop is to get a turn every 10 ms. Sending a slice's results takes as long again. */
+const SLICE_MS = 2;
 /** A virtual clock stands still meanwhile, so steps are counted, too. */
 const SLICE_STEPS_MAX = 10_000;
 

@@ -1,5 +1,6 @@
 import type {
   Consumer,
+  GroupMetadata,
   Kafka,
   OffsetToCommit,
   PartialFailureError,
@@ -98,11 +99,15 @@ export class RecordCollector {
     const writer = await this.#writer();
     // A close that has timed out has dropped records which these offsets stand for.
     if (!this.#isOpen) throw new ClosedError("The instance was closed before its commit.");
-    const member = consumer.groupMetadata();
-    // The coordinator would take offsets without a generation as those of a tool.
-    if (member.generationId < 0) throw tasksLost();
+    // A member that has lost its tasks gets no new generation before the loop has closed them.
+    const currentGroup = (): GroupMetadata => {
+      // The coordinator would take offsets without a generation as those of a tool.
+      if (consumer.groupMetadata().generationId < 0) throw tasksLost();
+      return consumer.groupMetadata();
+    };
+    const member = currentGroup();
     if (!("commit" in writer)) return consumer.commit(offsets);
-    await writer.sendOffsets(offsets, member);
+    await writer.sendOffsets(offsets, member, { currentGroup });
     await writer.commit();
     for (const [key, { metIn }] of this.#refused) if (metIn === writer) this.#refused.delete(key);
     this.#transaction = undefined;

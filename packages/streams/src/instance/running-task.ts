@@ -119,7 +119,7 @@ export class RunningTask {
 
   /** Commits the rows of its stores. All that it has processed must be committed. */
   async checkpoint({ isDue }: { readonly isDue: boolean }): Promise<void> {
-    const { layout, pacer } = this.#parts;
+    const { layout, pacer, kafka } = this.#parts;
     for (const store of this.task.stores.filter(({ logged }) => logged.pendingBytes > 0)) {
       const { topic, partition } = store.options;
       const topicId = layout.topic(topic)?.topicId;
@@ -130,6 +130,7 @@ export class RunningTask {
       await pacer.run(
         store.checkpoint({ topicId: topicId ?? "", offsets: { [partition]: offset } }),
       );
+      await store.logged.storage.afterCommit?.(kafka.runtime.workers);
     }
   }
 

@@ -1,8 +1,9 @@
 import type { Consumer, TopicPartition } from "@naru/client";
 import type { Store } from "../state/store.ts";
 import type { InputRecord } from "../stream-record.ts";
-import type { Failures } from "../task/failures.ts";
+import { Failures } from "../task/failures.ts";
 import { SourceReader } from "../task/source-reader.ts";
+import { noMetrics } from "../task/task-host.ts";
 import { PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
 import { unlessAborted } from "./retries.ts";
 
@@ -22,13 +23,17 @@ export class StoreRestore {
   constructor(
     parts: InstanceParts,
     store: Store,
-    options: { signal: AbortSignal; failures?: Failures },
+    options: { signal: AbortSignal; taskId: string },
   ) {
     const source = parts.host.plan.restoredFrom.get(store.options.spec.name);
     this.#parts = parts;
     this.#store = store;
     this.#signal = options.signal;
-    this.#reader = source && new SourceReader({ ...options, source, topic: source.topics[0]! });
+    // A bad record of a task was counted and got its dead letter when it was first read. One of a
+    // global table gets none, since each instance reads it.
+    const metrics = source?.isGlobal === true ? parts.host.metrics : noMetrics();
+    const failures = new Failures({ ...parts.host, metrics, send: () => {} }, options.taskId);
+    this.#reader = source && new SourceReader({ failures, source, topic: source.topics[0]! });
   }
 
   get isDone(): boolean {
@@ -69,8 +74,7 @@ export class StoreRestore {
 
   /** Reads up to the ends that `plan` has found. */
   async run(consumer: Consumer): Promise<void> {
-    await unlessAborted(consumer.assign(this.#partitions), this.#signal);
-    for (const place of this.#partitions) consumer.seek(place);
+    await this.#assign(consumer);
     const { clock } = this.#parts.kafka.runtime;
     let reportMs = clock.monotonicMs() + REPORT_INTERVAL_MS;
     for (let timeoutMs = POLL_MS_MIN; !this.isDone;) {
@@ -84,14 +88,23 @@ export class StoreRestore {
     }
   }
 
-  /** After `run`: reads on until the signal aborts. */
+  /** After `run`: reads on, also in new partitions, until the signal aborts. */
   async follow(consumer: Consumer, checkpointIntervalMs: number): Promise<never> {
     const { clock } = this.#parts.kafka.runtime;
-    for (const place of this.#partitions) {
-      place.end = Infinity;
-      consumer.seek(place);
-    }
-    for (;;) {
+    const { topic } = this.#store.options;
+    for (let followedCount = 0; ;) {
+      const { partitions } = this.#parts.layout.topic(topic)!;
+      if (partitions.length > followedCount) {
+        const offsets = this.#offsets;
+        this.#partitions = partitions.map(({ partition }) => ({
+          topic,
+          partition,
+          offset: offsets[partition] ?? 0,
+          end: Infinity,
+        }));
+        followedCount = partitions.length;
+        await this.#assign(consumer);
+      }
       // Also without changes: it throws when a join or a query has found the file damaged.
       await this.#checkpoint();
       const dueMs = clock.monotonicMs() + checkpointIntervalMs;
@@ -111,6 +124,15 @@ export class StoreRestore {
 
   get #topicId(): string {
     return this.#parts.layout.topic(this.#store.options.topic)!.topicId;
+  }
+
+  get #offsets(): Record<number, number> {
+    return Object.fromEntries(this.#partitions.map(({ partition, offset }) => [partition, offset]));
+  }
+
+  async #assign(consumer: Consumer): Promise<void> {
+    await unlessAborted(consumer.assign(this.#partitions), this.#signal);
+    for (const place of this.#partitions) consumer.seek(place);
   }
 
   async #poll(consumer: Consumer, timeoutMs: number): Promise<number> {
@@ -139,11 +161,10 @@ export class StoreRestore {
   }
 
   async #checkpoint(): Promise<void> {
-    const offsets = Object.fromEntries(
-      this.#partitions.map(({ partition, offset }) => [partition, offset]),
-    );
-    await this.#parts.pacer.run(this.#store.checkpoint({ topicId: this.#topicId, offsets }));
+    const { pacer, kafka } = this.#parts;
+    await pacer.run(this.#store.checkpoint({ topicId: this.#topicId, offsets: this.#offsets }));
+    await this.#store.logged.storage.afterCommit?.(kafka.runtime.workers);
     // The record cache's bound is kept among running tasks only.
-    this.#store.logged.shrink(0);
+    await pacer.run(this.#store.logged.shrink(0));
   }
 }

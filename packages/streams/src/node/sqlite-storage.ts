@@ -4,23 +4,31 @@
  * With a write-ahead log and `synchronous=NORMAL`, a power cut may take back the last commits but
  * leaves the file whole; the changelog gives them again. Pages have no checksums: SQLite notices a
  * damaged tree, but not a changed byte inside a value.
+ *
+ * A transaction is always open, so a read takes no file lock of its own. A commit only appends to
+ * the log: a thread copies that into the file and waits for the disk.
  */
 import * as fs from "node:fs";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
-import { messageOf } from "@naru/runtime";
+import { messageOf, type Workers } from "@naru/runtime";
 import { bufferOf, bytesOf, type Bytes } from "../bytes/bytes.ts";
 import type { KeyRange } from "../state/sorted-map.ts";
 import type { Checkpoint, Row, Storage, Write } from "../state/storage.ts";
 import { paged } from "../state/write-layer.ts";
 import { StreamsError } from "../streams-error.ts";
+import { mergeWal, mergeWalJob } from "./merge-wal.job.ts";
 
 const SCHEMA = `
-  PRAGMA locking_mode = EXCLUSIVE;
+  PRAGMA busy_timeout = 5000;
   PRAGMA journal_mode = WAL;
   PRAGMA synchronous = NORMAL;
+  PRAGMA wal_autocheckpoint = 0;
   CREATE TABLE IF NOT EXISTS entries (key BLOB PRIMARY KEY, value BLOB, timestamp INTEGER)
     WITHOUT ROWID;
-  CREATE TABLE IF NOT EXISTS checkpoint (id INTEGER PRIMARY KEY, json TEXT);`;
+  CREATE TABLE IF NOT EXISTS checkpoint (id INTEGER PRIMARY KEY, json TEXT);
+  BEGIN;`;
+/** SQLite's own default: 1,000 pages. */
+const WAL_BYTES_MAX = 4_096_000;
 
 const queries = {
   get: "SELECT value, timestamp FROM entries WHERE key = ?",
@@ -59,7 +67,6 @@ class SqliteStorage implements Storage {
   readonly #path: string;
   readonly #statements: Record<keyof typeof queries, StatementSync>;
   #database: DatabaseSync | undefined;
-  #isWriting = false;
   /** The first failure. Nothing is read or written after it. */
   #error: StreamsError | undefined;
 
@@ -100,8 +107,6 @@ class SqliteStorage implements Storage {
 
   write({ key, value, timestamp }: Write): void {
     this.#call(() => {
-      if (!this.#isWriting) this.#database?.exec("BEGIN");
-      this.#isWriting = true;
       if (value === null) this.#statements.delete.run(blob(key));
       else this.#statements.put.run(blob(key), blob(value), timestamp);
     });
@@ -111,15 +116,26 @@ class SqliteStorage implements Storage {
     this.#call(() => {
       const json = JSON.stringify(checkpoint);
       if (json !== JSON.stringify(this.checkpoint)) this.#statements.checkpoint.run(json);
-      if (this.#isWriting) this.#database?.exec("COMMIT");
+      this.#database?.exec("COMMIT; BEGIN");
     });
-    this.#isWriting = false;
     this.checkpoint = checkpoint;
+  }
+
+  async afterCommit(workers: Workers): Promise<void> {
+    const path = this.#path;
+    if ((fs.statSync(`${path}-wal`, { throwIfNoEntry: false })?.size ?? 0) < WAL_BYTES_MAX) return;
+    // A bundled application may lack the job's file.
+    const failure = await workers.run(mergeWalJob, path).catch(() => mergeWal(path));
+    this.#call(() => {
+      if (failure !== undefined) throw Object.assign(new Error(failure.message), failure);
+      // The log starts anew only for a transaction that began after the merge.
+      this.#database?.exec("COMMIT; BEGIN");
+    });
   }
 
   clear(): void {
     this.#call(() =>
-      this.#database?.exec("BEGIN; DELETE FROM checkpoint; DELETE FROM entries; COMMIT"),
+      this.#database?.exec("DELETE FROM checkpoint; DELETE FROM entries; COMMIT; BEGIN"),
     );
     this.checkpoint = undefined;
   }
@@ -147,7 +163,7 @@ class SqliteStorage implements Storage {
         "The changelog has its rows: make room on the disk, or set another stateDir, and start again.";
       return new StreamsError("STORE_FAILED", `${found} ${advice}`, { cause });
     }
-    for (const suffix of ["-wal", ""]) fs.rmSync(this.#path + suffix, { force: true });
+    for (const suffix of ["-wal", "-shm", ""]) fs.rmSync(this.#path + suffix, { force: true });
     return new StreamsError(
       "STORE_DAMAGED",
       `${found} The file is deleted, and restored from its changelog.`,

@@ -1,10 +1,8 @@
 import type { Bytes } from "../bytes/bytes.ts";
 import type { KeyRange } from "./sorted-map.ts";
+import { sortInSteps, type Steps } from "./steps.ts";
 import { isRow, type Checkpoint, type Row, type Storage, type Write } from "./storage.ts";
 import { firstRows, paged, WriteLayer } from "./write-layer.ts";
-
-/** Long work in small steps. Its caller gives the event loop a turn between them. */
-export type Steps = Generator<void, void>;
 
 /**
  * The rows of a store as its changelog has them. Writes stay in memory until `checkpoint`, so an
@@ -47,10 +45,11 @@ export class LoggedRows {
   }
 
   /** Drops the oldest clean entries until so many bytes are left. */
-  shrink(cleanBytes: number): void {
+  *shrink(cleanBytes: number): Steps {
     for (const { key } of this.#clean?.values() ?? []) {
       if (this.cleanBytes <= cleanBytes) return;
       this.#clean?.delete(key);
+      yield;
     }
   }
 
@@ -61,7 +60,11 @@ export class LoggedRows {
   *checkpoint(checkpoint: Checkpoint, liveFrom: Bytes): Steps {
     const { storage } = this;
     // A B-tree takes keys in their order twice as fast.
-    for (const write of this.#pending.range({ from: liveFrom })) {
+    const writes = yield* sortInSteps([...this.#pending.values()], (a, b) =>
+      a.key < b.key ? -1 : 1,
+    );
+    for (const write of writes) {
+      if (write.key < liveFrom) continue;
       storage.write(write);
       if (isRow(write)) this.#clean?.put(write);
       else this.#clean?.delete(write.key);

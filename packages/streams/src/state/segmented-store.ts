@@ -12,7 +12,7 @@ import { assert } from "@naru/runtime";
 import { int32, int64, int64At, type Bytes } from "../bytes/bytes.ts";
 import type { Windowed } from "../bytes/windowed-serdes.ts";
 import { NO_HEADERS, type StreamRecord } from "../stream-record.ts";
-import type { Steps } from "./logged-rows.ts";
+import type { Steps } from "./steps.ts";
 import type { KeyRange } from "./sorted-map.ts";
 import type { Checkpoint, Row, Write } from "./storage.ts";
 import type { StoreShape } from "./store-spec.ts";

@@ -17,6 +17,11 @@ export class SortedMap<Value> {
   /** All keys in order, in runs that are never empty. */
   #runs: Bytes[][] | undefined;
 
+  /** With `sortsAtOnce` it keeps the order from the start, so no `range` sorts all keys. */
+  constructor({ sortsAtOnce = false } = {}) {
+    if (sortsAtOnce) this.#runs = [];
+  }
+
   get size(): number {
     return this.#values.size;
   }

@@ -1,3 +1,4 @@
+import type { Workers } from "@naru/runtime";
 import type { Bytes } from "../bytes/bytes.ts";
 import { SortedMap, type KeyRange } from "./sorted-map.ts";
 
@@ -32,6 +33,8 @@ export interface Storage {
   range(range: KeyRange): Iterable<Row>;
   write(write: Write): void;
   commit(checkpoint: Checkpoint): void;
+  /** Slow work on its file, off the event loop. It may be read meanwhile, but not written. */
+  afterCommit?(workers: Workers): Promise<void>;
   /** Deletes all rows and the checkpoint. */
   clear(): void;
   close(): void;
@@ -40,7 +43,7 @@ export interface Storage {
 /** Rows that live as long as their task stays in this process. */
 export class MemoryStorage implements Storage {
   checkpoint: Checkpoint | undefined;
-  #rows = new SortedMap<Row>();
+  #rows = new SortedMap<Row>({ sortsAtOnce: true });
 
   get(key: Bytes): Row | undefined {
     return this.#rows.get(key);
@@ -60,7 +63,7 @@ export class MemoryStorage implements Storage {
   }
 
   clear(): void {
-    this.#rows = new SortedMap();
+    this.#rows = new SortedMap({ sortsAtOnce: true });
     this.checkpoint = undefined;
   }
 

@@ -11,8 +11,9 @@
 import { bytesOf, payloadOf, successor, type Bytes } from "../bytes/bytes.ts";
 import { codecOf, type AnySerde, type Codec } from "../bytes/codec.ts";
 import type { Change, InputRecord, OutputRecord, StreamRecord } from "../stream-record.ts";
-import { LoggedRows, type Steps } from "./logged-rows.ts";
+import { LoggedRows } from "./logged-rows.ts";
 import type { KeyRange } from "./sorted-map.ts";
+import { sortInSteps, type Steps } from "./steps.ts";
 import { isRow, type Checkpoint, type Row, type Storage, type Write } from "./storage.ts";
 import type { StoreSpec } from "./store-spec.ts";
 import type { TaskMarks } from "./task-marks.ts";
@@ -151,7 +152,10 @@ export class Store {
   }
 
   *flush(): Steps {
-    for (const write of [...this.#dirty.values()].sort((a, b) => a.order - b.order)) {
+    for (const write of yield* sortInSteps(
+      [...this.#dirty.values()],
+      (a, b) => a.order - b.order,
+    )) {
       // A processor below may have written the key again.
       if (this.#dirty.get(write.key) === write) this.#dirty.delete(write.key);
       this.#flush(write);

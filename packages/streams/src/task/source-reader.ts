@@ -10,7 +10,7 @@ import type { Failures } from "./failures.ts";
 export interface SourceReaderOptions {
   readonly source: SourceNode;
   readonly topic: Topic;
-  /** Without them a bad record is passed over in silence: it was judged when it was first read. */
+  /** They decide on bad records. `prepare` alone needs none. */
   readonly failures?: Failures;
   /** Whether records keep their bytes, for dead letters. */
   readonly keepsInput?: boolean;

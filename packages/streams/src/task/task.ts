@@ -5,7 +5,7 @@ import type {
   PunctuationType,
   TaskContext,
 } from "../processors/node-context.ts";
-import type { Steps } from "../state/logged-rows.ts";
+import type { Steps } from "../state/steps.ts";
 import type { Store } from "../state/store.ts";
 import type { Mark, TaskMarks } from "../state/task-marks.ts";
 import type { InputRecord } from "../stream-record.ts";

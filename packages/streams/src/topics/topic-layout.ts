@@ -71,22 +71,22 @@ export class TopicLayout {
   /** Looks at the topics again, and throws if they do not fit any more. */
   async refresh(): Promise<void> {
     const { topics, counts } = await this.#inspect();
-    const unseen = this.internal.find(({ name }) => !topics.has(name));
-    if (unseen !== undefined)
-      throw new ProtocolError(
-        "UNKNOWN_TOPIC_OR_PARTITION",
-        `Internal topic ${unseen.name} is unknown to the broker that was asked.`,
-      );
     const replaced = [...this.#topics.values()].find(
       ({ name, topicId }) => topics.get(name)?.topicId !== topicId,
     );
     if (replaced !== undefined) {
       throw new StreamsError(
         "MISSING_SOURCE_TOPIC",
-        `Topic ${replaced.name} was deleted and created again while the application ran. Start ` +
-          `the application again.`,
+        `Topic ${replaced.name} was deleted while the application ran. Start it again to go on ` +
+          `without that topic's records, or run 'naru streams reset' first to start over.`,
       );
     }
+    const unseen = this.internal.find(({ name }) => !topics.has(name));
+    if (unseen !== undefined)
+      throw new ProtocolError(
+        "UNKNOWN_TOPIC_OR_PARTITION",
+        `Internal topic ${unseen.name} is unknown to the broker that was asked.`,
+      );
     this.#topics = topics;
     this.tasks = this.subTopologies
       .filter(({ isGlobal }) => !isGlobal)

@@ -1,0 +1,98 @@
+// Groups and topics that change while an application runs.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { topic } from "@naru/client";
+import { StreamsBuilder } from "@naru/streams";
+import { counting, exactlyOnce, input, output, Stage, text } from "./stage.ts";
+
+for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const) {
+  test(`${processingGuarantee}: a task that stays is not restarted by a commit during a rebalance`, () =>
+    Stage.run(1, async (stage) => {
+      const builder = new StreamsBuilder();
+      builder.stream(input).process((context) => {
+        context.schedule(1, "wallClockTime", () => context.commit());
+        return { process() {} };
+      });
+      const options = { processingGuarantee, consumer: { heartbeatIntervalMs: 20 } };
+      const one = await stage.start(builder, options);
+      for (let round = 0; round < 5; round += 1)
+        await (await stage.start(builder, options, "two")).close();
+      assert.deepEqual(stage.warnings, []);
+      assert.equal(one.metrics()["task-created-total"], 1);
+    }));
+}
+
+test("a global table follows a partition that is added to its topic", () =>
+  Stage.run(1, async (stage) => {
+    const builder = new StreamsBuilder();
+    const table = builder.globalTable(input);
+    await stage.send([["old", "1"]]);
+    const store = (await stage.start(builder)).store(table);
+    await stage.kafka.admin().createPartitions([{ name: input.name, totalCount: 2 }]);
+    await stage.kafka.producer().send({ topic: input, partition: 1, key: "new", value: "2" });
+    await stage.sim.clock.after(20_000);
+    await stage.kafka.producer().send({ topic: input, partition: 0, key: "old", value: "3" });
+    await stage.sim.clock.after(1_000);
+    assert.deepEqual([await store.get("new"), await store.get("old")], ["2", "3"]);
+  }));
+
+// Streamiz 108
+test("committed records are deleted from repartition topics, and from no others", () =>
+  Stage.run(1, async (stage) => {
+    await stage.start(counting().builder, { ...exactlyOnce, repartitionPurgeIntervalMs: 500 });
+    await stage.send([["1", "a"]]);
+    const left = await Promise.all(
+      [input.name, "app-counts-repartition", "app-counts-changelog"].map((name) =>
+        stage.records(name),
+      ),
+    );
+    assert.deepEqual(
+      left.map(({ length }) => length),
+      [1, 0, 1],
+    );
+  }));
+
+// Spring Cloud Stream's Kafka binder 467
+test("the autoOffsetReset of a source wins over that of the application", () =>
+  Stage.run(1, async (stage) => {
+    await stage.send([["k", "old"]]);
+    await stage.send([["k", "price"]], "prices");
+    const builder = new StreamsBuilder();
+    const prices = builder.table(topic("prices", text), { autoOffsetReset: "earliest" });
+    builder
+      .stream(input)
+      .leftJoin(prices, (value, price) => `${value} ${price}`)
+      .to(output);
+    await stage.start(builder, { autoOffsetReset: "latest" });
+    await stage.send([["k", "new"]]);
+    assert.deepEqual(await stage.results(), ["k=new price"]);
+  }));
+
+test('autoOffsetReset "latest" holds for the first start only, also when that is killed early', () =>
+  Stage.run(1, async (stage) => {
+    await stage.start(counting().builder, { autoOffsetReset: "latest" });
+    await stage.sim.clock.after(1_000);
+    stage.kill();
+    await stage.send([["1", "a"]]);
+    await stage.start(counting().builder, { autoOffsetReset: "latest" });
+    await stage.sim.clock.after(2_000);
+    assert.deepEqual(await stage.results(), ["a=1"]);
+  }));
+
+test("an instance fails when its changelog is deleted", () =>
+  Stage.run(1, async (stage) => {
+    const streams = await stage.start(counting().builder);
+    await stage.kafka.admin().deleteTopic("app-counts-changelog");
+    await assert.rejects(Promise.race([streams.ended, stage.sim.clock.after(60_000)]), {
+      code: "MISSING_SOURCE_TOPIC",
+      message: /app-counts-changelog was deleted/,
+    });
+  }));
+
+test("close without a time limit commits and ends", () =>
+  Stage.run(1, async (stage) => {
+    const streams = await stage.start(counting().builder);
+    await Promise.race([streams.close({ timeoutMs: Infinity }), stage.sim.clock.after(5_000)]);
+    assert.equal(streams.state(), "NOT_RUNNING");
+    assert.deepEqual(stage.warnings, []);
+  }));

@@ -1,0 +1,25 @@
+/** Long work in small steps. Its caller gives the event loop a turn between them. */
+export type Steps<Result = void> = Generator<void, Result>;
+
+/** The items that one step sorts or merges. */
+const STEP_ITEM_COUNT = 512;
+
+/** A merge sort: `Array.sort` would hold the event loop for all rows of a cache. */
+export function* sortInSteps<Item>(
+  items: readonly Item[],
+  compare: (a: Item, b: Item) => number,
+): Steps<Item[]> {
+  if (items.length <= STEP_ITEM_COUNT) return items.toSorted(compare);
+  const middle = items.length >> 1;
+  const left = yield* sortInSteps(items.slice(0, middle), compare);
+  const right = yield* sortInSteps(items.slice(middle), compare);
+  const merged: Item[] = [];
+  let leftIndex = 0;
+  let rightIndex = 0;
+  while (leftIndex < left.length && rightIndex < right.length) {
+    if (merged.length % STEP_ITEM_COUNT === 0) yield;
+    const isLeft = compare(left[leftIndex]!, right[rightIndex]!) <= 0;
+    merged.push(isLeft ? left[leftIndex++]! : right[rightIndex++]!);
+  }
+  return merged.concat(left.slice(leftIndex), right.slice(rightIndex));
+}
