@@ -6,9 +6,10 @@ import { after, test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { KafkaStreams } from "@naru/streams";
+import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { RunningProcess } from "../runner/processes.ts";
 import { builder, counts, lines, wordCounts } from "./interface/word-count.ts";
+import { listOf } from "./stage.ts";
 
 const stateDir = fs.mkdtempSync(path.join(os.tmpdir(), "naru-streams-test-"));
 const broker = await startBroker({
@@ -103,6 +104,18 @@ test("a store on disk, from its first start on", async (context) => {
       );
     assert.deepEqual(await life(), [null, 9]);
   });
+});
+
+// Apache Kafka's pull request 7259
+test("a global table whose topic is exchanged keeps no row of the old one", async () => {
+  for (const name of ["old", "new"]) {
+    await kafka.producer().send({ topic: name, key: name, value: "1" });
+    const reading = new StreamsBuilder();
+    const table = reading.globalTable({ ...lines, name }, { store: "rows" });
+    await using streams = new KafkaStreams(kafka, reading, { applicationId: "global", stateDir });
+    await streams.start();
+    assert.deepEqual(await listOf(streams.store(table).all()), [[name, "1"]]);
+  }
 });
 
 test("without node:sqlite, start names the way out", async (context) => {

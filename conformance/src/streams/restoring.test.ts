@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { stores, StreamsBuilder } from "@naru/streams";
-import { counting, exactlyOnce, input, output, Stage, text } from "./stage.ts";
+import { counting, exactlyOnce, input, listOf, output, Stage, text } from "./stage.ts";
 
 test("restoring ends though the changelog ends in an aborted transaction, or has lost its start", () =>
   Stage.run(1, async (stage) => {
@@ -168,4 +168,39 @@ test("windows whose retention is over are restored, and read again after the off
     await stage.start(builder);
     await stage.sim.clock.after(2_000);
     assert.deepEqual(await stage.results(), ["k=old", "k=new", "k=old", "k=new"]);
+  }));
+
+// Quix Streams 1146, Streamiz 200
+test("tasks that move away and back while they restore lose no record", () =>
+  Stage.run(2, async (stage) => {
+    const { builder, counts } = counting();
+    const words = ["a", "b", "c", "d"];
+    const send = () => stage.send(words.map((word) => [word, word]));
+    const first = await stage.start(builder);
+    await send();
+    await first.close();
+    // An open transaction holds the restores up.
+    const transaction = await stage.kafka.producer({ transactionalId: "open" }).beginTransaction();
+    await transaction.send(
+      [0, 1].map((partition) => ({
+        topic: "app-counts-changelog",
+        partition,
+        key: "a",
+        value: null,
+      })),
+    );
+    const one = stage.create(builder);
+    const two = stage.create(builder, {}, "two");
+    const started = one.start();
+    await send();
+    const refused = assert.rejects(two.start(), { code: "NOT_RUNNING" });
+    await stage.sim.clock.after(10_000);
+    assert.deepEqual([one.state(), two.tasks().length], ["REBALANCING", 2]);
+    await Promise.all([two.close(), refused]);
+    await send();
+    await Promise.all([transaction.abort(), started, stage.sim.clock.after(5_000)]);
+    assert.deepEqual(
+      await listOf(one.store(counts).all()),
+      words.map((word) => [word, 3]),
+    );
   }));
