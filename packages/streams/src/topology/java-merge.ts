@@ -3,7 +3,8 @@
  * directly below that change, or below a `merge` that stands above all of them.
  *
  * It does not follow Java into wrong results. A repartition stays where it is below a processor,
- * which may change keys and values; and below a `merge` whose other side would miss the topic.
+ * which may change keys and values; and below a `merge` with another key change, whose records
+ * would miss the topic.
  */
 import { labelOf, type GraphNode } from "./graph.ts";
 import { repartitionNode } from "./repartition-node.ts";
@@ -104,8 +105,11 @@ export const KEEPS_RECORDS: ReadonlySet<string> = new Set([
   "merge",
 ]);
 
-/** A join between a key change and its repartition is one with a global table. */
-const MOVABLE = new Set([...KEEPS_RECORDS, "join", "leftJoin"]);
+/**
+ * The operators that may move behind the topic. A join here is one with a global table. `mapValues`
+ * gets here on the second side of a `merge`, where Java does not look for it.
+ */
+const MOVABLE = new Set([...KEEPS_RECORDS, "join", "leftJoin", "mapValues", "flatMapValues"]);
 
 /** The node itself, or the first above it, depth first. */
 function findAbove(

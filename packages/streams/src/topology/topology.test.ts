@@ -105,6 +105,14 @@ test('"all" moves a repartition above a join with a global table, with the serde
   assert.deepEqual(await costs(joining), ["1: 90", "1: 1010", "1: 90"]);
 });
 
+test('"all" moves both sides of a merge behind the topic, also a second one with mapValues', async () => {
+  const merging: Below = (stream) => {
+    stream.groupByKey().count();
+    stream.merge(stream.mapValues(String)).groupByKey().count();
+  };
+  assert.deepEqual(await costs(merging), ["2: 3030", "1: 1010", "2: 3030"]);
+});
+
 test("toMermaid draws nodes, stores and topics", () => {
   const builder = new StreamsBuilder();
   builder.table(sales, { name: "end", store: "sales" });
