@@ -257,3 +257,12 @@ test("a topic that is deleted under its handler holds up no other topic", () =>
     await world.send("a");
     assert.ok((await world.timeOf(() => world.until(() => topics.includes("other")))) < 3_000);
   }));
+
+test("no heartbeat follows another sooner than heartbeatInterval", () =>
+  inWorld(async (world) => {
+    const times: number[] = [];
+    const consumer = await world.member({}, { heartbeatInterval: 1_000 });
+    consumer.on(consumer.events.HEARTBEAT, ({ timestamp }) => times.push(timestamp));
+    await world.until(() => times.length === 2);
+    assert.ok(times[1]! - times[0]! >= 1_000, times.join());
+  }));

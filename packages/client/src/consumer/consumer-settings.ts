@@ -49,6 +49,8 @@ export interface ConsumerSettings extends Omit<
   readonly earliestTopics?: ReadonlySet<string>;
   /** false: a partition is fetched again only when all of its last fetch was read. */
   readonly fetchesAhead?: boolean;
+  /** false: a classic member never beats early to share a wake-up with other members. */
+  readonly alignsHeartbeats?: boolean;
 }
 
 /** Fills in the defaults; throws a ConfigError that names every wrong option. */

@@ -50,5 +50,6 @@ export function settingsOf(config: ConsumerConfig): ConsumerSettings {
     allowAutoCreateTopics: config.allowAutoTopicCreation ?? true,
     defaultApiTimeoutMs: CALL_MS,
     fetchesAhead: false,
+    alignsHeartbeats: false,
   };
 }

@@ -3,6 +3,8 @@ import type { Clock, Logger, Timer } from "@naru/runtime";
 export interface HeartbeatTimerOptions {
   readonly clock: Clock;
   readonly logger: Logger;
+  /** false: a heartbeat never comes early. Default: true. */
+  readonly isAligned?: boolean | undefined;
   /** Sends one heartbeat. It never rejects. */
   readonly beat: () => Promise<void>;
 }
@@ -77,6 +79,7 @@ export class HeartbeatTimer {
    * the event loop. Waking up costs an idle process more than a heartbeat does.
    */
   #untilNextMs(): number {
+    if (this.#options.isAligned === false) return this.#intervalMs;
     const stepMs = Math.max(1, this.#intervalMs / 2);
     return this.#intervalMs - (this.#options.clock.monotonicMs() % stepMs);
   }

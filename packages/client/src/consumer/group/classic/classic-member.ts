@@ -70,6 +70,7 @@ export class ClassicMember implements GroupMember {
     this.#heartbeats = new HeartbeatTimer({
       clock,
       logger: cluster.logger,
+      isAligned: settings.alignsHeartbeats,
       beat: () => this.#beat(),
     });
     this.#watch = new TopicWatch({
