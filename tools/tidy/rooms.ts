@@ -21,7 +21,7 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
   "@naru/listener": [...belowBrokerAndClient, "@naru/client"],
   "@naru/nestjs": [...belowBrokerAndClient, "@naru/client", "@naru/listener"],
   "@naru/monitor": [...belowBrokerAndClient, "@naru/client"],
-  "@naru/console": [...belowBrokerAndClient, "@naru/client", "@naru/listener", "@naru/monitor"],
+  "@naru/console": [...belowBrokerAndClient, "@naru/client", "@naru/monitor"],
   "@naru/testing": [...belowBrokerAndClient, "@naru/broker", "@naru/client"],
   "@naru/lab": [...belowBrokerAndClient, "@naru/client", "@naru/monitor"],
   naru: [

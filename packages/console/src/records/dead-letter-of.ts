@@ -1,8 +1,7 @@
-import type { ConsumerRecord } from "@naru/client";
-import { recordHeaders } from "@naru/client/tools";
-import { DeadLetter } from "@naru/listener";
 import type { RecordHeader } from "@naru/protocol";
+import { DeadLetterHeaders } from "@naru/protocol/dead-letter-headers";
 import { serverFlag, type RecordDetail, type RecordPlace } from "../api.ts";
+import { bufferOf } from "./plain-formats.ts";
 
 const TEXT_LENGTH = 2_000;
 
@@ -12,8 +11,9 @@ export function deadLetterOf(
   headers: readonly RecordHeader[],
   bootstrapServers: string,
 ): RecordDetail["deadLetter"] {
-  // Both are read from the headers alone.
-  const { origin, failure } = new DeadLetter({ headers: recordHeaders(headers) } as ConsumerRecord);
+  const { origin, failure } = new DeadLetterHeaders(
+    headers.map(({ key, value }) => [key, value && bufferOf(value)]),
+  );
   // Records in retry topics have the same headers, and are not given up yet.
   if (origin === undefined || /[.-]retry(-\d+)*$/.test(place.topic)) return null;
   const there = serverFlag(bootstrapServers);

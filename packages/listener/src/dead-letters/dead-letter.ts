@@ -1,6 +1,6 @@
+import { DeadLetterHeaders } from "@naru/protocol/dead-letter-headers";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import { attemptOf } from "../retry-topics/retry-headers.ts";
-import { headerFamilies, type HeaderFamily } from "./header-families.ts";
 
 /** Where a record stood when it failed first. */
 export interface Origin {
@@ -16,7 +16,7 @@ export interface Origin {
 export class DeadLetter {
   /** As it stands among the dead letters: key, value and headers are bytes. */
   readonly record: RawRecord;
-  #family: HeaderFamily | undefined;
+  #headers: DeadLetterHeaders | undefined;
 
   constructor(record: RawRecord) {
     this.record = record;
@@ -24,20 +24,7 @@ export class DeadLetter {
 
   /** undefined where no header tells. */
   get origin(): Origin | undefined {
-    const { names, numberIn } = this.#read();
-    // A dead letter of a dead letter's listener has several: the first is where it began.
-    const topic = this.#first(names.topic)?.toString();
-    if (topic === undefined) return undefined;
-    const number = (name: string): number | undefined => {
-      const value = this.#first(name);
-      return value === undefined ? undefined : numberIn(value);
-    };
-    return {
-      topic,
-      partition: number(names.partition),
-      offset: number(names.offset),
-      groupId: names.groupId === undefined ? undefined : this.#first(names.groupId)?.toString(),
-    };
+    return this.#read().origin;
   }
 
   /**
@@ -45,20 +32,13 @@ export class DeadLetter {
    * where a framework has wrapped it. undefined where no header tells.
    */
   get failure(): Failure | undefined {
-    const { names } = this.#read();
-    const name = names.errors.map((each) => this.#last(each)).find((each) => each !== undefined);
-    const message = this.#last(names.message);
-    if (name === undefined && message === undefined) return undefined;
-    // Kafka Streams has "class: message" there.
-    const [className = "Error"] = (name ?? "Error").split(": ");
-    const stack = names.stack === undefined ? undefined : this.#last(names.stack);
-    return { name: className, message: message ?? "", stack };
+    return this.#read().failure;
   }
 
   /** Whether it holds no record, and only tells where that is. */
   get isPlaceAlone(): boolean {
     const { key, value } = this.record;
-    return key === null && value === null && this.#read().isPlaceAlone === true;
+    return key === null && value === null && this.#read().family.isPlaceAlone === true;
   }
 
   /** How often it was tried; undefined where no header tells, as without retry topics. */
@@ -69,28 +49,11 @@ export class DeadLetter {
 
   /** Whether its last error, or what had wrapped that, has this name, with or without a package. */
   hasError(name: string): boolean {
-    return this.#read().names.errors.some((header) => {
-      const [className = ""] = (this.#last(header) ?? "").split(": ");
-      return className === name || simpleNameOf(className) === name;
-    });
+    return this.#read().errorNames.some((each) => each === name || simpleNameOf(each) === name);
   }
 
-  /** Whoever wrote it: its headers are those of one family. */
-  #read(): HeaderFamily {
-    const { headers } = this.record;
-    this.#family ??=
-      headerFamilies.find(({ names }) => headers.some(([name]) => name === names.topic)) ??
-      headerFamilies.find(({ names }) => headers.some(([name]) => names.errors.includes(name))) ??
-      headerFamilies[0];
-    return this.#family;
-  }
-
-  #first(header: string): Buffer | undefined {
-    return this.record.headers.find(([name]) => name === header)?.[1] ?? undefined;
-  }
-
-  #last(header: string): string | undefined {
-    return this.record.headers.get(header)?.toString();
+  #read(): DeadLetterHeaders {
+    return (this.#headers ??= new DeadLetterHeaders(this.record.headers));
   }
 }
 

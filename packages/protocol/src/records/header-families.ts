@@ -15,7 +15,7 @@ export interface HeaderFamily {
   readonly isPlaceAlone?: true;
 }
 
-/** Everybody's headers of dead letters. What `redrive` sends anywhere else goes without them. */
+/** The headers of dead letters, by the framework that writes them. */
 export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
   // Retry topics: ours and Spring's.
   {

@@ -1,0 +1,65 @@
+import { headerFamilies, type HeaderFamily } from "./header-families.ts";
+
+type Headers = readonly (readonly [name: string, value: Buffer | null])[];
+
+interface Origin {
+  readonly topic: string;
+  readonly partition: number | undefined;
+  readonly offset: number | undefined;
+  readonly groupId: string | undefined;
+}
+
+/** Reads the headers of a dead letter, whichever framework wrote them. */
+export class DeadLetterHeaders {
+  readonly family: HeaderFamily;
+  readonly #headers: Headers;
+
+  constructor(headers: Headers) {
+    this.#headers = headers;
+    this.family =
+      headerFamilies.find(({ names }) => headers.some(([name]) => name === names.topic)) ??
+      headerFamilies.find(({ names }) => headers.some(([name]) => names.errors.includes(name))) ??
+      headerFamilies[0];
+  }
+
+  /** Where the record stood when it failed first. */
+  get origin(): Origin | undefined {
+    const { names, numberIn } = this.family;
+    // A dead letter of a dead letter's listener has several: the first is where it began.
+    const topic = this.#first(names.topic)?.toString();
+    if (topic === undefined) return undefined;
+    const number = (name: string): number | undefined => {
+      const value = this.#first(name);
+      return value === undefined ? undefined : numberIn(value);
+    };
+    return {
+      topic,
+      partition: number(names.partition),
+      offset: number(names.offset),
+      groupId: this.#first(names.groupId)?.toString(),
+    };
+  }
+
+  /** Classes of the last error: the cause first, then those that wrapped it. */
+  get errorNames(): string[] {
+    // Kafka Streams has "class: message" there.
+    return this.family.names.errors.flatMap((header) => this.#last(header)?.split(": ", 1) ?? []);
+  }
+
+  /** The last error. */
+  get failure(): { name: string; message: string; stack: string | undefined } | undefined {
+    const { names } = this.family;
+    const [name] = this.errorNames;
+    const message = this.#last(names.message);
+    if (name === undefined && message === undefined) return undefined;
+    return { name: name ?? "Error", message: message ?? "", stack: this.#last(names.stack) };
+  }
+
+  #first(header: string | undefined): Buffer | undefined {
+    return this.#headers.find(([name]) => name === header)?.[1] ?? undefined;
+  }
+
+  #last(header: string | undefined): string | undefined {
+    return this.#headers.findLast(([name]) => name === header)?.[1]?.toString();
+  }
+}
