@@ -40,6 +40,8 @@ export interface CommandDeclaration {
   readonly arguments: readonly ArgumentDeclaration[];
   readonly options: readonly OptionDeclaration[];
   readonly examples: readonly Example[];
+  /** It gets unknown flags and surplus words as `strayWords`, to tell all faults at once. */
+  readonly takesStrayWords?: true;
 }
 
 type CamelCase<Name extends string> = Name extends `${infer First}-${infer Rest}`
@@ -67,7 +69,9 @@ export type OptionsOf<Declaration extends CommandDeclaration> = {
   }
     ? readonly string[]
     : string;
-};
+} & (Declaration["takesStrayWords"] extends true
+    ? { readonly strayWords: readonly string[] }
+    : unknown);
 
 /** A command is a function of its options; it returns the exit code. */
 export type Run<Options> = (options: Options, services: Services, io: Io) => Promise<number>;

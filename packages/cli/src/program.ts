@@ -42,7 +42,16 @@ export function parseWords(
   for (const command of commands) {
     const sub = subProgram(command, program, groups);
     sub.action((...given: unknown[]) => {
-      parsed = { command, options: optionsFrom(command.declaration, given, sub.opts()) };
+      const { declaration } = command;
+      const options = optionsFrom(declaration, given, sub.opts());
+      if (declaration.takesStrayWords) {
+        options["strayWords"] = sub.args.filter(
+          (word, index) =>
+            index >= declaration.arguments.length ||
+            (word.startsWith("-") && !words.includes("--")),
+        );
+      }
+      parsed = { command, options };
     });
   }
   for (const each of [program, ...groups.values(), ...program.commands]) silence(each, outputs);
@@ -72,6 +81,7 @@ function subProgram(
     sub.argument(argumentText(argument), argument.doc);
   }
   for (const option of declaration.options) sub.addOption(optionOf(option));
+  if (declaration.takesStrayWords) sub.allowUnknownOption().allowExcessArguments();
   sub.addHelpText("after", examplesText(declaration.examples));
   return sub;
 }

@@ -10,6 +10,7 @@ export const lateAfter = {
 
 export const lagDeclaration = {
   words: "lag",
+  takesStrayWords: true,
   summary: "Show which groups are behind, by how much, and why.",
   details:
     "In a terminal it stays and keeps looking: arrows choose a group, Enter opens it, s sorts, / filters, q ends. " +

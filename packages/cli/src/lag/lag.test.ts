@@ -92,3 +92,17 @@ test("keys sort, filter and open a group, and no name can steer the terminal", a
   assert.equal(rowsAfter(ESCAPE).length, 3);
   assert.equal(screen.press("q"), false);
 });
+
+test("unknown flags are told together with wrong values, each with the nearest name", async () => {
+  const rig = await CommandRig.start();
+  for (const command of ["lag", "monitor", "console"]) {
+    const { code, err } = await rig.line(`${command} --intervall 5s --late-after x --wrong=SECRET`);
+    assert.equal(code, 1);
+    assert.match(
+      err,
+      /3 problems.*--intervall .* mean --interval\?.*--wrong .*--late-after is 'x'/s,
+    );
+    assert.doesNotMatch(err, /SECRET/);
+  }
+  assert.match((await rig.line("lag one two")).err, /1 word too many/);
+});

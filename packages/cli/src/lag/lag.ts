@@ -5,7 +5,7 @@ import { english } from "@naru/monitor/words";
 import { deferred, silentLogger } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
-import type { LagOptions } from "./lag-options.ts";
+import { lagDeclaration, type LagOptions } from "./lag-options.ts";
 import { groupHead, groupsTable, partitionsTable, printable } from "./lag-tables.ts";
 import { liveLag } from "./live-lag.ts";
 import { MonitorFlags } from "./monitor-flags.ts";
@@ -21,7 +21,7 @@ interface Limit {
 
 /** `lag [group]`: 0; 1 without a broker or the group; with --fail-above as `judge` says. */
 export function lag(options: LagOptions, services: Services, io: Io): Promise<number> {
-  const flags = new MonitorFlags();
+  const flags = new MonitorFlags(lagDeclaration, options.strayWords);
   const limit = options.failAbove === undefined ? undefined : limitOf(options.failAbove, flags);
   const settings = flags.checked({
     ...flags.pace(options),

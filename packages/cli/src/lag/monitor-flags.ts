@@ -1,12 +1,47 @@
-import { ConfigError, parseDuration, wrongValue, type ConfigProblem } from "@naru/config";
+import {
+  ConfigError,
+  nearestKey,
+  parseDuration,
+  wrongValue,
+  type ConfigProblem,
+} from "@naru/config";
 import { problemsOf, type MonitorOptions } from "@naru/monitor";
+import { messageOf } from "@naru/runtime";
+import type { CommandDeclaration } from "../command.ts";
+import type { Services } from "../services.ts";
 
 /** Reads flags into a monitor's options, and gathers their faults so that all are told at once. */
 export class MonitorFlags {
   readonly problems: ConfigProblem[] = [];
 
+  /** Of the stray words only names of flags are quoted: a value may be a secret. */
+  constructor({ words, options }: CommandDeclaration, strayWords: readonly string[]) {
+    const known = options.map(({ name }) => `--${name}`);
+    const help = `'naru ${words} --help' shows what it takes.`;
+    let surplusCount = 0;
+    for (const [index, word] of strayWords.entries()) {
+      const flag = /^-[^=]*/.exec(word)?.[0];
+      if (flag !== undefined) {
+        const nearest = nearestKey(flag, known);
+        this.fault(
+          flag,
+          `is an unknown flag. ${nearest === undefined ? help : `Did you mean ${nearest}?`}`,
+        );
+      } else if (!/^-[^=]*$/.test(strayWords[index - 1] ?? "")) surplusCount += 1;
+    }
+    if (surplusCount > 0)
+      this.fault(words, `has ${surplusCount} word${surplusCount > 1 ? "s" : ""} too many. ${help}`);
+  }
+
   fault(flag: string, problem: string): undefined {
     this.problems.push({ key: flag, problem: `${flag} ${problem}` });
+  }
+
+  /** The text of a file that a flag names. */
+  textIn(flag: string, file: string, services: Services): Promise<string | undefined> {
+    return services
+      .readText(file)
+      .catch((error: unknown) => this.fault(flag, `cannot be read: ${messageOf(error)}.`));
   }
 
   /** Milliseconds of `30s`. */

@@ -2,7 +2,7 @@ import { registryProblemsOf, startConsole } from "@naru/console";
 import type { Io } from "../io.ts";
 import { MonitorFlags } from "../lag/monitor-flags.ts";
 import type { Services } from "../services.ts";
-import type { ConsoleFlagValues } from "./monitor-options.ts";
+import { consoleDeclaration, type ConsoleFlagValues } from "./monitor-options.ts";
 import { watch } from "./monitor.ts";
 
 /** `console`: runs until it is told to stop. */
@@ -11,10 +11,12 @@ export async function runConsole(
   services: Services,
   io: Io,
 ): Promise<number> {
+  const flags = new MonitorFlags(consoleDeclaration, values.strayWords);
   const given = values.schemaRegistry;
   const schemaRegistry =
-    given?.startsWith("@") === true ? (await services.readText(given.slice(1))).trim() : given;
-  const flags = new MonitorFlags();
+    given?.startsWith("@") === true
+      ? (await flags.textIn("--schema-registry", given.slice(1), services))?.trim()
+      : given;
   flags.problems.push(...registryProblemsOf(schemaRegistry));
   return watch(
     values,

@@ -90,6 +90,7 @@ const options = [
 
 export const monitorDeclaration = {
   words: "monitor",
+  takesStrayWords: true,
   summary: "Watch the lag of all groups: metrics, Burrow's interface, alerts.",
   details:
     "Works with any Kafka from 3.0 on. It joins no group, commits nothing and creates nothing.",
@@ -111,6 +112,7 @@ export type MonitorFlagValues = OptionsOf<typeof monitorDeclaration>;
 
 export const consoleDeclaration = {
   words: "console",
+  takesStrayWords: true,
   summary: "Serve a web console for a cluster: topics, records, brokers, lag over time.",
   details:
     "It does all that 'naru monitor' does, too. Everybody who opens it acts as the user of --command-config.",

@@ -3,11 +3,10 @@ import { setFlagsFromString } from "node:v8";
 import type { Kafka } from "@naru/client";
 import { sendTestAlert, startMonitor, type MonitorOptions } from "@naru/monitor";
 import { serveMonitor, serverProblemsOf, type ServerOptions } from "@naru/monitor/server";
-import { messageOf } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { MonitorFlags } from "../lag/monitor-flags.ts";
 import { withKafka, type Services } from "../services.ts";
-import type { MonitorFlagValues } from "./monitor-options.ts";
+import { monitorDeclaration, type MonitorFlagValues } from "./monitor-options.ts";
 
 interface Read {
   readonly watching: MonitorOptions;
@@ -16,22 +15,23 @@ interface Read {
 
 /** `monitor`: runs until it is told to stop. */
 export function monitor(values: MonitorFlagValues, services: Services, io: Io): Promise<number> {
-  return watch(values, { services, io }, async (kafka, { watching, serving }, untilStopped) => {
-    await using monitor = await startMonitor(kafka, watching);
-    await using server = await serveMonitor(monitor, serving);
-    io.out(`Metrics are at ${server.url}/metrics, Burrow's interface at ${server.url}/v3/kafka.`);
-    await untilStopped();
-  });
+  const flags = new MonitorFlags(monitorDeclaration, values.strayWords);
+  return watch(
+    values,
+    { services, io, flags },
+    async (kafka, { watching, serving }, untilStopped) => {
+      await using monitor = await startMonitor(kafka, watching);
+      await using server = await serveMonitor(monitor, serving);
+      io.out(`Metrics are at ${server.url}/metrics, Burrow's interface at ${server.url}/v3/kafka.`);
+      await untilStopped();
+    },
+  );
 }
 
 /** What `monitor` and `console` share: their flags, --test-alert, the client and the end. */
 export async function watch(
   values: MonitorFlagValues,
-  {
-    services,
-    io,
-    flags = new MonitorFlags(),
-  }: { services: Services; io: Io; flags?: MonitorFlags },
+  { services, io, flags }: { services: Services; io: Io; flags: MonitorFlags },
   serve: (kafka: Kafka, read: Read, untilStopped: () => Promise<void>) => Promise<void>,
 ): Promise<number> {
   const read = await readFlags(values, flags, services);
@@ -56,14 +56,10 @@ async function readFlags(
   services: Services,
 ): Promise<Read> {
   const { listen, insecureListen, readOnly, clusterName, datadog, otlp, mute, publicUrl } = values;
-  const textIn = (flag: string, file: string): Promise<string | undefined> =>
-    services
-      .readText(file)
-      .catch((error: unknown) => flags.fault(flag, `cannot be read: ${messageOf(error)}.`));
   const alert: string[] = [];
   for (const given of values.alert) {
     const lines = given.startsWith("@")
-      ? ((await textIn("--alert", given.slice(1))) ?? "").split("\n")
+      ? ((await flags.textIn("--alert", given.slice(1), services)) ?? "").split("\n")
       : [given];
     alert.push(...lines.map((line) => line.trim()).filter((line) => /^[^#]/.test(line)));
   }
@@ -74,7 +70,7 @@ async function readFlags(
   const token =
     values.tokenFile === undefined
       ? undefined
-      : (await textIn("--token-file", values.tokenFile))?.trim();
+      : (await flags.textIn("--token-file", values.tokenFile, services))?.trim();
   const serving = { listen, token, insecureListen, readOnly };
   flags.problems.push(...serverProblemsOf(serving));
   const detail = values.detail as MonitorOptions["detail"];
