@@ -138,6 +138,19 @@ export const lagScenarios: Readonly<Record<string, (stage: LagStage) => Promise<
     });
   },
 
+  async "records of an aborted transaction are lag, and nothing unread"(stage) {
+    await stage.create();
+    await stage.commit(0);
+    const open = await stage.kafka.producer({ transactionalId: stage.name }).beginTransaction();
+    await open.send({ topic: stage.name, value: "x" });
+    const { unread, isWaitingLonger } = await stage.watch();
+    assert.deepEqual([unread, isWaitingLonger], [1, false]);
+    await open.abort();
+    await stage.until(({ lag, cause }) => lag === 2 && cause.kind === "onlyMarkers");
+    await stage.write(1);
+    assert.equal((await stage.until(({ lag }) => lag === 3)).unread, 1);
+  },
+
   async "offsets of an aborted transaction are no commit"(stage) {
     await stage.create();
     await stage.write(9);

@@ -112,3 +112,24 @@ test("lag that compaction has emptied is nothing unread", () =>
     await stage.kafka.producer().send({ topic: "orders", key: "other", value: "b" });
     await stage.until(({ lag, unread }) => lag === 3 && unread === 2);
   }));
+
+test("a new topic is found within a minute, also with a long interval", () =>
+  onSimulatedStage(async (stage) => {
+    await using monitor = await startMonitor(stage.kafka, { intervalMs: MINUTE_MS });
+    await stage.create();
+    await monitor.nextLook();
+    assert.notEqual(monitor.view().topic("orders"), undefined);
+  }));
+
+test("a group that has read all of a quiet topic stays ok, and its deleted offsets go", () =>
+  onSimulatedStage(async (stage, { clock }) => {
+    await stage.create();
+    await stage.write(3);
+    await stage.commit(3);
+    await stage.watch();
+    await clock.after(5 * MINUTE_MS);
+    const { health, waitingMs } = stage.monitor.group("orders")!;
+    assert.deepEqual([health, waitingMs, await stage.burrowStatus()], ["ok", 0, "OK"]);
+    await stage.admin.deleteConsumerGroupOffsets("orders", [{ topic: "orders", partition: 0 }]);
+    await stage.until(({ partitions }) => partitions.length === 0);
+  }));

@@ -20,7 +20,7 @@ export interface LagFigures {
    * End offset minus committed offset, as Kafka's tool counts; null without a commit or an answer.
    */
   readonly lag: number | null;
-  /** The lag that counts for health: without markers, compacted gaps and topics no longer read. */
+  /** The lag that counts for health: from the first readable record on, in topics still read. */
   readonly unread: number | null;
   /** How long the oldest unread record has lain there. */
   readonly waitingMs: number | null;

@@ -83,7 +83,8 @@ export const english: LagWords = {
     beyondEnd: ({ partition }) =>
       `The committed offset lies beyond the end of ${partition}: the topic was made anew, or truncated.`,
     noCommit: () => "The group has committed nothing, so its lag is not known.",
-    onlyMarkers: () => "All records are read; the lag is transaction markers or compacted offsets.",
+    onlyMarkers: () =>
+      "All records are read; the lag is transaction markers, aborted records or compacted offsets.",
     keepsUp: () => "The group keeps up.",
   },
   firstSteps: {

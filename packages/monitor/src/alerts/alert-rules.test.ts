@@ -104,3 +104,13 @@ test("an alert outlasts a time of unknown lag, and ends with its group", () => {
   );
   assert.deepEqual(messages, ["300: began a", "900: over a"]);
 });
+
+test("a look that fails now and then does not put off an alert", () => {
+  const messages = messagesOf((second) => (second % 240 === 200 ? undefined : { a: "stalled" }));
+  assert.deepEqual(messages, ["300: began a"]);
+});
+
+test("trouble that gets worse before its alert is told no later for that", () => {
+  const messages = messagesOf((second) => ({ a: second < 540 ? "behind" : "losing" }));
+  assert.deepEqual(messages, ["600: began a"]);
+});

@@ -106,9 +106,13 @@ export class AlertRules {
   }
 
   #ofGroups(sighting: Sighting, nowMs: number): Candidate[] {
+    if (sighting === undefined) {
+      // One failed look must not start the wait anew, or a flaky network hides all trouble.
+      if (nowMs - this.#silentSinceMs! >= SILENCE_LASTS_MS) this.#since.clear();
+      return [];
+    }
     const before = this.#since;
     this.#since = new Map();
-    if (sighting === undefined) return [];
     const candidates = sighting.groups.flatMap((group) =>
       this.#ofGroup(group, before.get(group.summary.groupId) ?? {}, nowMs),
     );
@@ -140,9 +144,10 @@ export class AlertRules {
     if (summary.cause.kind === "recordsLost")
       return this.#lasting({ ...subject, rank: LOST_RANK, dueMs: nowMs });
     // A standstill is not told later because it also threatens a loss.
-    const waitMs =
-      health === "losing" && standsStill(summary, life) ? lastsMs.stalled : lastsMs[health];
-    return this.#lasting({ ...subject, rank, dueMs: since[health]! + waitMs });
+    const waitMs = standsStill(summary, life) ? lastsMs.stalled : lastsMs[health];
+    // A worse health has a wait of its own, which must not put off the first alert.
+    const latestMs = this.told.has(groupId) ? Infinity : subject.sinceMs + lastsMs.behind;
+    return this.#lasting({ ...subject, rank, dueMs: Math.min(since[health]! + waitMs, latestMs) });
   }
 
   #lasting(trouble: Omit<Candidate, "change">): Candidate[] {
@@ -167,6 +172,8 @@ function mayAlert(health: Trouble, life: Life | undefined): boolean {
   return life !== undefined && (health !== "down" || life.untilMs - life.fromMs >= LIFE_MS_MIN);
 }
 
-function standsStill({ cause }: GroupSummary, life: Life | undefined): boolean {
+/** Whether a group is `losing` because it is stalled or down. */
+function standsStill({ health, cause }: GroupSummary, life: Life | undefined): boolean {
+  if (health !== "losing") return false;
   return cause.kind === "standsStill" || (cause.kind === "noMembers" && mayAlert("down", life));
 }

@@ -92,3 +92,26 @@ test("a message tells which group, since when, why, what to do first, and where 
   };
   assert.doesNotMatch(JSON.stringify(slackBody(hostile)), /<!channel/);
 });
+
+test("a restart remembers the pace of a group that commits seldom", () => {
+  const history = new HistoryFile(IN_MEMORY, { intervalMs: 10_000 });
+  const toldInOneRun = (): string[] => {
+    const model = new ModelledGroup();
+    const watched = new WatchedCluster();
+    watched.groups.set("billing", model.group);
+    const { clock } = simulatedRuntime({ seed: 1, startMs: model.nowMs });
+    const alerting = new Alerting({
+      settings: settingsOf({}),
+      receivers: [],
+      clock,
+      logger: silentLogger,
+    });
+    alerting.keepIn(history);
+    alerting.restoreLives(watched);
+    model.live(50, { ...KEEPING_UP, commitEverySeconds: 900 });
+    alerting.review(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
+    return model.told;
+  };
+  assert.equal(toldInOneRun()[0], "began stalled");
+  assert.deepEqual(toldInOneRun(), []);
+});

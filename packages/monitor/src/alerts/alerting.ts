@@ -23,6 +23,9 @@ export interface Receiver {
   send(message: AlertMessage, signal: AbortSignal): Promise<void>;
 }
 
+/** A group's last life, with the longest of its partitions' usual gaps between commits. */
+type KeptLife = Life & { readonly usualGapMs: number };
+
 interface AlertingParts {
   readonly settings: MonitorSettings;
   readonly receivers: readonly Receiver[];
@@ -39,7 +42,7 @@ export class Alerting {
   readonly #closing = new AbortController();
   #history: History | undefined;
   /** Of an earlier run, until their groups are found. */
-  #lives = new Map<string, Life>();
+  #lives = new Map<string, KeptLife>();
   #livesKeptMs = 0;
   #madeCount = 0;
   #deliveredCount = 0;
@@ -59,16 +62,18 @@ export class Alerting {
   /** Goes on from what an earlier run has left in this history, and leaves its own there. */
   keepIn(history: History | undefined): void {
     this.#history = history;
-    this.#lives = new Map(JSON.parse(history?.kept("lives") ?? "[]") as [string, Life][]);
+    this.#lives = new Map(JSON.parse(history?.kept("lives") ?? "[]") as [string, KeptLife][]);
     const told = JSON.parse(history?.kept("alerts") ?? "[]") as [string | null, Told][];
     for (const [groupId, each] of told) this.#rules.told.set(groupId, each);
   }
 
-  /** A group that an earlier run saw alive can be down in this one. */
+  /** A group that an earlier run saw alive can be down in this one, and keeps its pace. */
   restoreLives({ groups, isListed }: WatchedCluster): void {
-    for (const [groupId, life] of this.#lives) {
+    for (const [groupId, { usualGapMs, ...life }] of this.#lives) {
       const group = groups.get(groupId);
-      if (group !== undefined) group.life ??= life;
+      if (group === undefined) continue;
+      group.life ??= life;
+      for (const position of group.positions.values()) position.presumeGap(usualGapMs);
     }
     if (isListed) this.#lives.clear();
   }
@@ -80,8 +85,8 @@ export class Alerting {
     const all = [...watched.groups.values()];
     if (isUp && nowMs - this.#livesKeptMs >= MINUTE_MS) {
       this.#livesKeptMs = nowMs;
-      const lives = all.flatMap(({ groupId, life }) =>
-        life === undefined ? [] : [[groupId, life]],
+      const lives = all.flatMap(({ groupId, life, usualGapMs }) =>
+        life === undefined ? [] : [[groupId, { ...life, usualGapMs }]],
       );
       this.#history?.keep("lives", JSON.stringify([...this.#lives, ...lives]));
     }

@@ -10,6 +10,8 @@ import type { Look } from "./look.ts";
 const PARTITION_BYTES = 1_024;
 const PARTITIONS_PER_FETCH = 200;
 const COMPACTED_AGAIN_MS = 300_000;
+/** A record of an open transaction may yet be aborted. */
+const UNSTABLE_AGAIN_LOOKS = 3;
 
 /** Whether no Fetch has found the position's oldest unread record yet. */
 export function isUnprobed(position: Position, nowMs: number): boolean {
@@ -24,15 +26,38 @@ export function isUnprobed(position: Position, nowMs: number): boolean {
 
 /**
  * Fetches at the oldest unread offset of these positions, in their order, to learn whether a record
- * lies there and how old it is. Each broker gets at most `fetchCount` requests, and each of them
- * costs it one whole batch at most. Returns the topics that may not be read.
+ * lies there and how old it is. Aborted records count as none, like markers.
+ * Returns the topics that may not be read.
  */
 export async function probe(
   look: Look,
   positions: readonly Position[],
   fetchCount: number,
 ): Promise<Set<string>> {
+  const { denied, unstable } = await fetchAt(look, positions, { fetchCount, isCommitted: true });
+  await fetchAt(look, unstable, { fetchCount, isCommitted: false });
+  return denied;
+}
+
+/**
+ * Each broker gets at most `fetchCount` requests, and each costs it one whole batch at most.
+ * `unstable` are the positions that an open transaction hides from `read_committed`.
+ */
+async function fetchAt(
+  look: Look,
+  positions: readonly Position[],
+  { fetchCount, isCommitted }: { fetchCount: number; isCommitted: boolean },
+): Promise<{ denied: Set<string>; unstable: Position[] }> {
   const denied = new Set<string>();
+  const unstable: Position[] = [];
+  const takeStable = (all: Position[], fetched: FetchedBatches, first: WatchedLog): Position[] => {
+    const isHidden = (each: Position): boolean =>
+      isCommitted && oldestUnreadOffset(each) >= fetched.lastStableOffset;
+    if (!isHidden(all[0]!))
+      return take(all, fetched, { ...look.moment, isCommitted, isFirst: all[0]!.log === first });
+    unstable.push(...all.filter(isHidden));
+    return all.filter((each) => !isHidden(each));
+  };
   const byLeader = { brokerOf: ({ log }: Position) => log.view.leaderId, size: Infinity };
   await look.byBroker(positions, byLeader, async (nodeId, own) => {
     const waiting = groupBy(own.slice(0, fetchCount * PARTITIONS_PER_FETCH), ({ log }) => log);
@@ -45,6 +70,7 @@ export async function probe(
       }));
       const request = {
         places,
+        isCommitted,
         partitionMaxBytes: PARTITION_BYTES,
         maxBytes: 4_096 * PARTITION_BYTES,
       };
@@ -52,32 +78,36 @@ export async function probe(
         const log = look.watched.log(fetched.topic, fetched.partition)!;
         const isRead = look.isGranted(codeOf(fetched.error), "READ on topic", fetched.topic);
         if (fetched.error === "TOPIC_AUTHORIZATION_FAILED") denied.add(fetched.topic);
-        const left = isRead
-          ? take(waiting.get(log)!, fetched, { isFirst: log === logs[0], nowMs: look.moment.nowMs })
-          : [];
+        const left = isRead ? takeStable(waiting.get(log)!, fetched, logs[0]!) : [];
         // To the back, so that all get their turn.
         waiting.delete(log);
         if (left.length > 0) waiting.set(log, left);
       }
     }
   });
-  return denied;
+  return { denied, unstable };
 }
 
 /** Tells all that stand where the first of these positions does; returns those that still wait. */
 function take(
   positions: Position[],
   fetched: FetchedBatches,
-  { isFirst, nowMs }: { isFirst: boolean; nowMs: number },
+  {
+    isFirst,
+    isCommitted,
+    nowMs,
+    intervalMs,
+  }: Look["moment"] & { isFirst: boolean; isCommitted: boolean },
 ): Position[] {
   const { log } = positions[0]!;
   const offset = oldestUnreadOffset(positions[0]!);
   if (fetched.batches.length === 0) {
     // A large batch comes only for the first partition; a gap at the end only from compaction.
     if (!isFirst) return positions;
-    if (!log.topic.limits.compacts) return [];
+    if (!log.topic.limits.compacts || !isCommitted) return [];
   }
-  const goodUntilMs = log.topic.limits.compacts ? nowMs + COMPACTED_AGAIN_MS : Infinity;
+  const stableMs = log.topic.limits.compacts ? COMPACTED_AGAIN_MS : Infinity;
+  const goodUntilMs = nowMs + (isCommitted ? stableMs : UNSTABLE_AGAIN_LOOKS * intervalMs);
   const found = { ...firstRecord(log, offset, fetched), goodUntilMs };
   for (const position of positions) {
     if (oldestUnreadOffset(position) !== offset) continue;
@@ -91,11 +121,11 @@ function take(
 function firstRecord(
   log: WatchedLog,
   offset: number,
-  { batches }: FetchedBatches,
+  { batches, aborted, lastStableOffset }: FetchedBatches,
 ): Omit<Probe, "offset"> {
-  const batch = batches.find(({ isControl, count }) => !isControl && count > 0);
+  const batch = batches.find((each) => !each.isControl && each.count > 0 && !aborted.has(each));
   if (batch === undefined)
-    return { recordOffset: batches.at(-1)?.nextOffset ?? log.endOffset!, timestampMs: undefined };
+    return { recordOffset: batches.at(-1)?.nextOffset ?? lastStableOffset, timestampMs: undefined };
   // Managed clusters do not tell the size of a log.
   log.bytesPerRecord ??= batch.lengthBytes / batch.count;
   return {

@@ -15,8 +15,8 @@ import { readOpenTransactions } from "./open-transactions.ts";
 import { isUnprobed, probe } from "./probes.ts";
 import { readRecordSizes, readTopicLimits } from "./topic-limits.ts";
 
-/** Members, topics and configurations are asked for at every sixth look, and when they change. */
-const LOOKS_PER_SURVEY = 6;
+/** Members, topics and configurations are asked for each minute or sixth look, and on a change. */
+const LOOKS_PER_SURVEY_MAX = 6;
 const FETCHES_PER_LOOK = 8;
 /** `naru lag --once` has no second look. */
 const FETCHES_AT_FIRST_LOOK = 64;
@@ -66,7 +66,9 @@ export class Watcher {
   async look(): Promise<Look> {
     const look = new Look({ ...this.#parts, onDenied: (right) => this.#deny(right) });
     const { watched } = look;
-    const isSurvey = this.#isSurveyDue || this.#lookCount % LOOKS_PER_SURVEY === 0;
+    const looksPerMinute = Math.max(1, Math.floor(MINUTE_MS / this.#parts.intervalMs));
+    const isSurvey =
+      this.#isSurveyDue || this.#lookCount % Math.min(looksPerMinute, LOOKS_PER_SURVEY_MAX) === 0;
     // If this look fails, the next begins with the metadata.
     this.#isSurveyDue = true;
     await (isSurvey ? this.#survey(look) : this.#glance(look));

@@ -102,3 +102,12 @@ test("history is in memory where its file cannot be written, or would lie in a d
   }
   assert.deepEqual(fs.readdirSync(path.join(folder, "data")), ["meta.properties"]);
 });
+
+test("names of groups that are gone do not crowd out the points of those that live", () => {
+  const history = new HistoryFile(IN_MEMORY, { ...LIMITS, bytesMax: 100_000 });
+  for (let hour = 0; hour < 300; hour += 1) {
+    history.add(hour * HOUR_MS, [ROW, { ...ROW, groupId: String(hour).padEnd(500) }]);
+    trim(history, hour * HOUR_MS);
+  }
+  assert.equal(history.read("g", { spanMs: DAY_MS }, 300 * HOUR_MS).points.length, 24);
+});

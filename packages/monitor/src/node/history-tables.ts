@@ -1,7 +1,7 @@
 /**
  * History in SQLite.
  *
- *   series (id, group_id, topic)              topic is empty for the whole group
+ *   series (id, group_id, topic, last_time)   topic is empty for the whole group
  *   points (tier, time, series, figures ...)  each look is merged into one point of every tier
  *   notes  (name, text)                       which alerts were sent, which groups were alive
  *
@@ -25,7 +25,8 @@ const FILLED_SHARE_MAX = 0.9;
 
 export const schema = `
   CREATE TABLE IF NOT EXISTS series (
-    id INTEGER PRIMARY KEY, group_id TEXT, topic TEXT, UNIQUE (group_id, topic));
+    id INTEGER PRIMARY KEY, group_id TEXT, topic TEXT, last_time INTEGER, UNIQUE (group_id, topic));
+  CREATE INDEX IF NOT EXISTS series_by_time ON series (last_time);
   CREATE TABLE IF NOT EXISTS points (
     tier INTEGER, time INTEGER, series INTEGER, lag INTEGER, waiting_ms INTEGER, members INTEGER,
     records_in INTEGER, records_out INTEGER, rebalances INTEGER, span_ms INTEGER,
@@ -34,7 +35,10 @@ export const schema = `
 
 const queries = {
   findSeries: "SELECT id FROM series WHERE group_id = ? AND topic = ?",
-  addSeries: "INSERT INTO series (group_id, topic) VALUES (?, ?) RETURNING id",
+  findCurrentSeries: "SELECT id FROM series WHERE group_id = ? AND topic = ? AND last_time >= ?",
+  renewSeries: `INSERT INTO series (group_id, topic, last_time) VALUES (?, ?, ?)
+    ON CONFLICT DO UPDATE SET last_time = excluded.last_time RETURNING id`,
+  dropSeries: "DELETE FROM series WHERE last_time < ?",
   merge: `INSERT INTO points VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET
     lag = max(lag, excluded.lag), waiting_ms = max(waiting_ms, excluded.waiting_ms),
     members = max(members, excluded.members), rebalances = rebalances + excluded.rebalances,
@@ -80,13 +84,15 @@ export class HistoryTables {
   }
 
   add(timeMs: number, rows: readonly HistoryRow[]): void {
-    const { findSeries, addSeries, merge } = this.#statements;
+    const { findCurrentSeries, renewSeries, merge } = this.#statements;
+    // The end of the hour, so that a series is written once an hour and not at each look.
+    const lastMs = Math.ceil(timeMs / HOUR_MS) * HOUR_MS;
     this.database.exec("BEGIN");
     try {
       for (const row of rows) {
         const series =
-          numberOf(findSeries, row.groupId, row.topic) ??
-          numberOf(addSeries, row.groupId, row.topic)!;
+          numberOf(findCurrentSeries, row.groupId, row.topic, lastMs) ??
+          numberOf(renewSeries, row.groupId, row.topic, lastMs)!;
         const figures = [
           row.lag,
           row.waitingMs,
@@ -110,7 +116,7 @@ export class HistoryTables {
    * did.
    */
   trim(nowMs: number): boolean {
-    const { usedBytes, drop } = this.#statements;
+    const { usedBytes, drop, dropSeries } = this.#statements;
     const oldest = this.#oldestMs();
     const firstOlder = (agesMs: readonly number[]): number =>
       oldest.findIndex((timeMs, tier) => nowMs - timeMs > agesMs[tier]!);
@@ -119,8 +125,10 @@ export class HistoryTables {
       tier = firstOlder(this.#stepsMs.map((stepMs) => SPARED_STEPS * stepMs));
       if (tier < 0) tier = oldest.findIndex(Number.isFinite);
     }
-    if (tier >= 0) drop.run(tier, oldest[tier]!);
-    return tier >= 0;
+    if (tier < 0) return false;
+    drop.run(tier, oldest[tier]!);
+    dropSeries.run(Math.min(...this.#oldestMs()));
+    return true;
   }
 
   read(groupId: string, { topic = "", spanMs }: HistoryQuery, nowMs: number): LagHistory {

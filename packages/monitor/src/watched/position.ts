@@ -36,7 +36,7 @@ export interface Probe {
   readonly recordOffset: number;
   /** Of that record; -1 when it has none, undefined when no record was reached. */
   readonly timestampMs: number | undefined;
-  /** In a compacted topic the record may go: after this time it is looked for again. */
+  /** Compaction or an abort may take the record: after this time it is looked for again. */
   readonly goodUntilMs?: number;
 }
 
@@ -124,6 +124,12 @@ export class Position {
       observedAt: rows.at(row, OBSERVED),
       lag: rows.at(row, LAG) < 0 ? null : rows.at(row, LAG),
     }));
+  }
+
+  /** Takes an earlier run's usual gap in place of the gaps that this run has not seen yet. */
+  presumeGap(gapMs: number): void {
+    this.#lastGapMs ||= gapMs;
+    this.#secondGapMs ||= gapMs;
   }
 
   /** Takes a commit that was seen to happen, also one that repeats the last. */

@@ -55,6 +55,14 @@ export class WatchedGroup {
     return this.state !== "Empty" && this.state !== "Dead";
   }
 
+  /** The longest of its positions'. */
+  get usualGapMs(): number {
+    let longestMs = 0;
+    for (const { usualGapMs } of this.positions.values())
+      longestMs = Math.max(longestMs, usualGapMs);
+    return longestMs;
+  }
+
   /** The group's position in a partition, made when it is first asked for. */
   positionIn(log: WatchedLog): Position {
     let position = this.positions.get(log);
