@@ -133,6 +133,24 @@ test("texts are found in key, value and headers, and expressions have kafbat's n
     assert.equal(await offsetsOf(expression, "cel"), offsets, expression);
 });
 
+test("a text is found where JSON has escaped it, and null where JSON has it", async () => {
+  await fill("escaped", [
+    { value: String.raw`{"city":"\uC11C\uc6b8 \"a\/b\"","name":null}` },
+    { value: '{"name":"Sam"}' },
+  ]);
+  for (const search of [
+    { filter: '서울 "a/b"' },
+    { mode: "cel", filter: "record.value.name == null" },
+  ] as const) {
+    const { records } = await page.search({ topic: "escaped", ...search });
+    assert.deepEqual(
+      records.map(({ offset }) => offset),
+      [0],
+      search.filter,
+    );
+  }
+});
+
 test("schemas come from the registry, and what cannot be decoded is shown with the reason", async () => {
   const hexes = [
     "000000000102",

@@ -29,6 +29,8 @@ export const visits: Readonly<
     await visitor.press("button", "Change: retention.ms");
     await visitor.find("textbox", "Value").fill("5400000");
     await visitor.press("button", "Save");
+    await visitor.page.getByRole("dialog").waitFor({ state: "detached" });
+    await visitor.search("5400000");
     await visitor.sees("1 h 30 min");
     await visitor.audit("configuration");
     await visitor.press("button", "Delete the topic");
@@ -87,6 +89,8 @@ export const visits: Readonly<
     await visitor.find("link", "Partition 0, offset 1").waitFor();
     await visitor.press("button", "Stop");
     await visitor.sees("Stopped. Shown: 2");
+    await visitor.choose("From", "Oldest");
+    await visitor.sees(/^Shown: 2$/);
   },
 
   async "lag grows and shrinks; offsets are reset after a preview, once the group is empty"(

@@ -63,7 +63,7 @@ export function Configs(resource: { type: "topic" | "broker"; name: string }): V
           <Table
             label="Configuration"
             columns={all}
-            rows={rows.filter(({ name }) => isSearched(name))}
+            rows={rows.filter(({ name, value }) => isSearched(`${name}=${value ?? ""}`))}
             keyOf={({ name }) => name}
           />
         )}

@@ -18,3 +18,16 @@ test("an expression must be well formed, and give true or false", () => {
     [],
   );
 });
+
+test("each condition's fault is told, be it of syntax, of type or of a name", () => {
+  const columnsOf = (expression: string): string[] =>
+    expressionFaults(expression).map((fault) => fault.split(":")[0]!);
+  assert.deepEqual(columnsOf('record.key = "&&" && (1 + "a" == 2 || record.ofset > 1)'), [
+    "Column 12",
+    "Column 23",
+    "Column 46",
+  ]);
+  assert.equal(columnsOf("record.value.all(i, i > 1 && i < 5) && record.key = 1").length, 1);
+  assert.equal(columnsOf("true && true ? true || false : record.ofset").length, 1);
+  assert.equal(columnsOf("1 && true").length, 1);
+});

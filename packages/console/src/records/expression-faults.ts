@@ -3,6 +3,8 @@ import { nearestKey } from "@naru/config";
 import { celEnvironment, recordFields } from "./record-filter.ts";
 
 const LENGTH_MAX = 4_000;
+/** Texts and comments, in which nothing counts; then the signs that divide an expression. */
+const TOKEN = /("""|'''|["'])(?:\\.|[^\\])*?\1|\/\/[^\n]*|&&|\|\||[?()[\]{}]/gs;
 const macros = ["all", "exists", "exists_one", "map", "filter", "bind"];
 const definitions = celEnvironment.getDefinitions();
 const known = {
@@ -15,17 +17,51 @@ const known = {
 export function expressionFaults(expression: string): string[] {
   if (expression.length > LENGTH_MAX)
     return [`The expression has ${expression.length} characters, expected at most ${LENGTH_MAX}.`];
+  return faultsOf(expression);
+}
+
+/** The library stops at the first fault, so each condition is checked by itself as well. */
+function faultsOf(expression: string): string[] {
   const { error, type } = celEnvironment.check(expression);
-  // The library stops at the first fault, and knows nothing of a record's fields.
+  const inner = error === undefined ? [] : conditionsOf(expression).flatMap(faultsOf);
+  if (inner.length > 0) return inner;
   const faults =
     error?.name === "ParseError"
       ? []
       : unknownNames(celEnvironment.parse(expression).ast, known.variable);
   if (faults.length > 0) return faults;
   if (error !== undefined) return [`Column ${(error.range?.start ?? 0) + 1}: ${error.summary}.`];
-  return type === "bool" || type === "dyn"
+  return ["bool", "dyn"].includes(type!)
     ? []
-    : [`The expression gives a value of type ${type}, expected true or false.`];
+    : [
+        `Column ${expression.search(/\S/) + 1}: found a value of type ${type}, expected true or false.`,
+      ];
+}
+
+/** The operands of the outermost `&&` and `||`, each after blanks that keep its columns. */
+function conditionsOf(expression: string, { isBare = false } = {}): string[] {
+  const part = (from: number, to: number): string => expression.slice(from, to).padStart(to);
+  const signs = outerSigns(expression);
+  // `?` binds less tightly than they do.
+  if (signs.some(([sign]) => sign === "?")) return [];
+  const cuts = signs.filter(([sign]) => sign === "&&" || sign === "||").map(({ index }) => index);
+  if (cuts.length > 0)
+    return [...cuts, expression.length].map((to, at) => part(at === 0 ? 0 : cuts[at - 1]! + 2, to));
+  const isInBrackets = !isBare && signs.length === 2 && /^\s*\(.*\)\s*$/s.test(expression);
+  return isInBrackets
+    ? conditionsOf(part(signs[0]!.index + 1, signs[1]!.index), { isBare: true })
+    : [];
+}
+
+/** The tokens that no brackets enclose. */
+function outerSigns(expression: string): RegExpExecArray[] {
+  let depth = 0;
+  return [...expression.matchAll(TOKEN)].filter(([sign]) => {
+    if (")]}".includes(sign)) depth -= 1;
+    const isOuter = depth === 0;
+    if ("([{".includes(sign)) depth += 1;
+    return isOuter;
+  });
 }
 
 function unknownNames(node: ASTNode, variables: readonly string[]): string[] {

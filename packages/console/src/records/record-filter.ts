@@ -47,7 +47,7 @@ export function filterOf(
 
 /** Anywhere in key, value or headers, in any case. */
 function byText(text: string, decoder: RecordDecoder): Filter {
-  const pattern = new RegExp(text.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&"), "i");
+  const pattern = new RegExp(text.replace(/[^\w ]/g, plainOrEscaped), "i");
   const isIn = (record: RawRecord, part: "key" | "value"): boolean => {
     const decoded = decoder.decode(record, part);
     // Binary formats mostly have their texts in the clear.
@@ -63,6 +63,13 @@ function byText(text: string, decoder: RecordDecoder): Filter {
     record.headers.some(
       ({ key, value }) => pattern.test(key) || (value !== null && pattern.test(textOf(value))),
     );
+}
+
+/** A pattern for one character, also as JSON escapes it: Python does so for all beyond ASCII. */
+function plainOrEscaped(character: string): string {
+  const code = character.charCodeAt(0).toString(16).padStart(4, "0");
+  const backslash = '"/\\'.includes(character) ? "\\\\?" : "";
+  return `(?:${backslash}\\u${code}|\\\\u${code})`;
 }
 
 function byExpression(
