@@ -49,6 +49,9 @@ export const monitorQuestion: Question = {
       if (round > 0) add(found);
     }
     for (let round = 0; round < rounds; round += 1) add(await scrape(monitor));
+    monitor.process.signal("SIGUSR2");
+    const { wallMs } = JSON.parse(await monitor.process.line(rounds + 2));
+    add({ "longest turn during the scrapes, ms": wallMs });
     add({ "MB at most, with start and scrapes": memoryOf(monitor.process.pid).peakMb });
     report.table([
       ["", "naru monitor"],
