@@ -49,8 +49,18 @@ export class LagStage implements AsyncDisposable {
   }
 
   /** Commits without being a member, as Flink does. */
-  commit(offset: number, { partition = 0, groupId = this.name } = {}): Promise<void> {
-    return this.admin.alterConsumerGroupOffsets(groupId, [{ topic: this.name, partition, offset }]);
+  async commit(offset: number, { partition = 0, groupId = this.name } = {}): Promise<void> {
+    const offsets = [{ topic: this.name, partition, offset }];
+    for (let tries = 1; ; tries += 1) {
+      try {
+        return await this.admin.alterConsumerGroupOffsets(groupId, offsets);
+      } catch (error) {
+        // Apache Kafka's broker learns of a new topic a moment after its controller has answered.
+        if (tries === LOOKS_MAX || !String(error).includes("UNKNOWN_TOPIC_OR_PARTITION"))
+          throw error;
+        await this.kafka.runtime.clock.after(100);
+      }
+    }
   }
 
   /** A member that holds its partitions and commits nothing. */
