@@ -15,9 +15,9 @@ export interface LagWords {
   caughtUp(inMs: number): string;
 }
 
-/** `12,480`; below ten with two digits that count: `0.25`. */
+/** `12,480`; below ten with two digits that count, down to thousandths: `0.25`. */
 export function countText(count: number): string {
-  if (Math.abs(count) < 10) return String(Number(count.toPrecision(2)));
+  if (Math.abs(count) < 10) return String(Number(Number(count.toFixed(3)).toPrecision(2)));
   return String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 

@@ -19,7 +19,11 @@ const columns: Column<PlannedOffset>[] = [
   { title: "Partition", look: "main", cell: ({ topic, partition }) => `${topic}-${partition}` },
   { title: "Committed", look: "number", cell: ({ committed }) => committed ?? NONE },
   { title: "New offset", look: "number", cell: ({ offset }) => <strong>{offset}</strong> },
-  { title: "New lag", look: "number", cell: ({ offset, endOffset }) => count(endOffset - offset) },
+  {
+    title: "New lag",
+    look: "number minor",
+    cell: ({ offset, endOffset }) => count(endOffset - offset),
+  },
 ];
 
 /** Two steps: the new offsets are shown, and exactly those are committed. */
