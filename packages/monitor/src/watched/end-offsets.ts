@@ -5,6 +5,7 @@ const OFFSET = 1;
 /** How far, in ms, the line from the row before may be from the rows that were dropped between. */
 const ERROR = 2;
 const ROWS_MAX = 72;
+const SHAPE = { columns: 3, capacity: ROWS_MAX };
 /** Burrow's rules ask for the last ten as they were seen. */
 const RECENT_ROWS = 10;
 
@@ -15,7 +16,7 @@ const RECENT_ROWS = 10;
  * take two rows however long they last. If every row matters, the oldest goes.
  */
 export class EndOffsets {
-  readonly #rows = new Rows({ columns: 3, capacity: ROWS_MAX });
+  readonly #rows = new Rows(SHAPE);
 
   /** The time of the oldest observation; undefined without one. */
   get sinceMs(): number | undefined {

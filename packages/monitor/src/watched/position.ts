@@ -13,6 +13,8 @@ const OBSERVED = 3;
 export const WINDOW_COMMITS = 10;
 /** How many steps a trend looks back. */
 export const TREND_STEPS = 10;
+const MOVES = { columns: 2, capacity: TREND_STEPS + 2 };
+const COMMITS = { columns: 4, capacity: WINDOW_COMMITS };
 
 /** A commit with the names that Burrow gives its fields. */
 export interface WindowCommit {
@@ -57,7 +59,7 @@ export class Position {
   /** What the last look found. It is overwritten in place, so copy it to keep it. */
   readonly found: { -readonly [Key in keyof PartitionLag]: PartitionLag[Key] };
   /** The newest move, and before it moves that are at least a trend's step apart. */
-  readonly moves = new Rows({ columns: 2, capacity: TREND_STEPS + 2 });
+  readonly moves = new Rows(MOVES);
   /** As the coordinator told it; null without a commit. */
   offset: number | null = null;
   member: Member | null = null;
@@ -72,7 +74,7 @@ export class Position {
   probe: Probe | undefined;
   /** By Burrow's DELETE, until the next commit. */
   isForgotten = false;
-  readonly #commits = new Rows({ columns: 4, capacity: WINDOW_COMMITS });
+  readonly #commits = new Rows(COMMITS);
   #metadata = "";
   #moveCount = 0;
   #gapFromMs = 0;

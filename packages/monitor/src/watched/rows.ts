@@ -2,8 +2,18 @@
 const SLAB_NUMBERS = 16_384;
 /** An origin is a multiple of this, so that 32 bits reach every safe integer. */
 const ORIGIN_UNIT = 2 ** 24;
-let slab = new Int32Array(0);
-let slabUsed = 0;
+interface Shape {
+  readonly columns: number;
+  readonly capacity: number;
+}
+
+/** Holds tables of one shape, so that no table needs fields for its own. */
+interface Slab extends Shape {
+  readonly numbers: Int32Array;
+  usedCount: number;
+}
+
+const openSlabs = new WeakMap<Shape, Slab>();
 
 /**
  * A small table of integers, oldest row first, that drops its oldest row when it is full. A large
@@ -17,36 +27,36 @@ let slabUsed = 0;
  */
 export class Rows {
   length = 0;
-  readonly #numbers: Int32Array;
+  readonly #slab: Slab;
   readonly #start: number;
-  readonly #columns: number;
-  readonly #capacity: number;
 
-  constructor({ columns, capacity }: { readonly columns: number; readonly capacity: number }) {
-    if (slabUsed + columns * (capacity + 1) > slab.length) {
-      slab = new Int32Array(SLAB_NUMBERS);
-      slabUsed = 0;
+  /** Tables share a slab when they are given the same object. */
+  constructor(shape: Shape) {
+    const { columns, capacity } = shape;
+    const count = columns * (capacity + 1);
+    let slab = openSlabs.get(shape);
+    if (slab === undefined || slab.usedCount + count > SLAB_NUMBERS) {
+      slab = { columns, capacity, numbers: new Int32Array(SLAB_NUMBERS), usedCount: 0 };
+      openSlabs.set(shape, slab);
     }
-    this.#numbers = slab;
-    this.#start = slabUsed;
-    this.#columns = columns;
-    this.#capacity = capacity;
-    slabUsed += columns * (capacity + 1);
+    this.#slab = slab;
+    this.#start = slab.usedCount;
+    slab.usedCount += count;
   }
 
   /** A negative row counts from the end. The row must exist. */
   at(row: number, column: number): number {
-    return this.#origin(column) + this.#numbers[this.#place(row) + column]!;
+    return this.#origin(column) + this.#slab.numbers[this.#place(row) + column]!;
   }
 
   /** The value must be near the others of its column. */
   set(row: number, column: number, value: number): void {
-    this.#numbers[this.#place(row) + column] = value - this.#origin(column);
+    this.#slab.numbers[this.#place(row) + column] = value - this.#origin(column);
   }
 
   push(...row: number[]): void {
     if (!this.#fits(row)) this.#moveOrigins(row);
-    if (this.length === this.#capacity) this.remove(0);
+    if (this.length === this.#slab.capacity) this.remove(0);
     for (let column = 0; column < row.length; column += 1)
       this.set(this.length, column, row[column]!);
     this.length += 1;
@@ -54,7 +64,7 @@ export class Rows {
 
   remove(row: number): void {
     const at = this.#place(row);
-    this.#numbers.copyWithin(at, at + this.#columns, this.#place(this.length));
+    this.#slab.numbers.copyWithin(at, at + this.#slab.columns, this.#place(this.length));
     this.length -= 1;
   }
 
@@ -80,7 +90,7 @@ export class Rows {
     const rows: number[][] = [];
     for (let row = 0; row < this.length; row += 1)
       rows.push(to.map((_, column) => this.at(row, column)));
-    this.#numbers.set(
+    this.#slab.numbers.set(
       to.map((value) => value / ORIGIN_UNIT),
       this.#start,
     );
@@ -90,10 +100,10 @@ export class Rows {
   }
 
   #origin(column: number): number {
-    return this.#numbers[this.#start + column]! * ORIGIN_UNIT;
+    return this.#slab.numbers[this.#start + column]! * ORIGIN_UNIT;
   }
 
   #place(row: number): number {
-    return this.#start + (1 + (row < 0 ? this.length + row : row)) * this.#columns;
+    return this.#start + (1 + (row < 0 ? this.length + row : row)) * this.#slab.columns;
   }
 }
