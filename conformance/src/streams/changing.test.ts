@@ -96,3 +96,14 @@ test("close without a time limit commits and ends", () =>
     assert.equal(streams.state(), "NOT_RUNNING");
     assert.deepEqual(stage.warnings, []);
   }));
+
+test("start finds a source topic that its broker learns of a moment later", () =>
+  Stage.run(1, async (stage) => {
+    const builder = new StreamsBuilder();
+    builder.stream(topic("late", text)).to(output);
+    const creating = stage.sim.clock
+      .after(500)
+      .then(() => stage.kafka.admin().createTopic({ name: "late", numPartitions: 1 }));
+    const [streams] = await Promise.all([stage.start(builder), creating]);
+    assert.deepEqual(streams.tasks(), ["0_0"]);
+  }));

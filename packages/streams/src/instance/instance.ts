@@ -26,6 +26,8 @@ export interface CloseOptions {
 const CLOSE_TIMEOUT_MS = 30_000;
 /** Brokers may need so long to learn of new internal topics. */
 const PREPARE_TIMEOUT_MS = 30_000;
+/** A source topic that was just created may be unknown to the broker that is asked. */
+const NEW_TOPIC_BACKOFFS_MS = [200, 1_500];
 
 /** The life of one instance: it puts the parts together, runs them, and takes them apart. */
 export class Instance implements QueriedInstance {
@@ -89,7 +91,7 @@ export class Instance implements QueriedInstance {
       );
       const { signal } = this.#stopping;
       await new Retries(kafka, PREPARE_TIMEOUT_MS, signal).run(() =>
-        unlessAborted(layout.prepare(), signal),
+        unlessAborted(this.#prepareTopics(), signal),
       );
       await this.#runParts({ kafka, host, layout, folder, pacer });
     } catch (error) {
@@ -143,6 +145,18 @@ export class Instance implements QueriedInstance {
       0,
       (this.#deadline?.atMs ?? Infinity) - this.#kafka.runtime.clock.monotonicMs(),
     );
+  }
+
+  async #prepareTopics(): Promise<void> {
+    for (const backoffMs of NEW_TOPIC_BACKOFFS_MS) {
+      try {
+        return await this.layout.prepare();
+      } catch (error) {
+        if (codeOf(error) !== "MISSING_SOURCE_TOPIC") throw error;
+        await this.#kafka.runtime.clock.after(backoffMs, this.#stopping.signal);
+      }
+    }
+    await this.layout.prepare();
   }
 
   async #runParts(parts: InstanceParts): Promise<void> {
