@@ -26,6 +26,8 @@ import type { Question } from "../question.ts";
 const MB = 2 ** 20;
 const DEPTH = 5;
 const TURN_COUNT = 4;
+/** A slow broker gets fewer requests. */
+const SENDING_MS_MAX = 2_000;
 const columns = ["unbatched requests a CPU-second", "CPU ms a MB", "with TLS", "TLS more"];
 const authorizer = {
   "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -161,11 +163,13 @@ async function secondsPerRequest(
     Array.from({ length: DEPTH }, () => requestFrame(calls.produce, 12, request, 0)),
   );
   const before = cpuSecondsOf(pid);
-  for (let sent = 0; sent < count; sent += 1) {
-    if (sent % DEPTH === 0) connection.send(frames);
-    await connection.frame();
+  const endMs = performance.now() + SENDING_MS_MAX;
+  let sent = 0;
+  for (; sent < count && performance.now() < endMs; sent += DEPTH) {
+    connection.send(frames);
+    for (let left = DEPTH; left > 0; left -= 1) await connection.frame();
   }
   const seconds = cpuSecondsOf(pid) - before;
-  assert.equal(await offset(), first + count + 1);
-  return seconds / count;
+  assert.equal(await offset(), first + sent + 1);
+  return seconds / sent;
 }
