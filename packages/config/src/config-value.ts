@@ -43,13 +43,39 @@ export function toConfigValues<Table extends ConfigTable>(
   textOf: (key: keyof Table & string) => string | null,
 ): ConfigValues<Table> {
   const values: Record<string, AnyConfigValue | null> = {};
-  for (const [key, definition] of Object.entries(table)) {
+  for (const { key, name, definition, defaultValue } of keysOf(table)) {
     const text = textOf(key);
-    const parsed = text === null ? null : parseType(key, definition.type, text);
-    if (parsed !== null && parsed.problem !== undefined) throw new Error(parsed.problem);
-    values[camelCase(key)] = parsed === null ? null : parsed.value;
+    values[name] = text === definition.default ? defaultValue : valueOf(key, definition, text);
   }
   return values as ConfigValues<Table>;
+}
+
+interface TableKey {
+  readonly key: string;
+  readonly name: string;
+  readonly definition: ConfigDefinition;
+  readonly defaultValue: AnyConfigValue | null;
+}
+
+/** A broker has some hundred keys, nearly all at their defaults, and reads them at each change. */
+const tableKeys = new WeakMap<ConfigTable, readonly TableKey[]>();
+
+function keysOf(table: ConfigTable): readonly TableKey[] {
+  const keys =
+    tableKeys.get(table) ??
+    Object.entries(table).map(([key, definition]) => {
+      const defaultValue = Object.freeze(valueOf(key, definition, definition.default));
+      return { key, name: camelCase(key), definition, defaultValue };
+    });
+  tableKeys.set(table, keys);
+  return keys;
+}
+
+function valueOf(key: string, { type }: ConfigDefinition, text: string | null): AnyConfigValue | null {
+  if (text === null) return null;
+  const parsed = parseType(key, type, text);
+  if (parsed.problem !== undefined) throw new Error(parsed.problem);
+  return parsed.value;
 }
 
 function invalid(key: string, value: string, rule: string): { readonly problem: string } {
