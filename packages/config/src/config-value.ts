@@ -71,7 +71,11 @@ function keysOf(table: ConfigTable): readonly TableKey[] {
   return keys;
 }
 
-function valueOf(key: string, { type }: ConfigDefinition, text: string | null): AnyConfigValue | null {
+function valueOf(
+  key: string,
+  { type }: ConfigDefinition,
+  text: string | null,
+): AnyConfigValue | null {
   if (text === null) return null;
   const parsed = parseType(key, type, text);
   if (parsed.problem !== undefined) throw new Error(parsed.problem);

@@ -10,6 +10,7 @@ import type { CleanOptions } from "./cleaner/clean-log.ts";
 import { cleanableOf } from "./cleaner/cleanable.ts";
 import type { CleanableLog } from "./cleaner/cleanable.ts";
 import type { CleaningReport } from "./cleaner/cleaning-report.ts";
+import { recallEarlierBatches } from "./earlier-batches.ts";
 import { EpochCheckpoint } from "./epoch-checkpoint.ts";
 import { deletedFolderName } from "./file-names.ts";
 import { LeaderEpochCache } from "./leader-epoch-cache.ts";
@@ -211,6 +212,12 @@ export class Log {
     options: Pick<AppendOptions, "origin" | "produceVersion">,
   ): Promise<ValidAppend | AppendError> | undefined {
     return this.#writer.validateOffLoop(records, options);
+  }
+
+  /** A search after which this refused batch may be known as a duplicate; else undefined. */
+  recallEarlierBatches(batch: Uint8Array): Promise<void> | undefined {
+    const search = recallEarlierBatches(this.#core, batch);
+    return search && this.#reading(search);
   }
 
   /** Appends batches as the leader sent them. */

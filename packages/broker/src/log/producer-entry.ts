@@ -1,4 +1,5 @@
 import { NO_PRODUCER_EPOCH, NO_SEQUENCE, NO_TIMESTAMP, addToSequence } from "@naru/protocol";
+import type { RecordBatch } from "@naru/protocol";
 
 /** A producer may have five requests in flight, so a retry is one of its last five batches. */
 export const RECENT_BATCHES_MAX = 5;
@@ -23,6 +24,8 @@ export class ProducerEntry {
   currentTxnFirstOffset = -1;
   /** Oldest first. Empty after a marker with a new epoch. */
   recentBatches: RecentBatch[] = [];
+  /** The search for the batches that a snapshot left out; undefined until one is repeated. */
+  recalled: Promise<void> | undefined;
 
   constructor(producerId: number) {
     this.producerId = producerId;
@@ -65,6 +68,14 @@ export class ProducerEntry {
     );
   }
 
+  /** Whether the batch comes before all recent ones, though there are fewer than five of them. */
+  mayLack({ producerEpoch, baseSequence }: RecordBatch): boolean {
+    const { length, 0: oldest } = this.recentBatches;
+    if (oldest === undefined || length === RECENT_BATCHES_MAX) return false;
+    const behind = (firstSequence(oldest) - baseSequence + SEQUENCES) % SEQUENCES;
+    return producerEpoch === this.producerEpoch && behind > 0 && behind < SEQUENCES / 2;
+  }
+
   copy(): ProducerEntry {
     const copy = new ProducerEntry(this.producerId);
     copy.producerEpoch = this.producerEpoch;
@@ -74,6 +85,16 @@ export class ProducerEntry {
     copy.recentBatches = [...this.recentBatches];
     return copy;
   }
+}
+
+export function recentBatchOf(batch: RecordBatch): RecentBatch {
+  const { lastSequence, lastOffset, baseOffset, maxTimestamp } = batch;
+  return {
+    lastSequence,
+    lastOffset,
+    offsetDelta: lastOffset - baseOffset,
+    timestamp: maxTimestamp,
+  };
 }
 
 function firstSequence(batch: RecentBatch): number {

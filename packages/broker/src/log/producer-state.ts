@@ -19,7 +19,7 @@ import type {
   MarkerHeader,
   ProducerVerdict,
 } from "./append-rules/producer-rules.ts";
-import { ProducerEntry } from "./producer-entry.ts";
+import { ProducerEntry, recentBatchOf } from "./producer-entry.ts";
 import { readTransactionMarker } from "./transaction-marker.ts";
 import type { TransactionMarker } from "./transaction-marker.ts";
 import { NO_GUARD, VerificationStates } from "./verification-states.ts";
@@ -180,16 +180,10 @@ export class ProducerState {
 
   #addData(entry: ProducerEntry, batch: RecordBatch): void {
     entry.setEpoch(batch.producerEpoch);
-    const { lastOffset, baseOffset } = batch;
-    entry.addBatch({
-      lastSequence: batch.lastSequence,
-      lastOffset,
-      offsetDelta: lastOffset - baseOffset,
-      timestamp: batch.maxTimestamp,
-    });
+    entry.addBatch(recentBatchOf(batch));
     if (batch.isTransactional && !entry.isInTransaction) {
-      entry.currentTxnFirstOffset = baseOffset;
-      this.#open.set(baseOffset, entry.producerId);
+      entry.currentTxnFirstOffset = batch.baseOffset;
+      this.#open.set(batch.baseOffset, entry.producerId);
     }
   }
 

@@ -98,6 +98,31 @@ describe("an append", () => {
 describe("a batch that is sent again", () => {
   const again = (): Uint8Array => batch({ producerId: 7, sequence: 0 });
 
+  test("is known among the last five, though a snapshot holds only the last one", async () => {
+    const rig = await PartitionRig.open({ config: { segmentBytes: 1_000 }, tailBytes: 0 });
+    const own = (sequence: number, records = 2): Uint8Array =>
+      batch({ producerId: 7, sequence, records });
+    for (const sequence of [0, 2, 4, 6, 8, 10]) {
+      rig.send(own(sequence));
+      rig.send(batch({ producerId: 8, sequence: 24 * sequence, records: 48, valueBytes: 8 }));
+      await rig.syncs();
+    }
+    rig.send(batch({ valueBytes: 800 }));
+    await rig.syncs();
+    // A truncation reads the producers from the snapshot of the last roll, as a start does.
+    await rig.clock.run(rig.partition.log.truncateTo(300));
+    const sent = [own(0), own(2), own(4, 1), own(8), own(10), own(12)];
+    const outcomes = [];
+    for (const bytes of sent) {
+      const each = rig.send(bytes);
+      bytes.fill(0);
+      await rig.syncs();
+      outcomes.push(each.error === "NONE" ? each.offset : each.error);
+    }
+    const refused = "OUT_OF_ORDER_SEQUENCE_NUMBER";
+    assert.deepEqual(outcomes, [refused, 50, refused, 200, 250, 300]);
+  });
+
   test("waits for the sync of the first append", async () => {
     const rig = await PartitionRig.open();
     const first = rig.send(again());

@@ -206,7 +206,8 @@ export class Partition {
       }
     });
     if (result.error !== "NONE") {
-      request.done(result.error, result);
+      const isOutOfOrder = result.error === "OUT_OF_ORDER_SEQUENCE_NUMBER";
+      if (!isOutOfOrder || !this.#validations.recalls(request)) request.done(result.error, result);
       return;
     }
     this.appendedBytes += result.storedBytes;

@@ -8,6 +8,8 @@ const WAITING_BYTES_MAX = 67_108_864;
 
 export interface ValidatedAppend extends AppendRequest {
   readonly valid?: ValidAppend | undefined;
+  /** The log has been searched for its producer's earlier batches. */
+  readonly isRecalled?: boolean;
 }
 
 interface Waiting {
@@ -59,6 +61,22 @@ export class ValidationQueue {
       (outcome) => this.#decided(waiting, outcome),
       // The threads are gone because the broker is stopping.
       () => this.#decided(waiting, { error: "NOT_LEADER_OR_FOLLOWER", message: null }),
+    );
+    return true;
+  }
+
+  /**
+   * Tries a batch that was out of order again, when the log has been searched for it. Returns false
+   * when it cannot be a duplicate. Later batches do not wait, since this one adds nothing.
+   */
+  recalls(request: ValidatedAppend): boolean {
+    if (request.isRecalled === true) return false;
+    const search = this.#log.recallEarlierBatches(request.valid?.batches ?? request.bytes);
+    if (search === undefined) return false;
+    const again = { ...request, bytes: new Uint8Array(request.bytes), isRecalled: true };
+    search.then(
+      () => this.#append(again),
+      () => this.#refuse(again, { error: "KAFKA_STORAGE_ERROR", message: null }),
     );
     return true;
   }
