@@ -58,6 +58,7 @@ export async function clusterLife({
   const { clock } = cluster.sim;
   const life = live(cluster, {
     hasMoves,
+    cancelsMoves: hasMoves && faults === undefined && seed % 9 !== 4,
     faults,
     tell: (line) => tell(`${Math.round(clock.monotonicMs())} ms: ${line}`),
   });
@@ -70,11 +71,14 @@ export async function clusterLife({
 
 async function live(
   cluster: SimulatedCluster,
-  { tell, faults, hasMoves }: Pick<Stage, "tell" | "faults"> & { readonly hasMoves: boolean },
+  {
+    hasMoves,
+    ...given
+  }: Pick<Stage, "tell" | "faults" | "cancelsMoves"> & { readonly hasMoves: boolean },
 ): Promise<Findings> {
   const { clock } = cluster.sim;
   const [calm, over] = [new AbortController(), new AbortController()];
-  const stage = { cluster, tell, faults, calm: calm.signal, over: over.signal };
+  const stage = { ...given, cluster, calm: calm.signal, over: over.signal };
   await cluster.startAll();
   const numbers = new Numbers(stage);
   const workloads: Workload[] = [

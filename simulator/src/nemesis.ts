@@ -93,12 +93,13 @@ const faults: Readonly<Record<string, (harm: Harm) => void | Promise<void>>> = {
 
 /** Does harm for a time, one or two faults at a time, and heals all in the end. */
 export async function nemesis(
-  { cluster, tell, faults: chosen = /./ }: Stage,
+  { cluster, tell, cancelsMoves, faults: chosen = /./ }: Stage,
   { forMs, acknowledgement }: { readonly forMs: number } & Pick<Harm, "acknowledgement">,
 ): Promise<void> {
   const { clock, links } = cluster.sim;
   const random = cluster.sim.random.fork("nemesis");
   const names = new Set(Object.keys(faults).filter((name) => chosen.test(name)));
+  if (cancelsMoves === true) names.delete("disk replaced");
   const ends: (() => void)[] = [];
   const tools = {
     cluster,

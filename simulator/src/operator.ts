@@ -36,7 +36,7 @@ const actions: Readonly<Record<string, (desk: Desk) => Promise<unknown>>> = {
 
 /** Moves replicas and drains brokers until the faults end. Then every broker gets all again. */
 export async function operator(
-  { cluster, calm, tell }: Stage,
+  { cluster, calm, tell, cancelsMoves }: Stage,
   topics: readonly NewTopic[],
 ): Promise<void> {
   const { clock } = cluster.sim;
@@ -46,7 +46,9 @@ export async function operator(
     PARTITIONS.slice(0, numPartitions).map((partition) => ({ topic, partition })),
   );
   const desk = { admin: kafka.admin(), random, partitions };
-  const choices = Object.entries(actions);
+  const choices = Object.entries(actions).filter(
+    ([name]) => name !== "cancel" || cancelsMoves === true,
+  );
   while (!calm.aborted) {
     const [name, act] = choices[random.integer(choices.length)]!;
     const outcome = await act(desk).then(() => "done", messageOf);

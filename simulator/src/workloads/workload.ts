@@ -18,6 +18,11 @@ export interface Stage {
   readonly over: AbortSignal;
   /** The names of the faults that may come; undefined for all. */
   readonly faults?: RegExp | undefined;
+  /**
+   * Whether moves are cancelled. As in Kafka, that can leave a record on a single disk, so no disk
+   * is replaced in such a run.
+   */
+  readonly cancelsMoves?: boolean;
   readonly tell: (line: string) => void;
 }
 
