@@ -7,8 +7,11 @@ import { copyUnderFaults, writeUnderFaults } from "./transaction-faults.ts";
 // Method: a seed; Naru's own broker and the clients' processes in one simulated world.
 for (const level of [1, 2] as const) {
   test(`transactions write each record once under faults, with transaction.version ${level}`, async () => {
-    const { powerLosses, processCount } = await writeUnderFaults(4, level);
-    assert.ok(powerLosses > 0 && processCount > 1);
+    for (let seed = 1; seed <= 10; seed += 1) {
+      const { powerLosses, processCount } = await writeUnderFaults(seed, level);
+      if (powerLosses > 0 && processCount > 1) return;
+    }
+    assert.fail("No seed had both a power cut and a killed process.");
   });
 }
 

@@ -18,7 +18,8 @@ test("listeners keep their promises under faults", async () => {
   assert.ok(powerLosses > 0);
 });
 
-const SEED = 1;
+/** A planted fault shows only where its occasion comes, which not every seed brings. */
+const SEEDS_MAX = 10;
 const plan: ListenerPlan = {
   membership: "cooperative-sticky",
   ordering: "partition",
@@ -100,12 +101,16 @@ const plants: Readonly<Record<string, Plant>> = {
 
 for (const [name, { differs, planted, found }] of Object.entries(plants)) {
   test(`it is found when ${name}`, async () => {
-    const outcome = await listenUnderFaults({
-      seed: SEED,
-      recordCount: 60,
-      plan: { ...plan, ...differs },
-      planted,
-    });
-    assert.match(outcome.broken.join("\n"), found);
+    let said = "";
+    for (let seed = 1; seed <= SEEDS_MAX && !found.test(said); seed += 1) {
+      const outcome = await listenUnderFaults({
+        seed,
+        recordCount: 60,
+        plan: { ...plan, ...differs },
+        planted,
+      });
+      said = outcome.broken.join("\n");
+    }
+    assert.match(said, found);
   });
 }

@@ -7,8 +7,11 @@ import { copyByListeners } from "./transactional-copiers.ts";
 // Method: a seed; Naru's own broker and the listeners' processes in one simulated world.
 for (const batch of [false, true]) {
   test(`listeners copy a topic exactly once under faults, ${batch ? "in batches" : "one by one"}`, async () => {
-    const { powerLosses, processCount } = await copyByListeners(1, { level: 2, batch });
-    assert.ok(powerLosses > 0 && processCount > 2);
+    for (let seed = 1; seed <= 10; seed += 1) {
+      const { powerLosses, processCount } = await copyByListeners(seed, { level: 2, batch });
+      if (powerLosses > 0 && processCount > 2) return;
+    }
+    assert.fail("No seed had both a power cut and a killed process.");
   });
 }
 

@@ -52,6 +52,7 @@ export const brokerMishaps: Mishaps = {
     await nodes.start(3);
     await eventually("its election", () => nodes.admin.electLeaders("preferred", [ORDERS]));
     await untilMetadataArrived(nodes);
+    assert.equal((await nodes.admin.describeTopic("orders")).partitions[0]?.leader, 3);
     await nodes.kafka.producer().send({ ...ORDERS, value: "second" });
     await equalReplicas(nodes, ["orders"]);
   },
