@@ -6,7 +6,9 @@ import { startBroker, startController, type Broker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { naruCommand } from "../naru/broker.ts";
 import { newFolder, removeAllFolders } from "../runner/folders.ts";
+import { freePort } from "../runner/ports.ts";
 import { output } from "../runner/processes.ts";
+import { until } from "../runner/waiting.ts";
 
 after(removeAllFolders);
 const mechanism = "SCRAM-SHA-256";
@@ -63,4 +65,41 @@ test("nodes log in to each other by the SCRAM user that kafka-storage has made",
     .admin()
     .createTopic({ name: "t", replicationFactor: 2, configs: { "min.insync.replicas": "2" } });
   assert.equal((await kafka.producer().send({ topic: "t", value: "twice" })).offset, 0);
+});
+
+// The broker reads other bytes into the request's buffer while it connects to the controller.
+test("a SCRAM user can log in when its creation is the first request that a broker forwards", async () => {
+  const config = { "controller.listener.names": "CONTROLLER", "broker.session.timeout.ms": 30_000 };
+  await using controller = await startController({
+    config: {
+      ...config,
+      "process.roles": "controller",
+      "node.id": 100,
+      listeners: "CONTROLLER://127.0.0.1:0",
+    },
+  });
+  const [open, secured] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
+  await using _broker = await startBroker({
+    config: {
+      ...config,
+      "process.roles": "broker",
+      "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
+      listeners: `PLAINTEXT://${open},SASL_PLAINTEXT://${secured}`,
+      "listener.security.protocol.map":
+        "PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+      "sasl.enabled.mechanisms": mechanism,
+    },
+  });
+  await using operator = new Kafka({ bootstrapServers: open });
+  await operator
+    .admin()
+    .alterUserScramCredentials([{ user: "ann", mechanism, password: "secret" }]);
+  await until("the user on the broker", 30_000, () =>
+    operator.admin().describeUserScramCredentials(["ann"]),
+  );
+  await using ann = new Kafka({
+    bootstrapServers: secured,
+    sasl: { mechanism, username: "ann", password: "secret" },
+  });
+  assert.deepEqual(await ann.admin().listTopics(), []);
 });

@@ -1,5 +1,5 @@
 // AlterUserScramCredentials, api key 51, version 0 (KIP-554).
-import { codeOf } from "@naru/protocol";
+import { codeOf, type Reader } from "@naru/protocol";
 import {
   decodeAlterUserScramCredentialsRequest,
   encodeAlterUserScramCredentialsResponse,
@@ -22,7 +22,7 @@ export function alterUserScramCredentialsApi(
     minVersion: 0,
     maxVersion: 0,
     needs: checkedByController(controllerCalls.alterUserScramCredentials),
-    decode: decodeAlterUserScramCredentialsRequest,
+    decode: decodeScramChanges,
     handle: (request, context) =>
       broker.controller.request(controllerCalls.alterUserScramCredentials, request, context),
     encode: encodeAlterUserScramCredentialsResponse,
@@ -35,4 +35,18 @@ export function alterUserScramCredentialsApi(
       })),
     }),
   };
+}
+
+/** Copies salts and passwords out of the frame, which is reused before the controller has them. */
+export function decodeScramChanges(
+  reader: Reader,
+  version: number,
+): AlterUserScramCredentialsRequest {
+  const request = decodeAlterUserScramCredentialsRequest(reader, version);
+  const upsertions = request.upsertions.map((upsertion) => ({
+    ...upsertion,
+    salt: new Uint8Array(upsertion.salt),
+    saltedPassword: new Uint8Array(upsertion.saltedPassword),
+  }));
+  return { ...request, upsertions };
 }

@@ -24,6 +24,7 @@ import * as unregistration from "@naru/protocol/messages/unregister-broker";
 import * as features from "@naru/protocol/messages/update-features";
 import { controllerApiOf } from "../../controller/controller-apis.ts";
 import { controllerCalls as calls } from "../../controller/controller-calls.ts";
+import { decodeScramChanges } from "../alter-user-scram-credentials.ts";
 import type { AnyApi, Api } from "../api.ts";
 import { encodeQuorum } from "../describe-quorum.ts";
 import { encodeElections } from "../elect-leaders.ts";
@@ -108,7 +109,7 @@ export function forwardedApis(controller: Controller): readonly AnyApi[] {
       encode: quotas.encodeAlterClientQuotasResponse,
     }),
     serve(controller, calls.alterUserScramCredentials, {
-      decode: scram.decodeAlterUserScramCredentialsRequest,
+      decode: decodeScramChanges,
       encode: scram.encodeAlterUserScramCredentialsResponse,
     }),
     serve(controller, calls.electLeaders, {
