@@ -1,4 +1,4 @@
-import { apis, codeOf } from "@naru/protocol";
+import { apis, codeOf, Reader } from "@naru/protocol";
 import {
   decodeApiVersionsResponse,
   encodeApiVersionsRequest,
@@ -16,9 +16,19 @@ export const apiVersionsCall = apiCall(
   // A broker that does not know our version answers in the format of version 0.
   (reader, version): ApiVersionsResponse => {
     const isOld = version > 0 && reader.peekInt16("errorCode") === codeOf("UNSUPPORTED_VERSION");
-    return decodeApiVersionsResponse(reader, isOld ? 0 : version);
+    return isOld ? decodeRefusal(reader) : decodeApiVersionsResponse(reader, version);
   },
 );
+
+/** librdkafka's mock broker sends a malformed list. It counts as empty, so version 0 is next. */
+function decodeRefusal(reader: Reader): ApiVersionsResponse {
+  try {
+    return decodeApiVersionsResponse(reader, 0);
+  } catch {
+    const withoutApis = Uint8Array.of(0, codeOf("UNSUPPORTED_VERSION"), 0, 0, 0, 0);
+    return decodeApiVersionsResponse(new Reader(withoutApis), 0);
+  }
+}
 
 /**
  * Asks the broker for its versions with ApiVersions, and again in an older version when ours is too

@@ -28,6 +28,13 @@ async function world() {
   return { sim, listener, open };
 }
 
+test("ApiVersions is asked again in version 0 when its refusal cannot be read", async () => {
+  const { listener, open } = await world();
+  // As librdkafka's mock broker sends it: the count of APIs has one byte, not four.
+  listener.versionsRefusal = Buffer.from("00230100120000000200000000", "hex");
+  assert.ok((await open()).versions?.has(apis.Metadata.key));
+});
+
 test("a request without a response is done when it is sent, not while the broker reads nothing", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const accepted: Connection[] = [];

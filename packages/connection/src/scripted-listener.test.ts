@@ -32,6 +32,8 @@ export class ScriptedListener {
   needsLogin = false;
   /** Told with metadata; then nothing more is read for as long, as Kafka does (KIP-219). */
   throttleTimeMs = 0;
+  /** The body of the response to any ApiVersions above version 0. */
+  versionsRefusal: Uint8Array | undefined;
   mechanisms = ["PLAIN", "OAUTHBEARER"];
   /** Answers one step of a login. An empty response ends the login with success. */
   judge: (message: string) => Partial<SaslAuthenticateResponseDraft> = () => ({});
@@ -91,7 +93,8 @@ export class ScriptedListener {
           maxVersion: api.maxStableVersion,
         }));
         this.asked.push("ApiVersions");
-        encodeApiVersionsResponse(writer, { errorCode: 0, apiKeys }, version);
+        if (version > 0 && this.versionsRefusal !== undefined) writer.raw(this.versionsRefusal);
+        else encodeApiVersionsResponse(writer, { errorCode: 0, apiKeys }, version);
         break;
       }
       case apis.SaslHandshake.key: {
