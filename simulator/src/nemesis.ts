@@ -1,5 +1,5 @@
 import type { Random } from "@naru/runtime";
-import { BROKERS, CONTROLLER, type SimulatedCluster } from "./simulated-cluster.ts";
+import { BROKERS, CONTROLLER, isDiskFull, type SimulatedCluster } from "./simulated-cluster.ts";
 import { CLIENTS, type Stage } from "./workloads/workload.ts";
 
 /** What a fault works with. */
@@ -20,6 +20,7 @@ const NODES = [CONTROLLER, ...BROKERS];
 const PAUSE_MS_MAX = 6_000;
 /** Some faults outlast a broker's session (9 s), and a few the lag of a replica (30 s). */
 const FAULT_MS_MAX = [1_000, 15_000, 15_000, 50_000];
+const RESTART_MS = 1_000;
 const JUMP_MS_MAX = 7_200_000;
 const TOPIC_SEGMENT = /^\/data\/[a-z].*\.log$/;
 
@@ -137,9 +138,11 @@ export function shuffledBrokers(random: Random): [string, string, string] {
   return [take(), take(), take()];
 }
 
-/** A failed start is among the cluster's failures. */
+/** A start on a full disk is repeated; other failed starts are among the cluster's failures. */
 function start(cluster: SimulatedCluster, name: string): void {
-  cluster.start(name).catch(() => {});
+  cluster.start(name).catch((error: unknown) => {
+    if (isDiskFull(error)) cluster.sim.clock.schedule(RESTART_MS, () => start(cluster, name));
+  });
 }
 
 /** The broker fetches, and cannot catch up until the returned function is called. */

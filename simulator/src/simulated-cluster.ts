@@ -87,15 +87,17 @@ export class SimulatedCluster {
   }
 
   async #watch(name: string, running: Promise<Broker | Controller>): Promise<void> {
+    let hasStarted = false;
     try {
       const program = await running;
+      hasStarted = true;
       await program.closed;
     } catch (error) {
       // What a machine that is off still does is nobody's concern.
       if (this.#running.get(name) !== running) return;
       this.#running.delete(name);
-      // A stop cannot be marked as clean on a full disk, and the broker says so.
-      if (this.#stopped.has(running) && isDiskError(error) && error.code === "ENOSPC") return;
+      // A start and a clean stop must write. On a full disk they fail, and the broker says so.
+      if (isDiskFull(error) && (!hasStarted || this.#stopped.has(running))) return;
       this.failures.push(`${name} has ended by itself: ${String(error)}`);
     }
   }
@@ -207,4 +209,8 @@ export class SimulatedCluster {
     this.#machines.set(name, machine);
     return machine;
   }
+}
+
+export function isDiskFull(error: unknown): boolean {
+  return isDiskError(error) && error.code === "ENOSPC";
 }
