@@ -1,6 +1,7 @@
 """What kafka-python is asked to do: session.py BOOTSTRAP STEP. A step that fails says why."""
 
 import sys
+import time
 
 from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, TopicPartition
 from kafka.admin import NewTopic
@@ -81,7 +82,10 @@ def clean_up():
     admin = KafkaAdminClient(bootstrap_servers=bootstrap)
     admin.delete_groups([GROUP])
     admin.delete_topics([TOPIC])
-    same(TOPIC in admin.list_topics(), False)
+    # Of several brokers each learns of the deletion by itself.
+    end = time.monotonic() + 20
+    while TOPIC in admin.list_topics():
+        assert time.monotonic() < end, f"{TOPIC} is still listed"
     admin.close()
 
 

@@ -2,16 +2,20 @@
 //
 //   npm run simulate -- --seeds 300          new seeds; --from N names the first
 //   npm run simulate -- --seconds 180        as many new seeds as fit into that time
+//   npm run simulate -- --hours 100          as many as make so much simulated time
 //   npm run simulate -- --seed 17            one again, with its faults; --verbose adds the logs
 //   npm run simulate -- --streams            the same with an application of @naru/streams on top
 import { parseArgs } from "node:util";
 import { clusterLife } from "./cluster-life.ts";
 import { streamsLife } from "./streams/streams-life.ts";
 
+const SEEDS_PER_LINE = 25;
+
 const { values } = parseArgs({
   options: {
     seeds: { type: "string" },
     seconds: { type: "string" },
+    hours: { type: "string" },
     from: { type: "string" },
     seed: { type: "string" },
     streams: { type: "boolean", default: false },
@@ -20,13 +24,20 @@ const { values } = parseArgs({
 });
 const isOne = values.seed !== undefined;
 const first = Number(values.seed ?? values.from ?? Math.floor(Date.now() / 1_000) * 1_000);
-const countMax = isOne ? 1 : Number(values.seeds ?? (values.seconds === undefined ? 10 : Infinity));
+const isBounded = values.seconds !== undefined || values.hours !== undefined;
+const countMax = isOne ? 1 : Number(values.seeds ?? (isBounded ? Infinity : 10));
+const hoursMax = Number(values.hours ?? Infinity);
 const endMs = performance.now() + Number(values.seconds ?? Infinity) * 1_000;
 const { log } = console;
 const logger = values.verbose ? { error: log, warn: log, info: log, debug: () => {} } : undefined;
 
 let [count, failed, hours] = [0, 0, 0];
-for (; count < countMax && performance.now() < endMs; count += 1) {
+const tellSum = (): void =>
+  log(
+    `${count} seeds from ${first}, ${hours.toFixed(1)} cluster-hours, ${failed} with broken promises.`,
+  );
+for (; count < countMax && hours < hoursMax && performance.now() < endMs; count += 1) {
+  if (count > 0 && count % SEEDS_PER_LINE === 0) tellSum();
   const seed = first + count;
   const { findings, livedMs } = await (values.streams ? streamsLife : clusterLife)({
     seed,
@@ -40,7 +51,5 @@ for (; count < countMax && performance.now() < endMs; count += 1) {
     `npm run simulate -- ${values.streams ? "--streams " : ""}--seed ${seed}\n  ${findings.slice(0, 5).join("\n  ")}`,
   );
 }
-log(
-  `${count} seeds from ${first}, ${hours.toFixed(1)} cluster-hours, ${failed} with broken promises.`,
-);
+tellSum();
 process.exit(failed === 0 && count > 0 ? 0 : 1);

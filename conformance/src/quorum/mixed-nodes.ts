@@ -219,7 +219,10 @@ export class MixedNodes implements AsyncDisposable {
   }
 }
 
-export function writeProperties(file: string, settings: Settings): string {
+export function writeProperties(
+  file: string,
+  settings: Readonly<Record<string, string | number | boolean>>,
+): string {
   fs.mkdirSync(path.dirname(file), { recursive: true });
   fs.writeFileSync(
     file,

@@ -1,0 +1,28 @@
+<!-- Brings the file connectors of Kafka Connect. Its worker comes with Apache Kafka's tools. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>naru</groupId>
+  <artifactId>report-card-connect</artifactId>
+  <version>1</version>
+  <packaging>pom</packaging>
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-file</artifactId>
+      <version>4.3.1</version>
+    </dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.6.1</version>
+        <configuration>
+          <includeScope>runtime</includeScope>
+          <outputDirectory>${libraries}</outputDirectory>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,235 @@
+import { randomBytes } from "node:crypto";
+import * as path from "node:path";
+import { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { javaWords } from "../kafka/installation.ts";
+import { naruCommand } from "../naru/broker.ts";
+import { writeProperties } from "../quorum/mixed-nodes.ts";
+import { startBrokerProcess } from "../runner/broker-process.ts";
+import { newFolder, removeFolder } from "../runner/folders.ts";
+import { freePort } from "../runner/ports.ts";
+import { output, RunningProcess } from "../runner/processes.ts";
+import type { RunningBroker, TargetName } from "../runner/target.ts";
+import { TestKeys } from "../security/test-keys.ts";
+
+type Settings = Readonly<Record<string, string | number | boolean>>;
+type Protocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
+
+/** A listener for the tests. Ports are free ones, unless the tests have them written in. */
+export interface Listener {
+  readonly port?: (nodeId: number) => number;
+  /** The port of a proxy in front of it. */
+  readonly advertisedPort?: (nodeId: number) => number;
+}
+
+/** The brokers that a suite wants. Naru and Apache Kafka get the same server.properties. */
+export interface Arrangement {
+  /** One broker is its own controller. Several have a controller beside them, and a rack each. */
+  readonly nodeIds: readonly number[];
+  readonly listeners: Partial<Record<Protocol, Listener>>;
+  /** Passwords by mechanism and user. */
+  readonly users?: Partial<
+    Record<"PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512", Readonly<Record<string, string>>>
+  >;
+  /** Whether there is an authorizer, which allows everything that no ACL speaks of. */
+  readonly hasAcls?: boolean;
+  readonly settings?: Settings;
+}
+
+const CONTROLLER_ID = 100;
+const MODULES = "org.apache.kafka.common.security";
+
+/** Brokers of one kind, each a process, in the arrangement of a suite. */
+export class ArrangedBrokers implements AsyncDisposable {
+  readonly kind: TargetName;
+  /** For their data, and for the files of the tests. */
+  readonly folder: string;
+  readonly keys: TestKeys;
+  readonly #arrangement: Arrangement;
+  /** By listener name and node id. */
+  readonly #ports = new Map<string, number>();
+  readonly #running = new Map<number, RunningBroker>();
+  #controller: RunningProcess | undefined;
+
+  private constructor(kind: TargetName, arrangement: Arrangement, keys: TestKeys) {
+    this.kind = kind;
+    this.keys = keys;
+    this.folder = keys.fileOf("");
+    this.#arrangement = arrangement;
+  }
+
+  static async start(kind: TargetName, arrangement: Arrangement): Promise<ArrangedBrokers> {
+    const brokers = new ArrangedBrokers(kind, arrangement, await TestKeys.make(newFolder(kind)));
+    try {
+      await brokers.#choosePorts();
+      await brokers.#startAll();
+      await brokers.#addScramUsers();
+    } catch (error) {
+      await brokers[Symbol.asyncDispose]();
+      throw error;
+    }
+    return brokers;
+  }
+
+  /** The port that a broker listens on. */
+  port(listener: Protocol, nodeId = this.#arrangement.nodeIds[0]!): number {
+    return this.#ports.get(`${listener} ${nodeId}`)!;
+  }
+
+  /** `host:port` of all brokers, with commas. */
+  bootstrap(listener: Protocol = "PLAINTEXT"): string {
+    return this.#arrangement.nodeIds.map((id) => `127.0.0.1:${this.port(listener, id)}`).join();
+  }
+
+  broker(nodeId: number): RunningBroker {
+    return this.#running.get(nodeId)!;
+  }
+
+  /** Resolves when the broker answers. */
+  async startBroker(nodeId: number): Promise<void> {
+    const [command, ...words] = this.#commandOf(nodeId);
+    const place = { port: this.#ports.get(`NODES ${nodeId}`)!, folder: this.#dataDir(nodeId) };
+    this.#running.set(nodeId, await startBrokerProcess({ command, words, ...place }));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#controller?.signal("SIGKILL");
+    await Promise.all([...this.#running.values()].map((broker) => broker.kill()));
+    await this.#controller?.exited;
+    removeFolder(this.folder);
+  }
+
+  async #choosePorts(): Promise<void> {
+    const { nodeIds, listeners } = this.#arrangement;
+    this.#ports.set("CONTROLLER", await freePort());
+    for (const id of nodeIds) {
+      for (const [name, { port }] of Object.entries<Listener>({ NODES: {}, ...listeners })) {
+        this.#ports.set(`${name} ${id}`, port?.(id) ?? (await freePort()));
+      }
+    }
+  }
+
+  async #startAll(): Promise<void> {
+    const { nodeIds } = this.#arrangement;
+    const all = nodeIds.length === 1 ? nodeIds : [CONTROLLER_ID, ...nodeIds];
+    const clusterId = randomBytes(16).toString("base64url");
+    for (const id of all) {
+      const file = writeProperties(`${this.#dataDir(id)}.properties`, this.#settingsOf(id));
+      if (this.kind === "naru") continue;
+      const voters = id === all[0] ? "--standalone" : "--no-initial-controllers";
+      const format = ["format", voters, `--cluster-id=${clusterId}`, "--config", file];
+      await output("java", javaWords(["kafka.tools.StorageTool", ...format]));
+    }
+    if (nodeIds.length > 1) {
+      const [command, ...words] = this.#commandOf(CONTROLLER_ID);
+      this.#controller = new RunningProcess(command, words);
+    }
+    for (const id of nodeIds) await this.startBroker(id);
+  }
+
+  async #addScramUsers(): Promise<void> {
+    const { nodeIds, users = {} } = this.#arrangement;
+    const bootstrapServers = this.broker(nodeIds[0]!).bootstrap;
+    await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
+    for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
+      for (const [user, password] of Object.entries(users[mechanism] ?? {})) {
+        await kafka.admin().alterUserScramCredentials([{ user, mechanism, password }]);
+      }
+    }
+  }
+
+  #commandOf(nodeId: number): [command: string, ...words: string[]] {
+    const file = `${this.#dataDir(nodeId)}.properties`;
+    return this.kind === "naru"
+      ? [naruCommand, "start", "--config", file]
+      : ["java", ...javaWords(["kafka.Kafka", file], { heap: "-Xmx1G" })];
+  }
+
+  #dataDir(nodeId: number): string {
+    return path.join(this.folder, `node-${nodeId}`);
+  }
+
+  #settingsOf(nodeId: number): Settings {
+    const { nodeIds, listeners, settings } = this.#arrangement;
+    const controller = `127.0.0.1:${this.#ports.get("CONTROLLER")}`;
+    const replicas = Math.min(nodeIds.length, 3);
+    const protocols = Object.keys(listeners).map((name) => `${name}:${name}`);
+    return {
+      ...this.#roleOf(nodeId, controller),
+      "node.id": nodeId,
+      "log.dirs": this.#dataDir(nodeId),
+      "controller.quorum.bootstrap.servers": controller,
+      "controller.listener.names": "CONTROLLER",
+      "listener.security.protocol.map": `${protocols.join()},NODES:PLAINTEXT,CONTROLLER:PLAINTEXT`,
+      "offsets.topic.num.partitions": 5,
+      "offsets.topic.replication.factor": replicas,
+      "transaction.state.log.num.partitions": 5,
+      "transaction.state.log.replication.factor": replicas,
+      "transaction.state.log.min.isr": Math.min(replicas, 2),
+      "group.initial.rebalance.delay.ms": 0,
+      ...this.#securitySettings(),
+      ...settings,
+    };
+  }
+
+  #roleOf(nodeId: number, controller: string): Settings {
+    const { nodeIds, listeners } = this.#arrangement;
+    if (nodeId === CONTROLLER_ID) {
+      return { "process.roles": "controller", listeners: `CONTROLLER://${controller}` };
+    }
+    const all = Object.entries<Listener>({ NODES: {}, ...listeners });
+    const portOf = (name: string): number => this.#ports.get(`${name} ${nodeId}`)!;
+    const own = all.map(([name]) => `${name}://127.0.0.1:${portOf(name)}`);
+    const isAlone = nodeIds.length === 1;
+    return {
+      "process.roles": isAlone ? "broker,controller" : "broker",
+      listeners: [...own, ...(isAlone ? [`CONTROLLER://${controller}`] : [])].join(),
+      "advertised.listeners": all
+        .map(
+          ([name, each]) => `${name}://localhost:${each.advertisedPort?.(nodeId) ?? portOf(name)}`,
+        )
+        .join(),
+      "inter.broker.listener.name": "NODES",
+      ...(!isAlone && { "broker.rack": nodeId }),
+    };
+  }
+
+  #securitySettings(): Settings {
+    const { listeners, users = {}, hasAcls = false } = this.#arrangement;
+    const names = Object.keys(listeners);
+    const plain = Object.entries(users.PLAIN ?? {}).map(([user, word]) => `user_${user}="${word}"`);
+    const logins = names
+      .filter((name) => name.startsWith("SASL"))
+      .flatMap((name) =>
+        Object.keys(users).map((mechanism): [string, string] => [
+          `listener.name.${name}.${mechanism}.sasl.jaas.config`.toLowerCase(),
+          mechanism === "PLAIN"
+            ? `${MODULES}.plain.PlainLoginModule required ${plain.join(" ")};`
+            : `${MODULES}.scram.ScramLoginModule required;`,
+        ]),
+      );
+    return {
+      ...Object.fromEntries(logins),
+      ...(logins.length > 0 && { "sasl.enabled.mechanisms": Object.keys(users).join() }),
+      ...(names.some((name) => name.endsWith("SSL")) && {
+        "ssl.keystore.type": "PEM",
+        "ssl.keystore.location": this.keys.fileOf("server.pem"),
+      }),
+      ...(hasAcls && {
+        "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+        "allow.everyone.if.no.acl.found": true,
+        "super.users": "User:ANONYMOUS",
+      }),
+    };
+  }
+}
+
+/** The arrangement in words, for the page. */
+export function describeArrangement({ nodeIds, listeners, users, hasAcls }: Arrangement): string {
+  return [
+    nodeIds.length === 1 ? "1 broker" : `${nodeIds.length} brokers`,
+    ...(Object.keys(listeners).some((name) => name.endsWith("SSL")) ? ["TLS"] : []),
+    ...(users === undefined ? [] : ["SASL"]),
+    ...(hasAcls === true ? ["ACLs"] : []),
+  ].join(", ");
+}

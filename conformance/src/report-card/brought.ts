@@ -1,0 +1,69 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { cacheFolder } from "../kafka/installation.ts";
+import { once } from "../members/installs.ts";
+import { bringJars } from "../runner/jars.ts";
+import { hasCommand, output, type RunOptions } from "../runner/processes.ts";
+import type { Need } from "../runner/suite.ts";
+
+const BUILD_LIMIT_MS = 900_000;
+
+/** The report card's own files: results, and what its suites need beside their tests. */
+export const cardFolder = path.join(import.meta.dirname, "..", "..", "report-card");
+
+/** Something that is downloaded or built once, into a folder of the cache. */
+export interface Brought extends Need {
+  readonly folder: string;
+}
+
+/** `name` must change when what `bring` makes does: a version is part of it. */
+export function brought(
+  name: string,
+  tool: string,
+  bring: (folder: string) => Promise<void>,
+): Brought {
+  const folder = path.join(cacheFolder, "report-card", name);
+  const complete = path.join(folder, "complete");
+  const need = once(async () => {
+    if (fs.existsSync(complete)) return undefined;
+    if (!(await hasCommand(tool))) return `there is no ${tool} to bring ${name}`;
+    console.log(`  bringing ${name} to ${folder}`);
+    fs.rmSync(folder, { recursive: true, force: true });
+    fs.mkdirSync(folder, { recursive: true });
+    try {
+      await bring(folder);
+    } catch (error) {
+      return `${name} could not be brought: ${(error as Error).message}`;
+    }
+    fs.writeFileSync(complete, "");
+    return undefined;
+  });
+  return { folder, ...need };
+}
+
+/** Runs a step of a download or build, which must succeed. Returns its standard output. */
+export function build(
+  command: string,
+  words: readonly string[],
+  options: RunOptions = {},
+): Promise<string> {
+  return output(command, words, { limitMs: BUILD_LIMIT_MS, ...options });
+}
+
+/** A Python of its own with these packages. Returns its command. */
+export async function makePython(folder: string, packages: readonly string[]): Promise<string> {
+  await build("python3", ["-m", "venv", path.join(folder, "python")]);
+  await build(pythonIn(folder), ["-m", "pip", "install", "-q", ...packages]);
+  return pythonIn(folder);
+}
+
+export function pythonIn(folder: string): string {
+  return path.join(folder, "python", "bin", "python");
+}
+
+/** The jars that the pom in a folder of the report card names. */
+export function broughtJars(name: string): Brought {
+  const libraries = path.join(cacheFolder, "report-card", name, "libs");
+  const pom = path.join(cardFolder, name, "pom.xml");
+  return { folder: libraries, ...once(() => bringJars({ name, pom, libraries })) };
+}

@@ -1,0 +1,32 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { goCases } from "./go-tests.ts";
+
+const printed = `=== RUN   TestRead
+--- FAIL: TestRead (0.20s)
+    --- PASS: TestRead/plain (0.10s)
+    --- FAIL: TestRead/compressed (0.10s)
+        --- FAIL: TestRead/compressed/lz4 (0.10s)
+        --- SKIP: TestRead/compressed/zstd (0.00s)
+FAIL`;
+
+test("the innermost subtests are the cases", () => {
+  assert.deepEqual(goCases("TestRead", printed, { hasFailed: true }), {
+    "TestRead/plain": "passed",
+    "TestRead/compressed/lz4": "failed",
+    "TestRead/compressed/zstd": "skipped",
+  });
+});
+
+test("a test that ends by a panic behind its subtests has failed", () => {
+  const cut = "    --- PASS: TestRead/plain (0.10s)\npanic: test timed out after 5m0s";
+  assert.deepEqual(goCases("TestRead", cut, { hasFailed: true }), {
+    "TestRead/plain": "passed",
+    TestRead: "failed",
+  });
+});
+
+test("a program that runs no test has failed", () => {
+  const none = "testing: warning: no tests to run\nPASS";
+  assert.deepEqual(goCases("TestRead", none, { hasFailed: false }), { TestRead: "failed" });
+});

@@ -1,0 +1,109 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { run } from "../runner/processes.ts";
+import type { Need } from "../runner/suite.ts";
+import { type Brought, brought, build } from "./brought.ts";
+import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./foreign-suite.ts";
+
+interface GoTestsOptions {
+  readonly module: string;
+  readonly version: string;
+  /** Folders of the module. The tests of all but the first are named `folder:Test`. */
+  readonly packages: readonly [string, ...string[]];
+  readonly tags?: string;
+  /** Subtests that are left out, as `go test -skip` takes them. */
+  readonly skip?: string;
+  /** Only the tests of files with such a text count: the others never reach a broker. */
+  readonly reachesBroker: RegExp;
+}
+
+const outcomes: Readonly<Record<string, Outcome>> = {
+  PASS: "passed",
+  FAIL: "failed",
+  SKIP: "skipped",
+};
+
+/** The tests that a Go module holds, compiled once. Each runs in a process of its own. */
+export class GoTests implements Need {
+  readonly #options: GoTestsOptions;
+  readonly #brought: Brought;
+
+  constructor(options: GoTestsOptions) {
+    const { module, version, packages, tags = "" } = options;
+    this.#options = options;
+    this.#brought = brought(`${path.basename(module)}-${version}`, "go", async (folder) => {
+      const download = ["mod", "download", "-json", `${module}@v${version}`];
+      const { Dir: cwd } = JSON.parse(await build("go", download, { cwd: folder })) as {
+        Dir: string;
+      };
+      fs.symlinkSync(cwd, path.join(folder, "module"));
+      // Go may want to add to these two, and its own copy of a module cannot be written.
+      for (const name of ["go.mod", "go.sum"]) {
+        fs.writeFileSync(path.join(folder, name), fs.readFileSync(path.join(cwd, name)));
+      }
+      const compile = ["test", "-c", "-vet=off", "-mod=mod", `-modfile=${folder}/go.mod`];
+      for (const name of packages) {
+        const words = [...compile, `-tags=${tags}`, "-o", this.#programOf(name), `./${name}`];
+        await build("go", words, { cwd });
+      }
+    });
+  }
+
+  missing(): Promise<string | undefined> {
+    return this.#brought.missing();
+  }
+
+  list(): string[] {
+    const { packages, reachesBroker } = this.#options;
+    return packages.flatMap((name) =>
+      fs
+        .readdirSync(this.#sourcesOf(name))
+        .filter((file) => file.endsWith("_test.go"))
+        .map((file) => fs.readFileSync(path.join(this.#sourcesOf(name), file), "utf8"))
+        .filter((text) => reachesBroker.test(text))
+        .flatMap((text) => [...text.matchAll(/^func (Test\w+)\(\w+ \*testing\.T\)/gm)])
+        .map(([, test]) => (name === packages[0] ? test! : `${name}:${test}`)),
+    );
+  }
+
+  async run(test: string, env: Readonly<Record<string, string>>): Promise<TestRun> {
+    const [own, name = this.#options.packages[0]] = test.split(":").toReversed();
+    const words = ["-test.v", `-test.run=^${own}$`, `-test.timeout=${TEST_LIMIT_MS}ms`];
+    if (this.#options.skip !== undefined) words.push(`-test.skip=${this.#options.skip}`);
+    const options = { env, cwd: this.#sourcesOf(name), limitMs: 2 * TEST_LIMIT_MS };
+    const { stdout, stderr, code } = await run(this.#programOf(name), words, options);
+    const prefix = test.slice(0, -own!.length);
+    const cases = Object.entries(goCases(own!, stdout, { hasFailed: code !== 0 }));
+    return {
+      cases: Object.fromEntries(cases.map(([each, outcome]) => [prefix + each, outcome])),
+      output: stdout + stderr,
+    };
+  }
+
+  #sourcesOf(name: string): string {
+    return path.join(this.#brought.folder, "module", name);
+  }
+
+  #programOf(name: string): string {
+    return path.join(this.#brought.folder, `${this.#options.packages.indexOf(name)}.test`);
+  }
+}
+
+/**
+ * Reads what `go test -v` prints. The cases are the innermost subtests. A test that fails by
+ * itself, by a panic or by its time limit is a failed case, too.
+ */
+export function goCases(
+  test: string,
+  stdout: string,
+  { hasFailed }: { hasFailed: boolean },
+): Record<string, Outcome> {
+  const ended = [...stdout.matchAll(/--- (PASS|FAIL|SKIP): (\S+) \(/g)];
+  const all = ended.map(([, word, name]) => [name!, outcomes[word!]!] as const);
+  const innermost = all.filter(([name]) => !all.some(([other]) => other.startsWith(`${name}/`)));
+  const isUnexplained = hasFailed && innermost.every(([, outcome]) => outcome !== "failed");
+  return {
+    ...Object.fromEntries(innermost),
+    ...((isUnexplained || all.length === 0) && { [test]: "failed" }),
+  };
+}

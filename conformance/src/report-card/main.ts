@@ -1,0 +1,128 @@
+/** Runs other projects' own tests against Naru, and writes docs/reference/report-card.md. */
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { parseArgs } from "node:util";
+import { cacheFolder } from "../kafka/installation.ts";
+import { repository } from "../naru/broker.ts";
+import { removeAllFolders } from "../runner/folders.ts";
+import { apacheKafka } from "../runner/needs.ts";
+import { endAllProcesses } from "../runner/processes.ts";
+import type { Need } from "../runner/suite.ts";
+import type { ForeignSuite } from "./foreign-suite.ts";
+import { type ClientResult, type OtherBroker, otherBrokers } from "./other-brokers.ts";
+import { runClientScenarios } from "./other-brokers.ts";
+import { PAGE, reportCardPage } from "./page.ts";
+import { Progress } from "./progress.ts";
+import { readResult, writeResult } from "./results.ts";
+import { runForeignSuite } from "./run-suite.ts";
+import { allSuites } from "./suites/all.ts";
+import { losses, type Verdicts } from "./verdicts.ts";
+
+const names = [...allSuites, ...otherBrokers].map(({ name }) => name);
+const USAGE = `Usage: npm run report-card -- [SUITE]... [options]
+
+Runs the suites (all, if none is named) and writes ${PAGE}.
+A run that was stopped goes on where it was. Exit code 1 if a result is worse than the committed
+one, which then stays.
+
+  --only PATTERN  only the tests with such a name; nothing is written
+  --ci            the tests that CI runs; nothing is written
+  --anew          forgets a run that was stopped
+
+Suites:
+  ${names.join("\n  ")}`;
+
+interface Choice {
+  /** Set when only a part of the tests runs. */
+  readonly only: RegExp | undefined;
+  readonly resumes: boolean;
+}
+
+const tally = { passed: 0, skipped: 0, losses: [] as string[] };
+
+function parsed() {
+  return parseArgs({
+    allowPositionals: true,
+    options: {
+      help: { type: "boolean", short: "h", default: false },
+      only: { type: "string" },
+      ci: { type: "boolean", default: false },
+      anew: { type: "boolean", default: false },
+    },
+  });
+}
+
+async function main({ values, positionals }: ReturnType<typeof parsed>): Promise<number> {
+  const isChosen = ({ name }: { name: string }): boolean =>
+    positionals.length === 0 || positionals.includes(name);
+  const pattern = values.only === undefined ? undefined : new RegExp(values.only);
+  for (const suite of allSuites.filter(isChosen)) {
+    if (values.ci && suite.inCi === undefined) continue;
+    const only = values.ci ? suite.inCi : pattern;
+    await judgeSuite(suite, { only, resumes: !values.anew && only === undefined });
+  }
+  if (!values.ci && pattern === undefined) {
+    for (const broker of otherBrokers.filter(isChosen)) await judgeClient(broker);
+    fs.writeFileSync(path.join(repository, PAGE), reportCardPage());
+  }
+  for (const loss of tally.losses) console.log(`worse than before: ${loss}`);
+  console.log(`${tally.passed} passed, ${tally.losses.length} failed, ${tally.skipped} skipped`);
+  return tally.losses.length === 0 && tally.passed + tally.skipped > 0 ? 0 : 1;
+}
+
+async function judgeSuite(suite: ForeignSuite, { only, resumes }: Choice): Promise<void> {
+  if (await isSkipped(suite.name, [apacheKafka, ...suite.needs])) return;
+  const tests = (await suite.listTests()).filter((test) => only?.test(test) ?? true);
+  const folder = path.join(cacheFolder, "report-card", "runs", suite.name);
+  const now = await runForeignSuite(suite, tests, new Progress(folder, { resumes }));
+  const { passed, skipped, ...others } = now;
+  console.log(`  ${passed.length} passed on Naru, ${skipped.length} skipped themselves;`, others);
+  tally.passed += passed.length + now.wavering.length;
+  const before = readResult<Verdicts>(suite.name);
+  const worse = before === undefined ? [] : losses(before, now);
+  tally.losses.push(...worse.map((loss) => `${suite.name}: ${loss}`));
+  if (only === undefined && worse.length === 0) writeResult(suite.name, now);
+}
+
+async function judgeClient(broker: OtherBroker): Promise<void> {
+  if (await isSkipped(broker.name, [broker.need])) return;
+  const now = await runClientScenarios(broker);
+  tally.passed += now.passed;
+  const known = readResult<ClientResult>(broker.name)?.failed ?? now.failed;
+  const worse = now.failed.filter((name) => !known.includes(name));
+  tally.losses.push(...worse.map((name) => `${broker.name}: '${name}' fails, and did not before.`));
+  if (worse.length === 0) writeResult(broker.name, now);
+}
+
+async function isSkipped(name: string, needs: readonly Need[]): Promise<boolean> {
+  console.log(`\n${name}`);
+  for (const need of needs) {
+    const missing = await need.missing();
+    if (missing === undefined) continue;
+    console.log(`  SKIPPED: ${missing}`);
+    tally.skipped += 1;
+    return true;
+  }
+  return false;
+}
+
+function commandLine(): ReturnType<typeof parsed> {
+  try {
+    const line = parsed();
+    const unknown = line.positionals.find((name) => !names.includes(name));
+    if (unknown !== undefined) throw new Error(`there is no suite '${unknown}'.`);
+    if (!line.values.help) return line;
+  } catch (error) {
+    console.error(`report-card: ${(error as Error).message}\n\n${USAGE}`);
+    process.exit(2);
+  }
+  console.log(USAGE);
+  return process.exit(0);
+}
+
+process.on("exit", () => {
+  endAllProcesses();
+  removeAllFolders();
+});
+for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => process.exit(130));
+process.exit(await main(commandLine()));

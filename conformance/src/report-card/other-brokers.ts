@@ -1,0 +1,109 @@
+/** The scenarios of our client against brokers that others have built. */
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { inspect } from "node:util";
+import { clientScenarios } from "../client/scenarios.ts";
+import { apacheKafkaMissing, kafkaVersion, olderKafkaVersion } from "../kafka/installation.ts";
+import { startKafka } from "../kafka/server.ts";
+import { confluentKafka, pythonCommand } from "../members/installs.ts";
+import { RunningProcess } from "../runner/processes.ts";
+import type { Need } from "../runner/suite.ts";
+import { within } from "../runner/waiting.ts";
+import { brought, build, cardFolder } from "./brought.ts";
+
+const SCENARIO_LIMIT_MS = 45_000;
+const KFAKE_VERSION = "v0.0.0-20260918054303-01f206a7e32c";
+
+interface Started extends AsyncDisposable {
+  readonly bootstrap: string;
+}
+
+export interface OtherBroker {
+  /** The name of its file of results. */
+  readonly name: string;
+  readonly title: string;
+  readonly need: Need;
+  /** Why scenarios fail there, by a part of their name. */
+  readonly reasons: Readonly<Record<string, string>>;
+  start(): Promise<Started>;
+}
+
+export interface ClientResult {
+  readonly passed: number;
+  readonly failed: readonly string[];
+}
+
+const kfake = brought(`kfake-${KFAKE_VERSION}`, "go", async (cwd) => {
+  fs.cpSync(path.join(cardFolder, "kfake"), cwd, { recursive: true });
+  await build("go", ["mod", "init", "brokers"], { cwd });
+  await build("go", ["get", `github.com/twmb/franz-go/pkg/kfake@${KFAKE_VERSION}`], { cwd });
+  await build("go", ["build", "-mod=mod"], { cwd });
+});
+
+function apacheKafkaOf(version: string, reasons: OtherBroker["reasons"] = {}): OtherBroker {
+  const settings = {
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "super.users": "User:ANONYMOUS",
+    "group.initial.rebalance.delay.ms": "0",
+  };
+  return {
+    name: `client-on-kafka-${version}`,
+    title: `Apache Kafka ${version}`,
+    need: { missing: () => apacheKafkaMissing(version) },
+    reasons,
+    start: () => startKafka({ version, format: [], settings }),
+  };
+}
+
+/** A program that prints its bootstrap servers. */
+async function startProgram(command: string, words: readonly string[] = []): Promise<Started> {
+  const child = new RunningProcess(command, words);
+  return {
+    bootstrap: await child.line(0),
+    async [Symbol.asyncDispose]() {
+      child.signal("SIGKILL");
+      await child.exited;
+    },
+  };
+}
+
+export const otherBrokers: readonly OtherBroker[] = [
+  apacheKafkaOf(kafkaVersion),
+  apacheKafkaOf("4.2.1"),
+  apacheKafkaOf("4.1.2"),
+  apacheKafkaOf("4.0.2"),
+  apacheKafkaOf(olderKafkaVersion),
+  {
+    name: "client-on-kfake",
+    title: "kfake of franz-go (2026-09-18)",
+    need: kfake,
+    reasons: {},
+    start: () => startProgram(path.join(kfake.folder, "brokers")),
+  },
+  {
+    name: "client-on-librdkafka-mock",
+    title: "the mock broker of librdkafka 2.16.1",
+    need: confluentKafka,
+    reasons: {},
+    start: () =>
+      startProgram(pythonCommand, [path.join(cardFolder, "librdkafka-mock", "brokers.py")]),
+  },
+];
+
+/** Prints each scenario as it ends, with the error of one that fails. */
+export async function runClientScenarios(broker: OtherBroker): Promise<ClientResult> {
+  await using started = await broker.start();
+  const failed = [];
+  for (const { name, run } of clientScenarios) {
+    try {
+      await within(name, SCENARIO_LIMIT_MS, run(started.bootstrap));
+      console.log(`  passed ${name}`);
+    } catch (error) {
+      failed.push(name);
+      console.log(
+        `  FAILED ${name}\n    ${inspect(error).split("\n").slice(0, 12).join("\n    ")}`,
+      );
+    }
+  }
+  return { passed: clientScenarios.length - failed.length, failed };
+}

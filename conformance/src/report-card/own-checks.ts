@@ -1,0 +1,36 @@
+import { inspect } from "node:util";
+import { kafkaTarget } from "../kafka/server.ts";
+import { naruTarget } from "../naru/broker.ts";
+import type { Suite } from "../runner/suite.ts";
+import { within } from "../runner/waiting.ts";
+import type { ArrangedBrokers } from "./arranged-brokers.ts";
+import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./foreign-suite.ts";
+
+/** A test that is a function of ours: it has failed when it throws. */
+export async function runCase(name: string, body: () => Promise<void> | void): Promise<TestRun> {
+  try {
+    await within(name, TEST_LIMIT_MS, Promise.resolve(body()));
+    return { cases: { [name]: "passed" }, output: "" };
+  } catch (error) {
+    return { cases: { [name]: "failed" }, output: `${name}\n${inspect(error)}\n` };
+  }
+}
+
+/** Runs a suite of `npm run conformance` on brokers of the same kind. Its checks are the cases. */
+export async function runChecks(suite: Suite, { kind, folder }: ArrangedBrokers): Promise<TestRun> {
+  const runs: TestRun[] = [];
+  const whole = await runCase(suite.name, () =>
+    suite.run({
+      target: kind === "naru" ? naruTarget : kafkaTarget,
+      folder,
+      isLong: false,
+      note() {},
+      check: async (name, body) => void runs.push(await runCase(name, body)),
+    }),
+  );
+  if (whole.output !== "" || runs.length === 0) runs.push(whole);
+  return {
+    cases: Object.fromEntries<Outcome>(runs.flatMap(({ cases }) => Object.entries(cases))),
+    output: runs.map(({ output }) => output).join(""),
+  };
+}

@@ -1,0 +1,71 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { javaWords, kafkaVersion } from "../../kafka/installation.ts";
+import { writeProperties } from "../../quorum/mixed-nodes.ts";
+import { freePort } from "../../runner/ports.ts";
+import { RunningProcess } from "../../runner/processes.ts";
+import { broughtJars } from "../brought.ts";
+import { lines, type Program, type Scene } from "./program.ts";
+
+const jars = broughtJars("connect");
+const CONNECT = "org.apache.kafka.connect";
+
+export const kafkaConnect: Program = {
+  name: `Kafka Connect ${kafkaVersion}: a file goes into a topic exactly once across a kill -9 of the worker, and into another file`,
+  needs: [jars],
+  async run(scene) {
+    const [source, sink] = ["source.txt", "sink.txt"].map((name) =>
+      path.join(scene.brokers.folder, name),
+    ) as [string, string];
+    const append = (more: string[]): void => fs.appendFileSync(source, `${more.join("\n")}\n`);
+    const url = `http://127.0.0.1:${await freePort()}`;
+    const main = [`${CONNECT}.cli.ConnectDistributed`, workerProperties(scene, url)];
+    const classes = path.join(jars.folder, `connect-file-${kafkaVersion}.jar`);
+    const worker = (): RunningProcess => new RunningProcess("java", javaWords(main, { classes }));
+    const addConnector = (name: string, config: object): Promise<true> =>
+      scene.until(`the connector ${name}`, async () => {
+        const { ok } = await fetch(`${url}/connectors/${name}/config`, {
+          method: "PUT",
+          headers: { "content-type": "application/json" },
+          body: JSON.stringify({ "connector.class": `${CONNECT}.file.${name}`, ...config }),
+        });
+        return ok || undefined;
+      });
+
+    await scene.createTopics({ name: "file", numPartitions: 1 });
+    append(lines(0, 1_000));
+    await scene.start(worker);
+    await addConnector("FileStreamSourceConnector", { file: source, topic: "file" });
+    await scene.committed("file", 1_000);
+    append(lines(1_000, 2_000));
+    await scene.start(worker);
+    append(lines(2_000, 3_000));
+    await addConnector("FileStreamSinkConnector", { file: sink, topics: "file" });
+    const copy = await scene.until("the last line", () => {
+      const text = fs.readFileSync(sink, "utf8");
+      return text.endsWith("line 2999\n") ? text : undefined;
+    });
+    assert.equal(copy, fs.readFileSync(source, "utf8"));
+  },
+};
+
+function workerProperties({ brokers }: Scene, url: string): string {
+  const storage = ["config", "offset", "status"].flatMap((name): [string, string | number][] => [
+    [`${name}.storage.topic`, `connect-${name}`],
+    [`${name}.storage.replication.factor`, -1],
+  ]);
+  return writeProperties(path.join(brokers.folder, "connect.properties"), {
+    "bootstrap.servers": brokers.bootstrap(),
+    "group.id": "connect",
+    listeners: url,
+    ...Object.fromEntries(storage),
+    "exactly.once.source.support": "enabled",
+    "consumer.isolation.level": "read_committed",
+    "key.converter": `${CONNECT}.storage.StringConverter`,
+    "value.converter": `${CONNECT}.storage.StringConverter`,
+    "plugin.discovery": "service_load",
+    "session.timeout.ms": 6_000,
+    "scheduled.rebalance.max.delay.ms": 0,
+  });
+}

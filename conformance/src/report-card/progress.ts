@@ -1,0 +1,43 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import type { TestRun } from "./foreign-suite.ts";
+import type { Round, Runs } from "./verdicts.ts";
+
+/** The runs of a suite so far. They are kept in a folder, so that a stopped command can go on. */
+export class Progress {
+  readonly #folder: string;
+  readonly #file: string;
+  readonly #tests: Record<string, Runs> = {};
+
+  /** Without `resumes`, or when the run before came to its end, it begins with nothing. */
+  constructor(folder: string, { resumes }: { resumes: boolean }) {
+    this.#folder = folder;
+    this.#file = path.join(folder, "unfinished.json");
+    if (resumes && fs.existsSync(this.#file)) {
+      this.#tests = JSON.parse(fs.readFileSync(this.#file, "utf8")) as Record<string, Runs>;
+      return;
+    }
+    fs.rmSync(folder, { recursive: true, force: true });
+    fs.mkdirSync(folder, { recursive: true });
+  }
+
+  of(test: string): Runs {
+    return this.#tests[test] ?? {};
+  }
+
+  /** Returns the file with the output of a test that failed. */
+  add(test: string, round: Round, { cases, output }: TestRun): string | undefined {
+    this.#tests[test] = { ...this.of(test), [round]: cases };
+    fs.writeFileSync(`${this.#file}.part`, JSON.stringify(this.#tests));
+    fs.renameSync(`${this.#file}.part`, this.#file);
+    if (!Object.values(cases).includes("failed")) return undefined;
+    const file = path.join(this.#folder, `${test.replaceAll(/\W+/g, "-")}.${round}.txt`);
+    fs.writeFileSync(file, output);
+    return file;
+  }
+
+  /** The output of failed tests stays until the next run. */
+  finish(): void {
+    fs.rmSync(this.#file, { force: true });
+  }
+}

@@ -1,0 +1,21 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { cardFolder } from "./brought.ts";
+
+/** What is committed of a run: the page is made from these. */
+export type Dated<T> = T & { readonly date: string };
+
+function fileOf(name: string): string {
+  return path.join(cardFolder, "results", `${name}.json`);
+}
+
+/** undefined when there is none yet. */
+export function readResult<T>(name: string): Dated<T> | undefined {
+  if (!fs.existsSync(fileOf(name))) return undefined;
+  return JSON.parse(fs.readFileSync(fileOf(name), "utf8")) as Dated<T>;
+}
+
+export function writeResult(name: string, result: object): void {
+  const date = new Date().toISOString().slice(0, 10);
+  fs.writeFileSync(fileOf(name), `${JSON.stringify({ date, ...result }, null, 2)}\n`);
+}

@@ -1,0 +1,44 @@
+import { ArrangedBrokers } from "./arranged-brokers.ts";
+import type { ForeignSuite } from "./foreign-suite.ts";
+import type { Progress } from "./progress.ts";
+import { isDue, type Round, rounds, type Verdicts, verdictsOf } from "./verdicts.ts";
+
+/** Runs tests of a suite on Naru, and those that fail again there and on Apache Kafka. */
+export async function runForeignSuite(
+  suite: ForeignSuite,
+  tests: readonly string[],
+  progress: Progress,
+): Promise<Verdicts> {
+  for (const round of rounds) {
+    const due = tests.filter((test) => isDue(round, progress.of(test)));
+    if (due.length > 0) await runRound(suite, round, { due, progress });
+  }
+  progress.finish();
+  return verdictsOf(tests.map((test) => progress.of(test)));
+}
+
+async function runRound(
+  suite: ForeignSuite,
+  round: Round,
+  { due, progress }: { due: readonly string[]; progress: Progress },
+): Promise<void> {
+  const kind = round === "apache-kafka" ? round : "naru";
+  await using held = new AsyncDisposableStack();
+  const brokers = held.use(await ArrangedBrokers.start(kind, suite.arrangement));
+  const driver = await suite.open(brokers);
+  held.defer(async () => driver[Symbol.asyncDispose]?.());
+  const waiting = [...due];
+  let doneCount = 0;
+  const work = async (): Promise<void> => {
+    for (let test = waiting.shift(); test !== undefined; test = waiting.shift()) {
+      const startMs = performance.now();
+      const outputFile = progress.add(test, round, await driver.run(test));
+      const seconds = ((performance.now() - startMs) / 1000).toFixed(1);
+      const failure = outputFile === undefined ? "" : `: FAILED, see ${outputFile}`;
+      doneCount += 1;
+      console.log(`  ${round} ${doneCount}/${due.length} ${test} (${seconds} s)${failure}`);
+    }
+  };
+  const concurrency = round === "naru-again" ? 1 : (suite.concurrency ?? 1);
+  await Promise.all(Array.from({ length: concurrency }, work));
+}

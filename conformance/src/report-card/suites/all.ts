@@ -1,0 +1,22 @@
+import type { ForeignSuite } from "../foreign-suite.ts";
+import { javaClients, javaClientsOnThree } from "./apache-kafka.ts";
+import { franzGo, franzGoOnThree } from "./franz-go.ts";
+import { kafkaGo } from "./kafka-go.ts";
+import { kafkaPython } from "./kafka-python.ts";
+import { programs } from "./programs.ts";
+import { rskafka } from "./rskafka.ts";
+import { sarama } from "./sarama.ts";
+
+/** Other projects' own tests, in the order of the page. */
+export const foreignSuites: readonly ForeignSuite[] = [
+  franzGo,
+  franzGoOnThree,
+  sarama,
+  kafkaGo,
+  kafkaPython,
+  rskafka,
+  javaClients,
+  javaClientsOnThree,
+];
+
+export const allSuites: readonly ForeignSuite[] = [...foreignSuites, programs];

@@ -1,0 +1,110 @@
+import assert from "node:assert/strict";
+import { Kafka } from "@naru/client";
+import { javaWords, kafkaVersion } from "../../kafka/installation.ts";
+import { apacheKafka } from "../../runner/needs.ts";
+import { output, RunningProcess } from "../../runner/processes.ts";
+import { until } from "../../runner/waiting.ts";
+import type { ArrangedBrokers } from "../arranged-brokers.ts";
+import { type ForeignSuite, TEST_LIMIT_MS } from "../foreign-suite.ts";
+import { runCase } from "../own-checks.ts";
+
+const TOOLS = "org.apache.kafka.tools";
+const RECORD_COUNT = 10_000;
+
+interface Stage {
+  readonly bootstrap: string;
+  readonly brokerCount: number;
+  /** New, with three partitions and a replica on each broker. */
+  readonly topic: string;
+}
+
+function runJava(main: readonly string[]): Promise<string> {
+  return output("java", javaWords(main), { limitMs: TEST_LIMIT_MS });
+}
+
+const tests: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
+  async ClientCompatibilityTest({ bootstrap, brokerCount, topic }) {
+    const features = [
+      "offsets-for-times",
+      "cluster-id",
+      "create-topics",
+      "describe-acls",
+      "describe-configs",
+      "idempotent-producer",
+    ];
+    await runJava([
+      `${TOOLS}.ClientCompatibilityTest`,
+      `--bootstrap-server=${bootstrap}`,
+      `--topic=${topic}-of-its-own`,
+      `--num-cluster-nodes=${brokerCount}`,
+      "--expect-record-too-large-exception=false",
+      ...features.map((name) => `--${name}-supported=true`),
+    ]);
+  },
+  "VerifiableProducer, VerifiableConsumer (classic)": (stage) => verify(stage, "classic"),
+  "VerifiableProducer, VerifiableConsumer (consumer)": (stage) => verify(stage, "consumer"),
+  async EndToEndLatency({ bootstrap, topic }) {
+    const load = ["--num-records=300", "--producer-acks=all", "--record-size=100"];
+    const words = [`--bootstrap-server=${bootstrap}`, `--topic=${topic}`, ...load];
+    assert.match(await runJava([`${TOOLS}.EndToEndLatency`, ...words]), /Percentiles/);
+  },
+  async ReplicaVerificationTool({ bootstrap, topic }) {
+    await produce({ bootstrap, topic });
+    const words = [`--broker-list=${bootstrap}`, `--topics-include=${topic}`, "--time=-2"];
+    const main = [`${TOOLS}.ReplicaVerificationTool`, ...words, "--report-interval-ms=500"];
+    const tool = new RunningProcess("java", javaWords(main));
+    try {
+      await until("no lag", TEST_LIMIT_MS / 2, () => /max lag is 0/.exec(tool.stdout) ?? undefined);
+      assert.doesNotMatch(tool.output, /doesn't match/);
+    } finally {
+      tool.signal("SIGKILL");
+    }
+  },
+};
+
+async function produce({ bootstrap, topic }: Omit<Stage, "brokerCount">): Promise<void> {
+  const words = ["--bootstrap-server", bootstrap, "--topic", topic, "--repeating-keys", "100"];
+  const limit = ["--max-messages", `${RECORD_COUNT}`];
+  const printed = await runJava([`${TOOLS}.VerifiableProducer`, ...words, ...limit]);
+  assert.match(printed, new RegExp(`"acked":${RECORD_COUNT}\\b`));
+}
+
+async function verify({ bootstrap, topic }: Stage, protocol: string): Promise<void> {
+  await produce({ bootstrap, topic });
+  const words = ["--bootstrap-server", bootstrap, "--topic", topic, "--group-id", topic];
+  const more = ["--group-protocol", protocol, "--max-messages", `${RECORD_COUNT}`, "--verbose"];
+  const printed = await runJava([`${TOOLS}.VerifiableConsumer`, ...words, ...more]);
+  const values = [...printed.matchAll(/"value":"(\d+)"/g)].map(([, value]) => Number(value));
+  assert.deepEqual([values.length, new Set(values).size], [RECORD_COUNT, RECORD_COUNT]);
+  assert.doesNotMatch(printed, /"success":false/);
+}
+
+function onBrokers(name: string, nodeIds: readonly number[]): ForeignSuite {
+  const open = (brokers: ArrangedBrokers) => ({
+    run: (test: string) =>
+      runCase(test, async () => {
+        const bootstrap = brokers.bootstrap();
+        const topic = test.replaceAll(/\W+/g, "-");
+        await using kafka = new Kafka({ bootstrapServers: bootstrap });
+        const shape = { numPartitions: 3, replicationFactor: nodeIds.length };
+        await kafka.admin().createTopic({ name: topic, ...shape });
+        await tests[test]!({ bootstrap, topic, brokerCount: nodeIds.length });
+      }),
+  });
+  return {
+    name,
+    title: "Apache Kafka's Java clients",
+    version: kafkaVersion,
+    source: "the programs of its system tests in `kafka-tools`",
+    arrangement: { nodeIds, listeners: { PLAINTEXT: {} }, hasAcls: true },
+    needs: [apacheKafka],
+    leftOut: [
+      "The JUnit tests in its `test` jars start brokers inside their own process and take no address.",
+    ],
+    listTests: async () => Object.keys(tests),
+    open,
+  };
+}
+
+export const javaClients = onBrokers("java-clients", [1]);
+export const javaClientsOnThree = onBrokers("java-clients-on-three", [1, 2, 3]);

@@ -1,0 +1,70 @@
+import type { ForeignSuite } from "../foreign-suite.ts";
+import { GoTests } from "../go-tests.ts";
+
+const version = "1.22.4";
+const tests = new GoTests({
+  module: "github.com/twmb/franz-go",
+  version,
+  packages: ["pkg/kgo"],
+  reachesBroker: /newTestClient\(|tmpTopic\w*\(/,
+});
+const [user, password] = ["tester", "of-franz-go"];
+
+const common = {
+  title: "franz-go",
+  version,
+  source: "its Go module",
+  needs: [tests],
+  concurrency: 3,
+  leftOut: [
+    "Tests of share groups skip themselves: Naru does not serve them (KIP-932).",
+    "`TestOAuthAuth` skips itself: it needs a broker that accepts unsigned tokens, and Naru refuses them.",
+    "The module of `kadm` has no test that reaches a broker.",
+    "The tests that copy records from topic to topic take 50,000 of them instead of 500,000.",
+  ],
+  listTests: async () => tests.list(),
+} satisfies Partial<ForeignSuite>;
+
+/** Its tests choose their own topics and groups, so several run at once. */
+export const franzGo: ForeignSuite = {
+  ...common,
+  name: "franz-go",
+  inCi: /^(?!Test(GroupETL|TxnEtl)$)/,
+  arrangement: {
+    nodeIds: [1],
+    listeners: { PLAINTEXT: {}, SASL_PLAINTEXT: {} },
+    users: { "SCRAM-SHA-256": { [user]: password } },
+  },
+  open: (brokers) => ({
+    run: (test) =>
+      tests.run(test, {
+        KGO_SEEDS: brokers.bootstrap(),
+        KGO_TEST_SCRAM_SEEDS: brokers.bootstrap("SASL_PLAINTEXT"),
+        KGO_TEST_SCRAM: `${user}:${password}`,
+        KGO_TEST_RF: "1",
+        KGO_TEST_RECORDS: "50000",
+      }),
+  }),
+};
+
+/** Every connection has TLS and a login. */
+export const franzGoOnThree: ForeignSuite = {
+  ...common,
+  name: "franz-go-on-three",
+  arrangement: {
+    nodeIds: [1, 2, 3],
+    listeners: { SASL_SSL: {} },
+    users: { "SCRAM-SHA-512": { [user]: password } },
+    hasAcls: true,
+    settings: { "min.insync.replicas": 2 },
+  },
+  open: (brokers) => ({
+    run: (test) =>
+      tests.run(test, {
+        KGO_SEEDS: brokers.bootstrap("SASL_SSL"),
+        KGO_TEST_TLS: `ca:${brokers.keys.fileOf("ca.crt")}`,
+        KGO_TEST_SCRAM: `${user}:${password}:512`,
+        KGO_TEST_RECORDS: "50000",
+      }),
+  }),
+};

@@ -1,0 +1,39 @@
+import { kafkaVersion } from "../../kafka/installation.ts";
+import type { ForeignSuite } from "../foreign-suite.ts";
+import { GoTests } from "../go-tests.ts";
+
+const version = "0.4.51";
+const tests = new GoTests({
+  module: "github.com/segmentio/kafka-go",
+  version,
+  packages: [".", "compress", "sasl"],
+  skip: "TestReaderConsumerGroup/consumer_group_commits_on_close",
+  reachesBroker: /:909[23]"|newLocalClient\w*\(|createTopic\(/,
+});
+
+/** Its tests have ports, users and passwords written in. */
+export const kafkaGo: ForeignSuite = {
+  name: "kafka-go",
+  title: "kafka-go",
+  version,
+  source: "its Go module",
+  needs: [tests],
+  concurrency: 3,
+  arrangement: {
+    nodeIds: [1],
+    listeners: { PLAINTEXT: { port: () => 9092 }, SASL_PLAINTEXT: { port: () => 9093 } },
+    users: {
+      PLAIN: { adminplain: "admin-secret" },
+      "SCRAM-SHA-256": { adminscram256: "admin-secret-256" },
+      "SCRAM-SHA-512": { adminscram512: "admin-secret-512" },
+    },
+    hasAcls: true,
+    // Some tests create their topic while the first rebalance waits.
+    settings: { "message.max.bytes": 200_000_000, "group.initial.rebalance.delay.ms": 3_000 },
+  },
+  leftOut: [
+    "`TestReaderConsumerGroup/consumer_group_commits_on_close` panics on either broker, and so ends its neighbours.",
+  ],
+  listTests: async () => tests.list(),
+  open: () => ({ run: (test) => tests.run(test, { KAFKA_VERSION: kafkaVersion }) }),
+};

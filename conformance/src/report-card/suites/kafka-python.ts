@@ -1,0 +1,79 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { kafkaVersion } from "../../kafka/installation.ts";
+import { output, run } from "../../runner/processes.ts";
+import { brought, build, cardFolder, makePython, pythonIn } from "../brought.ts";
+import { type ForeignSuite, type Outcome, TEST_LIMIT_MS } from "../foreign-suite.ts";
+
+const version = "3.0.13";
+const sources = brought(`kafka-python-${version}`, "python3", async (folder) => {
+  const codecs = ["crc32c", "lz4", "python-snappy", "xxhash", "zstandard"];
+  const python = await makePython(folder, ["pytest", "pytest-mock", "pytest-timeout", ...codecs]);
+  const wanted = ["--no-deps", "--no-binary", "kafka-python", `kafka-python==${version}`];
+  await build(python, ["-m", "pip", "download", "-q", ...wanted], { cwd: folder });
+  await build("tar", ["xf", `kafka_python-${version}.tar.gz`], { cwd: folder });
+});
+
+const TESTS = "test/integration/";
+const pytest = ["-m", "pytest", "-p", "running_broker", "-p", "no:cacheprovider"];
+const cwd = path.join(sources.folder, `kafka_python-${version}`);
+const commonEnv = {
+  PYTHONPATH: path.join(cardFolder, "kafka-python"),
+  PYTHONDONTWRITEBYTECODE: "1",
+  KAFKA_VERSION: kafkaVersion,
+};
+const alice = { alice: "alice-secret" };
+
+export const kafkaPython: ForeignSuite = {
+  name: "kafka-python",
+  title: "kafka-python",
+  version,
+  source: "its source package",
+  needs: [sources],
+  arrangement: {
+    nodeIds: [0],
+    listeners: { PLAINTEXT: {}, SASL_PLAINTEXT: {}, SSL: {} },
+    users: { PLAIN: alice, "SCRAM-SHA-256": alice, "SCRAM-SHA-512": alice },
+    hasAcls: true,
+    settings: { "num.partitions": 4, "group.min.session.timeout.ms": 1_000 },
+  },
+  leftOut: [],
+  inCi: /offset|sasl|ssl/,
+  async listTests() {
+    const words = [...pytest, "--collect-only", "-q", TESTS];
+    const listed = await output(pythonIn(sources.folder), words, { cwd, env: commonEnv });
+    const names = listed.split("\n").filter((line) => line.startsWith(TESTS));
+    return [...new Set(names.map((name) => name.slice(TESTS.length).replace(/\[.*/, "")))];
+  },
+  open(brokers) {
+    fs.copyFileSync(brokers.keys.fileOf("ca.crt"), brokers.keys.fileOf("ca-cert"));
+    const env = {
+      ...commonEnv,
+      KEYS: brokers.folder,
+      PORT_PLAINTEXT: `${brokers.port("PLAINTEXT")}`,
+      PORT_SASL_PLAINTEXT: `${brokers.port("SASL_PLAINTEXT")}`,
+      PORT_SSL: `${brokers.port("SSL")}`,
+    };
+    return {
+      async run(test) {
+        const words = [...pytest, "-v", "--show-capture=no", TESTS + test];
+        const options = { cwd, env, limitMs: TEST_LIMIT_MS };
+        const { stdout, stderr, code } = await run(pythonIn(sources.folder), words, options);
+        const cases = pytestCases(stdout);
+        if (code !== 0 && !Object.values(cases).includes("failed")) cases[test] = "failed";
+        return { cases, output: stdout + stderr };
+      },
+    };
+  },
+};
+
+/** Reads what `pytest -v` prints. An error in a fixture's end comes after the test's own line. */
+function pytestCases(stdout: string): Record<string, Outcome> {
+  const lines = stdout.matchAll(/^test\/integration\/(.+?) (PASSED|FAILED|ERROR|SKIPPED)\b/gm);
+  return Object.fromEntries(
+    [...lines].map(([, name, word]) => [
+      name!,
+      word === "ERROR" ? "failed" : (word!.toLowerCase() as Outcome),
+    ]),
+  );
+}

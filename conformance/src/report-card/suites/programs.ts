@@ -1,0 +1,46 @@
+import { kafkaVersion } from "../../kafka/installation.ts";
+import { mirrorMakerSuite } from "../../suites/mirror-maker.ts";
+import { requestAndReply } from "../../suites/request-and-reply.ts";
+import { springRetryTopics } from "../../suites/spring-retry-topics.ts";
+import { ArrangedBrokers } from "../arranged-brokers.ts";
+import type { ForeignSuite } from "../foreign-suite.ts";
+import { runCase } from "../own-checks.ts";
+import { kafkaConnect } from "../programs/kafka-connect.ts";
+import { programOf, Scene } from "../programs/program.ts";
+import { flink, kafkaStreams, quixStreams } from "../programs/stream-processors.ts";
+
+const all = [
+  kafkaConnect,
+  programOf(
+    `MirrorMaker ${kafkaVersion}: a topic, its settings and a group's offsets reach a second cluster`,
+    mirrorMakerSuite,
+  ),
+  kafkaStreams,
+  flink,
+  quixStreams,
+  programOf("NestJS 12: its Kafka transport asks and answers", requestAndReply),
+  programOf(
+    "Spring Boot 3.5 and 4.1: 600 emails go through retry topics, and each is sent or dead",
+    springRetryTopics,
+  ),
+];
+
+/** Whole programs, a small scenario each, and each on a new broker. */
+export const programs: ForeignSuite = {
+  name: "programs",
+  title: "Whole programs",
+  version: "",
+  source: "Maven, PyPI and npm",
+  arrangement: { nodeIds: [1], listeners: { PLAINTEXT: {} } },
+  needs: all.flatMap(({ needs }) => needs),
+  leftOut: [],
+  listTests: async () => all.map(({ name }) => name),
+  open: ({ kind }) => ({
+    run: (name) =>
+      runCase(name, async () => {
+        await using brokers = await ArrangedBrokers.start(kind, programs.arrangement);
+        await using scene = new Scene(brokers);
+        await all.find((each) => each.name === name)!.run(scene);
+      }),
+  }),
+};

@@ -1,0 +1,69 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { output, run } from "../../runner/processes.ts";
+import { brought, build, cardFolder } from "../brought.ts";
+import { type ForeignSuite, TEST_LIMIT_MS } from "../foreign-suite.ts";
+
+const version = "0.6.0";
+const files = ["client", "consumer", "producer"];
+
+const programs = brought(`rskafka-${version}`, "cargo", async (cwd) => {
+  fs.cpSync(path.join(cardFolder, "rskafka"), cwd, { recursive: true });
+  fs.writeFileSync(path.join(cwd, "empty.rs"), "");
+  const { packages } = JSON.parse(
+    await build("cargo", ["metadata", "--format-version=1"], { cwd }),
+  ) as { packages: { name: string; manifest_path: string }[] };
+  const crate = path.dirname(packages.find(({ name }) => name === "rskafka")!.manifest_path);
+  fs.cpSync(path.join(crate, "tests"), path.join(cwd, "tests"), { recursive: true });
+  for (const file of files) {
+    const words = ["test", "--no-run", "--message-format=json-render-diagnostics", "--test", file];
+    const [, program] = /"executable":"(.+?)"/.exec(await build("cargo", words, { cwd }))!;
+    fs.copyFileSync(program!, path.join(cwd, file));
+  }
+  fs.rmSync(path.join(cwd, "target"), { recursive: true, force: true });
+});
+
+export const rskafka: ForeignSuite = {
+  name: "rskafka",
+  title: "rskafka",
+  version,
+  source: "its crate",
+  needs: [programs],
+  concurrency: 2,
+  arrangement: {
+    nodeIds: [0, 1, 2],
+    listeners: { PLAINTEXT: {}, SASL_PLAINTEXT: {} },
+    users: { PLAIN: { admin: "admin-secret" } },
+    settings: { "auto.create.topics.enable": false },
+  },
+  leftOut: [
+    "`produce_consume.rs` pairs rskafka with librdkafka and Java, through crates that compile the one and download the other.",
+    "The tests of TLS and SOCKS5 need features that are off by default.",
+  ],
+  async listTests() {
+    const tests = [];
+    for (const file of files) {
+      const listed = await output(path.join(programs.folder, file), ["--list"]);
+      for (const [, name] of listed.matchAll(/^(\S+): test$/gm)) tests.push(`${file}:${name}`);
+    }
+    return tests;
+  },
+  open(brokers) {
+    const env = {
+      TEST_INTEGRATION: "1",
+      TEST_BROKER_IMPL: "kafka",
+      KAFKA_CONNECT: brokers.bootstrap(),
+      KAFKA_SASL_CONNECT: `127.0.0.1:${brokers.port("SASL_PLAINTEXT")}`,
+    };
+    return {
+      async run(test) {
+        const [file, name] = test.split(":");
+        const options = { env, limitMs: TEST_LIMIT_MS };
+        const ended = await run(path.join(programs.folder, file!), ["--exact", name!], options);
+        const hasPassed = ended.code === 0 && ended.stdout.includes(" 1 passed;");
+        const cases = { [test]: hasPassed ? "passed" : "failed" } as const;
+        return { cases, output: ended.stdout + ended.stderr };
+      },
+    };
+  },
+};

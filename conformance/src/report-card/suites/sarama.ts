@@ -1,0 +1,110 @@
+import { once } from "node:events";
+import * as fs from "node:fs";
+import * as http from "node:http";
+import * as path from "node:path";
+import { kafkaVersion } from "../../kafka/installation.ts";
+import { command } from "../../runner/needs.ts";
+import { freePort } from "../../runner/ports.ts";
+import { RunningProcess } from "../../runner/processes.ts";
+import { until } from "../../runner/waiting.ts";
+import type { ArrangedBrokers } from "../arranged-brokers.ts";
+import { brought, build } from "../brought.ts";
+import type { ForeignSuite } from "../foreign-suite.ts";
+import { GoTests } from "../go-tests.ts";
+
+const version = "1.62.0";
+const tests = new GoTests({
+  module: "github.com/IBM/sarama",
+  version,
+  packages: ["."],
+  tags: "functional",
+  reachesBroker: /^\/\/go:build functional/,
+});
+const toxiproxy = brought("toxiproxy-2.12.0", "go", async (folder) => {
+  const program = "github.com/Shopify/toxiproxy/v2/cmd/server@v2.12.0";
+  await build("go", ["install", program], { cwd: folder, env: { GOBIN: folder } });
+});
+
+const nodeIds = [1, 2, 3, 4, 5];
+const proxyPort = (nodeId: number): number => 29_090 + nodeId;
+const PROXY_LIMIT_MS = 30_000;
+
+/** Its tests expect five brokers behind Toxiproxy, which they tell to delay and cut connections. */
+export const sarama: ForeignSuite = {
+  name: "sarama",
+  title: "sarama",
+  version,
+  source: "its Go module",
+  needs: [tests, toxiproxy, command("curl")],
+  arrangement: {
+    nodeIds,
+    listeners: { PLAINTEXT: { advertisedPort: proxyPort } },
+    settings: {
+      "default.replication.factor": 2,
+      "auto.create.topics.enable": false,
+      "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
+    },
+  },
+  leftOut: ["Four tests skip themselves: they run Kafka's Java tools inside a broker's container."],
+  listTests: async () => tests.list(),
+  async open(brokers) {
+    const proxy = await startToxiproxy(brokers);
+    const docker = await standInForDocker(brokers);
+    const env = {
+      TOXIPROXY_ADDR: proxy.url,
+      KAFKA_VERSION: kafkaVersion,
+      PATH: `${brokers.folder}:${process.env["PATH"]}`,
+    };
+    return {
+      run: (test) => tests.run(test, env),
+      async [Symbol.asyncDispose]() {
+        docker.close();
+        proxy.child.signal("SIGKILL");
+        await proxy.child.exited;
+      },
+    };
+  },
+};
+
+async function startToxiproxy(brokers: ArrangedBrokers) {
+  const file = path.join(brokers.folder, "proxies.json");
+  const proxies = nodeIds.map((id) => ({
+    name: `kafka${id}`,
+    listen: `127.0.0.1:${proxyPort(id)}`,
+    upstream: `127.0.0.1:${brokers.port("PLAINTEXT", id)}`,
+  }));
+  fs.writeFileSync(file, JSON.stringify(proxies));
+  const port = await freePort();
+  const words = ["-host", "127.0.0.1", "-port", `${port}`, "-config", file];
+  const env = { LOG_LEVEL: "fatal" };
+  const child = new RunningProcess(path.join(toxiproxy.folder, "server"), words, { env });
+  const url = `http://127.0.0.1:${port}`;
+  await until("Toxiproxy", PROXY_LIMIT_MS, async () => (await fetch(`${url}/version`)).text());
+  return { child, url };
+}
+
+/** Some tests call `docker compose stop`, `start` or `logs` for a service `kafka-N`. */
+async function standInForDocker(brokers: ArrangedBrokers): Promise<http.Server> {
+  const stopped = new Set<number>();
+  const act = async (verb: string | undefined, nodeId: number): Promise<string> => {
+    if (verb === "logs") return brokers.broker(nodeId).output();
+    if (verb === "stop" && stopped.add(nodeId)) await brokers.broker(nodeId).stop();
+    if (verb === "start" && stopped.delete(nodeId)) await brokers.startBroker(nodeId);
+    return "";
+  };
+  const server = http.createServer((request, response) => {
+    const [, verb, nodeId] = /^\/(\w+)\/kafka-(\d)$/.exec(request.url!) ?? [];
+    act(verb, Number(nodeId)).then(
+      (text) => response.end(text),
+      (error: unknown) => response.writeHead(500).end(String(error)),
+    );
+  });
+  const port = await freePort();
+  await once(server.listen(port, "127.0.0.1"), "listening");
+  const script = `#!/bin/sh
+for service; do :; done
+exec curl --silent --fail-with-body --noproxy '*' "http://127.0.0.1:${port}/$2/$service"
+`;
+  fs.writeFileSync(path.join(brokers.folder, "docker"), script, { mode: 0o755 });
+  return server;
+}

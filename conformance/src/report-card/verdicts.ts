@@ -1,0 +1,74 @@
+/**
+ * What the runs of a suite's tests amount to. A test runs on Naru. If a case of it fails, it runs
+ * there again, alone and on new brokers; if the case fails again, the test runs on Apache Kafka.
+ */
+import type { Outcome } from "./foreign-suite.ts";
+
+export const rounds = ["naru", "naru-again", "apache-kafka"] as const;
+export type Round = (typeof rounds)[number];
+
+type Cases = Readonly<Record<string, Outcome>>;
+/** The runs of one test so far. */
+export type Runs = Partial<Record<Round, Cases>>;
+
+/** The names of cases by what became of them. */
+export interface Verdicts {
+  passed: string[];
+  skipped: string[];
+  /** They failed on Naru, and passed there at the second try. */
+  wavering: string[];
+  failedOnBoth: string[];
+  failedOnNaruAlone: string[];
+}
+
+/** Whether a test has still to run in this round. */
+export function isDue(round: Round, runs: Runs): boolean {
+  if (runs[round] !== undefined) return false;
+  if (round === "naru") return true;
+  const failed = casesThat("failed", runs.naru);
+  return failed.some((name) => round === "naru-again" || hasFailed(runs["naru-again"], name));
+}
+
+export function verdictsOf(tests: readonly Runs[]): Verdicts {
+  const verdicts: Verdicts = {
+    passed: tests.flatMap((runs) => casesThat("passed", runs.naru)),
+    skipped: tests.flatMap((runs) => casesThat("skipped", runs.naru)),
+    wavering: [],
+    failedOnBoth: [],
+    failedOnNaruAlone: [],
+  };
+  for (const runs of tests) {
+    for (const name of casesThat("failed", runs.naru)) {
+      if (!hasFailed(runs["naru-again"], name)) verdicts.wavering.push(name);
+      else if (hasFailed(runs["apache-kafka"], name)) verdicts.failedOnBoth.push(name);
+      else verdicts.failedOnNaruAlone.push(name);
+    }
+  }
+  return verdicts;
+}
+
+/** In what a result is worse than the one before, a sentence each. */
+export function losses(before: Verdicts, now: Verdicts): string[] {
+  const known = new Set([...before.failedOnNaruAlone, ...before.failedOnBoth]);
+  const passed = new Set(before.passed);
+  return [
+    ...now.failedOnNaruAlone
+      .filter((name) => !known.has(name))
+      .map((name) => `${name} fails on Naru alone, and did not before.`),
+    ...now.skipped
+      .filter((name) => passed.has(name))
+      .map((name) => `${name} skips itself, and passed before.`),
+  ];
+}
+
+function casesThat(outcome: Outcome, cases: Cases = {}): string[] {
+  return Object.keys(cases)
+    .filter((name) => cases[name] === outcome)
+    .toSorted();
+}
+
+/** A case that a run does not name has failed if the test ended early, or has other names now. */
+function hasFailed(cases: Cases | undefined, name: string): boolean {
+  if (cases === undefined) return false;
+  return name in cases ? cases[name] === "failed" : casesThat("failed", cases).length > 0;
+}
