@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { RecordBatch } from "@naru/protocol";
+import { DECOMPRESS_OFF_LOOP_BYTES, RecordBatch, RecordBatchBuilder } from "@naru/protocol";
 
 import { LogRig, batch, marker } from "../log-rig.test.ts";
+import { isSlowToValidate } from "./validate-append.ts";
 
 test("a batch larger than max.message.bytes is refused, one of that size is not", async () => {
   const records = batch({ valueBytes: 100 });
@@ -90,6 +91,44 @@ test("a wrong largest timestamp in the header is corrected", async () => {
   const [stored] = await rig.batches();
   assert.equal(stored!.maxTimestamp, 1_767_225_600_003);
   assert.ok(stored!.crcIsValid);
+});
+
+/** A compressed batch as older releases of sarama send it. */
+function withoutLargestTimestamp(options: Parameters<typeof batch>[0]): Uint8Array {
+  const records = Buffer.from(batch({ compression: "gzip", ...options }));
+  RecordBatch.at(records).setMaxTimestamp("CreateTime", -1);
+  return records;
+}
+
+test("a compressed batch without a largest timestamp gets that of its records", async () => {
+  const rig = await LogRig.open();
+  await rig.append(withoutLargestTimestamp({ records: 4, timestamp: 1000 }));
+  const [stored] = await rig.batches();
+  assert.deepEqual([stored!.maxTimestamp, stored!.compressionType], [1003, "gzip"]);
+  assert.ok(stored!.crcIsValid);
+  assert.equal((await rig.log.offsetForTimestamp(1002))?.offset, 2);
+});
+
+test("a compressed batch without a largest timestamp is held to the topic's limits", async () => {
+  const rig = await LogRig.open({ config: { messageTimestampAfterMaxMs: 1 } });
+  const records = withoutLargestTimestamp({ records: 3, timestamp: rig.clock.nowMs() });
+  assert.equal((await rig.append(records)).error, "INVALID_TIMESTAMP");
+});
+
+test("a large batch without a largest timestamp is opened off the event loop", async () => {
+  const { config } = (await LogRig.open()).log;
+  const builder = new RecordBatchBuilder().begin({ compression: "gzip", compressionLevel: 0 });
+  builder.append({ timestamp: 1000, key: null, value: new Uint8Array(DECOMPRESS_OFF_LOOP_BYTES) });
+  const records = builder.build();
+  assert.equal(isSlowToValidate(records, config), false);
+  RecordBatch.at(records).setMaxTimestamp("CreateTime", -1);
+  assert.equal(isSlowToValidate(records, config), true);
+});
+
+test("a batch without a largest timestamp stays closed where the broker gives the time", async () => {
+  const config = { messageTimestampType: "LogAppendTime" } as const;
+  const rig = await LogRig.open({ config, decompressedBatchBytesMax: 1 });
+  assert.equal((await rig.append(withoutLargestTimestamp({ timestamp: 1000 }))).error, "NONE");
 });
 
 test("zstd is refused from senders that are too old for it", async () => {

@@ -90,10 +90,22 @@ function recordRulesOf(
   };
 }
 
-/** Whether a leader decompresses a batch: to check its keys, or to store it in another codec. */
+/**
+ * Whether a leader decompresses a batch: to check its keys, to store it in another codec, or to
+ * find its largest timestamp.
+ */
 function mustBeOpened(batch: RecordBatch, config: LogConfig): boolean {
   if (batch.compressionCodec === compressionCodecs.none) return false;
-  return config.cleanupCompact || isRecompressed(batch, config.compression);
+  if (config.cleanupCompact || isRecompressed(batch, config.compression)) return true;
+  return config.messageTimestampType === "CreateTime" && lacksMaxTimestamp(batch);
+}
+
+/**
+ * Whether the header's largest timestamp is below that of the first record. Some producers leave
+ * it at -1 for the broker to fill in; retention and searches by time go by it.
+ */
+function lacksMaxTimestamp({ baseTimestamp, maxTimestamp }: RecordBatch): boolean {
+  return maxTimestamp < baseTimestamp;
 }
 
 function openBatch(
@@ -136,8 +148,8 @@ function storeOwnBatch(
  * or compressed. False for a batch that is not whole, or refused for its size.
  */
 export function isSlowToValidate(records: Uint8Array, config: LogConfig): boolean {
-  const { cleanupCompact, compression, maxMessageBytes } = config;
-  if (!cleanupCompact && compression === undefined) return false;
+  const { compression, maxMessageBytes } = config;
+  if (compression === undefined && records.length <= DECOMPRESS_OFF_LOOP_BYTES) return false;
   if (batchFrameAt(records, 0) !== "whole") return false;
   const batch = RecordBatch.at(records);
   const { lengthBytes } = batch;
