@@ -122,7 +122,7 @@ function primitiveCall(field: Field, name: string, flexible: string, nullable: b
     case "records":
       return `reader.${nullable ? "nullableBytes" : "bytes"}(${name}, ${flexible})`;
     case "int64":
-      return `reader.${int64Method(field)}(${name})`;
+      return `reader.${field.clamped ? "int64Clamped" : int64Method(field)}(${name})`;
     default:
       return `reader.${primitive}(${name})`;
   }

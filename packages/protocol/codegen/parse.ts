@@ -14,7 +14,8 @@
  * struct around it ("0+" at the top). "?" makes a field nullable in all its versions, the flag
  * "nullable 7+" in some. A struct's fields stand below the field that has its type; structs used in
  * several places stand at the end. "= max" is Long.MAX_VALUE, used as a sentinel. The flag "opaque"
- * keeps an int64 as 64 bits, "classic" writes a string without compact length.
+ * keeps an int64 as 64 bits, "clamped" reads one beyond 2^53 as the nearest safe integer, "classic"
+ * writes a string without compact length.
  */
 import {
   INT64_MAX,
@@ -205,6 +206,7 @@ function parseField(line: Line, inherited: Versions): Field {
     mapKey: flags.names.has("mapKey"),
     classic: flags.names.has("classic"),
     opaque: flags.names.has("opaque"),
+    clamped: flags.names.has("clamped"),
     entity: entities.find((entity) => flags.names.has(entity)),
     doc: line.doc,
   };
@@ -217,7 +219,7 @@ interface Flags {
 }
 
 function parseFlags(words: readonly string[], line: Line): Flags {
-  const known = ["ignorable", "mapKey", "classic", "opaque", ...entities];
+  const known = ["ignorable", "mapKey", "classic", "opaque", "clamped", ...entities];
   const names = new Set<string>();
   let tag: number | undefined;
   let nullable = NO_VERSIONS;

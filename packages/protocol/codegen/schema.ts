@@ -73,6 +73,8 @@ export interface Field {
   readonly entity: string | undefined;
   /** 64 bits that are no number: kept as bigint. */
   readonly opaque: boolean;
+  /** An int64 that is only compared and never kept: beyond 2^53 it is the nearest safe integer. */
+  readonly clamped: boolean;
   readonly doc: string | undefined;
 }
 

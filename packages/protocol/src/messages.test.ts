@@ -7,7 +7,12 @@ import { contains, type Message } from "../codegen/schema.ts";
 import { DecodeError } from "./decode-error.ts";
 import { allMessages } from "./generated/all-messages.ts";
 import { decodeApiVersionsResponse, encodeApiVersionsRequest } from "./generated/api-versions.ts";
+import {
+  decodeDeleteRecordsRequest,
+  encodeDeleteRecordsRequest,
+} from "./generated/delete-records.ts";
 import { decodeFetchRequest, encodeFetchRequest } from "./generated/fetch.ts";
+import { decodeListOffsetsRequest, encodeListOffsetsRequest } from "./generated/list-offsets.ts";
 import { encodeMetadataRequest, encodeMetadataResponse } from "./generated/metadata.ts";
 import { decodePartitionRecord, encodePartitionRecord } from "./generated/partition-record.ts";
 import { encodeRequestHeader } from "./generated/request-header.ts";
@@ -233,4 +238,36 @@ test("elements are counted over the whole message", () => {
   const decode = codecs.get("MetadataRequest")!;
   assert.ok(decode.decode(new Reader(bytes, { elementsMax: 3 }), 1));
   assert.throws(() => decode.decode(new Reader(bytes, { elementsMax: 2 }), 1), DecodeError);
+});
+
+test("a time or an offset that a request only asks about is clamped beyond 2^53", () => {
+  const mark = 0x01_0203_0405_0607;
+  const ends = [
+    [2n ** 63n - 1n, Number.MAX_SAFE_INTEGER],
+    [2n ** 53n, Number.MAX_SAFE_INTEGER],
+    [2n ** 53n - 2n, Number.MAX_SAFE_INTEGER - 1],
+    [-(2n ** 63n), Number.MIN_SAFE_INTEGER],
+  ] as const;
+  for (const [sent, expected] of ends) {
+    const readerOf = (write: (writer: Writer) => void): Reader => {
+      const bytes = Buffer.from(bytesOf(write));
+      bytes.writeBigInt64BE(sent, bytes.indexOf(bytesOf((writer) => writer.int64(mark))));
+      return new Reader(bytes);
+    };
+    const named = [
+      { name: "t", partitions: [{ partitionIndex: 0, timestamp: mark, offset: mark }] },
+    ];
+    const list = readerOf((to) =>
+      encodeListOffsetsRequest(to, { replicaId: -1, topics: named }, 1),
+    );
+    assert.equal(decodeListOffsetsRequest(list, 1).topics[0]!.partitions[0]!.timestamp, expected);
+    const cut = readerOf((to) =>
+      encodeDeleteRecordsRequest(to, { topics: named, timeoutMs: 0 }, 1),
+    );
+    assert.equal(decodeDeleteRecordsRequest(cut, 1).topics[0]!.partitions[0]!.offset, expected);
+    const partitions = [{ partition: 0, fetchOffset: mark, partitionMaxBytes: 1 }];
+    const draft = { maxWaitMs: 0, minBytes: 0, topics: [{ topic: "t", partitions }] };
+    const fetch = readerOf((to) => encodeFetchRequest(to, draft, 4));
+    assert.equal(decodeFetchRequest(fetch, 4).topics[0]!.partitions[0]!.fetchOffset, expected);
+  }
 });

@@ -120,6 +120,13 @@ export class Reader {
     return value;
   }
 
+  /** As int64, but what lies beyond 2^53 is the nearest safe integer. */
+  int64Clamped(field: string): number {
+    const high = this.int32(field);
+    const value = high * 0x1_0000_0000 + this.uint32(field);
+    return Number.isSafeInteger(value) ? value : Math.sign(value) * Number.MAX_SAFE_INTEGER;
+  }
+
   /** Sixty-four bits that are no number, such as a hash. */
   int64Bits(field: string): bigint {
     return this.#bytes.readBigInt64BE(this.#take(field, 8));

@@ -121,7 +121,7 @@ function decodeDeleteRecordsRequestDeleteRecordsPartition(
 ): DeleteRecordsRequestDeleteRecordsPartition {
   const flexible = version >= 2;
   const partitionIndex = reader.int32("DeleteRecordsPartition.partitionIndex");
-  const offset = reader.int64("DeleteRecordsPartition.offset");
+  const offset = reader.int64Clamped("DeleteRecordsPartition.offset");
   if (flexible) reader.skipTags();
   return { partitionIndex, offset };
 }

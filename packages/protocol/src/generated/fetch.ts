@@ -344,7 +344,7 @@ function decodeFetchRequestFetchPartition(
   const flexible = version >= 12;
   const partition = reader.int32("FetchPartition.partition");
   const currentLeaderEpoch = version >= 9 ? reader.int32("FetchPartition.currentLeaderEpoch") : -1;
-  const fetchOffset = reader.int64("FetchPartition.fetchOffset");
+  const fetchOffset = reader.int64Clamped("FetchPartition.fetchOffset");
   const lastFetchedEpoch = version >= 12 ? reader.int32("FetchPartition.lastFetchedEpoch") : -1;
   const logStartOffset = version >= 5 ? reader.int64("FetchPartition.logStartOffset") : -1;
   const partitionMaxBytes = reader.int32("FetchPartition.partitionMaxBytes");

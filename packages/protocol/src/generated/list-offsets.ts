@@ -148,7 +148,7 @@ function decodeListOffsetsRequestListOffsetsPartition(
   const partitionIndex = reader.int32("ListOffsetsPartition.partitionIndex");
   const currentLeaderEpoch =
     version >= 4 ? reader.int32("ListOffsetsPartition.currentLeaderEpoch") : -1;
-  const timestamp = reader.int64("ListOffsetsPartition.timestamp");
+  const timestamp = reader.int64Clamped("ListOffsetsPartition.timestamp");
   if (flexible) reader.skipTags();
   return { partitionIndex, currentLeaderEpoch, timestamp };
 }
