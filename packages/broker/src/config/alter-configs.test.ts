@@ -34,6 +34,15 @@ describe("altering a topic", () => {
     assert.equal(topic(["DELETE", "nonsense", null]), "");
   });
 
+  test("refuses to append to a value beyond what a metadata record holds", () => {
+    const name = "leader.replication.throttled.replicas";
+    const current = new Map([[name, `${"1".repeat(32_761)}:1`]]);
+    const appended = (value: string): string =>
+      outcome(alterTopicConfigs(current, changes(["APPEND", name, value])));
+    assert.match(appended("2:1"), /^leader\..*:1,2:1$/);
+    assert.match(appended("22:1"), /^INVALID_CONFIG: .* 32768 bytes, expected at most 32767/);
+  });
+
   test("is refused in Kafka's words", () => {
     assert.equal(
       topic(["APPEND", "retention.ms", "1"]),

@@ -1,4 +1,4 @@
-import type { ApiError } from "@naru/protocol";
+import { STRING_BYTES_MAX, type ApiError } from "@naru/protocol";
 import type { ConfigDefinition } from "@naru/config";
 import type { ConfigTexts } from "./config-layers.ts";
 
@@ -66,7 +66,18 @@ export function applyChanges(
       configs.set(name, changeList(before, operation, value ?? ""));
     }
   }
-  return { configs };
+  return overlongValue(configs) ?? { configs };
+}
+
+/** A value that APPEND has made longer than any request could set fits no ConfigRecord. */
+function overlongValue(configs: ConfigTexts): ApiError | undefined {
+  for (const [name, value] of configs) {
+    const sizeBytes = Buffer.byteLength(value);
+    if (sizeBytes <= STRING_BYTES_MAX) continue;
+    const message = `${name}: the value would have ${sizeBytes} bytes, expected at most ${STRING_BYTES_MAX}. Nothing was changed.`;
+    return { error: "INVALID_CONFIG", message };
+  }
+  return undefined;
 }
 
 /** The result of AlterConfigs, whose entries replace the whole configuration. */
