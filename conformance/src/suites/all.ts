@@ -1,5 +1,6 @@
 import type { Suite } from "../runner/suite.ts";
 import { badCompany } from "./bad-company.ts";
+import { bugReports } from "./bug-reports.ts";
 import { client } from "./client.ts";
 import { clientAssignors } from "./client-assignors.ts";
 import { clientConfigs } from "./client-configs.ts";
@@ -150,6 +151,7 @@ export const suites: readonly Suite[] = [
   retention,
   differential,
   badCompany,
+  bugReports,
   diskFull,
   cleanStop,
   kill,

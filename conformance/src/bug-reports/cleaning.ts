@@ -1,0 +1,110 @@
+import assert from "node:assert/strict";
+import { RecordBatch } from "@naru/protocol";
+import { until } from "../runner/waiting.ts";
+import { batchOf, produce, readAll, textRecord } from "../wire/topic.ts";
+import { configValue, everyBroker, setConfig, topicResource } from "./config-steps.ts";
+import { LIMIT_MS, type Story } from "./story.ts";
+import { append, batchAt, newPartition, offsetsIn, untilOffsets } from "./topic-steps.ts";
+
+const HOUR_MS = 3_600_000;
+const LONG_MAX = "9223372036854775807";
+
+/** A record that is 2 ms later than its segment's first begins a new one, and all is cleaned. */
+export const eagerlyCompacted = {
+  "cleanup.policy": "compact",
+  "segment.ms": "1",
+  "min.cleanable.dirty.ratio": "0",
+};
+
+/** Reports about retention, compaction and the settings that steer them. */
+export const cleaningStories: readonly Story[] = [
+  {
+    behaviour:
+      "retention goes by the records' time when their batch leaves its largest timestamp unset",
+    report: "redpanda-data/redpanda#1702",
+    async run({ connection }) {
+      const at = await newPartition(connection, "unset-expiring", { "retention.ms": `${HOUR_MS}` });
+      const batch = batchAt([Date.now() - 2 * HOUR_MS], { compression: "snappy" });
+      RecordBatch.at(batch).setMaxTimestamp("CreateTime", -1);
+      await append(connection, at, batch);
+      await untilOffsets(connection, at, []);
+    },
+  },
+  {
+    behaviour: "with LogAppendTime a producer's time in the future does not hold off retention",
+    report: "redpanda-data/redpanda#11922",
+    async run({ connection }) {
+      const configs = { "message.timestamp.type": "LogAppendTime", "retention.ms": "1" };
+      const at = await newPartition(connection, "from-the-future", configs);
+      await append(connection, at, batchAt([Date.now() + 9000 * HOUR_MS], { compression: "gzip" }));
+      await untilOffsets(connection, at, []);
+    },
+  },
+  {
+    behaviour: "retention.ms of 2^63 - 1 keeps records for ever",
+    report: "confluentinc/ksql#5560",
+    async run({ connection }) {
+      const kept = await newPartition(connection, "for-ever", { "retention.ms": LONG_MAX });
+      const witness = await newPartition(connection, "for-a-moment", { "retention.ms": "1" });
+      await append(connection, kept, batchAt([1]));
+      // The second record expires in a round of retention that began after the first had.
+      for (const timeMs of [1, 2]) {
+        await append(connection, witness, batchAt([timeMs]));
+        await untilOffsets(connection, witness, []);
+      }
+      assert.deepEqual(await offsetsIn(connection, kept), [0]);
+      const shown = await configValue(connection, topicResource(kept.topic), "retention.ms");
+      assert.equal(shown, LONG_MAX);
+    },
+  },
+  {
+    behaviour: "the cleaner compacts batches that are larger than a lowered max.message.bytes",
+    report: "apache/kafka#4953",
+    async run({ connection }) {
+      const configs = { ...eagerlyCompacted, "cleanup.policy": "delete" };
+      const at = await newPartition(connection, "lowered", configs);
+      for (const timeMs of [10, 20, 30]) {
+        await append(connection, at, batchOf([textRecord("key", "v".repeat(900_000), timeMs)]));
+      }
+      const resource = topicResource(at.topic);
+      await setConfig(connection, resource, { name: "max.message.bytes", value: "1000" });
+      await setConfig(connection, resource, { name: "cleanup.policy", value: "compact" });
+      await untilOffsets(connection, at, [1, 2]);
+    },
+  },
+  {
+    behaviour: "a reader whose offset was compacted away at a segment's end gets the next record",
+    report: "kafka4beam/brod#263",
+    async run({ connection }) {
+      const at = await newPartition(connection, "gaps", eagerlyCompacted);
+      for (const [index, keys] of [["a", "b", "c"], ["b"], ["c"], ["b", "c"], ["d"]].entries()) {
+        const records = keys.map((key) => textRecord(key, "value", 10 * (index + 1)));
+        await append(connection, at, batchOf(records));
+      }
+      await untilOffsets(connection, at, [0, 5, 6, 7]);
+      for (const from of [1, 2, 3, 4]) {
+        assert.equal((await readAll(connection, at, from))[0]?.offset, 5);
+      }
+    },
+  },
+  {
+    behaviour: "a topic keeps its own settings when the brokers' defaults change twice",
+    report: "apache/kafka#7870",
+    async run({ connection }) {
+      const own = await newPartition(connection, "own-limit", { "max.message.bytes": "5000" });
+      const plain = await newPartition(connection, "default-limit");
+      const large = batchOf([textRecord(null, "v".repeat(1_100_000))]);
+      for (const [value, error] of [
+        ["1200000", "NONE"],
+        ["1050000", "MESSAGE_TOO_LARGE"],
+      ] as const) {
+        await setConfig(connection, everyBroker, { name: "message.max.bytes", value });
+        await until(`the default of ${value}`, LIMIT_MS, async () => {
+          return (await produce(connection, plain, large))?.error === error || undefined;
+        });
+      }
+      const refused = await produce(connection, own, batchOf([textRecord(null, "v".repeat(5000))]));
+      assert.equal(refused?.error, "MESSAGE_TOO_LARGE");
+    },
+  },
+];

@@ -1,0 +1,61 @@
+import assert from "node:assert/strict";
+import { until } from "../runner/waiting.ts";
+import { calls } from "../wire/calls.ts";
+import type { WireConnection } from "../wire/connection.ts";
+import { nameOf } from "../wire/topic.ts";
+import { LIMIT_MS } from "./story.ts";
+
+interface Resource {
+  readonly resourceType: number;
+  readonly resourceName: string;
+}
+
+interface Setting {
+  readonly name: string;
+  readonly value: string;
+}
+
+const operations = { set: 0, append: 2 } as const;
+
+/** The defaults of all brokers. */
+export const everyBroker: Resource = { resourceType: 4, resourceName: "" };
+
+/** A topic as the APIs of configuration name it. */
+export function topicResource(topic: string): Resource {
+  return { resourceType: 2, resourceName: topic };
+}
+
+/** Changes one key and gives the name of the error. */
+export async function alterConfig(
+  connection: WireConnection,
+  resource: Resource,
+  { operation, ...setting }: Setting & { readonly operation: keyof typeof operations },
+): Promise<string> {
+  const configs = [{ ...setting, configOperation: operations[operation] }];
+  const request = { resources: [{ ...resource, configs }], validateOnly: false };
+  const { responses } = await connection.response(calls.alterConfigs, 1, request);
+  return nameOf(responses[0]!.errorCode);
+}
+
+/** Sets one key and waits until the broker shows it. */
+export async function setConfig(
+  connection: WireConnection,
+  resource: Resource,
+  setting: Setting,
+): Promise<void> {
+  assert.equal(await alterConfig(connection, resource, { ...setting, operation: "set" }), "NONE");
+  await until(`${setting.name}=${setting.value}`, LIMIT_MS, async () => {
+    return (await configValue(connection, resource, setting.name)) === setting.value || undefined;
+  });
+}
+
+/** The value that the broker shows for a key. */
+export async function configValue(
+  connection: WireConnection,
+  resource: Resource,
+  name: string,
+): Promise<string | null | undefined> {
+  const request = { resources: [{ ...resource, configurationKeys: [name] }] };
+  const { results } = await connection.response(calls.describeConfigs, 4, request);
+  return results[0]!.configs[0]?.value;
+}

@@ -1,0 +1,82 @@
+import assert from "node:assert/strict";
+import type { JoinGroupRequestDraft } from "@naru/protocol/messages/join-group";
+import { until } from "../runner/waiting.ts";
+import type { WireConnection } from "../wire/connection.ts";
+import { groupCalls } from "../wire/group-calls.ts";
+import { nameOf, type PartitionName } from "../wire/topic.ts";
+import { findCoordinator, stableOffset } from "../wire/transactional-writer.ts";
+import { LIMIT_MS } from "./story.ts";
+
+/** A member of a classic group in one generation. */
+export interface Member {
+  readonly groupId: string;
+  readonly memberId: string;
+  readonly generationId: number;
+}
+
+interface Joiner {
+  readonly groupId: string;
+  readonly memberId?: string;
+}
+
+const GROUP_KEY_TYPE = 0;
+const SESSION_TIMEOUT_MS = 600_000;
+
+/** The group's committed offset, or -1, once its coordinator is ready. */
+export async function committedOffset(
+  connection: WireConnection,
+  groupId: string,
+  at: PartitionName,
+): Promise<number> {
+  await findCoordinator(connection, GROUP_KEY_TYPE, groupId);
+  return until("a stable offset", LIMIT_MS, () => stableOffset(connection, groupId, at));
+}
+
+/** Commits an offset from outside the group. */
+export async function commit(
+  connection: WireConnection,
+  groupId: string,
+  at: PartitionName & { readonly offset: number },
+): Promise<void> {
+  await committedOffset(connection, groupId, at);
+  const partitions = [
+    { partitionIndex: at.partition, committedOffset: at.offset, committedMetadata: "" },
+  ];
+  const request = { groupId, memberId: "", topics: [{ name: at.topic, partitions }] };
+  const response = await connection.response(groupCalls.commit, 8, request);
+  assert.equal(nameOf(response.topics[0]!.partitions[0]!.errorCode), "NONE");
+}
+
+/** A JoinGroup of version 3, which needs no member id from an earlier round. */
+export function joinRequest({ groupId, memberId = "" }: Joiner): JoinGroupRequestDraft {
+  return {
+    groupId,
+    memberId,
+    sessionTimeoutMs: SESSION_TIMEOUT_MS,
+    rebalanceTimeoutMs: LIMIT_MS,
+    protocolType: "reports",
+    protocols: [{ name: "any", metadata: new Uint8Array() }],
+  };
+}
+
+/** Joins a classic group as its only member; with `memberId`, joins again. */
+export async function join(connection: WireConnection, joiner: Joiner): Promise<Member> {
+  const { groupId } = joiner;
+  await findCoordinator(connection, GROUP_KEY_TYPE, groupId);
+  return until(`a member of ${groupId}`, LIMIT_MS, async () => {
+    const joined = await connection.response(groupCalls.join, 3, joinRequest(joiner));
+    assert.equal(nameOf(joined.errorCode), "NONE");
+    return { groupId, memberId: joined.memberId, generationId: joined.generationId };
+  });
+}
+
+/** Hands in the leader's own assignment, and gives the error and the size of what came back. */
+export async function sync(
+  connection: WireConnection,
+  member: Member,
+  assignment: Uint8Array,
+): Promise<{ error: string; sizeBytes: number }> {
+  const request = { ...member, assignments: [{ memberId: member.memberId, assignment }] };
+  const synced = await connection.response(groupCalls.sync, 3, request);
+  return { error: nameOf(synced.errorCode), sizeBytes: synced.assignment.length };
+}

@@ -1,0 +1,63 @@
+import { cleaningStories } from "../bug-reports/cleaning.ts";
+import { limitStories } from "../bug-reports/limits.ts";
+import { oddInputStories } from "../bug-reports/odd-input.ts";
+import { restartStories } from "../bug-reports/restarts.ts";
+import type { RestartStory, Stage, Story } from "../bug-reports/story.ts";
+import { timeStories } from "../bug-reports/times.ts";
+import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
+import type { RunningBroker } from "../runner/target.ts";
+import { WireConnection } from "../wire/connection.ts";
+
+const settings = {
+  "log.initial.task.delay.ms": "0",
+  "log.retention.check.interval.ms": "100",
+  "log.cleaner.backoff.ms": "100",
+  "group.initial.rebalance.delay.ms": "0",
+  "offsets.topic.num.partitions": "1",
+  "transaction.state.log.num.partitions": "1",
+  "offsets.load.buffer.size": "65536",
+};
+/** Only a value that was set at run time lets the cleaner of a restarted broker work. */
+const restartSettings = { ...settings, "log.cleaner.backoff.ms": "3600000" };
+
+/** What people have reported of other brokers and clients, one check for each report. */
+export const bugReports: Suite = {
+  name: "bug-reports",
+  about: "public bug reports about times, limits, odd input, cleaning and restarts, replayed",
+  targets: bothTargets,
+  needs: [],
+  limitMs: 400_000,
+  async run(context) {
+    await using first = await context.target.start({ settings });
+    for (const story of [...timeStories, ...limitStories, ...oddInputStories, ...cleaningStories]) {
+      await context.check(nameOf(story), () => onStage(first, story.run));
+    }
+    await using second = await acrossRestart(context, first, "stop");
+    await using _third = await acrossRestart(context, second, "kill");
+  },
+};
+
+/** Plays the stories of one ending, and gives the broker that was started for them. */
+async function acrossRestart(
+  { target, check }: SuiteContext,
+  broker: RunningBroker,
+  ending: RestartStory["ending"],
+): Promise<RunningBroker> {
+  const stories = restartStories.filter((story) => story.ending === ending);
+  for (const story of stories) await onStage(broker, story.before);
+  await broker[ending]();
+  const { folder, port } = broker;
+  for (const story of stories) story.meanwhile?.(folder);
+  const restarted = await target.start({ folder, port, settings: restartSettings });
+  for (const story of stories) await check(nameOf(story), () => onStage(restarted, story.after));
+  return restarted;
+}
+
+async function onStage(broker: RunningBroker, act: (stage: Stage) => Promise<void>): Promise<void> {
+  using connection = await WireConnection.open(broker);
+  await act({ broker, connection });
+}
+
+function nameOf({ behaviour, report }: Story | RestartStory): string {
+  return `${behaviour} (${report})`;
+}
