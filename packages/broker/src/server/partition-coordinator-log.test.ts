@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { LoadListener } from "../coordinator/runtime/coordinator-log.ts";
 import { batch } from "../log/log-rig.test.ts";
-import { PartitionRig } from "../partition/partition-rig.test.ts";
+import { image, PartitionRig } from "../partition/partition-rig.test.ts";
 import { PartitionCoordinatorLog } from "./partition-coordinator-log.ts";
 
 function logOf({ partition, clock }: PartitionRig): PartitionCoordinatorLog {
@@ -28,6 +28,29 @@ test("a load syncs the records that it has read", async () => {
   await rig.syncs();
   assert.equal(syncedAtEnd, 1);
 });
+
+// The shard is unloaded only when all of a change of the metadata is applied. Until then it would
+// answer from records that the new leader never got: a partition would count as part of a
+// transaction, and its records would be committed with the producer's next one.
+for (const moment of ["before", "during"]) {
+  test(`a load does not end when another broker takes the lead ${moment} it`, async () => {
+    const rig = await PartitionRig.open();
+    const both = { replicas: [1, 2], isr: [1, 2] };
+    rig.partition.become(image({ ...both, partitionEpoch: 1 }), 1);
+    rig.send(batch({ records: 1 }));
+    await rig.syncs();
+    const log = logOf(rig);
+    const depose = (): void =>
+      rig.partition.become(image({ ...both, leader: 2, leaderEpoch: 1, partitionEpoch: 2 }), 1);
+    let endCount = 0;
+    if (moment === "before") depose();
+    log.load(listener({ end: () => (endCount += 1) }));
+    await rig.syncs();
+    if (moment === "during") depose();
+    await rig.syncs();
+    assert.equal(endCount, 0);
+  });
+}
 
 test("an error at the end of a load fails the load", async () => {
   const rig = await PartitionRig.open();

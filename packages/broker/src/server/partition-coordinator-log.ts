@@ -26,11 +26,14 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
   readonly #partition: Partition;
   readonly #clock: Clock;
   readonly #settings: CoordinatorLogSettings;
+  /** The epoch in which this broker was elected for the shard. */
+  readonly #leaderEpoch: number;
 
   constructor(options: { partition: Partition; clock: Clock } & CoordinatorLogSettings) {
     this.#partition = options.partition;
     this.#clock = options.clock;
     this.#settings = options;
+    this.#leaderEpoch = options.partition.leaderEpoch;
   }
 
   get batchBytesMax(): number {
@@ -49,9 +52,11 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
   load(listener: LoadListener): () => void {
     const { logStartOffset, logEndOffset } = this.#partition.log;
     let isEnded = false;
-    const wanted = (): boolean => !isEnded;
+    // The partition learns of a new leader some time before its shard is unloaded. A load must not
+    // end meanwhile: it may have read records that the new leader lacks.
+    const wanted = (): boolean => !isEnded && this.#isElected;
     if (logStartOffset >= logEndOffset) {
-      listener.end();
+      if (wanted()) listener.end();
     } else {
       this.#read({ from: logStartOffset, to: logEndOffset }, listener, wanted)
         .then(() => {
@@ -87,6 +92,10 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
       ...(write === undefined ? ownRecords : claimOf(write)),
       done: (outcome) => done(outcome),
     });
+  }
+
+  get #isElected(): boolean {
+    return this.#partition.isLeader && this.#partition.leaderEpoch === this.#leaderEpoch;
   }
 
   async #read(
