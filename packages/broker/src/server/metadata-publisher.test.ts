@@ -8,6 +8,7 @@ import { HotTail } from "../log/hot-tail.ts";
 import { batch } from "../log/log-rig.test.ts";
 import { WriteTurn } from "../log/write-turn.ts";
 import { parseBrokerConfig } from "../config/parse-broker-config.ts";
+import { changedPartitions } from "../metadata/metadata-delta.ts";
 import { Replicas } from "../partition/replicas.ts";
 import { ClusterConfigs } from "./cluster-configs.ts";
 import { Logs } from "./logs.ts";
@@ -139,6 +140,26 @@ describe("what the controller commits", () => {
       await publisher.whenPublished(data.controller.image.offset);
       assert.deepEqual(seen, ["orders-0 leads", "orders-1 leads"]);
       assert.equal(publisher.image, data.controller.image);
+    });
+  });
+
+  // A coordinator loads its partition only when it is told of it.
+  test("is told again once a log has been made for which the disk was full", async () => {
+    await inRig(async ({ sim, publisher, replicas, create }) => {
+      const makeRoom = sim.disk.failAt(({ path }) => path.includes("orders"), "ENOSPC");
+      await create("orders");
+      await sim.clock.after(1_000);
+      assert.equal(replicas.byName("orders", 0), undefined);
+      const told: string[] = [];
+      publisher.onPublished((delta) => {
+        for (const { topic, partition } of changedPartitions(delta)) {
+          told.push(`${topic.name}-${partition} ${replicas.byId(topic.id, partition)?.isLeader}`);
+        }
+      });
+      makeRoom();
+      publisher.makeMissingLogs();
+      await sim.clock.after(1_000);
+      assert.deepEqual(told, ["orders-0 true"]);
     });
   });
 

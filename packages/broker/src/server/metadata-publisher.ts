@@ -1,6 +1,7 @@
 import { isDiskError, type Clock, type Logger } from "@naru/runtime";
 import {
   changedPartitions,
+  MetadataChanges,
   type MetadataDelta,
   type PartitionDelta,
 } from "../metadata/metadata-delta.ts";
@@ -69,7 +70,7 @@ export class MetadataPublisher {
     this.#working ??= this.#work();
   }
 
-  /** Called after each change of `image`. */
+  /** Called after each change of `image`, and after a new try of missing logs. */
   onPublished(listener: (delta: MetadataDelta) => void): void {
     this.#listeners.add(listener);
   }
@@ -91,9 +92,7 @@ export class MetadataPublisher {
 
   async #work(): Promise<void> {
     try {
-      for (const { topic, partition } of this.#withoutRoom.splice(0)) {
-        await this.#takeAgain(topic, partition);
-      }
+      if (this.#withoutRoom.length > 0) await this.#takeOver(this.#deltaOfMissingLogs());
       for (let delta = this.#queue.shift(); delta !== undefined; delta = this.#queue.shift()) {
         await this.#takeOver(delta);
       }
@@ -153,10 +152,16 @@ export class MetadataPublisher {
     }
   }
 
-  /** The topic in the newest metadata, from which it may have been deleted. */
-  async #takeAgain(topic: TopicImage, partition: number): Promise<void> {
-    const after = this.image.topics.byId(topic.id)?.partitions.get(partition);
-    if (after !== undefined) await this.#takePartition({ topic, partition, before: after, after });
+  /**
+   * The partitions without a log, as if a commit had changed them: coordinators must learn of them,
+   * too. Those that were deleted since are left out.
+   */
+  #deltaOfMissingLogs(): MetadataDelta {
+    const changes = new MetadataChanges();
+    for (const { topic, partition } of this.#withoutRoom.splice(0)) {
+      changes.partition(topic.id, partition);
+    }
+    return changes.between(this.image, this.image);
   }
 
   async #open(topic: TopicImage, index: number): Promise<Partition> {
