@@ -5,11 +5,12 @@ import { type ClientResult, otherBrokers } from "./other-brokers.ts";
 import { type Dated, readResult } from "./results.ts";
 import { foreignSuites } from "./suites/all.ts";
 import { programs } from "./suites/programs.ts";
+import { reportedBugs } from "./suites/reported-bugs.ts";
 import type { Verdicts } from "./verdicts.ts";
 
 export const PAGE = "docs/reference/report-card.md";
 
-/** A suite with its result. Those that were run by hand stand like this in `by-hand.json`. */
+/** A suite with its result. */
 interface Row
   extends
     Pick<ForeignSuite, "title" | "version" | "source" | "leftOut" | "reasons">,
@@ -21,10 +22,7 @@ interface Row
 
 /** The page, from the committed results. */
 export function reportCardPage(): string {
-  const rows = [
-    ...foreignSuites.flatMap((suite) => rowOf(suite) ?? []),
-    ...(readResult<{ suites: Row[] }>("by-hand")?.suites ?? []),
-  ];
+  const rows = foreignSuites.flatMap((suite) => rowOf(suite) ?? []);
   const sum = (count: (row: Row) => number): string =>
     rows.reduce((all, row) => all + count(row), 0).toLocaleString("en");
   return `# The report card
@@ -65,9 +63,19 @@ ${table(
 )}
 
 ${rows.map(details).join("\n")}
+### Not on the card yet
+
+No package holds the tests of librdkafka, aiokafka, KafkaJS and @platformatic/kafka. Those of KafkaJS have [a page of their own](kafkajs-suite.md).
+
 ## Whole programs
 
 ${ownCases(programs, "program")}
+
+## Public bug reports
+
+Faults that people have reported of other brokers and clients, in issues and pull requests, each replayed on Naru. All of them are tests of \`npm run conformance\`.
+
+${ownCases(reportedBugs, "behaviour, and its report")}
 
 ## Our client on other brokers
 

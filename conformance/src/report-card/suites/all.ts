@@ -4,6 +4,7 @@ import { franzGo, franzGoOnThree } from "./franz-go.ts";
 import { kafkaGo } from "./kafka-go.ts";
 import { kafkaPython } from "./kafka-python.ts";
 import { programs } from "./programs.ts";
+import { reportedBugs } from "./reported-bugs.ts";
 import { rskafka } from "./rskafka.ts";
 import { sarama } from "./sarama.ts";
 
@@ -19,4 +20,4 @@ export const foreignSuites: readonly ForeignSuite[] = [
   javaClientsOnThree,
 ];
 
-export const allSuites: readonly ForeignSuite[] = [...foreignSuites, programs];
+export const allSuites: readonly ForeignSuite[] = [...foreignSuites, programs, reportedBugs];

@@ -47,13 +47,13 @@ export const franzGo: ForeignSuite = {
   }),
 };
 
-/** Every connection has TLS and a login. */
+/** Every connection has TLS, but for those of the tests of SCRAM. */
 export const franzGoOnThree: ForeignSuite = {
   ...common,
   name: "franz-go-on-three",
   arrangement: {
     nodeIds: [1, 2, 3],
-    listeners: { SASL_SSL: {} },
+    listeners: { SSL: {}, SASL_PLAINTEXT: {} },
     users: { "SCRAM-SHA-512": { [user]: password } },
     hasAcls: true,
     settings: { "min.insync.replicas": 2 },
@@ -61,7 +61,8 @@ export const franzGoOnThree: ForeignSuite = {
   open: (brokers) => ({
     run: (test) =>
       tests.run(test, {
-        KGO_SEEDS: brokers.bootstrap("SASL_SSL"),
+        KGO_SEEDS: brokers.bootstrap("SSL"),
+        KGO_TEST_SCRAM_SEEDS: brokers.bootstrap("SASL_PLAINTEXT"),
         KGO_TEST_TLS: `ca:${brokers.keys.fileOf("ca.crt")}`,
         KGO_TEST_SCRAM: `${user}:${password}:512`,
         KGO_TEST_RECORDS: "50000",

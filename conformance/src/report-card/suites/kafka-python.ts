@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { kafkaVersion } from "../../kafka/installation.ts";
-import { output, run } from "../../runner/processes.ts";
+import { run } from "../../runner/processes.ts";
 import { brought, build, cardFolder, makePython, pythonIn } from "../brought.ts";
 import { type ForeignSuite, type Outcome, TEST_LIMIT_MS } from "../foreign-suite.ts";
 
@@ -17,11 +17,6 @@ const sources = brought(`kafka-python-${version}`, "python3", async (folder) => 
 const TESTS = "test/integration/";
 const pytest = ["-m", "pytest", "-p", "running_broker", "-p", "no:cacheprovider"];
 const cwd = path.join(sources.folder, `kafka_python-${version}`);
-const commonEnv = {
-  PYTHONPATH: path.join(cardFolder, "kafka-python"),
-  PYTHONDONTWRITEBYTECODE: "1",
-  KAFKA_VERSION: kafkaVersion,
-};
 const alice = { alice: "alice-secret" };
 
 export const kafkaPython: ForeignSuite = {
@@ -37,18 +32,18 @@ export const kafkaPython: ForeignSuite = {
     hasAcls: true,
     settings: { "num.partitions": 4, "group.min.session.timeout.ms": 1_000 },
   },
-  leftOut: [],
-  inCi: /offset|sasl|ssl/,
-  async listTests() {
-    const words = [...pytest, "--collect-only", "-q", TESTS];
-    const listed = await output(pythonIn(sources.folder), words, { cwd, env: commonEnv });
-    const names = listed.split("\n").filter((line) => line.startsWith(TESTS));
-    return [...new Set(names.map((name) => name.slice(TESTS.length).replace(/\[.*/, "")))];
-  },
+  leftOut: ["One test skips itself: it is for brokers before 0.10.1."],
+  inCi: /consumer|sasl|ssl/,
+  // A file at a time: pytest takes longer to start than most tests to run.
+  listTests: async () =>
+    fs.readdirSync(path.join(cwd, TESTS)).filter((name) => name.startsWith("test_")),
   open(brokers) {
     fs.copyFileSync(brokers.keys.fileOf("ca.crt"), brokers.keys.fileOf("ca-cert"));
     const env = {
-      ...commonEnv,
+      PYTHONPATH: path.join(cardFolder, "kafka-python"),
+      PYTHONDONTWRITEBYTECODE: "1",
+      KAFKA_VERSION: kafkaVersion,
+      KAFKA_ROOT: brokers.folder,
       KEYS: brokers.folder,
       PORT_PLAINTEXT: `${brokers.port("PLAINTEXT")}`,
       PORT_SASL_PLAINTEXT: `${brokers.port("SASL_PLAINTEXT")}`,

@@ -45,7 +45,9 @@ export const sarama: ForeignSuite = {
       "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
     },
   },
-  leftOut: ["Four tests skip themselves: they run Kafka's Java tools inside a broker's container."],
+  leftOut: [
+    "Four tests skip themselves because they run Kafka's Java tools inside a broker's container, and one on every broker.",
+  ],
   listTests: async () => tests.list(),
   async open(brokers) {
     const proxy = await startToxiproxy(brokers);

@@ -1,0 +1,16 @@
+import { bugReports } from "../../suites/bug-reports.ts";
+import type { ForeignSuite } from "../foreign-suite.ts";
+import { runChecks } from "../own-checks.ts";
+
+/** The suite `bug-reports` of `npm run conformance`. Its checks are the cases of one test. */
+export const reportedBugs: ForeignSuite = {
+  name: "bug-reports",
+  title: "Public bug reports",
+  version: "",
+  source: "issues and pull requests",
+  arrangement: { nodeIds: [1], listeners: {} },
+  needs: bugReports.needs,
+  leftOut: [],
+  listTests: async () => [bugReports.name],
+  open: (brokers) => ({ run: () => runChecks(bugReports, brokers) }),
+};
