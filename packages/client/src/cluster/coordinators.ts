@@ -1,18 +1,8 @@
-import { apiCall, type ApiCall } from "@naru/connection";
-import { apis, codeOf, errorByCode, ProtocolError } from "@naru/protocol";
-import {
-  decodeFindCoordinatorResponse,
-  encodeFindCoordinatorRequest,
-} from "@naru/protocol/messages/find-coordinator";
+import type { ApiCall } from "@naru/connection";
+import { codeOf, errorByCode, ProtocolError } from "@naru/protocol";
 import { isRetriable } from "../retry.ts";
+import { findCoordinatorCall } from "./find-coordinator-call.ts";
 import type { Metadata } from "./metadata.ts";
-
-/** With several keys since version 4 (KIP-699): brokers older than Kafka 3.0 do not have it. */
-const findCoordinatorCall = apiCall(
-  { ...apis.FindCoordinator, minVersion: 4 },
-  encodeFindCoordinatorRequest,
-  decodeFindCoordinatorResponse,
-);
 
 /** The broker that looks after a group, or after a transactional id. */
 export interface Coordinator {
@@ -90,11 +80,10 @@ export class Coordinators {
 
   async #ask({ type, id }: CoordinatorKey): Promise<Coordinator> {
     const { metadata } = this.#cluster;
-    const response = await this.#cluster.requestAny(findCoordinatorCall, {
+    const { found } = await this.#cluster.requestAny(findCoordinatorCall, {
       keyType: keyTypes[type],
-      coordinatorKeys: [id],
+      key: id,
     });
-    const found = response.coordinators.find(({ key }) => key === id);
     const { nodeId, host, port, errorCode, errorMessage } = found ?? ABSENT;
     const error = errorByCode(errorCode);
     if (error === "NONE") {

@@ -1,19 +1,8 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError } from "@naru/protocol";
-import {
-  decodeOffsetFetchResponse,
-  encodeOffsetFetchRequest,
-} from "@naru/protocol/messages/offset-fetch";
+import { errorByCode, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import type { TopicPartition } from "../topic-partition.ts";
-
-// Version 10 has topic ids in place of names, and no way to name a topic that is gone.
-const offsetFetchCall = apiCall(
-  { ...apis.OffsetFetch, minVersion: 8, maxStableVersion: 9 },
-  encodeOffsetFetchRequest,
-  decodeOffsetFetchResponse,
-);
+import { offsetFetchCall } from "./offset-fetch-call.ts";
 
 /** How far a group has come in a partition. */
 export interface CommittedOffset extends TopicPartition {
@@ -42,9 +31,7 @@ export async function fetchCommitted(
   }));
   const key = { type: "group", id: groupId } as const;
   const ask = async ({ nodeId }: { readonly nodeId: number }): Promise<CommittedOffset[]> => {
-    const request = { groups: [{ groupId, topics }], requireStable: true };
-    const response = await cluster.requestNode(nodeId, offsetFetchCall, request);
-    const group = response.groups.find((each) => each.groupId === groupId);
+    const { group } = await cluster.requestNode(nodeId, offsetFetchCall, { groupId, topics });
     throwIfFailed(groupId, group?.errorCode);
     return (group?.topics ?? []).flatMap(({ name, partitions: said }) =>
       said.flatMap((each) => {

@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { apis } from "@naru/protocol";
+import {
+  decodeFindCoordinatorRequest,
+  encodeFindCoordinatorResponse,
+} from "@naru/protocol/messages/find-coordinator";
+import {
+  decodeOffsetFetchRequest,
+  encodeOffsetFetchResponse,
+} from "@naru/protocol/messages/offset-fetch";
+import { script, ScriptedCluster } from "../../scripted-broker.test.ts";
+import type { ConsumerSettings } from "../consumer-settings.ts";
+import { fetchCommitted } from "./committed-offsets.ts";
+
+// librdkafka's mock broker is one of them, and so is Apache Kafka before 3.0.
+for (const offsetFetchMax of [5, 7]) {
+  test(`offsets are read from a broker that takes one group a request, in version ${offsetFetchMax}`, async () => {
+    const cluster = await ScriptedCluster.start();
+    cluster.versions.set(apis.FindCoordinator.key, { min: 0, max: 3 });
+    cluster.versions.set(apis.OffsetFetch.key, { min: 1, max: offsetFetchMax });
+    const asked: unknown[] = [];
+    cluster.on(
+      apis.FindCoordinator,
+      script(decodeFindCoordinatorRequest, encodeFindCoordinatorResponse, ({ key }) => {
+        asked.push(key);
+        return { errorCode: 0, errorMessage: null, nodeId: 1, host: "broker1", port: 9092 };
+      }),
+    );
+    cluster.on(
+      apis.OffsetFetch,
+      script(decodeOffsetFetchRequest, encodeOffsetFetchResponse, (request) => {
+        asked.push(request.groupId, request.topics?.[0]?.name, request.requireStable);
+        const partitions = [{ partitionIndex: 2, committedOffset: 9, metadata: "", errorCode: 0 }];
+        return { topics: [{ name: "orders", partitions }] };
+      }),
+    );
+    const settings = { groupId: "billing", defaultApiTimeoutMs: 1_000 } as ConsumerSettings;
+    const place = { topic: "orders", partition: 2 };
+    assert.deepEqual(await cluster.run(fetchCommitted(cluster.client(), settings, [place])), [
+      { ...place, offset: 9, leaderEpoch: -1, metadata: "" },
+    ]);
+    assert.deepEqual(asked, ["billing", "billing", "orders", offsetFetchMax === 7]);
+  });
+}
