@@ -87,10 +87,12 @@ async function roundTrip(bootstrapServers: string, options: ProducerOptions): Pr
   await using kafka = new Kafka({ bootstrapServers });
   const topic = `round-${options.compressionType}`;
   const bytes = Uint8Array.from({ length: 256 }, (_, index) => index);
+  // A broker may give a new topic several partitions.
+  const place = { topic, partition: 0 };
   const sent = await kafka.producer(options).send([
-    { topic, key: bytes, value: bytes, timestamp: 1_700_000_000_123 },
+    { ...place, key: bytes, value: bytes, timestamp: 1_700_000_000_123 },
     {
-      topic,
+      ...place,
       key: "주문-1",
       value: null,
       headers: [
@@ -99,7 +101,7 @@ async function roundTrip(bootstrapServers: string, options: ProducerOptions): Pr
         ["none", null],
       ],
     },
-    { topic, value: "x".repeat(100_000) },
+    { ...place, value: "x".repeat(100_000) },
   ]);
   assert.equal(sent.length, 3);
   const [first, second, third] = await readAll(kafka, topic);

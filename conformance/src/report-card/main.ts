@@ -9,8 +9,12 @@ import { apacheKafka } from "../runner/needs.ts";
 import { endAllProcesses } from "../runner/processes.ts";
 import type { Need } from "../runner/suite.ts";
 import type { ForeignSuite } from "./foreign-suite.ts";
-import { type ClientResult, type OtherBroker, otherBrokers } from "./other-brokers.ts";
-import { runClientScenarios } from "./other-brokers.ts";
+import {
+  type ClientResult,
+  type OtherBroker,
+  otherBrokers,
+  runClientScenarios,
+} from "./other-brokers.ts";
 import { PAGE, reportCardPage } from "./page.ts";
 import { Progress } from "./progress.ts";
 import { readResult, writeResult } from "./results.ts";
@@ -52,7 +56,7 @@ function parsed() {
   });
 }
 
-async function main({ values, positionals }: ReturnType<typeof parsed>): Promise<number> {
+async function judgeAll({ values, positionals }: ReturnType<typeof parsed>): Promise<void> {
   const isChosen = ({ name }: { name: string }): boolean =>
     positionals.length === 0 || positionals.includes(name);
   const pattern = values.only === undefined ? undefined : new RegExp(values.only);
@@ -65,6 +69,10 @@ async function main({ values, positionals }: ReturnType<typeof parsed>): Promise
     for (const broker of otherBrokers.filter(isChosen)) await judgeClient(broker);
     fs.writeFileSync(path.join(repository, PAGE), reportCardPage());
   }
+}
+
+/** Prints the closing lines, and returns the exit code. */
+function sumUp(): number {
   for (const loss of tally.losses) console.log(`worse than before: ${loss}`);
   console.log(`${tally.passed} passed, ${tally.losses.length} failed, ${tally.skipped} skipped`);
   return tally.losses.length === 0 && tally.passed + tally.skipped > 0 ? 0 : 1;
@@ -125,4 +133,5 @@ process.on("exit", () => {
   removeAllFolders();
 });
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => process.exit(130));
-process.exit(await main(commandLine()));
+await judgeAll(commandLine());
+process.exit(sumUp());

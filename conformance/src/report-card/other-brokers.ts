@@ -11,8 +11,10 @@ import type { Need } from "../runner/suite.ts";
 import { within } from "../runner/waiting.ts";
 import { brought, build, cardFolder } from "./brought.ts";
 
-const SCENARIO_LIMIT_MS = 45_000;
+const SCENARIO_LIMIT_MS = 20_000;
 const KFAKE_VERSION = "v0.0.0-20260918054303-01f206a7e32c";
+const NEEDS_4_1 = "ListConfigResources came with Apache Kafka 4.1.";
+const ANSWERS_OTHERWISE = "It answers an admin request otherwise than Apache Kafka.";
 
 interface Started extends AsyncDisposable {
   readonly bootstrap: string;
@@ -23,7 +25,7 @@ export interface OtherBroker {
   readonly name: string;
   readonly title: string;
   readonly need: Need;
-  /** Why scenarios fail there, by a part of their name. */
+  /** Why scenarios fail there, by a part of their name. The first that fits counts. */
   readonly reasons: Readonly<Record<string, string>>;
   start(): Promise<Started>;
 }
@@ -36,7 +38,11 @@ export interface ClientResult {
 const kfake = brought(`kfake-${KFAKE_VERSION}`, "go", async (cwd) => {
   fs.cpSync(path.join(cardFolder, "kfake"), cwd, { recursive: true });
   await build("go", ["mod", "init", "brokers"], { cwd });
-  await build("go", ["get", `github.com/twmb/franz-go/pkg/kfake@${KFAKE_VERSION}`], { cwd });
+  // kfake names a version of franz-go that is too old for it.
+  const franzGo = "github.com/twmb/franz-go";
+  await build("go", ["get", `${franzGo}/pkg/kfake@${KFAKE_VERSION}`, `${franzGo}@v1.22.4`], {
+    cwd,
+  });
   await build("go", ["build", "-mod=mod"], { cwd });
 });
 
@@ -71,20 +77,34 @@ export const otherBrokers: readonly OtherBroker[] = [
   apacheKafkaOf(kafkaVersion),
   apacheKafkaOf("4.2.1"),
   apacheKafkaOf("4.1.2"),
-  apacheKafkaOf("4.0.2"),
-  apacheKafkaOf(olderKafkaVersion),
+  apacheKafkaOf("4.0.2", { "listed by type": NEEDS_4_1 }),
+  apacheKafkaOf(olderKafkaVersion, {
+    "listed by type": NEEDS_4_1,
+    "can be set": "transaction.version came with Apache Kafka 4.0.",
+  }),
   {
     name: "client-on-kfake",
     title: "kfake of franz-go (2026-09-18)",
     need: kfake,
-    reasons: {},
+    reasons: {
+      "admin: of several": ANSWERS_OTHERWISE,
+      "admin: single keys": ANSWERS_OTHERWISE,
+      "admin: a group's offsets": ANSWERS_OTHERWISE,
+      "admin: ACLs": ANSWERS_OTHERWISE,
+      "admin: elections": ANSWERS_OTHERWISE,
+      "": "**A limit of our client:** kfake gives out producer ids beyond 2^53, which it refuses ([decision 0004](../decisions/0004-int64-is-a-number.md)). Only a producer without idempotence can write there.",
+    },
     start: () => startProgram(path.join(kfake.folder, "brokers")),
   },
   {
     name: "client-on-librdkafka-mock",
     title: "the mock broker of librdkafka 2.16.1",
     need: confluentKafka,
-    reasons: {},
+    reasons: {
+      "transaction.version":
+        "It has no features to set, shows aborted records, fences no producer, and writes markers without a CRC.",
+      "": "The scenario needs admin requests or a controller, which it lacks, or a topic with one partition.",
+    },
     start: () =>
       startProgram(pythonCommand, [path.join(cardFolder, "librdkafka-mock", "brokers.py")]),
   },

@@ -25,15 +25,18 @@ export function reportCardPage(): string {
   const rows = foreignSuites.flatMap((suite) => rowOf(suite) ?? []);
   const sum = (count: (row: Row) => number): string =>
     rows.reduce((all, row) => all + count(row), 0).toLocaleString("en");
+  const failedCount = sum((row) => row.failedOnNaruAlone.length);
   return `# The report card
 
 <!-- Written by \`npm run report-card\` from conformance/report-card/results. -->
 
-**${sum((row) => row.failedOnNaruAlone.length)} of ${sum(runCount)} tests of other projects fail on Naru alone.**
+**${failedCount} of ${sum(runCount)} tests of other projects fail on Naru alone.**
 
-Each suite is a project's own, run against Naru's broker. A test that fails runs again alone on new brokers; if it passes there, it *wavers*. If it fails again, it runs on Apache Kafka ${kafkaVersion}
-with the same \`server.properties\`: what fails on both is a fault of the test or of its surroundings. Subtests count singly, and files of tests that never reach a broker do not count.
-[How to run it](../../conformance/README.md#the-report-card).
+Each suite is a project's own, run against Naru's broker. A test that fails runs again alone on new
+brokers; if it passes there, it *wavers*. If it fails again, it runs on Apache Kafka ${kafkaVersion}
+with the same \`server.properties\`: what fails on both is a fault of the test or its surroundings.
+Subtests count singly. Files of tests that never reach a broker are not run; tests without a broker
+in the other files count. [How to run it](../../conformance/README.md#the-report-card).
 
 ${table(
   [
@@ -65,7 +68,8 @@ ${table(
 ${rows.map(details).join("\n")}
 ### Not on the card yet
 
-No package holds the tests of librdkafka, aiokafka, KafkaJS and @platformatic/kafka. Those of KafkaJS have [a page of their own](kafkajs-suite.md).
+No package holds the tests of librdkafka, aiokafka, KafkaJS and @platformatic/kafka.
+Those of KafkaJS have [a page of their own](kafkajs-suite.md).
 
 ## Whole programs
 
@@ -73,7 +77,8 @@ ${ownCases(programs, "program")}
 
 ## Public bug reports
 
-Faults that people have reported of other brokers and clients, in issues and pull requests, each replayed on Naru. All of them are tests of \`npm run conformance\`.
+Faults that people have reported of other brokers and clients, in issues and pull requests, each
+replayed on Naru. All of them are tests of \`npm run conformance\`.
 
 ${ownCases(reportedBugs, "behaviour, and its report")}
 

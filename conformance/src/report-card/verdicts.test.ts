@@ -36,6 +36,12 @@ test("a test that crashes on Naru and passes with all its cases on Kafka fails o
   assert.deepEqual(verdictsOf([runs]).failedOnNaruAlone, ["whole"]);
 });
 
+test("a case that a crash on Apache Kafka did not reach fails on Naru alone", () => {
+  const naru = { "whole/a": "failed", "whole/b": "failed" } as const;
+  const runs: Runs = { naru, "naru-again": naru, "apache-kafka": { "whole/a": "failed" } };
+  assert.deepEqual(verdictsOf([runs]).failedOnNaruAlone, ["whole/b"]);
+});
+
 test("a new failure and a new skip are losses; a known failure and a wavering test are not", () => {
   const before = { ...nothing, passed: ["a", "b", "c"], failedOnNaruAlone: ["d"] };
   const now = { ...nothing, failedOnNaruAlone: ["a", "d"], skipped: ["b"], wavering: ["c"] };

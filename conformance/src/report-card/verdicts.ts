@@ -40,7 +40,7 @@ export function verdictsOf(tests: readonly Runs[]): Verdicts {
   for (const runs of tests) {
     for (const name of casesThat("failed", runs.naru)) {
       if (!hasFailed(runs["naru-again"], name)) verdicts.wavering.push(name);
-      else if (hasFailed(runs["apache-kafka"], name)) verdicts.failedOnBoth.push(name);
+      else if (isSeenFailing(runs["apache-kafka"], name)) verdicts.failedOnBoth.push(name);
       else verdicts.failedOnNaruAlone.push(name);
     }
   }
@@ -65,6 +65,11 @@ function casesThat(outcome: Outcome, cases: Cases = {}): string[] {
   return Object.keys(cases)
     .filter((name) => cases[name] === outcome)
     .toSorted();
+}
+
+/** A case that Apache Kafka's run did not reach is no excuse for Naru. */
+function isSeenFailing(cases: Cases | undefined, name: string): boolean {
+  return casesThat("failed", cases).some((each) => each === name || each.startsWith(`${name}/`));
 }
 
 /** A case that a run does not name has failed if the test ended early, or has other names now. */

@@ -1,4 +1,4 @@
-import { Kafka, type NewTopic } from "@naru/client";
+import { Kafka, type ConsumerRecord, type NewTopic } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { lastLines, type RunningProcess } from "../../runner/processes.ts";
 import type { Need, Suite } from "../../runner/suite.ts";
@@ -62,14 +62,15 @@ export class Scene implements AsyncDisposable {
   }
 
   /** Waits until a topic has at least so many committed records, and returns them. */
-  committed(topic: string, count: number) {
+  committed(topic: string, count: number): Promise<ConsumerRecord[]> {
     return this.until(`${count} records in ${topic}`, async () => {
       await using consumer = this.kafka.consumer({
         topics: [topic],
         autoOffsetReset: "earliest",
         isolationLevel: "read_committed",
       });
-      const records = await Array.fromAsync(consumer.records({ until: "end" }));
+      const records: ConsumerRecord[] = [];
+      for await (const record of consumer.records({ until: "end" })) records.push(record);
       return records.length >= count ? records : undefined;
     });
   }

@@ -3,7 +3,7 @@ import * as path from "node:path";
 import { kafkaVersion } from "../../kafka/installation.ts";
 import { RunningProcess } from "../../runner/processes.ts";
 import { compiledProgram, javaStreams, QUICK_START } from "../../streams/java-streams.ts";
-import { brought, broughtJars, cardFolder, makePython, pythonIn } from "../brought.ts";
+import { brought, broughtJars, build, cardFolder, makePython, pythonIn } from "../brought.ts";
 import { lines, type Program, type Scene } from "./program.ts";
 
 const flinkJars = broughtJars("flink");
@@ -23,8 +23,15 @@ export const flink: Program = {
       scene.kafka.producer().send(values.map((value) => ({ topic: "lines", key: value, value })));
     await scene.createTopics({ name: "lines", numPartitions: 3 }, { name: "shouted" });
     await send(lines(0, 400));
-    const job = path.join(cardFolder, "flink", "Shout.java");
-    const words = ["-cp", path.join(flinkJars.folder, "*"), job, scene.brokers.bootstrap()];
+    const { folder } = scene.brokers;
+    const classPath = ["-cp", [folder, path.join(flinkJars.folder, "*")].join(path.delimiter)];
+    await build("javac", [
+      ...classPath,
+      "-d",
+      folder,
+      path.join(cardFolder, "flink", "Shout.java"),
+    ]);
+    const words = [...classPath, "Shout", scene.brokers.bootstrap()];
     await scene.start(() => new RunningProcess("java", [...QUICK_START, ...words]));
     await scene.committed("shouted", 400);
     await send(lines(400, 1_000));

@@ -44,8 +44,8 @@ const tests: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
   "VerifiableProducer, VerifiableConsumer (classic)": (stage) => verify(stage, "classic"),
   "VerifiableProducer, VerifiableConsumer (consumer)": (stage) => verify(stage, "consumer"),
   async EndToEndLatency({ bootstrap, topic }) {
-    const load = ["--num-records=300", "--producer-acks=all", "--record-size=100"];
-    const words = [`--bootstrap-server=${bootstrap}`, `--topic=${topic}`, ...load];
+    const load = ["--num-records", "300", "--producer-acks", "all", "--record-size", "100"];
+    const words = ["--bootstrap-server", bootstrap, "--topic", topic, ...load];
     assert.match(await runJava([`${TOOLS}.EndToEndLatency`, ...words]), /Percentiles/);
   },
   async ReplicaVerificationTool({ bootstrap, topic }) {

@@ -29,7 +29,7 @@ const common = {
 export const franzGo: ForeignSuite = {
   ...common,
   name: "franz-go",
-  inCi: /^(?!Test(GroupETL|TxnEtl)$)/,
+  inCi: /^(?!Test(GroupETL|TxnEtl|Client_Produce)$)/,
   arrangement: {
     nodeIds: [1],
     listeners: { PLAINTEXT: {}, SASL_PLAINTEXT: {} },

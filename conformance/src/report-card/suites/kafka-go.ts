@@ -7,7 +7,7 @@ const tests = new GoTests({
   module: "github.com/segmentio/kafka-go",
   version,
   packages: [".", "compress", "sasl"],
-  skip: "TestReaderConsumerGroup/consumer_group_commits_on_close",
+  skip: "TestReaderConsumerGroup/(commits_on_close|verify_offset_committed)",
   reachesBroker: /:909[23]"|newLocalClient\w*\(|createTopic\(/,
 });
 
@@ -32,7 +32,8 @@ export const kafkaGo: ForeignSuite = {
     settings: { "message.max.bytes": 200_000_000, "group.initial.rebalance.delay.ms": 3_000 },
   },
   leftOut: [
-    "`TestReaderConsumerGroup/consumer_group_commits_on_close` panics on either broker, and so ends its neighbours.",
+    "Three subtests of `TestReaderConsumerGroup` share a function that panics on either broker, which ends their neighbours.",
+    "Six tests skip themselves on every broker of version 4, four of them about transactions.",
   ],
   listTests: async () => tests.list(),
   open: () => ({ run: (test) => tests.run(test, { KAFKA_VERSION: kafkaVersion }) }),
