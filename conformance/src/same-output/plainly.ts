@@ -19,7 +19,7 @@ export function inNoOrder(text: string): string {
 
 /** Numbers that count what has happened so far, and the blanks that fill up their columns. */
 export function withoutNumbers(text: string): string {
-  return text.replaceAll(/-?\d+ */g, "<n> ");
+  return text.replaceAll(/-?\d+ */g, "<n> ").replaceAll(/ms ago +/g, "ms ago ");
 }
 
 /** Ids of topics, directories and clusters. */

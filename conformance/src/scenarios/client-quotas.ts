@@ -1,3 +1,4 @@
+import { until } from "../runner/waiting.ts";
 import { adminCalls as admin } from "../wire/admin-calls.ts";
 import type { Scenario } from "../wire/scenario.ts";
 import { nameOf } from "../wire/topic.ts";
@@ -107,6 +108,14 @@ export async function askQuotas(scenario: Scenario): Promise<void> {
   const once = { entity: [client("k"), user("k")], ops: [set(RATE, 3)] };
   await alter("an entity twice", 1, [once, once]);
   await alter("none", 0, []);
+  // Apache Kafka's broker learns of a change some time after its controller has answered.
+  await scenario.ask("DescribeClientQuotas 1: the last change", (connection) =>
+    until("the last change of a quota", 10_000, async () => {
+      const draft = { components: [match("user", EXACT, "k")], strict: false };
+      const { entries } = await connection.response(admin.describeClientQuotas, 1, draft);
+      return entries?.map(plainQuota)[0];
+    }),
+  );
   for (const [question, components] of quotaFilters) {
     for (const strict of [false, true]) {
       await scenario.ask(

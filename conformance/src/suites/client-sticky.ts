@@ -42,7 +42,8 @@ export const clientSticky: Suite = {
   needs: [olderApacheKafka],
   async run({ check }) {
     // In memory: thousands of flushes wait for no disk.
-    await using broker = await startBroker({ memory: true });
+    // The records are of 1970, and the first check of retention comes after 30 s.
+    await using broker = await startBroker({ memory: true, config: { "log.retention.ms": -1 } });
     const server = broker.bootstrapServers;
     const { hostname: host, port } = new URL(`kafka://${server}`);
     await using kafka = new Kafka({ bootstrapServers: server });
