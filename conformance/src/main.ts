@@ -20,7 +20,7 @@ import type { Suite } from "./runner/suite.ts";
 import type { Target } from "./runner/target.ts";
 import { suites } from "./suites/all.ts";
 
-/** A job with its Java processes takes up to 3 GB. */
+/** A job with its Java processes takes up to 3 GB. It waits for a third of its time. */
 const JOB_COUNT_MAX = 4;
 
 const USAGE = `Usage: npm run conformance -- [options]
@@ -28,7 +28,7 @@ const USAGE = `Usage: npm run conformance -- [options]
   --target naru|apache-kafka  the broker that is tested (naru)
   --suite NAME                only this suite; may be given again
   --all                       the long form of the suites that have one
-  --jobs N                    suites at once (one a core, up to ${JOB_COUNT_MAX}; with --suite 1)
+  --jobs N                    suites at once (cores + 1, up to ${JOB_COUNT_MAX}; with --suite 1)
   --list                      names the suites
   --prepare                   brings what the suites need, and says what cannot be had
   --make-golden               makes the folders of conformance/golden anew
@@ -113,7 +113,7 @@ async function runSuites(target: Target, values: ReturnType<typeof parsed>): Pro
       (isAll || values.suite.includes(name)) && known.includes(target.name),
   );
   const jobCount = Number(
-    values.jobs ?? (isAll ? Math.min(availableParallelism(), JOB_COUNT_MAX) : 1),
+    values.jobs ?? (isAll ? Math.min(availableParallelism() + 1, JOB_COUNT_MAX) : 1),
   );
   if (!Number.isInteger(jobCount) || jobCount < 1) {
     console.error(`conformance: --jobs is '${values.jobs}', expected a whole number from 1.`);

@@ -102,8 +102,10 @@ export const otherBrokers: readonly OtherBroker[] = [
     need: confluentKafka,
     reasons: {
       "transaction.version":
-        "It has no features to set, shows aborted records, fences no producer, and writes markers without a CRC.",
-      "": "The scenario needs admin requests or a controller, which it lacks, or a topic with one partition.",
+        "It has no features to set and no controller, shows aborted records, fences no producer, and writes markers without a CRC.",
+      "was polled":
+        "It names version 6 of JoinGroup and cannot read it, so no classic group forms.",
+      "": "The scenario needs a controller or admin requests, which it lacks.",
     },
     start: () =>
       startProgram(pythonCommand, [path.join(cardFolder, "librdkafka-mock", "brokers.py")]),
