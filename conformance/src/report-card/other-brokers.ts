@@ -15,6 +15,10 @@ const SCENARIO_LIMIT_MS = 20_000;
 const KFAKE_VERSION = "v0.0.0-20260918054303-01f206a7e32c";
 const NEEDS_4_1 = "ListConfigResources came with Apache Kafka 4.1.";
 const ANSWERS_OTHERWISE = "It answers an admin request otherwise than Apache Kafka.";
+const IDS_TOO_LARGE =
+  "**A limit of our client:** kfake gives out producer ids beyond 2^53, which it refuses " +
+  "([decision 0004](../decisions/0004-int64-is-a-number.md)). " +
+  "Only a producer without idempotence can write there.";
 
 interface Started extends AsyncDisposable {
   readonly bootstrap: string;
@@ -92,7 +96,7 @@ export const otherBrokers: readonly OtherBroker[] = [
       "admin: a group's offsets": ANSWERS_OTHERWISE,
       "admin: ACLs": ANSWERS_OTHERWISE,
       "admin: elections": ANSWERS_OTHERWISE,
-      "": "**A limit of our client:** kfake gives out producer ids beyond 2^53, which it refuses ([decision 0004](../decisions/0004-int64-is-a-number.md)). Only a producer without idempotence can write there.",
+      "": IDS_TOO_LARGE,
     },
     start: () => startProgram(path.join(kfake.folder, "brokers")),
   },
