@@ -15,6 +15,9 @@ export interface MemberLoopOptions<Taken extends Step> {
   readonly failed: (error: Error) => void;
 }
 
+/** What a member still does when it is to leave. */
+const stepsOfLeaving = new Set(["revoke", "lose", "fail"]);
+
 /** Takes the steps of a member's rules, one after the other. */
 export class MemberLoop<Taken extends Step> {
   readonly #options: MemberLoopOptions<Taken>;
@@ -68,8 +71,9 @@ export class MemberLoop<Taken extends Step> {
     for (;;) {
       this.#isWoken = false;
       const step = this.#options.next();
-      // A member that said goodbye while its user code hung has nothing left to do.
-      if (step.kind === "leave" || (signal.aborted && step.kind === "wait")) return;
+      // After its goodbye the rules may ask a member to go on: a late response has reached them, or
+      // it was started again. Such a step would be broken off at once, and be asked for for ever.
+      if (step.kind === "leave" || (signal.aborted && !stepsOfLeaving.has(step.kind))) return;
       if (step.kind === "wait") await this.#news();
       else await this.#take(step, signal);
       if (step.kind === "fail") return;

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis } from "@naru/protocol";
+import { deferred } from "@naru/runtime";
 import { startMember } from "../scripted-coordinator.test.ts";
 
 test("a member joins with the id that it is given, and says goodbye", async () => {
@@ -12,6 +13,22 @@ test("a member joins with the id that it is given, and says goodbye", async () =
   await brokers.run(member.leave({ timeoutMs: 10_000, reason: "a test" }));
   assert.deepEqual(owner.told, ["revoked t-0 t-1"]);
   assert.deepEqual(coordinator.left, ["m-1: a test"]);
+});
+
+test("a member that has left stays away when a JoinGroup of it is answered later", async () => {
+  const { brokers, coordinator, member, pass } = await startMember();
+  const found = deferred<void>();
+  const find = brokers.scripts.get(apis.FindCoordinator.key)!;
+  brokers.on(apis.FindCoordinator, (...asked) => found.promise.then(() => find(...asked)));
+  coordinator.fail(apis.JoinGroup, "NOT_COORDINATOR");
+  member.enforceRebalance();
+  await pass(1_000);
+  await brokers.run(member.leave({ timeoutMs: 100, reason: "a test" }));
+  brokers.asked.length = 0;
+  found.resolve();
+  await pass(10_000);
+  assert.ok(brokers.asked.includes("JoinGroup@1"));
+  assert.ok(!brokers.asked.includes("Heartbeat@1"));
 });
 
 test("a static member goes without a word, unless it goes for good", async () => {

@@ -55,6 +55,7 @@ export class ClassicMember implements GroupMember {
   #joined: JoinGroupResponse | undefined;
   /** Ends a SyncGroup that goes on while this member leaves. */
   #owedSync: AbortController | undefined;
+  #goodbyeCount = 0;
 
   constructor(options: ClassicMemberOptions) {
     const { cluster, settings, owner } = options;
@@ -179,6 +180,7 @@ export class ClassicMember implements GroupMember {
     const { settings } = this.#options;
     const { groupId, sessionTimeoutMs, groupInstanceId, maxPollIntervalMs } = settings;
     const { memberId, joinReason, lastAssignment, owned, topics } = this.#rules;
+    const goodbyeCount = this.#goodbyeCount;
     this.#heartbeats.stop();
     this.#rules.joining();
     this.#options.owner.joining?.();
@@ -207,6 +209,8 @@ export class ClassicMember implements GroupMember {
       },
       { waitsMs: maxPollIntervalMs, signal },
     );
+    // The member has left meanwhile. Its heartbeats would keep it in the group for ever.
+    if (goodbyeCount !== this.#goodbyeCount) return;
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
       this.#rules.joinRefused(error, response.memberId);
@@ -298,6 +302,7 @@ export class ClassicMember implements GroupMember {
   async #sayGoodbye(reason: string, isForGood: boolean): Promise<void> {
     const { settings } = this.#options;
     const { memberId } = this.#rules;
+    this.#goodbyeCount += 1;
     this.#heartbeats.stop();
     this.#rules.ended();
     if (memberId === "" || (settings.groupInstanceId !== null && !isForGood)) return;

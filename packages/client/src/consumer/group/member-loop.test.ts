@@ -1,0 +1,29 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { deferred } from "@naru/runtime";
+import { SimulatedClock } from "@naru/runtime/simulated";
+import { MemberLoop } from "./member-loop.ts";
+
+// The time for leaving runs out during a JoinGroup, and its response comes after the goodbye.
+test("a loop that has been ended takes no step towards a new membership", async () => {
+  const clock = new SimulatedClock();
+  const joined = deferred<void>();
+  const steps = ["join", "revoke", "sync", "sync", "leave"];
+  const taken: string[] = [];
+  const loop = new MemberLoop({
+    clock,
+    next: () => ({ kind: steps.shift()! }),
+    async take({ kind }, signal) {
+      taken.push(kind);
+      if (kind === "join") await joined.promise;
+      if (kind === "sync") signal.throwIfAborted();
+    },
+    failed: (error) => assert.fail(error),
+  });
+  loop.start(() => {});
+  await clock.settle();
+  await clock.run(loop.end(async () => {}, 1_000));
+  joined.resolve();
+  await clock.settle();
+  assert.deepEqual(taken, ["join", "revoke"]);
+});
