@@ -299,6 +299,16 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return this.#membership.metadata;
   }
 
+  /**
+   * Whether it is a member of its group, and has sent a heartbeat within `sessionTimeoutMs` that
+   * the coordinator accepted. Otherwise its partitions may be another member's, although
+   * `onPartitionsLost` has not been called yet. With `groupProtocol: "consumer"` the timeout is the
+   * broker's, and is taken to be its default of 45 s.
+   */
+  hasSession(): boolean {
+    return this.#membership.hasSession;
+  }
+
   /** Asks the group for a new assignment. */
   enforceRebalance(reason?: string): void {
     this.#membership.enforceRebalance(reason);

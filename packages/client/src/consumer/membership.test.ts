@@ -105,3 +105,20 @@ test("a consumer that is closed twice has left its group when the second call en
   assert.equal(coordinator.left.length, 1);
   await brokers.run(first);
 });
+
+test("a consumer has a session only while its heartbeats are answered", async () => {
+  const [brokers, , consumer] = await start();
+  const hasSessionAfter = async (ms: number): Promise<boolean> => {
+    await brokers.run(brokers.sim.clock.after(ms));
+    return consumer.hasSession();
+  };
+  assert.equal(consumer.hasSession(), false);
+  await brokers.run(consumer.poll({ timeoutMs: 1_000 }));
+  assert.equal(consumer.hasSession(), true);
+  assert.equal(await hasSessionAfter(60_000), true);
+  brokers.on(apis.Heartbeat, () => Promise.resolve("silent"));
+  assert.equal(await hasSessionAfter(40_000), true);
+  assert.equal(await hasSessionAfter(5_000), false);
+  assert.notDeepEqual(consumer.assignment(), []);
+  await brokers.run(consumer.close());
+});

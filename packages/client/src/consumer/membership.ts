@@ -1,3 +1,4 @@
+import type { ErrorName } from "@naru/protocol";
 import { toError, type Clock, type Timer } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import { diagnostics, type RebalanceMessage } from "../diagnostics.ts";
@@ -49,6 +50,8 @@ export class Membership implements PartitionOwner {
   #isStarted = false;
   /** What decides what is read: the group by a subscription, or `assign`. */
   #choice: "subscribe" | "assign" | undefined;
+  /** When the last request left that the coordinator took as this member's. */
+  #confirmedMs = Number.NEGATIVE_INFINITY;
   #polledMs = 0;
   #pollTimer: Timer | undefined;
   /** The member leaves because nobody polled. It joins again when that is over. */
@@ -81,6 +84,11 @@ export class Membership implements PartitionOwner {
   /** Whether an assignment stands, be it empty: none does while the group rebalances. */
   get isAssigned(): boolean {
     return this.#isAssigned;
+  }
+
+  get hasSession(): boolean {
+    const endMs = this.#confirmedMs + this.#options.settings.sessionTimeoutMs;
+    return this.metadata.generationId >= 0 && this.#clock.monotonicMs() < endMs;
   }
 
   subscribe(subscription: Subscription): void {
@@ -178,6 +186,14 @@ export class Membership implements PartitionOwner {
     if (this.#options.settings.groupId !== null) this.#isAssigned = false;
     this.reading.assignment.remove(partitions);
     await this.#call("onPartitionsLost", partitions);
+  }
+
+  synced(sentMs: number): void {
+    this.#confirmedMs = Math.max(this.#confirmedMs, sentMs);
+  }
+
+  heartbeatAnswered(error: ErrorName, sentMs: number): void {
+    if (error === "NONE" || error === "REBALANCE_IN_PROGRESS") this.synced(sentMs);
   }
 
   membershipFailed(error: Error): void {

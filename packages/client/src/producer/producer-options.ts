@@ -12,11 +12,18 @@ type Values = ConfigValues<typeof producerConfigs>;
 export interface ProducerOptions extends Omit<KeyOptions, "partitionerClass"> {
   /** The name of a partitioner or of one of Java's classes, or a function asked once a record. */
   readonly partitionerClass?: string | PartitionerFunction | undefined;
+  /**
+   * Asked before requests leave, retries too. When it returns an error, all records that wait fail
+   * with it. With `consumer.hasSession()` it stops the writes of a member that has lost its
+   * partitions, where there is no transaction to fence them.
+   */
+  readonly fence?: (() => Error | undefined) | undefined;
 }
 
 /** What the options of a producer come to. */
 export interface ProducerSettings extends Omit<Values, "acks" | "lingerMs" | "partitionerClass"> {
   readonly partitioner: PartitionerFactory;
+  readonly fence: ProducerOptions["fence"];
   /** -1 is "all". */
   readonly acks: -1 | 0 | 1;
   /** undefined unless it was set: then a batch waits only while a request is on its way. */
@@ -33,9 +40,10 @@ const ORDERED_IN_FLIGHT_MAX = 5;
 
 /** Fills in the defaults; throws a ConfigError that names every wrong option. */
 export function producerSettings(options: ProducerOptions): ProducerSettings {
-  const { partitionerClass, ...keys } = options;
+  const { fence, ...allKeys } = options;
+  const { partitionerClass, ...keys } = allKeys;
   const own = typeof partitionerClass === "function" ? partitionerClass : undefined;
-  const { values, given } = readOptions(producerConfigs, own === undefined ? options : keys, {
+  const { values, given } = readOptions(producerConfigs, own === undefined ? allKeys : keys, {
     place: "producer options",
     checks: checksOf(options),
   });
@@ -45,6 +53,7 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     acks: values.acks === "all" ? -1 : (Number(values.acks) as -1 | 0 | 1),
     enableIdempotence: values.enableIdempotence && acksAll(values) && values.retries > 0,
     lingerMs,
+    fence,
     compressionLevel: levelOf(values),
     deliveryTimeoutMs: Math.max(
       values.deliveryTimeoutMs,

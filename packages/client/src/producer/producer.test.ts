@@ -384,3 +384,13 @@ test("with acks 0 a close takes no longer than it may when the broker hangs", as
   await cluster.run(producer.close({ timeoutMs: 500 }));
   assert.equal(cluster.sim.clock.monotonicMs() - beganMs, 500);
 });
+
+test("a fence stops the retry of a record, which fails with its error", async () => {
+  const [cluster, produce] = await startLeaders();
+  const error = new Error("the partition has moved");
+  const fence = (): Error | undefined => (produce.requests.length > 0 ? error : undefined);
+  const producer = new Producer(cluster.client(), { fence });
+  produce.errors.push("NOT_ENOUGH_REPLICAS");
+  await assert.rejects(cluster.run(producer.send({ topic: "t", value: "v0" })), error);
+  assert.equal(produce.requests.length, 1);
+});

@@ -96,13 +96,14 @@ export class Sender {
 
   #run(): void {
     if (this.#isStopped) return;
-    const { accumulator, identity, cluster } = this.#options;
+    const { accumulator, identity, cluster, settings } = this.#options;
     const nowMs = this.#clock.monotonicMs();
     this.#timerAtMs = Number.POSITIVE_INFINITY;
     this.#wakeAt(this.#outcomes.expire(nowMs));
     if (accumulator.waiting.size === 0) return;
-    if (identity.error !== undefined) {
-      this.#outcomes.failWaiting(identity.error);
+    const error = identity.error ?? settings.fence?.();
+    if (error !== undefined) {
+      this.#outcomes.failWaiting(error);
       return;
     }
     const current = this.#outcomes.identity();

@@ -53,13 +53,15 @@ export class RecordCollector {
   readonly send = (record: OutputRecord): void => void this.#outbox.push(record);
 
   /** Makes a new producer. Exactly once, that ends the transaction which the last one left open. */
-  async open(instanceId: string): Promise<void> {
+  async open({ instanceId, consumer }: { instanceId: string; consumer: Consumer }): Promise<void> {
     const { isExactlyOnce, transactionTimeoutMs, producer } = this.#settings;
     this.#isOpen = true;
     this.#producer = this.#kafka.producer({
       batchSize: this.#kafka.defaults.producer?.batchSize ?? 131_072,
       ...producer,
-      ...(isExactlyOnce && { transactionalId: instanceId, transactionTimeoutMs }),
+      ...(isExactlyOnce
+        ? { transactionalId: instanceId, transactionTimeoutMs }
+        : { fence: sessionFence(consumer) }),
       acks: "all",
       partitionerClass: "default",
       partitionerIgnoreKeys: false,
@@ -229,6 +231,22 @@ export class RecordCollector {
 
 export function tasksLost(): ProtocolError {
   return new ProtocolError("ILLEGAL_GENERATION", "The group went on without this instance.");
+}
+
+/**
+ * At least once, brokers take the writes of an instance whose tasks have moved. Its old rows would
+ * follow the new owner's in a changelog, and the next restore would lose what lies between. So the
+ * producer ends for good when the session may be over. Java's Streams has no such fence.
+ */
+function sessionFence(consumer: Consumer): () => Error | undefined {
+  let error: Error | undefined;
+  return () => {
+    if (consumer.hasSession()) return error;
+    return (error ??= new ProtocolError(
+      "ILLEGAL_GENERATION",
+      "No heartbeat was answered for a whole session, so the group may have gone on without this instance.",
+    ));
+  };
 }
 
 /** Whether the error is about the record itself, and not about the producer or its rights. */

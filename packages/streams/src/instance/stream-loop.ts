@@ -72,7 +72,7 @@ export class StreamLoop {
     if (this.#woken.signal.aborted) this.#woken = new AbortController();
     if (this.local.interruption !== undefined) throw this.local.interruption;
     if (this.#needsRestart) {
-      await unlessAborted(this.#collector.open(this.local.instanceId), this.#stop);
+      await unlessAborted(this.#collector.open(this.local), this.#stop);
       this.#needsRestart = false;
       this.#hasProcessed = false;
     }

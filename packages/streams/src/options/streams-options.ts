@@ -37,7 +37,7 @@ const reserved = {
     "autoOffsetReset",
     "allowAutoCreateTopics",
   ],
-  producer: ["transactionalId", "partitionerClass", "partitionerIgnoreKeys", "acks"],
+  producer: ["transactionalId", "partitionerClass", "partitionerIgnoreKeys", "acks", "fence"],
 } as const;
 
 export interface StreamsOptions extends Omit<StreamsKeyOptions, keyof Handlers>, Partial<Handlers> {

@@ -46,6 +46,8 @@ export interface PartitionOwner {
   joining?(): void;
   /** JoinGroup was answered with a generation. */
   joined?(group: { readonly leader: string; readonly protocolName: string | null }): void;
+  /** SyncGroup, which left at `sentMs` on the monotonic clock, was answered with an assignment. */
+  synced?(sentMs: number): void;
   /** The coordinator answered the heartbeat that left at `sentMs`, on the monotonic clock. */
   heartbeatAnswered?(error: ErrorName, sentMs: number): void;
   /** A heartbeat did not reach the coordinator. The member goes on trying. */

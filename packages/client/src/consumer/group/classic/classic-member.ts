@@ -241,6 +241,7 @@ export class ClassicMember implements GroupMember {
     const { memberId, generationId } = this.#rules;
     const isLeader = joined.leader === memberId;
     if (!isLeader) this.#leader.resign();
+    const sentMs = this.#options.cluster.runtime.clock.monotonicMs();
     const response = await this.#coordinator.ask(
       syncCall,
       {
@@ -259,6 +260,7 @@ export class ClassicMember implements GroupMember {
       this.#rules.syncRefused(error);
       return;
     }
+    this.#options.owner.synced?.(sentMs);
     const assignment = readAssignment(response.assignment);
     const { assignors } = this.#options.settings;
     const assignor = assignors.find(({ name }) => name === joined.protocolName);
