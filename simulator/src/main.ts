@@ -8,6 +8,7 @@
 import { parseArgs } from "node:util";
 import { clusterLife } from "./cluster-life.ts";
 import { streamsLife } from "./streams/streams-life.ts";
+import { startWatchdog } from "./watchdog.ts";
 
 const SEEDS_PER_LINE = 25;
 
@@ -31,6 +32,9 @@ const endMs = performance.now() + Number(values.seconds ?? Infinity) * 1_000;
 const { log } = console;
 const logger = values.verbose ? { error: log, warn: log, info: log, debug: () => {} } : undefined;
 
+// One seed alone may stand in a debugger.
+const begin = isOne ? () => {} : startWatchdog();
+
 let [count, failed, hours] = [0, 0, 0];
 const tellSum = (): void =>
   log(
@@ -39,6 +43,8 @@ const tellSum = (): void =>
 for (; count < countMax && hours < hoursMax && performance.now() < endMs; count += 1) {
   if (count > 0 && count % SEEDS_PER_LINE === 0) tellSum();
   const seed = first + count;
+  const command = `npm run simulate -- ${values.streams ? "--streams " : ""}--seed ${seed}`;
+  begin(command);
   const { findings, livedMs } = await (values.streams ? streamsLife : clusterLife)({
     seed,
     ...(isOne && { tell: log }),
@@ -47,9 +53,7 @@ for (; count < countMax && hours < hoursMax && performance.now() < endMs; count 
   hours += livedMs / 3_600_000;
   if (findings.length === 0) continue;
   failed += 1;
-  log(
-    `npm run simulate -- ${values.streams ? "--streams " : ""}--seed ${seed}\n  ${findings.slice(0, 5).join("\n  ")}`,
-  );
+  log([command, ...findings.slice(0, 5)].join("\n  "));
 }
 tellSum();
 process.exit(failed === 0 && count > 0 ? 0 : 1);

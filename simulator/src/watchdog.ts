@@ -1,0 +1,35 @@
+import { writeSync } from "node:fs";
+import { isMainThread, parentPort, Worker } from "node:worker_threads";
+
+/** A seed takes a few seconds of processor time. Waiting for a busy machine does not count. */
+const CPU_SECONDS_MAX = 120;
+const LOOK_MS = 5_000;
+
+/**
+ * Starts a thread that kills the process when a seed is stuck in a busy loop. The function that it
+ * returns begins the next seed, and takes the command line that repeats it.
+ */
+export function startWatchdog(): (command: string) => void {
+  const worker = new Worker(new URL(import.meta.url));
+  worker.unref();
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- A thread has no origin.
+  return (command) => worker.postMessage(command);
+}
+
+function cpuSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
+
+function watch(): void {
+  let seed = { command: "", beganSeconds: cpuSeconds() };
+  parentPort!.on("message", (command: string) => (seed = { command, beganSeconds: cpuSeconds() }));
+  setInterval(() => {
+    if (cpuSeconds() - seed.beganSeconds < CPU_SECONDS_MAX) return;
+    // console.log of a thread goes through the main one.
+    writeSync(1, `${seed.command}\n  hang: no end after ${CPU_SECONDS_MAX} s of processor time\n`);
+    process.kill(process.pid, "SIGKILL");
+  }, LOOK_MS);
+}
+
+if (!isMainThread) watch();
