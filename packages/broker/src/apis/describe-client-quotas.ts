@@ -1,6 +1,6 @@
 // DescribeClientQuotas, api key 48, versions 0-1 (KIP-546).
 //   v1  flexible versions
-import { codeOf, ProtocolError } from "@naru/protocol";
+import { codeOf, hashMapOrder, javaStringHash, ProtocolError } from "@naru/protocol";
 import {
   decodeDescribeClientQuotasRequest,
   encodeDescribeClientQuotasResponse,
@@ -36,10 +36,15 @@ export function describeClientQuotasApi(
         .image()
         .clientQuotas.entities()
         .filter(({ entity }) => isMatch(entity, { components, strict }));
-      const entries = found.map(({ entity, values }) => ({
-        entity,
-        values: [...values].map(([key, value]) => ({ key, value })),
-      }));
+      const entries = inKafkaOrder(found, ({ entity }) => entityHash(entity)).map(
+        ({ entity, values }) => ({
+          entity,
+          values: inKafkaOrder([...values], ([key]) => javaStringHash(key)).map(([key, value]) => ({
+            key,
+            value,
+          })),
+        }),
+      );
       return { throttleTimeMs: 0, errorCode: codeOf("NONE"), errorMessage: "", entries };
     },
     encode: encodeDescribeClientQuotasResponse,
@@ -50,6 +55,23 @@ export function describeClientQuotasApi(
       entries: null,
     }),
   };
+}
+
+/**
+ * The protocol promises no order, but tests of clients rely on Kafka's: that of a HashMap which is
+ * just large enough and was filled from one of the default size. Kafka's may differ after removals.
+ */
+function inKafkaOrder<Item>(items: readonly Item[], hashOf: (item: Item) => number): Item[] {
+  return hashMapOrder(hashMapOrder(items, hashOf), hashOf, 0);
+}
+
+/** ClientQuotaEntity.hashCode of Kafka. */
+function entityHash(entity: QuotaEntity): number {
+  let hash = 31;
+  for (const { entityType, entityName } of entity) {
+    hash += javaStringHash(entityType) ^ javaStringHash(entityName ?? "");
+  }
+  return hash | 0;
 }
 
 /** A strict filter names all parts of an entity; without components it matches nothing. */
