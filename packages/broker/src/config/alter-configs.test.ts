@@ -152,6 +152,20 @@ describe("altering a broker", () => {
     }
   });
 
+  test("keeps the timers of a Kerberos login, and refuses the keys that ask for Kerberos", () => {
+    // The admin tests of librdkafka alter the first timer as their example of a per-broker key.
+    for (const [key, value] of [
+      ["sasl.kerberos.min.time.before.relogin", "58000"],
+      ["sasl.kerberos.ticket.renew.jitter", "0.1"],
+      ["sasl.kerberos.ticket.renew.window.factor", "0.5"],
+    ] as const) {
+      assert.equal(broker("broker", ["SET", key, value]), `${key}=${value}`);
+    }
+    for (const key of ["sasl.kerberos.service.name", "sasl.kerberos.kinit.cmd"]) {
+      assert.match(broker("broker", ["SET", key, "kafka"]), /^INVALID_CONFIG/, key);
+    }
+  });
+
   test("keeps an unknown key and notes it", () => {
     const result = alterBrokerConfigs(emptyLayers, "broker", changes(["SET", "my.key", "1"]));
     assert.ok(result.error === undefined);
