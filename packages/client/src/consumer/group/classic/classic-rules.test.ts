@@ -123,6 +123,17 @@ test("an error that no retry mends takes the partitions, and ends the membership
   assert.equal(talk.steps(), "join");
 });
 
+test("a static member that is fenced before its first assignment joins anew, once", () => {
+  const talk = new Talk();
+  for (const next of ["join", "fail"]) {
+    talk.rules.joining();
+    talk.rules.joined({ memberId: "m", generationId: 1 });
+    talk.rules.syncRefused("FENCED_INSTANCE_ID");
+    assert.equal(talk.steps(), next);
+    if (next === "join") assert.equal(talk.rules.memberId, "");
+  }
+});
+
 test("a member that leaves gives back what it has, also in the middle of a rebalance", () => {
   const talk = new Talk({ isCooperative: true });
   talk.join("t-0");

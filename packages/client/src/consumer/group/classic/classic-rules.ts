@@ -51,6 +51,11 @@ export class ClassicRules {
   #joinReason: string | undefined;
   #target: readonly TopicPartition[] | undefined;
   #last: LastAssignment = { partitions: [], generationId: -1 };
+  /**
+   * A static member's new id is in the coordinator's log only when it has an assignment. Until then
+   * the next coordinator knows the old id, and fences the new one although nobody else is there.
+   */
+  #mayBeFencedByItself = true;
   #hasRevoked = false;
   #isLost = false;
   #isLeaving = false;
@@ -149,6 +154,7 @@ export class ClassicRules {
     // A heartbeat has said meanwhile that the membership is over.
     if (this.#phase !== "joined") return;
     this.#phase = "synced";
+    this.#mayBeFencedByItself = false;
     this.#target = assignment;
     this.#hasRevoked = false;
   }
@@ -176,6 +182,7 @@ export class ClassicRules {
   /** The member has left, or failed: it is as before the start. */
   ended(): void {
     this.#memberId = "";
+    this.#mayBeFencedByItself = true;
     this.#error = undefined;
     this.#joinReason = undefined;
     this.#isLeaving = false;
@@ -210,6 +217,12 @@ export class ClassicRules {
   }
 
   #refused(error: ErrorName): void {
+    if (error === "FENCED_INSTANCE_ID" && this.#mayBeFencedByItself) {
+      this.#mayBeFencedByItself = false;
+      this.#memberId = "";
+      this.#lose("the coordinator does not know the new id of this static member");
+      return;
+    }
     switch (error) {
       case "MEMBER_ID_REQUIRED":
         this.rejoin("the member has an id now");
@@ -222,6 +235,7 @@ export class ClassicRules {
         return;
       case "UNKNOWN_MEMBER_ID":
         this.#memberId = "";
+        this.#mayBeFencedByItself = true;
         this.#lose("the group had removed this member");
         return;
       default:
