@@ -27,7 +27,7 @@ const JVM_FLAGS = [
 /** Server and tools run with the heaps that Kafka's scripts give them. */
 const SERVER_HEAP = ["-Xms256M", "-Xmx1G"];
 const TOOL_HEAP = ["-Xmx512M"];
-const FORMAT_LIMIT_MS = 60_000;
+const TOOL_LIMIT_MS = 240_000;
 const CLUSTER_ID = randomBytes(16).toString("base64url");
 
 /** The words after `java` that run one of Kafka's tools. */
@@ -35,14 +35,31 @@ export function toolWords(className: string, words: readonly string[]): string[]
   return javaWords(TOOL_HEAP, [className, ...words]);
 }
 
-/** The same for a node with these properties. */
+/** Runs one of Kafka's tools, and gives what it has printed. */
+export type RunTool = (className: string, words: readonly string[]) => Promise<string>;
+
+/** In a JVM of its own, as Kafka's scripts do. */
+export const runTool: RunTool = (className, words) =>
+  output("java", toolWords(className, words), { limitMs: TOOL_LIMIT_MS });
+
+/** The same as `toolWords` for a node with these properties. */
 export function serverWords(properties: string): string[] {
   return javaWords(SERVER_HEAP, ["kafka.Kafka", properties]);
 }
 
 function javaWords(heap: readonly string[], main: readonly string[]): string[] {
   const logging = ["-Dkafka.log.level=WARN", `-Dlog4j2.configurationFile=${loggingFile}`];
-  return [...heap, ...JVM_FLAGS, ...logging, "-cp", path.join(librariesFolder(), "*"), ...main];
+  // A JVM that is killed leaves its native libraries and its counters among the temporary files.
+  const tidy = [`-Djava.io.tmpdir=${newFolder("bench-java")}`, "-XX:-UsePerfData"];
+  return [
+    ...heap,
+    ...JVM_FLAGS,
+    ...logging,
+    ...tidy,
+    "-cp",
+    path.join(librariesFolder(), "*"),
+    ...main,
+  ];
 }
 
 /** One KRaft node, broker and controller in one. */
@@ -68,7 +85,7 @@ async function spawnKafka(options: StartOptions = {}): Promise<MeasuredBroker> {
 
 async function format(properties: string, flags: readonly string[]): Promise<void> {
   const words = ["format", ...flags, `--cluster-id=${CLUSTER_ID}`, "--config", properties];
-  await output("java", toolWords("kafka.tools.StorageTool", words), { limitMs: FORMAT_LIMIT_MS });
+  await runTool("kafka.tools.StorageTool", words);
 }
 
 function serverSettings(

@@ -6,6 +6,8 @@ export interface StartOptions {
   /** A free one when left out. */
   readonly port?: number;
   readonly settings?: Readonly<Record<string, string>>;
+  /** More variables of the environment, for Naru. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** A broker's process; it may still be starting. */

@@ -27,7 +27,8 @@ export function naru(
       for (const [key, value] of Object.entries({ ...settings, ...options.settings })) {
         words.push("--set", `${key}=${value}`);
       }
-      return spawnBroker([path.join(checkout, "bin", "naru"), ...words], { port, folder });
+      const place = { port, folder, env: options.env ?? {} };
+      return spawnBroker([path.join(checkout, "bin", "naru"), ...words], place);
     },
   };
 }

@@ -3,21 +3,29 @@ import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "esbuild";
 
 /** Other people's packages are loaded as they are installed, with their native parts. */
-const foreignPackages: Plugin = {
-  name: "foreign-packages",
-  setup(building) {
-    building.onResolve({ filter: /^[@a-z]/ }, ({ path: name }) =>
-      name.startsWith("@naru/") ? undefined : { external: true },
-    );
-  },
-};
+function packagesOf(checkout: string | undefined): Plugin {
+  return {
+    name: "packages",
+    setup(building) {
+      building.onResolve({ filter: /^[@a-z]/ }, ({ path: name, resolveDir, kind }) => {
+        if (!name.startsWith("@naru/")) return { external: true };
+        if (checkout === undefined || resolveDir === checkout) return undefined;
+        return building.resolve(name, { resolveDir: checkout, kind });
+      });
+    },
+  };
+}
 
-/** `run.ts` of a folder here, compiled as users' programs are: loading sources costs memory. */
+/**
+ * `run.ts` of a folder here, compiled as users' programs are: loading sources costs memory. Our
+ * packages come from `checkout`, if one is named.
+ */
 export async function compiled(
   folder: string,
   jobs: readonly { moduleUrl: string }[] = [],
+  checkout?: string,
 ): Promise<string> {
-  const outdir = path.join(import.meta.dirname, "../../dist", folder);
+  const outdir = path.join(import.meta.dirname, "../../dist", checkout ? "before" : "", folder);
   await build({
     entryPoints: [
       path.join(import.meta.dirname, folder, "run.ts"),
@@ -30,7 +38,7 @@ export async function compiled(
     platform: "node",
     format: "esm",
     conditions: ["@naru/source"],
-    plugins: [foreignPackages],
+    plugins: [packagesOf(checkout)],
   });
   return path.join(outdir, "run.js");
 }

@@ -1,15 +1,13 @@
-import { output } from "../../../conformance/src/runner/processes.ts";
-import { toolWords } from "../brokers/apache-kafka.ts";
+import { runTool } from "../brokers/apache-kafka.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 
 const CLASS = "org.apache.kafka.tools.ConsumerPerformance";
-const LIMIT_MS = 120_000;
 
 /** Kafka's own kafka-consumer-perf-test: records a second while it fetches, joining not counted. */
 export async function consumerPerfTest(
   broker: MeasuredBroker,
-  topic: string,
-  records: number,
+  { topic, records }: { readonly topic: string; readonly records: number },
+  run = runTool,
 ): Promise<number> {
   const options = {
     "--bootstrap-server": broker.bootstrap,
@@ -17,7 +15,7 @@ export async function consumerPerfTest(
     "--messages": String(records),
   };
   const words = Object.entries(options).flat();
-  const text = await output("java", toolWords(CLASS, words), { limitMs: LIMIT_MS });
+  const text = await run(CLASS, words);
   const [head = "", line = ""] = text.trimEnd().split("\n").slice(-2);
   const column = head.split(", ").findIndex((name) => name.startsWith("fetch.nMsg.sec"));
   const found = Number(line.split(", ")[column]);

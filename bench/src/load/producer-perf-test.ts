@@ -1,10 +1,8 @@
-import { output } from "../../../conformance/src/runner/processes.ts";
-import { toolWords } from "../brokers/apache-kafka.ts";
+import { runTool } from "../brokers/apache-kafka.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { cpuPartsOf } from "../measure/process-usage.ts";
 
 const CLASS = "org.apache.kafka.tools.ProducerPerformance";
-const LIMIT_MS = 240_000;
 
 export interface ProducerLoad {
   readonly topic: string;
@@ -29,6 +27,7 @@ export interface ProducerFigures {
 export async function producerPerfTest(
   broker: MeasuredBroker,
   load: ProducerLoad,
+  run = runTool,
 ): Promise<ProducerFigures> {
   const producer = Object.entries({ "bootstrap.servers": broker.bootstrap, ...load.producer });
   const options = {
@@ -41,7 +40,7 @@ export async function producerPerfTest(
   const words = [...Object.entries(options).flat(), "--producer-props", ...properties];
   if (load.transactionMs !== undefined) words.push(...transactionWords(load.transactionMs));
   const before = cpuPartsOf(broker.pid);
-  const text = await output("java", toolWords(CLASS, words), { limitMs: LIMIT_MS });
+  const text = await run(CLASS, words);
   const after = cpuPartsOf(broker.pid);
   const found = /^(\d+) records sent, ([\d.]+) records\/sec.* (\d+) ms 50th.* (\d+) ms 99th/m.exec(
     text,

@@ -11,6 +11,18 @@ export async function untilServing(address: Address): Promise<void> {
   await untilAcknowledged(address, "warm-up");
 }
 
+/** Tries without pause to connect. */
+export async function untilListening(address: Address): Promise<void> {
+  for (const endMs = performance.now() + LIMIT_MS; ; await after(STEP_MS)) {
+    try {
+      (await WireConnection.open(address)).socket.destroy();
+      return;
+    } catch (error) {
+      if (performance.now() > endMs) throw error;
+    }
+  }
+}
+
 /** Tries without pause to produce one record in a topic that it creates, until acknowledged. */
 export async function untilAcknowledged(address: Address, topic: string): Promise<void> {
   const endMs = performance.now() + LIMIT_MS;

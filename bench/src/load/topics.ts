@@ -1,24 +1,51 @@
+import { until } from "../../../conformance/src/runner/waiting.ts";
 import { calls } from "../../../conformance/src/wire/calls.ts";
 import { type Address, WireConnection } from "../../../conformance/src/wire/connection.ts";
 import { createTopic } from "../../../conformance/src/wire/topic.ts";
 
 const TIMEOUT_MS = 10_000;
+const SERVED_LIMIT_MS = 60_000;
 
-/** Makes a topic for one measurement, hands it over, and removes it again. */
+interface TopicOptions {
+  readonly topic: string;
+  readonly partitions: number;
+  readonly configs?: Readonly<Record<string, string>>;
+}
+
+/** Makes a topic, and waits until this broker serves all of it. Disposing deletes it. */
+export async function temporaryTopic(
+  address: Address,
+  options: TopicOptions,
+): Promise<AsyncDisposable> {
+  const { topic, partitions } = options;
+  using connection = await WireConnection.open(address);
+  const configs = { "file.delete.delay.ms": "0", ...options.configs };
+  await createTopic(connection, topic, { partitions, configs });
+  const ends = Array.from({ length: partitions }, (_, partitionIndex) => ({
+    partitionIndex,
+    timestamp: -1,
+  }));
+  // Kafka names the leaders before they have made their logs.
+  await until(`the partitions of ${topic}`, SERVED_LIMIT_MS, async () => {
+    const draft = { replicaId: -1, topics: [{ name: topic, partitions: ends }] };
+    const { topics } = await connection.response(calls.listOffsets, 5, draft);
+    return topics[0]!.partitions.every(({ errorCode }) => errorCode === 0) || undefined;
+  });
+  return {
+    async [Symbol.asyncDispose]() {
+      using later = await WireConnection.open(address);
+      await later.response(calls.deleteTopics, 5, { topicNames: [topic], timeoutMs: TIMEOUT_MS });
+    },
+  };
+}
+
+/** Makes a topic for one measurement, and removes it again. */
 export async function withTopic<Result>(
   address: Address,
-  options: { topic: string; partitions: number },
+  options: TopicOptions,
   use: () => Promise<Result>,
 ): Promise<Result> {
-  using connection = await WireConnection.open(address);
-  await createTopic(connection, options.topic, {
-    partitions: options.partitions,
-    configs: { "file.delete.delay.ms": "0" },
-  });
-  try {
-    return await use();
-  } finally {
-    const topicNames = [options.topic];
-    await connection.response(calls.deleteTopics, 5, { topicNames, timeoutMs: TIMEOUT_MS });
-  }
+  await using stack = new AsyncDisposableStack();
+  stack.use(await temporaryTopic(address, options));
+  return await use();
 }

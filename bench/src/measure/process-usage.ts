@@ -25,3 +25,31 @@ export function memoryOf(pid: number): { nowMb: number; peakMb: number } {
     Number(new RegExp(`${name}:\\s+(\\d+) kB`).exec(status)?.[1]) / 1024;
   return { nowMb: megabytes("VmRSS"), peakMb: megabytes("VmHWM") };
 }
+
+/** Starts counting a process's processor time, to the nanosecond; the function gives its seconds. */
+export function countCpu(pid: number): () => number {
+  const before = threadSeconds(pid);
+  // A thread that ends meanwhile is missed. The brokers keep theirs.
+  return () =>
+    [...threadSeconds(pid)].reduce((sum, [id, now]) => sum + now - (before.get(id) ?? 0), 0);
+}
+
+function threadSeconds(pid: number): Map<string, number> {
+  const seconds = new Map<string, number>();
+  for (const id of fs.readdirSync(`/proc/${pid}/task`)) {
+    try {
+      const figures = fs.readFileSync(`/proc/${pid}/task/${id}/schedstat`, "utf8");
+      seconds.set(id, Number.parseInt(figures, 10) / 1e9);
+    } catch {
+      // It has just ended.
+    }
+  }
+  return seconds;
+}
+
+/** Seconds in which the machine's processors have worked, for processes or for the kernel. */
+export function machineCpuSeconds(): number {
+  const [line = ""] = fs.readFileSync("/proc/stat", "utf8").split("\n");
+  const [user, nice, system, , , irq, softIrq] = line.split(/ +/).slice(1).map(Number);
+  return (user! + nice! + system! + irq! + softIrq!) / TICKS_PER_SECOND;
+}

@@ -21,7 +21,8 @@ export class Spread {
   }
 }
 
-function short(value: number): string {
+/** Three digits that count. */
+export function short(value: number): string {
   if (value === 0) return "0";
   const digits = Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value))));
   const rounded = Number(value.toPrecision(3));

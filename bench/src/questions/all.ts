@@ -1,6 +1,5 @@
 import type { Question } from "../question.ts";
 import { clientsQuestion } from "./clients.ts";
-import { consumeQuestion } from "./consume.ts";
 import { fetchersQuestion } from "./fetchers.ts";
 import { groupsQuestion } from "./groups.ts";
 import { inProcessQuestion } from "./in-process.ts";
@@ -11,23 +10,18 @@ import { memoryQuestion } from "./memory.ts";
 import { consoleCostQuestion } from "./console-cost.ts";
 import { consoleQuestion } from "./console.ts";
 import { monitorQuestion } from "./monitor.ts";
-import { produceQuestion } from "./produce.ts";
 import { recoveryQuestion } from "./recovery.ts";
 import { replicationQuestion } from "./replication.ts";
 import { logAppendQuestion, networkEchoQuestion } from "./scripts.ts";
 import { loginTimeQuestion } from "./login-time.ts";
 import { secureStartQuestion } from "./secure-start.ts";
 import { securityQuestion } from "./security.ts";
-import { startQuestion } from "./start.ts";
 import { testClusterQuestion } from "./test-cluster.ts";
 import { streamsQuestion, streamsRestartQuestion } from "./streams.ts";
 import { transactionsQuestion } from "./transactions.ts";
 import { moveQuestion, quorumQuestion } from "./quorum.ts";
 
 export const questions: readonly Question[] = [
-  startQuestion,
-  produceQuestion,
-  consumeQuestion,
   clientsQuestion,
   labQuestion,
   kafkajsQuestion,

@@ -116,7 +116,7 @@ async function inTurns(
         const java = to.spreads.of(to.of, each.kind, JAVA, "records/s");
         java.add(
           isReading
-            ? await consumerPerfTest(broker, topic, each.records)
+            ? await consumerPerfTest(broker, load)
             : (await producerPerfTest(broker, { ...load, producer: { acks: "all" } }))
                 .recordsPerSecond,
         );

@@ -13,7 +13,8 @@ export function newFolder(name: string): string {
 
 /** Removes a folder that `newFolder` made. */
 export function removeFolder(folder: string): void {
-  fs.rmSync(folder, { recursive: true, force: true });
+  // A process that was just killed may still write into it.
+  fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   made.delete(folder);
 }
 

@@ -1,0 +1,17 @@
+import * as path from "node:path";
+import { newFolder } from "../../../conformance/src/runner/folders.ts";
+import { freePort } from "../../../conformance/src/runner/ports.ts";
+import type { Contestant } from "./measured-broker.ts";
+import { spawnBroker } from "./spawned-broker.ts";
+
+/** A bare Node server that takes raw loads, and knows no topics. */
+export const limit: Contestant = {
+  name: "the limit",
+  version: "the limit: a bare Node server (bench/src/brokers/limit-server.mjs)",
+  missing: async () => undefined,
+  async spawn({ folder = newFolder("bench-limit"), port } = {}) {
+    const script = path.join(import.meta.dirname, "limit-server.mjs");
+    const place = { folder, port: port ?? (await freePort()) };
+    return spawnBroker([process.execPath, script, String(place.port), folder], place);
+  },
+};

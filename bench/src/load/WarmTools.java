@@ -1,0 +1,19 @@
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.util.Arrays;
+
+/**
+ * Runs Kafka's tools one after the other in one JVM, so that they start at once and are compiled.
+ * A line of input is a class and its arguments. A line "done" follows the tool's output.
+ */
+public class WarmTools {
+  public static void main(String[] none) throws Exception {
+    var lines = new BufferedReader(new InputStreamReader(System.in));
+    for (String line; (line = lines.readLine()) != null; ) {
+      String[] words = line.split(" ");
+      Object arguments = Arrays.copyOfRange(words, 1, words.length);
+      Class.forName(words[0]).getMethod("main", String[].class).invoke(null, arguments);
+      System.out.println("done");
+    }
+  }
+}

@@ -1,0 +1,122 @@
+import { once } from "node:events";
+import * as net from "node:net";
+import type { Address } from "../../../../conformance/src/wire/connection.ts";
+import { nameOf } from "../../../../conformance/src/wire/topic.ts";
+import type { Work } from "../work.ts";
+import type { RawRequests } from "./raw-requests.ts";
+
+export interface RawLoadOptions {
+  readonly connections: number;
+  /** Requests under way on each connection. */
+  readonly depth: number;
+  /** No more are sent after this time, or after so many. */
+  readonly ms?: number;
+  readonly count?: number;
+}
+
+/** All connections read into it: a response is dealt with before the next read. */
+const readBuffer = Buffer.allocUnsafeSlow(1_048_576);
+
+/**
+ * Repeats prepared requests in a circle, and reads of each response only its length and its error
+ * code. Rejects at the first error.
+ */
+export async function rawLoad(
+  address: Address,
+  requests: RawRequests,
+  { connections, depth, ms = Infinity, count = Infinity }: RawLoadOptions,
+): Promise<Work> {
+  const run: Run = { requests, sentCount: 0, countMax: count, receivedBytes: 0 };
+  const streams: RawStream[] = [];
+  for (let left = connections; left > 0; left -= 1) {
+    streams.push(new RawStream(address, run));
+    await once(streams.at(-1)!.socket, "connect");
+  }
+  const [cpu, startMs] = [process.cpuUsage(), performance.now()];
+  const timer = ms === Infinity ? undefined : setTimeout(() => (run.countMax = 0), ms);
+  try {
+    await Promise.all(streams.map((stream) => stream.start(depth)));
+    const { user, system } = process.cpuUsage(cpu);
+    return {
+      count: run.sentCount,
+      bytes: requests.valueBytes === 0 ? run.receivedBytes : run.sentCount * requests.valueBytes,
+      seconds: (performance.now() - startMs) / 1_000,
+      cpuSeconds: (user + system) / 1e6,
+    };
+  } finally {
+    clearTimeout(timer);
+    for (const { socket } of streams) socket.destroy();
+  }
+}
+
+/** What the connections of one load share. */
+interface Run {
+  readonly requests: RawRequests;
+  sentCount: number;
+  countMax: number;
+  receivedBytes: number;
+}
+
+class RawStream {
+  readonly socket: net.Socket;
+  readonly #run: Run;
+  readonly #done = Promise.withResolvers<void>();
+  /** The beginning of the response that is being read, up to its error code. */
+  readonly #head: Buffer;
+  #headBytes = 0;
+  /** Of that response, behind its head. */
+  #restBytes = 0;
+  #underWay = 0;
+
+  constructor({ host, port }: Address, run: Run) {
+    this.#run = run;
+    this.#head = Buffer.alloc(run.requests.errorAt + 2);
+    const onread = { buffer: readBuffer, callback: (bytes: number) => this.#take(bytes) };
+    this.socket = net.connect({ host, port, noDelay: true, onread });
+  }
+
+  start(depth: number): Promise<void> {
+    this.socket.on("error", this.#done.reject);
+    this.socket.on("end", () => this.#done.reject(new Error("a broker closed a connection.")));
+    this.#send(depth);
+    return this.#done.promise;
+  }
+
+  #send(count: number): void {
+    const run = this.#run;
+    const { frames } = run.requests;
+    if (count > 1) this.socket.cork();
+    for (let left = count; left > 0 && run.sentCount < run.countMax; left -= 1) {
+      this.socket.write(frames[run.sentCount % frames.length]!);
+      run.sentCount += 1;
+      this.#underWay += 1;
+    }
+    if (count > 1) this.socket.uncork();
+    if (this.#underWay === 0) this.#done.resolve();
+  }
+
+  #take(bytes: number): boolean {
+    const head = this.#head;
+    let answered = 0;
+    for (let at = 0; at < bytes;) {
+      if (this.#headBytes < head.length) {
+        while (at < bytes && this.#headBytes < head.length)
+          head[this.#headBytes++] = readBuffer[at++]!;
+        if (this.#headBytes < head.length) break;
+        this.#restBytes = 4 + head.readInt32BE(0) - head.length;
+        const error = head.readInt16BE(head.length - 2);
+        if (error !== 0) this.#done.reject(new Error(`a response says ${nameOf(error)}.`));
+      }
+      const skipped = Math.min(this.#restBytes, bytes - at);
+      at += skipped;
+      this.#restBytes -= skipped;
+      if (this.#restBytes > 0) break;
+      this.#headBytes = 0;
+      answered += 1;
+    }
+    this.#run.receivedBytes += bytes;
+    this.#underWay -= answered;
+    this.#send(answered);
+    return true;
+  }
+}

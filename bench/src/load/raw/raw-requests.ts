@@ -1,0 +1,73 @@
+import { randomBytes } from "node:crypto";
+import { calls } from "../../../../conformance/src/wire/calls.ts";
+import { requestFrame } from "../../../../conformance/src/wire/connection.ts";
+import { groupCalls } from "../../../../conformance/src/wire/group-calls.ts";
+import { batchOf } from "../../../../conformance/src/wire/topic.ts";
+
+/** The last versions that name a topic by its name. */
+export const PRODUCE_VERSION = 12;
+export const FETCH_VERSION = 12;
+const COMMIT_VERSION = 9;
+const FETCH_BYTES = 1_048_576;
+const TIMEOUT_MS = 30_000;
+
+/** Prepared requests of one kind, each for one partition. */
+export interface RawRequests {
+  readonly frames: readonly Uint8Array[];
+  /** Where a response's frame has the partition's error code. */
+  readonly errorAt: number;
+  /** The bytes of values in a request. Where it is 0, those of the responses count. */
+  readonly valueBytes: number;
+}
+
+export interface BatchShape {
+  readonly recordCount: number;
+  readonly recordBytes: number;
+}
+
+export function produceRequests(
+  topic: string,
+  shape: BatchShape & { readonly acks?: number; readonly partitions?: number },
+): RawRequests {
+  const { recordCount, recordBytes, acks = 1, partitions = 1 } = shape;
+  const record = { timestamp: Date.now(), key: null, value: randomBytes(recordBytes) };
+  const records = batchOf(Array.from({ length: recordCount }, () => record));
+  const frames = Array.from({ length: partitions }, (_, index) => {
+    const topicData = [{ name: topic, partitionData: [{ index, records }] }];
+    const draft = { transactionalId: null, acks, timeoutMs: TIMEOUT_MS, topicData };
+    return requestFrame(calls.produce, PRODUCE_VERSION, draft, 0);
+  });
+  return { frames, errorAt: errorAt(topic, 0), valueBytes: recordCount * recordBytes };
+}
+
+/** A megabyte from each of these offsets. */
+export function fetchRequests(topic: string, offsets: readonly number[]): RawRequests {
+  const frames = offsets.map((offset) =>
+    requestFrame(calls.fetch, FETCH_VERSION, fetchFrom(topic, offset), 0),
+  );
+  // Throttle time, error code and session id stand before the topics.
+  return { frames, errorAt: errorAt(topic, 10), valueBytes: 0 };
+}
+
+export function fetchFrom(
+  topic: string,
+  fetchOffset: number,
+): Parameters<typeof calls.fetch.encode>[1] {
+  const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: FETCH_BYTES }];
+  return { maxWaitMs: 500, minBytes: 1, maxBytes: FETCH_BYTES, topics: [{ topic, partitions }] };
+}
+
+/** An offset of partition 0 for each group. */
+export function commitRequests(topic: string, groupIds: readonly string[]): RawRequests {
+  const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: "" }];
+  const frames = groupIds.map((groupId) => {
+    const draft = { groupId, memberId: "", topics: [{ name: topic, partitions }] };
+    return requestFrame(groupCalls.commit, COMMIT_VERSION, draft, 0);
+  });
+  return { frames, errorAt: errorAt(topic, 4), valueBytes: frames[0]!.length };
+}
+
+/** Length, correlation id and tags; the fields in front; one topic; one partition and its index. */
+function errorAt(topic: string, fieldBytes: number): number {
+  return 9 + fieldBytes + (2 + topic.length) + 5;
+}

@@ -1,0 +1,35 @@
+import * as path from "node:path";
+import { lastLines, RunningProcess } from "../../../conformance/src/runner/processes.ts";
+import { within } from "../../../conformance/src/runner/waiting.ts";
+import { toolWords } from "../brokers/apache-kafka.ts";
+
+const LIMIT_MS = 120_000;
+
+/** A JVM that stays, for Kafka's tools. Java needs a JDK to run its source. */
+export class WarmTools {
+  readonly #java = new RunningProcess(
+    "java",
+    toolWords(path.join(import.meta.dirname, "WarmTools.java"), []),
+  );
+  #lineIndex = 0;
+
+  get pid(): number {
+    return this.#java.pid;
+  }
+
+  /** Gives what the tool has printed. No word may hold a space. */
+  readonly run = async (className: string, words: readonly string[]): Promise<string> => {
+    this.#java.write(`${[className, ...words].join(" ")}\n`);
+    const lines: string[] = [];
+    while (lines.at(-1) !== "done") {
+      const what = `${className}, after '${lastLines(lines.join("\n"), 3)}'`;
+      lines.push(await within(what, LIMIT_MS, this.#java.line(this.#lineIndex++)));
+    }
+    return lines.slice(0, -1).join("\n");
+  };
+
+  async close(): Promise<void> {
+    this.#java.signal("SIGKILL");
+    await this.#java.exited;
+  }
+}

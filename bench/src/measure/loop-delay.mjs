@@ -1,0 +1,16 @@
+// Is loaded into a measured process by `--import`, and costs nothing until a SIGUSR2. The next
+// SIGUSR2 writes the longest delay of the event loop in between, in ms, to the file LOOP_DELAY_FILE.
+import { renameSync, writeFileSync } from "node:fs";
+import { monitorEventLoopDelay } from "node:perf_hooks";
+
+const TICK_MS = 1;
+const file = process.env["LOOP_DELAY_FILE"];
+const delays = monitorEventLoopDelay({ resolution: TICK_MS });
+
+process.on("SIGUSR2", () => {
+  if (delays.enable()) return;
+  delays.disable();
+  writeFileSync(`${file}.new`, String(Math.max(0, delays.max / 1e6 - TICK_MS)));
+  renameSync(`${file}.new`, file);
+  delays.reset();
+});

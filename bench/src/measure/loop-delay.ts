@@ -1,0 +1,28 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { pathToFileURL } from "node:url";
+import { newFolder } from "../../../conformance/src/runner/folders.ts";
+import { until } from "../../../conformance/src/runner/waiting.ts";
+
+const LIMIT_MS = 10_000;
+
+/** Watches the event loop of a Node process that is started with `env`. */
+export class LoopDelay {
+  readonly #file = path.join(newFolder("bench-loop"), "longest");
+  readonly env = {
+    LOOP_DELAY_FILE: this.#file,
+    NODE_OPTIONS: `--import=${pathToFileURL(path.join(import.meta.dirname, "loop-delay.mjs")).href}`,
+  };
+
+  /** Begins to watch. The function that it returns ends that, and gives the longest turn in ms. */
+  watch(pid: number): () => Promise<number> {
+    fs.rmSync(this.#file, { force: true });
+    process.kill(pid, "SIGUSR2");
+    return () => {
+      process.kill(pid, "SIGUSR2");
+      return until("the delay of an event loop", LIMIT_MS, () =>
+        fs.existsSync(this.#file) ? Number(fs.readFileSync(this.#file, "utf8")) : undefined,
+      );
+    };
+  }
+}

@@ -1,0 +1,150 @@
+import { setTimeout as after } from "node:timers/promises";
+import { removeFolder } from "../../../conformance/src/runner/folders.ts";
+import { output, RunningProcess } from "../../../conformance/src/runner/processes.ts";
+import { limit } from "../brokers/limit.ts";
+import type { MeasuredBroker } from "../brokers/measured-broker.ts";
+import { untilListening, untilServing } from "../load/serving.ts";
+import { temporaryTopic } from "../load/topics.ts";
+import { WarmTools } from "../load/warm-tools.ts";
+import { LoopDelay } from "../measure/loop-delay.ts";
+import { countCpu, machineCpuSeconds, memoryOf } from "../measure/process-usage.ts";
+import { KAFKA, KAFKA_FLUSHING, LIMIT, OURS } from "./figure.ts";
+import { type Load, Measured } from "./load.ts";
+import { inTurns, type Setting } from "./setting.ts";
+
+const WARM_SHARE = 0.5;
+const CALM_STEP_MS = 30;
+const CALM_STEPS_MAX = 50;
+const CALM_CORES = 0.15;
+
+/** Deleted topics go at once, and a group forms without a wait. */
+const settings = { "log.segment.delete.delay.ms": "0", "group.initial.rebalance.delay.ms": "0" };
+
+/** A contestant in one load. */
+interface Player {
+  readonly name: string;
+  readonly broker: MeasuredBroker;
+  readonly topic: string;
+}
+
+/** The brokers side by side, from the first load to the last. Whoever has no turn is idle. */
+export class Field {
+  readonly brokers = new Map<string, MeasuredBroker>();
+  /** undefined without Java. */
+  readonly tools: WarmTools | undefined;
+  /** Every load so far. */
+  readonly measured: Measured[] = [];
+  readonly #setting: Setting;
+  readonly #delays = { broker: new LoopDelay(), idle: new LoopDelay() };
+  /** It shows what delays the machine itself causes. */
+  readonly #idle = new RunningProcess(process.execPath, ["--eval", "process.stdin.resume()"], {
+    env: this.#delays.idle.env,
+  });
+  #topicCount = 0;
+
+  private constructor(setting: Setting) {
+    this.#setting = setting;
+    this.tools = setting.contestants.has(KAFKA) ? new WarmTools() : undefined;
+  }
+
+  static async start(setting: Setting): Promise<Field> {
+    const field = new Field(setting);
+    for (const [name, contestant] of setting.contestants) {
+      const env = name === OURS ? field.#delays.broker.env : {};
+      field.brokers.set(name, await contestant.spawn({ settings, env }));
+    }
+    for (const broker of field.brokers.values()) await untilServing(broker);
+    return field;
+  }
+
+  /** A topic's name that no broker has seen. */
+  newTopic(): string {
+    return `measured-${(this.#topicCount += 1)}`;
+  }
+
+  /** Each contestant has a turn that warms it up, and then one in every round. */
+  async measure(load: Load): Promise<Measured> {
+    const { rounds, longRounds, progress } = this.#setting;
+    progress(load.name);
+    const measured = new Measured(load.name);
+    await using stack = new AsyncDisposableStack();
+    const players = await this.#players(load, stack);
+    for (const player of players) {
+      await load.prepare?.({ ...player, share: 1 });
+      await load.run({ ...player, share: WARM_SHARE });
+    }
+    for (const player of inTurns(players, load.isLong === true ? longRounds : rounds)) {
+      await this.calm();
+      await takeTurn(load, player, measured);
+    }
+    await this.calm();
+    measured.longestTurnMs.add(OURS, await this.#longestTurnMs(load, players[0]!));
+    for (const { name, broker } of players) measured.memoryMb.add(name, memoryOf(broker.pid).nowMb);
+    this.measured.push(measured);
+    return measured;
+  }
+
+  /** Waits a little for those who still compile, collect garbage or delete files. */
+  async calm(): Promise<void> {
+    const pids = [...this.brokers.values(), this.tools].flatMap((each) => each?.pid ?? []);
+    for (let step = 0; step < CALM_STEPS_MAX; step += 1) {
+      const counters = pids.map(countCpu);
+      await after(CALM_STEP_MS);
+      const seconds = counters.reduce((sum, count) => sum + count(), 0);
+      if (seconds < (CALM_CORES * CALM_STEP_MS) / 1_000) return;
+    }
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#idle.signal("SIGKILL");
+    await this.tools?.close();
+    for (const broker of this.brokers.values()) await remove(broker);
+  }
+
+  async #players(load: Load, stack: AsyncDisposableStack): Promise<Player[]> {
+    const { partitions = 1, others = [] } = load;
+    const players: Player[] = [];
+    const add = async (name: string, broker: MeasuredBroker, configs = {}): Promise<void> => {
+      const topic = this.newTopic();
+      stack.use(await temporaryTopic(broker, { topic, partitions, configs }));
+      players.push({ name, broker, topic });
+    };
+    for (const [name, broker] of this.brokers) await add(name, broker);
+    const kafka = this.brokers.get(KAFKA);
+    if (others.includes(KAFKA_FLUSHING) && kafka !== undefined)
+      await add(KAFKA_FLUSHING, kafka, { "flush.messages": "1" });
+    if (others.includes(LIMIT)) {
+      const broker = stack.adopt(await limit.spawn(), remove);
+      await untilListening(broker);
+      players.push({ name: LIMIT, broker, topic: this.newTopic() });
+    }
+    return players;
+  }
+
+  /** In a turn of its own, since watching the event loop costs processor time. */
+  async #longestTurnMs(load: Load, player: Player): Promise<number> {
+    const ends = [
+      this.#delays.broker.watch(player.broker.pid),
+      this.#delays.idle.watch(this.#idle.pid),
+    ];
+    await load.run({ ...player, share: WARM_SHARE });
+    const [brokerMs, idleMs] = await Promise.all(ends.map((end) => end()));
+    return Math.max(0, brokerMs! - idleMs!);
+  }
+}
+
+async function takeTurn(load: Load, player: Player, measured: Measured): Promise<void> {
+  const writeBack = async (): Promise<unknown> => load.countsMachine && output("sync", []);
+  await writeBack();
+  const [brokerSeconds, machineSeconds] = [countCpu(player.broker.pid), machineCpuSeconds()];
+  const work = await load.run({ ...player, share: 1 });
+  const broker = brokerSeconds();
+  await writeBack();
+  measured.add(player.name, work, { broker, machine: machineCpuSeconds() - machineSeconds });
+}
+
+/** Kills a broker, and deletes its folder. */
+export async function remove(broker: MeasuredBroker): Promise<void> {
+  await broker.kill();
+  removeFolder(broker.folder);
+}

@@ -1,0 +1,127 @@
+import { output } from "../../../../conformance/src/runner/processes.ts";
+import type { MeasuredBroker } from "../../brokers/measured-broker.ts";
+import { type ClientFigures, clientNames } from "../../load/clients/client-load.ts";
+import { compiled } from "../../load/compiled.ts";
+import { consumerPerfTest } from "../../load/consumer-perf-test.ts";
+import { producerPerfTest } from "../../load/producer-perf-test.ts";
+import { rawLoad } from "../../load/raw/raw-load.ts";
+import { produceRequests } from "../../load/raw/raw-requests.ts";
+import { withTopic } from "../../load/topics.ts";
+import type { Field } from "../field.ts";
+import { BEFORE, Figure, KAFKA, OURS, OURS_AGAIN } from "../figure.ts";
+import { SMALL_RECORDS } from "../loads.ts";
+import type { Row } from "../row.ts";
+import { inTurns, type Setting } from "../setting.ts";
+
+const PARTITIONS = 6;
+const JAVA = "Java";
+const LIMIT_MS = 120_000;
+const peers = clientNames.filter((name) => name !== "naru");
+
+interface Case {
+  /** As `load/clients/run.ts` calls it. */
+  readonly kind: string;
+  readonly records: number;
+  /** Slow clients get fewer, or a round would take minutes. */
+  readonly fewer?: Readonly<Record<string, number>>;
+}
+
+const slowly = { kafkajs: 3_000, platformatic: 3_000, "kafka-ts": 60_000 };
+const single: Case = { kind: "single", records: 150_000, fewer: slowly };
+const hundred: Case = {
+  kind: "hundred",
+  records: 600_000,
+  fewer: { kafkajs: 60_000, platformatic: 120_000, "kafka-ts": 150_000 },
+};
+const consume: Case = {
+  kind: "consume",
+  records: 2_000_000,
+  fewer: { kafkajs: 400_000, platformatic: 400_000, "kafka-ts": 600_000 },
+};
+
+/** Our client beside the others, a process each: acks=all, values of 100 B, on Kafka if it is there. */
+export async function* clientRows(field: Field, setting: Setting): AsyncGenerator<Row> {
+  const program = await compiled("clients");
+  const programs = new Map([OURS, OURS_AGAIN, ...peers].map((name) => [name, program]));
+  if (setting.before !== undefined)
+    programs.set(BEFORE, await compiled("clients", [], setting.before));
+  const race = (each: Case) => raceOf(each, { field, setting, programs });
+  for (const [name, each] of [
+    ["produce by 1 a call", single],
+    ["produce by 100 a call", hundred],
+    ["consume", consume],
+  ] as const) {
+    const { perSecond: figure, memoryMb } = await race(each);
+    const peer = best(figure, (rate) => rate);
+    yield { question: `client, ${name}: records/s`, figure, peer, aim: { atLeast: 1.5 } };
+    yield { question: "  the same", figure, peer: JAVA, aim: { atLeast: 1 } };
+    if (each !== consume) continue;
+    const aim = { atMost: 150, isAbsolute: true } as const;
+    yield { question: "  MB while reading 200 MB", figure: memoryMb, peer, aim };
+  }
+  for (const [name, each] of [
+    ["a send awaited alone", { kind: "awaited", records: 1_000 }],
+    ["end to end at 200 records/s", { kind: "live", records: 300 }],
+  ] as const) {
+    const { p50: figure } = await race(each);
+    const peer = best(figure, (ms) => -ms);
+    yield { question: `client, ${name}: p50 ms`, figure, peer, aim: { atMost: 1 } };
+  }
+}
+
+function best(figure: Figure, score: (median: number) => number): string {
+  return peers.reduce((a, b) => (score(figure.of(a).median) > score(figure.of(b).median) ? a : b));
+}
+
+async function raceOf(
+  each: Case,
+  by: { field: Field; setting: Setting; programs: ReadonlyMap<string, string> },
+): Promise<Record<"perSecond" | "memoryMb" | "p50", Figure>> {
+  const { field, setting, programs } = by;
+  setting.progress(`clients, ${each.kind}`);
+  const found = { perSecond: new Figure(), memoryMb: new Figure(), p50: new Figure() };
+  const broker = field.brokers.get(KAFKA) ?? field.brokers.get(OURS)!;
+  const topic = field.newTopic();
+  await withTopic(broker, { topic, partitions: PARTITIONS }, async () => {
+    if (each === consume) await fill(broker, topic);
+    const hasJava = field.tools !== undefined && each.fewer !== undefined;
+    const java = (): Promise<number> => javaRate(each, { field, broker, topic });
+    if (hasJava) await java();
+    for (const name of inTurns(
+      [...programs.keys(), ...(hasJava ? [JAVA] : [])],
+      setting.longRounds,
+    )) {
+      await field.calm();
+      if (name === JAVA) {
+        found.perSecond.add(name, await java());
+        continue;
+      }
+      const records = each.fewer?.[name] ?? each.records;
+      const client = peers.find((peer) => peer === name) ?? "naru";
+      const words = [programs.get(name)!, client, each.kind, broker.bootstrap, topic, `${records}`];
+      const text = await output(process.execPath, words, { limitMs: LIMIT_MS });
+      const figures = JSON.parse(text.trimEnd().split("\n").at(-1)!) as ClientFigures;
+      found.perSecond.add(name, records / figures.seconds);
+      found.memoryMb.add(name, figures.rssMb);
+      found.p50.add(name, figures.p50 ?? Number.NaN);
+    }
+  });
+  return found;
+}
+
+function fill(broker: MeasuredBroker, topic: string): Promise<unknown> {
+  const requests = produceRequests(topic, { ...SMALL_RECORDS, partitions: PARTITIONS });
+  const count = Math.ceil(consume.records / SMALL_RECORDS.recordCount);
+  return rawLoad(broker, requests, { connections: 1, depth: 5, count });
+}
+
+/** Java's producer has one call for each record, and its tool awaits none. */
+async function javaRate(
+  each: Case,
+  { field, broker, topic }: { field: Field; broker: MeasuredBroker; topic: string },
+): Promise<number> {
+  const { run } = field.tools!;
+  if (each === consume) return consumerPerfTest(broker, { topic, records: each.records }, run);
+  const load = { topic, records: hundred.records, recordBytes: 100, producer: { acks: "all" } };
+  return (await producerPerfTest(broker, load, run)).recordsPerSecond;
+}

@@ -1,0 +1,25 @@
+import type { Field } from "../field.ts";
+import { LIMIT } from "../figure.ts";
+import { LARGE_RECORDS, rawFetch, SMALL_RECORDS } from "../loads.ts";
+import type { Row } from "../row.ts";
+
+/** Ours holds the newest records in memory (`naru.hot.tail.bytes`), and reads the rest from files. */
+const NEWEST = { writtenMb: 16, readMb: 15 };
+const OLDER = { writtenMb: 170, readMb: 100 };
+
+export async function* fetchRows(field: Field): AsyncGenerator<Row> {
+  const newest = await field.measure(
+    rawFetch("fetch, just written", { ...LARGE_RECORDS, ...NEWEST }),
+  );
+  yield { ...newest.row("MB/CPU-s", newest.mbPerCpuSecond), aim: { atLeast: 1.8 } };
+  for (const { size, shape, atLeast } of [
+    { size: "1 KB", shape: LARGE_RECORDS, atLeast: 1.2 },
+    { size: "100 B", shape: SMALL_RECORDS, atLeast: 1 },
+  ]) {
+    const load = rawFetch(`fetch from the page cache, ${size}`, { ...shape, ...OLDER });
+    const found = await field.measure({ ...load, others: [LIMIT] });
+    const row = found.row("MB/CPU-s", found.mbPerCpuSecond);
+    yield { ...row, aim: { atLeast } };
+    yield { ...row, question: "  the same", peer: LIMIT, aim: { atLeast: 0.85 } };
+  }
+}

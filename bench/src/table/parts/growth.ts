@@ -1,0 +1,58 @@
+import type { Field } from "../field.ts";
+import { Figure } from "../figure.ts";
+import type { Load, Measured } from "../load.ts";
+import { ONE_RECORD, rawCommits, rawProduce } from "../loads.ts";
+import type { Row } from "../row.ts";
+import type { Setting } from "../setting.ts";
+
+interface Growth {
+  readonly sizes: readonly number[];
+  readonly unit: string;
+  load(size: number): Load;
+  cost(found: Measured): Figure;
+}
+
+const perRequest = {
+  sizes: [1, 10, 100, 1_000],
+  unit: "CPU-us a request",
+  cost: (found: Measured) => found.microsEach,
+};
+
+const growths: readonly Growth[] = [
+  {
+    ...perRequest,
+    load: (partitions) => rawProduce(`${partitions} partition(s)`, { ...ONE_RECORD, partitions }),
+  },
+  {
+    ...perRequest,
+    load: (connections) =>
+      rawProduce(`${connections} connection(s)`, { ...ONE_RECORD, connections }),
+  },
+  { ...perRequest, load: (groups) => rawCommits(`commits of ${groups} group(s)`, groups) },
+  {
+    sizes: [1, 10, 100, 1_000],
+    unit: "CPU-ms a MB",
+    cost: (found) => found.cpuMsPerMb,
+    load: (kilobytes) =>
+      rawProduce(`records of ${kilobytes} KB`, {
+        recordBytes: kilobytes * 1_000,
+        recordCount: Math.max(1, Math.floor(16 / kilobytes)),
+      }),
+  },
+];
+
+/** The same requests at growing sizes: none may cost more than twice what the smallest does. */
+export async function* growthRows(field: Field, setting: Setting): AsyncGenerator<Row> {
+  for (const growth of growths) {
+    const costs: Figure[] = [];
+    for (const size of setting.sizesOf(growth.sizes)) {
+      const load = growth.load(size);
+      const found = await field.measure({ ...load, name: `growth, ${load.name}` });
+      costs.push(growth.cost(found));
+      yield found.row(growth.unit, costs.at(-1)!);
+    }
+    const dearest = costs.slice(1).reduce((a, b) => (a.ours.median > b.ours.median ? a : b));
+    const figure = Figure.ratio(dearest, costs[0]!);
+    yield { question: "  the dearest by the first", figure, aim: { atMost: 2, isAbsolute: true } };
+  }
+}

@@ -1,0 +1,56 @@
+import type { Field } from "../field.ts";
+import { LIMIT } from "../figure.ts";
+import { ONE_RECORD, rawProduce, SMALL_RECORDS, toolProduce } from "../loads.ts";
+import type { Row } from "../row.ts";
+
+const toolSizes = [
+  { size: "1 KB", recordBytes: 1_024, records: 80_000 },
+  { size: "100 B", recordBytes: 100, records: 500_000 },
+];
+
+/** Batches, with acks=1. */
+export async function* produceRows(field: Field): AsyncGenerator<Row> {
+  const load = rawProduce("produce, raw, batches of 16 KiB with records of 100 B", SMALL_RECORDS);
+  const raw = await field.measure({ ...load, others: [LIMIT] });
+  const row = raw.row("MB/CPU-s", raw.mbPerCpuSecond);
+  yield { ...row, aim: { atLeast: 3 } };
+  yield { ...row, question: "  the same", peer: LIMIT, aim: { atLeast: 0.8 } };
+  if (field.tools === undefined) return;
+  const cases = toolSizes.flatMap((size) =>
+    [1, 6].flatMap((partitions) =>
+      ["none", "lz4"].map((codec) => ({ ...size, partitions, codec })),
+    ),
+  );
+  for (const each of cases) {
+    const name = `produce, Kafka's tool, ${each.size}, ${each.partitions} partition(s), ${each.codec}`;
+    const producer = { acks: "1", "compression.type": each.codec };
+    const found = await field.measure(toolProduce(name, field.tools, { ...each, producer }));
+    yield { ...found.row("MB/CPU-s", found.mbPerCpuSecond), aim: { atLeast: 3 } };
+  }
+}
+
+/** One record a request, with acks=1. */
+export async function* smallRequestRows(field: Field): AsyncGenerator<Row> {
+  for (const { depth, atLeast } of [
+    { depth: 1, atLeast: 0.8 },
+    { depth: 5, atLeast: 0.7 },
+  ]) {
+    const load = rawProduce(`one record a request, raw, ${depth} under way`, {
+      ...ONE_RECORD,
+      depth,
+    });
+    const found = await field.measure({ ...load, others: [LIMIT] });
+    const row = found.row("requests/CPU-s", found.perCpuSecond);
+    yield row;
+    yield { ...row, question: "  the same", peer: LIMIT, aim: { atLeast } };
+  }
+  if (field.tools === undefined) return;
+  const options = { partitions: 1, records: 15_000, recordBytes: 100 };
+  const found = await field.measure(
+    toolProduce("one record a request, Kafka's tool", field.tools, {
+      ...options,
+      producer: { acks: "1", "batch.size": "0" },
+    }),
+  );
+  yield { ...found.row("requests/CPU-s", found.perCpuSecond), aim: { atLeast: 2.5 } };
+}

@@ -1,0 +1,151 @@
+import { once } from "node:events";
+import * as net from "node:net";
+import { setTimeout as after } from "node:timers/promises";
+import { newFolder } from "../../../../conformance/src/runner/folders.ts";
+import { freePort } from "../../../../conformance/src/runner/ports.ts";
+import { output } from "../../../../conformance/src/runner/processes.ts";
+import { limit } from "../../brokers/limit.ts";
+import type { Contestant, MeasuredBroker } from "../../brokers/measured-broker.ts";
+import { compiled } from "../../load/compiled.ts";
+import { rawLoad } from "../../load/raw/raw-load.ts";
+import { produceRequests } from "../../load/raw/raw-requests.ts";
+import { untilAcknowledged, untilListening } from "../../load/serving.ts";
+import { temporaryTopic } from "../../load/topics.ts";
+import { countCpu, memoryOf } from "../../measure/process-usage.ts";
+import { percentile } from "../../measure/spread.ts";
+import { remove } from "../field.ts";
+import { BEFORE, Figure, KAFKA, LIMIT, OURS, OURS_AGAIN } from "../figure.ts";
+import { ONE_RECORD } from "../loads.ts";
+import type { Row } from "../row.ts";
+import { inTurns, type Setting } from "../setting.ts";
+
+const IDLE_MS = 4_000;
+const SETTLE_MS = 1_000;
+const MANY = 1_000;
+/** Ours is started so often for each start of Kafka. */
+const SHORT_STARTS = 3;
+
+class Figures {
+  readonly listens = new Figure();
+  readonly fresh = new Figure();
+  readonly existing = new Figure();
+  readonly killed = new Figure();
+  readonly idleMb = new Figure();
+  readonly idlePercent = new Figure();
+  readonly manyPartitions = new Figure();
+  readonly manyPartitionsMb = new Figure();
+  readonly manyConnectionsMb = new Figure();
+}
+
+/** Starts and idling. Each broker runs alone here. */
+export async function startRows(setting: Setting): Promise<Row[]> {
+  const found = new Figures();
+  for (const [name, contestant] of inTurns([...setting.contestants], setting.longRounds)) {
+    setting.progress(`starts of ${name}`);
+    for (let left = name === KAFKA ? 0 : SHORT_STARTS - 1; left > 0; left -= 1)
+      await remove(await threeStarts(name, contestant, found));
+    const broker = await threeStarts(name, contestant, found);
+    await idle(name, broker, found);
+    await remove(await grown({ name, contestant, broker }, found));
+    const bare = await timed(limit, newFolder("bench-start"), untilListening);
+    found.listens.add(LIMIT, bare.ms);
+    await remove(bare.broker);
+  }
+  const first = "ms from process start to first record";
+  const absolute = (atMost: number) => ({ atMost, isAbsolute: true }) as const;
+  const below = { atMost: 1 };
+  const { later, earliest } = await inProcess(setting);
+  return [
+    { question: `${first}: new folder`, figure: found.fresh, aim: { atMost: 1 / 40 } },
+    { question: `${first}: existing folder`, figure: found.existing, aim: { atMost: 1 / 40 } },
+    { question: `${first}: after kill -9`, figure: found.killed, aim: { atMost: 1 / 100 } },
+    { question: `${first}: 1,000 partitions`, figure: found.manyPartitions, aim: below },
+    { question: "ms until it listens", figure: found.listens, peer: LIMIT, aim: { atMost: 2 } },
+    { question: "ms from startBroker to first record: later", figure: later, aim: absolute(10) },
+    { question: "the same, first in a process", figure: earliest, aim: absolute(60) },
+    { question: "idle: MB", figure: found.idleMb, aim: absolute(70) },
+    { question: "idle: % of a core", figure: found.idlePercent, aim: absolute(0.3) },
+    { question: "MB with 1,000 partitions", figure: found.manyPartitionsMb, aim: below },
+    { question: "MB with 1,000 idle connections", figure: found.manyConnectionsMb, aim: below },
+  ];
+}
+
+async function timed(
+  contestant: Contestant,
+  folder: string,
+  isDone: (broker: MeasuredBroker, sinceMs: () => number) => Promise<void>,
+): Promise<{ broker: MeasuredBroker; ms: number }> {
+  const port = await freePort();
+  const startMs = performance.now();
+  const sinceMs = (): number => performance.now() - startMs;
+  const broker = await contestant.spawn({ folder, port });
+  await isDone(broker, sinceMs);
+  return { broker, ms: sinceMs() };
+}
+
+/** Kafka's new folder includes `kafka-storage format`, which a user must run first. */
+async function threeStarts(
+  name: string,
+  contestant: Contestant,
+  found: Figures,
+): Promise<MeasuredBroker> {
+  const folder = newFolder("bench-start");
+  const start = async (figure: Figure): Promise<MeasuredBroker> => {
+    const { broker, ms } = await timed(contestant, folder, async (started, sinceMs) => {
+      await untilListening(started);
+      if (figure === found.existing) found.listens.add(name, sinceMs());
+      await untilAcknowledged(started, "first");
+    });
+    figure.add(name, ms);
+    return broker;
+  };
+  await (await start(found.fresh)).stop();
+  await (await start(found.existing)).kill();
+  return start(found.killed);
+}
+
+async function idle(name: string, broker: MeasuredBroker, found: Figures): Promise<void> {
+  await after(SETTLE_MS);
+  const cpuSeconds = countCpu(broker.pid);
+  await after(IDLE_MS);
+  found.idlePercent.add(name, (100 * cpuSeconds()) / (IDLE_MS / 1_000));
+  found.idleMb.add(name, memoryOf(broker.pid).nowMb);
+  const sockets: net.Socket[] = [];
+  while (sockets.length < MANY) {
+    sockets.push(net.connect(broker.port, broker.host));
+    await once(sockets.at(-1)!, "connect");
+  }
+  await untilAcknowledged(broker, "first");
+  found.manyConnectionsMb.add(name, memoryOf(broker.pid).nowMb);
+  for (const socket of sockets) socket.destroy();
+}
+
+/** Gives the broker a record in each of 1,000 partitions, and starts it again. */
+async function grown(
+  { name, contestant, broker }: { name: string; contestant: Contestant; broker: MeasuredBroker },
+  found: Figures,
+): Promise<MeasuredBroker> {
+  await temporaryTopic(broker, { topic: "many", partitions: MANY });
+  const requests = produceRequests("many", { ...ONE_RECORD, partitions: MANY });
+  await rawLoad(broker, requests, { connections: 1, depth: 5, count: MANY });
+  await broker.stop();
+  const again = await timed(contestant, broker.folder, (each) => untilAcknowledged(each, "many"));
+  found.manyPartitions.add(name, again.ms);
+  await after(SETTLE_MS);
+  found.manyPartitionsMb.add(name, memoryOf(again.broker.pid).nowMb);
+  return again.broker;
+}
+
+async function inProcess(setting: Setting): Promise<{ later: Figure; earliest: Figure }> {
+  const [later, earliest] = [new Figure(), new Figure()];
+  const ours = await compiled("in-process");
+  const programs = new Map([OURS, OURS_AGAIN].map((name) => [name, ours]));
+  if (setting.before !== undefined)
+    programs.set(BEFORE, await compiled("in-process", [], setting.before));
+  for (const [name, program] of inTurns([...programs], setting.rounds)) {
+    const [first, ...rest] = JSON.parse(await output(process.execPath, [program])) as number[];
+    earliest.add(name, first!);
+    later.add(name, percentile(rest, 0.5));
+  }
+  return { later, earliest };
+}

@@ -1,0 +1,79 @@
+import { short } from "../measure/spread.ts";
+import { BEFORE, type Figure, KAFKA, OURS, OURS_AGAIN } from "./figure.ts";
+
+/** Our two brokers may differ by this share before their row is called noisy. */
+const NOISY_SHARE = 0.2;
+
+/** A bound on ours divided by the peer's; with `isAbsolute`, on ours itself. */
+export type Aim = ({ readonly atLeast: number } | { readonly atMost: number }) & {
+  readonly isAbsolute?: true;
+};
+
+/** One line of the table. */
+export interface Row {
+  readonly question: string;
+  readonly figure: Figure;
+  /** Default: Kafka. */
+  readonly peer?: string;
+  readonly aim?: Aim;
+  /** The load needed a whole core, so the broker had time to spare. */
+  readonly isLoadBound?: boolean;
+}
+
+export type Verdict = "met" | "MISSED" | "-";
+
+export const head = ["question", "ours", "Kafka's", "ratio", "aim", "", "", "before", "now/before"];
+
+export function cellsOf(row: Row): string[] {
+  const { question, figure, peer = KAFKA, aim, isLoadBound = false } = row;
+  const marks = [isNoisy(figure) && "noisy", isLoadBound && "load-bound"];
+  return [
+    question,
+    figure.ours.toString(),
+    `${peer === KAFKA ? "" : `${peer}: `}${figure.of(peer).toString()}`,
+    ratioText(figure, peer),
+    aim === undefined ? "" : aimText(aim),
+    verdictOf(row),
+    marks.filter(Boolean).join(", "),
+    figure.of(BEFORE).toString(),
+    ratioText(figure, BEFORE),
+  ];
+}
+
+/** "-" without an aim, or without the peer that it needs. */
+export function verdictOf({ figure, peer = KAFKA, aim }: Row): Verdict {
+  const isAbsolute = aim?.isAbsolute === true;
+  const found = figure.ours.median / (isAbsolute ? 1 : figure.of(peer).median);
+  if (aim === undefined || Number.isNaN(found)) return "-";
+  const value = !isAbsolute && isSame(figure, peer) ? 1 : found;
+  return ("atLeast" in aim ? value >= aim.atLeast : value <= aim.atMost) ? "met" : "MISSED";
+}
+
+function ratioText(figure: Figure, peer: string): string {
+  const ratio = figure.ours.median / figure.of(peer).median;
+  if (!Number.isFinite(ratio)) return "-";
+  return isSame(figure, peer) ? "same" : fraction(ratio);
+}
+
+function aimText(aim: Aim): string {
+  const [sign, bound] = "atLeast" in aim ? [">=", aim.atLeast] : ["<=", aim.atMost];
+  if (aim.isAbsolute === true) return `ours ${sign} ${bound}`;
+  return `${sign} ${bound < 0.1 ? fraction(bound) : Number(bound.toFixed(2))}`;
+}
+
+function fraction(ratio: number): string {
+  return ratio > 0 && ratio < 0.1 ? `1/${Math.round(1 / ratio)}` : short(ratio);
+}
+
+/** Whether ours and the peer's lie no farther apart than our two brokers do. */
+function isSame(figure: Figure, peer: string): boolean {
+  return Math.abs(figure.ours.median - figure.of(peer).median) <= noiseOf(figure);
+}
+
+function isNoisy(figure: Figure): boolean {
+  return noiseOf(figure) > NOISY_SHARE * figure.ours.median;
+}
+
+function noiseOf(figure: Figure): number {
+  return Math.abs(figure.of(OURS).median - figure.of(OURS_AGAIN).median);
+}

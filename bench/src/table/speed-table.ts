@@ -1,0 +1,122 @@
+import * as path from "node:path";
+import bench from "../../package.json" with { type: "json" };
+import { apacheKafka } from "../brokers/apache-kafka.ts";
+import { limit } from "../brokers/limit.ts";
+import { bundle, naru } from "../brokers/naru.ts";
+import type { Report } from "../measure/report.ts";
+import { short } from "../measure/spread.ts";
+import { Field } from "./field.ts";
+import { BEFORE, KAFKA, OURS, OURS_AGAIN } from "./figure.ts";
+import type { Measured } from "./load.ts";
+import { clientRows } from "./parts/client.ts";
+import { durableRows } from "./parts/durable.ts";
+import { fetchRows } from "./parts/fetch.ts";
+import { growthRows } from "./parts/growth.ts";
+import { latencyRows } from "./parts/latency.ts";
+import { produceRows, smallRequestRows } from "./parts/produce.ts";
+import { startRows } from "./parts/start.ts";
+import { cellsOf, head, type Row, verdictOf } from "./row.ts";
+import type { Setting } from "./setting.ts";
+import { warmUp } from "./warm-up.ts";
+
+/** The parts that share running brokers. "start" comes before them. */
+const loadedParts: Readonly<
+  Record<string, (field: Field, setting: Setting) => AsyncIterable<Row>>
+> = {
+  produce: produceRows,
+  small: smallRequestRows,
+  durable: durableRows,
+  fetch: fetchRows,
+  latency: latencyRows,
+  client: clientRows,
+  growth: growthRows,
+};
+export const partNames = ["start", ...Object.keys(loadedParts)];
+
+const LEGEND = `"ours" is two equal brokers together. A ratio is ours by the peer's, and "same" within the difference
+of the two; "noisy": they differ by more than 20 %; "load-bound": the load needed a whole core.
+A raw load has 4 connections with 5 requests under way on each, unless its row says otherwise.`;
+
+export interface TableOptions {
+  readonly isQuick: boolean;
+  /** In place of the usual number. */
+  readonly rounds: number | undefined;
+  readonly parts: readonly string[];
+  readonly hasKafka: boolean;
+}
+
+/** Asks every question of broker and client that has an aim, and reports them as one table. */
+export async function speedTable(report: Report, options: TableOptions): Promise<void> {
+  const setting = await settingOf(report, options);
+  const rows = options.parts.includes("start") ? await startRows(setting) : [];
+  const parts = Object.entries(loadedParts).filter(([name]) => options.parts.includes(name));
+  let loads: readonly Measured[] = [];
+  if (parts.length > 0) {
+    setting.progress("warming up");
+    await using field = await Field.start(setting);
+    const warmth = await warmUp(field);
+    if (warmth !== undefined) report.line(warmth);
+    for (const [, part] of parts) for await (const row of part(field, setting)) rows.push(row);
+    loads = field.measured;
+  }
+  if (loads.length > 0) rows.push(...worstRows(loads));
+  report.line(`${LEGEND}\n`);
+  const width = setting.before === undefined ? head.indexOf("before") : head.length;
+  report.table([head, ...rows.map(cellsOf)].map((cells) => cells.slice(0, width)));
+  const count = (verdict: string): number =>
+    rows.filter((row) => verdictOf(row) === verdict).length;
+  report.line(`\n${count("met")} aims are met, ${count("MISSED")} missed.\n`);
+  if (loads.length > 0) report.table(loadTable(loads));
+}
+
+async function settingOf(report: Report, options: TableOptions): Promise<Setting> {
+  const { isQuick, rounds } = options;
+  const beside = process.env["NARU_BENCH_BESIDE"];
+  const before = beside === undefined ? undefined : path.resolve(beside);
+  const contestants = new Map([OURS, OURS_AGAIN].map((name) => [name, naru(name)]));
+  if (before !== undefined) contestants.set(BEFORE, naru(BEFORE, {}, before));
+  for (const checkout of [undefined, before]) bundle(checkout);
+  const missing = options.hasKafka ? await apacheKafka.missing() : "--without-kafka is set.";
+  if (missing === undefined) contestants.set(KAFKA, apacheKafka);
+  else
+    report.line(
+      `The column of Kafka, and the rows of its tools and Java's client, are MISSING: ${missing}`,
+    );
+  for (const [name, { version }] of contestants) if (name !== OURS_AGAIN) report.line(version);
+  report.line(limit.version);
+  const clients = Object.entries(bench.dependencies).filter(([name]) => !name.startsWith("@naru/"));
+  report.line(`clients: ${clients.map((client) => client.join(" ")).join(", ")}`);
+  const startMs = performance.now();
+  return {
+    contestants,
+    before,
+    rounds: rounds ?? (isQuick ? 2 : 5),
+    longRounds: rounds ?? (isQuick ? 1 : 5),
+    sizesOf: (all) => (isQuick ? [all[0]!, all.at(-1)!] : all),
+    progress: (what) =>
+      console.error(`${Math.round((performance.now() - startMs) / 1_000)} s: ${what}`),
+  };
+}
+
+/** What is watched under every load. */
+function worstRows(loads: readonly Measured[]): Row[] {
+  return (
+    [
+      ["MB after a load, at most", "memoryMb", 200],
+      ["longest turn of the event loop, ms", "longestTurnMs", 5],
+    ] as const
+  ).map(([question, key, atMost]) => {
+    const worst = loads.reduce((a, b) => (a[key].ours.median >= b[key].ours.median ? a : b));
+    return { question, figure: worst[key], aim: { atMost, isAbsolute: true } };
+  });
+}
+
+function loadTable(loads: readonly Measured[]): string[][] {
+  return [
+    ["Naru under each load", "its cores", "the load's cores", "MB after", "longest turn, ms"],
+    ...loads.map(({ name, brokerCores, loadCores, memoryMb, longestTurnMs }) => [
+      name,
+      ...[brokerCores, loadCores, memoryMb, longestTurnMs].map(({ ours }) => short(ours.median)),
+    ]),
+  ];
+}

@@ -1,0 +1,48 @@
+import { temporaryTopic } from "../load/topics.ts";
+import { countCpu } from "../measure/process-usage.ts";
+import type { MeasuredBroker } from "../brokers/measured-broker.ts";
+import type { Field } from "./field.ts";
+import { KAFKA } from "./figure.ts";
+import type { Load } from "./load.ts";
+import { ONE_RECORD, rawCommits, rawFetch, rawProduce, SMALL_RECORDS } from "./loads.ts";
+
+/** The rate still rises while a pass beats the best one before it by this factor. */
+const RISE = 1.05;
+const FLAT_PASSES = 3;
+const PASSES_MAX = 30;
+
+const loads: readonly Load[] = [
+  rawProduce("small", ONE_RECORD),
+  rawProduce("large", SMALL_RECORDS),
+  rawFetch("fetch", { ...SMALL_RECORDS, writtenMb: 8, readMb: 4 }),
+  rawCommits("commit", 10),
+];
+
+/** Loads Kafka until its requests a CPU-second no longer rise. Gives a sentence for the report. */
+export async function warmUp(field: Field): Promise<string | undefined> {
+  const broker = field.brokers.get(KAFKA);
+  if (broker === undefined) return undefined;
+  const startMs = performance.now();
+  const rates: number[] = [];
+  const isFlat = (): boolean =>
+    Math.max(...rates.slice(-FLAT_PASSES)) < RISE * Math.max(...rates.slice(0, -FLAT_PASSES));
+  while (rates.length < PASSES_MAX && !isFlat()) rates.push(await pass(broker, field.newTopic()));
+  const seconds = Math.round((performance.now() - startMs) / 1_000);
+  const rise = (Math.max(...rates) / rates[0]!).toFixed(1);
+  const end = isFlat() ? "rose no more" : "WAS STILL RISING";
+  return `Kafka was warmed up for ${seconds} s: its rate became ${rise} times the first, and ${end}.`;
+}
+
+/** The geometric mean of the loads' requests a CPU-second. */
+async function pass(broker: MeasuredBroker, topic: string): Promise<number> {
+  await using stack = new AsyncDisposableStack();
+  let product = 1;
+  for (const load of loads) {
+    const turn = { broker, topic: `${topic}-${load.name}`, share: 1 };
+    stack.use(await temporaryTopic(broker, { topic: turn.topic, partitions: 1 }));
+    await load.prepare?.(turn);
+    const cpuSeconds = countCpu(broker.pid);
+    product *= (await load.run(turn)).count / cpuSeconds();
+  }
+  return product ** (1 / loads.length);
+}
