@@ -90,10 +90,11 @@ class ProduceCall {
   readonly #broker: Broker;
   readonly #request: ProduceRequest;
   readonly #context: RequestContext;
-  readonly #responses: TopicResponse[] = [];
+  /** Made in their sizes: an array that is pushed to reserves room for seventeen. */
+  readonly #responses: TopicResponse[];
   #open = 1;
   /** Of partitions whose followers are waited for, at most `timeoutMs`. */
-  readonly #waiting = new Set<PartitionResponse>();
+  #waiting: Set<PartitionResponse> | undefined;
   #timer: Timer | undefined;
   #hasError = false;
   #hasMoved = false;
@@ -103,6 +104,7 @@ class ProduceCall {
     this.#broker = broker;
     this.#request = request;
     this.#context = context;
+    this.#responses = request.topicData.map(emptyTopicResponse);
   }
 
   start(): EventualResponse<ProduceResponseDraft> {
@@ -114,22 +116,11 @@ class ProduceCall {
     );
     const transaction = transactionOf(this.#request, context);
     if (transaction !== undefined) this.#startInTransaction(transaction);
-    else {
-      for (const topic of this.#request.topicData) {
-        const responses = this.#responsesOf(topic);
-        const isRefused = this.#isRefused(topic);
-        for (const data of topic.partitionData) {
-          const response = emptyResponse(data.index);
-          responses.push(response);
-          if (isRefused) this.#fail(response, TOPIC_REFUSED);
-          else this.#append(topic, data, response);
-        }
-      }
-    }
+    else this.#appendAll();
     this.#open -= 1;
     if (this.#open === 0) return this.#response();
     this.#later = new LaterResponse();
-    if (this.#waiting.size > 0) {
+    if (this.#waiting !== undefined && this.#waiting.size > 0) {
       const { timeoutMs } = this.#request;
       this.#timer = this.#broker.clock.schedule(timeoutMs, () => this.#timeIsOver());
     }
@@ -140,10 +131,17 @@ class ProduceCall {
     return isTopicRefused(this.#broker, this.#context, "WRITE", this.#asked(topic));
   }
 
-  #responsesOf({ name, topicId }: TopicData): PartitionResponse[] {
-    const partitionResponses: PartitionResponse[] = [];
-    this.#responses.push({ name, topicId, partitionResponses });
-    return partitionResponses;
+  #appendAll(): void {
+    const topics = this.#request.topicData;
+    for (let topicAt = 0; topicAt < topics.length; topicAt += 1) {
+      const topic = topics[topicAt]!;
+      const isRefused = this.#isRefused(topic);
+      for (let at = 0; at < topic.partitionData.length; at += 1) {
+        const response = this.#responses[topicAt]!.partitionResponses[at]!;
+        if (isRefused) this.#fail(response, TOPIC_REFUSED);
+        else this.#append(topic, topic.partitionData[at]!, response);
+      }
+    }
   }
 
   /**
@@ -152,12 +150,10 @@ class ProduceCall {
    */
   #startInTransaction(transaction: ProducedTransaction | ApiError): void {
     const writes: TransactionalWrite[] = [];
-    for (const topic of this.#request.topicData) {
-      const responses = this.#responsesOf(topic);
+    for (const [topicAt, topic] of this.#request.topicData.entries()) {
       const isRefused = !("error" in transaction) && this.#isRefused(topic);
-      for (const data of topic.partitionData) {
-        const response = emptyResponse(data.index);
-        responses.push(response);
+      for (const [at, data] of topic.partitionData.entries()) {
+        const response = this.#responses[topicAt]!.partitionResponses[at]!;
         const write = { topic, data, response };
         if ("error" in transaction) this.#fail(response, transaction);
         else if (isRefused) this.#fail(response, TOPIC_REFUSED);
@@ -226,7 +222,8 @@ class ProduceCall {
     this.#open += 1;
     // Checked now, because the frame with these bytes is reused before the append is answered.
     const isOne = isOneBatch(bytes);
-    if (this.#request.acks === ACKS_ALL && !partition.inSync.isAlone) this.#waiting.add(response);
+    if (this.#request.acks === ACKS_ALL && !partition.inSync.isAlone)
+      (this.#waiting ??= new Set()).add(response);
     partition.append({
       bytes,
       requiredAcks: this.#request.acks,
@@ -234,7 +231,7 @@ class ProduceCall {
       produceVersion: this.#context.apiVersion,
       verificationGuard: verified?.guard,
       done: (error, result) => {
-        this.#waiting.delete(response);
+        this.#waiting?.delete(response);
         this.#fill(response, error, result);
         // Kafka refuses anything but exactly one batch before it reaches the log.
         if (error !== "NONE" && isOne) {
@@ -312,7 +309,7 @@ class ProduceCall {
 
   /** The records stay: their replicas may still get them. */
   #timeIsOver(): void {
-    for (const response of this.#waiting) {
+    for (const response of this.#waiting ?? []) {
       this.#fail(response, { error: "REQUEST_TIMED_OUT", message: null });
     }
     this.#later?.resolve(this.#response());
@@ -359,7 +356,11 @@ function isOneBatch(records: Uint8Array): boolean {
   return batchFrameAt(records, RecordBatch.at(records).endPosition) === "truncated";
 }
 
-function emptyResponse(index: number): PartitionResponse {
+function emptyTopicResponse({ name, topicId, partitionData }: TopicData): TopicResponse {
+  return { name, topicId, partitionResponses: partitionData.map(emptyResponse) };
+}
+
+function emptyResponse({ index }: PartitionData): PartitionResponse {
   return {
     index,
     errorCode: 0,
@@ -382,7 +383,7 @@ function failAll(
       name: topic.name,
       topicId: topic.topicId,
       partitionResponses: topic.partitionData.map((data) => ({
-        ...emptyResponse(data.index),
+        ...emptyResponse(data),
         errorCode: codeOf(error),
         errorMessage: message,
       })),

@@ -4,7 +4,12 @@
  */
 export class LaterResponse<Response> implements PromiseLike<Response | undefined> {
   #outcome: Outcome<Response> | undefined;
-  #listener: ((outcome: Outcome<Response>) => void) | undefined;
+  /**
+   * Kept as they come. V8 puts a function that is written as `this.x = () => …` among the old
+   * objects, where it holds its whole request until the next full garbage collection.
+   */
+  #onResponse: ((response: Response | undefined) => void) | undefined;
+  #onFailure: ((error: unknown) => void) | undefined;
 
   /** The response; undefined when none is sent. What comes after the first outcome is dropped. */
   resolve(response: Response | undefined): void {
@@ -21,11 +26,9 @@ export class LaterResponse<Response> implements PromiseLike<Response | undefined
     onResponse: (response: Response | undefined) => void,
     onFailure: (error: unknown) => void,
   ): void {
-    this.#listener = (outcome) => {
-      if (outcome.isFailure) onFailure(outcome.error);
-      else onResponse(outcome.response);
-    };
-    if (this.#outcome !== undefined) this.#listener(this.#outcome);
+    this.#onResponse = onResponse;
+    this.#onFailure = onFailure;
+    if (this.#outcome !== undefined) this.#tell(this.#outcome);
   }
 
   // oxlint-disable-next-line unicorn/no-thenable -- It stands for a promise, and tests await it.
@@ -42,7 +45,12 @@ export class LaterResponse<Response> implements PromiseLike<Response | undefined
   #settle(outcome: Outcome<Response>): void {
     if (this.#outcome !== undefined) return;
     this.#outcome = outcome;
-    this.#listener?.(outcome);
+    this.#tell(outcome);
+  }
+
+  #tell(outcome: Outcome<Response>): void {
+    if (outcome.isFailure) this.#onFailure?.(outcome.error);
+    else this.#onResponse?.(outcome.response);
   }
 }
 

@@ -14,6 +14,7 @@ import type { ServedRequest } from "./served-request.ts";
 export class Outbox {
   readonly #connection: Connection;
   readonly #writer: ResponseWriter;
+  #turnChunks: Uint8Array[] | undefined;
   #turnBytes = 0;
   #turnCallbacks: (() => void)[] = [];
   #queuedBytes = 0;
@@ -33,12 +34,19 @@ export class Outbox {
   /** Writes one response; throws what `write` throws. */
   add(request: ServedRequest, write: Parameters<ResponseWriter["frame"]>[1]): void {
     this.#turnBytes += this.#writer.frame(this, write);
-    this.#turnCallbacks.push(...request.takeSentCallbacks());
+    for (const callback of request.takeSentCallbacks()) this.#turnCallbacks.push(callback);
+  }
+
+  keep(chunks: Uint8Array[]): void {
+    if (this.#turnChunks === undefined) this.#turnChunks = chunks;
+    else this.#turnChunks.push(...chunks);
   }
 
   /** The end of the turn: everything in one write. */
-  send(chunks: Uint8Array[]): void {
-    if (this.#isOver || chunks.length === 0) return;
+  send(): void {
+    const chunks = this.#turnChunks;
+    this.#turnChunks = undefined;
+    if (this.#isOver || chunks === undefined || chunks.length === 0) return;
     this.#queuedBytes += this.#turnBytes;
     this.#turnBytes = 0;
     if (this.#turnCallbacks.length > 0) {

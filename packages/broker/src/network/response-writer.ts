@@ -1,10 +1,12 @@
 import { Writer } from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
 
-/** Where a connection's responses go at the end of the turn. */
+/** Where a connection's responses go. */
 export interface ResponseSink {
-  /** All responses of this turn, as chunks in order. */
-  send(chunks: Uint8Array[]): void;
+  /** Keeps chunks of this turn, which come in order. */
+  keep(chunks: Uint8Array[]): void;
+  /** Sends all that it has kept. It may be called several times at the end of one turn. */
+  send(): void;
 }
 
 /**
@@ -14,9 +16,12 @@ export interface ResponseSink {
 export class ResponseWriter {
   readonly #clock: Clock;
   readonly #writer = new Writer();
-  /** Chunks of this turn, by connection. */
-  readonly #turn = new Map<ResponseSink, Uint8Array[]>();
-  /** The connection whose responses are in the writer, and not among the chunks yet. */
+  /**
+   * The connections of this turn. A Map that is emptied at each turn would keep its old contents
+   * alive until the next full garbage collection: V8 links each of its tables to the next one.
+   */
+  #turn: ResponseSink[] = [];
+  /** The connection whose responses are in the writer, and not among its chunks yet. */
   #owner: ResponseSink | undefined;
 
   constructor(clock: Clock) {
@@ -49,30 +54,26 @@ export class ResponseWriter {
 
   /** Drops the responses of a connection that has ended. */
   drop(sink: ResponseSink): void {
-    if (this.#owner === sink) {
-      this.#writer.reset();
-      this.#owner = undefined;
-    }
-    this.#turn.delete(sink);
+    if (this.#owner !== sink) return;
+    this.#writer.reset();
+    this.#owner = undefined;
   }
 
   #claim(sink: ResponseSink): void {
     this.#owner = sink;
-    if (this.#turn.has(sink)) return;
-    if (this.#turn.size === 0) this.#clock.atEndOfTurn(this.#endTurn);
-    this.#turn.set(sink, []);
+    if (this.#turn.length === 0) this.#clock.atEndOfTurn(this.#endTurn);
+    this.#turn.push(sink);
   }
 
   #handOver(): void {
-    if (this.#owner === undefined) return;
-    this.#turn.get(this.#owner)?.push(...this.#writer.finish());
+    this.#owner?.keep(this.#writer.finish());
     this.#owner = undefined;
   }
 
   readonly #endTurn = (): void => {
     this.#handOver();
-    const turn = [...this.#turn];
-    this.#turn.clear();
-    for (const [sink, chunks] of turn) sink.send(chunks);
+    const turn = this.#turn;
+    this.#turn = [];
+    for (const sink of turn) sink.send();
   };
 }

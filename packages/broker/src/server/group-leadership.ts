@@ -30,6 +30,7 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
   const { clock } = options.runtime;
   const random = options.runtime.random.fork("groups");
   const topics = new GroupTopics();
+  let known = knownConfig(configs.broker);
   const coordinator = new GroupCoordinator({
     clock,
     logger,
@@ -38,7 +39,10 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
     topics: () => topics.view(publisher.image),
     consumerGroupConfig: (groupId) => configs.consumerGroup(groupId),
     partitionCount: () => publisher.image.topics.byName(OFFSETS_TOPIC)?.partitions.size,
-    config: () => groupConfigOf(configs.broker),
+    config: () => {
+      if (known.of !== configs.broker) known = knownConfig(configs.broker);
+      return known.config;
+    },
   });
   const { shards } = coordinator;
   const loadBytes = (): number => configs.broker.offsetsLoadBufferSize;
@@ -51,6 +55,11 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
     coordinator.topicsChanged(changedTopics(delta));
   });
   return coordinator;
+}
+
+/** Every request asks for it, and the broker's configuration is a new object when it changes. */
+function knownConfig(of: BrokerConfig): { of: BrokerConfig; config: GroupConfig } {
+  return { of, config: groupConfigOf(of) };
 }
 
 function groupConfigOf(config: BrokerConfig): GroupConfig {

@@ -74,6 +74,8 @@ export class NodeConnection implements Connection {
   write(chunks: readonly Uint8Array[]): boolean {
     const socket = this.#socket;
     if (!socket.writable) return false;
+    if (chunks.length === 1 && chunks[0]!.byteLength > 0)
+      return socket.write(chunks[0]!, this.#written);
     const pieces = joinSmall(chunks);
     if (pieces.length === 0) return true;
     const last = pieces.pop()!;
