@@ -9,30 +9,40 @@ const LARGEST_POOLED_BYTES = 4_194_304;
  */
 export class BufferPool {
   readonly #free = new Map<number, Uint8Array[]>();
-  readonly #freeBytesMax: number;
+  /** Its owner may change it. */
+  freeBytesMax: number;
   #freeBytes = 0;
 
   constructor(options: { freeBytesMax: number }) {
-    this.#freeBytesMax = options.freeBytesMax;
+    this.freeBytesMax = options.freeBytesMax;
   }
 
   /** A buffer of at least `bytes`. Its content is left over from the last use. */
   take(bytes: number): Uint8Array {
     const size = sizeFor(bytes);
     const buffer = this.#free.get(size)?.pop();
-    // Not zeroed, and a plain array: `slice` of a Buffer would be a view.
-    if (buffer === undefined) return new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
+    if (buffer === undefined) return this.#allocate(size);
     this.#freeBytes -= size;
     return buffer;
   }
 
   give(buffer: Uint8Array): void {
     const size = buffer.length;
-    if (size > LARGEST_POOLED_BYTES || this.#freeBytes + size > this.#freeBytesMax) return;
+    if (size > LARGEST_POOLED_BYTES || this.#freeBytes + size > this.freeBytesMax) return;
     const list = this.#free.get(size);
     if (list === undefined) this.#free.set(size, [buffer]);
     else list.push(buffer);
     this.#freeBytes += size;
+  }
+
+  #allocate(size: number): Uint8Array {
+    // Free buffers of sizes that nobody asks for any more must leave room for this one.
+    for (const list of this.#free.values()) {
+      while (list.length > 0 && this.#freeBytes + size > this.freeBytesMax)
+        this.#freeBytes -= list.pop()!.length;
+    }
+    // Not zeroed, and a plain array: `slice` of a Buffer would be a view.
+    return new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
   }
 }
 

@@ -89,3 +89,25 @@ test("a turn writes each log, then calls back, then runs what waits for all writ
     "after b",
   ]);
 });
+const MB = 1_048_576;
+
+/** Writes so many batches to a new log, deletes it, and gives the memory that they lay in. */
+function buffersOfLog(hot: HotTail, shape: { count: number; bytes: number }): ArrayBufferLike[] {
+  const tail = new LogTail(hot);
+  const batch = new Uint8Array(shape.bytes);
+  const buffers = Array.from({ length: shape.count }, (_, offset) => {
+    const { chunk } = tail.stage(batch, offset);
+    tail.written();
+    return chunk.buffer.buffer;
+  });
+  tail.clear();
+  return buffers;
+}
+
+test("a log gets the buffers of a deleted one, also after buffers of another size", () => {
+  const hot = new HotTail(48 * MB);
+  buffersOfLog(hot, { count: 12, bytes: 4 * MB });
+  const first = buffersOfLog(hot, { count: 48, bytes: MB });
+  const second = buffersOfLog(hot, { count: 48, bytes: MB });
+  assert.equal(new Set([...first, ...second]).size, 48);
+});

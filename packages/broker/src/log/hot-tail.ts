@@ -1,8 +1,8 @@
 import { BufferPool } from "./buffer-pool.ts";
 import type { TailChunk } from "./tail-chunk.ts";
 
-/** Free buffers that are kept besides the tail's own: enough for the reads of a busy moment. */
-const FREE_BYTES_MAX = 33_554_432;
+/** Free buffers that are kept beyond the tail's budget: enough for the reads of a busy moment. */
+const SPARE_BYTES = 16_777_216;
 
 /**
  * The newest bytes of all logs, held in memory within one budget: what was appended is written to
@@ -11,7 +11,7 @@ const FREE_BYTES_MAX = 33_554_432;
  * evicted.
  */
 export class HotTail {
-  readonly pool = new BufferPool({ freeBytesMax: FREE_BYTES_MAX });
+  readonly pool = new BufferPool({ freeBytesMax: SPARE_BYTES });
   readonly #budgetBytes: number;
   /** Oldest first. */
   readonly #chunks = new Set<TailChunk>();
@@ -28,14 +28,14 @@ export class HotTail {
 
   add(chunk: TailChunk): void {
     this.#chunks.add(chunk);
-    this.#bytes += chunk.buffer.length;
+    this.#count(chunk.buffer.length);
     this.makeRoom();
   }
 
   /** Drops a chunk that its log no longer reads from. */
   remove(chunk: TailChunk): void {
     if (!this.#chunks.delete(chunk)) return;
-    this.#bytes -= chunk.buffer.length;
+    this.#count(-chunk.buffer.length);
     this.release(chunk);
   }
 
@@ -57,5 +57,14 @@ export class HotTail {
       if (this.#bytes <= this.#budgetBytes) return;
       if (chunk.writtenBytes === chunk.usedBytes) chunk.evict();
     }
+  }
+
+  /**
+   * The pool keeps what the tail does not use of its budget. Buffers of a deleted log would else be
+   * garbage, beside which the next log allocates its own.
+   */
+  #count(moreBytes: number): void {
+    this.#bytes += moreBytes;
+    this.pool.freeBytesMax = SPARE_BYTES + Math.max(0, this.#budgetBytes - this.#bytes);
   }
 }

@@ -47,6 +47,8 @@ export interface LogIdentity {
 const OPEN_SEGMENTS_MAX = 32;
 /** A new log waits for several syncs, and later metadata, such as an election, waits behind it. */
 const OPENS_AT_ONCE = 8;
+/** A log that closes cleanly waits for six syncs, and a file system takes those of many together. */
+const CLOSES_AT_ONCE = 16;
 
 /** The logs of a data folder, and the four checkpoint files with their offsets. */
 export class Logs {
@@ -231,7 +233,12 @@ export class Logs {
    */
   async close(options: { clean: boolean }): Promise<void> {
     await this.endRecovery();
-    for (const { log } of this.#open.values()) await log.close(options);
+    const open = this.#open.values();
+    const lanes = Array.from({ length: CLOSES_AT_ONCE }, async () => {
+      for (const { log } of open) await log.close(options);
+    });
+    await Promise.allSettled(lanes);
+    await Promise.all(lanes);
     for (const timer of this.#removals) timer.cancel();
     this.#removals.clear();
     if (options.clean) await this.checkpoint();
