@@ -83,6 +83,10 @@ export class ProducerBatch implements NumberedBatch {
   #isSettled = false;
   #settled: { readonly promise: Promise<void>; readonly resolve: () => void } | undefined;
   readonly #builder: RecordBatchBuilder;
+  /**
+   * Emptied when the batch is settled. The old tables of a Set still point to the batch, and would
+   * keep every call's promise alive until the next full garbage collection.
+   */
   readonly #calls: SendCall[] = [];
   readonly #indexes: number[] = [];
   #bytes: Uint8Array | undefined;
@@ -121,7 +125,7 @@ export class ProducerBatch implements NumberedBatch {
   }
 
   get count(): number {
-    return this.#calls.length;
+    return this.#indexes.length;
   }
 
   get builder(): RecordBatchBuilder {
@@ -135,7 +139,7 @@ export class ProducerBatch implements NumberedBatch {
 
   /** Adds a record if there is room for it; the first one always has. */
   tryAppend(record: OutgoingRecord, limitBytes: number): boolean {
-    const limit = this.#calls.length === 0 ? Number.POSITIVE_INFINITY : limitBytes;
+    const limit = this.count === 0 ? Number.POSITIVE_INFINITY : limitBytes;
     if (!this.#builder.tryAppend(record, limit)) return false;
     this.#calls.push(record.call);
     this.#indexes.push(record.index);
@@ -184,6 +188,7 @@ export class ProducerBatch implements NumberedBatch {
       const offset = baseOffset < 0 ? -1 : baseOffset + index;
       this.#calls[index]!.delivered(this.#indexes[index]!, this.queue, offset, logAppendTimeMs);
     }
+    this.#calls.length = 0;
     this.#settled?.resolve();
   }
 
@@ -194,6 +199,7 @@ export class ProducerBatch implements NumberedBatch {
     for (let index = 0; index < this.#calls.length; index += 1) {
       this.#calls[index]!.failed(this.#indexes[index]!, errorOf(index) ?? error);
     }
+    this.#calls.length = 0;
     this.#settled?.resolve();
   }
 
