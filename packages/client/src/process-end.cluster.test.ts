@@ -63,3 +63,25 @@ test("a process that waits for records outlives its brokers", async () => {
     /^\S+ WARN metadata: none of 127\.0\.0\.1:1 answered, .* It is tried again\.\n$/,
   );
 });
+
+const calls = {
+  send: `kafka.producer().send({ topic: "t", value: "x" })`,
+  transaction: `kafka.producer({ transactionalId: "x" }).beginTransaction()`,
+  "list of topics": `kafka.admin().listTopics()`,
+};
+
+for (const [what, call] of Object.entries(calls)) {
+  test(`a process that awaits its ${what} waits for a broker to come`, async () => {
+    const script = `
+      import { Kafka } from "@naru/client";
+      const kafka = new Kafka({ bootstrapServers: "127.0.0.1:1" });
+      let isLate = false;
+      setTimeout(() => ((isLate = true), kafka.close({ timeoutMs: 100 })), 700).unref();
+      await ${call}.catch(() => {});
+      console.log(isLate);
+    `;
+    const words = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
+    const options = { cwd: import.meta.dirname, timeout: 25_000 };
+    assert.equal((await run(process.execPath, words, options)).stdout, "true\n");
+  });
+}

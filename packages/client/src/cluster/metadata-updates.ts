@@ -103,8 +103,15 @@ export class MetadataUpdates {
     const isAtOnce = hasNews && !this.#hasFailed;
     const waitMs = isAtOnce ? 0 : this.#askedMs + retryBackoffMs - clock.monotonicMs();
     this.#timer?.cancel();
-    if (waitMs > 0) this.#timer = clock.schedule(waitMs, () => this.#begin());
+    if (waitMs > 0) this.#timer = this.#backOff(waitMs);
     else void this.#ask(this.#next);
+  }
+
+  /** Somebody waits. While no broker can be reached, no socket keeps the process alive for them. */
+  #backOff(waitMs: number): Timer {
+    const { clock } = this.#options;
+    const timers = [clock.keepAlive(), clock.schedule(waitMs, () => this.#begin())];
+    return { cancel: () => timers.forEach((timer) => timer.cancel()) };
   }
 
   async #ask(round: Round): Promise<void> {

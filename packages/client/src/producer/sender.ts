@@ -51,6 +51,8 @@ export class Sender {
   #hasSentUnanswered = false;
   #timer: Timer | undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
+  /** Held while batches wait: their leader may be gone, and with it the process's last socket. */
+  #alive: Timer | undefined;
 
   constructor(options: SenderOptions) {
     this.#options = options;
@@ -75,6 +77,7 @@ export class Sender {
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#timer?.cancel();
+    this.#alive?.cancel();
     const { cluster, lane } = this.#options;
     if (!this.#hasSentUnanswered) return;
     const asked = Array.from(this.#inFlight.keys(), (leaderId) =>
@@ -96,6 +99,15 @@ export class Sender {
 
   #run(): void {
     if (this.#isStopped) return;
+    this.#sendWhatIsDue();
+    if (this.#options.accumulator.waiting.size > 0) this.#alive ??= this.#clock.keepAlive();
+    else {
+      this.#alive?.cancel();
+      this.#alive = undefined;
+    }
+  }
+
+  #sendWhatIsDue(): void {
     const { accumulator, identity, cluster, settings } = this.#options;
     const nowMs = this.#clock.monotonicMs();
     this.#timerAtMs = Number.POSITIVE_INFINITY;
