@@ -39,7 +39,9 @@ export function parseWords(
       examplesText(commands.flatMap(({ declaration }) => firstOf(declaration))),
     );
   const groups = new Map<string, Program>();
-  for (const command of commands) {
+  // Setting up all commands takes a twentieth of a broker's start.
+  const named = commands.filter(({ declaration }) => declaration.words.split(" ")[0] === words[0]);
+  for (const command of named.length > 0 ? named : commands) {
     const sub = subProgram(command, program, groups);
     sub.action((...given: unknown[]) => {
       const { declaration } = command;
