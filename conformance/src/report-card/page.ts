@@ -2,7 +2,7 @@ import { kafkaVersion } from "../kafka/installation.ts";
 import { describeArrangement } from "./arranged-brokers.ts";
 import type { ForeignSuite } from "./foreign-suite.ts";
 import { type ClientResult, otherBrokers } from "./other-brokers.ts";
-import { type Dated, readResult } from "./results.ts";
+import { type Dated, readResult, resultsByHand } from "./results.ts";
 import { foreignSuites } from "./suites/all.ts";
 import { programs } from "./suites/programs.ts";
 import { reportedBugs } from "./suites/reported-bugs.ts";
@@ -20,9 +20,14 @@ interface Row
   readonly skippedCount: number;
 }
 
+const BY_HAND = "its repository, and were run by hand: no package holds them";
+
 /** The page, from the committed results. */
 export function reportCardPage(): string {
-  const rows = foreignSuites.flatMap((suite) => rowOf(suite) ?? []);
+  const rows: Row[] = [
+    ...foreignSuites.flatMap((suite) => rowOf(suite) ?? []),
+    ...resultsByHand<Row>().map((row) => ({ ...row, source: BY_HAND })),
+  ];
   const sum = (count: (row: Row) => number): string =>
     rows.reduce((all, row) => all + count(row), 0).toLocaleString("en");
   const failedCount = sum((row) => row.failedOnNaruAlone.length);
@@ -55,7 +60,7 @@ ${table(
     row.title,
     row.version,
     row.arrangement,
-    row.date,
+    row.source === BY_HAND ? `${row.date}, by hand` : row.date,
     `**${row.failedOnNaruAlone.length}**`,
     runCount(row),
     row.passedCount,
@@ -66,10 +71,7 @@ ${table(
 )}
 
 ${rows.map(details).join("\n")}
-### Not on the card yet
-
-No package holds the tests of librdkafka, aiokafka, KafkaJS and @platformatic/kafka.
-Those of KafkaJS have [a page of their own](kafkajs-suite.md).
+KafkaJS's tests with \`@naru/kafkajs\` in KafkaJS's place have [a page of their own](kafkajs-suite.md).
 
 ## Whole programs
 

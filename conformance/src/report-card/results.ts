@@ -15,6 +15,12 @@ export function readResult<T>(name: string): Dated<T> | undefined {
   return JSON.parse(fs.readFileSync(fileOf(name), "utf8")) as Dated<T>;
 }
 
+/** Of the suites that no package holds. Whoever has run one puts its result into `by-hand`. */
+export function resultsByHand<T>(): Dated<T>[] {
+  const files = fs.readdirSync(path.join(cardFolder, "results", "by-hand")).toSorted();
+  return files.flatMap((file) => readResult<T>(`by-hand/${path.parse(file).name}`) ?? []);
+}
+
 export function writeResult(name: string, result: object): void {
   const date = new Date().toISOString().slice(0, 10);
   fs.writeFileSync(fileOf(name), `${JSON.stringify({ date, ...result }, null, 2)}\n`);
