@@ -54,8 +54,7 @@ export async function speedTable(report: Report, options: TableOptions): Promise
   if (parts.length > 0) {
     setting.progress("warming up");
     await using field = await Field.start(setting);
-    const warmth = await warmUp(field);
-    if (warmth !== undefined) report.line(warmth);
+    for (const name of field.brokers.keys()) report.line(await warmUp(field, name));
     for (const [, part] of parts) for await (const row of part(field, setting)) rows.push(row);
     loads = field.measured;
   }
