@@ -110,3 +110,28 @@ story("a slow follower gets back in sync under steady load", async (cluster, kaf
   };
   await Promise.race([starting, write()]);
 });
+
+// Seed 11000618 found its kind. A fetch session tells a high watermark only once.
+story(
+  "a follower that has truncated learns the high watermark of a quiet partition",
+  async (cluster, kafka) => {
+    const { clock, links } = cluster.sim;
+    await kafka.producer().send({ topic: "t", value: "kept" });
+    await clock.after(100);
+    const lone = kafka.producer({ acks: "1" });
+    links.partition(["b1"], ["b2", "b3"]);
+    await lone.send({ topic: "t", value: "cut off" });
+    cluster.kill("b1");
+    links.heal();
+    await clock.after(1_000);
+    await cluster.start("b1");
+    await cluster.inSync(kafka, ["t"]);
+    await clock.after(2_000);
+    for (const name of ["b3", "b2"]) {
+      cluster.kill(name);
+      await clock.after(1_000);
+    }
+    const [end] = await kafka.admin().listOffsets([{ topic: "t", partition: 0 }]);
+    assert.equal(end!.offset, 1);
+  },
+);

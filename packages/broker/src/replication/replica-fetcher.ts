@@ -259,12 +259,21 @@ export class ReplicaFetcher {
         const followed = this.#followed.get(keyOf(topicId, answer.partitionIndex));
         // One that is new since the request is in another leader epoch than this answer.
         if (followed?.isNew === false) working.push(this.#take(followed, answer, connection));
+        else this.#askAgain();
       }
     }
     // All of them end before the next fetch, also when one has failed: a log is cut off once.
     const ends = await Promise.allSettled(working);
     const failed = ends.find((each) => each.status === "rejected");
     if (failed !== undefined) throw failed.reason;
+  }
+
+  /**
+   * A response's high watermark was not taken over, and a session tells it only once. On a quiet
+   * partition this replica would never learn it, and could not serve as a leader without followers.
+   */
+  #askAgain(): void {
+    this.#session.renew();
   }
 
   /** No wait with a new partition, so that this Fetch is not interrupted; none beyond a retry. */
@@ -300,9 +309,10 @@ export class ReplicaFetcher {
         followed.backoffMs = 0;
         followed.problem = undefined;
       } else this.#backOff(followed, `it could not be appended: ${outcome}`);
-    } else if (step.kind === "truncate")
+    } else if (step.kind === "truncate") {
+      this.#askAgain();
       await (followed.working = this.#truncate(partition, step.offset));
-    else if (step.kind === "find-start") await this.#findStart(followed, connection);
+    } else if (step.kind === "find-start") await this.#findStart(followed, connection);
     else if (step.kind === "wait") this.#backOff(followed, undefined);
     else this.#backOff(followed, refusalText(this.#options.leaderId, error));
   }

@@ -47,7 +47,7 @@ export interface LogIdentity {
 const OPEN_SEGMENTS_MAX = 32;
 /** A new log waits for several syncs, and later metadata, such as an election, waits behind it. */
 const OPENS_AT_ONCE = 8;
-/** A log that closes cleanly waits for six syncs, and a file system takes those of many together. */
+/** A log that closes cleanly waits for six syncs. A file system takes those of many together. */
 const CLOSES_AT_ONCE = 16;
 
 /** The logs of a data folder, and the four checkpoint files with their offsets. */
