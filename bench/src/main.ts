@@ -6,7 +6,7 @@ import { Report } from "./measure/report.ts";
 import { questions } from "./questions/all.ts";
 import { partNames, speedTable } from "./table/speed-table.ts";
 
-const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the table: how fast are we?
+const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the table
        npm run bench -- QUESTION... [options]                 a closer look at one subject
 
   --quick          fewer rounds and sizes: ten minutes at most

@@ -1,6 +1,5 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { pathToFileURL } from "node:url";
 import { newFolder } from "../../../conformance/src/runner/folders.ts";
 import { until } from "../../../conformance/src/runner/waiting.ts";
 
@@ -11,7 +10,7 @@ export class LoopDelay {
   readonly #file = path.join(newFolder("bench-loop"), "longest");
   readonly env = {
     LOOP_DELAY_FILE: this.#file,
-    NODE_OPTIONS: `--import=${pathToFileURL(path.join(import.meta.dirname, "loop-delay.mjs")).href}`,
+    NODE_OPTIONS: `--import=${import.meta.resolve("./loop-delay.mjs")}`,
   };
 
   /** Begins to watch. The function that it returns ends that, and gives the longest turn in ms. */

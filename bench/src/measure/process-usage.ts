@@ -26,7 +26,7 @@ export function memoryOf(pid: number): { nowMb: number; peakMb: number } {
   return { nowMb: megabytes("VmRSS"), peakMb: megabytes("VmHWM") };
 }
 
-/** Starts counting a process's processor time, to the nanosecond; the function gives its seconds. */
+/** Starts counting a process's processor time, to the nanosecond. The function gives seconds. */
 export function countCpu(pid: number): () => number {
   const before = threadSeconds(pid);
   // A thread that ends meanwhile is missed. The brokers keep theirs.

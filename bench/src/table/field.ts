@@ -14,7 +14,7 @@ import { inTurns, type Setting } from "./setting.ts";
 
 const WARM_SHARE = 0.5;
 const CALM_STEP_MS = 30;
-const CALM_STEPS_MAX = 50;
+const CALM_STEPS_MAX = 12;
 const CALM_CORES = 0.15;
 
 /** Deleted topics go at once, and a group forms without a wait. */

@@ -27,7 +27,7 @@ export interface Load {
 }
 
 /** A turn of a raw load lasts so long. */
-export const TURN_MS = 600;
+export const TURN_MS = 500;
 const BOUND_SHARE = 0.9;
 const MB = 2 ** 20;
 

@@ -33,9 +33,11 @@ const loadedParts: Readonly<
 };
 export const partNames = ["start", ...Object.keys(loadedParts)];
 
-const LEGEND = `"ours" is two equal brokers together. A ratio is ours by the peer's, and "same" within the difference
-of the two; "noisy": they differ by more than 20 %; "load-bound": the load needed a whole core.
-A raw load has 4 connections with 5 requests under way on each, unless its row says otherwise.`;
+const LEGEND = `
+"ours" is two equal brokers together. A ratio is ours by the peer's, and "same" within the
+difference of the two. "noisy": they differ by more than 20 %. "load-bound": the load needed a whole
+core. A raw load has 4 connections with 5 requests under way on each, unless its row says otherwise;
+fetches have 2 with 1, commits 20 with 1.`;
 
 export interface TableOptions {
   readonly isQuick: boolean;

@@ -1,10 +1,18 @@
 import { temporaryTopic } from "../load/topics.ts";
+import type { WarmTools } from "../load/warm-tools.ts";
 import { countCpu } from "../measure/process-usage.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import type { Field } from "./field.ts";
 import { KAFKA } from "./figure.ts";
 import type { Load } from "./load.ts";
-import { ONE_RECORD, rawCommits, rawFetch, rawProduce, SMALL_RECORDS } from "./loads.ts";
+import {
+  ONE_RECORD,
+  rawCommits,
+  rawFetch,
+  rawProduce,
+  SMALL_RECORDS,
+  toolProduce,
+} from "./loads.ts";
 
 /** The rate still rises while a pass beats the best one before it by this factor. */
 const RISE = 1.05;
@@ -12,7 +20,7 @@ const FLAT_PASSES = 3;
 const PASSES_MAX = 30;
 const OUR_PASSES_MAX = 4;
 
-const loads: readonly Load[] = [
+const rawLoads: readonly Load[] = [
   rawProduce("small", ONE_RECORD),
   rawProduce("large", SMALL_RECORDS),
   rawFetch("fetch", { ...SMALL_RECORDS, writtenMb: 8, readMb: 4 }),
@@ -31,19 +39,31 @@ export async function warmUp(field: Field, name: string): Promise<string> {
     Math.max(...rates.slice(-FLAT_PASSES)) < RISE * Math.max(...rates.slice(0, -FLAT_PASSES));
   // Ours is compiled after a few seconds, and a pass that rises by chance would only cost time.
   const passesMax = name === KAFKA ? PASSES_MAX : OUR_PASSES_MAX;
-  while (rates.length < passesMax && !isFlat()) rates.push(await pass(broker, field.newTopic()));
+  while (rates.length < passesMax && !isFlat()) rates.push(await pass(field, broker));
   const seconds = Math.round((performance.now() - startMs) / 1_000);
   const rise = (Math.max(...rates) / rates[0]!).toFixed(1);
   const end = name !== KAFKA || isFlat() ? "" : ", AND STILL ROSE";
   return `${name} was warmed up for ${seconds} s: its rate became ${rise} times the first${end}.`;
 }
 
+/** Kafka's tool speaks newer versions than the raw loads, and its own JVM gets warm, too. */
+function toolLoad(tools: WarmTools): Load {
+  const producer = { acks: "1", "batch.size": "4096" };
+  return toolProduce("tool", tools, {
+    partitions: 1,
+    records: 8_000,
+    recordBytes: 1_024,
+    producer,
+  });
+}
+
 /** The geometric mean of the loads' requests a CPU-second. */
-async function pass(broker: MeasuredBroker, topic: string): Promise<number> {
+async function pass(field: Field, broker: MeasuredBroker): Promise<number> {
+  const loads = field.tools === undefined ? rawLoads : [...rawLoads, toolLoad(field.tools)];
   await using stack = new AsyncDisposableStack();
   let product = 1;
   for (const load of loads) {
-    const turn = { broker, topic: `${topic}-${load.name}`, share: 1 };
+    const turn = { broker, topic: field.newTopic(), share: 1 };
     stack.use(await temporaryTopic(broker, { topic: turn.topic, partitions: 1 }));
     await load.prepare?.(turn);
     const cpuSeconds = countCpu(broker.pid);

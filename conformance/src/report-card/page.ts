@@ -71,7 +71,8 @@ ${table(
 )}
 
 ${rows.map(details).join("\n")}
-KafkaJS's tests with \`@naru/kafkajs\` in KafkaJS's place have [a page of their own](kafkajs-suite.md).
+KafkaJS's tests with \`@naru/kafkajs\` in KafkaJS's place have
+[a page of their own](kafkajs-suite.md).
 
 ## Whole programs
 

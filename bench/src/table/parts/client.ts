@@ -30,16 +30,16 @@ const slowly = { kafkajs: 3_000, platformatic: 3_000, "kafka-ts": 60_000 };
 const single: Case = { kind: "single", records: 150_000, fewer: slowly };
 const hundred: Case = {
   kind: "hundred",
-  records: 600_000,
+  records: 400_000,
   fewer: { kafkajs: 60_000, platformatic: 120_000, "kafka-ts": 150_000 },
 };
 const consume: Case = {
   kind: "consume",
   records: 2_000_000,
-  fewer: { kafkajs: 400_000, platformatic: 400_000, "kafka-ts": 600_000 },
+  fewer: { kafkajs: 300_000, platformatic: 600_000, "kafka-ts": 300_000 },
 };
 
-/** Our client beside the others, a process each: acks=all, values of 100 B, on Kafka if it is there. */
+/** Our client beside the others, a process each: acks=all, 100 B, on Kafka if it is there. */
 export async function* clientRows(field: Field, setting: Setting): AsyncGenerator<Row> {
   const program = await compiled("clients");
   const programs = new Map([OURS, OURS_AGAIN, ...peers].map((name) => [name, program]));

@@ -4,7 +4,7 @@ import type { Measured } from "../load.ts";
 import { LARGE_RECORDS, rawCommits, rawProduce, toolProduce } from "../loads.ts";
 import type { Row } from "../row.ts";
 
-/** What ours acknowledges from the disk, and Kafka from the page cache unless it is told to flush. */
+/** Ours acknowledges from the disk, Kafka from the page cache unless it is told to flush. */
 export async function* durableRows(field: Field): AsyncGenerator<Row> {
   const options = { others: [KAFKA_FLUSHING], countsMachine: true };
   const raw = rawProduce("acks=all, raw, 1 KB, 6 partitions", {

@@ -3,9 +3,9 @@ import { LIMIT } from "../figure.ts";
 import { LARGE_RECORDS, rawFetch, SMALL_RECORDS } from "../loads.ts";
 import type { Row } from "../row.ts";
 
-/** Ours holds the newest records in memory (`naru.hot.tail.bytes`), and reads the rest from files. */
+/** Ours holds the newest records in memory (`naru.hot.tail.bytes`), and reads older ones. */
 const NEWEST = { writtenMb: 16, readMb: 15 };
-const OLDER = { writtenMb: 170, readMb: 100 };
+const OLDER = { writtenMb: 130, readMb: 60 };
 
 export async function* fetchRows(field: Field): AsyncGenerator<Row> {
   const newest = await field.measure(

@@ -2,7 +2,7 @@ import { endToEnd } from "../../load/raw/end-to-end.ts";
 import type { Field } from "../field.ts";
 import type { Row } from "../row.ts";
 
-const TURN_MS = 1_200;
+const TURN_MS = 1_000;
 
 /** From a producer's request to the consumer's response. */
 export async function* latencyRows(field: Field): AsyncGenerator<Row> {

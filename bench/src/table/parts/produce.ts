@@ -4,8 +4,8 @@ import { ONE_RECORD, rawProduce, SMALL_RECORDS, toolProduce } from "../loads.ts"
 import type { Row } from "../row.ts";
 
 const toolSizes = [
-  { size: "1 KB", recordBytes: 1_024, records: 80_000 },
-  { size: "100 B", recordBytes: 100, records: 500_000 },
+  { size: "1 KB", recordBytes: 1_024, records: 60_000 },
+  { size: "100 B", recordBytes: 100, records: 400_000 },
 ];
 
 /** Batches, with acks=1. */

@@ -19,11 +19,18 @@ import { ONE_RECORD } from "../loads.ts";
 import type { Row } from "../row.ts";
 import { inTurns, type Setting } from "../setting.ts";
 
-const IDLE_MS = 4_000;
+/** A broker is idle once it has collected the garbage of its start. */
+const CALM_MS = 10_000;
+const IDLE_MS = 3_000;
 const SETTLE_MS = 1_000;
 const MANY = 1_000;
-/** Ours is started so often for each start of Kafka. */
-const SHORT_STARTS = 3;
+
+interface Started {
+  readonly name: string;
+  readonly contestant: Contestant;
+  readonly broker: MeasuredBroker;
+  readonly atMs: number;
+}
 
 class Figures {
   readonly listens = new Figure();
@@ -37,19 +44,12 @@ class Figures {
   readonly manyConnectionsMb = new Figure();
 }
 
-/** Starts and idling. Each broker runs alone here. */
+/** Starts and idling. No load runs meanwhile. */
 export async function startRows(setting: Setting): Promise<Row[]> {
   const found = new Figures();
-  for (const [name, contestant] of inTurns([...setting.contestants], setting.longRounds)) {
-    setting.progress(`starts of ${name}`);
-    for (let left = name === KAFKA ? 0 : SHORT_STARTS - 1; left > 0; left -= 1)
-      await remove(await threeStarts(name, contestant, found));
-    const broker = await threeStarts(name, contestant, found);
-    await idle(name, broker, found);
-    await remove(await grown({ name, contestant, broker }, found));
-    const bare = await timed(limit, newFolder("bench-start"), untilListening);
-    found.listens.add(LIMIT, bare.ms);
-    await remove(bare.broker);
+  for (let round = 0; round < setting.longRounds; round += 1) {
+    const contestants = [...setting.contestants];
+    await oneRound(round % 2 === 0 ? contestants : contestants.toReversed(), setting, found);
   }
   const first = "ms from process start to first record";
   const absolute = (atMost: number) => ({ atMost, isAbsolute: true }) as const;
@@ -68,6 +68,29 @@ export async function startRows(setting: Setting): Promise<Row[]> {
     { question: "MB with 1,000 partitions", figure: found.manyPartitionsMb, aim: below },
     { question: "MB with 1,000 idle connections", figure: found.manyConnectionsMb, aim: below },
   ];
+}
+
+async function oneRound(
+  contestants: readonly [string, Contestant][],
+  { progress }: Setting,
+  found: Figures,
+): Promise<void> {
+  const started: Started[] = [];
+  for (const [name, contestant] of contestants) {
+    progress(`starts of ${name}`);
+    if (name !== KAFKA) await remove(await threeStarts(name, contestant, found));
+    const broker = await threeStarts(name, contestant, found);
+    started.push({ name, contestant, broker, atMs: performance.now() });
+    const bare = await timed(limit, newFolder("bench-start"), untilListening);
+    found.listens.add(LIMIT, bare.ms);
+    await remove(bare.broker);
+  }
+  await Promise.all(started.map((each) => idle(each, found)));
+  for (const each of started) {
+    progress(`1,000 connections and partitions of ${each.name}`);
+    await connected(each, found);
+    await remove(await grown(each, found));
+  }
 }
 
 async function timed(
@@ -104,12 +127,15 @@ async function threeStarts(
   return start(found.killed);
 }
 
-async function idle(name: string, broker: MeasuredBroker, found: Figures): Promise<void> {
-  await after(SETTLE_MS);
+async function idle({ name, broker, atMs }: Started, found: Figures): Promise<void> {
+  await after(Math.max(0, atMs + CALM_MS - performance.now()));
   const cpuSeconds = countCpu(broker.pid);
   await after(IDLE_MS);
   found.idlePercent.add(name, (100 * cpuSeconds()) / (IDLE_MS / 1_000));
   found.idleMb.add(name, memoryOf(broker.pid).nowMb);
+}
+
+async function connected({ name, broker }: Started, found: Figures): Promise<void> {
   const sockets: net.Socket[] = [];
   while (sockets.length < MANY) {
     sockets.push(net.connect(broker.port, broker.host));
@@ -122,7 +148,7 @@ async function idle(name: string, broker: MeasuredBroker, found: Figures): Promi
 
 /** Gives the broker a record in each of 1,000 partitions, and starts it again. */
 async function grown(
-  { name, contestant, broker }: { name: string; contestant: Contestant; broker: MeasuredBroker },
+  { name, contestant, broker }: Started,
   found: Figures,
 ): Promise<MeasuredBroker> {
   await temporaryTopic(broker, { topic: "many", partitions: MANY });
