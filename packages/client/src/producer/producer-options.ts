@@ -41,6 +41,7 @@ const ORDERED_IN_FLIGHT_MAX = 5;
 /** Fills in the defaults; throws a ConfigError that names every wrong option. */
 export function producerSettings(options: ProducerOptions): ProducerSettings {
   const { fence, ...allKeys } = options;
+  checkFence(fence);
   const { partitionerClass, ...keys } = allKeys;
   const own = typeof partitionerClass === "function" ? partitionerClass : undefined;
   const { values, given } = readOptions(producerConfigs, own === undefined ? allKeys : keys, {
@@ -64,6 +65,13 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
         ? partitionerNamed(values.partitionerClass)!
         : () => new CustomPartitioner(own),
   };
+}
+
+function checkFence(fence: unknown): void {
+  if (fence === undefined || typeof fence === "function") return;
+  throw new TypeError(
+    `fence is a ${typeof fence}, expected a function that returns an error or undefined.`,
+  );
 }
 
 function checksOf(options: ProducerOptions): ConfigCheck<Values>[] {

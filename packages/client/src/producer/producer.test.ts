@@ -394,3 +394,11 @@ test("a fence stops the retry of a record, which fails with its error", async ()
   await assert.rejects(cluster.run(producer.send({ topic: "t", value: "v0" })), error);
   assert.equal(produce.requests.length, 1);
 });
+
+test("a fence that is no function is refused", async () => {
+  const [cluster] = await startLeaders();
+  assert.throws(
+    () => new Producer(cluster.client(), { fence: true as never }),
+    /fence is a boolean, expected a function/,
+  );
+});
