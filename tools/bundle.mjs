@@ -60,6 +60,10 @@ async function bundle(files) {
     banner: {
       js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url);",
     },
+    // V8 keeps the whole text, and two bytes a character once a comment has a diagram. Names stay,
+    // for the sake of stack traces.
+    minifyWhitespace: true,
+    lineLimit: 160,
     sourcemap: true,
     sourcesContent: false,
     metafile: true,

@@ -20,6 +20,12 @@ import type { Requester, RequestDispatch } from "./request-dispatch.ts";
 import type { MemoryOwner, RequestMemory } from "./request-memory.ts";
 import { ServedRequest, type RequestHead } from "./served-request.ts";
 
+/**
+ * After so many bytes a connection is not read until the end of the turn. Node reads a busy socket
+ * 32 times in a row, and every other client would wait for it.
+ */
+const TURN_BYTES_MAX = 1_048_576;
+
 const bareMessageHead: RequestHead = {
   apiName: "SaslAuthenticate",
   apiVersion: 0,
@@ -61,8 +67,8 @@ export interface SharedByConnections {
  *     └──────────────────────────────────────────────────────────────────────────^
  *
  * Reading pauses while a frame waits for its turn or for the end of a throttle, while the peer does
- * not read its responses, while the memory for requests is used up, and for good once the
- * connection is ending.
+ * not read its responses, while the memory for requests is used up, for the rest of a turn after
+ * each MiB, and for good once the connection is ending.
  */
 export class ClientConnection implements Receiver, FrameSink, Requester, MemoryOwner, LoginOwner {
   readonly clientHost: string;
@@ -82,6 +88,8 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
   #rest: { readonly timer: Timer; readonly untilMs: number } | undefined;
   /** The size of the last frame, whose content a login keeps while it checks it. */
   #frameBytes = 0;
+  /** Received since the connection last gave way to the others. */
+  #turnBytes = 0;
   #state: "open" | "ending" | "over" = "open";
   #isPaused = false;
   /** Ending because the server closes, not because of what the client sent. */
@@ -119,7 +127,10 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
 
   received(bytes: Uint8Array): void {
     if (this.#state !== "open") return;
+    const hadShare = this.#hasHadShare;
+    this.#turnBytes += bytes.length;
     this.#frames.received(bytes);
+    if (this.#hasHadShare && !hadShare) this.#giveWay();
     this.#afterFrames();
   }
 
@@ -332,8 +343,20 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
     this.#afterFrames();
   }
 
+  get #hasHadShare(): boolean {
+    return this.#turnBytes >= TURN_BYTES_MAX;
+  }
+
+  #giveWay(): void {
+    this.#shared.clock.atEndOfTurn(() => {
+      this.#turnBytes = 0;
+      this.#afterFrames();
+    });
+  }
+
   #updateReading(): boolean {
     const mayRead =
+      !this.#hasHadShare &&
       !this.#frames.hasWaitingFrame &&
       !this.#isBacklogged() &&
       (this.#frames.leftOverBytes === 0 || this.#shared.memory.mayReceive(this));

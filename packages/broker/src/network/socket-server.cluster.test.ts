@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import * as net from "node:net";
 import { test } from "node:test";
+import { setImmediate as nextTurn } from "node:timers/promises";
 
 import { nodeRuntime } from "@naru/runtime/node";
 
@@ -13,6 +14,7 @@ import { SocketServer } from "./socket-server.ts";
 
 const ECHO = 3;
 const SUM = 10;
+const MIB = 1_048_576;
 
 /** Adds up the bytes of its body, so that one wrong byte shows. */
 const sumApi: Api<Uint8Array, number> = {
@@ -111,6 +113,22 @@ for (const receiveBy of ["onread", "data"] as const) {
     await server.close(0);
   });
 }
+
+test("a busy connection gives way to the others after a MiB", async () => {
+  const { server, port } = await start("onread");
+  const client = new Client(port);
+  const frame = sumRequest(bytesOf(MIB / 16, 0), 0);
+  const frameCount = 512;
+  client.socket.write(Buffer.concat(Array.from({ length: frameCount }, () => frame)));
+  let mostInTurn = 0;
+  for (let served = 0; served < frameCount; served = server.stats.requests) {
+    await nextTurn();
+    mostInTurn = Math.max(mostInTurn, server.stats.requests - served);
+  }
+  client.socket.destroy();
+  await server.close(0);
+  assert.ok(mostInTurn <= 18, `one turn served ${mostInTurn} frames of 64 KiB`);
+});
 
 test("a hundred idle connections, half a frame, garbage and 2 GiB announced harm nobody", async () => {
   const { server, lines, port } = await start("onread", { frameTimeoutMs: 300 });
