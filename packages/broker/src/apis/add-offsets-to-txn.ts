@@ -10,6 +10,7 @@ import {
   type AddOffsetsToTxnResponseDraft,
 } from "@naru/protocol/messages/add-offsets-to-txn";
 import { addPartitions } from "../coordinator/transaction/add-partitions.ts";
+import { isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { LaterResponse } from "../network/later-response.ts";
 import { onGroup, onTransactionalId } from "../security/needs.ts";
@@ -63,6 +64,7 @@ function handleAddOffsetsToTxn(
         response(fencedInVersion(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION)),
       );
     },
+    isAhead: (state) => isProducerAhead(state, call),
     failed: response,
   });
 }

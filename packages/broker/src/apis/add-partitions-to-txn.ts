@@ -17,6 +17,7 @@ import {
   verifyPartitions,
   type AddPartitions,
 } from "../coordinator/transaction/add-partitions.ts";
+import { isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
 import type { TopicPartition } from "../coordinator/transaction/partition-set.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import { may, type Caller } from "../security/access.ts";
@@ -142,6 +143,7 @@ async function ask(
         : all(addPartitions(context, call));
       context.step.reply(to, found);
     },
+    isAhead: (state) => isProducerAhead(state, call),
     failed: all,
   });
   return resultsOf(topics, (_partition, index) => errors?.[index] ?? "UNKNOWN_SERVER_ERROR");

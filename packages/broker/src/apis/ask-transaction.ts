@@ -7,10 +7,7 @@ import type { ApiBroker } from "./api-broker.ts";
 export function askTransaction<Response>(
   { transactions }: Pick<ApiBroker, "transactions">,
   transactionalId: string,
-  request: {
-    readonly run: TransactionRequest<Response>["run"];
-    readonly failed: (error: ErrorName) => Response;
-  },
+  request: Pick<TransactionRequest<Response>, "run" | "failed" | "isAhead">,
 ): LaterResponse<Response> {
   const later = new LaterResponse<Response>();
   transactions.shards.run(transactionalId, {

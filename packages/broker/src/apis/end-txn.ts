@@ -12,6 +12,7 @@ import {
 } from "@naru/protocol/messages/end-txn";
 import { endTransactionV2 } from "../coordinator/transaction/end-transaction-v2.ts";
 import { endTransaction } from "../coordinator/transaction/end-transaction.ts";
+import { isEndAhead, isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
 import {
   noIdentity,
   type ProducerIdentity,
@@ -54,11 +55,15 @@ async function end(
   // A producer whose epochs are used up gets a new producer id.
   if (bumpsEpoch) await broker.producerIdAtHand();
   const outcome = committed ? "COMMIT" : "ABORT";
+  const sender = { transactionalId, producerId, producerEpoch };
+  // Such an abort is written also without a transaction, which a deposed coordinator cannot do.
+  const isAhead = bumpsEpoch && !committed ? isProducerAhead : isEndAhead;
   const identity = await askTransaction<ProducerIdentity>(broker, transactionalId, {
     run: (context, to) => {
-      const call = { transactionalId, producerId, producerEpoch, outcome, to } as const;
+      const call = { ...sender, outcome, to } as const;
       (bumpsEpoch ? endTransactionV2 : endTransaction)(context, call);
     },
+    isAhead: (state) => isAhead(state, sender),
     failed: noIdentity,
   });
   return identity ?? noIdentity("UNKNOWN_SERVER_ERROR");

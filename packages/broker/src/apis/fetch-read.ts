@@ -41,6 +41,8 @@ export interface ReadPartition {
   readonly readableBytes: number;
 }
 
+type FetchCaller = Caller & { readonly receivedMs: number };
+
 /** The follower that sends this Fetch; undefined for a consumer. */
 export interface FetchingFollower {
   readonly replicaId: number;
@@ -86,7 +88,7 @@ export class FetchRead {
   readonly #broker: FetchBroker;
   readonly #version: number;
   readonly #isCommitted: boolean;
-  readonly #caller: Caller;
+  readonly #caller: FetchCaller;
   readonly #follower: FetchingFollower | undefined;
   readonly #reads: ReadResult[] = [];
   /** The rack of a consumer that may be sent to a follower, else empty. */
@@ -99,7 +101,7 @@ export class FetchRead {
 
   constructor(
     broker: FetchBroker,
-    options: { request: FetchRequest; version: number; caller: Caller; listenerName: string },
+    options: { request: FetchRequest; version: number; caller: FetchCaller; listenerName: string },
   ) {
     this.#broker = broker;
     this.#version = options.version;
@@ -282,7 +284,15 @@ export class FetchRead {
     const isPresent = this.#broker.image().brokers.get(replicaId)?.epoch === brokerEpoch;
     if (!isPresent || fetchOffset < logStartOffset || fetchOffset > logEndOffset) return;
     const nowMs = clock.monotonicMs();
-    partition.followerFetched({ replicaId, brokerEpoch, offset: fetchOffset, startOffset, nowMs });
+    const { receivedMs } = this.#caller;
+    partition.followerFetched({
+      replicaId,
+      brokerEpoch,
+      offset: fetchOffset,
+      startOffset,
+      nowMs,
+      receivedMs,
+    });
   }
 
   #endFor(partition: Partition): number {

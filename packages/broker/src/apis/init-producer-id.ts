@@ -12,6 +12,7 @@ import {
   type InitProducerIdResponseDraft,
 } from "@naru/protocol/messages/init-producer-id";
 import { initProducerId } from "../coordinator/transaction/init-producer-id.ts";
+import { isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
 import {
   noIdentity,
   type ProducerIdentity,
@@ -94,6 +95,7 @@ async function identifyTransactional(
   const expected = producerId === NONE ? undefined : { producerId, producerEpoch };
   const identity = await askTransaction<ProducerIdentity>(broker, transactionalId, {
     run: (context, to) => initProducerId(context, { transactionalId, timeoutMs, expected, to }),
+    isAhead: expected && ((state) => isProducerAhead(state, { transactionalId, ...expected })),
     failed: noIdentity,
   });
   return identity ?? noIdentity("UNKNOWN_SERVER_ERROR");

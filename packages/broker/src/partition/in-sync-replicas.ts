@@ -34,6 +34,8 @@ export interface FollowerFetch {
   /** The follower's broker epoch: which of its lives has fetched. */
   readonly brokerEpoch: number;
   readonly nowMs: number;
+  /** When the request came; it may have waited since. Default: `nowMs`. */
+  readonly receivedMs?: number;
 }
 
 export interface WantedReplica {
@@ -59,6 +61,8 @@ interface Follower {
   /** When it last had all that the leader had. */
   caughtUpMs: number;
   fetchedMs: number;
+  /** When its last request came. */
+  receivedMs: number;
   /** The leader's end at its last fetch. */
   leaderEndOffset: number;
   /** Its last fetch began where the leader had ended at the one before. */
@@ -120,6 +124,7 @@ export class InSyncReplicas {
         startOffset: -1,
         brokerEpoch: -1,
         fetchedMs: 0,
+        receivedMs: 0,
         leaderEndOffset: 0,
         keepsUp: false,
         isAwaited: false,
@@ -179,7 +184,15 @@ export class InSyncReplicas {
     follower.startOffset = fetch.startOffset ?? -1;
     follower.brokerEpoch = brokerEpoch;
     follower.fetchedMs = nowMs;
+    follower.receivedMs = fetch.receivedMs ?? nowMs;
     follower.leaderEndOffset = leaderEndOffset;
+  }
+
+  /** Whether each follower that counts has sent a Fetch after this time: none led by then. */
+  allFollowAfter(timeMs: number): boolean {
+    return [...this.#followers].every(
+      ([id, { receivedMs }]) => receivedMs > timeMs || !this.counts(id),
+    );
   }
 
   /** How far the high watermark may rise, given the leader's own end; undefined: not at all. */

@@ -11,6 +11,9 @@ import type { Partition } from "../partition/partition.ts";
 /** How long a load may hold up the event loop at a time. */
 const LOAD_SLICE_MS = 5;
 const ACKS_ALL = -1;
+/** An idle follower fetches every 500 ms, and one that is silent for 30 s is out of sync. */
+const CONFIRM_STEP_MS = 50;
+const CONFIRM_MS_MAX = 30_000;
 
 const ownRecords = { origin: "coordinator" } as const;
 
@@ -92,6 +95,16 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
       ...(write === undefined ? ownRecords : claimOf(write)),
       done: (outcome) => done(outcome),
     });
+  }
+
+  confirmLeader(done: (isLeader: boolean) => void): void {
+    const askedMs = this.#clock.monotonicMs();
+    const look = (): void => {
+      if (!this.#isElected || this.#clock.monotonicMs() > askedMs + CONFIRM_MS_MAX) done(false);
+      else if (this.#partition.inSync.allFollowAfter(askedMs)) done(true);
+      else this.#clock.schedule(CONFIRM_STEP_MS, look);
+    };
+    look();
   }
 
   get #isElected(): boolean {

@@ -48,6 +48,10 @@ export class MemoryLog implements CoordinatorLog {
     return error;
   }
 
+  confirmLeader(done: (isLeader: boolean) => void): void {
+    done(true);
+  }
+
   append(batch: Uint8Array, done: (error: ErrorName) => void): void {
     const error = this.nextError;
     this.nextError = "NONE";

@@ -56,6 +56,11 @@ export interface CoordinatorLog {
    */
   readonly commitTimeoutMs?: number | undefined;
   /**
+   * Finds out whether the followers still follow this broker, which may have been deposed without
+   * knowing it. Without followers `done` is called at once.
+   */
+  confirmLeader(done: (isLeader: boolean) => void): void;
+  /**
    * Appends one batch. `done` is called once, when the batch is durable or was refused, in the
    * order of the appends.
    */

@@ -65,6 +65,10 @@ export class AskedLog implements CoordinatorLog {
     return this.refusal;
   }
 
+  confirmLeader(done: (isLeader: boolean) => void): void {
+    done(true);
+  }
+
   append(batch: Uint8Array, done: (error: ErrorName) => void): void {
     this.batches.push(batch);
     this.open.push(done);

@@ -56,6 +56,11 @@ export interface ShardRequest<State, Rec, Timer, Response, Effect = never> {
    * it waits for no others: heartbeats go on while commits wait for replicas.
    */
   readonly dependsOn?: ((record: Rec) => boolean) | undefined;
+  /**
+   * Whether the request speaks of something that the state lacks. A newer coordinator may have it,
+   * so the response leaves only once this broker is sure to lead.
+   */
+  readonly isAhead?: ((state: State) => boolean) | undefined;
 }
 
 export interface ShardOptions<State, Rec, Timer, Effect = never> {
@@ -153,12 +158,11 @@ export class Shard<State, Rec, Timer, Effect = never> {
       request.done(request.failed(error === "NONE" ? "COORDINATOR_NOT_AVAILABLE" : error));
       return;
     }
-    const open = new OpenRequest({
-      failed: (failure) => request.failed(failure),
-      done: (response) => request.done(response as Response),
-    });
-    this.#open.add(open);
     const { state } = this.#machine;
+    const open = new OpenRequest(
+      request.isAhead?.(state) === true ? this.#onceConfirmed(request) : request,
+    );
+    this.#open.add(open);
     this.#step(
       (step) => request.run({ state, step }, open as ReplyTo<Response>),
       write,
@@ -188,6 +192,16 @@ export class Shard<State, Rec, Timer, Effect = never> {
     );
     const replies: Reply[] = [{ to: open as ReplyTo<never>, response: "NONE" }];
     this.#appendBatch(batch, { replies, effects: [] }, write);
+  }
+
+  #onceConfirmed(request: Responder): Responder {
+    return {
+      failed: (error) => request.failed(error),
+      done: (response) =>
+        this.#options.log.confirmLeader((isLeader) =>
+          request.done(isLeader ? response : request.failed("NOT_COORDINATOR")),
+        ),
+    };
   }
 
   #requestError(write: TransactionalWrite | undefined): ErrorName {
@@ -397,12 +411,14 @@ interface Append<Rec, Effect> extends Outgoing<Effect> {
   outcome: ErrorName | undefined;
 }
 
+type Responder = Pick<ShardRequest<unknown, unknown, unknown, unknown>, "failed" | "done">;
+
 /** The object behind a `ReplyTo`. */
 class OpenRequest {
   timeout: ClockTimer | undefined;
-  readonly #request: { failed(error: ErrorName): unknown; done(response: unknown): void };
+  readonly #request: Responder;
 
-  constructor(request: { failed(error: ErrorName): unknown; done(response: unknown): void }) {
+  constructor(request: Responder) {
     this.#request = request;
   }
 

@@ -6,6 +6,7 @@ import type { Shard, ShardRequest } from "../runtime/shard.ts";
 import { Shards } from "../runtime/shards.ts";
 import { addOrVerifyPartitions, type WrittenPartitions } from "./add-partitions.ts";
 import { completeWhenWritten, handleMarkerResult } from "./complete-transaction.ts";
+import { isProducerAhead } from "./is-ahead.ts";
 import type { TopicPartition } from "./partition-set.ts";
 import { TransactionMachine } from "./transaction-machine.ts";
 import type { TransactionRecord } from "./transaction-record.ts";
@@ -88,6 +89,7 @@ export class TransactionCoordinator {
     }
     this.shards.run<readonly ErrorName[]>(transactionalId, {
       run: (context, to) => context.step.reply(to, addOrVerifyPartitions(context, written)),
+      isAhead: (state) => isProducerAhead(state, written),
       failed,
       done,
     });

@@ -1,0 +1,28 @@
+import type { TransactionShardState } from "./transaction-shard-state.ts";
+import { isIdle } from "./transaction-state.ts";
+
+interface Sender {
+  readonly transactionalId: string;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+}
+
+/**
+ * Whether a producer may have its id or epoch from a newer coordinator. A deposed coordinator that
+ * answered it from its own state would end it with PRODUCER_FENCED.
+ */
+export function isProducerAhead(state: TransactionShardState, sender: Sender): boolean {
+  const metadata = state.transactions.get(sender.transactionalId);
+  if (metadata?.producerId !== sender.producerId) return true;
+  return sender.producerEpoch > metadata.producerEpoch;
+}
+
+/**
+ * The same for EndTxn, whose transaction may also have begun at a newer coordinator. Before
+ * transaction.version 2 a deposed one would take its commit for a retry, and acknowledge it.
+ */
+export function isEndAhead(state: TransactionShardState, sender: Sender): boolean {
+  const metadata = state.transactions.get(sender.transactionalId);
+  const isUnbegun = metadata?.producerEpoch === sender.producerEpoch && isIdle(metadata.state);
+  return isUnbegun || isProducerAhead(state, sender);
+}

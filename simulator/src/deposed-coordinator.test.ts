@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { apiCall, openConnection } from "@naru/connection";
+import { apis, errorByCode } from "@naru/protocol";
+import { decodeEndTxnResponse, encodeEndTxnRequest } from "@naru/protocol/messages/end-txn";
+import { BROKERS, CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
+
+const endCall = apiCall(apis.EndTxn, encodeEndTxnRequest, decodeEndTxnResponse);
+const connecting = { clientId: "app", connectTimeoutMs: 2_000, requestTimeoutMs: 60_000 };
+
+for (const { what, version, epochsAhead, answer } of [
+  { what: "fence a later epoch", version: 5, epochsAhead: 1, answer: "PRODUCER_FENCED" },
+  { what: "refuse a later transaction", version: 5, epochsAhead: 0, answer: "INVALID_TXN_STATE" },
+  { what: "acknowledge a later transaction", version: 4, epochsAhead: 0, answer: "NONE" },
+]) {
+  test(`a coordinator that is deposed without knowing it does not ${what}`, async () => {
+    const config = { "transaction.state.log.num.partitions": 1 };
+    const cluster = new SimulatedCluster(1, { config });
+    await cluster.run(async () => {
+      const { clock, links } = cluster.sim;
+      await cluster.startAll();
+      const kafka = cluster.kafka("app");
+      await kafka.admin().createTopic({ name: "t", replicationFactor: 3 });
+      const producer = kafka.producer({ transactionalId: "shop" });
+      await producer.transaction((tx) => tx.send({ topic: "t", value: "first" }));
+      await clock.after(1_000);
+      const [known] = await kafka.admin().describeTransactions(["shop"]);
+      const { coordinatorId, producerId, producerEpoch } = known!;
+      await kafka.close();
+      const host = `b${coordinatorId}`;
+      const runtime = cluster.machine("app");
+      const connection = await openConnection({ host, port: 9092 }, { ...connecting, runtime });
+      const end = { transactionalId: "shop", producerId, committed: true };
+      const commit = async (): Promise<string> => {
+        const draft = { ...end, producerEpoch: producerEpoch + epochsAhead };
+        return errorByCode((await connection.request(endCall, draft, { version })).errorCode);
+      };
+
+      assert.equal(await commit(), answer);
+      links.partition([host], [...BROKERS.filter((name) => name !== host), CONTROLLER]);
+      await clock.after(12_000);
+      assert.equal(await commit(), "NOT_COORDINATOR");
+    });
+  });
+}
