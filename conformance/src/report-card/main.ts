@@ -94,9 +94,10 @@ async function judgeSuite(suite: ForeignSuite, { only, resumes }: Choice): Promi
 
 async function judgeClient(broker: OtherBroker): Promise<void> {
   if (await isSkipped(broker.name, [broker.need])) return;
-  const now = await runClientScenarios(broker);
+  const before = readResult<ClientResult>(broker.name);
+  const now = await runClientScenarios(broker, before);
   tally.passed += now.passed;
-  const known = readResult<ClientResult>(broker.name)?.failed ?? now.failed;
+  const known = before?.failed ?? now.failed;
   const worse = now.failed.filter((name) => !known.includes(name));
   tally.losses.push(...worse.map((name) => `${broker.name}: '${name}' fails, and did not before.`));
   if (worse.length === 0) writeResult(broker.name, now);

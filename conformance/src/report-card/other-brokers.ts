@@ -12,6 +12,7 @@ import { within } from "../runner/waiting.ts";
 import { brought, build, cardFolder } from "./brought.ts";
 
 const SCENARIO_LIMIT_MS = 20_000;
+const TRIES_MAX = 10;
 const KFAKE_VERSION = "v0.0.0-20260918054303-01f206a7e32c";
 const NEEDS_4_1 = "ListConfigResources came with Apache Kafka 4.1.";
 const ANSWERS_OTHERWISE = "It answers an admin request otherwise than Apache Kafka.";
@@ -19,6 +20,8 @@ const IDS_TOO_LARGE =
   "**A limit of our client:** kfake gives out producer ids beyond 2^53, which it refuses " +
   "([decision 0004](../decisions/0004-int64-is-a-number.md)). " +
   "Only a producer without idempotence can write there.";
+
+type Scenario = (typeof clientScenarios)[number];
 
 interface Started extends AsyncDisposable {
   readonly bootstrap: string;
@@ -37,6 +40,7 @@ export interface OtherBroker {
 export interface ClientResult {
   readonly passed: number;
   readonly failed: readonly string[];
+  readonly wavering?: readonly string[];
 }
 
 const kfake = brought(`kfake-${KFAKE_VERSION}`, "go", async (cwd) => {
@@ -116,20 +120,44 @@ export const otherBrokers: readonly OtherBroker[] = [
   },
 ];
 
-/** Prints each scenario as it ends, with the error of one that fails. */
-export async function runClientScenarios(broker: OtherBroker): Promise<ClientResult> {
+/**
+ * Prints each scenario as it ends. One that fails and did not `before` runs again on new brokers:
+ * if it passes there, it wavers.
+ */
+export async function runClientScenarios(
+  broker: OtherBroker,
+  before: ClientResult | undefined,
+): Promise<ClientResult> {
+  const failing = await failingOf(clientScenarios, broker);
+  const failed: string[] = [];
+  const wavering: string[] = [];
+  for (const scenario of failing) {
+    const isNew = before?.failed.includes(scenario.name) === false;
+    (isNew && (await passesAgain(scenario, broker)) ? wavering : failed).push(scenario.name);
+  }
+  return { passed: clientScenarios.length - failing.length, failed, wavering };
+}
+
+async function passesAgain(scenario: Scenario, broker: OtherBroker): Promise<boolean> {
+  for (let tries = 0; tries < TRIES_MAX; tries += 1)
+    if ((await failingOf([scenario], broker)).length === 0) return true;
+  return false;
+}
+
+async function failingOf(scenarios: readonly Scenario[], broker: OtherBroker): Promise<Scenario[]> {
   await using started = await broker.start();
-  const failed = [];
-  for (const { name, run } of clientScenarios) {
+  const failing = [];
+  for (const scenario of scenarios) {
+    const { name, run } = scenario;
     try {
       await within(name, SCENARIO_LIMIT_MS, run(started.bootstrap));
       console.log(`  passed ${name}`);
     } catch (error) {
-      failed.push(name);
+      failing.push(scenario);
       console.log(
         `  FAILED ${name}\n    ${inspect(error).split("\n").slice(0, 12).join("\n    ")}`,
       );
     }
   }
-  return { passed: clientScenarios.length - failed.length, failed };
+  return failing;
 }

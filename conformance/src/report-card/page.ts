@@ -153,7 +153,9 @@ function clientTable(): string {
       const why = [...byReason(result.failed, reasons)].map(
         ([reason, names]) => `${reason} (${names.length})`,
       );
-      return [[title, result.date, result.passed, result.failed.length, why.join(" ")]];
+      const wavered = (result.wavering ?? []).map((scenario) => `Wavered: "${scenario}".`);
+      const notes = [...why, ...wavered].join(" ");
+      return [[title, result.date, result.passed, result.failed.length, notes]];
     }),
   );
 }
