@@ -56,6 +56,8 @@ export interface SharedByConnections {
   warn(message: string): void;
   /** Asks for a call of `check` at this monotonic time or earlier. */
   lookAgainAt(atMs: number): void;
+  /** Does now what waits for the end of the turn: writes appends, and sends responses. */
+  answerNow(): void;
   ended(connection: ClientConnection): void;
 }
 
@@ -132,6 +134,7 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
     this.#frames.received(bytes);
     if (this.#hasHadShare && !hadShare) this.#giveWay();
     this.#afterFrames();
+    if (this.#shared.writer.isCrowded) this.#shared.answerNow();
   }
 
   drained(): void {
@@ -168,6 +171,7 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
 
   frame(bytes: Uint8Array): void {
     this.#frameBytes = bytes.length;
+    this.#shared.writer.requestCame();
     try {
       if (this.login?.expectsBareMessage === true) this.#takeBareMessage(this.login, bytes);
       else this.#shared.dispatch.serve(bytes, this);

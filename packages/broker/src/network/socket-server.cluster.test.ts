@@ -34,9 +34,13 @@ function sumOf(bytes: Uint8Array): number {
   return sum;
 }
 
-async function start(receiveBy: "onread" | "data", limits: Partial<NetworkLimits> = {}) {
+async function start(
+  receiveBy: "onread" | "data",
+  limits: Partial<NetworkLimits> = {},
+  echo = echoApi(ECHO, (text) => text),
+) {
   const lines: string[] = [];
-  const apis = [echoApi(ECHO, (text) => text), sumApi];
+  const apis = [echo, sumApi];
   const server = await SocketServer.listen({
     runtime: nodeRuntime({ receiveBy }),
     logger: loggerInto(lines),
@@ -128,6 +132,31 @@ test("a busy connection gives way to the others after a MiB", async () => {
   client.socket.destroy();
   await server.close(0);
   assert.ok(mostInTurn <= 18, `one turn served ${mostInTurn} frames of 64 KiB`);
+});
+
+test("a turn with a thousand requests answers the first before it reads the last", async () => {
+  const unsent = { now: 0, most: 0 };
+  const counting = echoApi(ECHO, (text, context) => {
+    unsent.now += 1;
+    unsent.most = Math.max(unsent.most, unsent.now);
+    context.onSent(() => (unsent.now -= 1));
+    return text;
+  });
+  const { server, port } = await start("onread", {}, counting);
+  const clients = Array.from({ length: 100 }, () => new Client(port));
+  const ask = (count: number): Promise<unknown> =>
+    Promise.all(
+      clients.map(async (client) => {
+        const requests = Array.from({ length: count }, (_, id) => echoRequest(ECHO, id, "hello"));
+        client.socket.write(Buffer.concat(requests));
+        for (const id of requests.keys()) assert.equal((await client.next()).readInt32BE(0), id);
+      }),
+    );
+  await ask(1);
+  await ask(10);
+  for (const { socket } of clients) socket.destroy();
+  await server.close(0);
+  assert.ok(unsent.most <= 260, `${unsent.most} requests waited for their responses`);
 });
 
 test("a hundred idle connections, half a frame, garbage and 2 GiB announced harm nobody", async () => {

@@ -51,6 +51,8 @@ export interface SocketServerOptions {
   readonly backlog?: number;
   /** Connections are accepted, and what they send stays unread until `open`. */
   readonly isHeld?: boolean;
+  /** Writes the appends of this turn before its end, because many requests wait for them. */
+  writeNow?(): void;
   /** Called when a connection has ended, by its `connectionId`. */
   onEnded?(connectionId: string): void;
   /** Called when a handler breaks an invariant. The broker should then stop. */
@@ -129,6 +131,10 @@ export class SocketServer {
       limits,
       warn: (message) => this.#refusals.warn(message),
       lookAgainAt: (atMs) => this.#lookAt(atMs),
+      answerNow: () => {
+        options.writeNow?.();
+        this.#shared.writer.sendAll();
+      },
       ended: (connection) => this.#ended(connection),
     };
   }

@@ -96,6 +96,7 @@ class BrokerStart {
   readonly #logger: RootLogger;
   readonly #settings: ParsedBrokerConfig;
   readonly #security: NodeSecurity;
+  readonly #turn: WriteTurn;
   readonly #undo: (() => void | Promise<void>)[] = [];
   /** Ends the waits of a start that has failed. */
   readonly #stopWaiting: (() => void)[] = [];
@@ -114,6 +115,7 @@ class BrokerStart {
     this.#runtime = options.runtime;
     this.#logger = options.logger;
     this.#settings = options.settings;
+    this.#turn = new WriteTurn(options.runtime.clock);
     const brokerId = options.settings.config.nodeId;
     this.#identity = () => ({ brokerId, brokerEpoch: -1 });
   }
@@ -267,7 +269,7 @@ class BrokerStart {
       logger: this.#logger,
       folder: data.folder,
       tail: new HotTail(config.naruHotTailBytes),
-      turn: new WriteTurn(this.#runtime.clock),
+      turn: this.#turn,
       decompressedBatchBytesMax: config.naruDecompressedBatchMaxBytes,
       recoveryThreads: configs.broker.numRecoveryThreadsPerDataDir,
       onDiskFailure: onFailure,
@@ -361,6 +363,7 @@ class BrokerStart {
       security: this.#security,
       backlog: services.config().socketListenBacklogSize,
       isHeld: true,
+      writeNow: () => this.#turn.run(),
       onBug: (error) => this.#fail(error),
     });
   }
