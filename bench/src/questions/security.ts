@@ -1,11 +1,5 @@
-import assert from "node:assert/strict";
-import { once } from "node:events";
-
-import net from "node:net";
 import path from "node:path";
-import tls from "node:tls";
 import { Kafka } from "@naru/client";
-
 import { silentLogger } from "@naru/runtime";
 import { naruCommand } from "../../../conformance/src/naru/broker.ts";
 import { newFolder } from "../../../conformance/src/runner/folders.ts";
@@ -13,22 +7,29 @@ import { freePort } from "../../../conformance/src/runner/ports.ts";
 import { until } from "../../../conformance/src/runner/waiting.ts";
 import { grant } from "../../../conformance/src/security/secured-broker.ts";
 import { TestKeys } from "../../../conformance/src/security/test-keys.ts";
-import { calls } from "../../../conformance/src/wire/calls.ts";
-import { requestFrame, WireConnection } from "../../../conformance/src/wire/connection.ts";
-import { batchOf, textRecord } from "../../../conformance/src/wire/topic.ts";
+import type { Address } from "../../../conformance/src/wire/connection.ts";
 import { apacheKafka } from "../brokers/apache-kafka.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { spawnBroker } from "../brokers/spawned-broker.ts";
-import { cpuSecondsOf, memoryOf } from "../measure/process-usage.ts";
+import { rawLoad, type RawLoadOptions } from "../load/raw/raw-load.ts";
+import { produceRequests, type RawRequests } from "../load/raw/raw-requests.ts";
+import { untilListening } from "../load/serving.ts";
+import { temporaryTopic } from "../load/topics.ts";
+import { countCpu, memoryOf } from "../measure/process-usage.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Question } from "../question.ts";
+import { ONE_RECORD } from "../table/loads.ts";
+import { inTurns } from "../table/setting.ts";
 
-const MB = 2 ** 20;
-const DEPTH = 5;
-const TURN_COUNT = 4;
-/** A slow broker gets fewer requests. */
-const SENDING_MS_MAX = 2_000;
-const columns = ["unbatched requests a CPU-second", "CPU ms a MB", "with TLS", "TLS more"];
+/** Turns are short and many: the machine's speed changes within seconds. */
+const TURNS_A_ROUND = 8;
+const SMALL_TURN_MS = 100;
+const LARGE_TURN_MB = 16;
+const LARGE_REQUESTS_A_MB = 4;
+const LARGE_RECORD = { recordCount: 1, recordBytes: 2 ** 20 / LARGE_REQUESTS_A_MB };
+const WARM_ROUNDS = 3;
+const BARE = "bare Node";
+const columns = ["unbatched requests a CPU-second", "CPU ms a MB", "with TLS", "TLS more"] as const;
 const authorizer = {
   "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
   // Only topics get ACLs, so the node and the making of ACLs need no superuser.
@@ -38,7 +39,7 @@ const authorizer = {
 interface Side {
   readonly name: string;
   readonly broker: MeasuredBroker;
-  readonly port: number;
+  readonly address: Address;
   /** undefined on a broker without authorizer and TLS. */
   readonly tlsPort: number | undefined;
 }
@@ -48,23 +49,11 @@ export const securityQuestion: Question = {
   about: "what 10,000 ACLs cost a Produce of one record, and what TLS costs a MB that is received",
   async ask(report, { rounds }) {
     const keys = await TestKeys.make(newFolder("bench-keys"));
-    const beside = process.env["NARU_BENCH_BESIDE"];
-    const starts = [start("Naru", naruCommand), start("Naru, ACLs", naruCommand, keys)];
-    if (beside !== undefined)
-      starts.push(start("the other checkout", path.join(beside, "bin", "naru")));
-    else if ((await apacheKafka.missing()) === undefined)
-      starts.push(start("Apache Kafka"), start("Apache Kafka, ACLs", undefined, keys));
-    const sides = await Promise.all(starts);
+    const sides = await startSides(keys);
+    report.line(`A round has ${TURNS_A_ROUND} turns; the figures are those of all turns.`);
+    for (let round = 0; round < WARM_ROUNDS; round += 1) await oneRound(sides, keys, new Spreads());
     const spreads = new Spreads();
-    // Round 0 warms up and counts for nothing.
-    for (let round = 0; round <= rounds; round += 1) {
-      for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
-        const figures = await measure(side, keys);
-        if (round > 0)
-          for (const [index, figure] of figures.entries())
-            spreads.of(side.name, columns[index]!).add(figure);
-      }
-    }
+    for (let round = 0; round < rounds; round += 1) await oneRound(sides, keys, spreads);
     report.table([
       ["", ...columns, "MB at most"],
       ...sides.map(({ name, broker }) => [
@@ -76,6 +65,30 @@ export const securityQuestion: Question = {
     for (const { broker } of sides) await broker.kill();
   },
 };
+
+async function startSides(keys: TestKeys): Promise<Side[]> {
+  const beside = process.env["NARU_BENCH_BESIDE"];
+  const starts = [
+    start("Naru", naruCommand),
+    start("Naru again", naruCommand),
+    start("Naru, ACLs", naruCommand, keys),
+    startBare(keys),
+  ];
+  if (beside !== undefined)
+    starts.push(start("the other checkout", path.join(beside, "bin", "naru")));
+  else if ((await apacheKafka.missing()) === undefined)
+    starts.push(start("Apache Kafka"), start("Apache Kafka, ACLs", undefined, keys));
+  return Promise.all(starts);
+}
+
+async function startBare(keys: TestKeys): Promise<Side> {
+  const [port, tlsPort] = [await freePort(), await freePort()];
+  const script = path.join(import.meta.dirname, "../brokers/bare-tls-server.mjs");
+  const words = [script, String(port), String(tlsPort), keys.fileOf("server.pem")];
+  const broker = spawnBroker([process.execPath, ...words], { port, folder: "" });
+  await untilListening(broker);
+  return { name: BARE, broker, address: broker, tlsPort };
+}
 
 /** Ours by its command, else Apache Kafka; with keys it has ACLs and a second listener for TLS. */
 async function start(name: string, command?: string, keys?: TestKeys): Promise<Side> {
@@ -110,66 +123,46 @@ async function start(name: string, command?: string, keys?: TestKeys): Promise<S
     await kafka
       .admin()
       .createAcls([...others.flat(), ...grant("ANONYMOUS", ["all"], { topic: "measured-" })]);
-  return { name, broker, port, tlsPort };
+  return { name, broker, address: { host: broker.host, port }, tlsPort };
 }
 
-async function measure(side: Side, keys: TestKeys): Promise<number[]> {
-  const { port, tlsPort, broker } = side;
+async function oneRound(sides: readonly Side[], keys: TestKeys, spreads: Spreads): Promise<void> {
   const topic = `measured-${Date.now()}`;
-  await using kafka = new Kafka({ bootstrapServers: `127.0.0.1:${port}`, logger: silentLogger });
-  await kafka.admin().createTopic({ name: topic });
-  const cost = (socket: net.Socket, bytes: number, count: number): Promise<number> =>
-    secondsPerRequest(broker, socket, { topic, bytes, count });
-  const figures = [1 / (await cost(net.connect(port, "127.0.0.1"), 100, 50_000))];
-  if (tlsPort !== undefined) {
-    const ca = keys.authority.certificate;
-    let [plain, secured] = [0, 0];
-    // In turns, because a write costs more or less as the page cache fills.
-    for (let turn = 0; turn < TURN_COUNT; turn += 1) {
-      const msPerMb = async (socket: net.Socket): Promise<number> =>
-        (4_000 * (await cost(socket, MB / 4, 250))) / TURN_COUNT;
-      for (const hasTls of turn % 2 === 0 ? [false, true] : [true, false]) {
-        if (hasTls) secured += await msPerMb(tls.connect(tlsPort, "127.0.0.1", { ca }));
-        else plain += await msPerMb(net.connect(port, "127.0.0.1"));
-      }
-    }
-    figures.push(plain, secured, secured - plain);
+  const brokers = sides.filter(({ name }) => name !== BARE);
+  await using stack = new AsyncDisposableStack();
+  for (const { address } of brokers)
+    stack.use(await temporaryTopic(address, { topic, partitions: 1 }));
+  const small = produceRequests(topic, ONE_RECORD);
+  for (const side of inTurns(brokers, TURNS_A_ROUND)) {
+    const seconds = await secondsEach(side, small, { ms: SMALL_TURN_MS });
+    spreads.of(side.name, columns[0]).add(1 / seconds);
   }
-  await kafka.admin().deleteTopic(topic);
-  return figures;
+  const large = produceRequests(topic, LARGE_RECORD);
+  const count = LARGE_TURN_MB * LARGE_REQUESTS_A_MB;
+  const msPerMb = async (side: Side, ca?: string): Promise<number> =>
+    1_000 * LARGE_REQUESTS_A_MB * (await secondsEach(side, large, { count, ca }));
+  const secured = sides.filter(({ tlsPort }) => tlsPort !== undefined);
+  for (const side of inTurns(secured, TURNS_A_ROUND)) {
+    const plain = await msPerMb(side);
+    const withTls = await msPerMb(side, keys.authority.certificate);
+    for (const [index, ms] of [plain, withTls, withTls - plain].entries())
+      spreads.of(side.name, columns[index + 1]!).add(ms);
+  }
 }
 
-/** Sends one record a request, five requests at a time; each must succeed. */
-async function secondsPerRequest(
-  { pid }: MeasuredBroker,
-  socket: net.Socket,
-  { topic, bytes, count }: { topic: string; bytes: number; count: number },
+/** The broker's CPU-seconds for a request, with five under way. The handshake does not count. */
+async function secondsEach(
+  { broker, address, tlsPort }: Side,
+  requests: RawRequests,
+  options: Pick<RawLoadOptions, "ms" | "count" | "ca">,
 ): Promise<number> {
-  await once(socket.setNoDelay(), "connect");
-  using connection = new WireConnection(socket);
-  const records = batchOf([textRecord(null, "x".repeat(bytes), Date.now())]);
-  const request = {
-    acks: 1,
-    timeoutMs: 30_000,
-    topicData: [{ name: topic, partitionData: [{ index: 0, records }] }],
-  };
-  const offset = async (): Promise<number> =>
-    (await connection.response(calls.produce, 12, request)).responses[0]!.partitionResponses[0]!
-      .baseOffset;
-  const first = await until("a leader", 30_000, () =>
-    offset().then((found) => (found < 0 ? undefined : found)),
-  );
-  const frames = Buffer.concat(
-    Array.from({ length: DEPTH }, () => requestFrame(calls.produce, 12, request, 0)),
-  );
-  const before = cpuSecondsOf(pid);
-  const endMs = performance.now() + SENDING_MS_MAX;
-  let sent = 0;
-  for (; sent < count && performance.now() < endMs; sent += DEPTH) {
-    connection.send(frames);
-    for (let left = DEPTH; left > 0; left -= 1) await connection.frame();
-  }
-  const seconds = cpuSecondsOf(pid) - before;
-  assert.equal(await offset(), first + sent + 1);
-  return seconds / sent;
+  const port = options.ca === undefined ? address.port : tlsPort!;
+  let cpuSeconds = countCpu(broker.pid);
+  const { count } = await rawLoad({ host: address.host, port }, requests, {
+    ...options,
+    connections: 1,
+    depth: 5,
+    onConnected: () => (cpuSeconds = countCpu(broker.pid)),
+  });
+  return cpuSeconds() / count;
 }

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import * as net from "node:net";
+import * as tls from "node:tls";
 import type { Address } from "../../../../conformance/src/wire/connection.ts";
 import { nameOf } from "../../../../conformance/src/wire/topic.ts";
 import type { Work } from "../work.ts";
@@ -12,6 +13,10 @@ export interface RawLoadOptions {
   /** No more are sent after this time, or after so many. */
   readonly ms?: number;
   readonly count?: number;
+  /** The certificate to trust, on a listener with TLS. */
+  readonly ca?: string | undefined;
+  /** Called when all connections stand, before the first request. */
+  readonly onConnected?: () => void;
 }
 
 /** All connections read into it: a response is dealt with before the next read. */
@@ -24,14 +29,15 @@ const readBuffer = Buffer.allocUnsafeSlow(1_048_576);
 export async function rawLoad(
   address: Address,
   requests: RawRequests,
-  { connections, depth, ms = Infinity, count = Infinity }: RawLoadOptions,
+  { connections, depth, ms = Infinity, count = Infinity, ca, onConnected }: RawLoadOptions,
 ): Promise<Work> {
   const run: Run = { requests, sentCount: 0, countMax: count, receivedBytes: 0 };
   const streams: RawStream[] = [];
   for (let left = connections; left > 0; left -= 1) {
-    streams.push(new RawStream(address, run));
-    await once(streams.at(-1)!.socket, "connect");
+    streams.push(new RawStream(address, run, ca));
+    await once(streams.at(-1)!.socket, ca === undefined ? "connect" : "secureConnect");
   }
+  onConnected?.();
   const [cpu, startMs] = [process.cpuUsage(), performance.now()];
   const timer = ms === Infinity ? undefined : setTimeout(() => (run.countMax = 0), ms);
   try {
@@ -68,11 +74,13 @@ class RawStream {
   #restBytes = 0;
   #underWay = 0;
 
-  constructor({ host, port }: Address, run: Run) {
+  constructor({ host, port }: Address, run: Run, ca: string | undefined) {
     this.#run = run;
     this.#head = Buffer.alloc(run.requests.errorAt + 2);
     const onread = { buffer: readBuffer, callback: (bytes: number) => this.#take(bytes) };
-    this.socket = net.connect({ host, port, noDelay: true, onread });
+    const options = { host, port, onread };
+    this.socket = ca === undefined ? net.connect(options) : tls.connect({ ...options, ca });
+    this.socket.setNoDelay();
   }
 
   start(depth: number): Promise<void> {
