@@ -14,7 +14,7 @@ import { spawnBroker } from "../brokers/spawned-broker.ts";
 import { rawLoad, type RawLoadOptions } from "../load/raw/raw-load.ts";
 import { produceRequests, type RawRequests } from "../load/raw/raw-requests.ts";
 import { untilListening } from "../load/serving.ts";
-import { temporaryTopic } from "../load/topics.ts";
+import { temporaryTopic, withTopic } from "../load/topics.ts";
 import { countCpu, memoryOf } from "../measure/process-usage.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Question } from "../question.ts";
@@ -28,7 +28,10 @@ const LARGE_TURN_MB = 16;
 const LARGE_REQUESTS_A_MB = 4;
 const LARGE_RECORD = { recordCount: 1, recordBytes: 2 ** 20 / LARGE_REQUESTS_A_MB };
 const WARM_ROUNDS = 3;
+/** The JVM needs many more requests than those rounds have until it has compiled its code. */
+const KAFKA_WARM_MS = 25_000;
 const BARE = "bare Node";
+const KAFKA = "Apache Kafka";
 const columns = ["unbatched requests a CPU-second", "CPU ms a MB", "with TLS", "TLS more"] as const;
 const authorizer = {
   "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -51,6 +54,7 @@ export const securityQuestion: Question = {
     const keys = await TestKeys.make(newFolder("bench-keys"));
     const sides = await startSides(keys);
     report.line(`A round has ${TURNS_A_ROUND} turns; the figures are those of all turns.`);
+    for (const { name, address } of sides) if (name.startsWith(KAFKA)) await warmUp(address);
     for (let round = 0; round < WARM_ROUNDS; round += 1) await oneRound(sides, keys, new Spreads());
     const spreads = new Spreads();
     for (let round = 0; round < rounds; round += 1) await oneRound(sides, keys, spreads);
@@ -77,7 +81,7 @@ async function startSides(keys: TestKeys): Promise<Side[]> {
   if (beside !== undefined)
     starts.push(start("the other checkout", path.join(beside, "bin", "naru")));
   else if ((await apacheKafka.missing()) === undefined)
-    starts.push(start("Apache Kafka"), start("Apache Kafka, ACLs", undefined, keys));
+    starts.push(start(KAFKA), start(`${KAFKA}, ACLs`, undefined, keys));
   return Promise.all(starts);
 }
 
@@ -124,6 +128,14 @@ async function start(name: string, command?: string, keys?: TestKeys): Promise<S
       .admin()
       .createAcls([...others.flat(), ...grant("ANONYMOUS", ["all"], { topic: "measured-" })]);
   return { name, broker, address: { host: broker.host, port }, tlsPort };
+}
+
+async function warmUp(address: Address): Promise<void> {
+  const topic = "measured-first";
+  const options = { connections: 4, depth: 5, ms: KAFKA_WARM_MS };
+  await withTopic(address, { topic, partitions: 1 }, () =>
+    rawLoad(address, produceRequests(topic, ONE_RECORD), options),
+  );
 }
 
 async function oneRound(sides: readonly Side[], keys: TestKeys, spreads: Spreads): Promise<void> {
