@@ -3,9 +3,9 @@
 //   node tools/bundle.mjs
 //
 // Writes packages/cli/dist/bundle/naru.mjs, its chunks, and each `*.job.ts` (what a worker thread
-// runs) as an entry of its own beside them, and the console's page. Does nothing when no source has
-// changed. Plain JavaScript: it runs before the project's own Node is sure to be the one that is
-// called.
+// runs) as an entry of its own beside them; start.js, which is `naru start` alone; and the
+// console's page. Does nothing when no source has changed. Plain JavaScript: it runs before the
+// project's own Node is sure to be the one that is called.
 import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import * as path from "node:path";
@@ -41,35 +41,60 @@ function isFresh(stamp) {
   return fs.existsSync(stampFile) && fs.readFileSync(stampFile, "utf8") === stamp;
 }
 
-async function bundle(files) {
-  const result = await build({
-    absWorkingDir: root,
+const common = {
+  absWorkingDir: root,
+  outdir: outFolder,
+  bundle: true,
+  platform: "node",
+  target: "node22.18",
+  conditions: ["@naru/source"],
+  // Native modules: loaded when first used, from node_modules.
+  external: ["@node-rs/crc32", "lz4-napi"],
+  // V8 keeps the whole text, and two bytes a character once a comment has a diagram. Names stay,
+  // for the sake of stack traces.
+  minifyWhitespace: true,
+  lineLimit: 160,
+  sourcemap: true,
+  sourcesContent: false,
+  metafile: true,
+  logLevel: "warning",
+};
+
+/** `naru start` as the text of one function, which packages/cli/bin/run-compiled.mjs calls. */
+const startScript = {
+  entryPoints: { start: path.join(packagesFolder, "cli/src/start-main.ts") },
+  format: "cjs",
+  // Certificates and the client would add half to its size. `--secure` runs from naru.mjs.
+  external: [...common.external, "*/secure-start.ts", "@naru/client/tools"],
+  define: { "import.meta.url": "importMetaUrl" },
+  banner: { js: '(function (require, importMetaUrl) { "use strict";' },
+  footer: { js: "})" },
+  // Such a script has no `import()`.
+  supported: { "dynamic-import": false },
+};
+
+function modules(files) {
+  return {
     entryPoints: { naru: mainFile, ...jobEntries(files) },
-    outdir: outFolder,
     outExtension: { ".js": ".mjs" },
     chunkNames: "chunk-[hash]",
-    bundle: true,
     splitting: true,
     format: "esm",
-    platform: "node",
-    target: "node22.18",
-    conditions: ["@naru/source"],
-    // Native modules: loaded when first used, from node_modules.
-    external: ["@node-rs/crc32", "lz4-napi"],
     // Bundled CommonJS, such as yaml, requires Node's own modules.
     banner: {
       js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url);",
     },
-    // V8 keeps the whole text, and two bytes a character once a comment has a diagram. Names stay,
-    // for the sake of stack traces.
-    minifyWhitespace: true,
-    lineLimit: 160,
-    sourcemap: true,
-    sourcesContent: false,
-    metafile: true,
-    logLevel: "warning",
-  });
-  return Object.keys(result.metafile.outputs).map((name) => path.basename(name));
+  };
+}
+
+async function bundle(files) {
+  const written = [];
+  // naru.mjs comes last: that it is there, and new, stands for the whole bundle.
+  for (const options of [startScript, modules(files)]) {
+    const { metafile } = await build({ ...common, ...options });
+    written.push(...Object.keys(metafile.outputs).map((name) => path.basename(name)));
+  }
+  return written;
 }
 
 function removeOldChunks(written) {

@@ -7,6 +7,7 @@ import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
+import { crc32 } from "node:zlib";
 
 const root = path.dirname(import.meta.dirname);
 const copied = [
@@ -23,6 +24,18 @@ const command =
   'const { made } = await import("./lazy.ts");\n' +
   "console.log(JSON.stringify({ pid: process.pid, made, words: process.argv.slice(2) }));\n" +
   'if (process.argv.includes("wait")) setInterval(() => {}, 1000);\n';
+
+/** It waits until the launcher has kept its code, where the words say so. */
+function startCommand(made: string): string {
+  return `console.log(JSON.stringify({ made: "start ${made}" }));
+    const fs = require("node:fs");
+    const cache = require("node:module").getCompileCacheDir();
+    const kept = () => fs.readdirSync(cache).filter((name) => /^naru-[0-9a-f]+$/.test(name));
+    const inodes = () => kept().map((name) => fs.statSync(cache + "/" + name).ino).join();
+    const before = cache && inodes();
+    if (process.argv.includes("keep"))
+      setInterval(() => inodes() === before || process.exit(), 20);`;
+}
 
 interface Said {
   readonly pid: number;
@@ -42,6 +55,7 @@ beforeEach(() => {
     write(`packages/console/page/${name}`, "");
   }
   write("packages/cli/src/main.ts", command);
+  write("packages/cli/src/start-main.ts", startCommand("first"));
   write("packages/cli/src/lazy.ts", 'export const made: string = "first";\n');
 });
 
@@ -64,7 +78,11 @@ function run(
   name: string,
   ...words: string[]
 ): { said: Said; stderr: string; status: number | null } {
-  const result = spawnSync(path.join(folder, name), words, { encoding: "utf8", timeout: 60_000 });
+  const result = spawnSync(path.join(folder, name), words, {
+    encoding: "utf8",
+    timeout: 60_000,
+    env: { ...process.env, NODE_COMPILE_CACHE: path.join(folder, "cache") },
+  });
   const said: Said = JSON.parse(result.stdout === "" ? "{}" : result.stdout);
   return { said, stderr: result.stderr, status: result.status };
 }
@@ -150,4 +168,33 @@ test("a bundle of unchanged sources is not written again, and is newer than a ne
   write("packages/cli/src/lazy.ts", 'export const made: string = "second";\n');
   age("packages/cli/src/lazy.ts");
   assert.equal(run("bin/naru").said.made, "first", "the bundle");
+});
+
+test("start runs from its own script, but not with --secure, which that script lacks", () => {
+  assert.equal(bundle(), "");
+  assert.equal(run("bin/naru", "start").said.made, "start first");
+  assert.equal(run("bin/naru", "start", "--secure").said.made, "first");
+});
+
+test("the kept code of start is not used for another script of the same length", () => {
+  bundle();
+  assert.equal(run("bin/naru", "start", "keep").status, 0);
+  write("packages/cli/src/start-main.ts", startCommand("other"));
+  bundle();
+  assert.equal(run("bin/naru", "start").said.made, "start other");
+});
+
+test("the kept code of start is used, and made again when it is damaged", () => {
+  bundle();
+  run("bin/naru", "start", "keep");
+  const [file = ""] = fs.globSync(path.join(folder, "cache/*/naru-*"));
+  const bytes = fs.readFileSync(file);
+  bytes.write("start FIRST", bytes.indexOf("start first"));
+  fs.writeFileSync(file, bytes);
+  const damaged = run("bin/naru", "start", "keep");
+  assert.deepEqual([damaged.said.made, damaged.status], ["start first", 0]);
+  // With its checksum the changed code passes for sound, and shows that it runs.
+  bytes.set(new Uint8Array(Uint32Array.of(crc32(bytes.subarray(8))).buffer), 4);
+  fs.writeFileSync(file, bytes);
+  assert.equal(run("bin/naru", "start").said.made, "start FIRST");
 });

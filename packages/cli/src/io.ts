@@ -19,7 +19,7 @@ export interface Io {
 
 /** The process's own streams. */
 export function processIo(): Io {
-  const { stdin, stdout, stderr } = process;
+  const { stdout, stderr } = process;
   const end = new AbortController();
   const { signal: outputEnded } = end;
   // A command is not ended here: it may be in the middle of a change, or have a group to leave.
@@ -56,8 +56,13 @@ export function processIo(): Io {
       progressLength = text.length;
     },
     isWatched: stderr.isTTY,
-    isPrompted: stdin.isTTY && stdout.isTTY,
-    input: stdin,
+    // Node makes the stream when it is first asked for, which most commands can spare.
+    get isPrompted() {
+      return process.stdin.isTTY && stdout.isTTY;
+    },
+    get input() {
+      return process.stdin;
+    },
     outputEnded,
   };
 }
