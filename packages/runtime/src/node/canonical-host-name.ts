@@ -1,5 +1,6 @@
-import * as dns from "node:dns/promises";
 import * as os from "node:os";
+
+import { nodeDns } from "./late-modules.ts";
 
 /** The lookups of the operating system, in /etc/hosts and DNS. */
 export interface NameService {
@@ -24,6 +25,7 @@ export async function canonicalHostName(names: NameService = systemNames()): Pro
 
 /** The name service of this machine. */
 export function systemNames(): NameService {
+  const dns = nodeDns();
   return {
     hostName: os.hostname(),
     addressesOf: (name) =>

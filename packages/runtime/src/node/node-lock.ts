@@ -30,11 +30,13 @@ export function lockFile(file: string): DiskLock {
 
 function lockBySocket(file: string): DiskLock {
   const { O_RDWR, O_CREAT } = fs.constants;
+  const wasThere = fs.existsSync(file);
   const descriptor = diskCall("open", file, () => fs.openSync(file, O_RDWR | O_CREAT, 0o644));
   try {
     const socket = claim(abstractName(file));
     if (socket === undefined) throw lockedError(file, findOpener(descriptor));
-    const javaHolder = findJavaHolder(descriptor);
+    // The kernel makes a reader of /proc/locks wait some milliseconds. Nobody holds a new file.
+    const javaHolder = wasThere ? findJavaHolder(descriptor) : undefined;
     if (javaHolder !== undefined) {
       socket.close();
       throw lockedError(file, javaHolder);

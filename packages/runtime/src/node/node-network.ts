@@ -47,8 +47,7 @@ export class NodeNetwork implements Network {
         reject(toNetworkError(`cannot listen on ${address.host}:${address.port}`, error));
       };
       server.once("error", onError);
-      const { host, port, backlog } = address;
-      server.listen({ host, port, ...(backlog === undefined ? {} : { backlog }) }, () => {
+      server.listen(placeOf(address), address.backlog, () => {
         server.off("error", onError);
         // A connection that could not be accepted (no descriptor is left) is lost, and the next one
         // may succeed. The peer sees its connection end.
@@ -110,6 +109,22 @@ export class NodeNetwork implements Network {
         resolve(connection);
       });
     });
+  }
+}
+
+/**
+ * What a server listens on. Given a host, Node looks up even a numeric address, and the expression
+ * that it compiles for that takes as long as a whole later `startBroker`. `BoundSocket` spares it,
+ * where Node has that.
+ */
+function placeOf({ host, port }: ListenAddress): unknown {
+  const { BoundSocket } = net as { BoundSocket?: new (address: net.ListenOptions) => unknown };
+  if (BoundSocket === undefined || !net.isIPv4(host)) return { host, port };
+  try {
+    return new BoundSocket({ host, port });
+  } catch {
+    // `listen` meets the same error, and reports it.
+    return { host, port };
   }
 }
 

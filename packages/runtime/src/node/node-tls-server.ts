@@ -4,7 +4,7 @@ import type * as tls from "node:tls";
 import { deferred } from "../deferred.ts";
 import { NetworkError } from "../network.ts";
 import type { TlsServer, TlsServerOptions } from "../tls-server.ts";
-import { nodeTls } from "./node-tls.ts";
+import { nodeTls } from "./late-modules.ts";
 
 /** A connection after its handshake. */
 export interface SecuredSocket {

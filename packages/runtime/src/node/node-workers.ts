@@ -1,9 +1,10 @@
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { Worker } from "node:worker_threads";
+import type { Worker } from "node:worker_threads";
 
 import { toError } from "../is-error.ts";
 import type { Job, Workers } from "../workers.ts";
+import { nodeThreads } from "./late-modules.ts";
 import { setTimeout } from "./real-time.ts";
 
 /**
@@ -126,7 +127,7 @@ export class NodeWorkers implements Workers {
   #idleThread(): Thread | undefined {
     for (const thread of this.#threads) if (thread.task === undefined) return thread;
     if (this.#threads.size >= this.#threadCountMax) return undefined;
-    const worker = new Worker(threadSource, { eval: true });
+    const worker = new (nodeThreads().Worker)(threadSource, { eval: true });
     const thread: Thread = { worker, task: undefined, onAbort: () => {} };
     thread.worker.unref();
     thread.worker.on("message", (reply: { output?: unknown; error?: unknown }) => {
