@@ -34,6 +34,19 @@ describe("a configuration value", () => {
     assert.deepEqual(parsed, { value: Number.MAX_SAFE_INTEGER, text: "9223372036854775807" });
   });
 
+  test("of few digits is read as it is with a zero before them", () => {
+    for (const type of ["short", "int", "long"] as const) {
+      for (const digits of ["0", "7", "32768", "999999999", "2147483648"]) {
+        for (const sign of ["", "-"]) {
+          const plain = parseConfigValue("a.key", key(type), sign + digits);
+          const padded = parseConfigValue("a.key", key(type), `${sign}0${digits}`);
+          if (padded.problem === undefined) assert.deepEqual(plain, padded);
+          else assert.notEqual(plain.problem, undefined);
+        }
+      }
+    }
+  });
+
   test("outside its Java type is not a number", () => {
     const long = "9223372036854775808";
     const says = (text: string, type: string): string =>

@@ -15,6 +15,8 @@ export type ParsedConfigValue =
   | { readonly problem: string };
 
 const INTEGER = /^[+-]?\d+$/;
+/** Most numbers: written as Kafka writes them, and surely within an int. */
+const PLAIN_INT = /^(?:0|-?[1-9]\d{0,8})$/;
 const DOUBLE = /^[+-]?(?:NaN|Infinity|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?[dDfF]?)$/;
 
 /** Bits of each whole number of Java. */
@@ -37,38 +39,41 @@ export function parseConfigValue(
   return problem === undefined ? parsed : { problem };
 }
 
-/** The typed values of a whole table; `textOf` gives the text of a key, null for no value. */
+/**
+ * The typed values of a whole table; `textOf` gives the text of a key, null for no value. With
+ * `setKeys` it is asked for those alone, and the others have their defaults.
+ */
 export function toConfigValues<Table extends ConfigTable>(
   table: Table,
   textOf: (key: keyof Table & string) => string | null,
+  setKeys: Iterable<string> = Object.keys(table),
 ): ConfigValues<Table> {
-  const values: Record<string, AnyConfigValue | null> = {};
-  for (const { key, name, definition, defaultValue } of keysOf(table)) {
+  const values = { ...defaultsOf(table) };
+  for (const key of setKeys) {
+    if (!Object.hasOwn(table, key)) continue;
+    const definition = table[key]!;
     const text = textOf(key);
-    values[name] = text === definition.default ? defaultValue : valueOf(key, definition, text);
+    if (text !== definition.default) values[camelCase(key)] = valueOf(key, definition, text);
   }
   return values as ConfigValues<Table>;
 }
 
-interface TableKey {
-  readonly key: string;
-  readonly name: string;
-  readonly definition: ConfigDefinition;
-  readonly defaultValue: AnyConfigValue | null;
-}
+type Values = Readonly<Record<string, AnyConfigValue | null>>;
 
 /** A broker has some hundred keys, nearly all at their defaults, and reads them at each change. */
-const tableKeys = new WeakMap<ConfigTable, readonly TableKey[]>();
+const tableDefaults = new WeakMap<ConfigTable, Values>();
 
-function keysOf(table: ConfigTable): readonly TableKey[] {
-  const keys =
-    tableKeys.get(table) ??
-    Object.entries(table).map(([key, definition]) => {
-      const defaultValue = Object.freeze(valueOf(key, definition, definition.default));
-      return { key, name: camelCase(key), definition, defaultValue };
-    });
-  tableKeys.set(table, keys);
-  return keys;
+function defaultsOf(table: ConfigTable): Values {
+  const defaults =
+    tableDefaults.get(table) ??
+    Object.fromEntries(
+      Object.entries(table).map(([key, definition]) => [
+        camelCase(key),
+        Object.freeze(valueOf(key, definition, definition.default)),
+      ]),
+    );
+  tableDefaults.set(table, defaults);
+  return defaults;
 }
 
 function valueOf(
@@ -122,6 +127,7 @@ function parseInteger(
   text: string,
 ): ParsedConfigValue {
   const trimmed = text.trim();
+  if (type !== "short" && PLAIN_INT.test(trimmed)) return { value: Number(trimmed), text: trimmed };
   const notANumber = invalid(key, text, `Not a number of type ${type.toUpperCase()}`);
   // 40 digits are more than any number of Java has. Longer texts are not even parsed.
   if (!INTEGER.test(trimmed) || trimmed.length > 40) return notANumber;

@@ -1,6 +1,6 @@
 import { toConfigValues } from "@naru/config";
 import { brokerConfigs, type BrokerConfigKey, type BrokerConfigValues } from "./broker-configs.ts";
-import { resolvedText, type BrokerConfigLayers } from "./config-layers.ts";
+import { resolvedKeys, resolvedText, type BrokerConfigLayers } from "./config-layers.ts";
 
 type ResolvedMs = "logRollMs" | "logRollJitterMs" | "logRetentionMs" | "logFlushIntervalMs";
 
@@ -16,7 +16,7 @@ export type BrokerConfig = Omit<BrokerConfigValues, ResolvedMs | "logDirs"> & {
 export function resolveBrokerConfig(layers: BrokerConfigLayers): BrokerConfig {
   const textOf = (key: BrokerConfigKey): string | null => resolvedText(layers, key);
   // The synonyms of these keys end with one that has a default, so none of them is null.
-  return toConfigValues(brokerConfigs, textOf) as BrokerConfig;
+  return toConfigValues(brokerConfigs, textOf, resolvedKeys(layers)) as BrokerConfig;
 }
 
 /** Reads `max.connections.per.ip.overrides`; undefined when it is not `address:count,...`. */

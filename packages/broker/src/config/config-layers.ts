@@ -70,6 +70,12 @@ export function effectiveText(layers: BrokerConfigLayers, key: BrokerConfigKey):
   return definition.default;
 }
 
+/** The keys whose `resolvedText` may differ from their default. */
+export function resolvedKeys({ broker, clusterDefault, fixed }: BrokerConfigLayers): string[] {
+  const withSynonyms = ["log.dirs", ...synonymGroups.map((synonyms) => synonyms[0]!.key)];
+  return [...withSynonyms, ...broker.keys(), ...clusterDefault.keys(), ...fixed.keys()];
+}
+
 /**
  * The value of a key after its synonyms were looked up in order. A negative retention becomes -1.
  */
