@@ -42,12 +42,12 @@ export function emitDecode(plan: PlannedStruct): string {
   return `${exported}function ${signature}: ${plan.typeName} {\n${all}\n}\n`;
 }
 
-/** The loop over an array of structs. */
+/** The loop over an array of structs. It is made in its size: push reserves room for seventeen. */
 export function emitDecodeArray(plan: PlannedStruct): string {
   const type = plan.typeName;
   return `function decode${type}Array(reader: Reader, version: number, count: number): ${type}[] {
-    const elements: ${type}[] = [];
-    for (let left = count; left > 0; left -= 1) elements.push(decode${type}(reader, version));
+    const elements = new Array<${type}>(count);
+    for (let at = 0; at < count; at += 1) elements[at] = decode${type}(reader, version);
     return elements;
   }\n`;
 }

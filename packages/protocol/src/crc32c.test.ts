@@ -3,8 +3,9 @@ import { test } from "node:test";
 
 import fc from "fast-check";
 
+import { loadCrc32 } from "./compression/native-module.ts";
 import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
-import { crc32c, crc32cImplementation } from "./crc32c.ts";
+import { crc32c } from "./crc32c.ts";
 
 // Computed by Kafka's own Crc32C class.
 const kafkaCrcs: readonly (readonly [string, number])[] = [
@@ -36,8 +37,12 @@ for (const [name, compute] of [
   });
 }
 
-test("the native implementation is at work where the tests run, and agrees with JavaScript", () => {
-  assert.equal(crc32cImplementation, "native");
+test("the native implementation takes over after 64 KiB, and agrees with JavaScript", (t) => {
+  const native = t.mock.method(loadCrc32()!, "crc32c");
+  crc32c(new Uint8Array(100));
+  assert.equal(native.mock.callCount(), 0);
+  crc32c(new Uint8Array(65_536));
+  assert.equal(native.mock.callCount(), 1);
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat(0xffff_ffff), (bytes, seed) => {
       assert.equal(crc32c(bytes, seed), crc32cInJavaScript(bytes, seed));

@@ -1,15 +1,25 @@
 import { loadCrc32 } from "./compression/native-module.ts";
 import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
 
-/** The native module. Without it the results are the same, at about a third of the speed. */
-const native = loadCrc32()?.crc32c;
+/**
+ * So many bytes are summed in JavaScript before the native module is loaded. That takes 6 MB and as
+ * long as summing them, and a broker in a test or a short command seldom has more.
+ */
+const BEFORE_NATIVE_BYTES = 65_536;
 
-/** The implementation in use, for the line that a broker prints when it starts. */
-export const crc32cImplementation: "native" | "javascript" =
-  native === undefined ? "javascript" : "native";
+let summedBytes = 0;
+let sum: typeof crc32c = (bytes, seed) => {
+  summedBytes += bytes.length;
+  if (summedBytes <= BEFORE_NATIVE_BYTES) return crc32cInJavaScript(bytes, seed);
+  // Without the native module the results are the same, at about a fifth of the speed.
+  sum = loadCrc32()?.crc32c ?? crc32cInJavaScript;
+  return sum(bytes, seed);
+};
 
 /**
  * CRC-32C (Castagnoli) of the bytes. `seed` is the CRC of the bytes before them, so that a CRC can
  * be continued over chunks.
  */
-export const crc32c: (bytes: Uint8Array, seed?: number) => number = native ?? crc32cInJavaScript;
+export function crc32c(bytes: Uint8Array, seed?: number): number {
+  return sum(bytes, seed);
+}

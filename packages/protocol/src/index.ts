@@ -13,7 +13,7 @@ export { isUuid, ONE_UUID, randomUuid, uuidFromBytes, uuidToBytes, ZERO_UUID } f
 export { REFERENCE_BYTES, Writer } from "./writer.ts";
 export type { RecordsDraft } from "./writer.ts";
 export * from "./compression/index.ts";
-export { crc32c, crc32cImplementation } from "./crc32c.ts";
+export { crc32c } from "./crc32c.ts";
 export * from "./records/index.ts";
 export * from "./error-classes.ts";
 export { errorsPage } from "./errors-page.ts";

@@ -1,6 +1,5 @@
 /** The parts of Node's Buffer that its types leave out: they need no look-up of an encoding. */
 export interface FastBuffer extends Buffer {
-  latin1Slice(start: number, end: number): string;
   utf8Slice(start: number, end: number): string;
   utf8Write(text: string, offset: number, length: number): number;
 }

@@ -13,7 +13,8 @@
  */
 import { DecodeError } from "./decode-error.ts";
 import { INT64_MAX_SENTINEL, STRING_BYTES_MAX } from "./field-limits.ts";
-import { asBuffer, type FastBuffer } from "./node-buffer.ts";
+import { asBuffer } from "./node-buffer.ts";
+import { textAt, uuidAt } from "./recent-texts.ts";
 import { NO_UNKNOWN_TAGS, type UnknownTaggedField } from "./tagged-fields.ts";
 
 /** Array elements that one reader decodes at most, unless told otherwise. */
@@ -25,10 +26,12 @@ export const TAGGED_FIELDS_MAX = 100_000;
 export interface ReaderOptions {
   /** Array elements allowed in total; a client that trusts its broker may raise it. */
   readonly elementsMax?: number;
+  /** Views are of the class of the given bytes, which costs less. Default: they are Buffers. */
+  readonly keepsClass?: boolean;
 }
 
 export class Reader {
-  readonly #bytes: FastBuffer;
+  readonly #bytes: Uint8Array;
   readonly #end: number;
   #at = 0;
   #message = "message";
@@ -37,7 +40,7 @@ export class Reader {
   #tagsLeft = TAGGED_FIELDS_MAX;
 
   constructor(bytes: Uint8Array, options: ReaderOptions = {}) {
-    this.#bytes = asBuffer(bytes);
+    this.#bytes = options.keepsClass === true ? bytes : asBuffer(bytes);
     this.#end = bytes.length;
     this.#elementsLeft = options.elementsMax ?? ELEMENTS_MAX;
   }
@@ -129,16 +132,15 @@ export class Reader {
 
   /** Sixty-four bits that are no number, such as a hash. */
   int64Bits(field: string): bigint {
-    return this.#bytes.readBigInt64BE(this.#take(field, 8));
+    return asBuffer(this.#bytes).readBigInt64BE(this.#take(field, 8));
   }
 
   float64(field: string): number {
-    return this.#bytes.readDoubleBE(this.#take(field, 8));
+    return asBuffer(this.#bytes).readDoubleBE(this.#take(field, 8));
   }
 
   uuid(field: string): string {
-    const at = this.#take(field, 16);
-    return this.#bytes.toString("base64url", at, at + 16);
+    return uuidAt(this.#bytes, this.#take(field, 16));
   }
 
   /** An unsigned varint of at most 32 bits. */
@@ -291,12 +293,7 @@ export class Reader {
       throw this.error(field, `found ${length} bytes, expected at most ${STRING_BYTES_MAX}`);
     }
     const start = this.#take(field, length);
-    const end = start + length;
-    for (let at = start; at < end; at += 1) {
-      // Invalid UTF-8 is replaced, as Java does.
-      if (this.#bytes[at]! >= 0x80) return this.#bytes.utf8Slice(start, end);
-    }
-    return this.#bytes.latin1Slice(start, end);
+    return textAt(this.#bytes, start, start + length);
   }
 
   #view(field: string, length: number): Uint8Array {
@@ -314,7 +311,7 @@ export class Reader {
   }
 
   #unsafe(field: string): DecodeError {
-    const value = this.#bytes.readBigInt64BE(this.#at - 8);
+    const value = asBuffer(this.#bytes).readBigInt64BE(this.#at - 8);
     return this.error(field, `found ${value}, expected an integer within 2^53`);
   }
 }

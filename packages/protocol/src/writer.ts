@@ -13,6 +13,7 @@
  */
 import { asBuffer, type FastBuffer } from "./node-buffer.ts";
 import { INT64_MAX_SENTINEL, STRING_BYTES_MAX } from "./field-limits.ts";
+import { putUuid } from "./put-uuid.ts";
 
 const SLAB_BYTES = 32_768;
 
@@ -103,9 +104,7 @@ export class Writer {
 
   uuid(value: string): void {
     const at = this.#take(16);
-    if (value.length !== 22 || this.#slab.write(value, at, 16, "base64url") !== 16) {
-      throw outOfRange("uuid", value);
-    }
+    if (!putUuid(this.#slab, at, value)) throw outOfRange("uuid", value);
   }
 
   /** An unsigned varint of at most 32 bits. */

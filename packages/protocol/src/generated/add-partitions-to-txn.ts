@@ -205,9 +205,9 @@ function decodeAddPartitionsToTxnRequestAddPartitionsToTxnTransactionArray(
   version: number,
   count: number,
 ): AddPartitionsToTxnRequestAddPartitionsToTxnTransaction[] {
-  const elements: AddPartitionsToTxnRequestAddPartitionsToTxnTransaction[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAddPartitionsToTxnRequestAddPartitionsToTxnTransaction(reader, version));
+  const elements = new Array<AddPartitionsToTxnRequestAddPartitionsToTxnTransaction>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAddPartitionsToTxnRequestAddPartitionsToTxnTransaction(reader, version);
   return elements;
 }
 
@@ -216,9 +216,9 @@ function decodeAddPartitionsToTxnRequestAddPartitionsToTxnTopicArray(
   version: number,
   count: number,
 ): AddPartitionsToTxnRequestAddPartitionsToTxnTopic[] {
-  const elements: AddPartitionsToTxnRequestAddPartitionsToTxnTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAddPartitionsToTxnRequestAddPartitionsToTxnTopic(reader, version));
+  const elements = new Array<AddPartitionsToTxnRequestAddPartitionsToTxnTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAddPartitionsToTxnRequestAddPartitionsToTxnTopic(reader, version);
   return elements;
 }
 
@@ -433,9 +433,9 @@ function decodeAddPartitionsToTxnResponseAddPartitionsToTxnResultArray(
   version: number,
   count: number,
 ): AddPartitionsToTxnResponseAddPartitionsToTxnResult[] {
-  const elements: AddPartitionsToTxnResponseAddPartitionsToTxnResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAddPartitionsToTxnResponseAddPartitionsToTxnResult(reader, version));
+  const elements = new Array<AddPartitionsToTxnResponseAddPartitionsToTxnResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAddPartitionsToTxnResponseAddPartitionsToTxnResult(reader, version);
   return elements;
 }
 
@@ -444,9 +444,9 @@ function decodeAddPartitionsToTxnResponseAddPartitionsToTxnTopicResultArray(
   version: number,
   count: number,
 ): AddPartitionsToTxnResponseAddPartitionsToTxnTopicResult[] {
-  const elements: AddPartitionsToTxnResponseAddPartitionsToTxnTopicResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAddPartitionsToTxnResponseAddPartitionsToTxnTopicResult(reader, version));
+  const elements = new Array<AddPartitionsToTxnResponseAddPartitionsToTxnTopicResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAddPartitionsToTxnResponseAddPartitionsToTxnTopicResult(reader, version);
   return elements;
 }
 
@@ -455,10 +455,11 @@ function decodeAddPartitionsToTxnResponseAddPartitionsToTxnPartitionResultArray(
   version: number,
   count: number,
 ): AddPartitionsToTxnResponseAddPartitionsToTxnPartitionResult[] {
-  const elements: AddPartitionsToTxnResponseAddPartitionsToTxnPartitionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeAddPartitionsToTxnResponseAddPartitionsToTxnPartitionResult(reader, version),
+  const elements = new Array<AddPartitionsToTxnResponseAddPartitionsToTxnPartitionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAddPartitionsToTxnResponseAddPartitionsToTxnPartitionResult(
+      reader,
+      version,
     );
   return elements;
 }

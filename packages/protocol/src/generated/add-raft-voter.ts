@@ -103,9 +103,9 @@ function decodeAddRaftVoterRequestListenerArray(
   version: number,
   count: number,
 ): AddRaftVoterRequestListener[] {
-  const elements: AddRaftVoterRequestListener[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAddRaftVoterRequestListener(reader, version));
+  const elements = new Array<AddRaftVoterRequestListener>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAddRaftVoterRequestListener(reader, version);
   return elements;
 }
 

@@ -176,9 +176,9 @@ function decodeAlterClientQuotasRequestEntryDataArray(
   version: number,
   count: number,
 ): AlterClientQuotasRequestEntryData[] {
-  const elements: AlterClientQuotasRequestEntryData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterClientQuotasRequestEntryData(reader, version));
+  const elements = new Array<AlterClientQuotasRequestEntryData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterClientQuotasRequestEntryData(reader, version);
   return elements;
 }
 
@@ -187,9 +187,9 @@ function decodeAlterClientQuotasRequestEntityDataArray(
   version: number,
   count: number,
 ): AlterClientQuotasRequestEntityData[] {
-  const elements: AlterClientQuotasRequestEntityData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterClientQuotasRequestEntityData(reader, version));
+  const elements = new Array<AlterClientQuotasRequestEntityData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterClientQuotasRequestEntityData(reader, version);
   return elements;
 }
 
@@ -198,9 +198,9 @@ function decodeAlterClientQuotasRequestOpDataArray(
   version: number,
   count: number,
 ): AlterClientQuotasRequestOpData[] {
-  const elements: AlterClientQuotasRequestOpData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterClientQuotasRequestOpData(reader, version));
+  const elements = new Array<AlterClientQuotasRequestOpData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterClientQuotasRequestOpData(reader, version);
   return elements;
 }
 
@@ -337,9 +337,9 @@ function decodeAlterClientQuotasResponseEntryDataArray(
   version: number,
   count: number,
 ): AlterClientQuotasResponseEntryData[] {
-  const elements: AlterClientQuotasResponseEntryData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterClientQuotasResponseEntryData(reader, version));
+  const elements = new Array<AlterClientQuotasResponseEntryData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterClientQuotasResponseEntryData(reader, version);
   return elements;
 }
 
@@ -348,8 +348,8 @@ function decodeAlterClientQuotasResponseEntityDataArray(
   version: number,
   count: number,
 ): AlterClientQuotasResponseEntityData[] {
-  const elements: AlterClientQuotasResponseEntityData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterClientQuotasResponseEntityData(reader, version));
+  const elements = new Array<AlterClientQuotasResponseEntityData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterClientQuotasResponseEntityData(reader, version);
   return elements;
 }

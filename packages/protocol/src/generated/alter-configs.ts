@@ -137,9 +137,9 @@ function decodeAlterConfigsRequestAlterConfigsResourceArray(
   version: number,
   count: number,
 ): AlterConfigsRequestAlterConfigsResource[] {
-  const elements: AlterConfigsRequestAlterConfigsResource[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterConfigsRequestAlterConfigsResource(reader, version));
+  const elements = new Array<AlterConfigsRequestAlterConfigsResource>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterConfigsRequestAlterConfigsResource(reader, version);
   return elements;
 }
 
@@ -148,9 +148,9 @@ function decodeAlterConfigsRequestAlterableConfigArray(
   version: number,
   count: number,
 ): AlterConfigsRequestAlterableConfig[] {
-  const elements: AlterConfigsRequestAlterableConfig[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterConfigsRequestAlterableConfig(reader, version));
+  const elements = new Array<AlterConfigsRequestAlterableConfig>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterConfigsRequestAlterableConfig(reader, version);
   return elements;
 }
 
@@ -247,8 +247,8 @@ function decodeAlterConfigsResponseAlterConfigsResourceResponseArray(
   version: number,
   count: number,
 ): AlterConfigsResponseAlterConfigsResourceResponse[] {
-  const elements: AlterConfigsResponseAlterConfigsResourceResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterConfigsResponseAlterConfigsResourceResponse(reader, version));
+  const elements = new Array<AlterConfigsResponseAlterConfigsResourceResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterConfigsResponseAlterConfigsResourceResponse(reader, version);
   return elements;
 }

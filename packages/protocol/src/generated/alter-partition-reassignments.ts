@@ -147,9 +147,9 @@ function decodeAlterPartitionReassignmentsRequestReassignableTopicArray(
   version: number,
   count: number,
 ): AlterPartitionReassignmentsRequestReassignableTopic[] {
-  const elements: AlterPartitionReassignmentsRequestReassignableTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterPartitionReassignmentsRequestReassignableTopic(reader, version));
+  const elements = new Array<AlterPartitionReassignmentsRequestReassignableTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterPartitionReassignmentsRequestReassignableTopic(reader, version);
   return elements;
 }
 
@@ -158,9 +158,9 @@ function decodeAlterPartitionReassignmentsRequestReassignablePartitionArray(
   version: number,
   count: number,
 ): AlterPartitionReassignmentsRequestReassignablePartition[] {
-  const elements: AlterPartitionReassignmentsRequestReassignablePartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterPartitionReassignmentsRequestReassignablePartition(reader, version));
+  const elements = new Array<AlterPartitionReassignmentsRequestReassignablePartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterPartitionReassignmentsRequestReassignablePartition(reader, version);
   return elements;
 }
 
@@ -307,10 +307,11 @@ function decodeAlterPartitionReassignmentsResponseReassignableTopicResponseArray
   version: number,
   count: number,
 ): AlterPartitionReassignmentsResponseReassignableTopicResponse[] {
-  const elements: AlterPartitionReassignmentsResponseReassignableTopicResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeAlterPartitionReassignmentsResponseReassignableTopicResponse(reader, version),
+  const elements = new Array<AlterPartitionReassignmentsResponseReassignableTopicResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterPartitionReassignmentsResponseReassignableTopicResponse(
+      reader,
+      version,
     );
   return elements;
 }
@@ -320,10 +321,13 @@ function decodeAlterPartitionReassignmentsResponseReassignablePartitionResponseA
   version: number,
   count: number,
 ): AlterPartitionReassignmentsResponseReassignablePartitionResponse[] {
-  const elements: AlterPartitionReassignmentsResponseReassignablePartitionResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeAlterPartitionReassignmentsResponseReassignablePartitionResponse(reader, version),
+  const elements = new Array<AlterPartitionReassignmentsResponseReassignablePartitionResponse>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterPartitionReassignmentsResponseReassignablePartitionResponse(
+      reader,
+      version,
     );
   return elements;
 }

@@ -208,9 +208,9 @@ function decodeAlterPartitionRequestTopicDataArray(
   version: number,
   count: number,
 ): AlterPartitionRequestTopicData[] {
-  const elements: AlterPartitionRequestTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterPartitionRequestTopicData(reader, version));
+  const elements = new Array<AlterPartitionRequestTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterPartitionRequestTopicData(reader, version);
   return elements;
 }
 
@@ -219,9 +219,9 @@ function decodeAlterPartitionRequestPartitionDataArray(
   version: number,
   count: number,
 ): AlterPartitionRequestPartitionData[] {
-  const elements: AlterPartitionRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterPartitionRequestPartitionData(reader, version));
+  const elements = new Array<AlterPartitionRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterPartitionRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -230,9 +230,9 @@ function decodeAlterPartitionRequestBrokerStateArray(
   version: number,
   count: number,
 ): AlterPartitionRequestBrokerState[] {
-  const elements: AlterPartitionRequestBrokerState[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterPartitionRequestBrokerState(reader, version));
+  const elements = new Array<AlterPartitionRequestBrokerState>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterPartitionRequestBrokerState(reader, version);
   return elements;
 }
 
@@ -391,9 +391,9 @@ function decodeAlterPartitionResponseTopicDataArray(
   version: number,
   count: number,
 ): AlterPartitionResponseTopicData[] {
-  const elements: AlterPartitionResponseTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterPartitionResponseTopicData(reader, version));
+  const elements = new Array<AlterPartitionResponseTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterPartitionResponseTopicData(reader, version);
   return elements;
 }
 
@@ -402,8 +402,8 @@ function decodeAlterPartitionResponsePartitionDataArray(
   version: number,
   count: number,
 ): AlterPartitionResponsePartitionData[] {
-  const elements: AlterPartitionResponsePartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterPartitionResponsePartitionData(reader, version));
+  const elements = new Array<AlterPartitionResponsePartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterPartitionResponsePartitionData(reader, version);
   return elements;
 }

@@ -137,9 +137,9 @@ function decodeAlterReplicaLogDirsRequestAlterReplicaLogDirArray(
   version: number,
   count: number,
 ): AlterReplicaLogDirsRequestAlterReplicaLogDir[] {
-  const elements: AlterReplicaLogDirsRequestAlterReplicaLogDir[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterReplicaLogDirsRequestAlterReplicaLogDir(reader, version));
+  const elements = new Array<AlterReplicaLogDirsRequestAlterReplicaLogDir>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterReplicaLogDirsRequestAlterReplicaLogDir(reader, version);
   return elements;
 }
 
@@ -148,9 +148,9 @@ function decodeAlterReplicaLogDirsRequestAlterReplicaLogDirTopicArray(
   version: number,
   count: number,
 ): AlterReplicaLogDirsRequestAlterReplicaLogDirTopic[] {
-  const elements: AlterReplicaLogDirsRequestAlterReplicaLogDirTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterReplicaLogDirsRequestAlterReplicaLogDirTopic(reader, version));
+  const elements = new Array<AlterReplicaLogDirsRequestAlterReplicaLogDirTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterReplicaLogDirsRequestAlterReplicaLogDirTopic(reader, version);
   return elements;
 }
 
@@ -285,9 +285,9 @@ function decodeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultArray(
   version: number,
   count: number,
 ): AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult[] {
-  const elements: AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult(reader, version));
+  const elements = new Array<AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterReplicaLogDirsResponseAlterReplicaLogDirTopicResult(reader, version);
   return elements;
 }
 
@@ -296,10 +296,11 @@ function decodeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultArray
   version: number,
   count: number,
 ): AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult[] {
-  const elements: AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult(reader, version),
+  const elements = new Array<AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult(
+      reader,
+      version,
     );
   return elements;
 }

@@ -126,10 +126,13 @@ function decodeAlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestTopicAr
   version: number,
   count: number,
 ): AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestTopic[] {
-  const elements: AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeAlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestTopic(reader, version),
+  const elements = new Array<AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestTopic>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestTopic(
+      reader,
+      version,
     );
   return elements;
 }
@@ -139,10 +142,13 @@ function decodeAlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestPartiti
   version: number,
   count: number,
 ): AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestPartition[] {
-  const elements: AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeAlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestPartition(reader, version),
+  const elements = new Array<AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestPartition>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestPartition(
+      reader,
+      version,
     );
   return elements;
 }
@@ -293,10 +299,13 @@ function decodeAlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponseTopic
   version: number,
   count: number,
 ): AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponseTopic[] {
-  const elements: AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponseTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeAlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponseTopic(reader, version),
+  const elements = new Array<AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponseTopic>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponseTopic(
+      reader,
+      version,
     );
   return elements;
 }
@@ -306,10 +315,13 @@ function decodeAlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponseParti
   version: number,
   count: number,
 ): AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponsePartition[] {
-  const elements: AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponsePartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeAlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponsePartition(reader, version),
+  const elements = new Array<AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponsePartition>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponsePartition(
+      reader,
+      version,
     );
   return elements;
 }

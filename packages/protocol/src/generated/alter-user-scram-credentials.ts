@@ -134,9 +134,9 @@ function decodeAlterUserScramCredentialsRequestScramCredentialDeletionArray(
   version: number,
   count: number,
 ): AlterUserScramCredentialsRequestScramCredentialDeletion[] {
-  const elements: AlterUserScramCredentialsRequestScramCredentialDeletion[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterUserScramCredentialsRequestScramCredentialDeletion(reader, version));
+  const elements = new Array<AlterUserScramCredentialsRequestScramCredentialDeletion>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterUserScramCredentialsRequestScramCredentialDeletion(reader, version);
   return elements;
 }
 
@@ -145,9 +145,9 @@ function decodeAlterUserScramCredentialsRequestScramCredentialUpsertionArray(
   version: number,
   count: number,
 ): AlterUserScramCredentialsRequestScramCredentialUpsertion[] {
-  const elements: AlterUserScramCredentialsRequestScramCredentialUpsertion[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAlterUserScramCredentialsRequestScramCredentialUpsertion(reader, version));
+  const elements = new Array<AlterUserScramCredentialsRequestScramCredentialUpsertion>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterUserScramCredentialsRequestScramCredentialUpsertion(reader, version);
   return elements;
 }
 
@@ -239,10 +239,13 @@ function decodeAlterUserScramCredentialsResponseAlterUserScramCredentialsResultA
   version: number,
   count: number,
 ): AlterUserScramCredentialsResponseAlterUserScramCredentialsResult[] {
-  const elements: AlterUserScramCredentialsResponseAlterUserScramCredentialsResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeAlterUserScramCredentialsResponseAlterUserScramCredentialsResult(reader, version),
+  const elements = new Array<AlterUserScramCredentialsResponseAlterUserScramCredentialsResult>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAlterUserScramCredentialsResponseAlterUserScramCredentialsResult(
+      reader,
+      version,
     );
   return elements;
 }

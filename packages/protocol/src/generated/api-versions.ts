@@ -303,9 +303,9 @@ function decodeApiVersionsResponseApiVersionArray(
   version: number,
   count: number,
 ): ApiVersionsResponseApiVersion[] {
-  const elements: ApiVersionsResponseApiVersion[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeApiVersionsResponseApiVersion(reader, version));
+  const elements = new Array<ApiVersionsResponseApiVersion>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeApiVersionsResponseApiVersion(reader, version);
   return elements;
 }
 
@@ -314,9 +314,9 @@ function decodeApiVersionsResponseSupportedFeatureKeyArray(
   version: number,
   count: number,
 ): ApiVersionsResponseSupportedFeatureKey[] {
-  const elements: ApiVersionsResponseSupportedFeatureKey[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeApiVersionsResponseSupportedFeatureKey(reader, version));
+  const elements = new Array<ApiVersionsResponseSupportedFeatureKey>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeApiVersionsResponseSupportedFeatureKey(reader, version);
   return elements;
 }
 
@@ -325,8 +325,8 @@ function decodeApiVersionsResponseFinalizedFeatureKeyArray(
   version: number,
   count: number,
 ): ApiVersionsResponseFinalizedFeatureKey[] {
-  const elements: ApiVersionsResponseFinalizedFeatureKey[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeApiVersionsResponseFinalizedFeatureKey(reader, version));
+  const elements = new Array<ApiVersionsResponseFinalizedFeatureKey>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeApiVersionsResponseFinalizedFeatureKey(reader, version);
   return elements;
 }

@@ -164,9 +164,9 @@ function decodeAssignReplicasToDirsRequestDirectoryDataArray(
   version: number,
   count: number,
 ): AssignReplicasToDirsRequestDirectoryData[] {
-  const elements: AssignReplicasToDirsRequestDirectoryData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAssignReplicasToDirsRequestDirectoryData(reader, version));
+  const elements = new Array<AssignReplicasToDirsRequestDirectoryData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAssignReplicasToDirsRequestDirectoryData(reader, version);
   return elements;
 }
 
@@ -175,9 +175,9 @@ function decodeAssignReplicasToDirsRequestTopicDataArray(
   version: number,
   count: number,
 ): AssignReplicasToDirsRequestTopicData[] {
-  const elements: AssignReplicasToDirsRequestTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAssignReplicasToDirsRequestTopicData(reader, version));
+  const elements = new Array<AssignReplicasToDirsRequestTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAssignReplicasToDirsRequestTopicData(reader, version);
   return elements;
 }
 
@@ -186,9 +186,9 @@ function decodeAssignReplicasToDirsRequestPartitionDataArray(
   version: number,
   count: number,
 ): AssignReplicasToDirsRequestPartitionData[] {
-  const elements: AssignReplicasToDirsRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAssignReplicasToDirsRequestPartitionData(reader, version));
+  const elements = new Array<AssignReplicasToDirsRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAssignReplicasToDirsRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -354,9 +354,9 @@ function decodeAssignReplicasToDirsResponseDirectoryDataArray(
   version: number,
   count: number,
 ): AssignReplicasToDirsResponseDirectoryData[] {
-  const elements: AssignReplicasToDirsResponseDirectoryData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAssignReplicasToDirsResponseDirectoryData(reader, version));
+  const elements = new Array<AssignReplicasToDirsResponseDirectoryData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAssignReplicasToDirsResponseDirectoryData(reader, version);
   return elements;
 }
 
@@ -365,9 +365,9 @@ function decodeAssignReplicasToDirsResponseTopicDataArray(
   version: number,
   count: number,
 ): AssignReplicasToDirsResponseTopicData[] {
-  const elements: AssignReplicasToDirsResponseTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAssignReplicasToDirsResponseTopicData(reader, version));
+  const elements = new Array<AssignReplicasToDirsResponseTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAssignReplicasToDirsResponseTopicData(reader, version);
   return elements;
 }
 
@@ -376,8 +376,8 @@ function decodeAssignReplicasToDirsResponsePartitionDataArray(
   version: number,
   count: number,
 ): AssignReplicasToDirsResponsePartitionData[] {
-  const elements: AssignReplicasToDirsResponsePartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeAssignReplicasToDirsResponsePartitionData(reader, version));
+  const elements = new Array<AssignReplicasToDirsResponsePartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeAssignReplicasToDirsResponsePartitionData(reader, version);
   return elements;
 }

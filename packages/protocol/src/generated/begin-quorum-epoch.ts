@@ -203,9 +203,9 @@ function decodeBeginQuorumEpochRequestTopicDataArray(
   version: number,
   count: number,
 ): BeginQuorumEpochRequestTopicData[] {
-  const elements: BeginQuorumEpochRequestTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeBeginQuorumEpochRequestTopicData(reader, version));
+  const elements = new Array<BeginQuorumEpochRequestTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeBeginQuorumEpochRequestTopicData(reader, version);
   return elements;
 }
 
@@ -214,9 +214,9 @@ function decodeBeginQuorumEpochRequestPartitionDataArray(
   version: number,
   count: number,
 ): BeginQuorumEpochRequestPartitionData[] {
-  const elements: BeginQuorumEpochRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeBeginQuorumEpochRequestPartitionData(reader, version));
+  const elements = new Array<BeginQuorumEpochRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeBeginQuorumEpochRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -225,9 +225,9 @@ function decodeBeginQuorumEpochRequestLeaderEndpointArray(
   version: number,
   count: number,
 ): BeginQuorumEpochRequestLeaderEndpoint[] {
-  const elements: BeginQuorumEpochRequestLeaderEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeBeginQuorumEpochRequestLeaderEndpoint(reader, version));
+  const elements = new Array<BeginQuorumEpochRequestLeaderEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeBeginQuorumEpochRequestLeaderEndpoint(reader, version);
   return elements;
 }
 
@@ -433,9 +433,9 @@ function decodeBeginQuorumEpochResponseTopicDataArray(
   version: number,
   count: number,
 ): BeginQuorumEpochResponseTopicData[] {
-  const elements: BeginQuorumEpochResponseTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeBeginQuorumEpochResponseTopicData(reader, version));
+  const elements = new Array<BeginQuorumEpochResponseTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeBeginQuorumEpochResponseTopicData(reader, version);
   return elements;
 }
 
@@ -444,9 +444,9 @@ function decodeBeginQuorumEpochResponsePartitionDataArray(
   version: number,
   count: number,
 ): BeginQuorumEpochResponsePartitionData[] {
-  const elements: BeginQuorumEpochResponsePartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeBeginQuorumEpochResponsePartitionData(reader, version));
+  const elements = new Array<BeginQuorumEpochResponsePartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeBeginQuorumEpochResponsePartitionData(reader, version);
   return elements;
 }
 
@@ -455,8 +455,8 @@ function decodeBeginQuorumEpochResponseNodeEndpointArray(
   version: number,
   count: number,
 ): BeginQuorumEpochResponseNodeEndpoint[] {
-  const elements: BeginQuorumEpochResponseNodeEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeBeginQuorumEpochResponseNodeEndpoint(reader, version));
+  const elements = new Array<BeginQuorumEpochResponseNodeEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeBeginQuorumEpochResponseNodeEndpoint(reader, version);
   return elements;
 }

@@ -185,9 +185,9 @@ function decodeBrokerRegistrationRequestListenerArray(
   version: number,
   count: number,
 ): BrokerRegistrationRequestListener[] {
-  const elements: BrokerRegistrationRequestListener[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeBrokerRegistrationRequestListener(reader, version));
+  const elements = new Array<BrokerRegistrationRequestListener>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeBrokerRegistrationRequestListener(reader, version);
   return elements;
 }
 
@@ -196,9 +196,9 @@ function decodeBrokerRegistrationRequestFeatureArray(
   version: number,
   count: number,
 ): BrokerRegistrationRequestFeature[] {
-  const elements: BrokerRegistrationRequestFeature[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeBrokerRegistrationRequestFeature(reader, version));
+  const elements = new Array<BrokerRegistrationRequestFeature>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeBrokerRegistrationRequestFeature(reader, version);
   return elements;
 }
 

@@ -96,8 +96,8 @@ function decodeClientQuotaRecordEntityDataArray(
   version: number,
   count: number,
 ): ClientQuotaRecordEntityData[] {
-  const elements: ClientQuotaRecordEntityData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeClientQuotaRecordEntityData(reader, version));
+  const elements = new Array<ClientQuotaRecordEntityData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeClientQuotaRecordEntityData(reader, version);
   return elements;
 }

@@ -193,8 +193,8 @@ function decodeConsumerGroupCurrentMemberAssignmentValueTopicPartitionsArray(
   version: number,
   count: number,
 ): ConsumerGroupCurrentMemberAssignmentValueTopicPartitions[] {
-  const elements: ConsumerGroupCurrentMemberAssignmentValueTopicPartitions[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerGroupCurrentMemberAssignmentValueTopicPartitions(reader, version));
+  const elements = new Array<ConsumerGroupCurrentMemberAssignmentValueTopicPartitions>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerGroupCurrentMemberAssignmentValueTopicPartitions(reader, version);
   return elements;
 }

@@ -340,9 +340,9 @@ function decodeConsumerGroupDescribeResponseDescribedGroupArray(
   version: number,
   count: number,
 ): ConsumerGroupDescribeResponseDescribedGroup[] {
-  const elements: ConsumerGroupDescribeResponseDescribedGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerGroupDescribeResponseDescribedGroup(reader, version));
+  const elements = new Array<ConsumerGroupDescribeResponseDescribedGroup>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerGroupDescribeResponseDescribedGroup(reader, version);
   return elements;
 }
 
@@ -351,9 +351,9 @@ function decodeConsumerGroupDescribeResponseMemberArray(
   version: number,
   count: number,
 ): ConsumerGroupDescribeResponseMember[] {
-  const elements: ConsumerGroupDescribeResponseMember[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerGroupDescribeResponseMember(reader, version));
+  const elements = new Array<ConsumerGroupDescribeResponseMember>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerGroupDescribeResponseMember(reader, version);
   return elements;
 }
 
@@ -362,8 +362,8 @@ function decodeConsumerGroupDescribeResponseTopicPartitionsArray(
   version: number,
   count: number,
 ): ConsumerGroupDescribeResponseTopicPartitions[] {
-  const elements: ConsumerGroupDescribeResponseTopicPartitions[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerGroupDescribeResponseTopicPartitions(reader, version));
+  const elements = new Array<ConsumerGroupDescribeResponseTopicPartitions>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerGroupDescribeResponseTopicPartitions(reader, version);
   return elements;
 }

@@ -167,9 +167,9 @@ function decodeConsumerGroupHeartbeatRequestTopicPartitionsArray(
   version: number,
   count: number,
 ): ConsumerGroupHeartbeatRequestTopicPartitions[] {
-  const elements: ConsumerGroupHeartbeatRequestTopicPartitions[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerGroupHeartbeatRequestTopicPartitions(reader, version));
+  const elements = new Array<ConsumerGroupHeartbeatRequestTopicPartitions>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerGroupHeartbeatRequestTopicPartitions(reader, version);
   return elements;
 }
 
@@ -322,8 +322,8 @@ function decodeConsumerGroupHeartbeatResponseTopicPartitionsArray(
   version: number,
   count: number,
 ): ConsumerGroupHeartbeatResponseTopicPartitions[] {
-  const elements: ConsumerGroupHeartbeatResponseTopicPartitions[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerGroupHeartbeatResponseTopicPartitions(reader, version));
+  const elements = new Array<ConsumerGroupHeartbeatResponseTopicPartitions>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerGroupHeartbeatResponseTopicPartitions(reader, version);
   return elements;
 }

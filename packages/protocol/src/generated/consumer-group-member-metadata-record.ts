@@ -265,8 +265,8 @@ function decodeConsumerGroupMemberMetadataValueClassicProtocolArray(
   version: number,
   count: number,
 ): ConsumerGroupMemberMetadataValueClassicProtocol[] {
-  const elements: ConsumerGroupMemberMetadataValueClassicProtocol[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerGroupMemberMetadataValueClassicProtocol(reader, version));
+  const elements = new Array<ConsumerGroupMemberMetadataValueClassicProtocol>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerGroupMemberMetadataValueClassicProtocol(reader, version);
   return elements;
 }

@@ -181,9 +181,9 @@ function decodeConsumerGroupPartitionMetadataValueTopicMetadataArray(
   version: number,
   count: number,
 ): ConsumerGroupPartitionMetadataValueTopicMetadata[] {
-  const elements: ConsumerGroupPartitionMetadataValueTopicMetadata[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerGroupPartitionMetadataValueTopicMetadata(reader, version));
+  const elements = new Array<ConsumerGroupPartitionMetadataValueTopicMetadata>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerGroupPartitionMetadataValueTopicMetadata(reader, version);
   return elements;
 }
 
@@ -192,8 +192,8 @@ function decodeConsumerGroupPartitionMetadataValuePartitionMetadataArray(
   version: number,
   count: number,
 ): ConsumerGroupPartitionMetadataValuePartitionMetadata[] {
-  const elements: ConsumerGroupPartitionMetadataValuePartitionMetadata[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerGroupPartitionMetadataValuePartitionMetadata(reader, version));
+  const elements = new Array<ConsumerGroupPartitionMetadataValuePartitionMetadata>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerGroupPartitionMetadataValuePartitionMetadata(reader, version);
   return elements;
 }

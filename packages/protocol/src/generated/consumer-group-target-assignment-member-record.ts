@@ -130,8 +130,8 @@ function decodeConsumerGroupTargetAssignmentMemberValueTopicPartitionArray(
   version: number,
   count: number,
 ): ConsumerGroupTargetAssignmentMemberValueTopicPartition[] {
-  const elements: ConsumerGroupTargetAssignmentMemberValueTopicPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerGroupTargetAssignmentMemberValueTopicPartition(reader, version));
+  const elements = new Array<ConsumerGroupTargetAssignmentMemberValueTopicPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerGroupTargetAssignmentMemberValueTopicPartition(reader, version);
   return elements;
 }

@@ -86,8 +86,8 @@ function decodeConsumerProtocolAssignmentTopicPartitionArray(
   version: number,
   count: number,
 ): ConsumerProtocolAssignmentTopicPartition[] {
-  const elements: ConsumerProtocolAssignmentTopicPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerProtocolAssignmentTopicPartition(reader, version));
+  const elements = new Array<ConsumerProtocolAssignmentTopicPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerProtocolAssignmentTopicPartition(reader, version);
   return elements;
 }

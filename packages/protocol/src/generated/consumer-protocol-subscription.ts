@@ -116,8 +116,8 @@ function decodeConsumerProtocolSubscriptionTopicPartitionArray(
   version: number,
   count: number,
 ): ConsumerProtocolSubscriptionTopicPartition[] {
-  const elements: ConsumerProtocolSubscriptionTopicPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeConsumerProtocolSubscriptionTopicPartition(reader, version));
+  const elements = new Array<ConsumerProtocolSubscriptionTopicPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeConsumerProtocolSubscriptionTopicPartition(reader, version);
   return elements;
 }

@@ -146,9 +146,9 @@ function decodeControllerRegistrationRequestListenerArray(
   version: number,
   count: number,
 ): ControllerRegistrationRequestListener[] {
-  const elements: ControllerRegistrationRequestListener[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeControllerRegistrationRequestListener(reader, version));
+  const elements = new Array<ControllerRegistrationRequestListener>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeControllerRegistrationRequestListener(reader, version);
   return elements;
 }
 
@@ -157,9 +157,9 @@ function decodeControllerRegistrationRequestFeatureArray(
   version: number,
   count: number,
 ): ControllerRegistrationRequestFeature[] {
-  const elements: ControllerRegistrationRequestFeature[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeControllerRegistrationRequestFeature(reader, version));
+  const elements = new Array<ControllerRegistrationRequestFeature>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeControllerRegistrationRequestFeature(reader, version);
   return elements;
 }
 

@@ -110,9 +110,9 @@ function decodeCreateAclsRequestAclCreationArray(
   version: number,
   count: number,
 ): CreateAclsRequestAclCreation[] {
-  const elements: CreateAclsRequestAclCreation[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreateAclsRequestAclCreation(reader, version));
+  const elements = new Array<CreateAclsRequestAclCreation>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreateAclsRequestAclCreation(reader, version);
   return elements;
 }
 
@@ -201,8 +201,8 @@ function decodeCreateAclsResponseAclCreationResultArray(
   version: number,
   count: number,
 ): CreateAclsResponseAclCreationResult[] {
-  const elements: CreateAclsResponseAclCreationResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreateAclsResponseAclCreationResult(reader, version));
+  const elements = new Array<CreateAclsResponseAclCreationResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreateAclsResponseAclCreationResult(reader, version);
   return elements;
 }

@@ -117,9 +117,9 @@ function decodeCreateDelegationTokenRequestCreatableRenewersArray(
   version: number,
   count: number,
 ): CreateDelegationTokenRequestCreatableRenewers[] {
-  const elements: CreateDelegationTokenRequestCreatableRenewers[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreateDelegationTokenRequestCreatableRenewers(reader, version));
+  const elements = new Array<CreateDelegationTokenRequestCreatableRenewers>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreateDelegationTokenRequestCreatableRenewers(reader, version);
   return elements;
 }
 

@@ -149,9 +149,9 @@ function decodeCreatePartitionsRequestCreatePartitionsTopicArray(
   version: number,
   count: number,
 ): CreatePartitionsRequestCreatePartitionsTopic[] {
-  const elements: CreatePartitionsRequestCreatePartitionsTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreatePartitionsRequestCreatePartitionsTopic(reader, version));
+  const elements = new Array<CreatePartitionsRequestCreatePartitionsTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreatePartitionsRequestCreatePartitionsTopic(reader, version);
   return elements;
 }
 
@@ -170,9 +170,9 @@ function decodeCreatePartitionsRequestCreatePartitionsAssignmentArray(
   version: number,
   count: number,
 ): CreatePartitionsRequestCreatePartitionsAssignment[] {
-  const elements: CreatePartitionsRequestCreatePartitionsAssignment[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreatePartitionsRequestCreatePartitionsAssignment(reader, version));
+  const elements = new Array<CreatePartitionsRequestCreatePartitionsAssignment>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreatePartitionsRequestCreatePartitionsAssignment(reader, version);
   return elements;
 }
 
@@ -268,8 +268,8 @@ function decodeCreatePartitionsResponseCreatePartitionsTopicResultArray(
   version: number,
   count: number,
 ): CreatePartitionsResponseCreatePartitionsTopicResult[] {
-  const elements: CreatePartitionsResponseCreatePartitionsTopicResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreatePartitionsResponseCreatePartitionsTopicResult(reader, version));
+  const elements = new Array<CreatePartitionsResponseCreatePartitionsTopicResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreatePartitionsResponseCreatePartitionsTopicResult(reader, version);
   return elements;
 }

@@ -196,9 +196,9 @@ function decodeCreateTopicsRequestCreatableTopicArray(
   version: number,
   count: number,
 ): CreateTopicsRequestCreatableTopic[] {
-  const elements: CreateTopicsRequestCreatableTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreateTopicsRequestCreatableTopic(reader, version));
+  const elements = new Array<CreateTopicsRequestCreatableTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreateTopicsRequestCreatableTopic(reader, version);
   return elements;
 }
 
@@ -207,9 +207,9 @@ function decodeCreateTopicsRequestCreatableReplicaAssignmentArray(
   version: number,
   count: number,
 ): CreateTopicsRequestCreatableReplicaAssignment[] {
-  const elements: CreateTopicsRequestCreatableReplicaAssignment[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreateTopicsRequestCreatableReplicaAssignment(reader, version));
+  const elements = new Array<CreateTopicsRequestCreatableReplicaAssignment>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreateTopicsRequestCreatableReplicaAssignment(reader, version);
   return elements;
 }
 
@@ -218,9 +218,9 @@ function decodeCreateTopicsRequestCreatableTopicConfigArray(
   version: number,
   count: number,
 ): CreateTopicsRequestCreatableTopicConfig[] {
-  const elements: CreateTopicsRequestCreatableTopicConfig[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreateTopicsRequestCreatableTopicConfig(reader, version));
+  const elements = new Array<CreateTopicsRequestCreatableTopicConfig>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreateTopicsRequestCreatableTopicConfig(reader, version);
   return elements;
 }
 
@@ -430,9 +430,9 @@ function decodeCreateTopicsResponseCreatableTopicResultArray(
   version: number,
   count: number,
 ): CreateTopicsResponseCreatableTopicResult[] {
-  const elements: CreateTopicsResponseCreatableTopicResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreateTopicsResponseCreatableTopicResult(reader, version));
+  const elements = new Array<CreateTopicsResponseCreatableTopicResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreateTopicsResponseCreatableTopicResult(reader, version);
   return elements;
 }
 
@@ -451,8 +451,8 @@ function decodeCreateTopicsResponseCreatableTopicConfigsArray(
   version: number,
   count: number,
 ): CreateTopicsResponseCreatableTopicConfigs[] {
-  const elements: CreateTopicsResponseCreatableTopicConfigs[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeCreateTopicsResponseCreatableTopicConfigs(reader, version));
+  const elements = new Array<CreateTopicsResponseCreatableTopicConfigs>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeCreateTopicsResponseCreatableTopicConfigs(reader, version);
   return elements;
 }

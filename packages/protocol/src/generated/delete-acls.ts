@@ -110,9 +110,9 @@ function decodeDeleteAclsRequestDeleteAclsFilterArray(
   version: number,
   count: number,
 ): DeleteAclsRequestDeleteAclsFilter[] {
-  const elements: DeleteAclsRequestDeleteAclsFilter[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteAclsRequestDeleteAclsFilter(reader, version));
+  const elements = new Array<DeleteAclsRequestDeleteAclsFilter>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteAclsRequestDeleteAclsFilter(reader, version);
   return elements;
 }
 
@@ -286,9 +286,9 @@ function decodeDeleteAclsResponseDeleteAclsFilterResultArray(
   version: number,
   count: number,
 ): DeleteAclsResponseDeleteAclsFilterResult[] {
-  const elements: DeleteAclsResponseDeleteAclsFilterResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteAclsResponseDeleteAclsFilterResult(reader, version));
+  const elements = new Array<DeleteAclsResponseDeleteAclsFilterResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteAclsResponseDeleteAclsFilterResult(reader, version);
   return elements;
 }
 
@@ -297,8 +297,8 @@ function decodeDeleteAclsResponseDeleteAclsMatchingAclArray(
   version: number,
   count: number,
 ): DeleteAclsResponseDeleteAclsMatchingAcl[] {
-  const elements: DeleteAclsResponseDeleteAclsMatchingAcl[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteAclsResponseDeleteAclsMatchingAcl(reader, version));
+  const elements = new Array<DeleteAclsResponseDeleteAclsMatchingAcl>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteAclsResponseDeleteAclsMatchingAcl(reader, version);
   return elements;
 }

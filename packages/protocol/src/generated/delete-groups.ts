@@ -129,8 +129,8 @@ function decodeDeleteGroupsResponseDeletableGroupResultArray(
   version: number,
   count: number,
 ): DeleteGroupsResponseDeletableGroupResult[] {
-  const elements: DeleteGroupsResponseDeletableGroupResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteGroupsResponseDeletableGroupResult(reader, version));
+  const elements = new Array<DeleteGroupsResponseDeletableGroupResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteGroupsResponseDeletableGroupResult(reader, version);
   return elements;
 }

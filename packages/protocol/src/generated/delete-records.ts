@@ -131,9 +131,9 @@ function decodeDeleteRecordsRequestDeleteRecordsTopicArray(
   version: number,
   count: number,
 ): DeleteRecordsRequestDeleteRecordsTopic[] {
-  const elements: DeleteRecordsRequestDeleteRecordsTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteRecordsRequestDeleteRecordsTopic(reader, version));
+  const elements = new Array<DeleteRecordsRequestDeleteRecordsTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteRecordsRequestDeleteRecordsTopic(reader, version);
   return elements;
 }
 
@@ -142,9 +142,9 @@ function decodeDeleteRecordsRequestDeleteRecordsPartitionArray(
   version: number,
   count: number,
 ): DeleteRecordsRequestDeleteRecordsPartition[] {
-  const elements: DeleteRecordsRequestDeleteRecordsPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteRecordsRequestDeleteRecordsPartition(reader, version));
+  const elements = new Array<DeleteRecordsRequestDeleteRecordsPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteRecordsRequestDeleteRecordsPartition(reader, version);
   return elements;
 }
 
@@ -283,9 +283,9 @@ function decodeDeleteRecordsResponseDeleteRecordsTopicResultArray(
   version: number,
   count: number,
 ): DeleteRecordsResponseDeleteRecordsTopicResult[] {
-  const elements: DeleteRecordsResponseDeleteRecordsTopicResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteRecordsResponseDeleteRecordsTopicResult(reader, version));
+  const elements = new Array<DeleteRecordsResponseDeleteRecordsTopicResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteRecordsResponseDeleteRecordsTopicResult(reader, version);
   return elements;
 }
 
@@ -294,8 +294,8 @@ function decodeDeleteRecordsResponseDeleteRecordsPartitionResultArray(
   version: number,
   count: number,
 ): DeleteRecordsResponseDeleteRecordsPartitionResult[] {
-  const elements: DeleteRecordsResponseDeleteRecordsPartitionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteRecordsResponseDeleteRecordsPartitionResult(reader, version));
+  const elements = new Array<DeleteRecordsResponseDeleteRecordsPartitionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteRecordsResponseDeleteRecordsPartitionResult(reader, version);
   return elements;
 }

@@ -83,10 +83,13 @@ function decodeDeleteShareGroupOffsetsRequestDeleteShareGroupOffsetsRequestTopic
   version: number,
   count: number,
 ): DeleteShareGroupOffsetsRequestDeleteShareGroupOffsetsRequestTopic[] {
-  const elements: DeleteShareGroupOffsetsRequestDeleteShareGroupOffsetsRequestTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDeleteShareGroupOffsetsRequestDeleteShareGroupOffsetsRequestTopic(reader, version),
+  const elements = new Array<DeleteShareGroupOffsetsRequestDeleteShareGroupOffsetsRequestTopic>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteShareGroupOffsetsRequestDeleteShareGroupOffsetsRequestTopic(
+      reader,
+      version,
     );
   return elements;
 }
@@ -194,10 +197,13 @@ function decodeDeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseTop
   version: number,
   count: number,
 ): DeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseTopic[] {
-  const elements: DeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseTopic(reader, version),
+  const elements = new Array<DeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseTopic>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseTopic(
+      reader,
+      version,
     );
   return elements;
 }

@@ -118,9 +118,9 @@ function decodeDeleteShareGroupStateRequestDeleteStateDataArray(
   version: number,
   count: number,
 ): DeleteShareGroupStateRequestDeleteStateData[] {
-  const elements: DeleteShareGroupStateRequestDeleteStateData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteShareGroupStateRequestDeleteStateData(reader, version));
+  const elements = new Array<DeleteShareGroupStateRequestDeleteStateData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteShareGroupStateRequestDeleteStateData(reader, version);
   return elements;
 }
 
@@ -129,9 +129,9 @@ function decodeDeleteShareGroupStateRequestPartitionDataArray(
   version: number,
   count: number,
 ): DeleteShareGroupStateRequestPartitionData[] {
-  const elements: DeleteShareGroupStateRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteShareGroupStateRequestPartitionData(reader, version));
+  const elements = new Array<DeleteShareGroupStateRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteShareGroupStateRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -254,9 +254,9 @@ function decodeDeleteShareGroupStateResponseDeleteStateResultArray(
   version: number,
   count: number,
 ): DeleteShareGroupStateResponseDeleteStateResult[] {
-  const elements: DeleteShareGroupStateResponseDeleteStateResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteShareGroupStateResponseDeleteStateResult(reader, version));
+  const elements = new Array<DeleteShareGroupStateResponseDeleteStateResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteShareGroupStateResponseDeleteStateResult(reader, version);
   return elements;
 }
 
@@ -265,8 +265,8 @@ function decodeDeleteShareGroupStateResponsePartitionResultArray(
   version: number,
   count: number,
 ): DeleteShareGroupStateResponsePartitionResult[] {
-  const elements: DeleteShareGroupStateResponsePartitionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteShareGroupStateResponsePartitionResult(reader, version));
+  const elements = new Array<DeleteShareGroupStateResponsePartitionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteShareGroupStateResponsePartitionResult(reader, version);
   return elements;
 }

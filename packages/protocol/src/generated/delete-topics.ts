@@ -110,9 +110,9 @@ function decodeDeleteTopicsRequestDeleteTopicStateArray(
   version: number,
   count: number,
 ): DeleteTopicsRequestDeleteTopicState[] {
-  const elements: DeleteTopicsRequestDeleteTopicState[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteTopicsRequestDeleteTopicState(reader, version));
+  const elements = new Array<DeleteTopicsRequestDeleteTopicState>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteTopicsRequestDeleteTopicState(reader, version);
   return elements;
 }
 
@@ -222,8 +222,8 @@ function decodeDeleteTopicsResponseDeletableTopicResultArray(
   version: number,
   count: number,
 ): DeleteTopicsResponseDeletableTopicResult[] {
-  const elements: DeleteTopicsResponseDeletableTopicResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDeleteTopicsResponseDeletableTopicResult(reader, version));
+  const elements = new Array<DeleteTopicsResponseDeletableTopicResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDeleteTopicsResponseDeletableTopicResult(reader, version);
   return elements;
 }

@@ -218,9 +218,9 @@ function decodeDescribeAclsResponseDescribeAclsResourceArray(
   version: number,
   count: number,
 ): DescribeAclsResponseDescribeAclsResource[] {
-  const elements: DescribeAclsResponseDescribeAclsResource[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeAclsResponseDescribeAclsResource(reader, version));
+  const elements = new Array<DescribeAclsResponseDescribeAclsResource>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeAclsResponseDescribeAclsResource(reader, version);
   return elements;
 }
 
@@ -229,8 +229,8 @@ function decodeDescribeAclsResponseAclDescriptionArray(
   version: number,
   count: number,
 ): DescribeAclsResponseAclDescription[] {
-  const elements: DescribeAclsResponseAclDescription[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeAclsResponseAclDescription(reader, version));
+  const elements = new Array<DescribeAclsResponseAclDescription>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeAclsResponseAclDescription(reader, version);
   return elements;
 }

@@ -95,9 +95,9 @@ function decodeDescribeClientQuotasRequestComponentDataArray(
   version: number,
   count: number,
 ): DescribeClientQuotasRequestComponentData[] {
-  const elements: DescribeClientQuotasRequestComponentData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeClientQuotasRequestComponentData(reader, version));
+  const elements = new Array<DescribeClientQuotasRequestComponentData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeClientQuotasRequestComponentData(reader, version);
   return elements;
 }
 
@@ -297,9 +297,9 @@ function decodeDescribeClientQuotasResponseEntityDataArray(
   version: number,
   count: number,
 ): DescribeClientQuotasResponseEntityData[] {
-  const elements: DescribeClientQuotasResponseEntityData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeClientQuotasResponseEntityData(reader, version));
+  const elements = new Array<DescribeClientQuotasResponseEntityData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeClientQuotasResponseEntityData(reader, version);
   return elements;
 }
 
@@ -308,9 +308,9 @@ function decodeDescribeClientQuotasResponseValueDataArray(
   version: number,
   count: number,
 ): DescribeClientQuotasResponseValueData[] {
-  const elements: DescribeClientQuotasResponseValueData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeClientQuotasResponseValueData(reader, version));
+  const elements = new Array<DescribeClientQuotasResponseValueData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeClientQuotasResponseValueData(reader, version);
   return elements;
 }
 
@@ -319,8 +319,8 @@ function decodeDescribeClientQuotasResponseEntryDataArray(
   version: number,
   count: number,
 ): DescribeClientQuotasResponseEntryData[] {
-  const elements: DescribeClientQuotasResponseEntryData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeClientQuotasResponseEntryData(reader, version));
+  const elements = new Array<DescribeClientQuotasResponseEntryData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeClientQuotasResponseEntryData(reader, version);
   return elements;
 }

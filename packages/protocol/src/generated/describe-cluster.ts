@@ -188,8 +188,8 @@ function decodeDescribeClusterResponseDescribeClusterBrokerArray(
   version: number,
   count: number,
 ): DescribeClusterResponseDescribeClusterBroker[] {
-  const elements: DescribeClusterResponseDescribeClusterBroker[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeClusterResponseDescribeClusterBroker(reader, version));
+  const elements = new Array<DescribeClusterResponseDescribeClusterBroker>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeClusterResponseDescribeClusterBroker(reader, version);
   return elements;
 }

@@ -120,9 +120,9 @@ function decodeDescribeConfigsRequestDescribeConfigsResourceArray(
   version: number,
   count: number,
 ): DescribeConfigsRequestDescribeConfigsResource[] {
-  const elements: DescribeConfigsRequestDescribeConfigsResource[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeConfigsRequestDescribeConfigsResource(reader, version));
+  const elements = new Array<DescribeConfigsRequestDescribeConfigsResource>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeConfigsRequestDescribeConfigsResource(reader, version);
   return elements;
 }
 
@@ -353,9 +353,9 @@ function decodeDescribeConfigsResponseDescribeConfigsResultArray(
   version: number,
   count: number,
 ): DescribeConfigsResponseDescribeConfigsResult[] {
-  const elements: DescribeConfigsResponseDescribeConfigsResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeConfigsResponseDescribeConfigsResult(reader, version));
+  const elements = new Array<DescribeConfigsResponseDescribeConfigsResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeConfigsResponseDescribeConfigsResult(reader, version);
   return elements;
 }
 
@@ -364,9 +364,9 @@ function decodeDescribeConfigsResponseDescribeConfigsResourceResultArray(
   version: number,
   count: number,
 ): DescribeConfigsResponseDescribeConfigsResourceResult[] {
-  const elements: DescribeConfigsResponseDescribeConfigsResourceResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeConfigsResponseDescribeConfigsResourceResult(reader, version));
+  const elements = new Array<DescribeConfigsResponseDescribeConfigsResourceResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeConfigsResponseDescribeConfigsResourceResult(reader, version);
   return elements;
 }
 
@@ -375,8 +375,8 @@ function decodeDescribeConfigsResponseDescribeConfigsSynonymArray(
   version: number,
   count: number,
 ): DescribeConfigsResponseDescribeConfigsSynonym[] {
-  const elements: DescribeConfigsResponseDescribeConfigsSynonym[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeConfigsResponseDescribeConfigsSynonym(reader, version));
+  const elements = new Array<DescribeConfigsResponseDescribeConfigsSynonym>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeConfigsResponseDescribeConfigsSynonym(reader, version);
   return elements;
 }

@@ -101,10 +101,11 @@ function decodeDescribeDelegationTokenRequestDescribeDelegationTokenOwnerArray(
   version: number,
   count: number,
 ): DescribeDelegationTokenRequestDescribeDelegationTokenOwner[] {
-  const elements: DescribeDelegationTokenRequestDescribeDelegationTokenOwner[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDescribeDelegationTokenRequestDescribeDelegationTokenOwner(reader, version),
+  const elements = new Array<DescribeDelegationTokenRequestDescribeDelegationTokenOwner>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeDelegationTokenRequestDescribeDelegationTokenOwner(
+      reader,
+      version,
     );
   return elements;
 }
@@ -311,9 +312,9 @@ function decodeDescribeDelegationTokenResponseDescribedDelegationTokenArray(
   version: number,
   count: number,
 ): DescribeDelegationTokenResponseDescribedDelegationToken[] {
-  const elements: DescribeDelegationTokenResponseDescribedDelegationToken[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeDelegationTokenResponseDescribedDelegationToken(reader, version));
+  const elements = new Array<DescribeDelegationTokenResponseDescribedDelegationToken>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeDelegationTokenResponseDescribedDelegationToken(reader, version);
   return elements;
 }
 
@@ -322,10 +323,11 @@ function decodeDescribeDelegationTokenResponseDescribedDelegationTokenRenewerArr
   version: number,
   count: number,
 ): DescribeDelegationTokenResponseDescribedDelegationTokenRenewer[] {
-  const elements: DescribeDelegationTokenResponseDescribedDelegationTokenRenewer[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDescribeDelegationTokenResponseDescribedDelegationTokenRenewer(reader, version),
+  const elements = new Array<DescribeDelegationTokenResponseDescribedDelegationTokenRenewer>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeDelegationTokenResponseDescribedDelegationTokenRenewer(
+      reader,
+      version,
     );
   return elements;
 }

@@ -264,9 +264,9 @@ function decodeDescribeGroupsResponseDescribedGroupArray(
   version: number,
   count: number,
 ): DescribeGroupsResponseDescribedGroup[] {
-  const elements: DescribeGroupsResponseDescribedGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeGroupsResponseDescribedGroup(reader, version));
+  const elements = new Array<DescribeGroupsResponseDescribedGroup>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeGroupsResponseDescribedGroup(reader, version);
   return elements;
 }
 
@@ -275,8 +275,8 @@ function decodeDescribeGroupsResponseDescribedGroupMemberArray(
   version: number,
   count: number,
 ): DescribeGroupsResponseDescribedGroupMember[] {
-  const elements: DescribeGroupsResponseDescribedGroupMember[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeGroupsResponseDescribedGroupMember(reader, version));
+  const elements = new Array<DescribeGroupsResponseDescribedGroupMember>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeGroupsResponseDescribedGroupMember(reader, version);
   return elements;
 }

@@ -108,9 +108,9 @@ function decodeDescribeLogDirsRequestDescribableLogDirTopicArray(
   version: number,
   count: number,
 ): DescribeLogDirsRequestDescribableLogDirTopic[] {
-  const elements: DescribeLogDirsRequestDescribableLogDirTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeLogDirsRequestDescribableLogDirTopic(reader, version));
+  const elements = new Array<DescribeLogDirsRequestDescribableLogDirTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeLogDirsRequestDescribableLogDirTopic(reader, version);
   return elements;
 }
 
@@ -332,9 +332,9 @@ function decodeDescribeLogDirsResponseDescribeLogDirsResultArray(
   version: number,
   count: number,
 ): DescribeLogDirsResponseDescribeLogDirsResult[] {
-  const elements: DescribeLogDirsResponseDescribeLogDirsResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeLogDirsResponseDescribeLogDirsResult(reader, version));
+  const elements = new Array<DescribeLogDirsResponseDescribeLogDirsResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeLogDirsResponseDescribeLogDirsResult(reader, version);
   return elements;
 }
 
@@ -343,9 +343,9 @@ function decodeDescribeLogDirsResponseDescribeLogDirsTopicArray(
   version: number,
   count: number,
 ): DescribeLogDirsResponseDescribeLogDirsTopic[] {
-  const elements: DescribeLogDirsResponseDescribeLogDirsTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeLogDirsResponseDescribeLogDirsTopic(reader, version));
+  const elements = new Array<DescribeLogDirsResponseDescribeLogDirsTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeLogDirsResponseDescribeLogDirsTopic(reader, version);
   return elements;
 }
 
@@ -354,8 +354,8 @@ function decodeDescribeLogDirsResponseDescribeLogDirsPartitionArray(
   version: number,
   count: number,
 ): DescribeLogDirsResponseDescribeLogDirsPartition[] {
-  const elements: DescribeLogDirsResponseDescribeLogDirsPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeLogDirsResponseDescribeLogDirsPartition(reader, version));
+  const elements = new Array<DescribeLogDirsResponseDescribeLogDirsPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeLogDirsResponseDescribeLogDirsPartition(reader, version);
   return elements;
 }

@@ -86,9 +86,9 @@ function decodeDescribeProducersRequestTopicRequestArray(
   version: number,
   count: number,
 ): DescribeProducersRequestTopicRequest[] {
-  const elements: DescribeProducersRequestTopicRequest[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeProducersRequestTopicRequest(reader, version));
+  const elements = new Array<DescribeProducersRequestTopicRequest>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeProducersRequestTopicRequest(reader, version);
   return elements;
 }
 
@@ -281,9 +281,9 @@ function decodeDescribeProducersResponseTopicResponseArray(
   version: number,
   count: number,
 ): DescribeProducersResponseTopicResponse[] {
-  const elements: DescribeProducersResponseTopicResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeProducersResponseTopicResponse(reader, version));
+  const elements = new Array<DescribeProducersResponseTopicResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeProducersResponseTopicResponse(reader, version);
   return elements;
 }
 
@@ -292,9 +292,9 @@ function decodeDescribeProducersResponsePartitionResponseArray(
   version: number,
   count: number,
 ): DescribeProducersResponsePartitionResponse[] {
-  const elements: DescribeProducersResponsePartitionResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeProducersResponsePartitionResponse(reader, version));
+  const elements = new Array<DescribeProducersResponsePartitionResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeProducersResponsePartitionResponse(reader, version);
   return elements;
 }
 
@@ -303,8 +303,8 @@ function decodeDescribeProducersResponseProducerStateArray(
   version: number,
   count: number,
 ): DescribeProducersResponseProducerState[] {
-  const elements: DescribeProducersResponseProducerState[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeProducersResponseProducerState(reader, version));
+  const elements = new Array<DescribeProducersResponseProducerState>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeProducersResponseProducerState(reader, version);
   return elements;
 }

@@ -113,9 +113,9 @@ function decodeDescribeQuorumRequestTopicDataArray(
   version: number,
   count: number,
 ): DescribeQuorumRequestTopicData[] {
-  const elements: DescribeQuorumRequestTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeQuorumRequestTopicData(reader, version));
+  const elements = new Array<DescribeQuorumRequestTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeQuorumRequestTopicData(reader, version);
   return elements;
 }
 
@@ -124,9 +124,9 @@ function decodeDescribeQuorumRequestPartitionDataArray(
   version: number,
   count: number,
 ): DescribeQuorumRequestPartitionData[] {
-  const elements: DescribeQuorumRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeQuorumRequestPartitionData(reader, version));
+  const elements = new Array<DescribeQuorumRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeQuorumRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -449,9 +449,9 @@ function decodeDescribeQuorumResponseTopicDataArray(
   version: number,
   count: number,
 ): DescribeQuorumResponseTopicData[] {
-  const elements: DescribeQuorumResponseTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeQuorumResponseTopicData(reader, version));
+  const elements = new Array<DescribeQuorumResponseTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeQuorumResponseTopicData(reader, version);
   return elements;
 }
 
@@ -460,9 +460,9 @@ function decodeDescribeQuorumResponsePartitionDataArray(
   version: number,
   count: number,
 ): DescribeQuorumResponsePartitionData[] {
-  const elements: DescribeQuorumResponsePartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeQuorumResponsePartitionData(reader, version));
+  const elements = new Array<DescribeQuorumResponsePartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeQuorumResponsePartitionData(reader, version);
   return elements;
 }
 
@@ -471,9 +471,9 @@ function decodeDescribeQuorumResponseNodeArray(
   version: number,
   count: number,
 ): DescribeQuorumResponseNode[] {
-  const elements: DescribeQuorumResponseNode[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeQuorumResponseNode(reader, version));
+  const elements = new Array<DescribeQuorumResponseNode>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeQuorumResponseNode(reader, version);
   return elements;
 }
 
@@ -482,9 +482,9 @@ function decodeDescribeQuorumResponseListenerArray(
   version: number,
   count: number,
 ): DescribeQuorumResponseListener[] {
-  const elements: DescribeQuorumResponseListener[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeQuorumResponseListener(reader, version));
+  const elements = new Array<DescribeQuorumResponseListener>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeQuorumResponseListener(reader, version);
   return elements;
 }
 
@@ -493,8 +493,8 @@ function decodeDescribeQuorumResponseReplicaStateArray(
   version: number,
   count: number,
 ): DescribeQuorumResponseReplicaState[] {
-  const elements: DescribeQuorumResponseReplicaState[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeQuorumResponseReplicaState(reader, version));
+  const elements = new Array<DescribeQuorumResponseReplicaState>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeQuorumResponseReplicaState(reader, version);
   return elements;
 }

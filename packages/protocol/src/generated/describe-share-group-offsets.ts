@@ -139,10 +139,13 @@ function decodeDescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestG
   version: number,
   count: number,
 ): DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestGroup[] {
-  const elements: DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestGroup(reader, version),
+  const elements = new Array<DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestGroup>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestGroup(
+      reader,
+      version,
     );
   return elements;
 }
@@ -166,10 +169,13 @@ function decodeDescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestT
   version: number,
   count: number,
 ): DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestTopic[] {
-  const elements: DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestTopic(reader, version),
+  const elements = new Array<DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestTopic>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestTopic(
+      reader,
+      version,
     );
   return elements;
 }
@@ -385,13 +391,12 @@ function decodeDescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsRespons
   version: number,
   count: number,
 ): DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseGroup[] {
-  const elements: DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseGroup(
-        reader,
-        version,
-      ),
+  const elements =
+    new Array<DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseGroup>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseGroup(
+      reader,
+      version,
     );
   return elements;
 }
@@ -401,13 +406,12 @@ function decodeDescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsRespons
   version: number,
   count: number,
 ): DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseTopic[] {
-  const elements: DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseTopic(
-        reader,
-        version,
-      ),
+  const elements =
+    new Array<DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseTopic(
+      reader,
+      version,
     );
   return elements;
 }
@@ -417,14 +421,13 @@ function decodeDescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsRespons
   version: number,
   count: number,
 ): DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponsePartition[] {
-  const elements: DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponsePartition[] =
-    [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
+  const elements =
+    new Array<DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponsePartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] =
       decodeDescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponsePartition(
         reader,
         version,
-      ),
-    );
+      );
   return elements;
 }

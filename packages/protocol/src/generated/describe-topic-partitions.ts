@@ -123,9 +123,9 @@ function decodeDescribeTopicPartitionsRequestTopicRequestArray(
   version: number,
   count: number,
 ): DescribeTopicPartitionsRequestTopicRequest[] {
-  const elements: DescribeTopicPartitionsRequestTopicRequest[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeTopicPartitionsRequestTopicRequest(reader, version));
+  const elements = new Array<DescribeTopicPartitionsRequestTopicRequest>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeTopicPartitionsRequestTopicRequest(reader, version);
   return elements;
 }
 
@@ -397,10 +397,13 @@ function decodeDescribeTopicPartitionsResponseDescribeTopicPartitionsResponseTop
   version: number,
   count: number,
 ): DescribeTopicPartitionsResponseDescribeTopicPartitionsResponseTopic[] {
-  const elements: DescribeTopicPartitionsResponseDescribeTopicPartitionsResponseTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDescribeTopicPartitionsResponseDescribeTopicPartitionsResponseTopic(reader, version),
+  const elements = new Array<DescribeTopicPartitionsResponseDescribeTopicPartitionsResponseTopic>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeTopicPartitionsResponseDescribeTopicPartitionsResponseTopic(
+      reader,
+      version,
     );
   return elements;
 }
@@ -410,13 +413,12 @@ function decodeDescribeTopicPartitionsResponseDescribeTopicPartitionsResponsePar
   version: number,
   count: number,
 ): DescribeTopicPartitionsResponseDescribeTopicPartitionsResponsePartition[] {
-  const elements: DescribeTopicPartitionsResponseDescribeTopicPartitionsResponsePartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDescribeTopicPartitionsResponseDescribeTopicPartitionsResponsePartition(
-        reader,
-        version,
-      ),
+  const elements =
+    new Array<DescribeTopicPartitionsResponseDescribeTopicPartitionsResponsePartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeTopicPartitionsResponseDescribeTopicPartitionsResponsePartition(
+      reader,
+      version,
     );
   return elements;
 }

@@ -201,9 +201,9 @@ function decodeDescribeTransactionsResponseTransactionStateArray(
   version: number,
   count: number,
 ): DescribeTransactionsResponseTransactionState[] {
-  const elements: DescribeTransactionsResponseTransactionState[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeTransactionsResponseTransactionState(reader, version));
+  const elements = new Array<DescribeTransactionsResponseTransactionState>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeTransactionsResponseTransactionState(reader, version);
   return elements;
 }
 
@@ -212,8 +212,8 @@ function decodeDescribeTransactionsResponseTopicDataArray(
   version: number,
   count: number,
 ): DescribeTransactionsResponseTopicData[] {
-  const elements: DescribeTransactionsResponseTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeTransactionsResponseTopicData(reader, version));
+  const elements = new Array<DescribeTransactionsResponseTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeTransactionsResponseTopicData(reader, version);
   return elements;
 }

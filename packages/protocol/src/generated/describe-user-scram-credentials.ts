@@ -89,9 +89,9 @@ function decodeDescribeUserScramCredentialsRequestUserNameArray(
   version: number,
   count: number,
 ): DescribeUserScramCredentialsRequestUserName[] {
-  const elements: DescribeUserScramCredentialsRequestUserName[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeUserScramCredentialsRequestUserName(reader, version));
+  const elements = new Array<DescribeUserScramCredentialsRequestUserName>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeUserScramCredentialsRequestUserName(reader, version);
   return elements;
 }
 
@@ -237,10 +237,12 @@ function decodeDescribeUserScramCredentialsResponseDescribeUserScramCredentialsR
   version: number,
   count: number,
 ): DescribeUserScramCredentialsResponseDescribeUserScramCredentialsResult[] {
-  const elements: DescribeUserScramCredentialsResponseDescribeUserScramCredentialsResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeDescribeUserScramCredentialsResponseDescribeUserScramCredentialsResult(reader, version),
+  const elements =
+    new Array<DescribeUserScramCredentialsResponseDescribeUserScramCredentialsResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeUserScramCredentialsResponseDescribeUserScramCredentialsResult(
+      reader,
+      version,
     );
   return elements;
 }
@@ -250,8 +252,8 @@ function decodeDescribeUserScramCredentialsResponseCredentialInfoArray(
   version: number,
   count: number,
 ): DescribeUserScramCredentialsResponseCredentialInfo[] {
-  const elements: DescribeUserScramCredentialsResponseCredentialInfo[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeDescribeUserScramCredentialsResponseCredentialInfo(reader, version));
+  const elements = new Array<DescribeUserScramCredentialsResponseCredentialInfo>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeDescribeUserScramCredentialsResponseCredentialInfo(reader, version);
   return elements;
 }

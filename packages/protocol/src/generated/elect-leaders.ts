@@ -116,9 +116,9 @@ function decodeElectLeadersRequestTopicPartitionsArray(
   version: number,
   count: number,
 ): ElectLeadersRequestTopicPartitions[] {
-  const elements: ElectLeadersRequestTopicPartitions[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeElectLeadersRequestTopicPartitions(reader, version));
+  const elements = new Array<ElectLeadersRequestTopicPartitions>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeElectLeadersRequestTopicPartitions(reader, version);
   return elements;
 }
 
@@ -263,9 +263,9 @@ function decodeElectLeadersResponseReplicaElectionResultArray(
   version: number,
   count: number,
 ): ElectLeadersResponseReplicaElectionResult[] {
-  const elements: ElectLeadersResponseReplicaElectionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeElectLeadersResponseReplicaElectionResult(reader, version));
+  const elements = new Array<ElectLeadersResponseReplicaElectionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeElectLeadersResponseReplicaElectionResult(reader, version);
   return elements;
 }
 
@@ -274,8 +274,8 @@ function decodeElectLeadersResponsePartitionResultArray(
   version: number,
   count: number,
 ): ElectLeadersResponsePartitionResult[] {
-  const elements: ElectLeadersResponsePartitionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeElectLeadersResponsePartitionResult(reader, version));
+  const elements = new Array<ElectLeadersResponsePartitionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeElectLeadersResponsePartitionResult(reader, version);
   return elements;
 }

@@ -256,9 +256,9 @@ function decodeEndQuorumEpochRequestTopicDataArray(
   version: number,
   count: number,
 ): EndQuorumEpochRequestTopicData[] {
-  const elements: EndQuorumEpochRequestTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeEndQuorumEpochRequestTopicData(reader, version));
+  const elements = new Array<EndQuorumEpochRequestTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeEndQuorumEpochRequestTopicData(reader, version);
   return elements;
 }
 
@@ -267,9 +267,9 @@ function decodeEndQuorumEpochRequestPartitionDataArray(
   version: number,
   count: number,
 ): EndQuorumEpochRequestPartitionData[] {
-  const elements: EndQuorumEpochRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeEndQuorumEpochRequestPartitionData(reader, version));
+  const elements = new Array<EndQuorumEpochRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeEndQuorumEpochRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -278,9 +278,9 @@ function decodeEndQuorumEpochRequestReplicaInfoArray(
   version: number,
   count: number,
 ): EndQuorumEpochRequestReplicaInfo[] {
-  const elements: EndQuorumEpochRequestReplicaInfo[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeEndQuorumEpochRequestReplicaInfo(reader, version));
+  const elements = new Array<EndQuorumEpochRequestReplicaInfo>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeEndQuorumEpochRequestReplicaInfo(reader, version);
   return elements;
 }
 
@@ -289,9 +289,9 @@ function decodeEndQuorumEpochRequestLeaderEndpointArray(
   version: number,
   count: number,
 ): EndQuorumEpochRequestLeaderEndpoint[] {
-  const elements: EndQuorumEpochRequestLeaderEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeEndQuorumEpochRequestLeaderEndpoint(reader, version));
+  const elements = new Array<EndQuorumEpochRequestLeaderEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeEndQuorumEpochRequestLeaderEndpoint(reader, version);
   return elements;
 }
 
@@ -497,9 +497,9 @@ function decodeEndQuorumEpochResponseTopicDataArray(
   version: number,
   count: number,
 ): EndQuorumEpochResponseTopicData[] {
-  const elements: EndQuorumEpochResponseTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeEndQuorumEpochResponseTopicData(reader, version));
+  const elements = new Array<EndQuorumEpochResponseTopicData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeEndQuorumEpochResponseTopicData(reader, version);
   return elements;
 }
 
@@ -508,9 +508,9 @@ function decodeEndQuorumEpochResponsePartitionDataArray(
   version: number,
   count: number,
 ): EndQuorumEpochResponsePartitionData[] {
-  const elements: EndQuorumEpochResponsePartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeEndQuorumEpochResponsePartitionData(reader, version));
+  const elements = new Array<EndQuorumEpochResponsePartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeEndQuorumEpochResponsePartitionData(reader, version);
   return elements;
 }
 
@@ -519,8 +519,8 @@ function decodeEndQuorumEpochResponseNodeEndpointArray(
   version: number,
   count: number,
 ): EndQuorumEpochResponseNodeEndpoint[] {
-  const elements: EndQuorumEpochResponseNodeEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeEndQuorumEpochResponseNodeEndpoint(reader, version));
+  const elements = new Array<EndQuorumEpochResponseNodeEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeEndQuorumEpochResponseNodeEndpoint(reader, version);
   return elements;
 }

@@ -201,9 +201,9 @@ function decodeFetchSnapshotRequestTopicSnapshotArray(
   version: number,
   count: number,
 ): FetchSnapshotRequestTopicSnapshot[] {
-  const elements: FetchSnapshotRequestTopicSnapshot[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchSnapshotRequestTopicSnapshot(reader, version));
+  const elements = new Array<FetchSnapshotRequestTopicSnapshot>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchSnapshotRequestTopicSnapshot(reader, version);
   return elements;
 }
 
@@ -212,9 +212,9 @@ function decodeFetchSnapshotRequestPartitionSnapshotArray(
   version: number,
   count: number,
 ): FetchSnapshotRequestPartitionSnapshot[] {
-  const elements: FetchSnapshotRequestPartitionSnapshot[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchSnapshotRequestPartitionSnapshot(reader, version));
+  const elements = new Array<FetchSnapshotRequestPartitionSnapshot>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchSnapshotRequestPartitionSnapshot(reader, version);
   return elements;
 }
 
@@ -499,9 +499,9 @@ function decodeFetchSnapshotResponseTopicSnapshotArray(
   version: number,
   count: number,
 ): FetchSnapshotResponseTopicSnapshot[] {
-  const elements: FetchSnapshotResponseTopicSnapshot[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchSnapshotResponseTopicSnapshot(reader, version));
+  const elements = new Array<FetchSnapshotResponseTopicSnapshot>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchSnapshotResponseTopicSnapshot(reader, version);
   return elements;
 }
 
@@ -510,9 +510,9 @@ function decodeFetchSnapshotResponsePartitionSnapshotArray(
   version: number,
   count: number,
 ): FetchSnapshotResponsePartitionSnapshot[] {
-  const elements: FetchSnapshotResponsePartitionSnapshot[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchSnapshotResponsePartitionSnapshot(reader, version));
+  const elements = new Array<FetchSnapshotResponsePartitionSnapshot>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchSnapshotResponsePartitionSnapshot(reader, version);
   return elements;
 }
 
@@ -534,8 +534,8 @@ function decodeFetchSnapshotResponseNodeEndpointArray(
   version: number,
   count: number,
 ): FetchSnapshotResponseNodeEndpoint[] {
-  const elements: FetchSnapshotResponseNodeEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchSnapshotResponseNodeEndpoint(reader, version));
+  const elements = new Array<FetchSnapshotResponseNodeEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchSnapshotResponseNodeEndpoint(reader, version);
   return elements;
 }

@@ -432,9 +432,9 @@ function decodeFetchRequestFetchTopicArray(
   version: number,
   count: number,
 ): FetchRequestFetchTopic[] {
-  const elements: FetchRequestFetchTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchRequestFetchTopic(reader, version));
+  const elements = new Array<FetchRequestFetchTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchRequestFetchTopic(reader, version);
   return elements;
 }
 
@@ -443,9 +443,9 @@ function decodeFetchRequestFetchPartitionArray(
   version: number,
   count: number,
 ): FetchRequestFetchPartition[] {
-  const elements: FetchRequestFetchPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchRequestFetchPartition(reader, version));
+  const elements = new Array<FetchRequestFetchPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchRequestFetchPartition(reader, version);
   return elements;
 }
 
@@ -454,9 +454,9 @@ function decodeFetchRequestForgottenTopicArray(
   version: number,
   count: number,
 ): FetchRequestForgottenTopic[] {
-  const elements: FetchRequestForgottenTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchRequestForgottenTopic(reader, version));
+  const elements = new Array<FetchRequestForgottenTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchRequestForgottenTopic(reader, version);
   return elements;
 }
 
@@ -940,9 +940,9 @@ function decodeFetchResponseFetchableTopicResponseArray(
   version: number,
   count: number,
 ): FetchResponseFetchableTopicResponse[] {
-  const elements: FetchResponseFetchableTopicResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchResponseFetchableTopicResponse(reader, version));
+  const elements = new Array<FetchResponseFetchableTopicResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchResponseFetchableTopicResponse(reader, version);
   return elements;
 }
 
@@ -951,9 +951,9 @@ function decodeFetchResponsePartitionDataArray(
   version: number,
   count: number,
 ): FetchResponsePartitionData[] {
-  const elements: FetchResponsePartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchResponsePartitionData(reader, version));
+  const elements = new Array<FetchResponsePartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchResponsePartitionData(reader, version);
   return elements;
 }
 
@@ -1014,9 +1014,9 @@ function decodeFetchResponseNodeEndpointArray(
   version: number,
   count: number,
 ): FetchResponseNodeEndpoint[] {
-  const elements: FetchResponseNodeEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchResponseNodeEndpoint(reader, version));
+  const elements = new Array<FetchResponseNodeEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchResponseNodeEndpoint(reader, version);
   return elements;
 }
 
@@ -1025,8 +1025,8 @@ function decodeFetchResponseAbortedTransactionArray(
   version: number,
   count: number,
 ): FetchResponseAbortedTransaction[] {
-  const elements: FetchResponseAbortedTransaction[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFetchResponseAbortedTransaction(reader, version));
+  const elements = new Array<FetchResponseAbortedTransaction>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFetchResponseAbortedTransaction(reader, version);
   return elements;
 }

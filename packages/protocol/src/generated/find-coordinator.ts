@@ -227,8 +227,8 @@ function decodeFindCoordinatorResponseCoordinatorArray(
   version: number,
   count: number,
 ): FindCoordinatorResponseCoordinator[] {
-  const elements: FindCoordinatorResponseCoordinator[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeFindCoordinatorResponseCoordinator(reader, version));
+  const elements = new Array<FindCoordinatorResponseCoordinator>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeFindCoordinatorResponseCoordinator(reader, version);
   return elements;
 }

@@ -199,8 +199,8 @@ function decodeGroupMetadataValueMemberMetadataArray(
   version: number,
   count: number,
 ): GroupMetadataValueMemberMetadata[] {
-  const elements: GroupMetadataValueMemberMetadata[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeGroupMetadataValueMemberMetadata(reader, version));
+  const elements = new Array<GroupMetadataValueMemberMetadata>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeGroupMetadataValueMemberMetadata(reader, version);
   return elements;
 }

@@ -145,9 +145,9 @@ function decodeIncrementalAlterConfigsRequestAlterConfigsResourceArray(
   version: number,
   count: number,
 ): IncrementalAlterConfigsRequestAlterConfigsResource[] {
-  const elements: IncrementalAlterConfigsRequestAlterConfigsResource[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeIncrementalAlterConfigsRequestAlterConfigsResource(reader, version));
+  const elements = new Array<IncrementalAlterConfigsRequestAlterConfigsResource>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeIncrementalAlterConfigsRequestAlterConfigsResource(reader, version);
   return elements;
 }
 
@@ -156,9 +156,9 @@ function decodeIncrementalAlterConfigsRequestAlterableConfigArray(
   version: number,
   count: number,
 ): IncrementalAlterConfigsRequestAlterableConfig[] {
-  const elements: IncrementalAlterConfigsRequestAlterableConfig[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeIncrementalAlterConfigsRequestAlterableConfig(reader, version));
+  const elements = new Array<IncrementalAlterConfigsRequestAlterableConfig>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeIncrementalAlterConfigsRequestAlterableConfig(reader, version);
   return elements;
 }
 
@@ -258,10 +258,11 @@ function decodeIncrementalAlterConfigsResponseAlterConfigsResourceResponseArray(
   version: number,
   count: number,
 ): IncrementalAlterConfigsResponseAlterConfigsResourceResponse[] {
-  const elements: IncrementalAlterConfigsResponseAlterConfigsResourceResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeIncrementalAlterConfigsResponseAlterConfigsResourceResponse(reader, version),
+  const elements = new Array<IncrementalAlterConfigsResponseAlterConfigsResourceResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeIncrementalAlterConfigsResponseAlterConfigsResourceResponse(
+      reader,
+      version,
     );
   return elements;
 }

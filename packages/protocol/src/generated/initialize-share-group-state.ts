@@ -126,9 +126,9 @@ function decodeInitializeShareGroupStateRequestInitializeStateDataArray(
   version: number,
   count: number,
 ): InitializeShareGroupStateRequestInitializeStateData[] {
-  const elements: InitializeShareGroupStateRequestInitializeStateData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeInitializeShareGroupStateRequestInitializeStateData(reader, version));
+  const elements = new Array<InitializeShareGroupStateRequestInitializeStateData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeInitializeShareGroupStateRequestInitializeStateData(reader, version);
   return elements;
 }
 
@@ -137,9 +137,9 @@ function decodeInitializeShareGroupStateRequestPartitionDataArray(
   version: number,
   count: number,
 ): InitializeShareGroupStateRequestPartitionData[] {
-  const elements: InitializeShareGroupStateRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeInitializeShareGroupStateRequestPartitionData(reader, version));
+  const elements = new Array<InitializeShareGroupStateRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeInitializeShareGroupStateRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -262,9 +262,9 @@ function decodeInitializeShareGroupStateResponseInitializeStateResultArray(
   version: number,
   count: number,
 ): InitializeShareGroupStateResponseInitializeStateResult[] {
-  const elements: InitializeShareGroupStateResponseInitializeStateResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeInitializeShareGroupStateResponseInitializeStateResult(reader, version));
+  const elements = new Array<InitializeShareGroupStateResponseInitializeStateResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeInitializeShareGroupStateResponseInitializeStateResult(reader, version);
   return elements;
 }
 
@@ -273,8 +273,8 @@ function decodeInitializeShareGroupStateResponsePartitionResultArray(
   version: number,
   count: number,
 ): InitializeShareGroupStateResponsePartitionResult[] {
-  const elements: InitializeShareGroupStateResponsePartitionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeInitializeShareGroupStateResponsePartitionResult(reader, version));
+  const elements = new Array<InitializeShareGroupStateResponsePartitionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeInitializeShareGroupStateResponsePartitionResult(reader, version);
   return elements;
 }

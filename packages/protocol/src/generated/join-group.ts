@@ -132,9 +132,9 @@ function decodeJoinGroupRequestJoinGroupRequestProtocolArray(
   version: number,
   count: number,
 ): JoinGroupRequestJoinGroupRequestProtocol[] {
-  const elements: JoinGroupRequestJoinGroupRequestProtocol[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeJoinGroupRequestJoinGroupRequestProtocol(reader, version));
+  const elements = new Array<JoinGroupRequestJoinGroupRequestProtocol>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeJoinGroupRequestJoinGroupRequestProtocol(reader, version);
   return elements;
 }
 
@@ -288,8 +288,8 @@ function decodeJoinGroupResponseJoinGroupResponseMemberArray(
   version: number,
   count: number,
 ): JoinGroupResponseJoinGroupResponseMember[] {
-  const elements: JoinGroupResponseJoinGroupResponseMember[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeJoinGroupResponseJoinGroupResponseMember(reader, version));
+  const elements = new Array<JoinGroupResponseJoinGroupResponseMember>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeJoinGroupResponseJoinGroupResponseMember(reader, version);
   return elements;
 }

@@ -108,8 +108,8 @@ function decodeLeaderChangeMessageVoterArray(
   version: number,
   count: number,
 ): LeaderChangeMessageVoter[] {
-  const elements: LeaderChangeMessageVoter[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeLeaderChangeMessageVoter(reader, version));
+  const elements = new Array<LeaderChangeMessageVoter>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeLeaderChangeMessageVoter(reader, version);
   return elements;
 }

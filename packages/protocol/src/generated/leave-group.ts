@@ -110,9 +110,9 @@ function decodeLeaveGroupRequestMemberIdentityArray(
   version: number,
   count: number,
 ): LeaveGroupRequestMemberIdentity[] {
-  const elements: LeaveGroupRequestMemberIdentity[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeLeaveGroupRequestMemberIdentity(reader, version));
+  const elements = new Array<LeaveGroupRequestMemberIdentity>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeLeaveGroupRequestMemberIdentity(reader, version);
   return elements;
 }
 
@@ -218,8 +218,8 @@ function decodeLeaveGroupResponseMemberResponseArray(
   version: number,
   count: number,
 ): LeaveGroupResponseMemberResponse[] {
-  const elements: LeaveGroupResponseMemberResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeLeaveGroupResponseMemberResponse(reader, version));
+  const elements = new Array<LeaveGroupResponseMemberResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeLeaveGroupResponseMemberResponse(reader, version);
   return elements;
 }

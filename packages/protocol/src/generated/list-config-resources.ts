@@ -133,8 +133,8 @@ function decodeListConfigResourcesResponseConfigResourceArray(
   version: number,
   count: number,
 ): ListConfigResourcesResponseConfigResource[] {
-  const elements: ListConfigResourcesResponseConfigResource[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeListConfigResourcesResponseConfigResource(reader, version));
+  const elements = new Array<ListConfigResourcesResponseConfigResource>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeListConfigResourcesResponseConfigResource(reader, version);
   return elements;
 }

@@ -165,8 +165,8 @@ function decodeListGroupsResponseListedGroupArray(
   version: number,
   count: number,
 ): ListGroupsResponseListedGroup[] {
-  const elements: ListGroupsResponseListedGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeListGroupsResponseListedGroup(reader, version));
+  const elements = new Array<ListGroupsResponseListedGroup>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeListGroupsResponseListedGroup(reader, version);
   return elements;
 }

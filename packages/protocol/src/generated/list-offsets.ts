@@ -158,9 +158,9 @@ function decodeListOffsetsRequestListOffsetsTopicArray(
   version: number,
   count: number,
 ): ListOffsetsRequestListOffsetsTopic[] {
-  const elements: ListOffsetsRequestListOffsetsTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeListOffsetsRequestListOffsetsTopic(reader, version));
+  const elements = new Array<ListOffsetsRequestListOffsetsTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeListOffsetsRequestListOffsetsTopic(reader, version);
   return elements;
 }
 
@@ -169,9 +169,9 @@ function decodeListOffsetsRequestListOffsetsPartitionArray(
   version: number,
   count: number,
 ): ListOffsetsRequestListOffsetsPartition[] {
-  const elements: ListOffsetsRequestListOffsetsPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeListOffsetsRequestListOffsetsPartition(reader, version));
+  const elements = new Array<ListOffsetsRequestListOffsetsPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeListOffsetsRequestListOffsetsPartition(reader, version);
   return elements;
 }
 
@@ -331,9 +331,9 @@ function decodeListOffsetsResponseListOffsetsTopicResponseArray(
   version: number,
   count: number,
 ): ListOffsetsResponseListOffsetsTopicResponse[] {
-  const elements: ListOffsetsResponseListOffsetsTopicResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeListOffsetsResponseListOffsetsTopicResponse(reader, version));
+  const elements = new Array<ListOffsetsResponseListOffsetsTopicResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeListOffsetsResponseListOffsetsTopicResponse(reader, version);
   return elements;
 }
 
@@ -342,8 +342,8 @@ function decodeListOffsetsResponseListOffsetsPartitionResponseArray(
   version: number,
   count: number,
 ): ListOffsetsResponseListOffsetsPartitionResponse[] {
-  const elements: ListOffsetsResponseListOffsetsPartitionResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeListOffsetsResponseListOffsetsPartitionResponse(reader, version));
+  const elements = new Array<ListOffsetsResponseListOffsetsPartitionResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeListOffsetsResponseListOffsetsPartitionResponse(reader, version);
   return elements;
 }

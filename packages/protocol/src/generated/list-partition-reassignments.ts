@@ -115,10 +115,13 @@ function decodeListPartitionReassignmentsRequestListPartitionReassignmentsTopics
   version: number,
   count: number,
 ): ListPartitionReassignmentsRequestListPartitionReassignmentsTopics[] {
-  const elements: ListPartitionReassignmentsRequestListPartitionReassignmentsTopics[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeListPartitionReassignmentsRequestListPartitionReassignmentsTopics(reader, version),
+  const elements = new Array<ListPartitionReassignmentsRequestListPartitionReassignmentsTopics>(
+    count,
+  );
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeListPartitionReassignmentsRequestListPartitionReassignmentsTopics(
+      reader,
+      version,
     );
   return elements;
 }
@@ -276,10 +279,11 @@ function decodeListPartitionReassignmentsResponseOngoingTopicReassignmentArray(
   version: number,
   count: number,
 ): ListPartitionReassignmentsResponseOngoingTopicReassignment[] {
-  const elements: ListPartitionReassignmentsResponseOngoingTopicReassignment[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeListPartitionReassignmentsResponseOngoingTopicReassignment(reader, version),
+  const elements = new Array<ListPartitionReassignmentsResponseOngoingTopicReassignment>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeListPartitionReassignmentsResponseOngoingTopicReassignment(
+      reader,
+      version,
     );
   return elements;
 }
@@ -289,10 +293,11 @@ function decodeListPartitionReassignmentsResponseOngoingPartitionReassignmentArr
   version: number,
   count: number,
 ): ListPartitionReassignmentsResponseOngoingPartitionReassignment[] {
-  const elements: ListPartitionReassignmentsResponseOngoingPartitionReassignment[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeListPartitionReassignmentsResponseOngoingPartitionReassignment(reader, version),
+  const elements = new Array<ListPartitionReassignmentsResponseOngoingPartitionReassignment>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeListPartitionReassignmentsResponseOngoingPartitionReassignment(
+      reader,
+      version,
     );
   return elements;
 }

@@ -171,8 +171,8 @@ function decodeListTransactionsResponseTransactionStateArray(
   version: number,
   count: number,
 ): ListTransactionsResponseTransactionState[] {
-  const elements: ListTransactionsResponseTransactionState[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeListTransactionsResponseTransactionState(reader, version));
+  const elements = new Array<ListTransactionsResponseTransactionState>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeListTransactionsResponseTransactionState(reader, version);
   return elements;
 }

@@ -143,9 +143,9 @@ function decodeMetadataRequestMetadataRequestTopicArray(
   version: number,
   count: number,
 ): MetadataRequestMetadataRequestTopic[] {
-  const elements: MetadataRequestMetadataRequestTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeMetadataRequestMetadataRequestTopic(reader, version));
+  const elements = new Array<MetadataRequestMetadataRequestTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeMetadataRequestMetadataRequestTopic(reader, version);
   return elements;
 }
 
@@ -486,9 +486,9 @@ function decodeMetadataResponseMetadataResponseBrokerArray(
   version: number,
   count: number,
 ): MetadataResponseMetadataResponseBroker[] {
-  const elements: MetadataResponseMetadataResponseBroker[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeMetadataResponseMetadataResponseBroker(reader, version));
+  const elements = new Array<MetadataResponseMetadataResponseBroker>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeMetadataResponseMetadataResponseBroker(reader, version);
   return elements;
 }
 
@@ -497,9 +497,9 @@ function decodeMetadataResponseMetadataResponseTopicArray(
   version: number,
   count: number,
 ): MetadataResponseMetadataResponseTopic[] {
-  const elements: MetadataResponseMetadataResponseTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeMetadataResponseMetadataResponseTopic(reader, version));
+  const elements = new Array<MetadataResponseMetadataResponseTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeMetadataResponseMetadataResponseTopic(reader, version);
   return elements;
 }
 
@@ -508,8 +508,8 @@ function decodeMetadataResponseMetadataResponsePartitionArray(
   version: number,
   count: number,
 ): MetadataResponseMetadataResponsePartition[] {
-  const elements: MetadataResponseMetadataResponsePartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeMetadataResponseMetadataResponsePartition(reader, version));
+  const elements = new Array<MetadataResponseMetadataResponsePartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeMetadataResponseMetadataResponsePartition(reader, version);
   return elements;
 }

@@ -181,9 +181,9 @@ function decodeOffsetCommitRequestOffsetCommitRequestTopicArray(
   version: number,
   count: number,
 ): OffsetCommitRequestOffsetCommitRequestTopic[] {
-  const elements: OffsetCommitRequestOffsetCommitRequestTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetCommitRequestOffsetCommitRequestTopic(reader, version));
+  const elements = new Array<OffsetCommitRequestOffsetCommitRequestTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetCommitRequestOffsetCommitRequestTopic(reader, version);
   return elements;
 }
 
@@ -192,9 +192,9 @@ function decodeOffsetCommitRequestOffsetCommitRequestPartitionArray(
   version: number,
   count: number,
 ): OffsetCommitRequestOffsetCommitRequestPartition[] {
-  const elements: OffsetCommitRequestOffsetCommitRequestPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetCommitRequestOffsetCommitRequestPartition(reader, version));
+  const elements = new Array<OffsetCommitRequestOffsetCommitRequestPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetCommitRequestOffsetCommitRequestPartition(reader, version);
   return elements;
 }
 
@@ -339,9 +339,9 @@ function decodeOffsetCommitResponseOffsetCommitResponseTopicArray(
   version: number,
   count: number,
 ): OffsetCommitResponseOffsetCommitResponseTopic[] {
-  const elements: OffsetCommitResponseOffsetCommitResponseTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetCommitResponseOffsetCommitResponseTopic(reader, version));
+  const elements = new Array<OffsetCommitResponseOffsetCommitResponseTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetCommitResponseOffsetCommitResponseTopic(reader, version);
   return elements;
 }
 
@@ -350,8 +350,8 @@ function decodeOffsetCommitResponseOffsetCommitResponsePartitionArray(
   version: number,
   count: number,
 ): OffsetCommitResponseOffsetCommitResponsePartition[] {
-  const elements: OffsetCommitResponseOffsetCommitResponsePartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetCommitResponseOffsetCommitResponsePartition(reader, version));
+  const elements = new Array<OffsetCommitResponseOffsetCommitResponsePartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetCommitResponseOffsetCommitResponsePartition(reader, version);
   return elements;
 }

@@ -109,9 +109,9 @@ function decodeOffsetDeleteRequestOffsetDeleteRequestTopicArray(
   version: number,
   count: number,
 ): OffsetDeleteRequestOffsetDeleteRequestTopic[] {
-  const elements: OffsetDeleteRequestOffsetDeleteRequestTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetDeleteRequestOffsetDeleteRequestTopic(reader, version));
+  const elements = new Array<OffsetDeleteRequestOffsetDeleteRequestTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetDeleteRequestOffsetDeleteRequestTopic(reader, version);
   return elements;
 }
 
@@ -120,9 +120,9 @@ function decodeOffsetDeleteRequestOffsetDeleteRequestPartitionArray(
   version: number,
   count: number,
 ): OffsetDeleteRequestOffsetDeleteRequestPartition[] {
-  const elements: OffsetDeleteRequestOffsetDeleteRequestPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetDeleteRequestOffsetDeleteRequestPartition(reader, version));
+  const elements = new Array<OffsetDeleteRequestOffsetDeleteRequestPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetDeleteRequestOffsetDeleteRequestPartition(reader, version);
   return elements;
 }
 
@@ -240,9 +240,9 @@ function decodeOffsetDeleteResponseOffsetDeleteResponseTopicArray(
   version: number,
   count: number,
 ): OffsetDeleteResponseOffsetDeleteResponseTopic[] {
-  const elements: OffsetDeleteResponseOffsetDeleteResponseTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetDeleteResponseOffsetDeleteResponseTopic(reader, version));
+  const elements = new Array<OffsetDeleteResponseOffsetDeleteResponseTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetDeleteResponseOffsetDeleteResponseTopic(reader, version);
   return elements;
 }
 
@@ -251,8 +251,8 @@ function decodeOffsetDeleteResponseOffsetDeleteResponsePartitionArray(
   version: number,
   count: number,
 ): OffsetDeleteResponseOffsetDeleteResponsePartition[] {
-  const elements: OffsetDeleteResponseOffsetDeleteResponsePartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetDeleteResponseOffsetDeleteResponsePartition(reader, version));
+  const elements = new Array<OffsetDeleteResponseOffsetDeleteResponsePartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetDeleteResponseOffsetDeleteResponsePartition(reader, version);
   return elements;
 }

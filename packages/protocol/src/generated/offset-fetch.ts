@@ -252,9 +252,9 @@ function decodeOffsetFetchRequestOffsetFetchRequestTopicArray(
   version: number,
   count: number,
 ): OffsetFetchRequestOffsetFetchRequestTopic[] {
-  const elements: OffsetFetchRequestOffsetFetchRequestTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetFetchRequestOffsetFetchRequestTopic(reader, version));
+  const elements = new Array<OffsetFetchRequestOffsetFetchRequestTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetFetchRequestOffsetFetchRequestTopic(reader, version);
   return elements;
 }
 
@@ -273,9 +273,9 @@ function decodeOffsetFetchRequestOffsetFetchRequestGroupArray(
   version: number,
   count: number,
 ): OffsetFetchRequestOffsetFetchRequestGroup[] {
-  const elements: OffsetFetchRequestOffsetFetchRequestGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetFetchRequestOffsetFetchRequestGroup(reader, version));
+  const elements = new Array<OffsetFetchRequestOffsetFetchRequestGroup>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetFetchRequestOffsetFetchRequestGroup(reader, version);
   return elements;
 }
 
@@ -294,9 +294,9 @@ function decodeOffsetFetchRequestOffsetFetchRequestTopicsArray(
   version: number,
   count: number,
 ): OffsetFetchRequestOffsetFetchRequestTopics[] {
-  const elements: OffsetFetchRequestOffsetFetchRequestTopics[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetFetchRequestOffsetFetchRequestTopics(reader, version));
+  const elements = new Array<OffsetFetchRequestOffsetFetchRequestTopics>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetFetchRequestOffsetFetchRequestTopics(reader, version);
   return elements;
 }
 
@@ -615,9 +615,9 @@ function decodeOffsetFetchResponseOffsetFetchResponseTopicArray(
   version: number,
   count: number,
 ): OffsetFetchResponseOffsetFetchResponseTopic[] {
-  const elements: OffsetFetchResponseOffsetFetchResponseTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetFetchResponseOffsetFetchResponseTopic(reader, version));
+  const elements = new Array<OffsetFetchResponseOffsetFetchResponseTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetFetchResponseOffsetFetchResponseTopic(reader, version);
   return elements;
 }
 
@@ -626,9 +626,9 @@ function decodeOffsetFetchResponseOffsetFetchResponsePartitionArray(
   version: number,
   count: number,
 ): OffsetFetchResponseOffsetFetchResponsePartition[] {
-  const elements: OffsetFetchResponseOffsetFetchResponsePartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetFetchResponseOffsetFetchResponsePartition(reader, version));
+  const elements = new Array<OffsetFetchResponseOffsetFetchResponsePartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetFetchResponseOffsetFetchResponsePartition(reader, version);
   return elements;
 }
 
@@ -637,9 +637,9 @@ function decodeOffsetFetchResponseOffsetFetchResponseGroupArray(
   version: number,
   count: number,
 ): OffsetFetchResponseOffsetFetchResponseGroup[] {
-  const elements: OffsetFetchResponseOffsetFetchResponseGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetFetchResponseOffsetFetchResponseGroup(reader, version));
+  const elements = new Array<OffsetFetchResponseOffsetFetchResponseGroup>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetFetchResponseOffsetFetchResponseGroup(reader, version);
   return elements;
 }
 
@@ -648,9 +648,9 @@ function decodeOffsetFetchResponseOffsetFetchResponseTopicsArray(
   version: number,
   count: number,
 ): OffsetFetchResponseOffsetFetchResponseTopics[] {
-  const elements: OffsetFetchResponseOffsetFetchResponseTopics[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetFetchResponseOffsetFetchResponseTopics(reader, version));
+  const elements = new Array<OffsetFetchResponseOffsetFetchResponseTopics>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetFetchResponseOffsetFetchResponseTopics(reader, version);
   return elements;
 }
 
@@ -659,8 +659,8 @@ function decodeOffsetFetchResponseOffsetFetchResponsePartitionsArray(
   version: number,
   count: number,
 ): OffsetFetchResponseOffsetFetchResponsePartitions[] {
-  const elements: OffsetFetchResponseOffsetFetchResponsePartitions[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetFetchResponseOffsetFetchResponsePartitions(reader, version));
+  const elements = new Array<OffsetFetchResponseOffsetFetchResponsePartitions>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetFetchResponseOffsetFetchResponsePartitions(reader, version);
   return elements;
 }

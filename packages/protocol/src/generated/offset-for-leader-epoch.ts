@@ -141,9 +141,9 @@ function decodeOffsetForLeaderEpochRequestOffsetForLeaderTopicArray(
   version: number,
   count: number,
 ): OffsetForLeaderEpochRequestOffsetForLeaderTopic[] {
-  const elements: OffsetForLeaderEpochRequestOffsetForLeaderTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetForLeaderEpochRequestOffsetForLeaderTopic(reader, version));
+  const elements = new Array<OffsetForLeaderEpochRequestOffsetForLeaderTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetForLeaderEpochRequestOffsetForLeaderTopic(reader, version);
   return elements;
 }
 
@@ -152,9 +152,9 @@ function decodeOffsetForLeaderEpochRequestOffsetForLeaderPartitionArray(
   version: number,
   count: number,
 ): OffsetForLeaderEpochRequestOffsetForLeaderPartition[] {
-  const elements: OffsetForLeaderEpochRequestOffsetForLeaderPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetForLeaderEpochRequestOffsetForLeaderPartition(reader, version));
+  const elements = new Array<OffsetForLeaderEpochRequestOffsetForLeaderPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetForLeaderEpochRequestOffsetForLeaderPartition(reader, version);
   return elements;
 }
 
@@ -297,9 +297,9 @@ function decodeOffsetForLeaderEpochResponseOffsetForLeaderTopicResultArray(
   version: number,
   count: number,
 ): OffsetForLeaderEpochResponseOffsetForLeaderTopicResult[] {
-  const elements: OffsetForLeaderEpochResponseOffsetForLeaderTopicResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetForLeaderEpochResponseOffsetForLeaderTopicResult(reader, version));
+  const elements = new Array<OffsetForLeaderEpochResponseOffsetForLeaderTopicResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetForLeaderEpochResponseOffsetForLeaderTopicResult(reader, version);
   return elements;
 }
 
@@ -308,8 +308,8 @@ function decodeOffsetForLeaderEpochResponseEpochEndOffsetArray(
   version: number,
   count: number,
 ): OffsetForLeaderEpochResponseEpochEndOffset[] {
-  const elements: OffsetForLeaderEpochResponseEpochEndOffset[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeOffsetForLeaderEpochResponseEpochEndOffset(reader, version));
+  const elements = new Array<OffsetForLeaderEpochResponseEpochEndOffset>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeOffsetForLeaderEpochResponseEpochEndOffset(reader, version);
   return elements;
 }

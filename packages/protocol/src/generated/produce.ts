@@ -148,9 +148,9 @@ function decodeProduceRequestTopicProduceDataArray(
   version: number,
   count: number,
 ): ProduceRequestTopicProduceData[] {
-  const elements: ProduceRequestTopicProduceData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeProduceRequestTopicProduceData(reader, version));
+  const elements = new Array<ProduceRequestTopicProduceData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeProduceRequestTopicProduceData(reader, version);
   return elements;
 }
 
@@ -159,9 +159,9 @@ function decodeProduceRequestPartitionProduceDataArray(
   version: number,
   count: number,
 ): ProduceRequestPartitionProduceData[] {
-  const elements: ProduceRequestPartitionProduceData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeProduceRequestPartitionProduceData(reader, version));
+  const elements = new Array<ProduceRequestPartitionProduceData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeProduceRequestPartitionProduceData(reader, version);
   return elements;
 }
 
@@ -526,9 +526,9 @@ function decodeProduceResponseTopicProduceResponseArray(
   version: number,
   count: number,
 ): ProduceResponseTopicProduceResponse[] {
-  const elements: ProduceResponseTopicProduceResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeProduceResponseTopicProduceResponse(reader, version));
+  const elements = new Array<ProduceResponseTopicProduceResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeProduceResponseTopicProduceResponse(reader, version);
   return elements;
 }
 
@@ -537,9 +537,9 @@ function decodeProduceResponsePartitionProduceResponseArray(
   version: number,
   count: number,
 ): ProduceResponsePartitionProduceResponse[] {
-  const elements: ProduceResponsePartitionProduceResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeProduceResponsePartitionProduceResponse(reader, version));
+  const elements = new Array<ProduceResponsePartitionProduceResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeProduceResponsePartitionProduceResponse(reader, version);
   return elements;
 }
 
@@ -548,9 +548,9 @@ function decodeProduceResponseBatchIndexAndErrorMessageArray(
   version: number,
   count: number,
 ): ProduceResponseBatchIndexAndErrorMessage[] {
-  const elements: ProduceResponseBatchIndexAndErrorMessage[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeProduceResponseBatchIndexAndErrorMessage(reader, version));
+  const elements = new Array<ProduceResponseBatchIndexAndErrorMessage>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeProduceResponseBatchIndexAndErrorMessage(reader, version);
   return elements;
 }
 
@@ -575,8 +575,8 @@ function decodeProduceResponseNodeEndpointArray(
   version: number,
   count: number,
 ): ProduceResponseNodeEndpoint[] {
-  const elements: ProduceResponseNodeEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeProduceResponseNodeEndpoint(reader, version));
+  const elements = new Array<ProduceResponseNodeEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeProduceResponseNodeEndpoint(reader, version);
   return elements;
 }

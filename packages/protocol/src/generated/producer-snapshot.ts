@@ -108,8 +108,8 @@ function decodeProducerSnapshotProducerEntryArray(
   version: number,
   count: number,
 ): ProducerSnapshotProducerEntry[] {
-  const elements: ProducerSnapshotProducerEntry[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeProducerSnapshotProducerEntry(reader, version));
+  const elements = new Array<ProducerSnapshotProducerEntry>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeProducerSnapshotProducerEntry(reader, version);
   return elements;
 }

@@ -149,8 +149,7 @@ function decodeQuorumStateDataVoterArray(
   version: number,
   count: number,
 ): QuorumStateDataVoter[] {
-  const elements: QuorumStateDataVoter[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeQuorumStateDataVoter(reader, version));
+  const elements = new Array<QuorumStateDataVoter>(count);
+  for (let at = 0; at < count; at += 1) elements[at] = decodeQuorumStateDataVoter(reader, version);
   return elements;
 }

@@ -122,9 +122,9 @@ function decodeReadShareGroupStateSummaryRequestReadStateSummaryDataArray(
   version: number,
   count: number,
 ): ReadShareGroupStateSummaryRequestReadStateSummaryData[] {
-  const elements: ReadShareGroupStateSummaryRequestReadStateSummaryData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeReadShareGroupStateSummaryRequestReadStateSummaryData(reader, version));
+  const elements = new Array<ReadShareGroupStateSummaryRequestReadStateSummaryData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeReadShareGroupStateSummaryRequestReadStateSummaryData(reader, version);
   return elements;
 }
 
@@ -133,9 +133,9 @@ function decodeReadShareGroupStateSummaryRequestPartitionDataArray(
   version: number,
   count: number,
 ): ReadShareGroupStateSummaryRequestPartitionData[] {
-  const elements: ReadShareGroupStateSummaryRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeReadShareGroupStateSummaryRequestPartitionData(reader, version));
+  const elements = new Array<ReadShareGroupStateSummaryRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeReadShareGroupStateSummaryRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -286,9 +286,9 @@ function decodeReadShareGroupStateSummaryResponseReadStateSummaryResultArray(
   version: number,
   count: number,
 ): ReadShareGroupStateSummaryResponseReadStateSummaryResult[] {
-  const elements: ReadShareGroupStateSummaryResponseReadStateSummaryResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeReadShareGroupStateSummaryResponseReadStateSummaryResult(reader, version));
+  const elements = new Array<ReadShareGroupStateSummaryResponseReadStateSummaryResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeReadShareGroupStateSummaryResponseReadStateSummaryResult(reader, version);
   return elements;
 }
 
@@ -297,8 +297,8 @@ function decodeReadShareGroupStateSummaryResponsePartitionResultArray(
   version: number,
   count: number,
 ): ReadShareGroupStateSummaryResponsePartitionResult[] {
-  const elements: ReadShareGroupStateSummaryResponsePartitionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeReadShareGroupStateSummaryResponsePartitionResult(reader, version));
+  const elements = new Array<ReadShareGroupStateSummaryResponsePartitionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeReadShareGroupStateSummaryResponsePartitionResult(reader, version);
   return elements;
 }

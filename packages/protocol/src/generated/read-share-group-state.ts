@@ -122,9 +122,9 @@ function decodeReadShareGroupStateRequestReadStateDataArray(
   version: number,
   count: number,
 ): ReadShareGroupStateRequestReadStateData[] {
-  const elements: ReadShareGroupStateRequestReadStateData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeReadShareGroupStateRequestReadStateData(reader, version));
+  const elements = new Array<ReadShareGroupStateRequestReadStateData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeReadShareGroupStateRequestReadStateData(reader, version);
   return elements;
 }
 
@@ -133,9 +133,9 @@ function decodeReadShareGroupStateRequestPartitionDataArray(
   version: number,
   count: number,
 ): ReadShareGroupStateRequestPartitionData[] {
-  const elements: ReadShareGroupStateRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeReadShareGroupStateRequestPartitionData(reader, version));
+  const elements = new Array<ReadShareGroupStateRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeReadShareGroupStateRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -317,9 +317,9 @@ function decodeReadShareGroupStateResponseReadStateResultArray(
   version: number,
   count: number,
 ): ReadShareGroupStateResponseReadStateResult[] {
-  const elements: ReadShareGroupStateResponseReadStateResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeReadShareGroupStateResponseReadStateResult(reader, version));
+  const elements = new Array<ReadShareGroupStateResponseReadStateResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeReadShareGroupStateResponseReadStateResult(reader, version);
   return elements;
 }
 
@@ -328,9 +328,9 @@ function decodeReadShareGroupStateResponsePartitionResultArray(
   version: number,
   count: number,
 ): ReadShareGroupStateResponsePartitionResult[] {
-  const elements: ReadShareGroupStateResponsePartitionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeReadShareGroupStateResponsePartitionResult(reader, version));
+  const elements = new Array<ReadShareGroupStateResponsePartitionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeReadShareGroupStateResponsePartitionResult(reader, version);
   return elements;
 }
 
@@ -339,8 +339,8 @@ function decodeReadShareGroupStateResponseStateBatchArray(
   version: number,
   count: number,
 ): ReadShareGroupStateResponseStateBatch[] {
-  const elements: ReadShareGroupStateResponseStateBatch[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeReadShareGroupStateResponseStateBatch(reader, version));
+  const elements = new Array<ReadShareGroupStateResponseStateBatch>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeReadShareGroupStateResponseStateBatch(reader, version);
   return elements;
 }

@@ -248,9 +248,9 @@ function decodeRegisterBrokerRecordBrokerEndpointArray(
   version: number,
   count: number,
 ): RegisterBrokerRecordBrokerEndpoint[] {
-  const elements: RegisterBrokerRecordBrokerEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeRegisterBrokerRecordBrokerEndpoint(reader, version));
+  const elements = new Array<RegisterBrokerRecordBrokerEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeRegisterBrokerRecordBrokerEndpoint(reader, version);
   return elements;
 }
 
@@ -259,8 +259,8 @@ function decodeRegisterBrokerRecordBrokerFeatureArray(
   version: number,
   count: number,
 ): RegisterBrokerRecordBrokerFeature[] {
-  const elements: RegisterBrokerRecordBrokerFeature[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeRegisterBrokerRecordBrokerFeature(reader, version));
+  const elements = new Array<RegisterBrokerRecordBrokerFeature>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeRegisterBrokerRecordBrokerFeature(reader, version);
   return elements;
 }

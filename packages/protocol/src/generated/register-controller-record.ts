@@ -167,9 +167,9 @@ function decodeRegisterControllerRecordControllerEndpointArray(
   version: number,
   count: number,
 ): RegisterControllerRecordControllerEndpoint[] {
-  const elements: RegisterControllerRecordControllerEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeRegisterControllerRecordControllerEndpoint(reader, version));
+  const elements = new Array<RegisterControllerRecordControllerEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeRegisterControllerRecordControllerEndpoint(reader, version);
   return elements;
 }
 
@@ -178,8 +178,8 @@ function decodeRegisterControllerRecordControllerFeatureArray(
   version: number,
   count: number,
 ): RegisterControllerRecordControllerFeature[] {
-  const elements: RegisterControllerRecordControllerFeature[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeRegisterControllerRecordControllerFeature(reader, version));
+  const elements = new Array<RegisterControllerRecordControllerFeature>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeRegisterControllerRecordControllerFeature(reader, version);
   return elements;
 }

@@ -242,8 +242,8 @@ function decodeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryArray(
   version: number,
   count: number,
 ): RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry[] {
-  const elements: RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry(reader, version));
+  const elements = new Array<RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeRemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry(reader, version);
   return elements;
 }

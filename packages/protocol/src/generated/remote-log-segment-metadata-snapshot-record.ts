@@ -160,10 +160,11 @@ function decodeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryArra
   version: number,
   count: number,
 ): RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry[] {
-  const elements: RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(
-      decodeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry(reader, version),
+  const elements = new Array<RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeRemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry(
+      reader,
+      version,
     );
   return elements;
 }

@@ -189,9 +189,9 @@ function decodeShareAcknowledgeRequestAcknowledgeTopicArray(
   version: number,
   count: number,
 ): ShareAcknowledgeRequestAcknowledgeTopic[] {
-  const elements: ShareAcknowledgeRequestAcknowledgeTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareAcknowledgeRequestAcknowledgeTopic(reader, version));
+  const elements = new Array<ShareAcknowledgeRequestAcknowledgeTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareAcknowledgeRequestAcknowledgeTopic(reader, version);
   return elements;
 }
 
@@ -200,9 +200,9 @@ function decodeShareAcknowledgeRequestAcknowledgePartitionArray(
   version: number,
   count: number,
 ): ShareAcknowledgeRequestAcknowledgePartition[] {
-  const elements: ShareAcknowledgeRequestAcknowledgePartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareAcknowledgeRequestAcknowledgePartition(reader, version));
+  const elements = new Array<ShareAcknowledgeRequestAcknowledgePartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareAcknowledgeRequestAcknowledgePartition(reader, version);
   return elements;
 }
 
@@ -211,9 +211,9 @@ function decodeShareAcknowledgeRequestAcknowledgementBatchArray(
   version: number,
   count: number,
 ): ShareAcknowledgeRequestAcknowledgementBatch[] {
-  const elements: ShareAcknowledgeRequestAcknowledgementBatch[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareAcknowledgeRequestAcknowledgementBatch(reader, version));
+  const elements = new Array<ShareAcknowledgeRequestAcknowledgementBatch>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareAcknowledgeRequestAcknowledgementBatch(reader, version);
   return elements;
 }
 
@@ -449,9 +449,9 @@ function decodeShareAcknowledgeResponseShareAcknowledgeTopicResponseArray(
   version: number,
   count: number,
 ): ShareAcknowledgeResponseShareAcknowledgeTopicResponse[] {
-  const elements: ShareAcknowledgeResponseShareAcknowledgeTopicResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareAcknowledgeResponseShareAcknowledgeTopicResponse(reader, version));
+  const elements = new Array<ShareAcknowledgeResponseShareAcknowledgeTopicResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareAcknowledgeResponseShareAcknowledgeTopicResponse(reader, version);
   return elements;
 }
 
@@ -460,9 +460,9 @@ function decodeShareAcknowledgeResponsePartitionDataArray(
   version: number,
   count: number,
 ): ShareAcknowledgeResponsePartitionData[] {
-  const elements: ShareAcknowledgeResponsePartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareAcknowledgeResponsePartitionData(reader, version));
+  const elements = new Array<ShareAcknowledgeResponsePartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareAcknowledgeResponsePartitionData(reader, version);
   return elements;
 }
 
@@ -471,8 +471,8 @@ function decodeShareAcknowledgeResponseNodeEndpointArray(
   version: number,
   count: number,
 ): ShareAcknowledgeResponseNodeEndpoint[] {
-  const elements: ShareAcknowledgeResponseNodeEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareAcknowledgeResponseNodeEndpoint(reader, version));
+  const elements = new Array<ShareAcknowledgeResponseNodeEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareAcknowledgeResponseNodeEndpoint(reader, version);
   return elements;
 }

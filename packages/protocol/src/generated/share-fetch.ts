@@ -274,9 +274,9 @@ function decodeShareFetchRequestFetchTopicArray(
   version: number,
   count: number,
 ): ShareFetchRequestFetchTopic[] {
-  const elements: ShareFetchRequestFetchTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareFetchRequestFetchTopic(reader, version));
+  const elements = new Array<ShareFetchRequestFetchTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareFetchRequestFetchTopic(reader, version);
   return elements;
 }
 
@@ -285,9 +285,9 @@ function decodeShareFetchRequestFetchPartitionArray(
   version: number,
   count: number,
 ): ShareFetchRequestFetchPartition[] {
-  const elements: ShareFetchRequestFetchPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareFetchRequestFetchPartition(reader, version));
+  const elements = new Array<ShareFetchRequestFetchPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareFetchRequestFetchPartition(reader, version);
   return elements;
 }
 
@@ -296,9 +296,9 @@ function decodeShareFetchRequestAcknowledgementBatchArray(
   version: number,
   count: number,
 ): ShareFetchRequestAcknowledgementBatch[] {
-  const elements: ShareFetchRequestAcknowledgementBatch[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareFetchRequestAcknowledgementBatch(reader, version));
+  const elements = new Array<ShareFetchRequestAcknowledgementBatch>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareFetchRequestAcknowledgementBatch(reader, version);
   return elements;
 }
 
@@ -307,9 +307,9 @@ function decodeShareFetchRequestForgottenTopicArray(
   version: number,
   count: number,
 ): ShareFetchRequestForgottenTopic[] {
-  const elements: ShareFetchRequestForgottenTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareFetchRequestForgottenTopic(reader, version));
+  const elements = new Array<ShareFetchRequestForgottenTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareFetchRequestForgottenTopic(reader, version);
   return elements;
 }
 
@@ -607,9 +607,9 @@ function decodeShareFetchResponseShareFetchableTopicResponseArray(
   version: number,
   count: number,
 ): ShareFetchResponseShareFetchableTopicResponse[] {
-  const elements: ShareFetchResponseShareFetchableTopicResponse[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareFetchResponseShareFetchableTopicResponse(reader, version));
+  const elements = new Array<ShareFetchResponseShareFetchableTopicResponse>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareFetchResponseShareFetchableTopicResponse(reader, version);
   return elements;
 }
 
@@ -618,9 +618,9 @@ function decodeShareFetchResponsePartitionDataArray(
   version: number,
   count: number,
 ): ShareFetchResponsePartitionData[] {
-  const elements: ShareFetchResponsePartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareFetchResponsePartitionData(reader, version));
+  const elements = new Array<ShareFetchResponsePartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareFetchResponsePartitionData(reader, version);
   return elements;
 }
 
@@ -629,9 +629,9 @@ function decodeShareFetchResponseAcquiredRecordsArray(
   version: number,
   count: number,
 ): ShareFetchResponseAcquiredRecords[] {
-  const elements: ShareFetchResponseAcquiredRecords[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareFetchResponseAcquiredRecords(reader, version));
+  const elements = new Array<ShareFetchResponseAcquiredRecords>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareFetchResponseAcquiredRecords(reader, version);
   return elements;
 }
 
@@ -640,8 +640,8 @@ function decodeShareFetchResponseNodeEndpointArray(
   version: number,
   count: number,
 ): ShareFetchResponseNodeEndpoint[] {
-  const elements: ShareFetchResponseNodeEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareFetchResponseNodeEndpoint(reader, version));
+  const elements = new Array<ShareFetchResponseNodeEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareFetchResponseNodeEndpoint(reader, version);
   return elements;
 }

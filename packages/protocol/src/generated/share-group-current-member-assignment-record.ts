@@ -142,8 +142,8 @@ function decodeShareGroupCurrentMemberAssignmentValueTopicPartitionsArray(
   version: number,
   count: number,
 ): ShareGroupCurrentMemberAssignmentValueTopicPartitions[] {
-  const elements: ShareGroupCurrentMemberAssignmentValueTopicPartitions[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareGroupCurrentMemberAssignmentValueTopicPartitions(reader, version));
+  const elements = new Array<ShareGroupCurrentMemberAssignmentValueTopicPartitions>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareGroupCurrentMemberAssignmentValueTopicPartitions(reader, version);
   return elements;
 }

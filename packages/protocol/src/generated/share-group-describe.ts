@@ -306,9 +306,9 @@ function decodeShareGroupDescribeResponseDescribedGroupArray(
   version: number,
   count: number,
 ): ShareGroupDescribeResponseDescribedGroup[] {
-  const elements: ShareGroupDescribeResponseDescribedGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareGroupDescribeResponseDescribedGroup(reader, version));
+  const elements = new Array<ShareGroupDescribeResponseDescribedGroup>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareGroupDescribeResponseDescribedGroup(reader, version);
   return elements;
 }
 
@@ -317,9 +317,9 @@ function decodeShareGroupDescribeResponseMemberArray(
   version: number,
   count: number,
 ): ShareGroupDescribeResponseMember[] {
-  const elements: ShareGroupDescribeResponseMember[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareGroupDescribeResponseMember(reader, version));
+  const elements = new Array<ShareGroupDescribeResponseMember>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareGroupDescribeResponseMember(reader, version);
   return elements;
 }
 
@@ -328,8 +328,8 @@ function decodeShareGroupDescribeResponseTopicPartitionsArray(
   version: number,
   count: number,
 ): ShareGroupDescribeResponseTopicPartitions[] {
-  const elements: ShareGroupDescribeResponseTopicPartitions[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareGroupDescribeResponseTopicPartitions(reader, version));
+  const elements = new Array<ShareGroupDescribeResponseTopicPartitions>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareGroupDescribeResponseTopicPartitions(reader, version);
   return elements;
 }

@@ -212,8 +212,8 @@ function decodeShareGroupHeartbeatResponseTopicPartitionsArray(
   version: number,
   count: number,
 ): ShareGroupHeartbeatResponseTopicPartitions[] {
-  const elements: ShareGroupHeartbeatResponseTopicPartitions[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareGroupHeartbeatResponseTopicPartitions(reader, version));
+  const elements = new Array<ShareGroupHeartbeatResponseTopicPartitions>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareGroupHeartbeatResponseTopicPartitions(reader, version);
   return elements;
 }

@@ -192,9 +192,9 @@ function decodeShareGroupStatePartitionMetadataValueTopicPartitionsInfoArray(
   version: number,
   count: number,
 ): ShareGroupStatePartitionMetadataValueTopicPartitionsInfo[] {
-  const elements: ShareGroupStatePartitionMetadataValueTopicPartitionsInfo[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareGroupStatePartitionMetadataValueTopicPartitionsInfo(reader, version));
+  const elements = new Array<ShareGroupStatePartitionMetadataValueTopicPartitionsInfo>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareGroupStatePartitionMetadataValueTopicPartitionsInfo(reader, version);
   return elements;
 }
 
@@ -203,8 +203,8 @@ function decodeShareGroupStatePartitionMetadataValueTopicInfoArray(
   version: number,
   count: number,
 ): ShareGroupStatePartitionMetadataValueTopicInfo[] {
-  const elements: ShareGroupStatePartitionMetadataValueTopicInfo[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareGroupStatePartitionMetadataValueTopicInfo(reader, version));
+  const elements = new Array<ShareGroupStatePartitionMetadataValueTopicInfo>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareGroupStatePartitionMetadataValueTopicInfo(reader, version);
   return elements;
 }

@@ -130,8 +130,8 @@ function decodeShareGroupTargetAssignmentMemberValueTopicPartitionArray(
   version: number,
   count: number,
 ): ShareGroupTargetAssignmentMemberValueTopicPartition[] {
-  const elements: ShareGroupTargetAssignmentMemberValueTopicPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareGroupTargetAssignmentMemberValueTopicPartition(reader, version));
+  const elements = new Array<ShareGroupTargetAssignmentMemberValueTopicPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareGroupTargetAssignmentMemberValueTopicPartition(reader, version);
   return elements;
 }

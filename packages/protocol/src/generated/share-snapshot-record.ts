@@ -186,8 +186,8 @@ function decodeShareSnapshotValueStateBatchArray(
   version: number,
   count: number,
 ): ShareSnapshotValueStateBatch[] {
-  const elements: ShareSnapshotValueStateBatch[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareSnapshotValueStateBatch(reader, version));
+  const elements = new Array<ShareSnapshotValueStateBatch>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareSnapshotValueStateBatch(reader, version);
   return elements;
 }

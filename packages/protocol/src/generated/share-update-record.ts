@@ -168,8 +168,8 @@ function decodeShareUpdateValueStateBatchArray(
   version: number,
   count: number,
 ): ShareUpdateValueStateBatch[] {
-  const elements: ShareUpdateValueStateBatch[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeShareUpdateValueStateBatch(reader, version));
+  const elements = new Array<ShareUpdateValueStateBatch>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeShareUpdateValueStateBatch(reader, version);
   return elements;
 }

@@ -245,8 +245,8 @@ function decodeStreamsGroupCurrentMemberAssignmentValueTaskIdsArray(
   version: number,
   count: number,
 ): StreamsGroupCurrentMemberAssignmentValueTaskIds[] {
-  const elements: StreamsGroupCurrentMemberAssignmentValueTaskIds[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupCurrentMemberAssignmentValueTaskIds(reader, version));
+  const elements = new Array<StreamsGroupCurrentMemberAssignmentValueTaskIds>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupCurrentMemberAssignmentValueTaskIds(reader, version);
   return elements;
 }

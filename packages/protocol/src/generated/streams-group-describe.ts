@@ -675,9 +675,9 @@ function decodeStreamsGroupDescribeResponseDescribedGroupArray(
   version: number,
   count: number,
 ): StreamsGroupDescribeResponseDescribedGroup[] {
-  const elements: StreamsGroupDescribeResponseDescribedGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupDescribeResponseDescribedGroup(reader, version));
+  const elements = new Array<StreamsGroupDescribeResponseDescribedGroup>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupDescribeResponseDescribedGroup(reader, version);
   return elements;
 }
 
@@ -696,9 +696,9 @@ function decodeStreamsGroupDescribeResponseMemberArray(
   version: number,
   count: number,
 ): StreamsGroupDescribeResponseMember[] {
-  const elements: StreamsGroupDescribeResponseMember[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupDescribeResponseMember(reader, version));
+  const elements = new Array<StreamsGroupDescribeResponseMember>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupDescribeResponseMember(reader, version);
   return elements;
 }
 
@@ -707,9 +707,9 @@ function decodeStreamsGroupDescribeResponseTaskOffsetArray(
   version: number,
   count: number,
 ): StreamsGroupDescribeResponseTaskOffset[] {
-  const elements: StreamsGroupDescribeResponseTaskOffset[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupDescribeResponseTaskOffset(reader, version));
+  const elements = new Array<StreamsGroupDescribeResponseTaskOffset>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupDescribeResponseTaskOffset(reader, version);
   return elements;
 }
 
@@ -718,9 +718,9 @@ function decodeStreamsGroupDescribeResponseTaskIdsArray(
   version: number,
   count: number,
 ): StreamsGroupDescribeResponseTaskIds[] {
-  const elements: StreamsGroupDescribeResponseTaskIds[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupDescribeResponseTaskIds(reader, version));
+  const elements = new Array<StreamsGroupDescribeResponseTaskIds>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupDescribeResponseTaskIds(reader, version);
   return elements;
 }
 
@@ -729,9 +729,9 @@ function decodeStreamsGroupDescribeResponseKeyValueArray(
   version: number,
   count: number,
 ): StreamsGroupDescribeResponseKeyValue[] {
-  const elements: StreamsGroupDescribeResponseKeyValue[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupDescribeResponseKeyValue(reader, version));
+  const elements = new Array<StreamsGroupDescribeResponseKeyValue>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupDescribeResponseKeyValue(reader, version);
   return elements;
 }
 
@@ -740,9 +740,9 @@ function decodeStreamsGroupDescribeResponseTopicInfoArray(
   version: number,
   count: number,
 ): StreamsGroupDescribeResponseTopicInfo[] {
-  const elements: StreamsGroupDescribeResponseTopicInfo[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupDescribeResponseTopicInfo(reader, version));
+  const elements = new Array<StreamsGroupDescribeResponseTopicInfo>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupDescribeResponseTopicInfo(reader, version);
   return elements;
 }
 
@@ -751,8 +751,8 @@ function decodeStreamsGroupDescribeResponseSubtopologyArray(
   version: number,
   count: number,
 ): StreamsGroupDescribeResponseSubtopology[] {
-  const elements: StreamsGroupDescribeResponseSubtopology[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupDescribeResponseSubtopology(reader, version));
+  const elements = new Array<StreamsGroupDescribeResponseSubtopology>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupDescribeResponseSubtopology(reader, version);
   return elements;
 }

@@ -591,9 +591,9 @@ function decodeStreamsGroupHeartbeatRequestSubtopologyArray(
   version: number,
   count: number,
 ): StreamsGroupHeartbeatRequestSubtopology[] {
-  const elements: StreamsGroupHeartbeatRequestSubtopology[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupHeartbeatRequestSubtopology(reader, version));
+  const elements = new Array<StreamsGroupHeartbeatRequestSubtopology>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupHeartbeatRequestSubtopology(reader, version);
   return elements;
 }
 
@@ -602,9 +602,9 @@ function decodeStreamsGroupHeartbeatRequestCopartitionGroupArray(
   version: number,
   count: number,
 ): StreamsGroupHeartbeatRequestCopartitionGroup[] {
-  const elements: StreamsGroupHeartbeatRequestCopartitionGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupHeartbeatRequestCopartitionGroup(reader, version));
+  const elements = new Array<StreamsGroupHeartbeatRequestCopartitionGroup>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupHeartbeatRequestCopartitionGroup(reader, version);
   return elements;
 }
 
@@ -613,9 +613,9 @@ function decodeStreamsGroupHeartbeatRequestKeyValueArray(
   version: number,
   count: number,
 ): StreamsGroupHeartbeatRequestKeyValue[] {
-  const elements: StreamsGroupHeartbeatRequestKeyValue[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupHeartbeatRequestKeyValue(reader, version));
+  const elements = new Array<StreamsGroupHeartbeatRequestKeyValue>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupHeartbeatRequestKeyValue(reader, version);
   return elements;
 }
 
@@ -632,9 +632,9 @@ function decodeStreamsGroupHeartbeatRequestTopicInfoArray(
   version: number,
   count: number,
 ): StreamsGroupHeartbeatRequestTopicInfo[] {
-  const elements: StreamsGroupHeartbeatRequestTopicInfo[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupHeartbeatRequestTopicInfo(reader, version));
+  const elements = new Array<StreamsGroupHeartbeatRequestTopicInfo>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupHeartbeatRequestTopicInfo(reader, version);
   return elements;
 }
 
@@ -661,9 +661,9 @@ function decodeStreamsGroupHeartbeatRequestTaskOffsetArray(
   version: number,
   count: number,
 ): StreamsGroupHeartbeatRequestTaskOffset[] {
-  const elements: StreamsGroupHeartbeatRequestTaskOffset[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupHeartbeatRequestTaskOffset(reader, version));
+  const elements = new Array<StreamsGroupHeartbeatRequestTaskOffset>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupHeartbeatRequestTaskOffset(reader, version);
   return elements;
 }
 
@@ -672,9 +672,9 @@ function decodeStreamsGroupHeartbeatRequestTaskIdsArray(
   version: number,
   count: number,
 ): StreamsGroupHeartbeatRequestTaskIds[] {
-  const elements: StreamsGroupHeartbeatRequestTaskIds[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupHeartbeatRequestTaskIds(reader, version));
+  const elements = new Array<StreamsGroupHeartbeatRequestTaskIds>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupHeartbeatRequestTaskIds(reader, version);
   return elements;
 }
 
@@ -1051,9 +1051,9 @@ function decodeStreamsGroupHeartbeatResponseTopicPartitionArray(
   version: number,
   count: number,
 ): StreamsGroupHeartbeatResponseTopicPartition[] {
-  const elements: StreamsGroupHeartbeatResponseTopicPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupHeartbeatResponseTopicPartition(reader, version));
+  const elements = new Array<StreamsGroupHeartbeatResponseTopicPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupHeartbeatResponseTopicPartition(reader, version);
   return elements;
 }
 
@@ -1070,9 +1070,9 @@ function decodeStreamsGroupHeartbeatResponseEndpointToPartitionsArray(
   version: number,
   count: number,
 ): StreamsGroupHeartbeatResponseEndpointToPartitions[] {
-  const elements: StreamsGroupHeartbeatResponseEndpointToPartitions[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupHeartbeatResponseEndpointToPartitions(reader, version));
+  const elements = new Array<StreamsGroupHeartbeatResponseEndpointToPartitions>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupHeartbeatResponseEndpointToPartitions(reader, version);
   return elements;
 }
 
@@ -1081,9 +1081,9 @@ function decodeStreamsGroupHeartbeatResponseStatusArray(
   version: number,
   count: number,
 ): StreamsGroupHeartbeatResponseStatus[] {
-  const elements: StreamsGroupHeartbeatResponseStatus[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupHeartbeatResponseStatus(reader, version));
+  const elements = new Array<StreamsGroupHeartbeatResponseStatus>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupHeartbeatResponseStatus(reader, version);
   return elements;
 }
 
@@ -1092,8 +1092,8 @@ function decodeStreamsGroupHeartbeatResponseTaskIdsArray(
   version: number,
   count: number,
 ): StreamsGroupHeartbeatResponseTaskIds[] {
-  const elements: StreamsGroupHeartbeatResponseTaskIds[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupHeartbeatResponseTaskIds(reader, version));
+  const elements = new Array<StreamsGroupHeartbeatResponseTaskIds>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupHeartbeatResponseTaskIds(reader, version);
   return elements;
 }

@@ -209,8 +209,8 @@ function decodeStreamsGroupMemberMetadataValueKeyValueArray(
   version: number,
   count: number,
 ): StreamsGroupMemberMetadataValueKeyValue[] {
-  const elements: StreamsGroupMemberMetadataValueKeyValue[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupMemberMetadataValueKeyValue(reader, version));
+  const elements = new Array<StreamsGroupMemberMetadataValueKeyValue>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupMemberMetadataValueKeyValue(reader, version);
   return elements;
 }

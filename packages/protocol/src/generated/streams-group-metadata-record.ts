@@ -185,8 +185,8 @@ function decodeStreamsGroupMetadataValueLastAssignmentConfigArray(
   version: number,
   count: number,
 ): StreamsGroupMetadataValueLastAssignmentConfig[] {
-  const elements: StreamsGroupMetadataValueLastAssignmentConfig[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupMetadataValueLastAssignmentConfig(reader, version));
+  const elements = new Array<StreamsGroupMetadataValueLastAssignmentConfig>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupMetadataValueLastAssignmentConfig(reader, version);
   return elements;
 }

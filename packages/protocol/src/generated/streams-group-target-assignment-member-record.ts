@@ -154,8 +154,8 @@ function decodeStreamsGroupTargetAssignmentMemberValueTaskIdsArray(
   version: number,
   count: number,
 ): StreamsGroupTargetAssignmentMemberValueTaskIds[] {
-  const elements: StreamsGroupTargetAssignmentMemberValueTaskIds[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupTargetAssignmentMemberValueTaskIds(reader, version));
+  const elements = new Array<StreamsGroupTargetAssignmentMemberValueTaskIds>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupTargetAssignmentMemberValueTaskIds(reader, version);
   return elements;
 }

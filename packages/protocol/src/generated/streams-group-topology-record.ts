@@ -341,9 +341,9 @@ function decodeStreamsGroupTopologyValueSubtopologyArray(
   version: number,
   count: number,
 ): StreamsGroupTopologyValueSubtopology[] {
-  const elements: StreamsGroupTopologyValueSubtopology[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupTopologyValueSubtopology(reader, version));
+  const elements = new Array<StreamsGroupTopologyValueSubtopology>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupTopologyValueSubtopology(reader, version);
   return elements;
 }
 
@@ -352,9 +352,9 @@ function decodeStreamsGroupTopologyValueCopartitionGroupArray(
   version: number,
   count: number,
 ): StreamsGroupTopologyValueCopartitionGroup[] {
-  const elements: StreamsGroupTopologyValueCopartitionGroup[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupTopologyValueCopartitionGroup(reader, version));
+  const elements = new Array<StreamsGroupTopologyValueCopartitionGroup>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupTopologyValueCopartitionGroup(reader, version);
   return elements;
 }
 
@@ -363,9 +363,9 @@ function decodeStreamsGroupTopologyValueTopicConfigArray(
   version: number,
   count: number,
 ): StreamsGroupTopologyValueTopicConfig[] {
-  const elements: StreamsGroupTopologyValueTopicConfig[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupTopologyValueTopicConfig(reader, version));
+  const elements = new Array<StreamsGroupTopologyValueTopicConfig>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupTopologyValueTopicConfig(reader, version);
   return elements;
 }
 
@@ -374,8 +374,8 @@ function decodeStreamsGroupTopologyValueTopicInfoArray(
   version: number,
   count: number,
 ): StreamsGroupTopologyValueTopicInfo[] {
-  const elements: StreamsGroupTopologyValueTopicInfo[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeStreamsGroupTopologyValueTopicInfo(reader, version));
+  const elements = new Array<StreamsGroupTopologyValueTopicInfo>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeStreamsGroupTopologyValueTopicInfo(reader, version);
   return elements;
 }

@@ -127,9 +127,9 @@ function decodeSyncGroupRequestSyncGroupRequestAssignmentArray(
   version: number,
   count: number,
 ): SyncGroupRequestSyncGroupRequestAssignment[] {
-  const elements: SyncGroupRequestSyncGroupRequestAssignment[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeSyncGroupRequestSyncGroupRequestAssignment(reader, version));
+  const elements = new Array<SyncGroupRequestSyncGroupRequestAssignment>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeSyncGroupRequestSyncGroupRequestAssignment(reader, version);
   return elements;
 }
 

@@ -268,8 +268,8 @@ function decodeTransactionLogValuePartitionsSchemaArray(
   version: number,
   count: number,
 ): TransactionLogValuePartitionsSchema[] {
-  const elements: TransactionLogValuePartitionsSchema[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeTransactionLogValuePartitionsSchema(reader, version));
+  const elements = new Array<TransactionLogValuePartitionsSchema>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeTransactionLogValuePartitionsSchema(reader, version);
   return elements;
 }

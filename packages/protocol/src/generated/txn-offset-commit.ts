@@ -197,9 +197,9 @@ function decodeTxnOffsetCommitRequestTxnOffsetCommitRequestTopicArray(
   version: number,
   count: number,
 ): TxnOffsetCommitRequestTxnOffsetCommitRequestTopic[] {
-  const elements: TxnOffsetCommitRequestTxnOffsetCommitRequestTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeTxnOffsetCommitRequestTxnOffsetCommitRequestTopic(reader, version));
+  const elements = new Array<TxnOffsetCommitRequestTxnOffsetCommitRequestTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeTxnOffsetCommitRequestTxnOffsetCommitRequestTopic(reader, version);
   return elements;
 }
 
@@ -208,9 +208,9 @@ function decodeTxnOffsetCommitRequestTxnOffsetCommitRequestPartitionArray(
   version: number,
   count: number,
 ): TxnOffsetCommitRequestTxnOffsetCommitRequestPartition[] {
-  const elements: TxnOffsetCommitRequestTxnOffsetCommitRequestPartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeTxnOffsetCommitRequestTxnOffsetCommitRequestPartition(reader, version));
+  const elements = new Array<TxnOffsetCommitRequestTxnOffsetCommitRequestPartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeTxnOffsetCommitRequestTxnOffsetCommitRequestPartition(reader, version);
   return elements;
 }
 
@@ -345,9 +345,9 @@ function decodeTxnOffsetCommitResponseTxnOffsetCommitResponseTopicArray(
   version: number,
   count: number,
 ): TxnOffsetCommitResponseTxnOffsetCommitResponseTopic[] {
-  const elements: TxnOffsetCommitResponseTxnOffsetCommitResponseTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeTxnOffsetCommitResponseTxnOffsetCommitResponseTopic(reader, version));
+  const elements = new Array<TxnOffsetCommitResponseTxnOffsetCommitResponseTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeTxnOffsetCommitResponseTxnOffsetCommitResponseTopic(reader, version);
   return elements;
 }
 
@@ -356,8 +356,8 @@ function decodeTxnOffsetCommitResponseTxnOffsetCommitResponsePartitionArray(
   version: number,
   count: number,
 ): TxnOffsetCommitResponseTxnOffsetCommitResponsePartition[] {
-  const elements: TxnOffsetCommitResponseTxnOffsetCommitResponsePartition[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeTxnOffsetCommitResponseTxnOffsetCommitResponsePartition(reader, version));
+  const elements = new Array<TxnOffsetCommitResponseTxnOffsetCommitResponsePartition>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeTxnOffsetCommitResponseTxnOffsetCommitResponsePartition(reader, version);
   return elements;
 }

@@ -110,9 +110,9 @@ function decodeUpdateFeaturesRequestFeatureUpdateKeyArray(
   version: number,
   count: number,
 ): UpdateFeaturesRequestFeatureUpdateKey[] {
-  const elements: UpdateFeaturesRequestFeatureUpdateKey[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeUpdateFeaturesRequestFeatureUpdateKey(reader, version));
+  const elements = new Array<UpdateFeaturesRequestFeatureUpdateKey>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeUpdateFeaturesRequestFeatureUpdateKey(reader, version);
   return elements;
 }
 
@@ -213,8 +213,8 @@ function decodeUpdateFeaturesResponseUpdatableFeatureResultArray(
   version: number,
   count: number,
 ): UpdateFeaturesResponseUpdatableFeatureResult[] {
-  const elements: UpdateFeaturesResponseUpdatableFeatureResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeUpdateFeaturesResponseUpdatableFeatureResult(reader, version));
+  const elements = new Array<UpdateFeaturesResponseUpdatableFeatureResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeUpdateFeaturesResponseUpdatableFeatureResult(reader, version);
   return elements;
 }

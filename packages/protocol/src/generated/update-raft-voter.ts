@@ -140,9 +140,9 @@ function decodeUpdateRaftVoterRequestListenerArray(
   version: number,
   count: number,
 ): UpdateRaftVoterRequestListener[] {
-  const elements: UpdateRaftVoterRequestListener[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeUpdateRaftVoterRequestListener(reader, version));
+  const elements = new Array<UpdateRaftVoterRequestListener>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeUpdateRaftVoterRequestListener(reader, version);
   return elements;
 }
 

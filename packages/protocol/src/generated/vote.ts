@@ -158,9 +158,8 @@ function decodeVoteRequestTopicDataArray(
   version: number,
   count: number,
 ): VoteRequestTopicData[] {
-  const elements: VoteRequestTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeVoteRequestTopicData(reader, version));
+  const elements = new Array<VoteRequestTopicData>(count);
+  for (let at = 0; at < count; at += 1) elements[at] = decodeVoteRequestTopicData(reader, version);
   return elements;
 }
 
@@ -169,9 +168,9 @@ function decodeVoteRequestPartitionDataArray(
   version: number,
   count: number,
 ): VoteRequestPartitionData[] {
-  const elements: VoteRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeVoteRequestPartitionData(reader, version));
+  const elements = new Array<VoteRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeVoteRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -358,9 +357,8 @@ function decodeVoteResponseTopicDataArray(
   version: number,
   count: number,
 ): VoteResponseTopicData[] {
-  const elements: VoteResponseTopicData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeVoteResponseTopicData(reader, version));
+  const elements = new Array<VoteResponseTopicData>(count);
+  for (let at = 0; at < count; at += 1) elements[at] = decodeVoteResponseTopicData(reader, version);
   return elements;
 }
 
@@ -369,9 +367,9 @@ function decodeVoteResponsePartitionDataArray(
   version: number,
   count: number,
 ): VoteResponsePartitionData[] {
-  const elements: VoteResponsePartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeVoteResponsePartitionData(reader, version));
+  const elements = new Array<VoteResponsePartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeVoteResponsePartitionData(reader, version);
   return elements;
 }
 
@@ -380,8 +378,8 @@ function decodeVoteResponseNodeEndpointArray(
   version: number,
   count: number,
 ): VoteResponseNodeEndpoint[] {
-  const elements: VoteResponseNodeEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeVoteResponseNodeEndpoint(reader, version));
+  const elements = new Array<VoteResponseNodeEndpoint>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeVoteResponseNodeEndpoint(reader, version);
   return elements;
 }

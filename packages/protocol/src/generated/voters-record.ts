@@ -171,9 +171,8 @@ function decodeVotersRecordVoterArray(
   version: number,
   count: number,
 ): VotersRecordVoter[] {
-  const elements: VotersRecordVoter[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeVotersRecordVoter(reader, version));
+  const elements = new Array<VotersRecordVoter>(count);
+  for (let at = 0; at < count; at += 1) elements[at] = decodeVotersRecordVoter(reader, version);
   return elements;
 }
 
@@ -182,8 +181,7 @@ function decodeVotersRecordEndpointArray(
   version: number,
   count: number,
 ): VotersRecordEndpoint[] {
-  const elements: VotersRecordEndpoint[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeVotersRecordEndpoint(reader, version));
+  const elements = new Array<VotersRecordEndpoint>(count);
+  for (let at = 0; at < count; at += 1) elements[at] = decodeVotersRecordEndpoint(reader, version);
   return elements;
 }

@@ -189,9 +189,9 @@ function decodeWriteShareGroupStateRequestWriteStateDataArray(
   version: number,
   count: number,
 ): WriteShareGroupStateRequestWriteStateData[] {
-  const elements: WriteShareGroupStateRequestWriteStateData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeWriteShareGroupStateRequestWriteStateData(reader, version));
+  const elements = new Array<WriteShareGroupStateRequestWriteStateData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeWriteShareGroupStateRequestWriteStateData(reader, version);
   return elements;
 }
 
@@ -200,9 +200,9 @@ function decodeWriteShareGroupStateRequestPartitionDataArray(
   version: number,
   count: number,
 ): WriteShareGroupStateRequestPartitionData[] {
-  const elements: WriteShareGroupStateRequestPartitionData[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeWriteShareGroupStateRequestPartitionData(reader, version));
+  const elements = new Array<WriteShareGroupStateRequestPartitionData>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeWriteShareGroupStateRequestPartitionData(reader, version);
   return elements;
 }
 
@@ -211,9 +211,9 @@ function decodeWriteShareGroupStateRequestStateBatchArray(
   version: number,
   count: number,
 ): WriteShareGroupStateRequestStateBatch[] {
-  const elements: WriteShareGroupStateRequestStateBatch[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeWriteShareGroupStateRequestStateBatch(reader, version));
+  const elements = new Array<WriteShareGroupStateRequestStateBatch>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeWriteShareGroupStateRequestStateBatch(reader, version);
   return elements;
 }
 
@@ -336,9 +336,9 @@ function decodeWriteShareGroupStateResponseWriteStateResultArray(
   version: number,
   count: number,
 ): WriteShareGroupStateResponseWriteStateResult[] {
-  const elements: WriteShareGroupStateResponseWriteStateResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeWriteShareGroupStateResponseWriteStateResult(reader, version));
+  const elements = new Array<WriteShareGroupStateResponseWriteStateResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeWriteShareGroupStateResponseWriteStateResult(reader, version);
   return elements;
 }
 
@@ -347,8 +347,8 @@ function decodeWriteShareGroupStateResponsePartitionResultArray(
   version: number,
   count: number,
 ): WriteShareGroupStateResponsePartitionResult[] {
-  const elements: WriteShareGroupStateResponsePartitionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeWriteShareGroupStateResponsePartitionResult(reader, version));
+  const elements = new Array<WriteShareGroupStateResponsePartitionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeWriteShareGroupStateResponsePartitionResult(reader, version);
   return elements;
 }

@@ -151,9 +151,9 @@ function decodeWriteTxnMarkersRequestWritableTxnMarkerArray(
   version: number,
   count: number,
 ): WriteTxnMarkersRequestWritableTxnMarker[] {
-  const elements: WriteTxnMarkersRequestWritableTxnMarker[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeWriteTxnMarkersRequestWritableTxnMarker(reader, version));
+  const elements = new Array<WriteTxnMarkersRequestWritableTxnMarker>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeWriteTxnMarkersRequestWritableTxnMarker(reader, version);
   return elements;
 }
 
@@ -162,9 +162,9 @@ function decodeWriteTxnMarkersRequestWritableTxnMarkerTopicArray(
   version: number,
   count: number,
 ): WriteTxnMarkersRequestWritableTxnMarkerTopic[] {
-  const elements: WriteTxnMarkersRequestWritableTxnMarkerTopic[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeWriteTxnMarkersRequestWritableTxnMarkerTopic(reader, version));
+  const elements = new Array<WriteTxnMarkersRequestWritableTxnMarkerTopic>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeWriteTxnMarkersRequestWritableTxnMarkerTopic(reader, version);
   return elements;
 }
 
@@ -322,9 +322,9 @@ function decodeWriteTxnMarkersResponseWritableTxnMarkerResultArray(
   version: number,
   count: number,
 ): WriteTxnMarkersResponseWritableTxnMarkerResult[] {
-  const elements: WriteTxnMarkersResponseWritableTxnMarkerResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeWriteTxnMarkersResponseWritableTxnMarkerResult(reader, version));
+  const elements = new Array<WriteTxnMarkersResponseWritableTxnMarkerResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeWriteTxnMarkersResponseWritableTxnMarkerResult(reader, version);
   return elements;
 }
 
@@ -333,9 +333,9 @@ function decodeWriteTxnMarkersResponseWritableTxnMarkerTopicResultArray(
   version: number,
   count: number,
 ): WriteTxnMarkersResponseWritableTxnMarkerTopicResult[] {
-  const elements: WriteTxnMarkersResponseWritableTxnMarkerTopicResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeWriteTxnMarkersResponseWritableTxnMarkerTopicResult(reader, version));
+  const elements = new Array<WriteTxnMarkersResponseWritableTxnMarkerTopicResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeWriteTxnMarkersResponseWritableTxnMarkerTopicResult(reader, version);
   return elements;
 }
 
@@ -344,8 +344,8 @@ function decodeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultArray(
   version: number,
   count: number,
 ): WriteTxnMarkersResponseWritableTxnMarkerPartitionResult[] {
-  const elements: WriteTxnMarkersResponseWritableTxnMarkerPartitionResult[] = [];
-  for (let left = count; left > 0; left -= 1)
-    elements.push(decodeWriteTxnMarkersResponseWritableTxnMarkerPartitionResult(reader, version));
+  const elements = new Array<WriteTxnMarkersResponseWritableTxnMarkerPartitionResult>(count);
+  for (let at = 0; at < count; at += 1)
+    elements[at] = decodeWriteTxnMarkersResponseWritableTxnMarkerPartitionResult(reader, version);
   return elements;
 }

@@ -167,7 +167,9 @@ export class RecordBatch {
 
   /** All bytes of the batch: a view, not a copy. */
   get batchBytes(): Uint8Array {
-    return this.bytes.subarray(this.position, this.endPosition);
+    const { bytes, position, endPosition } = this;
+    const isAll = position === 0 && endPosition === bytes.length;
+    return isAll ? bytes : bytes.subarray(position, endPosition);
   }
 
   /** Whether no 64-bit field was clamped. */

@@ -75,13 +75,18 @@ export class VarintCursor {
 
   /** A 32-bit number. */
   varint(): number {
+    const { bytes, position } = this;
+    // Most lengths and deltas have one or two bytes. This part is small, so that V8 inlines it.
+    if (position + 1 >= this.end) return this.#anyVarint();
+    const first = bytes[position]!;
+    const second = first < 0x80 ? 0 : bytes[position + 1]!;
+    if (second >= 0x80) return this.#anyVarint();
+    this.position = position + 1 + (first >> 7);
+    return (((first & 0x7f) >> 1) | (second << 6)) ^ -(first & 1);
+  }
+
+  #anyVarint(): number {
     const bytes = this.bytes;
-    // Most lengths and deltas have one byte.
-    if (this.position < this.end && bytes[this.position]! < 0x80) {
-      const byte = bytes[this.position]!;
-      this.position += 1;
-      return (byte >>> 1) ^ -(byte & 1);
-    }
     let zigzag = 0;
     for (let shift = 0; shift <= 28; shift += 7) {
       if (this.position >= this.end) return this.fail();

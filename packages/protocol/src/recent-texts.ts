@@ -1,0 +1,45 @@
+// Short texts and UUIDs that were decoded lately. A client sends the same id and topic in every
+// request; finding the string again costs less than making it, and a Map knows its hash already.
+// It serves the rows of small requests and commits in the bench.
+//
+// Each text has one slot, by a hash of its bytes, and takes it from whatever was there.
+import { asBuffer } from "./node-buffer.ts";
+
+const SLOTS = 512;
+const TEXT_BYTES_MAX = 32;
+const UUID_BYTES = 16;
+
+const texts = Array.from({ length: SLOTS }, () => "");
+/** They begin as the UUID of zeros, as their bytes do. */
+const uuids = Array.from({ length: SLOTS }, () => "AAAAAAAAAAAAAAAAAAAAAA");
+const uuidBytes = new Uint8Array(SLOTS * UUID_BYTES);
+
+/** The UTF-8 from `start` to `end`. What is invalid is replaced, as Java does. */
+export function textAt(bytes: Uint8Array, start: number, end: number): string {
+  if (end - start > TEXT_BYTES_MAX) return asBuffer(bytes).utf8Slice(start, end);
+  const slot = slotOf(bytes, start, end);
+  const recent = texts[slot]!;
+  let isSame = recent.length === end - start;
+  for (let at = start; isSame && at < end; at += 1) {
+    isSame = bytes[at]! < 0x80 && bytes[at] === recent.charCodeAt(at - start);
+  }
+  return isSame ? recent : (texts[slot] = asBuffer(bytes).utf8Slice(start, end));
+}
+
+/** The sixteen bytes at `start`, as Kafka writes a UUID. */
+export function uuidAt(bytes: Uint8Array, start: number): string {
+  const slot = slotOf(bytes, start, start + UUID_BYTES);
+  let differences = 0;
+  for (let index = 0; index < UUID_BYTES; index += 1) {
+    differences |= uuidBytes[slot * UUID_BYTES + index]! ^ bytes[start + index]!;
+    uuidBytes[slot * UUID_BYTES + index] = bytes[start + index]!;
+  }
+  if (differences === 0) return uuids[slot]!;
+  return (uuids[slot] = asBuffer(bytes).toString("base64url", start, start + UUID_BYTES));
+}
+
+function slotOf(bytes: Uint8Array, start: number, end: number): number {
+  let hash = 0;
+  for (let at = start; at < end; at += 1) hash = (Math.imul(hash, 31) + bytes[at]!) | 0;
+  return hash & (SLOTS - 1);
+}
