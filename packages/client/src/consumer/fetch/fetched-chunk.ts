@@ -11,6 +11,7 @@ import {
 import type { FetchResponsePartitionData as PartitionData } from "@naru/protocol/messages/fetch";
 import type { Topic } from "../../serdes/topic.ts";
 import type { TopicPartition } from "../topic-partition.ts";
+import { PayloadCopies } from "./payload-copies.ts";
 import { RecordView, type RecordSource } from "./record-view.ts";
 
 export interface ChunkOptions {
@@ -165,7 +166,8 @@ class OpenBatch {
     const bytes = Buffer.from(records.buffer, records.byteOffset, records.byteLength);
     const { timestampType, partitionLeaderEpoch: leaderEpoch } = batch;
     this.#batch = batch;
-    this.#source = { topic, partition, timestampType, leaderEpoch, bytes, serdes };
+    const copies = new PayloadCopies(bytes);
+    this.#source = { topic, partition, timestampType, leaderEpoch, bytes, copies, serdes };
     this.#cursor = new RecordCursor(bytes);
     this.#baseOffset = batch.baseOffset;
     this.#baseTimestamp = batch.baseTimestamp;

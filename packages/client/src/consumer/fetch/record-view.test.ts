@@ -3,15 +3,18 @@ import { test } from "node:test";
 import type { RecordCursor } from "@naru/protocol";
 import { serdes } from "../../serdes/serdes.ts";
 import { topic } from "../../serdes/topic.ts";
+import { PayloadCopies } from "./payload-copies.ts";
 import { RecordView } from "./record-view.ts";
 
 test("a record that its serde refuses can be logged, with its bytes", () => {
+  const bytes = Buffer.from("{no");
   const source = {
     topic: "orders",
     partition: 0,
     timestampType: "CreateTime",
     leaderEpoch: 0,
-    bytes: Buffer.from("{no"),
+    bytes,
+    copies: new PayloadCopies(bytes),
     serdes: topic("orders", { value: serdes.json() }),
   } as const;
   const lengths = { keyAt: 0, keyLength: -1, valueAt: 0, valueLength: 3 };

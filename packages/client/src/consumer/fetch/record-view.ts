@@ -3,6 +3,7 @@ import type { ConsumerRecord } from "../../records/consumer-record.ts";
 import { NO_HEADERS, recordHeaders, type RecordHeaders } from "../../records/headers.ts";
 import type { Serde } from "../../serdes/serde.ts";
 import type { Topic } from "../../serdes/topic.ts";
+import { copyOf, type PayloadCopies } from "./payload-copies.ts";
 
 /** What the records of one batch have in common. */
 export interface RecordSource {
@@ -12,6 +13,7 @@ export interface RecordSource {
   readonly leaderEpoch: number;
   /** The uncompressed records of the batch. */
   readonly bytes: Buffer;
+  readonly copies: PayloadCopies;
   /** undefined for a topic that is known by its name alone. */
   readonly serdes: Topic | undefined;
 }
@@ -140,9 +142,12 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
   }
 
   #decode(part: "key" | "value"): unknown {
-    const bytes = this.#copy(part);
+    const at = part === "key" ? this.#keyAt : this.#valueAt;
+    const length = part === "key" ? this.#keyLength : this.#valueLength;
+    if (length < 0) return null;
+    const bytes = this.#source.copies.copy(at, length);
     const serde: Serde<unknown> | undefined = this.#source.serdes?.[part];
-    if (bytes === null || serde === undefined) return bytes;
+    if (serde === undefined) return bytes;
     const context = { topic: this.topic, isKey: part === "key", headers: this.headers };
     return serde.deserialize(bytes, context);
   }
@@ -150,10 +155,7 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
   #copy(part: "key" | "value"): Buffer | null {
     const at = part === "key" ? this.#keyAt : this.#valueAt;
     const length = part === "key" ? this.#keyLength : this.#valueLength;
-    if (length < 0) return null;
-    const copy = Buffer.allocUnsafe(length);
-    this.#source.bytes.copy(copy, 0, at, at + length);
-    return copy;
+    return length < 0 ? null : copyOf(this.#source.bytes, at, length);
   }
 
   #readHeaders(): RecordHeaders {
