@@ -1,0 +1,50 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import { BufferPool } from "./buffer-pool.ts";
+
+const MB = 1_048_576;
+
+function overlap(a: Uint8Array, b: Uint8Array): boolean {
+  const start = Math.max(a.byteOffset, b.byteOffset);
+  const end = Math.min(a.byteOffset + a.length, b.byteOffset + b.length);
+  return a.buffer === b.buffer && start < end;
+}
+
+test("buffers that are out are large enough and share no byte", () => {
+  const sizes = fc.constantFrom(1, 16_384, 16_385, 200_000, MB, MB + 1, 5 * MB);
+  const steps = fc.array(fc.record({ take: sizes, give: fc.nat(20) }), { minLength: 60 });
+  fc.assert(
+    fc.property(steps, fc.constantFrom(0, 8 * MB), (all, freeBytesMax) => {
+      const pool = new BufferPool({ freeBytesMax });
+      const out: Uint8Array[] = [];
+      for (const { take, give } of all) {
+        const buffer = pool.take(take);
+        assert.ok(buffer.length >= take);
+        assert.ok(!out.some((other) => overlap(buffer, other)));
+        out.push(buffer);
+        for (const back of out.splice(give, 1)) pool.give(back);
+      }
+    }),
+    { numRuns: 30 },
+  );
+});
+
+test("the memory of a large buffer serves small ones, and then a large one again", () => {
+  const pool = new BufferPool({ freeBytesMax: MB });
+  const large = pool.take(MB);
+  pool.give(large);
+  const small = Array.from({ length: 64 }, () => pool.take(16_384));
+  assert.ok(small.every(({ buffer }) => buffer === large.buffer));
+  for (const odd of [1, 0]) {
+    for (const buffer of small.filter((_, at) => at % 2 === odd)) pool.give(buffer);
+  }
+  assert.equal(pool.take(MB).buffer, large.buffer);
+});
+
+test("a block whose parts are all free is dropped when the pool has no room for it", () => {
+  const pool = new BufferPool({ freeBytesMax: 0 });
+  const small = pool.take(16_384);
+  pool.give(small);
+  assert.notEqual(pool.take(16_384).buffer, small.buffer);
+});
