@@ -5,7 +5,7 @@
 //   v8   flexible versions
 //   v9   GROUP_ID_NOT_FOUND and the errors of the consumer protocol (KIP-848)
 //   v10  topic ids instead of names
-import { ZERO_UUID, codeOf, type ErrorName } from "@naru/protocol";
+import { codeOf, type ErrorName } from "@naru/protocol";
 import {
   decodeOffsetCommitRequest,
   encodeOffsetCommitResponse,
@@ -20,7 +20,6 @@ import { LaterResponse } from "../network/later-response.ts";
 import { may } from "../security/access.ts";
 import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { askGroup } from "./ask-group.ts";
 import { AuditedOffsets } from "./audited-offsets.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -51,85 +50,74 @@ function handleOffsetCommit(
   caller: RequestContext,
 ): OffsetCommitResponseDraft | LaterResponse<OffsetCommitResponseDraft> {
   const { apiVersion } = caller;
-  const plan = planOf(broker, request, caller);
-  if (plan.known.length === 0) return { topics: plan.responses(new Map()) };
-  const known = { ...request, topics: plan.known };
+  const found = request.topics.map((topic) => find(broker, topic, caller));
+  const known = { ...request, topics: knownTopics(found) };
+  if (known.topics.length === 0) return responseOf(found, []);
   const later = new LaterResponse<OffsetCommitResponseDraft>();
   // Tools reset offsets by a commit without a member.
   const isAudited = request.memberId === "" && caller.guard.hasAuditFile;
   let audited: AuditedOffsets | undefined;
-  askGroup<OffsetCommitResponseDraft>(broker, request.groupId, {
+  broker.groups.shards.run<OffsetCommitResponseDraft>(request.groupId, {
     run: (context, to) => {
       if (isAudited) audited = new AuditedOffsets(context.state, known);
       commitOffsets(context, { request: known, apiVersion, to });
     },
     failed: (error) => failedCommit(known, error),
-    onlyWrites: true,
-  }).whenSettled(
-    (response) => {
-      const results = response?.topics ?? [];
-      if (audited !== undefined) caller.guard.changed(caller, audited.changes(results));
-      later.resolve({ topics: plan.responses(codesOf(results)) });
+    done: ({ topics }) => {
+      if (audited !== undefined) caller.guard.changed(caller, audited.changes(topics));
+      later.resolve(responseOf(found, topics));
     },
-    (error) => later.reject(error),
-  );
+    onlyWrites: true,
+  });
   return later;
 }
 
-type ErrorCodes = ReadonlyMap<string, ReadonlyMap<number, number>>;
-
-interface Plan {
-  /** The topics of the request that exist, by name and id. */
-  readonly known: TopicToCommit[];
-  /**
-   * The results of all topics of the request, in its order, with the coordinator's codes for the
-   * known ones.
-   */
-  responses(codes: ErrorCodes): TopicResponse[];
+/** A topic of the request. */
+interface Found {
+  readonly topic: TopicToCommit;
+  /** undefined when the topic does not exist, or the caller may not read it. */
+  readonly image: TopicImage | undefined;
+  /** Of the partitions that do not go to the coordinator. */
+  readonly error: ErrorName;
 }
 
-/** A request may name a topic more than once. */
-function codesOf(topics: readonly TopicResponse[]): ErrorCodes {
-  const codes = new Map<string, Map<number, number>>();
-  for (const { name = "", partitions } of topics) {
-    const ofTopic = codes.get(name) ?? new Map<number, number>();
-    codes.set(name, ofTopic);
-    for (const { partitionIndex, errorCode } of partitions) ofTopic.set(partitionIndex, errorCode);
-  }
-  return codes;
-}
-
-function planOf(broker: Broker, request: OffsetCommitRequest, caller: RequestContext): Plan {
+function find(broker: Broker, topic: TopicToCommit, caller: RequestContext): Found {
   const { topics } = broker.image();
   const isById = caller.apiVersion >= TOPIC_IDS_SINCE_VERSION;
-  const unknown: ErrorName = isById ? "UNKNOWN_TOPIC_ID" : "UNKNOWN_TOPIC_OR_PARTITION";
-  const found = request.topics.map((topic) => {
-    const image = isById ? topics.byId(topic.topicId) : topics.byName(topic.name);
-    const name = isById ? image?.name : topic.name;
-    return name === undefined || may(caller, "READ", "TOPIC", name)
-      ? { topic, image, error: unknown }
-      : { topic, image: undefined, error: "TOPIC_AUTHORIZATION_FAILED" as const };
+  const image = isById ? topics.byId(topic.topicId) : topics.byName(topic.name);
+  const name = isById ? image?.name : topic.name;
+  if (name === undefined) return { topic, image, error: "UNKNOWN_TOPIC_ID" };
+  return may(caller, "READ", "TOPIC", name)
+    ? { topic, image, error: "UNKNOWN_TOPIC_OR_PARTITION" }
+    : { topic, image: undefined, error: "TOPIC_AUTHORIZATION_FAILED" };
+}
+
+/** The partitions that exist, under the name and id of their topics. */
+function knownTopics(found: readonly Found[]): TopicToCommit[] {
+  const known: TopicToCommit[] = [];
+  for (const { topic, image } of found) {
+    if (image === undefined) continue;
+    const partitions = topic.partitions.filter((one) => image.partitions.has(one.partitionIndex));
+    if (partitions.length > 0) known.push({ name: image.name, topicId: image.id, partitions });
+  }
+  return known;
+}
+
+/** `results` are the coordinator's, in the order of `knownTopics`. A topic may come twice. */
+function responseOf(
+  found: readonly Found[],
+  results: readonly TopicResponse[],
+): OffsetCommitResponseDraft {
+  let topicAt = 0;
+  const topics = found.map(({ topic, image, error }) => {
+    let at = 0;
+    const partitions = topic.partitions.map(({ partitionIndex }) =>
+      image?.partitions.has(partitionIndex) === true
+        ? results[topicAt]!.partitions[at++]!
+        : { partitionIndex, errorCode: codeOf(error) },
+    );
+    if (at > 0) topicAt += 1;
+    return { name: topic.name, topicId: topic.topicId, partitions };
   });
-  const exists = (image: TopicImage, index: number): boolean => image.partitions.has(index);
-  return {
-    known: found.flatMap(({ topic, image }) => {
-      if (image === undefined) return [];
-      const partitions = topic.partitions.filter((one) => exists(image, one.partitionIndex));
-      const { name, id: topicId } = image;
-      return partitions.length === 0 ? [] : [{ ...topic, name, topicId, partitions }];
-    }),
-    responses: (codes) =>
-      found.map(({ topic, image, error }) => ({
-        name: topic.name,
-        topicId: isById ? topic.topicId : ZERO_UUID,
-        partitions: topic.partitions.map(({ partitionIndex }) => ({
-          partitionIndex,
-          errorCode:
-            image === undefined
-              ? codeOf(error)
-              : (codes.get(image.name)?.get(partitionIndex) ??
-                codeOf("UNKNOWN_TOPIC_OR_PARTITION")),
-        })),
-      })),
-  };
+  return { topics };
 }

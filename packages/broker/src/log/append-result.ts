@@ -74,6 +74,9 @@ export function acceptedAppend(
     recordErrors: NO_RECORD_ERRORS,
     firstOffset: offsets.first,
     lastOffset: offsets.last,
-    ...options,
+    logAppendTimeMs: options.logAppendTimeMs,
+    logStartOffset: options.logStartOffset,
+    duplicate: options.duplicate,
+    storedBytes: options.storedBytes,
   };
 }

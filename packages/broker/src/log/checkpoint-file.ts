@@ -12,7 +12,6 @@
  * synced, so that a crash leaves the old one or the new one. A damaged file does not stop the
  * start: every offset in it can be found again, from the log or by starting lower.
  */
-import { isDiskError } from "@naru/runtime";
 import type { Disk } from "@naru/runtime";
 
 const VERSION = "0";
@@ -92,12 +91,7 @@ export function readCheckpointLines(disk: Disk, path: string, columns: number): 
 
 /** The whole file, or undefined where there is none. */
 export function readIfThere(disk: Disk, path: string, maxBytes: number): Uint8Array | undefined {
-  try {
-    return disk.readWhole(path, maxBytes);
-  } catch (error) {
-    if (isDiskError(error) && error.code === "ENOENT") return undefined;
-    throw error;
-  }
+  return disk.stat(path) === undefined ? undefined : disk.readWhole(path, maxBytes);
 }
 
 /** Writes beside, syncs, renames, syncs the folder. */

@@ -115,7 +115,9 @@ export class Flusher {
     do {
       this.#covers = this.#log.writtenEndOffset;
       try {
-        await this.#syncFiles();
+        const active = this.#log.activeSegment;
+        if (this.hasSealed || this.#folderChanged) await this.#syncAfterRoll();
+        await active.sync({ indexes: false });
         this.#syncedEndOffset = Math.max(this.#syncedEndOffset, this.#covers);
         if (!this.#log.epochsAreWritten) await this.#log.writeEpochs();
         if (this.#log.epochsAreWritten) this.#recoveryPoint = this.#covers;
@@ -131,21 +133,19 @@ export class Flusher {
     this.#covers = -1;
   }
 
-  async #syncFiles(): Promise<void> {
+  async #syncAfterRoll(): Promise<void> {
     const sealed = this.#sealed;
-    const active = this.#log.activeSegment;
     const folderChanged = this.#folderChanged;
     this.#sealed = [];
     this.#folderChanged = false;
     for (const segment of sealed) await segment.sync({ indexes: true });
     if (folderChanged) await this.#log.syncFolder();
-    await active.sync({ indexes: false });
   }
 
   #tell(): void {
-    const told = this.#waiters.filter(({ offset }) => offset <= this.#syncedEndOffset);
-    if (told.length === 0) return;
-    this.#waiters = this.#waiters.filter(({ offset }) => offset > this.#syncedEndOffset);
+    // Their offsets never decrease.
+    const firstLater = this.#waiters.findIndex(({ offset }) => offset > this.#syncedEndOffset);
+    const told = this.#waiters.splice(0, firstLater === -1 ? this.#waiters.length : firstLater);
     for (const { callback } of told) this.#call(() => callback(this.#syncedEndOffset));
   }
 

@@ -58,7 +58,7 @@ export class LogWriter implements StagedLog {
    */
   #isRefusing = false;
   /** The callbacks of appends, oldest first. The first `#outcomes.length` have their outcome. */
-  #callbacks: ((outcome: WriteOutcome) => void)[] = [];
+  #callbacks: Pick<AppendOptions, "onWritten">[] = [];
   #outcomes: WriteOutcome[] = [];
   /** Logged once, not with every append. */
   #isDiskFull = false;
@@ -180,7 +180,8 @@ export class LogWriter implements StagedLog {
     this.#isInTurn = false;
     if (this.#callbacks.length > 0) this.#joinTurn();
     this.#isRefusing = false;
-    for (let index = 0; index < callbacks.length; index += 1) callbacks[index]!(outcomes[index]!);
+    for (let index = 0; index < callbacks.length; index += 1)
+      callbacks[index]!.onWritten(outcomes[index]!);
   }
 
   /** Closes the active segment and begins a new one; false when the disk has no room for it. */
@@ -277,7 +278,7 @@ export class LogWriter implements StagedLog {
       last = core.logEndOffset - 1;
       position = source.endPosition;
     }
-    this.#callbacks.push((outcome) => options.onWritten(outcome));
+    this.#callbacks.push(options);
     if (core.tail.stagedBytes >= STAGED_BYTES_MAX) this.writeStaged();
     return { first, last };
   }

@@ -22,7 +22,8 @@ export class BufferPool {
     const size = sizeFor(bytes);
     this.takenBytes += size;
     const buffer = this.#free.get(size)?.pop();
-    if (buffer === undefined) return Buffer.allocUnsafeSlow(size);
+    // Not zeroed, and a plain array, whose views cost less than those of a Buffer.
+    if (buffer === undefined) return new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
     this.retainedBytes -= size;
     return buffer;
   }

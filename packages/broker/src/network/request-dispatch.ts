@@ -53,7 +53,7 @@ export class RequestDispatch {
 
   serve(frame: Uint8Array, requester: Requester): void {
     this.requestCount += 1;
-    const reader = new Reader(frame);
+    const reader = new Reader(frame, { keepsClass: true });
     const start = readRequestStart(reader);
     const receivedMs = this.#options.clock.monotonicMs();
     if (requester.login?.admits(start, receivedMs) === false) return;

@@ -375,12 +375,14 @@ export class Partition {
     const isBehind = this.#countsSynced && syncedEndOffset < writtenEndOffset;
     if (this.#isSyncing || !(isBehind || this.#pending.needSync(this.log))) return;
     this.#isSyncing = true;
-    this.log.syncSoon(() => {
-      this.#isSyncing = false;
-      this.#advance();
-      this.#syncIfNeeded();
-    });
+    this.log.syncSoon(this.#synced);
   }
+
+  readonly #synced = (): void => {
+    this.#isSyncing = false;
+    this.#advance();
+    this.#syncIfNeeded();
+  };
 
   /** With followers, only what is synced counts, unless the page cache is enough. */
   get #countsSynced(): boolean {

@@ -6,6 +6,7 @@ import type {
   TransactionalWrite,
 } from "../coordinator/runtime/coordinator-log.ts";
 import type { AppendClaim } from "../log/log.ts";
+import type { AppendRequest } from "../partition/append-request.ts";
 import type { Partition } from "../partition/partition.ts";
 
 /** How long a load may hold up the event loop at a time. */
@@ -88,13 +89,14 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
   append(bytes: Uint8Array, done: (error: ErrorName) => void, write?: TransactionalWrite): void {
     const partition = this.#partition;
     if (!partition.isLeader) return done("NOT_LEADER_OR_FOLLOWER");
-    partition.append({
+    const request: AppendRequest = {
       bytes,
       requiredAcks: ACKS_ALL,
       awaitsReplicas: this.#settings.commitTimeoutMs !== undefined,
-      ...(write === undefined ? ownRecords : claimOf(write)),
+      origin: "coordinator",
       done: (outcome) => done(outcome),
-    });
+    };
+    partition.append(write === undefined ? request : { ...request, ...claimOf(write) });
   }
 
   confirmLeader(done: (isLeader: boolean) => void): void {

@@ -307,14 +307,15 @@ export class Shard<State, Rec, Timer, Effect = never> {
       }
       builder.append(record);
     }
-    batches.push(builder.build());
+    // A copy in Node's pool: `build` would allocate memory outside the heap for each commit.
+    batches.push(Buffer.from(builder.buildView()));
     return batches;
   }
 
   #fit(records: readonly Rec[], timestamp: number): boolean {
     const builder = this.#batches.begin();
     for (const record of records) builder.append({ timestamp, ...this.#machine.encode(record) });
-    return builder.build().length <= this.#options.log.batchBytesMax;
+    return builder.sizeBytes <= this.#options.log.batchBytesMax;
   }
 
   #appendBatch(

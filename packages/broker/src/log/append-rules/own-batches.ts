@@ -29,7 +29,7 @@ export function validateOwnBatches(records: Uint8Array): AppendError | ValidAppe
   }
   return {
     error: "NONE",
-    batches: records.subarray(0, position),
+    batches: position === records.length ? records : records.subarray(0, position),
     maxTimestamp: undefined,
   };
 }

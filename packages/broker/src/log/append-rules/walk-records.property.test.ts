@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RecordBatch, RecordBatchBuilder } from "@naru/protocol";
+import { BATCH_HEADER_BYTES, RecordBatch, RecordBatchBuilder } from "@naru/protocol";
 import fc from "fast-check";
 import { walkAnyRecords, walkPlainRecords } from "./walk-records.ts";
 
@@ -20,7 +20,7 @@ test("the plain walk takes usual batches, and finds what the cursor finds", () =
   fc.assert(
     fc.property(batches, (batch) => {
       assert.deepEqual(
-        walkPlainRecords(batch, batch.recordsBytes),
+        walkPlainRecords(batch, batch.bytes, BATCH_HEADER_BYTES, batch.endPosition),
         walkAnyRecords(batch, batch.recordsBytes),
       );
     }),
@@ -38,7 +38,13 @@ test("of a damaged batch the plain walk says nothing, or the same as the cursor"
         for (let at = 0; at < Math.min(whole.length, 80); at += 1) {
           for (const bytes of [whole.with(at, byte), whole.subarray(0, -1 - at)]) {
             for (const head of [batch, { count: batch.count, baseTimestamp }]) {
-              const plain = walkPlainRecords(head, bytes);
+              // What was cut off still lies behind the end.
+              const plain = walkPlainRecords(
+                head,
+                new Uint8Array(bytes.buffer),
+                bytes.byteOffset,
+                bytes.byteOffset + bytes.length,
+              );
               if (plain !== undefined) assert.deepEqual(plain, walkAnyRecords(head, bytes));
             }
           }

@@ -1,4 +1,4 @@
-import { NO_TIMESTAMP, RecordCursor } from "@naru/protocol";
+import { BATCH_HEADER_BYTES, NO_TIMESTAMP, RecordCursor } from "@naru/protocol";
 import type { RecordBatch } from "@naru/protocol";
 
 /** No varint of three bytes is further from 0. */
@@ -23,8 +23,11 @@ export interface RecordWalk {
  * compressed one. We refuse both: such a batch would give one offset to two records.
  */
 export function walkRecords(batch: RecordBatch, records?: Uint8Array): RecordWalk {
-  const bytes = records ?? batch.recordsBytes;
-  return walkPlainRecords(batch, bytes) ?? walkAnyRecords(batch, bytes);
+  const plain =
+    records === undefined
+      ? walkPlainRecords(batch, batch.bytes, batch.position + BATCH_HEADER_BYTES, batch.endPosition)
+      : walkPlainRecords(batch, records, 0, records.length);
+  return plain ?? walkAnyRecords(batch, records ?? batch.recordsBytes);
 }
 
 type BatchHead = Pick<RecordBatch, "count" | "baseTimestamp">;
@@ -36,12 +39,14 @@ type BatchHead = Pick<RecordBatch, "count" | "baseTimestamp">;
 export function walkPlainRecords(
   { count, baseTimestamp }: BatchHead,
   bytes: Uint8Array,
+  from: number,
+  to: number,
 ): RecordWalk | undefined {
   let minDelta = SHORT_VARINT_LIMIT;
   let maxDelta = -SHORT_VARINT_LIMIT;
   // Negative once a key was null.
   let keyLengths = 0;
-  let at = 0;
+  let at = from;
   for (let index = 0; index < count; index += 1) {
     const length = shortVarint(bytes, at);
     at += sizeOf(length);
@@ -64,7 +69,7 @@ export function walkPlainRecords(
     maxDelta = Math.max(maxDelta, valueOf(timestampDelta));
   }
   const minTimestamp = baseTimestamp + minDelta;
-  if (count <= 0 || at !== bytes.length || minTimestamp < 0) return undefined;
+  if (count <= 0 || at !== to || minTimestamp < 0) return undefined;
   return {
     fault: undefined,
     minTimestamp,

@@ -57,7 +57,7 @@ export function readKraftVoters(value: Uint8Array): VotersRecord["voters"] {
 }
 
 function control(type: ControlRecordType, encode: (writer: Writer) => void): ControlRecord {
-  const writer = new Writer();
+  const writer = new Writer(512);
   encode(writer);
   return { type, value: writer.toBytes() };
 }

@@ -44,7 +44,7 @@ export interface MetadataBatch {
 /** A batch of framed metadata records. */
 export function encodeMetadataBatch(values: readonly Uint8Array[], place: BatchPlace): Uint8Array {
   const { baseOffset, epoch, timestampMs } = place;
-  const builder = new RecordBatchBuilder().begin({ baseOffset, partitionLeaderEpoch: epoch });
+  const builder = new RecordBatchBuilder(1_024).begin({ baseOffset, partitionLeaderEpoch: epoch });
   for (const value of values) builder.append({ timestamp: timestampMs, key: null, value });
   return builder.build();
 }

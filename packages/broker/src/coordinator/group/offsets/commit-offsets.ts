@@ -139,17 +139,14 @@ function offsetRecord(
 ): GroupRecord {
   const { topic, partition, nowMs } = commit;
   const key = { group: groupId, topic: topic.name, partition: partition.partitionIndex };
-  const value = {
-    offset: partition.committedOffset,
-    metadata: partition.committedMetadata ?? "",
-    commitTimestamp: nowMs,
-  };
+  const { committedOffset: offset, committedLeaderEpoch: leaderEpoch } = partition;
+  const metadata = partition.committedMetadata ?? "";
   // Only version 1 of the record holds an expiry time, which overrides the broker's retention.
   if (retentionTimeMs >= 0) {
     const expireTimestamp = nowMs + retentionTimeMs;
-    return { type: "OffsetCommit", key, version: 1, value: { ...value, expireTimestamp } };
+    const value = { offset, metadata, commitTimestamp: nowMs, expireTimestamp };
+    return { type: "OffsetCommit", key, version: 1, value };
   }
-  const leaderEpoch = partition.committedLeaderEpoch;
-  const { topicId } = topic;
-  return { type: "OffsetCommit", key, version: 4, value: { ...value, leaderEpoch, topicId } };
+  const value = { offset, metadata, commitTimestamp: nowMs, leaderEpoch, topicId: topic.topicId };
+  return { type: "OffsetCommit", key, version: 4, value };
 }

@@ -1,0 +1,60 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { codeOf } from "@naru/protocol";
+import {
+  decodeOffsetCommitResponse,
+  encodeOffsetCommitRequest,
+  type OffsetCommitResponseDraft,
+} from "@naru/protocol/messages/offset-commit";
+import type { GroupRequest } from "../coordinator/group/group-coordinator.ts";
+import type { ApiBroker } from "./api-broker.ts";
+import { call, testBroker, topicId, withTopic } from "./api-rig.test.ts";
+import { offsetCommitApi } from "./offset-commit.ts";
+
+const codec = { encode: encodeOffsetCommitRequest, decode: decodeOffsetCommitResponse };
+
+/** A coordinator that numbers the partitions it is given, from 1,000 on, in place of errors. */
+function run(_groupId: string, request: GroupRequest<OffsetCommitResponseDraft>): void {
+  let errorCode = 1_000;
+  const topics = request.failed("NONE").topics.map((topic) => ({
+    ...topic,
+    partitions: topic.partitions.map((one) => ({ ...one, errorCode: errorCode++ })),
+  }));
+  request.done({ topics });
+}
+
+for (const [version, unknownTopic] of [
+  [9, codeOf("UNKNOWN_TOPIC_OR_PARTITION")],
+  [10, codeOf("UNKNOWN_TOPIC_ID")],
+] as const) {
+  test(`OffsetCommit v${version} gives each partition its own result, among unknown ones`, async () => {
+    const image = withTopic(withTopic(testBroker().metadata, "orders", [{}, {}]), "bills", [{}]);
+    const groups = { shards: { run } } as unknown as ApiBroker["groups"];
+    const asked = [
+      ["gone", 0],
+      ["bills", 7],
+      ["orders", 1, 9, 0],
+      ["bills", 0],
+      ["orders", 1],
+    ] as const;
+    const topics = asked.map(([name, ...indexes]) => ({
+      name,
+      topicId: topicId(name[0]!),
+      partitions: indexes.map((partitionIndex) => ({
+        partitionIndex,
+        committedOffset: 5,
+        committedMetadata: null,
+      })),
+    }));
+    const api = offsetCommitApi({ groups, image: () => image });
+    const response = await call(api, codec, {
+      version,
+      request: { groupId: "g", memberId: "", topics },
+    });
+    const unknown = codeOf("UNKNOWN_TOPIC_OR_PARTITION");
+    assert.deepEqual(
+      response.topics.map(({ partitions }) => partitions.map(({ errorCode }) => errorCode)),
+      [[unknownTopic], [unknown], [1_000, unknown, 1_001], [1_002], [1_003]],
+    );
+  });
+}
