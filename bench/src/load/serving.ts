@@ -30,10 +30,12 @@ export async function untilAcknowledged(address: Address, topic: string): Promis
   while (performance.now() < endMs) {
     try {
       using connection = await WireConnection.open(address);
-      for (; performance.now() < endMs; await after(STEP_MS)) {
+      for (let tries = 1; performance.now() < endMs; tries += 1) {
         last = await tryToProduce(connection, topic);
         if (last === "NONE") return;
         if (last === "closed") break;
+        // The first try has created the topic. A pause behind it would count as the broker's.
+        if (tries > 1) await after(STEP_MS);
       }
     } catch {
       // Nobody listens yet.
