@@ -37,15 +37,18 @@ for (const [name, compute] of [
   });
 }
 
-test("the native implementation takes over after 64 KiB, and agrees with JavaScript", (t) => {
+test("the native implementation takes over after 64 KiB, and agrees with JavaScript", async (t) => {
+  // A module of its own: other tests of this process have summed their bytes with the usual one.
+  const { href } = new URL("./crc32c.ts?unused", import.meta.url);
+  const { crc32c: unused }: { crc32c: typeof crc32c } = await import(href);
   const native = t.mock.method(loadCrc32()!, "crc32c");
-  crc32c(new Uint8Array(100));
+  unused(new Uint8Array(100));
   assert.equal(native.mock.callCount(), 0);
-  crc32c(new Uint8Array(65_536));
+  unused(new Uint8Array(65_536));
   assert.equal(native.mock.callCount(), 1);
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat(0xffff_ffff), (bytes, seed) => {
-      assert.equal(crc32c(bytes, seed), crc32cInJavaScript(bytes, seed));
+      assert.equal(unused(bytes, seed), crc32cInJavaScript(bytes, seed));
     }),
   );
 });
