@@ -4,14 +4,14 @@
 //
 // Each text has one slot, by a hash of its bytes, and takes it from whatever was there.
 import { asBuffer } from "./node-buffer.ts";
+import { UUID_BYTES, uuidFromBytes, ZERO_UUID } from "./uuid.ts";
 
 const SLOTS = 512;
 const TEXT_BYTES_MAX = 32;
-const UUID_BYTES = 16;
 
 const texts = Array.from({ length: SLOTS }, () => "");
 /** They begin as the UUID of zeros, as their bytes do. */
-const uuids = Array.from({ length: SLOTS }, () => "AAAAAAAAAAAAAAAAAAAAAA");
+const uuids = Array.from({ length: SLOTS }, () => ZERO_UUID);
 const uuidBytes = new Uint8Array(SLOTS * UUID_BYTES);
 
 /** The UTF-8 from `start` to `end`. What is invalid is replaced, as Java does. */
@@ -35,7 +35,7 @@ export function uuidAt(bytes: Uint8Array, start: number): string {
     uuidBytes[slot * UUID_BYTES + index] = bytes[start + index]!;
   }
   if (differences === 0) return uuids[slot]!;
-  return (uuids[slot] = asBuffer(bytes).toString("base64url", start, start + UUID_BYTES));
+  return (uuids[slot] = uuidFromBytes(bytes, start));
 }
 
 function slotOf(bytes: Uint8Array, start: number, end: number): number {

@@ -12,8 +12,10 @@ export const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
 /** The topic id of `__cluster_metadata`, and the directory id that means "lost". */
 export const ONE_UUID = "AAAAAAAAAAAAAAAAAAAAAQ";
 
-const UUID_BYTES = 16;
-const UUID_CHARACTERS = 22;
+/** On the wire. */
+export const UUID_BYTES = 16;
+/** As text. */
+export const UUID_CHARACTERS = 22;
 
 /** The text of the 16 bytes at `at`. */
 export function uuidFromBytes(bytes: Uint8Array, at = 0): string {
