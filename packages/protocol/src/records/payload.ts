@@ -5,46 +5,45 @@
 import type { FastBuffer } from "../node-buffer.ts";
 import { putVarint, varintBytes } from "./varint.ts";
 
+type Payload = Uint8Array | string | null;
+
 /** Text up to this length is looked at here, which is faster than asking Node. */
 const SHORT_CHARACTERS = 32;
 
-/** Bytes of a text in UTF-8. */
-export function textBytes(text: string): number {
+/** The length that stands before a key or value. All of a text is read for it. */
+export function payloadLength(payload: Payload): number {
+  if (payload === null) return -1;
+  return typeof payload === "string" ? textBytes(payload) : payload.length;
+}
+
+/** Bytes of a key or value of this length, with the length before it. */
+export function payloadBytes(length: number): number {
+  return length < 0 ? 1 : varintBytes(length) + length;
+}
+
+/** Writes a key or value with its `payloadLength`; returns the position after it. */
+export function putPayload(
+  bytes: FastBuffer,
+  at: number,
+  payload: Payload,
+  length: number,
+): number {
+  at = putVarint(bytes, at, length);
+  if (payload === null) return at;
+  if (typeof payload !== "string") bytes.set(payload, at);
+  // As many bytes as characters: all of it is ASCII.
+  else if (length !== payload.length || length > SHORT_CHARACTERS)
+    bytes.utf8Write(payload, at, length);
+  else
+    for (let index = 0; index < length; index += 1) bytes[at + index] = payload.charCodeAt(index);
+  return at + length;
+}
+
+function textBytes(text: string): number {
   const length = text.length;
   if (length > SHORT_CHARACTERS) return Buffer.byteLength(text);
   for (let index = 0; index < length; index += 1) {
     if (text.charCodeAt(index) > 0x7f) return Buffer.byteLength(text);
   }
   return length;
-}
-
-/** Bytes of a key or value with its length before it. */
-export function payloadBytes(payload: Uint8Array | string | null): number {
-  if (payload === null) return 1;
-  const bytes = typeof payload === "string" ? textBytes(payload) : payload.length;
-  return varintBytes(bytes) + bytes;
-}
-
-/** Writes a key or value; returns the position after it. */
-export function putPayload(
-  bytes: FastBuffer,
-  at: number,
-  payload: Uint8Array | string | null,
-): number {
-  if (payload === null) return putVarint(bytes, at, -1);
-  if (typeof payload === "string") return putText(bytes, at, payload);
-  at = putVarint(bytes, at, payload.length);
-  bytes.set(payload, at);
-  return at + payload.length;
-}
-
-/** Writes a text; returns the position after it. */
-export function putText(bytes: FastBuffer, at: number, text: string): number {
-  const length = textBytes(text);
-  at = putVarint(bytes, at, length);
-  // As many bytes as characters: all of it is ASCII.
-  if (length !== text.length || length > SHORT_CHARACTERS)
-    return at + bytes.utf8Write(text, at, length);
-  for (let index = 0; index < length; index += 1) bytes[at + index] = text.charCodeAt(index);
-  return at + length;
 }

@@ -4,7 +4,7 @@ import { crc32c } from "../crc32c.ts";
 import { asBuffer, type FastBuffer } from "../node-buffer.ts";
 import * as header from "./batch-header.ts";
 import { putInt16, putInt32, putInt64 } from "./big-endian.ts";
-import { putPayload, putText, payloadBytes, textBytes } from "./payload.ts";
+import { payloadBytes, payloadLength, putPayload } from "./payload.ts";
 import type { TimestampType } from "./record-batch.ts";
 import { putVarint, putVarlong, varintBytes, varlongBytes } from "./varint.ts";
 
@@ -122,7 +122,7 @@ export class RecordBatchBuilder {
 
   /** Bytes that the batch would have with one more record, before compression. */
   sizeBytesWith(record: RecordToWrite): number {
-    const body = this.#bodyBytes(record, this.#timestampDelta(record), this.#offsetDelta(record));
+    const body = this.#bodyBytes(record, payloadLength(record.key), payloadLength(record.value));
     return this.#at + varintBytes(body) + body;
   }
 
@@ -138,7 +138,9 @@ export class RecordBatchBuilder {
   tryAppend(record: RecordToWrite, limitBytes: number): boolean {
     const timestampDelta = this.#timestampDelta(record);
     const offsetDelta = this.#offsetDelta(record);
-    const bodyBytes = this.#bodyBytes(record, timestampDelta, offsetDelta);
+    const keyLength = payloadLength(record.key);
+    const valueLength = payloadLength(record.value);
+    const bodyBytes = this.#bodyBytes(record, keyLength, valueLength);
     const recordBytes = varintBytes(bodyBytes) + bodyBytes;
     if (this.#at + recordBytes > limitBytes) return false;
     if (this.#count === 0 && this.#options.deleteHorizonMs === undefined) {
@@ -150,13 +152,13 @@ export class RecordBatchBuilder {
     bytes[at] = 0;
     at = putVarlong(bytes, at + 1, timestampDelta);
     at = putVarint(bytes, at, offsetDelta);
-    at = putPayload(bytes, at, record.key);
-    at = putPayload(bytes, at, record.value);
+    at = putPayload(bytes, at, record.key, keyLength);
+    at = putPayload(bytes, at, record.value, valueLength);
     const headers = record.headers ?? NO_HEADERS;
     at = putVarint(bytes, at, headers.length);
     for (const { key, value } of headers) {
-      at = putText(bytes, at, key);
-      at = putPayload(bytes, at, value);
+      at = putPayload(bytes, at, key, payloadLength(key));
+      at = putPayload(bytes, at, value, payloadLength(value));
     }
     this.#at = at;
     this.#count += 1;
@@ -227,14 +229,13 @@ export class RecordBatchBuilder {
     return (record.offset ?? this.#nextOffset) - this.#baseOffset;
   }
 
-  #bodyBytes(record: RecordToWrite, timestampDelta: number, offsetDelta: number): number {
+  #bodyBytes(record: RecordToWrite, keyLength: number, valueLength: number): number {
     const headers = record.headers ?? NO_HEADERS;
-    let bytes = 1 + varlongBytes(timestampDelta) + varintBytes(offsetDelta);
-    bytes += payloadBytes(record.key) + payloadBytes(record.value) + varintBytes(headers.length);
-    for (const { key, value } of headers) {
-      const keyBytes = textBytes(key);
-      bytes += varintBytes(keyBytes) + keyBytes + payloadBytes(value);
-    }
+    let bytes = 1 + varlongBytes(this.#timestampDelta(record));
+    bytes += varintBytes(this.#offsetDelta(record));
+    bytes += payloadBytes(keyLength) + payloadBytes(valueLength) + varintBytes(headers.length);
+    for (const { key, value } of headers)
+      bytes += payloadBytes(payloadLength(key)) + payloadBytes(payloadLength(value));
     return bytes;
   }
 

@@ -8,8 +8,8 @@ const VARLONG_BYTES_MAX = 10;
 /** Bytes of a 32-bit number as varint. */
 export function varintBytes(value: number): number {
   const zigzag = ((value << 1) ^ (value >> 31)) >>> 0;
-  // 7 bits a byte: 0 to 7 significant bits take one.
-  return zigzag === 0 ? 1 : Math.ceil((32 - Math.clz32(zigzag)) / 7);
+  if (zigzag < 0x4000) return zigzag < 0x80 ? 1 : 2;
+  return Math.ceil((32 - Math.clz32(zigzag)) / 7);
 }
 
 /** Bytes of a safe integer as varlong. */
