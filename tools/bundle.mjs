@@ -48,8 +48,8 @@ const common = {
   platform: "node",
   target: "node22.18",
   conditions: ["@naru/source"],
-  // Native modules: loaded when first used, from node_modules.
-  external: ["@node-rs/crc32", "lz4-napi"],
+  // A native module: loaded when first used, from node_modules.
+  external: ["lz4-napi"],
   // V8 keeps the whole text, and two bytes a character once a comment has a diagram. Names stay,
   // for the sake of stack traces.
   minifyWhitespace: true,

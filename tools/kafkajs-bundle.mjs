@@ -17,7 +17,7 @@ const withoutNativeModules = {
   name: "without-native-modules",
   setup(bundler) {
     bundler.onLoad({ filter: /native-module\.ts$/ }, () => ({
-      contents: "export function loadLz4() {} export function loadCrc32() {}",
+      contents: "export function loadLz4() {}",
     }));
   },
 };

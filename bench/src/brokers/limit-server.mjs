@@ -49,7 +49,8 @@ function produce(connection, frameAt, end) {
   let at = frameAt + 14 + bytes.readInt16BE(frameAt + 12) + 9;
   at += bytes[at] + 5;
   while (bytes[at++] >= 0x80);
-  crc32c ??= createRequire(import.meta.url)("@node-rs/crc32").crc32c;
+  // Naru's own, which is the fastest that we know.
+  crc32c ??= createRequire(import.meta.url)("../../../packages/protocol/src/crc32c.ts").crc32c;
   if (crc32c(bytes.subarray(at + COVERED_AT, end - TAGS_BYTES)) !== bytes.readUInt32BE(at + CRC_AT))
     throw new Error("a batch has a wrong CRC.");
   if (stagedBytes + end - at > STAGING_BYTES) append();

@@ -1,6 +1,6 @@
 /**
- * CRC-32C in plain JavaScript, for platforms without the native module: "slicing by 16", that is 16
- * table look-ups that do not wait for each other instead of 16 that do.
+ * CRC-32C in plain JavaScript, for short input and where WebAssembly is missing: "slicing by 16",
+ * that is 16 table look-ups that do not wait for each other instead of 16 that do.
  *
  * tables[k][b] is the CRC of byte b followed by k zero bytes.
  */

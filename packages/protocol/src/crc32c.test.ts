@@ -3,7 +3,6 @@ import { test } from "node:test";
 
 import fc from "fast-check";
 
-import { loadCrc32 } from "./compression/native-module.ts";
 import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
 import { crc32c } from "./crc32c.ts";
 
@@ -37,18 +36,35 @@ for (const [name, compute] of [
   });
 }
 
-test("the native implementation takes over after 64 KiB, and agrees with JavaScript", async (t) => {
-  // A module of its own: other tests of this process have summed their bytes with the usual one.
-  const { href } = new URL("./crc32c.ts?unused", import.meta.url);
-  const { crc32c: unused }: { crc32c: typeof crc32c } = await import(href);
-  const native = t.mock.method(loadCrc32()!, "crc32c");
+/** A module of its own: other tests of this process have summed their bytes with the usual one. */
+async function unusedCrc32c(name: string): Promise<typeof crc32c> {
+  const { href } = new URL(`./crc32c.ts?${name}`, import.meta.url);
+  const module: { crc32c: typeof crc32c } = await import(href);
+  return module.crc32c;
+}
+
+declare const WebAssembly: { Instance: () => unknown };
+
+const long = new Uint8Array(65_536).map((_, at) => at % 251);
+
+test("WebAssembly is loaded once, after 64 KiB", async (t) => {
+  const unused = await unusedCrc32c("late");
+  const { mock } = t.mock.method(WebAssembly, "Instance");
   unused(new Uint8Array(100));
-  assert.equal(native.mock.callCount(), 0);
-  unused(new Uint8Array(65_536));
-  assert.equal(native.mock.callCount(), 1);
-  fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat(0xffff_ffff), (bytes, seed) => {
-      assert.equal(unused(bytes, seed), crc32cInJavaScript(bytes, seed));
-    }),
+  assert.equal(mock.callCount(), 0);
+  assert.equal(unused(long, 7), crc32cInJavaScript(long, 7));
+  unused(long);
+  assert.deepEqual(
+    mock.calls.map(({ error }) => error),
+    [undefined],
   );
+});
+
+test("the tables do all the work where WebAssembly cannot be loaded", async (t) => {
+  const unused = await unusedCrc32c("refused");
+  t.mock.method(WebAssembly, "Instance", function refuse() {
+    throw new RangeError("WebAssembly.Instance(): Out of memory");
+  });
+  assert.equal(unused(long), crc32cInJavaScript(long));
+  assert.equal(unused(long), crc32cInJavaScript(long));
 });

@@ -1,18 +1,17 @@
-import { loadCrc32 } from "./compression/native-module.ts";
+import { loadFoldingCrc32c } from "./crc32c-folding.ts";
 import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
 
 /**
- * So many bytes are summed in JavaScript before the native module is loaded. That takes 6 MB and as
+ * So many bytes are summed by the tables before WebAssembly is loaded. That takes memory and as
  * long as summing them, and a broker in a test or a short command seldom has more.
  */
-const BEFORE_NATIVE_BYTES = 65_536;
+const BEFORE_FOLDING_BYTES = 65_536;
 
 let summedBytes = 0;
 let sum: typeof crc32c = (bytes, seed) => {
   summedBytes += bytes.length;
-  if (summedBytes <= BEFORE_NATIVE_BYTES) return crc32cInJavaScript(bytes, seed);
-  // Without the native module the results are the same, at about a fifth of the speed.
-  sum = loadCrc32()?.crc32c ?? crc32cInJavaScript;
+  if (summedBytes <= BEFORE_FOLDING_BYTES) return crc32cInJavaScript(bytes, seed);
+  sum = loadFoldingCrc32c() ?? crc32cInJavaScript;
   return sum(bytes, seed);
 };
 

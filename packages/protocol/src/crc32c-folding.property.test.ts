@@ -1,0 +1,41 @@
+// Goal: folding gives what the tables give, for any bytes, length and seed, whatever it summed
+// before.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import fc from "fast-check";
+
+import { loadFoldingCrc32c } from "./crc32c-folding.ts";
+import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
+
+const fold = loadFoldingCrc32c()!;
+const uint32 = fc.nat(0xffff_ffff);
+
+function noise(length: number, seed: number): Uint8Array {
+  let state = seed;
+  return new Uint8Array(length).map(() => (state = Math.imul(state, 1_664_525) + 12_345) >>> 24);
+}
+
+test("every length around the shortest folded input and the end of a piece has the tables' CRC", () => {
+  const bytes = noise(34_000, 1);
+  for (const [from, to] of [
+    [0, 1_500],
+    [32_700, 33_500],
+  ] as const) {
+    for (let length = from; length < to; length += 1) {
+      const part = bytes.subarray(length % 7, (length % 7) + length);
+      assert.equal(fold(part), crc32cInJavaScript(part), `${length} bytes`);
+    }
+  }
+});
+
+test("any bytes with any seed have the tables' CRC, and stay as they were", () => {
+  fc.assert(
+    fc.property(fc.nat(150_000), uint32, uint32, (length, content, seed) => {
+      const bytes = noise(length, content);
+      const expected = crc32cInJavaScript(bytes, seed);
+      assert.equal(fold(bytes, seed), expected);
+      assert.equal(crc32cInJavaScript(bytes, seed), expected);
+    }),
+  );
+});
