@@ -417,19 +417,25 @@ type Responder = Pick<ShardRequest<unknown, unknown, unknown, unknown>, "failed"
 /** The object behind a `ReplyTo`. */
 class OpenRequest {
   timeout: ClockTimer | undefined;
-  readonly #request: Responder;
+  /**
+   * Dropped with the response. The old tables of a Set still point to this object, and would keep
+   * every request alive until the next full garbage collection.
+   */
+  #request: Responder | undefined;
 
   constructor(request: Responder) {
     this.#request = request;
   }
 
   respond(response: unknown): void {
+    const request = this.#request!;
+    this.#request = undefined;
     this.timeout?.cancel();
-    this.#request.done(response);
+    request.done(response);
   }
 
   fail(error: ErrorName): void {
-    this.respond(this.#request.failed(error));
+    this.respond(this.#request!.failed(error));
   }
 }
 
