@@ -78,6 +78,8 @@ export interface DiskFile {
   readAt(target: Uint8Array, position: number): number;
   /** The same off the event loop, for what is probably not cached. */
   readCold(target: Uint8Array, position: number): Promise<number>;
+  /** As `readAt` while the bytes seem to be in the page cache, else as `readCold`. */
+  readLarge(target: Uint8Array, position: number): number | Promise<number>;
   /** Cuts the file, or lengthens it with zero bytes. */
   truncate(bytes: number): void;
   /** fdatasync: resolves when all that had been written at the call is on the disk. */

@@ -7,8 +7,8 @@ import type { FoundBatch } from "./segment-scan.ts";
 import type { SegmentList } from "./segment-list.ts";
 import type { Segment } from "./segment.ts";
 
-/** Reads of this size or more run off the event loop, which they would block for too long. */
-const COLD_BYTES = 262_144;
+/** Reads of this size or more would block the event loop for too long, unless they are cached. */
+const LARGE_BYTES = 262_144;
 
 export interface ReadOptions {
   readonly startOffset: number;
@@ -60,8 +60,10 @@ export function readLog(log: ReadableLog, options: ReadOptions): ReadResult | Pr
   const target = buffer.subarray(0, bytes);
   const finish = (read: number): ReadResult => fileResult(log.pool, buffer, { read, maxOffset });
   try {
-    if (bytes < COLD_BYTES) return finish(segment.file.readAt(target, batch.position));
-    return segment.file.readCold(target, batch.position).then(finish, (error: unknown) => {
+    if (bytes < LARGE_BYTES) return finish(segment.file.readAt(target, batch.position));
+    const read = segment.file.readLarge(target, batch.position);
+    if (typeof read === "number") return finish(read);
+    return read.then(finish, (error: unknown) => {
       log.pool.give(buffer);
       throw error;
     });

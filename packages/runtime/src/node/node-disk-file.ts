@@ -4,6 +4,8 @@ import { assert } from "../assert.ts";
 import { DiskError } from "../disk.ts";
 import type { DiskFile } from "../disk.ts";
 import { diskCall, toDiskError } from "./node-disk-error.ts";
+import { PageCacheWatch } from "./page-cache-watch.ts";
+import { realMonotonicMs, setImmediate } from "./real-time.ts";
 
 /**
  * One write call of 2 MiB or more is often ten times slower than the same bytes in smaller calls.
@@ -14,6 +16,13 @@ const JOINED_BYTES_MAX = 16_384;
 
 /** Appends are synchronous, so all files can share it. */
 const joined = Buffer.allocUnsafeSlow(JOINED_BYTES_MAX);
+
+/** One for all files, as the system counts disk reads for the whole process. */
+const pageCache = new PageCacheWatch({
+  monotonicMs: realMonotonicMs,
+  diskReadCount: () => process.resourceUsage().fsRead,
+  atEndOfTurn: setImmediate,
+});
 
 /** An open file of the operating system's. */
 export class NodeDiskFile implements DiskFile {
@@ -97,6 +106,10 @@ export class NodeDiskFile implements DiskFile {
       done += read;
     }
     return done;
+  }
+
+  readLarge(target: Uint8Array, position: number): number | Promise<number> {
+    return pageCache.read(this, target, position);
   }
 
   truncate(bytes: number): void {

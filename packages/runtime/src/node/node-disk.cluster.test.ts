@@ -74,6 +74,10 @@ test("reads stop at the end, in place and off the event loop", async () => {
   assert.equal(await file.readCold(target, 20), 60);
   assert.deepEqual(target, patterned(100).subarray(20, 80));
   assert.equal(file.readAt(target, 1000), 0);
+  for (const position of [50, 60]) {
+    const count = await file.readLarge(target, position);
+    assert.deepEqual(target.subarray(0, count), patterned(100).subarray(position));
+  }
   file.close();
 });
 

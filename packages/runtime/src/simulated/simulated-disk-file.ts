@@ -69,6 +69,10 @@ export class SimulatedDiskFile implements DiskFile {
     });
   }
 
+  readLarge(target: Uint8Array, position: number): Promise<number> {
+    return this.readCold(target, position);
+  }
+
   truncate(bytes: number): void {
     this.#enterOrThrow("truncate");
     this.#core.use(this.#inode, bytes - this.bytes);
