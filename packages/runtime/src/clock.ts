@@ -32,4 +32,9 @@ export interface Clock {
    * (so appends are written, then acknowledged, then sent), unless this goes on without end.
    */
   atEndOfTurn(callback: () => void): void;
+  /**
+   * The same for the next turn, which begins at once: timers, sockets and files that are ready come
+   * in between. For long work in pieces, where `schedule` would wait a millisecond each time.
+   */
+  atEndOfNextTurn(callback: () => void): void;
 }

@@ -7,6 +7,7 @@ const PASSES_MAX = 64;
 /** The callbacks that wait for the end of a turn of the event loop. */
 export class EndOfTurn {
   #callbacks: (() => void)[] = [];
+  readonly #postponed: (() => void)[] = [];
 
   get isEmpty(): boolean {
     return this.#callbacks.length === 0;
@@ -14,6 +15,11 @@ export class EndOfTurn {
 
   add(callback: () => void): void {
     this.#callbacks.push(callback);
+  }
+
+  /** For a callback that is running: `callback` waits for the next `run`. */
+  postpone(callback: () => void): void {
+    this.#postponed.push(callback);
   }
 
   /**
@@ -33,6 +39,7 @@ export class EndOfTurn {
       }
     } finally {
       this.#callbacks = callbacks.slice(done);
+      if (this.#postponed.length > 0) this.#callbacks.push(...this.#postponed.splice(0));
     }
   }
 }

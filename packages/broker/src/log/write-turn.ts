@@ -38,11 +38,10 @@ export class WriteTurn {
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    this.#clock.atEndOfTurn(() => this.run());
+    this.#clock.atEndOfTurn(() => this.#run());
   }
 
-  /** Called at the end of the turn, or between two requests of a very busy one. */
-  run(): void {
+  #run(): void {
     // Logs that are added from here on belong to the next pass, at the end of this same turn.
     const logs = this.#logs;
     const callbacks = this.#callbacks;

@@ -17,14 +17,12 @@ import type { NetworkLimits } from "./network-limits.ts";
 import { Outbox } from "./outbox.ts";
 import { ReadingTime } from "./reading-time.ts";
 import type { Requester, RequestDispatch } from "./request-dispatch.ts";
-import type { MemoryOwner, RequestMemory } from "./request-memory.ts";
+import { READ_BYTES, type MemoryOwner, type RequestMemory } from "./request-memory.ts";
 import { ServedRequest, type RequestHead } from "./served-request.ts";
+import { REQUEST_BYTES, type TurnBudget, type TurnWaiter } from "./turn-budget.ts";
 
-/**
- * After so many bytes a connection is not read until the end of the turn. Node reads a busy socket
- * 32 times in a row, and every other client would wait for it.
- */
-const TURN_BYTES_MAX = 1_048_576;
+/** Frames that wait for a later turn are copied. Beyond so many bytes they are served at once. */
+const WAITING_BYTES_MAX = 8_388_608;
 
 const bareMessageHead: RequestHead = {
   apiName: "SaslAuthenticate",
@@ -51,13 +49,12 @@ export interface SharedByConnections {
   readonly memory: RequestMemory;
   readonly loginMemory: LoginMemory;
   readonly writer: ResponseWriter;
+  readonly budget: TurnBudget;
   limits: NetworkLimits;
   /** A line for the operator: a client's connection was ended because of what it sent. */
   warn(message: string): void;
   /** Asks for a call of `check` at this monotonic time or earlier. */
   lookAgainAt(atMs: number): void;
-  /** Does now what waits for the end of the turn: writes appends, and sends responses. */
-  answerNow(): void;
   ended(connection: ClientConnection): void;
 }
 
@@ -69,10 +66,12 @@ export interface SharedByConnections {
  *     └──────────────────────────────────────────────────────────────────────────^
  *
  * Reading pauses while a frame waits for its turn or for the end of a throttle, while the peer does
- * not read its responses, while the memory for requests is used up, for the rest of a turn after
- * each MiB, and for good once the connection is ending.
+ * not read its responses, while the memory for requests is used up, while it has given way to
+ * keep a turn of the event loop short, and for good once the connection is ending.
  */
-export class ClientConnection implements Receiver, FrameSink, Requester, MemoryOwner, LoginOwner {
+export class ClientConnection
+  implements Receiver, FrameSink, Requester, MemoryOwner, LoginOwner, TurnWaiter
+{
   readonly clientHost: string;
   readonly listenerName: string;
   readonly connectionId: string;
@@ -90,8 +89,10 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
   #rest: { readonly timer: Timer; readonly untilMs: number } | undefined;
   /** The size of the last frame, whose content a login keeps while it checks it. */
   #frameBytes = 0;
-  /** Received since the connection last gave way to the others. */
-  #turnBytes = 0;
+  /** It has filled the usual read buffer once, and gets the large one from then on. */
+  #sendsMuch = false;
+  /** It waits for `turnCame`. */
+  #hasGivenWay = false;
   #state: "open" | "ending" | "over" = "open";
   #isPaused = false;
   /** Ending because the server closes, not because of what the client sent. */
@@ -124,17 +125,16 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
   // The bytes (Receiver).
 
   receiveInto(): Uint8Array | undefined {
-    return this.#frames.receiveInto();
+    const rest = this.#frames.receiveInto();
+    return rest === undefined && this.#sendsMuch ? this.#shared.memory.largeReadBuffer : rest;
   }
 
   received(bytes: Uint8Array): void {
     if (this.#state !== "open") return;
-    const hadShare = this.#hasHadShare;
-    this.#turnBytes += bytes.length;
+    this.#sendsMuch ||= bytes.length >= READ_BYTES && this.access !== noAccess;
     this.#frames.received(bytes);
-    if (this.#hasHadShare && !hadShare) this.#giveWay();
+    this.#shared.budget.spend(bytes.length);
     this.#afterFrames();
-    if (this.#shared.writer.isCrowded) this.#shared.answerNow();
   }
 
   drained(): void {
@@ -152,6 +152,11 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
     this.#afterFrames();
   }
 
+  turnCame(): void {
+    this.#hasGivenWay = false;
+    this.#takeWaiting();
+  }
+
   // The frames (FrameSink).
 
   frameRefusal(size: number): string | undefined {
@@ -165,13 +170,15 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
 
   mayBegin(apiKey: number): boolean {
     if (this.#isBacklogged() || this.#rest !== undefined) return false;
+    const { budget, memory } = this.#shared;
+    if (budget.isSpent && memory.heldBytes < WAITING_BYTES_MAX) return false;
     if (this.#responses.count === 0) return true;
     return this.#responses.mayBegin(this.#shared.dispatch.isPipelined(apiKey));
   }
 
   frame(bytes: Uint8Array): void {
     this.#frameBytes = bytes.length;
-    this.#shared.writer.requestCame();
+    this.#shared.budget.spend(REQUEST_BYTES + bytes.length);
     try {
       if (this.login?.expectsBareMessage === true) this.#takeBareMessage(this.login, bytes);
       else this.#shared.dispatch.serve(bytes, this);
@@ -347,20 +354,14 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
     this.#afterFrames();
   }
 
-  get #hasHadShare(): boolean {
-    return this.#turnBytes >= TURN_BYTES_MAX;
-  }
-
-  #giveWay(): void {
-    this.#shared.clock.atEndOfTurn(() => {
-      this.#turnBytes = 0;
-      this.#afterFrames();
-    });
-  }
-
   #updateReading(): boolean {
+    const { budget } = this.#shared;
+    if (budget.isSpent && this.#frames.leftOverBytes > 0 && !this.#hasGivenWay) {
+      this.#hasGivenWay = true;
+      budget.wait(this);
+    }
     const mayRead =
-      !this.#hasHadShare &&
+      !this.#hasGivenWay &&
       !this.#frames.hasWaitingFrame &&
       !this.#isBacklogged() &&
       (this.#frames.leftOverBytes === 0 || this.#shared.memory.mayReceive(this));
@@ -417,7 +418,7 @@ export class ClientConnection implements Receiver, FrameSink, Requester, MemoryO
       return;
     }
     try {
-      this.#outbox.add(request, write);
+      this.#shared.budget.spend(this.#outbox.add(request, write));
     } catch (error) {
       this.#broken(error);
       // The request is no longer in the queue, so its callbacks are called here.

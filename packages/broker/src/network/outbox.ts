@@ -31,10 +31,12 @@ export class Outbox {
     return this.#turnBytes + this.#queuedBytes;
   }
 
-  /** Writes one response; throws what `write` throws. */
-  add(request: ServedRequest, write: Parameters<ResponseWriter["frame"]>[1]): void {
-    this.#turnBytes += this.#writer.frame(this, write);
+  /** Writes one response and returns its length; throws what `write` throws. */
+  add(request: ServedRequest, write: Parameters<ResponseWriter["frame"]>[1]): number {
+    const bytes = this.#writer.frame(this, write);
+    this.#turnBytes += bytes;
     for (const callback of request.takeSentCallbacks()) this.#turnCallbacks.push(callback);
+    return bytes;
   }
 
   keep(chunks: Uint8Array[]): void {

@@ -1,5 +1,9 @@
 import { BufferPool } from "./buffer-pool.ts";
 
+/** What one read brings at most, in the buffer that all connections of the process share. */
+export const READ_BYTES = 65_536;
+/** Five requests of 16 KiB need three reads of the usual size, and one of this. */
+const LARGE_READ_BYTES = 262_144;
 /** Unused buffers kept for the next frames. */
 const RETAIN_BYTES_MAX = 16 * 1_048_576;
 
@@ -16,14 +20,15 @@ export interface MemoryOwner {
  *
  * Received bytes are always kept. Above the limit, connections are not read until there is room,
  * except for one, which may finish its frame: otherwise many unfinished large frames could wait for
- * each other for ever. So what is held is at most the limit, one frame, and one read (64 KiB) for
- * each connection.
+ * each other for ever. So what is held is at most the limit, one frame, and one read for each
+ * connection: 64 KiB, or 256 KiB for one that has logged in and sends much.
  */
 export class RequestMemory {
   limitBytes: number;
   readonly #pool = new BufferPool(RETAIN_BYTES_MAX);
   readonly #waiting = new Set<MemoryOwner>();
   #favoured: MemoryOwner | undefined;
+  #largeReadBuffer: Uint8Array | undefined;
 
   constructor(limitBytes: number) {
     this.limitBytes = limitBytes;
@@ -36,6 +41,11 @@ export class RequestMemory {
   /** Whether buffers may be larger than the bytes that they hold now. */
   get hasRoom(): boolean {
     return this.limitBytes < 0 || this.#pool.takenBytes <= this.limitBytes;
+  }
+
+  /** Shared by connections that send much. Bytes in it are valid until `received` returns. */
+  get largeReadBuffer(): Uint8Array {
+    return (this.#largeReadBuffer ??= new Uint8Array(LARGE_READ_BYTES));
   }
 
   take(bytes: number): Uint8Array {

@@ -1,12 +1,6 @@
 import { Writer } from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
 
-/**
- * So many requests are answered without waiting for the end of their turn. Thousands at once would
- * outlive a garbage collection, and cost twice as much each.
- */
-const CROWD_COUNT = 256;
-
 /** Where a connection's responses go. */
 export interface ResponseSink {
   /** Keeps chunks of this turn, which come in order. */
@@ -29,20 +23,9 @@ export class ResponseWriter {
   #turn: ResponseSink[] = [];
   /** The connection whose responses are in the writer, and not among its chunks yet. */
   #owner: ResponseSink | undefined;
-  /** Since responses were last sent. */
-  #requestCount = 0;
 
   constructor(clock: Clock) {
     this.#clock = clock;
-  }
-
-  /** Whether the requests of this turn are so many that `sendAll` should not wait for its end. */
-  get isCrowded(): boolean {
-    return this.#requestCount >= CROWD_COUNT;
-  }
-
-  requestCame(): void {
-    this.#requestCount += 1;
   }
 
   /**
@@ -78,7 +61,7 @@ export class ResponseWriter {
 
   #claim(sink: ResponseSink): void {
     this.#owner = sink;
-    if (this.#turn.length === 0) this.#clock.atEndOfTurn(this.sendAll);
+    if (this.#turn.length === 0) this.#clock.atEndOfTurn(this.#sendAll);
     this.#turn.push(sink);
   }
 
@@ -87,8 +70,7 @@ export class ResponseWriter {
     this.#owner = undefined;
   }
 
-  readonly sendAll = (): void => {
-    this.#requestCount = 0;
+  readonly #sendAll = (): void => {
     this.#handOver();
     const turn = this.#turn;
     this.#turn = [];

@@ -8,6 +8,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { nodeRuntime } from "@naru/runtime/node";
 
 import type { Api } from "./api.ts";
+import { ClientConnection } from "./client-connection.ts";
 import { defaultNetworkLimits, type NetworkLimits } from "./network-limits.ts";
 import { echoApi, echoRequest, loggerInto, requestFrame } from "./network-rig.test.ts";
 import { SocketServer } from "./socket-server.ts";
@@ -34,13 +35,9 @@ function sumOf(bytes: Uint8Array): number {
   return sum;
 }
 
-async function start(
-  receiveBy: "onread" | "data",
-  limits: Partial<NetworkLimits> = {},
-  echo = echoApi(ECHO, (text) => text),
-) {
+async function start(receiveBy: "onread" | "data", limits: Partial<NetworkLimits> = {}) {
   const lines: string[] = [];
-  const apis = [echo, sumApi];
+  const apis = [echoApi(ECHO, (text) => text), sumApi];
   const server = await SocketServer.listen({
     runtime: nodeRuntime({ receiveBy }),
     logger: loggerInto(lines),
@@ -118,31 +115,46 @@ for (const receiveBy of ["onread", "data"] as const) {
   });
 }
 
+/** The most requests that one turn of the event loop serves, until `count` are served. */
+async function mostInTurn(server: SocketServer, count: number): Promise<number> {
+  let most = 0;
+  for (let served = server.stats.requests; served < count; served = server.stats.requests) {
+    await nextTurn();
+    most = Math.max(most, server.stats.requests - served);
+  }
+  return most;
+}
+
 test("a busy connection gives way to the others after a MiB", async () => {
   const { server, port } = await start("onread");
   const client = new Client(port);
   const frame = sumRequest(bytesOf(MIB / 16, 0), 0);
   const frameCount = 512;
   client.socket.write(Buffer.concat(Array.from({ length: frameCount }, () => frame)));
-  let mostInTurn = 0;
-  for (let served = 0; served < frameCount; served = server.stats.requests) {
-    await nextTurn();
-    mostInTurn = Math.max(mostInTurn, server.stats.requests - served);
-  }
+  const most = await mostInTurn(server, frameCount);
   client.socket.destroy();
   await server.close(0);
-  assert.ok(mostInTurn <= 18, `one turn served ${mostInTurn} frames of 64 KiB`);
+  assert.ok(most <= 22, `one turn served ${most} frames of 64 KiB`);
 });
 
-test("a turn with a thousand requests answers the first before it reads the last", async () => {
-  const unsent = { now: 0, most: 0 };
-  const counting = echoApi(ECHO, (text, context) => {
-    unsent.now += 1;
-    unsent.most = Math.max(unsent.most, unsent.now);
-    context.onSent(() => (unsent.now -= 1));
-    return text;
-  });
-  const { server, port } = await start("onread", {}, counting);
+test("a connection that sends much is read 256 KiB at a time, others 64 KiB", async (context) => {
+  const { mock } = context.mock.method(ClientConnection.prototype, "receiveInto");
+  const { server, port } = await start("onread");
+  const client = new Client(port);
+  const nextBufferBytes = async (frameCount: number): Promise<number | undefined> => {
+    const frame = sumRequest(bytesOf(16_384, 0), 0);
+    client.socket.write(Buffer.concat(Array.from({ length: frameCount }, () => frame)));
+    for (let left = frameCount; left > 0; left -= 1) await client.next();
+    return mock.calls.at(-1)!.result?.length;
+  };
+  const sizes = [await nextBufferBytes(3), await nextBufferBytes(100)];
+  client.socket.destroy();
+  await server.close(0);
+  assert.deepEqual(sizes, [undefined, 262_144]);
+});
+
+test("three thousand requests at once are served in several turns", async () => {
+  const { server, port } = await start("onread");
   const clients = Array.from({ length: 100 }, () => new Client(port));
   const ask = (count: number): Promise<unknown> =>
     Promise.all(
@@ -153,10 +165,23 @@ test("a turn with a thousand requests answers the first before it reads the last
       }),
     );
   await ask(1);
-  await ask(10);
+  const [most] = await Promise.all([mostInTurn(server, 3_100), ask(30)]);
+  assert.equal(server.stats.heldRequestBytes, 0);
   for (const { socket } of clients) socket.destroy();
   await server.close(0);
-  assert.ok(unsent.most <= 260, `${unsent.most} requests waited for their responses`);
+  assert.ok(most <= 700, `one turn served ${most} requests`);
+});
+
+test("requests that wait for a later turn are served though their client has ended", async () => {
+  const { server, port } = await start("onread");
+  const client = new Client(port);
+  const requests = Array.from({ length: 2_000 }, (_, id) => echoRequest(ECHO, id, "hello"));
+  client.socket.end(Buffer.concat(requests));
+  await client.closed();
+  // Size, correlation id and text.
+  assert.equal(client.socket.bytesRead, requests.length * (4 + 4 + 7));
+  for (const id of requests.keys()) assert.equal((await client.next()).readInt32BE(0), id);
+  await server.close(0);
 });
 
 test("a hundred idle connections, half a frame, garbage and 2 GiB announced harm nobody", async () => {

@@ -21,6 +21,7 @@ import type { NetworkLimits } from "./network-limits.ts";
 import { RefusalLog } from "./refusal-log.ts";
 import { RequestDispatch, type RequestTable } from "./request-dispatch.ts";
 import { RequestMemory } from "./request-memory.ts";
+import { TurnBudget } from "./turn-budget.ts";
 
 /** The shortest idle time. A pause between two requests is shorter. */
 const IDLE_BEFORE_GIVING_WAY_MS = 5_000;
@@ -51,8 +52,6 @@ export interface SocketServerOptions {
   readonly backlog?: number;
   /** Connections are accepted, and what they send stays unread until `open`. */
   readonly isHeld?: boolean;
-  /** Writes the appends of this turn before its end, because many requests wait for them. */
-  writeNow?(): void;
   /** Called when a connection has ended, by its `connectionId`. */
   onEnded?(connectionId: string): void;
   /** Called when a handler breaks an invariant. The broker should then stop. */
@@ -128,13 +127,10 @@ export class SocketServer {
       }),
       memory: new RequestMemory(limits.requestBytesInFlightMax),
       writer: new ResponseWriter(runtime.clock),
+      budget: new TurnBudget(runtime.clock),
       limits,
       warn: (message) => this.#refusals.warn(message),
       lookAgainAt: (atMs) => this.#lookAt(atMs),
-      answerNow: () => {
-        options.writeNow?.();
-        this.#shared.writer.sendAll();
-      },
       ended: (connection) => this.#ended(connection),
     };
   }

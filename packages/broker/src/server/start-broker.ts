@@ -96,7 +96,6 @@ class BrokerStart {
   readonly #logger: RootLogger;
   readonly #settings: ParsedBrokerConfig;
   readonly #security: NodeSecurity;
-  readonly #turn: WriteTurn;
   readonly #undo: (() => void | Promise<void>)[] = [];
   /** Ends the waits of a start that has failed. */
   readonly #stopWaiting: (() => void)[] = [];
@@ -115,7 +114,6 @@ class BrokerStart {
     this.#runtime = options.runtime;
     this.#logger = options.logger;
     this.#settings = options.settings;
-    this.#turn = new WriteTurn(options.runtime.clock);
     const brokerId = options.settings.config.nodeId;
     this.#identity = () => ({ brokerId, brokerEpoch: -1 });
   }
@@ -269,7 +267,7 @@ class BrokerStart {
       logger: this.#logger,
       folder: data.folder,
       tail: new HotTail(config.naruHotTailBytes),
-      turn: this.#turn,
+      turn: new WriteTurn(this.#runtime.clock),
       decompressedBatchBytesMax: config.naruDecompressedBatchMaxBytes,
       recoveryThreads: configs.broker.numRecoveryThreadsPerDataDir,
       onDiskFailure: onFailure,
@@ -363,7 +361,6 @@ class BrokerStart {
       security: this.#security,
       backlog: services.config().socketListenBacklogSize,
       isHeld: true,
-      writeNow: () => this.#turn.run(),
       onBug: (error) => this.#fail(error),
     });
   }

@@ -58,6 +58,19 @@ test("the end of a turn comes after promise reactions, in order, with what its c
   assert.deepEqual(seen, ["reaction", "first", "second", "added"]);
 });
 
+test("the next turn comes after this one's end, and lets timers in", async () => {
+  const seen: string[] = [];
+  await new Promise<void>((resolve) => {
+    clock.atEndOfNextTurn(() => resolve(void seen.push("next turn")));
+    clock.atEndOfTurn(() => {
+      seen.push("end");
+      setTimeout(() => seen.push("timer"), 1);
+      for (const dueMs = clock.monotonicMs() + 3; clock.monotonicMs() < dueMs;);
+    });
+  });
+  assert.deepEqual(seen, ["end", "timer", "next turn"]);
+});
+
 test("callbacks at the end of a turn that always add another leave the event loop to others", async () => {
   let isOver = false;
   const again = (): void => {

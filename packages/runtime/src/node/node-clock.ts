@@ -65,6 +65,10 @@ export class NodeClock implements Clock {
     this.#endOfTurn.add(callback);
   }
 
+  atEndOfNextTurn(callback: () => void): void {
+    this.atEndOfTurn(() => this.#endOfTurn.postpone(callback));
+  }
+
   readonly #runEndOfTurn = (): void => {
     try {
       this.#endOfTurn.run();

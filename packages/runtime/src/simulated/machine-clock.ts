@@ -91,10 +91,16 @@ export class MachineClock implements Clock {
   }
 
   atEndOfTurn(callback: () => void): void {
-    this.#clock.atEndOfTurn(() => {
-      if (this.#state === "running") callback();
-      else if (this.isOn) this.#heldEnds.push(callback);
-    });
+    this.#clock.atEndOfTurn(() => this.#turnEnded(callback));
+  }
+
+  atEndOfNextTurn(callback: () => void): void {
+    this.#clock.atEndOfNextTurn(() => this.#turnEnded(callback));
+  }
+
+  #turnEnded(callback: () => void): void {
+    if (this.#state === "running") callback();
+    else if (this.isOn) this.#heldEnds.push(callback);
   }
 
   #due(fire: () => void): void {

@@ -99,6 +99,10 @@ export class SimulatedClock implements Clock {
     this.#endOfTurn.add(callback);
   }
 
+  atEndOfNextTurn(callback: () => void): void {
+    this.atEndOfTurn(() => this.#endOfTurn.postpone(callback));
+  }
+
   /** Moves the wall clock, as an operator or NTP does; what is waited for does not notice. */
   jumpWall(byMs: number): void {
     this.#wallOffsetMs += byMs;

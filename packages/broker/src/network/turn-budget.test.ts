@@ -1,0 +1,38 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { SimulatedClock } from "@naru/runtime/simulated";
+
+import { TurnBudget } from "./turn-budget.ts";
+
+const MIB = 1_048_576;
+
+test("the budget is spent after 2 MiB, and new in the next turn", async () => {
+  const clock = new SimulatedClock();
+  const budget = new TurnBudget(clock);
+  budget.spend(2 * MIB - 1);
+  assert.equal(budget.isSpent, false);
+  budget.spend(1);
+  assert.equal(budget.isSpent, true);
+  await clock.settle();
+  assert.equal(budget.isSpent, false);
+});
+
+test("waiting connections go on in their order, a few in each turn, and nobody overtakes them", async () => {
+  const clock = new SimulatedClock();
+  const budget = new TurnBudget(clock);
+  const seen: string[] = [];
+  budget.spend(2 * MIB);
+  for (const name of ["a", "b", "c", "d", "e"]) {
+    budget.wait({
+      turnCame() {
+        seen.push(name);
+        budget.spend(MIB / 2);
+        if (budget.isSpent) clock.atEndOfTurn(() => seen.push(`spent: ${budget.isSpent}`));
+      },
+    });
+  }
+  await clock.settle();
+  assert.deepEqual(seen, ["a", "b", "spent: true", "c", "d", "spent: true", "e"]);
+  assert.equal(budget.isSpent, false);
+});
