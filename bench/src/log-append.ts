@@ -14,6 +14,7 @@ import {
   HotTail,
   Log,
   OpenSegments,
+  SyncQueue,
   WriteTurn,
   defaultLogConfig,
 } from "../../packages/broker/src/log/log.ts";
@@ -77,6 +78,7 @@ async function measure(each: Case, parent: string): Promise<void> {
     cleanShutdown: false,
     tail: new HotTail(8_388_608),
     openSegments: new OpenSegments(32),
+    syncQueue: new SyncQueue(),
     turn: new WriteTurn(runtime.clock),
     decompressedBatchBytesMax: 67_108_864,
     onDiskFailure(error) {

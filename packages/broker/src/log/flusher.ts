@@ -1,9 +1,11 @@
 import type { Segment } from "./segment.ts";
+import { SyncQueuePlace, type SyncQueue } from "./sync-queue.ts";
 
 /** What a flusher needs of its log. */
 export interface FlushedLog {
   readonly writtenEndOffset: number;
   readonly activeSegment: Segment;
+  readonly syncQueue: SyncQueue;
   syncFolder(): Promise<void>;
   /** Writes the leader epochs, which must be durable before the recovery point moves. */
   writeEpochs(): Promise<void>;
@@ -28,6 +30,7 @@ interface Waiter {
  */
 export class Flusher {
   readonly #log: FlushedLog;
+  readonly #place: SyncQueuePlace;
   #syncedEndOffset: number;
   #recoveryPoint: number;
   /** Segments that are closed for appends and not synced yet. */
@@ -41,6 +44,7 @@ export class Flusher {
 
   constructor(log: FlushedLog, start: { syncedEndOffset: number; recoveryPoint: number }) {
     this.#log = log;
+    this.#place = new SyncQueuePlace(log.syncQueue);
     this.#syncedEndOffset = start.syncedEndOffset;
     this.#recoveryPoint = start.recoveryPoint;
   }
@@ -113,6 +117,9 @@ export class Flusher {
 
   async #run(): Promise<void> {
     do {
+      const askedOffset = (this.#covers = this.#log.writtenEndOffset);
+      const turn = this.#place.enter({ isWholeSegment: this.hasSealed });
+      if (turn !== undefined) await turn;
       this.#covers = this.#log.writtenEndOffset;
       try {
         const active = this.#log.activeSegment;
@@ -122,15 +129,21 @@ export class Flusher {
         if (!this.#log.epochsAreWritten) await this.#log.writeEpochs();
         if (this.#log.epochsAreWritten) this.#recoveryPoint = this.#covers;
       } catch (error) {
-        if (this.#isStopped) return;
-        this.#failure = error;
-        this.#log.failed(error);
-        for (const { failed } of this.#waiters) this.#call(() => failed?.(error));
+        this.#failed(error);
         return;
+      } finally {
+        this.#place.leave({ wasWrittenTo: this.#log.writtenEndOffset > askedOffset });
       }
       this.#tell();
     } while (this.#waiters.length > 0);
     this.#covers = -1;
+  }
+
+  #failed(error: unknown): void {
+    if (this.#isStopped) return;
+    this.#failure = error;
+    this.#log.failed(error);
+    for (const { failed } of this.#waiters) this.#call(() => failed?.(error));
   }
 
   async #syncAfterRoll(): Promise<void> {

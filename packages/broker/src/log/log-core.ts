@@ -13,6 +13,7 @@ import type { ProducerState } from "./producer-state.ts";
 import { SegmentList } from "./segment-list.ts";
 import { Segment } from "./segment.ts";
 import type { SegmentContext } from "./segment.ts";
+import type { SyncQueue } from "./sync-queue.ts";
 
 /** The parts of a log that were built while it was opened. */
 export interface LogParts {
@@ -25,6 +26,7 @@ export interface LogParts {
   readonly pool: BufferPool;
   readonly decompressedBatchBytesMax: number;
   readonly tail: LogTail;
+  readonly syncQueue: SyncQueue;
   readonly producers: ProducerState;
   readonly snapshots: ProducerSnapshots;
   readonly epochs: LeaderEpochCache;
@@ -87,6 +89,10 @@ export class LogCore {
 
   get pool(): BufferPool {
     return this.parts.pool;
+  }
+
+  get syncQueue(): SyncQueue {
+    return this.parts.syncQueue;
   }
 
   get activeSegment(): Segment {

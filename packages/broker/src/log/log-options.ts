@@ -3,6 +3,7 @@ import type { DiskError, Logger, Runtime, Workers } from "@naru/runtime";
 import type { HotTail } from "./hot-tail.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { OpenSegments } from "./open-segments.ts";
+import type { SyncQueue } from "./sync-queue.ts";
 import type { WriteTurn } from "./write-turn.ts";
 
 /** What a log is opened with: its place, its configs, and what it shares with the other logs. */
@@ -27,6 +28,7 @@ export interface LogOptions {
   readonly recoveryWorkers?: Workers | undefined;
   readonly tail: HotTail;
   readonly openSegments: OpenSegments;
+  readonly syncQueue: SyncQueue;
   readonly turn: WriteTurn;
   /** The most bytes that a batch may decompress to. */
   readonly decompressedBatchBytesMax: number;

@@ -12,7 +12,7 @@ import {
   simulatedRuntime,
 } from "@naru/runtime/simulated";
 
-import { HotTail, Log, OpenSegments, WriteTurn, defaultLogConfig } from "./log.ts";
+import { HotTail, Log, OpenSegments, SyncQueue, WriteTurn, defaultLogConfig } from "./log.ts";
 import type { AppendOptions, AppendResult, LogConfig, WriteOutcome } from "./log.ts";
 
 export const FOLDER = "/data/orders-0";
@@ -33,6 +33,7 @@ export interface RigOptions {
   readonly clock?: SimulatedClock;
   /** Of several logs. */
   readonly turn?: WriteTurn;
+  readonly syncQueue?: SyncQueue;
   readonly topicId?: string;
 }
 
@@ -56,6 +57,7 @@ export class LogRig {
   static async open(options: RigOptions = {}): Promise<LogRig> {
     const { disk = new SimulatedDisk(), clock = new SimulatedClock() } = options;
     const { recoveryPoint, logStartOffset } = { recoveryPoint: 0, logStartOffset: 0, ...options };
+    const { syncQueue } = { syncQueue: new SyncQueue(), ...options };
     const failures: DiskError[] = [];
     const log = await Log.open({
       runtime: runtimeOf(disk, clock),
@@ -71,6 +73,7 @@ export class LogRig {
       cleanShutdown: options.cleanShutdown ?? false,
       tail: new HotTail(options.tailBytes ?? 1_048_576),
       openSegments: new OpenSegments(options.openSegmentsMax ?? 8),
+      syncQueue,
       turn: options.turn ?? new WriteTurn(clock),
       decompressedBatchBytesMax: options.decompressedBatchBytesMax ?? 67_108_864,
       onDiskFailure: (error) => failures.push(error),

@@ -51,6 +51,7 @@ export type { ProducerView } from "./producer-view.ts";
 export type { AppendClaim } from "./append-rules/producer-rules.ts";
 export type { RecoveryReport } from "./recovery-report.ts";
 export type { TimestampedOffset } from "./timestamp-lookup.ts";
+export { SyncQueue } from "./sync-queue.ts";
 export { WriteTurn } from "./write-turn.ts";
 
 const RANDOM_ID_BYTES = 16;
@@ -112,6 +113,7 @@ export class Log {
       context,
       pool: tail.pool,
       decompressedBatchBytesMax: options.decompressedBatchBytesMax,
+      syncQueue: options.syncQueue,
       tail: new LogTail(tail),
       producers: new ProducerState(),
       snapshots: new ProducerSnapshots({ disk, folder, warn }),

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { TOPIC_ID, batch } from "../log/log-rig.test.ts";
-import { HotTail, Log, OpenSegments, WriteTurn, defaultLogConfig } from "../log/log.ts";
+import { HotTail, Log, OpenSegments, SyncQueue, WriteTurn, defaultLogConfig } from "../log/log.ts";
 import { Partition } from "./partition.ts";
 import { image } from "./partition-rig.test.ts";
 
@@ -48,6 +48,7 @@ async function inMemory(): Promise<Partition> {
     cleanShutdown: false,
     tail: new HotTail(1_048_576),
     openSegments: new OpenSegments(8),
+    syncQueue: new SyncQueue(),
     turn: new WriteTurn(runtime.clock),
     decompressedBatchBytesMax: 1_048_576,
     onDiskFailure,

@@ -6,6 +6,7 @@ import type { HotTail } from "../log/hot-tail.ts";
 import type { LogConfig } from "../log/log-config.ts";
 import { Log } from "../log/log.ts";
 import { OpenSegments } from "../log/open-segments.ts";
+import { SyncQueue } from "../log/sync-queue.ts";
 import { describeRecoveries } from "../log/recovery-report.ts";
 import type { WriteTurn } from "../log/write-turn.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
@@ -55,6 +56,7 @@ export class Logs {
   readonly #options: LogsOptions;
   readonly #open = new Map<string, OpenLog>();
   readonly #openSegments = new OpenSegments(OPEN_SEGMENTS_MAX);
+  readonly #syncQueue = new SyncQueue();
   #writing: Promise<void> = Promise.resolve();
   /** The offsets of each checkpoint file, by partition. */
   readonly #checkpoints: Readonly<Record<CheckpointName, Map<string, PartitionOffset>>>;
@@ -149,6 +151,7 @@ export class Logs {
       recoveryWorkers: runtime.disk.outlivesProcess === true ? this.#recoveryWorkers : undefined,
       tail,
       openSegments: this.#openSegments,
+      syncQueue: this.#syncQueue,
       turn,
       decompressedBatchBytesMax,
       onDiskFailure: (error) => this.#options.onDiskFailure(error),
