@@ -30,12 +30,16 @@ export function putPayload(
 ): number {
   at = putVarint(bytes, at, length);
   if (payload === null) return at;
-  if (typeof payload !== "string") bytes.set(payload, at);
+  if (typeof payload === "string") return putText(bytes, at, payload, length);
+  bytes.set(payload, at);
+  return at + length;
+}
+
+function putText(bytes: FastBuffer, at: number, text: string, length: number): number {
   // As many bytes as characters: all of it is ASCII.
-  else if (length !== payload.length || length > SHORT_CHARACTERS)
-    bytes.utf8Write(payload, at, length);
-  else
-    for (let index = 0; index < length; index += 1) bytes[at + index] = payload.charCodeAt(index);
+  if (length !== text.length || length > SHORT_CHARACTERS)
+    return at + bytes.utf8Write(text, at, length);
+  for (let index = 0; index < length; index += 1) bytes[at + index] = text.charCodeAt(index);
   return at + length;
 }
 
