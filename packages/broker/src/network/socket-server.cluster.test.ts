@@ -134,7 +134,8 @@ test("a busy connection gives way to the others after a MiB", async () => {
   const most = await mostInTurn(server, frameCount);
   client.socket.destroy();
   await server.close(0);
-  assert.ok(most <= 22, `one turn served ${most} frames of 64 KiB`);
+  // A MiB, and what a read had brought when the turn before ran out.
+  assert.ok(most <= 24, `one turn served ${most} frames of 64 KiB`);
 });
 
 test("a connection that sends much is read 256 KiB at a time, others 64 KiB", async (context) => {

@@ -122,7 +122,10 @@ export class RecordBatchBuilder {
 
   /** Bytes that the batch would have with one more record, before compression. */
   sizeBytesWith(record: RecordToWrite): number {
-    const body = this.#bodyBytes(record, payloadLength(record.key), payloadLength(record.value));
+    const body =
+      overheadBytes(record, this.#timestampDelta(record), this.#offsetDelta(record)) +
+      payloadBytes(payloadLength(record.key)) +
+      payloadBytes(payloadLength(record.value));
     return this.#at + varintBytes(body) + body;
   }
 
@@ -140,7 +143,10 @@ export class RecordBatchBuilder {
     const offsetDelta = this.#offsetDelta(record);
     const keyLength = payloadLength(record.key);
     const valueLength = payloadLength(record.value);
-    const bodyBytes = this.#bodyBytes(record, keyLength, valueLength);
+    const bodyBytes =
+      overheadBytes(record, timestampDelta, offsetDelta) +
+      payloadBytes(keyLength) +
+      payloadBytes(valueLength);
     const recordBytes = varintBytes(bodyBytes) + bodyBytes;
     if (this.#at + recordBytes > limitBytes) return false;
     if (this.#count === 0 && this.#options.deleteHorizonMs === undefined) {
@@ -229,16 +235,6 @@ export class RecordBatchBuilder {
     return (record.offset ?? this.#nextOffset) - this.#baseOffset;
   }
 
-  #bodyBytes(record: RecordToWrite, keyLength: number, valueLength: number): number {
-    const headers = record.headers ?? NO_HEADERS;
-    let bytes = 1 + varlongBytes(this.#timestampDelta(record));
-    bytes += varintBytes(this.#offsetDelta(record));
-    bytes += payloadBytes(keyLength) + payloadBytes(valueLength) + varintBytes(headers.length);
-    for (const { key, value } of headers)
-      bytes += payloadBytes(payloadLength(key)) + payloadBytes(payloadLength(value));
-    return bytes;
-  }
-
   #reserve(moreBytes: number): void {
     const needed = this.#at + moreBytes;
     if (needed <= this.#bytes.length) return;
@@ -247,6 +243,15 @@ export class RecordBatchBuilder {
     this.#bytes = grown;
     this.#buffer = asBuffer(grown);
   }
+}
+
+/** Bytes of a record's body without its key and value. */
+function overheadBytes(record: RecordToWrite, timestampDelta: number, offsetDelta: number): number {
+  const headers = record.headers ?? NO_HEADERS;
+  let bytes = 1 + varlongBytes(timestampDelta) + varintBytes(offsetDelta);
+  for (const { key, value } of headers)
+    bytes += payloadBytes(payloadLength(key)) + payloadBytes(payloadLength(value));
+  return bytes + varintBytes(headers.length);
 }
 
 function attributesOf(options: BatchOptions): number {
