@@ -8,17 +8,18 @@ export type {
   ConfigValue,
   ConfigValues,
 } from "./config-definition.ts";
-export { camelCase, formatDouble, parseConfigValue, toConfigValues } from "./config-value.ts";
-export type { AnyConfigValue } from "./config-rule.ts";
-export type { ParsedConfigValue } from "./config-value.ts";
-export { ConfigError, wrongValue } from "./config-error.ts";
-export type { ConfigProblem } from "./config-error.ts";
+export { camelCase, formatDouble, parseConfigValue, toConfigValues } from "@naru/runtime";
+export type { AnyConfigValue } from "@naru/runtime";
+export type { ParsedConfigValue } from "@naru/runtime";
+export { ConfigError, wrongValue } from "@naru/protocol";
+export type { ConfigProblem } from "@naru/protocol";
+export { decodeText, toUtf8 } from "./decode-text.ts";
 export { parseDuration, parseIsoDuration } from "./duration.ts";
-export { nearestKey } from "./nearest-key.ts";
+export { nearestKey, suggestKey } from "./nearest-key.ts";
 export { parseProperties } from "./properties.ts";
 export type { Property } from "./properties.ts";
-export { judgeSetting } from "./judge-setting.ts";
-export type { ConfigEntry, SettingFinding } from "./judge-setting.ts";
+export { judgeSetting } from "./validate-setting.ts";
+export type { ConfigEntry, SettingFinding } from "./validate-setting.ts";
 export type { ConfigOptions } from "./option-types.ts";
 export { optionsInterface } from "./options-interface.ts";
 export { readOptions } from "./read-options.ts";
@@ -27,4 +28,4 @@ export { judgeProperties, readProperties } from "./read-properties.ts";
 export type { JudgedProperties, ReadProperties } from "./read-properties.ts";
 export { referenceTable, stateLegend } from "./reference-table.ts";
 export type { ReferenceColumn } from "./reference-table.ts";
-export { notServed } from "./served-values.ts";
+export { notServed } from "./supported-values.ts";

@@ -1,4 +1,4 @@
-/** A known key that a misspelt one may have meant; undefined when none is close. */
+/** Returns the known key closest to a misspelled one, or undefined if none is close. */
 export function nearestKey(key: string, known: Iterable<string>): string | undefined {
   let nearest: string | undefined;
   // One wrong letter in five counts as a typing error; more is another word.
@@ -11,6 +11,27 @@ export function nearestKey(key: string, known: Iterable<string>): string | undef
     allowed = distance;
   }
   return nearest;
+}
+
+/**
+ * Returns a key to suggest for an unknown one: a near spelling, the same words in another order,
+ * the plural, or the key with one more word. Unlike `nearestKey`, a result does not prove a typo.
+ */
+export function suggestKey(key: string, known: Iterable<string>): string | undefined {
+  const candidates = [...known];
+  const words = wordsOf(key);
+  const find = (matches: (other: string[]) => boolean): string | undefined =>
+    candidates.find((candidate) => matches(wordsOf(candidate)));
+  return (
+    nearestKey(key, candidates) ??
+    find((other) => other.toSorted().join() === words.toSorted().join()) ??
+    find((other) => other.join() === `${words.join()}s`) ??
+    find((other) => other.slice(0, -1).join() === words.join())
+  );
+}
+
+function wordsOf(key: string): string[] {
+  return key.split(/[._-]|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
 }
 
 /** How many letters must be changed, added or left out to make one text of the other. */

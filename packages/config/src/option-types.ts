@@ -20,8 +20,8 @@ type ConfigOption<Definition extends ConfigDefinition> = Definition["type"] exte
     : NonNullable<ConfigValue<Definition>>;
 
 /**
- * What a user may set in code: the keys of a table that have effect, in camel case, none of them
- * needed. A list may be a text with commas, as in a file.
+ * The options that can be set in code: the table's effective keys in camel case, all optional. A
+ * list can be a comma-separated string, as in a file.
  */
 export type ConfigOptions<Table extends ConfigTable> = {
   readonly [

@@ -1,5 +1,5 @@
 import type { ConfigDefinition, ConfigTable, ConfigType } from "./config-definition.ts";
-import { camelCase } from "./config-value.ts";
+import { camelCase } from "@naru/runtime";
 
 /**
  * The source of an interface with the same options as `ConfigOptions`. An editor shows of each one

@@ -11,6 +11,8 @@
  * A key without a separator has an empty value. A key given twice stands twice in the result, in
  * order: the reader decides (Java, and we, let the last one win).
  */
+import { rejectNul } from "./decode-text.ts";
+
 export interface Property {
   readonly key: string;
   readonly value: string;
@@ -20,6 +22,7 @@ export interface Property {
 
 /** Reads a properties file; a wrong `\u` escape throws with its line. */
 export function parseProperties(text: string): Property[] {
+  rejectNul(text, "The properties file");
   return logicalLines(text.replace(/^\uFEFF/, "")).map(({ content, line }) => {
     const keyEnd = endOfKey(content);
     const separator = /^[ \t\f]*[=:]?[ \t\f]*/.exec(content.slice(keyEnd))?.[0] ?? "";

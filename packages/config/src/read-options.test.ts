@@ -54,16 +54,16 @@ describe("options given in code", () => {
         "configuration: found 5 problems.",
         "  producer options: Invalid value -1 for configuration lingerMs: Value must be at least 0",
         "  producer options: Invalid value 1.5 for configuration requestTimeoutMs: Not a number of type INT",
-        "  producer options: lingerMS is no option here. Did you mean lingerMs?",
+        "  producer options: lingerMS is not a known option. Did you mean lingerMs?",
         "  producer options: acks: found an object, expected a value of type string.",
-        "  producer options: constructor is no option here.",
+        "  producer options: constructor is not a known option.",
       ].join("\n"),
     );
     assert.match(
       problemsOf({ "linger.ms": 5 }),
-      /linger\.ms is no option here\. Did you mean lingerMs\?/,
+      /linger\.ms is not a known option\. Did you mean lingerMs\?/,
     );
-    assert.match(problemsOf({ configProviders: ["a"] }), /configProviders is not served yet/);
+    assert.match(problemsOf({ configProviders: ["a"] }), /configProviders is not supported yet/);
   });
 
   test("are noted when they have no effect", () => {

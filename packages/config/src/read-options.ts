@@ -1,8 +1,8 @@
 import type { ConfigDefinition, ConfigTable, ConfigValues } from "./config-definition.ts";
-import { ConfigError } from "./config-error.ts";
-import { camelCase, toConfigValues } from "./config-value.ts";
-import { judgeSetting, type SettingFinding } from "./judge-setting.ts";
-import { nearestKey } from "./nearest-key.ts";
+import { ConfigError } from "@naru/protocol";
+import { camelCase, toConfigValues } from "@naru/runtime";
+import { judgeSetting, type SettingFinding } from "./validate-setting.ts";
+import { suggestKey } from "./nearest-key.ts";
 
 /** A rule that looks at more than one value. */
 export interface ConfigCheck<Values> {
@@ -92,11 +92,11 @@ function textOf(value: unknown): string | undefined {
 
 function kindOf(value: unknown): string {
   if (value === null) return "null";
-  if (Array.isArray(value)) return "a list of other things than texts";
+  if (Array.isArray(value)) return "a list with items that are not strings";
   return typeof value === "object" ? "an object" : `a ${typeof value}`;
 }
 
 function unknownOption(name: string, known: Iterable<string>): string {
-  const nearest = nearestKey(name, known);
-  return `${name} is no option here.${nearest === undefined ? "" : ` Did you mean ${nearest}?`}`;
+  const nearest = suggestKey(name, known);
+  return `${name} is not a known option.${nearest === undefined ? "" : ` Did you mean ${nearest}?`}`;
 }

@@ -37,7 +37,7 @@ describe("a file of a Java client", () => {
         "  client.properties line 1: linger.msec is not a configuration of Kafka. Did you mean linger.ms?",
         "  client.properties line 2: Invalid value 2 for configuration acks: String must be one of: all, -1, 0, 1",
         "  client.properties line 3: Invalid value brotli for configuration compression.type: " +
-          "It is not served yet. Served now: none, gzip",
+          "It is not supported yet. Supported values: none, gzip",
       ].join("\n"),
     });
   });

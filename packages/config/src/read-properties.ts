@@ -1,8 +1,8 @@
 import type { ConfigTable } from "./config-definition.ts";
-import { ConfigError, type ConfigProblem } from "./config-error.ts";
-import { camelCase, parseConfigValue } from "./config-value.ts";
-import { judgeSetting, type ConfigEntry, type SettingFinding } from "./judge-setting.ts";
-import { nearestKey } from "./nearest-key.ts";
+import { ConfigError, type ConfigProblem } from "@naru/protocol";
+import { camelCase, parseConfigValue } from "@naru/runtime";
+import { judgeSetting, type ConfigEntry, type SettingFinding } from "./validate-setting.ts";
+import { nearestKey, suggestKey } from "./nearest-key.ts";
 import type { ConfigOptions } from "./option-types.ts";
 
 /** The options from a properties file, in the form in which code has them. */
@@ -20,7 +20,7 @@ export interface JudgedProperties<Table extends ConfigTable> extends ReadPropert
   readonly problems: readonly ConfigProblem[];
 }
 
-/** As `judgeProperties`; throws a ConfigError that names all that is wrong, each with its place. */
+/** Like `judgeProperties`, but throws a ConfigError that lists every error with its location. */
 export function readProperties<const Table extends ConfigTable>(
   table: Table,
   entries: readonly ConfigEntry[],
@@ -31,9 +31,8 @@ export function readProperties<const Table extends ConfigTable>(
 }
 
 /**
- * Turns settings under Kafka's names into options; of a key that was set twice the last one counts.
- * A key that resembles a known one counts as misspelt; any other unknown one is another program's,
- * and noted.
+ * Converts settings under Kafka's names to options. If a key is set twice, the last value wins. An
+ * unknown key that resembles a known one is an error. Other unknown keys produce a note.
  */
 export function judgeProperties<const Table extends ConfigTable>(
   table: Table,
@@ -57,7 +56,11 @@ export function judgeProperties<const Table extends ConfigTable>(
 
 function judgeUnknown({ key, source }: ConfigEntry, table: ConfigTable): SettingFinding {
   const nearest = nearestKey(key, Object.keys(table));
-  if (nearest === undefined) return { note: `${source}: ${key} is not known here and is ignored.` };
+  if (nearest === undefined) {
+    const related = suggestKey(key, Object.keys(table));
+    const hint = related === undefined ? "" : ` Did you mean ${related}?`;
+    return { note: `${source}: ${key} is not known here and is ignored.${hint}` };
+  }
   const problem = `${key} is not a configuration of Kafka. Did you mean ${nearest}?`;
   return { problem: { key, source, problem } };
 }

@@ -10,9 +10,11 @@ const stateWords: Readonly<Record<ConfigState, string>> = {
 export const stateLegend: readonly string[] = [
   "| state | meaning |",
   "|---|---|",
-  "| has effect | The setting does what it says. |",
-  "| does not apply | Accepted, so that a file written for Kafka can be used. It changes nothing here, and the log says so. |",
-  "| not yet | Refused by name when set to other than its default. |",
+  "| has effect | Supported. The setting works as described. |",
+  "| does not apply | Accepted so that Kafka configuration files work. Naru ignores " +
+    "the setting and logs that it does. |",
+  "| not yet | Not supported yet. Any value other than the default is rejected with an " +
+    "error that names the key. |",
 ];
 
 /** One more column, before the meaning. */

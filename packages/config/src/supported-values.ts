@@ -1,10 +1,10 @@
 import type { ConfigDefinition } from "./config-definition.ts";
-import { parseConfigValue } from "./config-value.ts";
+import { parseConfigValue } from "@naru/runtime";
 
 /**
- * The error for a value that Kafka accepts and this version does not serve; undefined for any
- * other. Checked when a value is set (file, create, alter) and not when records are read: a data
- * folder with such a value still opens.
+ * Returns the error for a value that Kafka accepts but Naru does not support, otherwise undefined.
+ * It is checked only when a value is set (file, create, alter), so a data directory that contains
+ * such a value still opens.
  */
 export function notServed(
   key: string,
@@ -14,24 +14,24 @@ export function notServed(
   const { state, doc, notYetValues, type } = definition;
   if (state === "not-yet" && text !== defaultText(key, definition)) {
     const found = type === "password" ? "a value" : `'${text}'`;
-    return `Configuration ${key} is not served yet: found ${found}, expected it unset. ${doc}`;
+    return `Configuration ${key} is not supported yet: found ${found}, expected it unset. ${doc}`;
   }
   const refused = text.split(",").find((item) => notYetValues?.includes(item));
   if (refused === undefined) return undefined;
   const served = servedValues(definition).filter((value) => !notYetValues?.includes(value));
   return (
-    `Invalid value ${refused} for configuration ${key}: It is not served yet. ` +
-    `Served now: ${served.join(", ")}`
+    `Invalid value ${refused} for configuration ${key}: It is not supported yet. ` +
+    `Supported values: ${served.join(", ")}`
   );
 }
 
-/** All values that are listed; of a number's, the default alone. */
+/** Returns all listed values. For a number, returns only the default. */
 function servedValues({ valid, default: text }: ConfigDefinition): readonly string[] {
   if (valid?.kind === "one-of" || valid?.kind === "list-of") return valid.values;
   return text === null ? [] : [text];
 }
 
-/** The default as Kafka writes it once it has read it. */
+/** Returns the default in Kafka's normalized form. */
 function defaultText(key: string, definition: ConfigDefinition): string | null {
   if (definition.default === null) return null;
   const parsed = parseConfigValue(key, definition, definition.default);

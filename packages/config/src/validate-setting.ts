@@ -1,13 +1,13 @@
 import type { ConfigDefinition } from "./config-definition.ts";
-import type { ConfigProblem } from "./config-error.ts";
-import { parseConfigValue } from "./config-value.ts";
-import { notServed } from "./served-values.ts";
+import type { ConfigProblem } from "@naru/protocol";
+import { parseConfigValue } from "@naru/runtime";
+import { notServed } from "./supported-values.ts";
 
 /** One setting from a user. */
 export interface ConfigEntry {
   readonly key: string;
   readonly value: string;
-  /** The place to look at when it is wrong: `server.properties line 12`, `--set`. */
+  /** The origin to name in an error: `server.properties line 12`, `--set`. */
   readonly source: string;
 }
 
@@ -18,7 +18,7 @@ export interface SettingFinding {
   readonly note?: string;
 }
 
-/** Checks one setting against its definition: type, rule, and whether it is served. */
+/** Validates one setting against its definition: its type, its rule and whether it is supported. */
 export function judgeSetting(entry: ConfigEntry, definition: ConfigDefinition): SettingFinding {
   const { key, value, source } = entry;
   const parsed = parseConfigValue(key, definition, value);

@@ -16,10 +16,10 @@ export function apiCall<RequestDraft, Response>(
   return { api, encode, decode };
 }
 
-/** The versions that a broker serves, by api key. */
+/** The versions that a broker supports, by API key. */
 export type BrokerVersions = ReadonlyMap<number, { readonly min: number; readonly max: number }>;
 
-/** The newest version that both sides speak; undefined when there is none. */
+/** Returns the highest version that both sides support, or undefined if there is none. */
 export function chooseVersion(api: ApiDefinition, versions: BrokerVersions): number | undefined {
   const broker = versions.get(api.key);
   if (broker === undefined) return undefined;

@@ -5,6 +5,7 @@ import {
   apis,
   ClosedError,
   ConnectionError,
+  isConnectionError,
   isProtocolError,
   ProtocolError,
   Reader,
@@ -20,7 +21,7 @@ import { decodeResponseHeader } from "@naru/protocol/messages/response-header";
 import { chooseVersion, type ApiCall, type BrokerVersions } from "./api-call.ts";
 import { FrameCollector } from "./frame-collector.ts";
 import { RequestQueue, type RequestWatch, type SentRequest } from "./request-queue.ts";
-import { logIn, type Ask } from "./sasl/log-in.ts";
+import { authenticate, type SendRequest } from "./sasl/authenticate.ts";
 import type { CustomLogin, SaslOptions } from "./sasl/sasl-options.ts";
 
 export interface BrokerAddress {
@@ -31,20 +32,24 @@ export interface BrokerAddress {
 export interface ConnectionOptions {
   readonly runtime: Runtime;
   readonly clientId: string;
-  /** Until bytes can be sent, the beginning of TLS included. */
+  /** Maximum time to establish the connection, including the TLS handshake. */
   readonly connectTimeoutMs: number;
   readonly requestTimeoutMs: number;
   /** Encrypts the connection: `security.protocol` SSL or SASL_SSL. */
   readonly tls?: TlsOptions | undefined;
-  /** Logs in, and again before the session ends: `security.protocol` SASL_PLAINTEXT or SASL_SSL. */
+  /**
+   * Authenticates, and re-authenticates before the session expires (SASL_PLAINTEXT or SASL_SSL).
+   */
   readonly sasl?: SaslOptions | CustomLogin | undefined;
-  /** How long a whole login may take. Default: only each of its requests has a limit. */
+  /** Limit of a whole authentication. Default: `connectTimeoutMs` plus `requestTimeoutMs`. */
   readonly loginTimeoutMs?: number | undefined;
-  /** How long before its end a session is renewed. Default: after 85 to 95 % of its life. */
+  /** How long before expiry a session is renewed. Default: after 85% to 95% of its lifetime. */
   readonly renewLoginBeforeMs?: number | undefined;
   /** Requests beyond this number wait until earlier ones are answered. Default: no limit. */
   readonly maxInFlightRequests?: number | undefined;
   readonly watch?: RequestWatch | undefined;
+  /** Called when a request timeout has closed the connection. */
+  readonly onRequestTimeout?: ((address: BrokerAddress) => void) | undefined;
 }
 
 interface RequestOptions {
@@ -61,7 +66,7 @@ interface RequestOptions {
 /** A session is renewed after 85 to 95 % of its life, as by Java's client (KIP-368). */
 const RENEWAL = { earliest: 0.85, spread: 0.1 };
 
-/** A request was answered, or was not: told on `node:diagnostics_channel`. */
+/** Published on `node:diagnostics_channel` when a request succeeds or fails. */
 export interface RequestMessage {
   /** host:port */
   readonly broker: string;
@@ -89,9 +94,9 @@ interface Waiting {
 const writer = new Writer();
 
 /**
- * One connection to one broker. Requests go out as they come and are answered in the same order; a
- * request that is not answered in time ends the connection, as in Kafka's clients, because later
- * responses would wait behind the lost one.
+ * A connection to one broker. Requests are pipelined, and responses arrive in the same order. As in
+ * Kafka's clients, a request timeout closes the connection, because later responses would be
+ * blocked behind the missing one.
  */
 export class BrokerConnection implements Receiver {
   readonly address: BrokerAddress;
@@ -107,11 +112,12 @@ export class BrokerConnection implements Receiver {
   #endLogin: ((error: Error) => void) | undefined;
   /** Whether the broker has answered a request that needs a login, where one is required. */
   #isServed = false;
+  #hasAuthenticated = false;
   #renewAtMs = Number.POSITIVE_INFINITY;
   /** Until then the broker reads nothing more: this client is over its quota (KIP-219). */
   #throttledUntilMs = Number.NEGATIVE_INFINITY;
   #error: Error | undefined;
-  /** The versions that the broker serves; empty until ApiVersions has been answered. */
+  /** The versions that the broker supports. Empty until the ApiVersions response arrives. */
   versions: BrokerVersions = new Map();
 
   private constructor(address: BrokerAddress, options: ConnectionOptions) {
@@ -139,7 +145,7 @@ export class BrokerConnection implements Receiver {
       );
     } catch (error) {
       signal?.throwIfAborted();
-      const expected = "no connection, expected a Kafka broker there.";
+      const expected = "could not connect. Check that a Kafka broker is listening at this address.";
       throw brokenBy(error, connection.#name, `${expected} ${messageOf(error)}`);
     }
     return connection;
@@ -149,17 +155,17 @@ export class BrokerConnection implements Receiver {
     return this.#error === undefined;
   }
 
-  /** Whether it was given up because the broker did not answer in time. */
+  /** Whether the connection was closed because a request timed out. */
   get hasTimedOut(): boolean {
     return this.#error?.name === "TimeoutError";
   }
 
-  /** Whether no request waits for its response. */
+  /** Whether no request is waiting for a response. */
   get isIdle(): boolean {
     return this.#waiting.size === 0;
   }
 
-  /** Sends a request in the newest version that both sides speak, or in `options.version`. */
+  /** Sends a request in the highest version that both sides support, or in `options.version`. */
   request<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
@@ -215,12 +221,13 @@ export class BrokerConnection implements Receiver {
   }
 
   /**
-   * Logs in if the options have credentials. Requests wait meanwhile. Rejects without a retry when
-   * the broker refuses. Later logins happen by themselves, with the first request near a session's
-   * end.
+   * Authenticates if the options have credentials. Other requests wait meanwhile. The first request
+   * near the end of a session starts a re-authentication.
    */
   async logIn(): Promise<void> {
-    const { sasl, runtime, loginTimeoutMs, renewLoginBeforeMs = Infinity } = this.#options;
+    const { sasl, runtime, connectTimeoutMs, requestTimeoutMs } = this.#options;
+    const { loginTimeoutMs = connectTimeoutMs + requestTimeoutMs } = this.#options;
+    const { renewLoginBeforeMs = Infinity } = this.#options;
     if (sasl === undefined) return;
     this.#renewAtMs = Number.POSITIVE_INFINITY;
     const held: Uint8Array[][] = [];
@@ -228,28 +235,41 @@ export class BrokerConnection implements Receiver {
     const beganMs = runtime.clock.monotonicMs();
     const late = (): void =>
       this.#fail(
-        new TimeoutError(`${this.#name}: the login did not end within ${loginTimeoutMs} ms.`),
+        new TimeoutError(
+          `${this.#name}: authentication did not complete within ${loginTimeoutMs} ms.`,
+        ),
       );
-    const timer =
-      loginTimeoutMs === undefined ? undefined : runtime.clock.schedule(loginTimeoutMs, late);
+    const timer = runtime.clock.schedule(loginTimeoutMs, late);
     try {
       const sessionMs = await new Promise<number>((resolve, reject) => {
         this.#endLogin = reject;
-        const ask: Ask = (call, request) => this.request(call, request, { isLogin: true });
-        logIn(sasl, runtime, ask, this.address).then(resolve, reject);
+        const ask: SendRequest = (call, request) => this.request(call, request, { isLogin: true });
+        authenticate(sasl, runtime, ask, this.address).then(resolve, reject);
       });
       const life = RENEWAL.earliest + runtime.random.next() * RENEWAL.spread;
       const usedMs =
         renewLoginBeforeMs >= sessionMs ? sessionMs * life : sessionMs - renewLoginBeforeMs;
       if (sessionMs > 0) this.#renewAtMs = beganMs + usedMs;
     } catch (error) {
-      this.#fail(this.#named(error));
+      this.#fail(this.#authenticationError(error));
       throw this.#error;
     } finally {
-      timer?.cancel();
+      timer.cancel();
     }
+    this.#hasAuthenticated = true;
     this.#held = undefined;
     for (const chunks of held) this.#connection?.write(chunks);
+  }
+
+  /**
+   * A failed re-authentication proves nothing about the credentials: a broker also rejects a valid
+   * one whose principal has changed. The authentication on the next connection decides.
+   */
+  #authenticationError(cause: unknown): Error {
+    if (!this.#hasAuthenticated && !isConnectionError(cause)) return this.#named(cause);
+    const what = this.#hasAuthenticated ? "re-authentication failed: " : "";
+    const broker = this.#name;
+    return new ConnectionError(`${broker}: ${what}${messageOf(cause)}`, { cause, broker });
   }
 
   #sentRequest(
@@ -286,7 +306,7 @@ export class BrokerConnection implements Receiver {
   }
 
   close(): void {
-    this.#fail(new ClosedError(`${this.#name}: the connection was closed by its owner.`));
+    this.#fail(new ClosedError(`${this.#name}: the connection was closed by the client.`));
   }
 
   receiveInto(): Uint8Array | undefined {
@@ -320,9 +340,12 @@ export class BrokerConnection implements Receiver {
   #whyEnded(): string {
     const [first] = this.#waiting.values();
     if (first === undefined || this.#isServed || this.#options.sasl !== undefined) {
-      return "the broker ended the connection.";
+      return "the broker closed the connection.";
     }
-    return `the broker ended the connection instead of answering ${first.name}: it may ask for a login (sasl) or for TLS.`;
+    return (
+      `the broker closed the connection without responding to ${first.name}. The listener ` +
+      "may require authentication (sasl) or TLS."
+    );
   }
 
   get #name(): string {
@@ -370,7 +393,7 @@ export class BrokerConnection implements Receiver {
     const correlationId = decodeResponseHeader(new Reader(frame), 0).correlationId;
     const waiting = this.#waiting.get(correlationId);
     if (waiting === undefined) {
-      throw new RangeError(`an answer to request ${correlationId}, which nobody waits for`);
+      throw new RangeError(`a response to request ${correlationId}, which is not in flight`);
     }
     decodeResponseHeader(reader, waiting.headerVersion);
     this.#waiting.delete(correlationId);
@@ -402,12 +425,13 @@ export class BrokerConnection implements Receiver {
       return;
     }
     const error = new TimeoutError(
-      `${this.#name}: ${waiting.name} was not answered within ${timeoutMs} ms. The connection is given up.`,
+      `${this.#name}: ${waiting.name} timed out after ${timeoutMs} ms. Closing the connection.`,
       { broker: this.#name },
     );
     const { sent: request } = waiting;
     this.#fail(request === undefined ? error : Object.assign(error, { request }));
     if (request !== undefined) this.#options.watch?.timedOut(request);
+    this.#options.onRequestTimeout?.(this.address);
   }
 
   #fail(error: Error): void {
@@ -425,11 +449,13 @@ export class BrokerConnection implements Receiver {
   #unsupported(call: ApiCall<never, unknown>): Error {
     const { name, minVersion, maxStableVersion } = call.api;
     const served = this.versions.get(call.api.key);
-    const found = served === undefined ? "does not serve it" : `serves ${served.min}-${served.max}`;
+    const found =
+      served === undefined ? "does not support it" : `supports ${served.min}-${served.max}`;
     return new ProtocolError(
       "UNSUPPORTED_VERSION",
-      `${this.#name}: ${name} is spoken here in versions ${minVersion}-${maxStableVersion}, and the ` +
-        `broker ${found}. Nothing was sent.`,
+      `${this.#name}: this client supports ${name} versions ` +
+        `${minVersion}-${maxStableVersion}, but the broker ${found}. The request was not ` +
+        "sent.",
       { broker: this.#name },
     );
   }

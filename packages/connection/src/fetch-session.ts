@@ -53,26 +53,26 @@ export class FetchSession {
     };
   }
 
-  /** The broker has taken the request; it may have refused to keep a session. */
+  /** Handles a fetch response. The broker may have declined to create a session. */
   answered({ sessionId }: FetchResponse): void {
     this.#sessionId = sessionId;
     if (sessionId === 0) this.#epoch = 0;
     else this.#epoch = this.#epoch === EPOCH_MAX ? 1 : this.#epoch + 1;
   }
 
-  /** The next request is a full one, and has the broker close this session for a new one. */
+  /** Makes the next request a full fetch that closes this session and creates a new one. */
   renew(): void {
     this.#epoch = 0;
   }
 
-  /** Nobody knows what the broker remembers: begin anew. */
+  /** Starts over without a session, because the broker's session state is unknown. */
   reset(): void {
     this.#epoch = 0;
     this.#sessionId = 0;
   }
 }
 
-/** A request without a session, which leaves no trace at the broker. */
+/** Builds a sessionless fetch request, which leaves no state on the broker. */
 export function singleRequest(partitions: readonly FetchedFrom[]): SessionPart {
   return { sessionId: 0, sessionEpoch: -1, topics: byTopic(partitions) };
 }

@@ -54,7 +54,7 @@ export class FrameCollector {
       const [a = 0, b = 0, c = 0, d = 0] = this.#size;
       const size = (a << 24) | (b << 16) | (c << 8) | d;
       if (!this.#hasBegun && isTlsAlert(size)) {
-        throw new NetworkError("this port speaks TLS. Switch TLS on, or use another port.", {
+        throw new NetworkError("this port uses TLS. Enable TLS, or use another port.", {
           code: "TLS",
         });
       }

@@ -7,7 +7,7 @@ export type { FetchedFrom } from "./fetch-session.ts";
 export { FrameCollector } from "./frame-collector.ts";
 export { apiVersionsCall, negotiate, SOFTWARE } from "./negotiate.ts";
 export { openConnection } from "./open-connection.ts";
-export { parseJaasConfig } from "./security/jaas-config.ts";
+export { parseJaasConfig, readJaasConfig } from "./security/jaas-config.ts";
 export type {
   CustomLogin,
   OAuthToken,
@@ -15,7 +15,8 @@ export type {
   SaslOptions,
   TokenLogin,
 } from "./sasl/sasl-options.ts";
-export { securityConfigs, securityOptions } from "./security/security-options.ts";
+export { securityConfigs } from "./security/security-configs.ts";
+export { securityOptions } from "./security/security-options.ts";
 export type { SecurityOptions } from "./security/security-options.ts";
 export { StoreReader } from "./security/stores.ts";
 export type { ReadFile } from "./security/stores.ts";

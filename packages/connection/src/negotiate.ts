@@ -30,10 +30,7 @@ function decodeRefusal(reader: Reader): ApiVersionsResponse {
   }
 }
 
-/**
- * Asks the broker for its versions with ApiVersions, and again in an older version when ours is too
- * new.
- */
+/** Requests the broker's API versions, and falls back to an older ApiVersions if necessary. */
 export async function negotiate(connection: BrokerConnection): Promise<ApiVersionsResponse> {
   let response = await connection.request(apiVersionsCall, SOFTWARE, {
     version: apis.ApiVersions.maxStableVersion,

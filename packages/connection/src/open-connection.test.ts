@@ -35,6 +35,14 @@ test("ApiVersions is asked again in version 0 when its refusal cannot be read", 
   assert.ok((await open()).versions?.has(apis.Metadata.key));
 });
 
+test("a malformed or failed ApiVersions response is retriable", async () => {
+  const { listener, open } = await world();
+  for (const body of ["0000ff", "ffff010000000000"]) {
+    listener.versionsRefusal = Buffer.from(body, "hex");
+    await assert.rejects(open(), { retriable: true, message: /ApiVersions failed/ });
+  }
+});
+
 test("a request without a response is done when it is sent, not while the broker reads nothing", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const accepted: Connection[] = [];
@@ -69,7 +77,8 @@ test("a connection without a login is told that one may be missing", async () =>
   const connection = await open();
   await assert.rejects(sim.run(connection.request(metadataCall, { topics: [] })), {
     code: "CONNECTION_FAILED",
-    message: /instead of answering Metadata: it may ask for a login \(sasl\) or for TLS/,
+    message:
+      /without responding to Metadata\. The listener may require authentication \(sasl\) or TLS/,
   });
 });
 
@@ -121,7 +130,11 @@ describe("a connection that logs in", () => {
     };
     await assert.rejects(open(alice), expected);
     await sim.run(sim.clock.after(9_600));
-    await assert.rejects(sim.run(connection.request(metadataCall, { topics: [] })), expected);
+    // A failed re-authentication is retriable: the next connection decides.
+    await assert.rejects(sim.run(connection.request(metadataCall, { topics: [] })), {
+      retriable: true,
+      message: /^broker:9092: re-authentication failed: .*Invalid username or password/,
+    });
     assert.equal(connection.isOpen, false);
     assert.doesNotMatch(JSON.stringify(connection), /hunter2/);
   });
@@ -129,7 +142,7 @@ describe("a connection that logs in", () => {
   test("gets the broker's mechanisms in the error, or that it accepts no login", async () => {
     const { listener, open } = await world();
     listener.mechanisms = [];
-    await assert.rejects(open(alice), { code: "ILLEGAL_SASL_STATE", message: /takes no login/ });
+    await assert.rejects(open(alice), { code: "ILLEGAL_SASL_STATE", message: /does not use SASL/ });
   });
 });
 
@@ -138,7 +151,7 @@ test("incomplete credentials are refused without asking the broker", async () =>
   const cases: [object, RegExp][] = [
     [{ ...alice, password: undefined }, /sasl\.password is undefined.*environment variable set\?/],
     [{ ...alice, mechanism: "plain" }, /sasl\.mechanism is 'plain', expected one of PLAIN,/],
-    [{ mechanism: "OAUTHBEARER", token: "abc" }, /sasl\.token is no function/],
+    [{ mechanism: "OAUTHBEARER", token: "abc" }, /sasl\.token must be a function/],
   ];
   for (const [sasl, message] of cases) {
     const refused = { code: "SASL_AUTHENTICATION_FAILED", message };
@@ -164,7 +177,7 @@ describe("a login by token", () => {
       message.length > 1
         ? { authBytes: Buffer.from('{"status":"invalid_token"}') }
         : { errorCode: codeOf("SASL_AUTHENTICATION_FAILED"), errorMessage: "invalid_token" };
-    await assert.rejects(open(login), {
+    await assert.rejects(open({ ...login, token: () => token() } as SaslOptions), {
       code: "SASL_AUTHENTICATION_FAILED",
       message: /invalid_token/,
     });
@@ -176,8 +189,43 @@ describe("a login by token", () => {
     const away = (): Promise<never> => Promise.reject(new Error("503"));
     await assert.rejects(open({ mechanism: "OAUTHBEARER", token: away }), {
       retriable: true,
-      message: "OAUTHBEARER: sasl.token gave no token: 503",
+      message: "broker:9092: OAUTHBEARER: sasl.token did not return a token: 503",
     });
+  });
+
+  test("can be retried when the token provider hangs or returns no token", async () => {
+    const { open } = await world();
+    for (const result of [new Promise(() => {}), undefined, { error: "unavailable" }]) {
+      const sasl = { mechanism: "OAUTHBEARER", token: async () => result } as SaslOptions;
+      await assert.rejects(open(sasl), { retriable: true });
+    }
+  });
+
+  test("can be retried when a cached token has expired, but not when a new one is rejected", async () => {
+    const { listener, open } = await world();
+    let value = "first";
+    const sasl = { mechanism: "OAUTHBEARER", token: async () => ({ value }) } as const;
+    await open(sasl);
+    listener.judge = () => ({ errorCode: codeOf("SASL_AUTHENTICATION_FAILED") });
+    await assert.rejects(open(sasl), { retriable: true, message: /no longer accepted/ });
+    value = "second";
+    await assert.rejects(open(sasl), { retriable: false });
+  });
+
+  test("can be retried after a rejection that does not concern the credentials", async () => {
+    const { listener, open } = await world();
+    for (const [error, errorMessage, retriable] of [
+      ["SASL_AUTHENTICATION_FAILED", "[7d0a]: Too many connects", true],
+      ["SASL_AUTHENTICATION_FAILED", "[7d0a]: Session too short", true],
+      ["UNKNOWN_SERVER_ERROR", null, true],
+      ["SASL_AUTHENTICATION_FAILED", "[7d0a]: Access denied", false],
+    ] as const) {
+      listener.judge = () => ({ errorCode: codeOf(error), errorMessage });
+      await assert.rejects(
+        open({ mechanism: "OAUTHBEARER", token: async () => ({ value: "a" }) }),
+        { retriable },
+      );
+    }
   });
 
   test("ends with its connection while the token provider hangs", async () => {
@@ -186,14 +234,13 @@ describe("a login by token", () => {
     const ending = new AbortController();
     sim.clock.schedule(1_000, () => ending.abort());
     const opening = open({ mechanism: "OAUTHBEARER", token }, ending.signal);
-    await assert.rejects(opening, { message: /closed by its owner/ });
+    await assert.rejects(opening, { message: /closed by the client/ });
   });
 
   test("with an invalid token is refused without showing it", async () => {
     const { open } = await world();
     const bad = async (): Promise<{ value: string }> => ({ value: "se cret" });
-    const message =
-      "broker:9092: OAUTHBEARER: found a token that is empty or has characters which no token has.";
+    const message = "broker:9092: OAUTHBEARER: the token is empty or contains invalid characters.";
     await assert.rejects(open({ mechanism: "OAUTHBEARER", token: bad }), { message });
   });
 });

@@ -1,3 +1,5 @@
+import { ConnectionError, errorByCode } from "@naru/protocol";
+import { isErrorNamed } from "@naru/runtime";
 import {
   BrokerConnection,
   type BrokerAddress,
@@ -6,8 +8,8 @@ import {
 import { negotiate } from "./negotiate.ts";
 
 /**
- * Connects, asks for the broker's versions, and logs in if the options have credentials. A signal
- * that aborts meanwhile ends the connection.
+ * Connects, negotiates API versions, and authenticates if the options have credentials. Aborting
+ * the signal during setup closes the connection.
  */
 export async function openConnection(
   address: BrokerAddress,
@@ -19,7 +21,7 @@ export async function openConnection(
   signal?.addEventListener("abort", onAbort);
   try {
     signal?.throwIfAborted();
-    await negotiate(connection);
+    await learnVersions(connection);
     await connection.logIn();
     return connection;
   } catch (error) {
@@ -28,4 +30,15 @@ export async function openConnection(
   } finally {
     signal?.removeEventListener("abort", onAbort);
   }
+}
+
+/** A malformed response or an error code is retriable: a proxy or a broker may be starting. */
+async function learnVersions(connection: BrokerConnection): Promise<void> {
+  const broker = `${connection.address.host}:${connection.address.port}`;
+  const failure = (reason: string, cause?: Error): Error =>
+    new ConnectionError(`${broker}: ApiVersions failed: ${reason}`, { cause, broker });
+  const { errorCode } = await negotiate(connection).catch((error: unknown) => {
+    throw isErrorNamed(error, "DecodeError") ? failure(error.message, error) : error;
+  });
+  if (errorCode !== 0) throw failure(`the broker returned ${errorByCode(errorCode)}.`);
 }

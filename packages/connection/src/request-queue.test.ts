@@ -56,5 +56,5 @@ test("a custom login is renewed renewLoginBeforeMs before its end, also past a f
 
 test("a login that hangs fails after loginTimeoutMs", async () => {
   const sasl = { mechanism: "OWN", converse: () => new Promise<void>(() => {}) };
-  await assert.rejects(open({ sasl, loginTimeoutMs: 500 }), /did not end within 500 ms/);
+  await assert.rejects(open({ sasl, loginTimeoutMs: 500 }), /did not complete within 500 ms/);
 });

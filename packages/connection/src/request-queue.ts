@@ -1,6 +1,6 @@
 import { Fifo } from "@naru/runtime";
 
-/** A request as it left. Times are milliseconds since 1970. */
+/** A sent request. Times are milliseconds since the epoch. */
 export interface SentRequest {
   /** host:port */
   readonly broker: string;
@@ -13,7 +13,7 @@ export interface SentRequest {
   readonly sentAtMs: number;
 }
 
-/** Is told of the requests of one client. Its methods must not throw. */
+/** Observes the requests of one client. Its methods must not throw. */
 export interface RequestWatch {
   /** `responseBytes` is 0 for a Produce with acks=0. */
   answered(request: SentRequest, responseBytes: number): void;

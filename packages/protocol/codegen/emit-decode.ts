@@ -6,6 +6,7 @@ import {
   defaultExpression,
   elementBytesExpression,
   fieldPath,
+  hasExactProducerId,
   isNullable,
   localName,
   structTypeName,
@@ -30,6 +31,7 @@ export function emitDecode(plan: PlannedStruct): string {
   body.push(text);
   const names = plan.fields.map((field) => {
     const local = localName(field);
+    if (hasExactProducerId(field, plan)) return `...producerIdFields(${local})`;
     return local === field.name ? field.name : `${field.name}: ${local}`;
   });
   if (plan.keepsTags) names.push("unknownTaggedFields");
@@ -109,6 +111,7 @@ function readCall(field: Field, plan: PlannedStruct, nullable: boolean): string 
     const present = field.tag === undefined ? `isPresent(${name})` : `uvarint(${name}) > 0`;
     return nullable ? `reader.${present} ? ${decode} : null` : decode;
   }
+  if (hasExactProducerId(field, plan)) return `reader.int64Wide(${name})`;
   return primitiveCall(field, name, flexible, nullable);
 }
 

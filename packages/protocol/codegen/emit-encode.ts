@@ -10,6 +10,7 @@ import {
   structTypeName,
   versionIn,
   versionNotIn,
+  takesBigint,
   type PlannedStruct,
 } from "./plan.ts";
 import { covers, intersect, type Field, type Versions } from "./schema.ts";
@@ -145,7 +146,7 @@ function writeCall(field: Field, plan: PlannedStruct, value: string, nullable: b
     case "records":
       return `writer.${nullable ? "nullableRecords" : "records"}(${value}, ${flexible});`;
     case "int64":
-      return `writer.${int64Method(field)}(${value});`;
+      return `writer.${takesBigint(field, plan) ? "int64Wide" : int64Method(field)}(${value});`;
     default:
       return `writer.${primitive}(${value});`;
   }

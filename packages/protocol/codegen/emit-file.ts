@@ -16,6 +16,7 @@ const sources: readonly (readonly [file: string, names: readonly string[], types
   ["empty-bytes", ["EMPTY_BYTES"], false],
   ["messages-errors", ["checkVersion", "nullField", "unsupportedField"], false],
   ["field-limits", ["INT64_MAX_SENTINEL"], false],
+  ["producer-id", ["producerIdFields"], false],
   ["reader", ["Reader"], true],
   [
     "reader-arrays",

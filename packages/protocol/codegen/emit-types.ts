@@ -1,10 +1,12 @@
 /** Interfaces: what a decoder returns, and the draft that an encoder takes. */
 import {
   defaultExpression,
+  hasExactProducerId,
   isDefaultExpression,
   isNullable,
   isOptional,
   structTypeName,
+  takesBigint,
   type PlannedStruct,
 } from "./plan.ts";
 import { covers, intersect, type Field, type Versions } from "./schema.ts";
@@ -15,6 +17,10 @@ export function emitInterface(plan: PlannedStruct): string {
     const doc = fieldDoc(field, plan);
     return `${doc}${field.name}: ${fieldType(field, plan, "")};`;
   });
+  if (plan.fields.some((field) => hasExactProducerId(field, plan))) {
+    lines.push("/** Set only if the id is beyond 2^53, where `producerId` is rounded. */");
+    lines.push("exactProducerId?: bigint;");
+  }
   if (plan.keepsTags) lines.push("unknownTaggedFields: readonly UnknownTaggedField[];");
   return declare(plan, plan.typeName, messageDoc(plan), lines);
 }
@@ -95,6 +101,7 @@ export function fieldType(field: Field, plan: PlannedStruct, suffix: "" | "Draft
 function elementType(field: Field, plan: PlannedStruct, suffix: "" | "Draft"): string {
   if ("struct" in field.type) return structTypeName(plan, field) + suffix;
   if (field.opaque) return "bigint";
+  if (suffix === "Draft" && takesBigint(field, plan)) return "(number | bigint)";
   switch (field.type.primitive) {
     case "bool":
       return "boolean";

@@ -233,3 +233,13 @@ function structBytes(struct: Struct, message: Message, version: number): number 
   }
   return bytes;
 }
+
+/** Whether a field of a draft is a producer id on the wire, which may be given as a bigint. */
+export function takesBigint(field: Field, { message }: PlannedStruct): boolean {
+  return field.entity === "producerId" && ["request", "response"].includes(message.kind);
+}
+
+/** Whether a decoded field is accompanied by `exactProducerId` when it is beyond 2^53. */
+export function hasExactProducerId(field: Field, { message }: PlannedStruct): boolean {
+  return field.name === "producerId" && message.kind === "response";
+}

@@ -1,4 +1,4 @@
-import { NaruError, type NaruErrorOptions } from "@naru/protocol";
+import { NaruError, type NaruErrorOptions } from "./error-classes.ts";
 
 /** One wrong setting: its key, its source, and the problem. */
 export interface ConfigProblem {

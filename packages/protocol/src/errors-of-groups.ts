@@ -5,52 +5,52 @@ export const groupErrors = {
   OFFSET_METADATA_TOO_LARGE: {
     code: 12,
     retriable: false,
-    description: "The text committed with an offset is longer than offset.metadata.max.bytes.",
+    description: "The metadata of a committed offset is longer than offset.metadata.max.bytes.",
   },
   COORDINATOR_LOAD_IN_PROGRESS: {
     code: 14,
     retriable: true,
-    description: "The coordinator is still reading its state from the log.",
+    description: "The coordinator is still loading its state from the log.",
   },
   COORDINATOR_NOT_AVAILABLE: {
     code: 15,
     retriable: true,
-    description: "No broker can act as coordinator at the moment.",
+    description: "No broker is currently available as coordinator.",
   },
   NOT_COORDINATOR: {
     code: 16,
     retriable: true,
-    description: "This broker does not coordinate the group or the transactional id.",
+    description: "This broker is not the coordinator for the group or transactional ID.",
   },
   ILLEGAL_GENERATION: {
     code: 22,
     retriable: false,
-    description: "The member speaks of a generation that is not the group's.",
+    description: "The member's generation does not match the group's current generation.",
   },
   INCONSISTENT_GROUP_PROTOCOL: {
     code: 23,
     retriable: false,
-    description: "The member supports no protocol that all the others support, too.",
+    description: "The member has no protocol in common with the other members of the group.",
   },
   INVALID_GROUP_ID: {
     code: 24,
     retriable: false,
-    description: "The group id is empty or is not allowed.",
+    description: "The group ID is empty or invalid.",
   },
   UNKNOWN_MEMBER_ID: {
     code: 25,
     retriable: false,
-    description: "The group has no such member; it was removed or never joined.",
+    description: "The member is not in the group. It was removed or never joined.",
   },
   INVALID_SESSION_TIMEOUT: {
     code: 26,
     retriable: false,
-    description: "The session time-out is outside the range that the broker allows.",
+    description: "The session timeout is outside the range that the broker allows.",
   },
   REBALANCE_IN_PROGRESS: {
     code: 27,
     retriable: false,
-    description: "The group is rebalancing; the member has to join again.",
+    description: "The group is rebalancing. The member must rejoin.",
   },
   INVALID_COMMIT_OFFSET_SIZE: {
     code: 28,
@@ -65,17 +65,17 @@ export const groupErrors = {
   GROUP_ID_NOT_FOUND: {
     code: 69,
     retriable: false,
-    description: "There is no such group.",
+    description: "The group does not exist.",
   },
   MEMBER_ID_REQUIRED: {
     code: 79,
     retriable: false,
-    description: "The member has to join again with the id it was just given.",
+    description: "The member must rejoin with the member ID in the response.",
   },
   GROUP_MAX_SIZE_REACHED: {
     code: 81,
     retriable: false,
-    description: "The group has as many members as it may have.",
+    description: "The group has reached its maximum number of members.",
   },
   FENCED_INSTANCE_ID: {
     code: 82,
@@ -85,18 +85,17 @@ export const groupErrors = {
   GROUP_SUBSCRIBED_TO_TOPIC: {
     code: 86,
     retriable: false,
-    description: "The group reads the topic now, so its offsets cannot be deleted.",
+    description: "The offsets cannot be deleted while the group is subscribed to the topic.",
   },
   UNSTABLE_OFFSET_COMMIT: {
     code: 88,
     retriable: true,
-    description: "Offsets of a transaction that has not ended stand in the way.",
+    description: "An open transaction has pending offset commits for the partition.",
   },
   FENCED_MEMBER_EPOCH: {
     code: 110,
     retriable: false,
-    description:
-      "The coordinator fenced the member, which gives up its partitions and joins again.",
+    description: "The coordinator fenced the member, which must release its partitions and rejoin.",
   },
   UNRELEASED_INSTANCE_ID: {
     code: 111,
@@ -106,17 +105,17 @@ export const groupErrors = {
   UNSUPPORTED_ASSIGNOR: {
     code: 112,
     retriable: false,
-    description: "The group does not know the assignor, or not this version of it.",
+    description: "The group does not support this assignor or this version of it.",
   },
   STALE_MEMBER_EPOCH: {
     code: 113,
     retriable: false,
-    description: "The member's epoch is old; its next heartbeat brings the new one.",
+    description: "The member's epoch is stale. The next heartbeat returns the current epoch.",
   },
   INVALID_RECORD_STATE: {
     code: 121,
     retriable: false,
-    description: "The share group's record is in a state that this acknowledgement does not fit.",
+    description: "The acknowledgement is not valid for the record's state in the share group.",
   },
   SHARE_SESSION_NOT_FOUND: {
     code: 122,
@@ -126,7 +125,7 @@ export const groupErrors = {
   INVALID_SHARE_SESSION_EPOCH: {
     code: 123,
     retriable: true,
-    description: "The request is not the next one of its share session.",
+    description: "The request's epoch is not the next epoch of its share session.",
   },
   FENCED_STATE_EPOCH: {
     code: 124,
@@ -136,17 +135,17 @@ export const groupErrors = {
   INVALID_REGULAR_EXPRESSION: {
     code: 128,
     retriable: false,
-    description: "The pattern of topics is no valid regular expression.",
+    description: "The topic pattern is not a valid regular expression.",
   },
   STREAMS_INVALID_TOPOLOGY: {
     code: 130,
     retriable: false,
-    description: "The topology of the streams group does not fit together.",
+    description: "The topology of the streams group is inconsistent.",
   },
   STREAMS_INVALID_TOPOLOGY_EPOCH: {
     code: 131,
     retriable: false,
-    description: "The topology's epoch is not one that the streams group can take.",
+    description: "The topology epoch is not valid for the streams group.",
   },
   STREAMS_TOPOLOGY_FENCED: {
     code: 132,
@@ -156,6 +155,6 @@ export const groupErrors = {
   SHARE_SESSION_LIMIT_REACHED: {
     code: 133,
     retriable: true,
-    description: "The broker has as many share sessions as it may have.",
+    description: "The broker has reached its maximum number of share sessions.",
   },
 } as const satisfies Record<string, ErrorDefinition>;

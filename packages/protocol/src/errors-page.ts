@@ -11,8 +11,8 @@ export function errorsPage(): string {
   return [
     "# Error codes",
     "",
-    "Every error that can cross the wire, with Kafka's numbers and names. *Retriable*: the same request may",
-    "succeed later; clients try it again by themselves.",
+    "All protocol errors, with Kafka's codes and names. *Retriable* means that the same request may",
+    "succeed later. Clients retry these errors automatically.",
     "",
     "| code | name | retriable | meaning |",
     "| ---: | --- | --- | --- |",

@@ -3,6 +3,7 @@ export type { ApiDefinition } from "./api-definition.ts";
 export { DecodeError, isDecodeError } from "./decode-error.ts";
 export { EMPTY_BYTES } from "./empty-bytes.ts";
 export { INT64_MAX_SENTINEL, STRING_BYTES_MAX } from "./field-limits.ts";
+export { producerIdFields, producerIdOf, type ProducerId } from "./producer-id.ts";
 export { apiByKey, apis, removedApis } from "./generated/apis.ts";
 export type { ApiKey, ApiName } from "./generated/apis.ts";
 export { peekMetadataRecord } from "./metadata-record-frame.ts";
@@ -13,7 +14,10 @@ export { isUuid, ONE_UUID, randomUuid, uuidFromBytes, uuidToBytes, ZERO_UUID } f
 export { REFERENCE_BYTES, Writer } from "./writer.ts";
 export type { RecordsDraft } from "./writer.ts";
 export * from "./compression/index.ts";
+export { ConfigError, wrongValue } from "./config-error.ts";
+export type { ConfigProblem } from "./config-error.ts";
 export { crc32c } from "./crc32c.ts";
+export { crc32cImplementation } from "./deprecated.ts";
 export * from "./records/index.ts";
 export * from "./error-classes.ts";
 export { errorsPage } from "./errors-page.ts";

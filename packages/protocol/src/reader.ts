@@ -130,6 +130,13 @@ export class Reader {
     return Number.isSafeInteger(value) ? value : Math.sign(value) * Number.MAX_SAFE_INTEGER;
   }
 
+  /** Any int64: a number if it is a safe integer, otherwise a bigint. */
+  int64Wide(field: string): number | bigint {
+    const high = this.int32(field);
+    const value = high * 0x1_0000_0000 + this.uint32(field);
+    return Number.isSafeInteger(value) ? value : asBuffer(this.#bytes).readBigInt64BE(this.#at - 8);
+  }
+
   /** Sixty-four bits that are no number, such as a hash. */
   int64Bits(field: string): bigint {
     return asBuffer(this.#bytes).readBigInt64BE(this.#take(field, 8));

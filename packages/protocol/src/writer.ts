@@ -84,6 +84,12 @@ export class Writer {
     this.#put32(at + 4, value >>> 0);
   }
 
+  /** Any int64: a safe integer or a bigint. */
+  int64Wide(value: number | bigint): void {
+    if (typeof value === "bigint") this.int64Bits(value);
+    else this.int64(value);
+  }
+
   /** As int64, but INT64_MAX_SENTINEL is Long.MAX_VALUE. */
   int64OrMax(value: number): void {
     if (value === INT64_MAX_SENTINEL) this.int64Bits(0x7fff_ffff_ffff_ffffn);

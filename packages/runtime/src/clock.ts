@@ -35,6 +35,7 @@ export interface Clock {
   /**
    * The same for the next turn, which begins at once: timers, sockets and files that are ready come
    * in between. For long work in pieces, where `schedule` would wait a millisecond each time.
+   * Optional: callers fall back to `schedule(0, callback)`.
    */
-  atEndOfNextTurn(callback: () => void): void;
+  atEndOfNextTurn?(callback: () => void): void;
 }

@@ -72,14 +72,23 @@ export interface DiskFile {
    * them: `bytes` says how much, and the caller truncates back.
    */
   append(chunks: readonly Uint8Array[]): void;
+  /**
+   * As `append`, off the event loop. On success, `bytes` grows just before `done` is called. The
+   * chunks must stay unchanged until then. An `append` meanwhile starts at the same position, so it
+   * must begin with the same bytes. Optional: callers fall back to `append`.
+   */
+  appendInBackground?(chunks: readonly Uint8Array[], done: (isWritten: boolean) => void): void;
   /** Overwrites inside the file (a header that is set in place); may not pass its end. */
   writeAt(bytes: Uint8Array, position: number): void;
   /** Fills `target` from `position`; returns how many bytes there were. */
   readAt(target: Uint8Array, position: number): number;
   /** The same off the event loop, for what is probably not cached. */
   readCold(target: Uint8Array, position: number): Promise<number>;
-  /** As `readAt` while the bytes seem to be in the page cache, else as `readCold`. */
-  readLarge(target: Uint8Array, position: number): number | Promise<number>;
+  /**
+   * As `readAt` while the bytes seem to be in the page cache, else as `readCold`. Optional: callers
+   * fall back to `readCold`.
+   */
+  readLarge?(target: Uint8Array, position: number): number | Promise<number>;
   /** Cuts the file, or lengthens it with zero bytes. */
   truncate(bytes: number): void;
   /** fdatasync: resolves when all that had been written at the call is on the disk. */

@@ -1,5 +1,19 @@
 export { assert, AssertionError, isAssertionError } from "./assert.ts";
+export { exponentialBackoffMs } from "./backoff.ts";
+export type { BuiltInRuntime } from "./built-in-runtime.ts";
 export type { Clock, Timer } from "./clock.ts";
+export type {
+  CamelCase,
+  ConfigDefinition,
+  ConfigRule,
+  ConfigState,
+  ConfigType,
+  ConfigValue,
+  ConfigValues,
+} from "./config-definition.ts";
+export type { AnyConfigValue } from "./config-rule.ts";
+export { camelCase, formatDouble, parseConfigValue, toConfigValues } from "./config-value.ts";
+export type { ParsedConfigValue } from "./config-value.ts";
 export type { Crypto, DigestName, SaltedSecret } from "./crypto.ts";
 export { deferred } from "./deferred.ts";
 export type { Deferred } from "./deferred.ts";
@@ -15,7 +29,14 @@ export type {
 } from "./disk.ts";
 export { Fifo } from "./fifo.ts";
 export { groupBy } from "./group-by.ts";
-export { isError, isErrorNamed, messageOf, toError } from "./is-error.ts";
+export {
+  describeThrown,
+  isError,
+  isErrorNamed,
+  isMarkedRetriable,
+  messageOf,
+  toError,
+} from "./is-error.ts";
 export { escapeControls, silentLogger } from "./logger.ts";
 export type { Logger, LogLevel } from "./logger.ts";
 export { NetworkError } from "./network.ts";
@@ -33,4 +54,6 @@ export type { Runtime } from "./runtime.ts";
 export { scheduleExpiry } from "./schedule-expiry.ts";
 export type { TlsOptions } from "./tls-options.ts";
 export type { TlsServer, TlsServerOptions } from "./tls-server.ts";
+export { waitAtMost } from "./wait-at-most.ts";
+export { jobUrl } from "./workers.ts";
 export type { Job, Workers } from "./workers.ts";

@@ -1,20 +1,57 @@
+// JavaScript can throw any value, including one whose getters or conversions throw. The functions
+// in this file run on failure paths, so none of them throws.
+
+/** Limits for text that goes into logs and record headers. */
+const NAME_LENGTH_MAX = 256;
+const MESSAGE_LENGTH_MAX = 8_192;
+const STACK_LENGTH_MAX = 16_384;
+/** Causes can form a cycle. */
+const CAUSE_COUNT_MAX = 10;
+
 /**
  * Whether a value is an error, of any realm. Jest runs tests in a realm with an `Error` of its own;
  * the errors that Node's modules throw there are no instances of it.
  */
 export function isError(value: unknown): value is Error {
-  const tag = Object.prototype.toString.call(value);
+  const tag = attempt(() => Object.prototype.toString.call(value));
   return tag === "[object Error]" || tag === "[object DOMException]";
 }
 
-/** The message of a caught value: that of an error, else the value as text. */
+/** The message of a caught value: its `message`, else the value as text. */
 export function messageOf(thrown: unknown): string {
-  return isError(thrown) ? thrown.message : String(thrown);
+  const message = propertyOf(thrown, "message");
+  if (typeof message === "string") return message;
+  return textOf(message ?? thrown);
 }
 
-/** A caught value as an error, for those who must be given one. */
+/** Returns a caught value as an error whose `name` and `message` are strings. */
 export function toError(thrown: unknown): Error {
-  return isError(thrown) ? thrown : new Error(String(thrown));
+  const name = propertyOf(thrown, "name");
+  const hasMessage = typeof propertyOf(thrown, "message") === "string";
+  if (isError(thrown) && typeof name === "string" && hasMessage) return thrown;
+  const error = new Error(messageOf(thrown), isPrimitive(thrown) ? undefined : { cause: thrown });
+  if (typeof name === "string" || typeof name === "number") error.name = String(name);
+  return error;
+}
+
+/** Describes a caught value in text of bounded length. The stack includes those of its causes. */
+export function describeThrown(thrown: unknown): { name: string; message: string; stack: string } {
+  const error = toError(thrown);
+  const stacks = [stackOf(thrown) ?? stackOf(error) ?? ""];
+  let cause = propertyOf(thrown, "cause");
+  for (; stacks.length <= CAUSE_COUNT_MAX && isError(cause); cause = propertyOf(cause, "cause")) {
+    stacks.push(stackOf(cause) ?? truncated(messageOf(cause), MESSAGE_LENGTH_MAX));
+  }
+  return {
+    name: truncated(textOf(propertyOf(error, "name")), NAME_LENGTH_MAX),
+    message: truncated(messageOf(error) || detailsOf(thrown), MESSAGE_LENGTH_MAX),
+    stack: truncated(stacks.join("\nCaused by: "), STACK_LENGTH_MAX),
+  };
+}
+
+/** Whether a caught value has `retriable: true`, as Naru's own temporary errors do. */
+export function isMarkedRetriable(thrown: unknown): boolean {
+  return propertyOf(thrown, "retriable") === true;
 }
 
 /**
@@ -23,5 +60,49 @@ export function toError(thrown: unknown): Error {
  * not.
  */
 export function isErrorNamed(value: unknown, name: string): value is Error {
-  return isError(value) && value.name === name;
+  return isError(value) && propertyOf(value, "name") === name;
+}
+
+/** For an empty message. Node reports a failed connection as an AggregateError without one. */
+function detailsOf(thrown: unknown): string {
+  const errors = attempt(() => (thrown as AggregateError).errors.map(messageOf).join("; "));
+  const detail = errors || (propertyOf(thrown, "code") ?? propertyOf(thrown, "cause") ?? "");
+  return messageOf(detail);
+}
+
+function stackOf(thrown: unknown): string | undefined {
+  const stack = propertyOf(thrown, "stack");
+  return typeof stack === "string" ? truncated(stack, STACK_LENGTH_MAX) : undefined;
+}
+
+function textOf(value: unknown): string {
+  const text = attempt(() => String(value));
+  if (text !== undefined && !text.includes("[object Object]")) return text;
+  if (typeof value === "string") return value;
+  const json = attempt(() => JSON.stringify(value));
+  return (
+    json ??
+    attempt(() => `an object with the keys ${Object.keys(value!).join(", ")}`) ??
+    "an unreadable object"
+  );
+}
+
+function truncated(text: string, lengthMax: number): string {
+  return text.length <= lengthMax ? text : `${text.slice(0, lengthMax - 3)}...`;
+}
+
+function isPrimitive(value: unknown): boolean {
+  return Object(value) !== value;
+}
+
+function propertyOf(value: unknown, name: string): unknown {
+  return attempt(() => (value as Record<string, unknown> | null | undefined)?.[name]);
+}
+
+function attempt<Result>(read: () => Result): Result | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
 }

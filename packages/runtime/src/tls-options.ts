@@ -3,12 +3,12 @@
  * certificates and keys are PEM, as text or bytes.
  */
 export interface TlsOptions {
-  /** Authorities that are trusted instead of the well-known ones. */
+  /** Replaces the well-known authorities. Any certificate here is a trust anchor, root or not. */
   readonly ca?: Pem | readonly Pem[] | undefined;
   /** This side's certificate, and those that lead to its authority, for servers that ask. */
   readonly cert?: Pem | undefined;
   readonly key?: Pem | undefined;
-  /** Certificate and key in one PKCS#12 file, instead of `cert` and `key`. */
+  /** Certificate and key in one PKCS#12 file, instead of `cert` and `key`. It adds no trust. */
   readonly pfx?: Uint8Array | undefined;
   /** Opens `key` or `pfx`. */
   readonly passphrase?: string | undefined;

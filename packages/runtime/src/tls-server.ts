@@ -16,7 +16,7 @@ export interface TlsServer {
   readonly subject: string;
   /** As OpenSSL prints them: `DNS:localhost`, `IP Address:127.0.0.1`. */
   readonly alternativeNames: readonly string[];
-  /** Whether `ca` vouches for this certificate; undefined when its chain is hidden in a `pfx`. */
+  /** Whether this server's certificate chains to `ca`; undefined if that cannot be determined. */
   trustsItself(): boolean | undefined;
   /** Wall time, in milliseconds. */
   readonly validFromMs: number;

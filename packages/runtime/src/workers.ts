@@ -22,12 +22,13 @@ export interface Workers {
 /**
  * A job lives in a module of its own, named `*.job.ts`, whose imports are few, and is defined as
  *
- *   const moduleUrl = new URL("./inflate.job.ts", import.meta.url).href;
+ *   const moduleUrl = jobUrl("./inflate.job.ts", import.meta.url);
  *   export const inflateJob = { moduleUrl, exportName: "inflate", run: inflate };
  *
  * The same address holds in sources, in compiled files and in a bundle: where no `.ts` file is
- * there, its `.js` or `.mjs` neighbour is taken. A bundle therefore writes each
- * `*.job.ts` as an entry of its own into the folder that the other chunks are in.
+ * there, its `.js`, `.mjs` or `.cjs` neighbour is taken. Naru's bundles therefore contain each
+ * `*.job.ts` as a separate file. An application's bundle does not, and there a job runs on the main
+ * thread.
  */
 export interface Job<Input, Output> {
   readonly moduleUrl: string;
@@ -37,4 +38,12 @@ export interface Job<Input, Output> {
    * clone.
    */
   readonly run: (input: Input, signal: AbortSignal) => Output;
+}
+
+/**
+ * Returns the URL of a job's module. `importMetaUrl` is undefined in an application that was
+ * bundled to CommonJS; the result then names no existing file.
+ */
+export function jobUrl(file: string, importMetaUrl: string | undefined): string {
+  return new URL(file, importMetaUrl ?? "file:///bundled/").href;
 }

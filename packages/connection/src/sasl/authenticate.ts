@@ -1,4 +1,4 @@
-import { apis, errorByCode, ProtocolError } from "@naru/protocol";
+import { apis, ConnectionError, errorByCode, ProtocolError, type ErrorName } from "@naru/protocol";
 import {
   decodeSaslAuthenticateResponse,
   encodeSaslAuthenticateRequest,
@@ -26,17 +26,25 @@ const authenticateCall = apiCall(
   decodeSaslAuthenticateResponse,
 );
 
-/** Sends one request of a login. */
-export type Ask = <Draft, Response>(
+const PERMANENT_ERRORS: ReadonlySet<ErrorName> = new Set([
+  "SASL_AUTHENTICATION_FAILED",
+  "UNSUPPORTED_SASL_MECHANISM",
+  "ILLEGAL_SASL_STATE",
+]);
+/** Amazon MSK reports its connection rate limit, and keys about to expire, as failed logins. */
+const TRANSIENT_REASONS = /Too many connects|Session too short/;
+
+/** Sends one request of the SASL exchange. */
+export type SendRequest = <Draft, Response>(
   call: ApiCall<Draft, Response>,
   request: Draft,
 ) => Promise<Response>;
 
-/** Logs in; resolves to the milliseconds that the session lasts, 0 for one without an end. */
-export async function logIn(
+/** Authenticates a connection. Resolves to the session lifetime in ms, or 0 if it is unlimited. */
+export async function authenticate(
   sasl: SaslOptions | CustomLogin,
   runtime: Runtime,
-  ask: Ask,
+  ask: SendRequest,
   broker: { readonly host: string; readonly port: number },
 ): Promise<number> {
   const problem = "converse" in sasl ? undefined : problemOf(sasl);
@@ -48,30 +56,43 @@ export async function logIn(
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
       const reason = response.errorMessage ?? error;
-      throw new ProtocolError(error, `the ${sasl.mechanism} login failed: ${reason}`);
+      throw rejection(error, `the ${sasl.mechanism} login failed: ${reason}`);
     }
     sessionMs = response.sessionLifetimeMs;
     return response.authBytes;
   };
-  await ("converse" in sasl ? sasl.converse(exchange, broker) : converse(sasl, runtime, exchange));
+  await ("converse" in sasl
+    ? sasl.converse(exchange, broker)
+    : converse(sasl, runtime, exchange, broker));
   return sessionMs;
 }
 
-async function shakeHands(mechanism: string, ask: Ask): Promise<void> {
+async function shakeHands(mechanism: string, ask: SendRequest): Promise<void> {
   const { errorCode, mechanisms } = await ask(handshakeCall, { mechanism });
   const error = errorByCode(errorCode);
   if (error === "NONE") return;
   if (error === "ILLEGAL_SASL_STATE") {
     throw new ProtocolError(
       error,
-      "this listener takes no login. Leave sasl out, or use another port.",
+      "this listener does not use SASL. Remove the sasl option, or use another port.",
     );
   }
   const offered = `the listener offers ${mechanisms.join(", ") || "no mechanism"}`;
-  throw new ProtocolError(error, `no login by ${mechanism}: ${offered}.`);
+  throw rejection(error, `cannot authenticate with ${mechanism}: ${offered}.`);
 }
 
-function converse(sasl: SaslOptions, runtime: Runtime, exchange: Exchange): Promise<void> {
+/** Only an error that proves wrong credentials or a wrong mechanism is permanent. */
+function rejection(error: ErrorName, message: string): Error {
+  const isPermanent = PERMANENT_ERRORS.has(error) && !TRANSIENT_REASONS.test(message);
+  return isPermanent ? new ProtocolError(error, message) : new ConnectionError(message);
+}
+
+function converse(
+  sasl: SaslOptions,
+  runtime: Runtime,
+  exchange: Exchange,
+  broker: { readonly host: string; readonly port: number },
+): Promise<void> {
   switch (sasl.mechanism) {
     case "PLAIN":
       return plainLogin(sasl, exchange);
@@ -79,7 +100,7 @@ function converse(sasl: SaslOptions, runtime: Runtime, exchange: Exchange): Prom
     case "SCRAM-SHA-512":
       return scramLogin(sasl, runtime, exchange);
     case "OAUTHBEARER":
-      return oauthBearerLogin(sasl, runtime, exchange);
+      return oauthBearerLogin(sasl, runtime, exchange, broker);
   }
 }
 
@@ -90,19 +111,22 @@ const mechanisms: readonly string[] = [
   "OAUTHBEARER",
 ] satisfies SaslOptions["mechanism"][];
 
-/** Checks credentials of callers without types. Most often an environment variable is missing. */
+/** Validates credentials from untyped callers. Usually an environment variable is missing. */
 function problemOf(sasl: SaslOptions): string | undefined {
   const { mechanism, username, password, token }: Partial<Record<string, unknown>> = { ...sasl };
   if (!mechanisms.includes(String(mechanism))) {
     return `sasl.mechanism is '${String(mechanism)}', expected one of ${mechanisms.join(", ")}.`;
   }
   if (mechanism === "OAUTHBEARER") {
-    return typeof token === "function" ? undefined : "sasl.token is no function, expected one.";
+    return typeof token === "function" ? undefined : "sasl.token must be a function.";
   }
   const absent = Object.entries({ username, password }).find(
     ([, text]) => typeof text !== "string",
   );
   if (absent === undefined) return undefined;
   const [name, value] = absent;
-  return `sasl.${name} is ${value === undefined ? "undefined" : `a ${typeof value}`}, expected a text. Is its environment variable set?`;
+  return (
+    `sasl.${name} is ${value === undefined ? "undefined" : `a ${typeof value}`}, ` +
+    "expected a string. Is its environment variable set?"
+  );
 }

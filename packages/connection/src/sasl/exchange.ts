@@ -1,6 +1,6 @@
 import { ProtocolError } from "@naru/protocol";
 
-/** Sends one message of a login and resolves to the server's; rejects when the login has failed. */
+/** Sends one SASL message and resolves to the server's reply. Rejects if authentication fails. */
 export type Exchange = (message: Uint8Array) => Promise<Uint8Array>;
 
 const encoder = new TextEncoder();

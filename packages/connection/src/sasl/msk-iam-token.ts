@@ -6,7 +6,7 @@ import type { Crypto, Runtime } from "@naru/runtime";
 import { bytesOf } from "./exchange.ts";
 import type { OAuthToken } from "./sasl-options.ts";
 
-/** As the providers of the AWS SDK give them. */
+/** AWS credentials, as returned by the credential providers of the AWS SDK. */
 export interface AwsCredentials {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
@@ -14,9 +14,9 @@ export interface AwsCredentials {
 }
 
 export interface MskIamOptions {
-  /** Of the cluster: `eu-west-1`. */
+  /** The cluster's AWS region, such as `eu-west-1`. */
   readonly region: string;
-  /** Asked at each login when it is a function: temporary ones run out. */
+  /** A function is called for each authentication, so that temporary credentials can be renewed. */
   readonly credentials: AwsCredentials | (() => AwsCredentials | Promise<AwsCredentials>);
 }
 
@@ -25,7 +25,7 @@ const SERVICE = "kafka-cluster";
 const ALGORITHM = "AWS4-HMAC-SHA256";
 const USER_AGENT = "naru/0.1.0";
 
-/** What `sasl.token` takes to log in to Amazon MSK, with OAUTHBEARER over TLS. */
+/** Creates a `sasl.token` provider for Amazon MSK IAM authentication (OAUTHBEARER over TLS). */
 export function mskIamToken(options: MskIamOptions): (runtime: Runtime) => Promise<OAuthToken> {
   return async ({ clock, crypto }) => {
     const { credentials } = options;

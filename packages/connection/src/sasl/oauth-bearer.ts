@@ -1,32 +1,58 @@
-import { ConnectionError } from "@naru/protocol";
+import { ConnectionError, isProtocolError } from "@naru/protocol";
 import { messageOf, type Runtime } from "@naru/runtime";
 import { bytesOf, loginError, textOf, type Exchange } from "./exchange.ts";
 import type { OAuthToken, TokenLogin } from "./sasl-options.ts";
 
+type Broker = Parameters<TokenLogin["token"]>[1];
+
 const SEPARATOR = "\u0001";
 
+/** The last token of each provider that a broker has accepted. */
+const acceptedTokens = new WeakMap<TokenLogin["token"], string>();
+
 /**
- * RFC 7628. A refused token is answered without an error code and with a JSON text; the client
- * sends one more byte, and then comes the error.
+ * Authenticates with a token from the provider. The rejection of a token that was accepted before
+ * is retriable: it has expired in the provider's cache, and a later call may return a new one.
  */
 export async function oauthBearerLogin(
   login: TokenLogin,
   runtime: Runtime,
   exchange: Exchange,
+  broker?: Broker,
 ): Promise<void> {
-  const refusal = await exchange(firstMessage(await tokenOf(login, runtime)));
+  const token = await tokenOf(login, runtime, broker);
+  try {
+    await present(token, exchange);
+    acceptedTokens.set(login.token, token.value);
+  } catch (cause) {
+    if (!isProtocolError(cause) || acceptedTokens.get(login.token) !== token.value) throw cause;
+    throw new ConnectionError(
+      `OAUTHBEARER: the token provider returned a token that is no longer accepted. ` +
+        `Renew cached tokens before they expire. ${cause.message}`,
+    );
+  }
+}
+
+/**
+ * RFC 7628. A rejected token gets a response without an error code and with a JSON text. The client
+ * sends one more byte, and the response to that has the error.
+ */
+async function present(token: OAuthToken, exchange: Exchange): Promise<void> {
+  const refusal = await exchange(firstMessage(token));
   if (refusal.length === 0) return;
   const reason = textOf(refusal);
   await exchange(bytesOf(SEPARATOR));
-  throw loginError(`OAUTHBEARER: the broker refused the token: ${reason}`);
+  throw loginError(`OAUTHBEARER: the broker rejected the token: ${reason}`);
 }
 
-/** A failure of the token provider can be retried. A refused token cannot. */
-async function tokenOf(login: TokenLogin, runtime: Runtime): Promise<OAuthToken> {
+/** A failure of the token provider is retriable. */
+async function tokenOf(login: TokenLogin, runtime: Runtime, broker: Broker): Promise<OAuthToken> {
   try {
-    return await login.token(runtime);
+    const token: Partial<OAuthToken> | undefined = await login.token(runtime, broker);
+    if (typeof token?.value === "string") return { ...token, value: token.value };
+    throw new TypeError("its result has no `value`, expected { value: string }");
   } catch (cause) {
-    const message = `OAUTHBEARER: sasl.token gave no token: ${messageOf(cause)}`;
+    const message = `OAUTHBEARER: sasl.token did not return a token: ${messageOf(cause)}`;
     throw new ConnectionError(message, { cause });
   }
 }
@@ -34,16 +60,14 @@ async function tokenOf(login: TokenLogin, runtime: Runtime): Promise<OAuthToken>
 function firstMessage({ value, extensions = {} }: OAuthToken): Uint8Array {
   // The error does not show the token, which is a secret.
   if (!/^[\w~+/.-]+=*$/.test(value)) {
-    throw loginError(
-      "OAUTHBEARER: found a token that is empty or has characters which no token has.",
-    );
+    throw loginError("OAUTHBEARER: the token is empty or contains invalid characters.");
   }
   const pairs = Object.entries(extensions).map(([name, text]) => {
     if (!/^[A-Za-z]+$/.test(name) || name === "auth") {
-      throw loginError(`OAUTHBEARER: found the extension '${name}', expected a name of letters.`);
+      throw loginError(`OAUTHBEARER: the extension name '${name}' is invalid. Use only letters.`);
     }
     if (!/^[\x20-\x7e\t\r\n]*$/.test(text)) {
-      throw loginError(`OAUTHBEARER: the extension ${name} is no plain ASCII text.`);
+      throw loginError(`OAUTHBEARER: the value of the extension ${name} must be plain ASCII text.`);
     }
     return `${name}=${text}${SEPARATOR}`;
   });

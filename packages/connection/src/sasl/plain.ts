@@ -7,7 +7,7 @@ export async function plainLogin(
   exchange: Exchange,
 ): Promise<void> {
   if (username.includes("\0") || password.includes("\0")) {
-    throw loginError("PLAIN: the name or the password has a character NUL, expected none.");
+    throw loginError("PLAIN: the username and password must not contain a NUL character.");
   }
   await exchange(bytesOf(`\0${username}\0${password}`));
 }

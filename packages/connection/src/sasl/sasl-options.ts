@@ -5,7 +5,7 @@ import type { Exchange } from "./exchange.ts";
 export type SaslOptions = PasswordLogin | TokenLogin;
 
 export interface PasswordLogin {
-  /** PLAIN sends the password itself: only over TLS. */
+  /** PLAIN sends the password in clear text, so use it only over TLS. */
   readonly mechanism: "PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512";
   readonly username: string;
   readonly password: string;
@@ -13,21 +13,24 @@ export interface PasswordLogin {
 
 export interface TokenLogin {
   readonly mechanism: "OAUTHBEARER";
-  /** Called for a token at each login: for each connection, and again before a session ends. */
-  readonly token: (runtime: Runtime) => Promise<OAuthToken>;
+  /** Returns a token. Called for each connection, and again before a session expires. */
+  readonly token: (
+    runtime: Runtime,
+    broker?: { readonly host: string; readonly port: number },
+  ) => Promise<OAuthToken>;
 }
 
-/** A bearer token (RFC 6750) and what else the server wants to know (KIP-342). */
+/** A bearer token (RFC 6750) with optional SASL extensions (KIP-342). */
 export interface OAuthToken {
   readonly value: string;
   readonly extensions?: Readonly<Record<string, string>> | undefined;
 }
 
-/** A mechanism that the caller speaks itself. */
+/** A custom SASL mechanism that the caller implements. */
 export interface CustomLogin {
   /** Its name in SaslHandshake. */
   readonly mechanism: string;
-  /** Called after the handshake, for each connection and each renewal. A rejection fails it. */
+  /** Called after the handshake for each authentication. A rejection fails the authentication. */
   converse(
     exchange: Exchange,
     broker: { readonly host: string; readonly port: number },

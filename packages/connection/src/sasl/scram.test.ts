@@ -46,10 +46,10 @@ describe("a login by SCRAM", () => {
   test("fails when the server does not know the password, or asks for too few iterations", async () => {
     const cases: [string[], RegExp][] = [
       [[challenge, "v=AAAA"], /did not prove that it knows the password/],
-      [[challenge.replace("4096", "4095")], /asks for 4095 iterations, expected 4096 to/],
-      [[challenge.replace("4096", "99999999")], /asks for 99999999 iterations/],
-      [[challenge.replace(nonce, "another")], /nonce does not go on from ours/],
-      [[`r=${nonce},s=QQ==,i=4096`], /nonce does not go on from ours/],
+      [[challenge.replace("4096", "4095")], /requested 4095 iterations, expected 4096 to/],
+      [[challenge.replace("4096", "99999999")], /requested 99999999 iterations/],
+      [[challenge.replace(nonce, "another")], /nonce does not start with the client's nonce/],
+      [[`r=${nonce},s=QQ==,i=4096`], /nonce does not start with the client's nonce/],
       [["hello"], /found the message 'hello', expected nonce, salt and iterations/],
     ];
     for (const [responses, message] of cases) {

@@ -46,7 +46,8 @@ export async function scramLogin(
   const signature = toBase64(crypto.hmac(digest, serverKey, talk));
   if (serverFinal !== `v=${signature}`) {
     throw loginError(
-      `${mechanism}: the server did not prove that it knows the password. It is not the broker, or has other credentials.`,
+      `${mechanism}: the server did not prove that it knows the password. It is not the ` +
+        "expected broker, or it has different credentials.",
     );
   }
 }
@@ -65,13 +66,15 @@ function readChallenge(message: string, clientNonce: string): Challenge {
   }
   if (!nonce.startsWith(clientNonce) || nonce === clientNonce) {
     throw loginError(
-      "SCRAM: the server's nonce does not go on from ours: it repeats another login.",
+      "SCRAM: the server's nonce does not start with the client's nonce. The response may " +
+        "be a replay.",
     );
   }
   const iterations = Number(count);
   if (iterations < ITERATIONS_MIN || iterations > ITERATIONS_MAX) {
     throw loginError(
-      `SCRAM: the server asks for ${count} iterations, expected ${ITERATIONS_MIN} to ${ITERATIONS_MAX}.`,
+      `SCRAM: the server requested ${count} iterations, expected ${ITERATIONS_MIN} to ` +
+        `${ITERATIONS_MAX}.`,
     );
   }
   return { nonce, salt: Uint8Array.from(atob(salt), (char) => char.charCodeAt(0)), iterations };

@@ -6,25 +6,64 @@ export interface LoginModule {
 }
 
 const MODULE = /^\s*([\w.$]+)\s+(?:required|requisite|sufficient|optional)\b\s*/i;
-const OPTION =
-  /([\w.$-]+|"[^"]*")\s*=\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;"']+))\s*/gsy;
+const OPTION = new RegExp(
+  String.raw`([\w.$-]+|"[^"]*")\s*=\s*` +
+    String.raw`(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;"'\u2018-\u201F\xAB\xBB]+))\s*`,
+  "gsy",
+);
 const controlEscapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t" };
 
-/** Reads one module; undefined when the text is not of that form. */
-export function parseJaasConfig(text: string): LoginModule | undefined {
+/** Common mistakes before the options, and after the last valid option. The first match counts. */
+const moduleMistakes: readonly (readonly [RegExp, string])[] = [
+  [/^\s*$/, "the value is not set"],
+  [/^\s*["']/, "the whole value is in quotes. Remove them"],
+  [/^\s*\w+\s*\{/, "the value is a section of a JAAS file. Use only the text between the braces"],
+  [/^\s*[\w$]+\.[\w.$]+(?:\s|;|$)/, "the control flag 'required' is missing after the class name"],
+  [/^/, "the value does not start with the class of a login module"],
+];
+const optionMistakes: readonly (readonly [RegExp, string])[] = [
+  [
+    /^$/,
+    "the final semicolon is missing. To continue a line, end it with a backslash and no space after it",
+  ],
+  [/^;/, "there is text after the semicolon. Only one login module is allowed, and no comment"],
+  [
+    /^(?:[\w.$-]+\s*=\s*)?[\u2018-\u201F\xAB\xBB]/,
+    "a value is in typographic quotes. Use straight quotes",
+  ],
+  [/^[\w.$-]+\s*=\s*["']/, "a value has no closing quote"],
+  [/^[\w.$-]+\s*=/, "an option has no value"],
+  [/^,/, "options are separated by a comma. Use spaces"],
+  [/^\\/, "there is a stray backslash. Remove any spaces after a backslash that continues a line"],
+  [/^/, 'an option is not written as name="value". Quote values, and escape quotes inside them'],
+];
+
+/** Reads one module. A problem names the mistake and never quotes the text, which has secrets. */
+export function readJaasConfig(text: string): LoginModule | { readonly problem: string } {
   const [begin = "", className] = MODULE.exec(text) ?? [];
-  if (className === undefined) return undefined;
+  if (className === undefined) return mistakeIn(text, moduleMistakes);
   const options = new Map<string, string>();
   let end = begin.length;
   for (const [option, name = "", ...values] of text.slice(end).matchAll(OPTION)) {
     const [double, single, bare = ""] = values;
     const quoted = double ?? single;
-    // A name with other signs stands in quotes: "user_ann@example.com".
+    // A name with other characters is quoted: "user_ann@example.com".
     const key = name.startsWith('"') ? unescape(name.slice(1, -1)) : name;
     options.set(key, quoted === undefined ? bare : unescape(quoted));
     end += option.length;
   }
-  return /^;\s*$/.test(text.slice(end)) ? { className, options } : undefined;
+  const rest = text.slice(end);
+  return /^;\s*$/.test(rest) ? { className, options } : mistakeIn(rest, optionMistakes);
+}
+
+/** Reads one module. Returns undefined if the text is malformed. */
+export function parseJaasConfig(text: string): LoginModule | undefined {
+  const module = readJaasConfig(text);
+  return "problem" in module ? undefined : module;
+}
+
+function mistakeIn(text: string, mistakes: typeof moduleMistakes): { readonly problem: string } {
+  return { problem: mistakes.find(([pattern]) => pattern.test(text))![1] };
 }
 
 function unescape(text: string): string {

@@ -2,11 +2,13 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { parseProperties, readProperties } from "@naru/config";
 import { parseJaasConfig } from "./jaas-config.ts";
-import { securityConfigs, securityOptions, type SecurityOptions } from "./security-options.ts";
+import { securityConfigs } from "./security-configs.ts";
+import { securityOptions, type SecurityOptions } from "./security-options.ts";
 
-const pem = Buffer.from("-----BEGIN CERTIFICATE-----");
+const pem = "-----BEGIN CERTIFICATE-----\nAAAABBBB\n-----END CERTIFICATE-----\n";
 const files: Readonly<Record<string, Uint8Array>> = {
-  "/ca.pem": pem,
+  "/ca.pem": Buffer.from(pem),
+  "/windows.pem": Buffer.from(`\uFEFF${pem.replaceAll("\n", "\r\n")}`, "utf16le"),
   "/client.p12": Uint8Array.of(0x30, 0x82, 1, 2),
   "/client.jks": Uint8Array.of(0xfe, 0xed, 0xfe, 0xed),
 };
@@ -48,7 +50,7 @@ describe("the settings of a Java client", () => {
     ];
     const { tls } = read(lines.join("\n"));
     assert.deepEqual(tls, {
-      ca: pem,
+      ca: Buffer.from(pem),
       pfx: files["/client.p12"],
       passphrase: "pw",
       checksServerName: false,
@@ -62,11 +64,13 @@ describe("the settings of a Java client", () => {
     assert.throws(() => read(`security.protocol=SASL_SSL\n${stores}`), {
       message: [
         "configuration: found 3 problems.",
-        "  ssl.truststore.location: /client.p12 is a trust store of Java's, expected PEM. Make one of it: " +
-          "keytool -list -rfc -keystore /client.p12 > ca.pem",
-        "  ssl.keystore.location: /client.jks is a JKS key store, expected PKCS#12 or PEM. Make one of it: " +
-          "keytool -importkeystore -srckeystore /client.jks -destkeystore /client.jks.p12 -deststoretype PKCS12",
-        "  sasl.mechanism: found GSSAPI (Kerberos), which is Kafka's default and not served. Set PLAIN or SCRAM-SHA-512.",
+        "  ssl.truststore.location: /client.p12 is a Java trust store, expected PEM. Convert " +
+          "it with: keytool -list -rfc -keystore /client.p12 > ca.pem",
+        "  ssl.keystore.location: /client.jks is a JKS key store, expected PKCS#12 or PEM. " +
+          "Convert it with: keytool -importkeystore -srckeystore /client.jks -destkeystore " +
+          "/client.jks.p12 -deststoretype PKCS12",
+        "  sasl.mechanism: GSSAPI (Kerberos), Kafka's default, is not supported. Set PLAIN " +
+          "or SCRAM-SHA-512.",
       ].join("\n"),
     });
     assert.throws(() => read("security.protocol=SSL\nssl.truststore.location=/none"), {
@@ -79,7 +83,7 @@ describe("the settings of a Java client", () => {
     assert.throws(
       () => read(text),
       (error) => {
-        assert.match(String(error), /without username or password, expected .*ScramLoginModule/);
+        assert.match(String(error), /no option named username. Expected: .*ScramLoginModule/);
         assert.doesNotMatch(String(error), /hunter2/);
         return true;
       },
@@ -101,4 +105,37 @@ test("a login module ends with a semicolon, and its values may be quoted or not"
   for (const text of ["", "a.B;", "a.B required x=1", 'a.B required x="1;']) {
     assert.equal(parseJaasConfig(text), undefined, text);
   }
+});
+
+test("PEM is read from continued lines and from UTF-16, and other text is rejected", () => {
+  const ca = (line: string): unknown =>
+    read(`security.protocol=SSL\nssl.truststore.${line}`).tls?.ca;
+  assert.equal(ca(`certificates=${pem.trim().replaceAll("\n", " \\\n  ")}`), pem);
+  assert.deepEqual(ca("location=/windows.pem"), Buffer.from(pem));
+  assert.throws(() => ca(`certificates=${pem.slice(0, 27)}`), /no complete PEM block/);
+});
+
+test("a JAAS error names the mistake and shows no password", () => {
+  for (const [text, cause] of [
+    ['a.B required password="hunter2"', /semicolon is missing/],
+    ["a.B required password=“hunter2”;", /typographic quotes/],
+    ['a.B required password="hunter2;', /no closing quote/],
+    ['a.B password="hunter2";', /'required' is missing/],
+    ['a.B required username="a", password="hunter2";', /comma/],
+    ["'a.B required password=hunter2;'", /whole value is in quotes/],
+    ["KafkaClient { a.B required password=hunter2; };", /section of a JAAS file/],
+    ["a.B required password=hunter2; # note", /after the semicolon/],
+  ] as const) {
+    const file = `security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config=${text}`;
+    assert.throws(() => read(file), cause);
+    assert.throws(
+      () => read(file),
+      (error) => !String(error).includes("hunter2"),
+    );
+  }
+});
+
+test("a PEM key store is returned as bytes", () => {
+  const { tls } = read("security.protocol=SSL\nssl.keystore.location=/ca.pem");
+  assert.deepEqual([tls?.cert, tls?.key], [Buffer.from(pem), Buffer.from(pem)]);
 });

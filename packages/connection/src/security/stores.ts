@@ -1,9 +1,28 @@
-import type { ConfigProblem } from "@naru/config";
+import { decodeText, type ConfigProblem } from "@naru/config";
 import { messageOf, type TlsOptions } from "@naru/runtime";
+import { normalizePem } from "./pem.ts";
 
 /** Reads a whole file; throws when it cannot. */
 export type ReadFile = (path: string) => Uint8Array;
 
+/** The `ssl.keystore.*` settings of a client or a broker, and `ssl.key.password`. */
+interface KeyStore {
+  readonly type: string;
+  readonly location: string | null;
+  readonly password: string | null;
+  readonly key: string | null;
+  readonly keyPassword: string | null;
+  readonly chain: string | null;
+}
+
+/** The `ssl.truststore.*` settings. */
+interface TrustStore {
+  readonly type: string;
+  readonly location: string | null;
+  readonly certificates: string | null;
+}
+
+type Identity = Pick<TlsOptions, "cert" | "key" | "pfx" | "passphrase">;
 type Format = "pem" | "pkcs12" | "jks";
 
 /**
@@ -19,6 +38,22 @@ export class StoreReader {
     this.#problems = problems;
   }
 
+  /** Returns the trusted certificates and this side's identity, from values or from files. */
+  read(keys: KeyStore, trust: TrustStore): Identity & { readonly ca: string | undefined } {
+    this.checkTypes({ keystore: keys.type, truststore: trust.type });
+    const ca =
+      trust.certificates === null
+        ? this.#trustStore(trust.location)
+        : this.#pem("ssl.truststore.certificates", trust.certificates);
+    if (keys.key === null) return { ca, ...this.#keyStore(keys) };
+    return {
+      ca,
+      key: this.#pem("ssl.keystore.key", keys.key),
+      cert: this.#pem("ssl.keystore.certificate.chain", keys.chain ?? ""),
+      passphrase: keys.keyPassword ?? undefined,
+    };
+  }
+
   /** Refuses kinds of store that are no file of these formats, such as PKCS11. */
   checkTypes(types: { readonly keystore: string; readonly truststore: string }): void {
     for (const [store, type] of Object.entries(types)) {
@@ -27,38 +62,66 @@ export class StoreReader {
     }
   }
 
-  /** Authorities in PEM; undefined stands for the well-known ones. */
+  /** @deprecated Use `read`. */
   trustStore(path: string | null): Uint8Array | undefined {
+    return pemBytes(this.#trustStore(path));
+  }
+
+  /** @deprecated Use `read`. */
+  keyStore(
+    location: string | null,
+    passwords: { readonly storePassword: string | null; readonly keyPassword: string | null },
+  ): Identity {
+    const { storePassword: password, keyPassword } = passwords;
+    return withPemBytes(this.#keyStore({ location, password, keyPassword }));
+  }
+
+  /** Authorities in PEM; undefined stands for the well-known ones. */
+  #trustStore(path: string | null): string | undefined {
     const key = "ssl.truststore.location";
     const bytes = this.#read(key, path);
-    if (bytes === undefined || formatOf(bytes) === "pem") return bytes;
-    this.#refuse(key, `${path} is a trust store of Java's, expected PEM. Make one of it:`, [
+    if (bytes === undefined) return undefined;
+    if (formatOf(bytes) === "pem") return this.#pem(key, bytes, path!);
+    this.#refuse(key, `${path} is a Java trust store, expected PEM. Convert it with:`, [
       `keytool -list -rfc -keystore ${path} > ca.pem`,
     ]);
     return undefined;
   }
 
   /** This side's certificate and key. */
-  keyStore(
-    path: string | null,
-    passwords: { readonly storePassword: string | null; readonly keyPassword: string | null },
-  ): Pick<TlsOptions, "cert" | "key" | "pfx" | "passphrase"> {
+  #keyStore({
+    location: path,
+    password,
+    keyPassword,
+  }: Pick<KeyStore, "location" | "password" | "keyPassword">): Identity {
     const key = "ssl.keystore.location";
     const bytes = this.#read(key, path);
     if (bytes === undefined) return {};
-    const { storePassword, keyPassword } = passwords;
     switch (formatOf(bytes)) {
-      case "pem":
-        return { cert: bytes, key: bytes, passphrase: keyPassword ?? undefined };
+      case "pem": {
+        const pem = this.#pem(key, bytes, path!);
+        return { cert: pem, key: pem, passphrase: keyPassword ?? undefined };
+      }
       case "pkcs12":
-        return { pfx: bytes, passphrase: storePassword ?? undefined };
+        return { pfx: bytes, passphrase: password ?? undefined };
       case "jks":
-        this.#refuse(key, `${path} is a JKS key store, expected PKCS#12 or PEM. Make one of it:`, [
+        this.#refuse(key, `${path} is a JKS key store, expected PKCS#12 or PEM. Convert it with:`, [
           `keytool -importkeystore -srckeystore ${path} -destkeystore ${path}.p12`,
           "-deststoretype PKCS12",
         ]);
         return {};
     }
+  }
+
+  #pem(key: string, content: string | Uint8Array, name = "the value"): string | undefined {
+    try {
+      const text = typeof content === "string" ? content : decodeText(content, name);
+      if (/-----BEGIN [^]+-----END /.test(text)) return normalizePem(text);
+      this.#refuse(key, `${name} has no complete PEM block, from -----BEGIN to -----END.`);
+    } catch (error) {
+      this.#refuse(key, messageOf(error));
+    }
+    return undefined;
   }
 
   #read(key: string, path: string | null): Uint8Array | undefined {
@@ -74,6 +137,17 @@ export class StoreReader {
   #refuse(key: string, problem: string, command: readonly string[] = []): void {
     this.#problems.push({ key, problem: [`${key}: ${problem}`, ...command].join(" ") });
   }
+}
+
+/** Public options hold the PEM of a file as bytes, and the PEM of a value as a string. */
+export function pemBytes(pem: TlsOptions["key"]): Uint8Array | undefined {
+  return pem === undefined ? undefined : Buffer.from(pem);
+}
+
+/** Returns the same options with the certificate and the key as bytes. */
+export function withPemBytes<Options extends Identity>(options: Options): Options & Identity {
+  const { cert, key } = options;
+  return key === undefined ? options : { ...options, cert: pemBytes(cert), key: pemBytes(key) };
 }
 
 function formatOf(bytes: Uint8Array): Format {

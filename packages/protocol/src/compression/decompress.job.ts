@@ -1,4 +1,4 @@
-import type { Job } from "@naru/runtime";
+import { jobUrl, type Job } from "@naru/runtime";
 
 import type { CompressionType } from "./compression-type.ts";
 import { decompress } from "./compression.ts";
@@ -18,7 +18,7 @@ export function runDecompress({ type, bytes, budgetBytes }: DecompressInput): De
 
 /** `decompress` off the event loop, for records above `DECOMPRESS_OFF_LOOP_BYTES`. */
 export const decompressJob: Job<DecompressInput, Decompressed> = {
-  moduleUrl: new URL("./decompress.job.ts", import.meta.url).href,
+  moduleUrl: jobUrl("./decompress.job.ts", import.meta.url),
   exportName: "runDecompress",
   run: runDecompress,
 };

@@ -1,10 +1,5 @@
 import { createRequire } from "node:module";
 
-// The native module is required when first used, and not imported: a broker that never opens a
-// compressed batch should not load it, the callers are synchronous, and a top-level await would
-// keep CommonJS users from requiring this package.
-const require = createRequire(import.meta.url);
-
 type Lz4 = typeof import("lz4-napi");
 
 /** It is looked for once, because searching for a missing module takes long. */
@@ -15,11 +10,13 @@ export function loadLz4(): Lz4 | undefined {
   return (found ??= { module: tryRequire() }).module;
 }
 
+// Required on first use rather than imported: a broker that never opens a compressed batch should
+// not load it, the callers are synchronous, and bundlers cannot include a native module.
 function tryRequire(): Lz4 | undefined {
   try {
-    return require("lz4-napi") as Lz4;
+    return createRequire(import.meta.url)("lz4-napi") as Lz4;
   } catch {
-    // The module is not installed, or has no binary for this platform.
+    // It is not installed or has no binary for this platform, or a bundler removed `import.meta`.
     return undefined;
   }
 }

@@ -14,7 +14,7 @@ export interface AddOffsetsToTxnRequest {
 /** What `encodeAddOffsetsToTxnRequest` takes. */
 export interface AddOffsetsToTxnRequestDraft {
   transactionalId: string;
-  producerId: number;
+  producerId: number | bigint;
   producerEpoch: number;
   groupId: string;
 }
@@ -28,7 +28,7 @@ export function encodeAddOffsetsToTxnRequest(
   checkVersion("AddOffsetsToTxnRequest", version, 0, 4);
   const flexible = version >= 3;
   writer.string(draft.transactionalId, flexible);
-  writer.int64(draft.producerId);
+  writer.int64Wide(draft.producerId);
   writer.int16(draft.producerEpoch);
   writer.string(draft.groupId, flexible);
   if (flexible) {

@@ -35,7 +35,7 @@ export interface AddPartitionsToTxnRequestAddPartitionsToTxnTopic {
 export interface AddPartitionsToTxnRequestDraft {
   transactions?: readonly AddPartitionsToTxnRequestAddPartitionsToTxnTransactionDraft[] | undefined;
   v3AndBelowTransactionalId?: string | undefined;
-  v3AndBelowProducerId?: number | undefined;
+  v3AndBelowProducerId?: (number | bigint) | undefined;
   v3AndBelowProducerEpoch?: number | undefined;
   v3AndBelowTopics?: readonly AddPartitionsToTxnRequestAddPartitionsToTxnTopicDraft[] | undefined;
 }
@@ -43,7 +43,7 @@ export interface AddPartitionsToTxnRequestDraft {
 /** What `encodeAddPartitionsToTxnRequest` takes, in part. */
 export interface AddPartitionsToTxnRequestAddPartitionsToTxnTransactionDraft {
   transactionalId: string;
-  producerId: number;
+  producerId: number | bigint;
   producerEpoch: number;
   verifyOnly?: boolean | undefined;
   topics: readonly AddPartitionsToTxnRequestAddPartitionsToTxnTopicDraft[];
@@ -77,7 +77,7 @@ export function encodeAddPartitionsToTxnRequest(
     throw unsupportedField("AddPartitionsToTxnRequest", "v3AndBelowTransactionalId", version);
   }
   if (version <= 3) {
-    writer.int64(draft.v3AndBelowProducerId ?? 0);
+    writer.int64Wide(draft.v3AndBelowProducerId ?? 0);
   } else if ((draft.v3AndBelowProducerId ?? 0) !== 0) {
     throw unsupportedField("AddPartitionsToTxnRequest", "v3AndBelowProducerId", version);
   }
@@ -142,7 +142,7 @@ function encodeAddPartitionsToTxnRequestAddPartitionsToTxnTransaction(
   version: number,
 ): void {
   writer.string(draft.transactionalId, true);
-  writer.int64(draft.producerId);
+  writer.int64Wide(draft.producerId);
   writer.int16(draft.producerEpoch);
   writer.bool(draft.verifyOnly ?? false);
   const topics = draft.topics;

@@ -51,7 +51,7 @@ export interface AllocateProducerIdsResponse {
 export interface AllocateProducerIdsResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
-  producerIdStart: number;
+  producerIdStart: number | bigint;
   producerIdLen: number;
 }
 
@@ -64,7 +64,7 @@ export function encodeAllocateProducerIdsResponse(
   checkVersion("AllocateProducerIdsResponse", version, 0, 0);
   writer.int32(draft.throttleTimeMs);
   writer.int16(draft.errorCode);
-  writer.int64(draft.producerIdStart);
+  writer.int64Wide(draft.producerIdStart);
   writer.int32(draft.producerIdLen);
   writer.uvarint(0);
 }

@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-producers.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -117,6 +118,8 @@ export interface DescribeProducersResponseProducerState {
   lastTimestamp: number;
   coordinatorEpoch: number;
   currentTxnStartOffset: number;
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  exactProducerId?: bigint;
 }
 
 /** What `encodeDescribeProducersResponse` takes. */
@@ -141,7 +144,7 @@ export interface DescribeProducersResponsePartitionResponseDraft {
 
 /** What `encodeDescribeProducersResponse` takes, in part. */
 export interface DescribeProducersResponseProducerStateDraft {
-  producerId: number;
+  producerId: number | bigint;
   producerEpoch: number;
   lastSequence?: number | undefined;
   lastTimestamp?: number | undefined;
@@ -246,7 +249,7 @@ function encodeDescribeProducersResponseProducerState(
   draft: DescribeProducersResponseProducerStateDraft,
   _version: number,
 ): void {
-  writer.int64(draft.producerId);
+  writer.int64Wide(draft.producerId);
   writer.int32(draft.producerEpoch);
   writer.int32(draft.lastSequence ?? -1);
   writer.int64(draft.lastTimestamp ?? -1);
@@ -259,7 +262,7 @@ function decodeDescribeProducersResponseProducerState(
   reader: Reader,
   _version: number,
 ): DescribeProducersResponseProducerState {
-  const producerId = reader.int64("ProducerState.producerId");
+  const producerId = reader.int64Wide("ProducerState.producerId");
   const producerEpoch = reader.int32("ProducerState.producerEpoch");
   const lastSequence = reader.int32("ProducerState.lastSequence");
   const lastTimestamp = reader.int64("ProducerState.lastTimestamp");
@@ -267,7 +270,7 @@ function decodeDescribeProducersResponseProducerState(
   const currentTxnStartOffset = reader.int64("ProducerState.currentTxnStartOffset");
   reader.skipTags();
   return {
-    producerId,
+    ...producerIdFields(producerId),
     producerEpoch,
     lastSequence,
     lastTimestamp,

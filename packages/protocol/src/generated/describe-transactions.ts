@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-transactions.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -58,6 +59,8 @@ export interface DescribeTransactionsResponseTransactionState {
   producerId: number;
   producerEpoch: number;
   topics: DescribeTransactionsResponseTopicData[];
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  exactProducerId?: bigint;
 }
 
 export interface DescribeTransactionsResponseTopicData {
@@ -78,7 +81,7 @@ export interface DescribeTransactionsResponseTransactionStateDraft {
   transactionState: string;
   transactionTimeoutMs: number;
   transactionStartTimeMs: number;
-  producerId: number;
+  producerId: number | bigint;
   producerEpoch: number;
   topics: readonly DescribeTransactionsResponseTopicDataDraft[];
 }
@@ -131,7 +134,7 @@ function encodeDescribeTransactionsResponseTransactionState(
   writer.string(draft.transactionState, true);
   writer.int32(draft.transactionTimeoutMs);
   writer.int64(draft.transactionStartTimeMs);
-  writer.int64(draft.producerId);
+  writer.int64Wide(draft.producerId);
   writer.int16(draft.producerEpoch);
   const topics = draft.topics;
   writer.count(topics.length, true);
@@ -149,7 +152,7 @@ function decodeDescribeTransactionsResponseTransactionState(
   const transactionState = reader.string("TransactionState.transactionState", true);
   const transactionTimeoutMs = reader.int32("TransactionState.transactionTimeoutMs");
   const transactionStartTimeMs = reader.int64("TransactionState.transactionStartTimeMs");
-  const producerId = reader.int64("TransactionState.producerId");
+  const producerId = reader.int64Wide("TransactionState.producerId");
   const producerEpoch = reader.int16("TransactionState.producerEpoch");
   const topics: DescribeTransactionsResponseTopicData[] =
     decodeDescribeTransactionsResponseTopicDataArray(
@@ -164,7 +167,7 @@ function decodeDescribeTransactionsResponseTransactionState(
     transactionState,
     transactionTimeoutMs,
     transactionStartTimeMs,
-    producerId,
+    ...producerIdFields(producerId),
     producerEpoch,
     topics,
   };

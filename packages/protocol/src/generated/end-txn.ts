@@ -1,5 +1,6 @@
 // Generated from schema/api/end-txn.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -14,7 +15,7 @@ export interface EndTxnRequest {
 /** What `encodeEndTxnRequest` takes. */
 export interface EndTxnRequestDraft {
   transactionalId: string;
-  producerId: number;
+  producerId: number | bigint;
   producerEpoch: number;
   committed: boolean;
 }
@@ -28,7 +29,7 @@ export function encodeEndTxnRequest(
   checkVersion("EndTxnRequest", version, 0, 5);
   const flexible = version >= 3;
   writer.string(draft.transactionalId, flexible);
-  writer.int64(draft.producerId);
+  writer.int64Wide(draft.producerId);
   writer.int16(draft.producerEpoch);
   writer.bool(draft.committed);
   if (flexible) {
@@ -56,13 +57,15 @@ export interface EndTxnResponse {
   producerId: number;
   /** Version 5. */
   producerEpoch: number;
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  exactProducerId?: bigint;
 }
 
 /** What `encodeEndTxnResponse` takes. */
 export interface EndTxnResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
-  producerId?: number | undefined;
+  producerId?: (number | bigint) | undefined;
   producerEpoch?: number | undefined;
 }
 
@@ -77,7 +80,7 @@ export function encodeEndTxnResponse(
   writer.int32(draft.throttleTimeMs);
   writer.int16(draft.errorCode);
   if (version >= 5) {
-    writer.int64(draft.producerId ?? -1);
+    writer.int64Wide(draft.producerId ?? -1);
   }
   if (version >= 5) {
     writer.int16(draft.producerEpoch ?? -1);
@@ -93,8 +96,8 @@ export function decodeEndTxnResponse(reader: Reader, version: number): EndTxnRes
   const flexible = version >= 3;
   const throttleTimeMs = reader.int32("throttleTimeMs");
   const errorCode = reader.int16("errorCode");
-  const producerId = version >= 5 ? reader.int64("producerId") : -1;
+  const producerId = version >= 5 ? reader.int64Wide("producerId") : -1;
   const producerEpoch = version >= 5 ? reader.int16("producerEpoch") : -1;
   if (flexible) reader.skipTags();
-  return { throttleTimeMs, errorCode, producerId, producerEpoch };
+  return { throttleTimeMs, errorCode, ...producerIdFields(producerId), producerEpoch };
 }

@@ -1,6 +1,7 @@
 // Generated from schema/api/fetch.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
 import { INT64_MAX_SENTINEL } from "../field-limits.ts";
+import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import { ZERO_UUID } from "../uuid.ts";
@@ -517,6 +518,8 @@ export interface FetchResponseSnapshotId {
 export interface FetchResponseAbortedTransaction {
   producerId: number;
   firstOffset: number;
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  exactProducerId?: bigint;
 }
 
 export interface FetchResponseNodeEndpoint {
@@ -577,7 +580,7 @@ export interface FetchResponseSnapshotIdDraft {
 
 /** What `encodeFetchResponse` takes, in part. */
 export interface FetchResponseAbortedTransactionDraft {
-  producerId: number;
+  producerId: number | bigint;
   firstOffset: number;
 }
 
@@ -893,7 +896,7 @@ function encodeFetchResponseAbortedTransaction(
   version: number,
 ): void {
   const flexible = version >= 12;
-  writer.int64(draft.producerId);
+  writer.int64Wide(draft.producerId);
   writer.int64(draft.firstOffset);
   if (flexible) {
     writer.uvarint(0);
@@ -905,10 +908,10 @@ function decodeFetchResponseAbortedTransaction(
   version: number,
 ): FetchResponseAbortedTransaction {
   const flexible = version >= 12;
-  const producerId = reader.int64("AbortedTransaction.producerId");
+  const producerId = reader.int64Wide("AbortedTransaction.producerId");
   const firstOffset = reader.int64("AbortedTransaction.firstOffset");
   if (flexible) reader.skipTags();
-  return { producerId, firstOffset };
+  return { ...producerIdFields(producerId), firstOffset };
 }
 
 function encodeFetchResponseNodeEndpoint(

@@ -1,5 +1,6 @@
 // Generated from schema/api/init-producer-id.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -24,7 +25,7 @@ export interface InitProducerIdRequest {
 export interface InitProducerIdRequestDraft {
   transactionalId: string | null;
   transactionTimeoutMs: number;
-  producerId?: number | undefined;
+  producerId?: (number | bigint) | undefined;
   producerEpoch?: number | undefined;
   enable2Pc?: boolean | undefined;
   keepPreparedTxn?: boolean | undefined;
@@ -41,7 +42,7 @@ export function encodeInitProducerIdRequest(
   writer.nullableString(draft.transactionalId, flexible);
   writer.int32(draft.transactionTimeoutMs);
   if (version >= 3) {
-    writer.int64(draft.producerId ?? -1);
+    writer.int64Wide(draft.producerId ?? -1);
   } else if ((draft.producerId ?? -1) !== -1) {
     throw unsupportedField("InitProducerIdRequest", "producerId", version);
   }
@@ -99,15 +100,17 @@ export interface InitProducerIdResponse {
   ongoingTxnProducerId: number;
   /** Version 6. */
   ongoingTxnProducerEpoch: number;
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  exactProducerId?: bigint;
 }
 
 /** What `encodeInitProducerIdResponse` takes. */
 export interface InitProducerIdResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
-  producerId?: number | undefined;
+  producerId?: (number | bigint) | undefined;
   producerEpoch: number;
-  ongoingTxnProducerId?: number | undefined;
+  ongoingTxnProducerId?: (number | bigint) | undefined;
   ongoingTxnProducerEpoch?: number | undefined;
 }
 
@@ -121,10 +124,10 @@ export function encodeInitProducerIdResponse(
   const flexible = version >= 2;
   writer.int32(draft.throttleTimeMs);
   writer.int16(draft.errorCode);
-  writer.int64(draft.producerId ?? -1);
+  writer.int64Wide(draft.producerId ?? -1);
   writer.int16(draft.producerEpoch);
   if (version >= 6) {
-    writer.int64(draft.ongoingTxnProducerId ?? -1);
+    writer.int64Wide(draft.ongoingTxnProducerId ?? -1);
   } else if ((draft.ongoingTxnProducerId ?? -1) !== -1) {
     throw unsupportedField("InitProducerIdResponse", "ongoingTxnProducerId", version);
   }
@@ -147,7 +150,7 @@ export function decodeInitProducerIdResponse(
   const flexible = version >= 2;
   const throttleTimeMs = reader.int32("throttleTimeMs");
   const errorCode = reader.int16("errorCode");
-  const producerId = reader.int64("producerId");
+  const producerId = reader.int64Wide("producerId");
   const producerEpoch = reader.int16("producerEpoch");
   const ongoingTxnProducerId = version >= 6 ? reader.int64("ongoingTxnProducerId") : -1;
   const ongoingTxnProducerEpoch = version >= 6 ? reader.int16("ongoingTxnProducerEpoch") : -1;
@@ -155,7 +158,7 @@ export function decodeInitProducerIdResponse(
   return {
     throttleTimeMs,
     errorCode,
-    producerId,
+    ...producerIdFields(producerId),
     producerEpoch,
     ongoingTxnProducerId,
     ongoingTxnProducerEpoch,

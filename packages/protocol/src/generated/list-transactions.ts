@@ -1,5 +1,6 @@
 // Generated from schema/api/list-transactions.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import { readInt64Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -17,7 +18,7 @@ export interface ListTransactionsRequest {
 /** What `encodeListTransactionsRequest` takes. */
 export interface ListTransactionsRequestDraft {
   stateFilters: readonly string[];
-  producerIdFilters: readonly number[];
+  producerIdFilters: readonly (number | bigint)[];
   durationFilter?: number | undefined;
   transactionalIdPattern?: string | null | undefined;
 }
@@ -34,7 +35,7 @@ export function encodeListTransactionsRequest(
   for (const element of stateFilters) writer.string(element, true);
   const producerIdFilters = draft.producerIdFilters;
   writer.count(producerIdFilters.length, true);
-  for (const element of producerIdFilters) writer.int64(element);
+  for (const element of producerIdFilters) writer.int64Wide(element);
   if (version >= 1) {
     writer.int64(draft.durationFilter ?? -1);
   } else if ((draft.durationFilter ?? -1) !== -1) {
@@ -84,6 +85,8 @@ export interface ListTransactionsResponseTransactionState {
   transactionalId: string;
   producerId: number;
   transactionState: string;
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  exactProducerId?: bigint;
 }
 
 /** What `encodeListTransactionsResponse` takes. */
@@ -97,7 +100,7 @@ export interface ListTransactionsResponseDraft {
 /** What `encodeListTransactionsResponse` takes, in part. */
 export interface ListTransactionsResponseTransactionStateDraft {
   transactionalId: string;
-  producerId: number;
+  producerId: number | bigint;
   transactionState: string;
 }
 
@@ -150,7 +153,7 @@ function encodeListTransactionsResponseTransactionState(
   _version: number,
 ): void {
   writer.string(draft.transactionalId, true);
-  writer.int64(draft.producerId);
+  writer.int64Wide(draft.producerId);
   writer.string(draft.transactionState, true);
   writer.uvarint(0);
 }
@@ -160,10 +163,10 @@ function decodeListTransactionsResponseTransactionState(
   _version: number,
 ): ListTransactionsResponseTransactionState {
   const transactionalId = reader.string("TransactionState.transactionalId", true);
-  const producerId = reader.int64("TransactionState.producerId");
+  const producerId = reader.int64Wide("TransactionState.producerId");
   const transactionState = reader.string("TransactionState.transactionState", true);
   reader.skipTags();
-  return { transactionalId, producerId, transactionState };
+  return { transactionalId, ...producerIdFields(producerId), transactionState };
 }
 
 function decodeListTransactionsResponseTransactionStateArray(

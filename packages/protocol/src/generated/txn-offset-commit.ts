@@ -35,7 +35,7 @@ export interface TxnOffsetCommitRequestTxnOffsetCommitRequestPartition {
 export interface TxnOffsetCommitRequestDraft {
   transactionalId: string;
   groupId: string;
-  producerId: number;
+  producerId: number | bigint;
   producerEpoch: number;
   generationId?: number | undefined;
   memberId?: string | undefined;
@@ -67,7 +67,7 @@ export function encodeTxnOffsetCommitRequest(
   const flexible = version >= 3;
   writer.string(draft.transactionalId, flexible);
   writer.string(draft.groupId, flexible);
-  writer.int64(draft.producerId);
+  writer.int64Wide(draft.producerId);
   writer.int16(draft.producerEpoch);
   if (version >= 3) {
     writer.int32(draft.generationId ?? -1);

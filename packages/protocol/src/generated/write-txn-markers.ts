@@ -1,5 +1,6 @@
 // Generated from schema/api/write-txn-markers.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -31,7 +32,7 @@ export interface WriteTxnMarkersRequestDraft {
 
 /** What `encodeWriteTxnMarkersRequest` takes, in part. */
 export interface WriteTxnMarkersRequestWritableTxnMarkerDraft {
-  producerId: number;
+  producerId: number | bigint;
   producerEpoch: number;
   transactionResult: boolean;
   topics: readonly WriteTxnMarkersRequestWritableTxnMarkerTopicDraft[];
@@ -80,7 +81,7 @@ function encodeWriteTxnMarkersRequestWritableTxnMarker(
   draft: WriteTxnMarkersRequestWritableTxnMarkerDraft,
   version: number,
 ): void {
-  writer.int64(draft.producerId);
+  writer.int64Wide(draft.producerId);
   writer.int16(draft.producerEpoch);
   writer.bool(draft.transactionResult);
   const topics = draft.topics;
@@ -176,6 +177,8 @@ export interface WriteTxnMarkersResponse {
 export interface WriteTxnMarkersResponseWritableTxnMarkerResult {
   producerId: number;
   topics: WriteTxnMarkersResponseWritableTxnMarkerTopicResult[];
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  exactProducerId?: bigint;
 }
 
 export interface WriteTxnMarkersResponseWritableTxnMarkerTopicResult {
@@ -195,7 +198,7 @@ export interface WriteTxnMarkersResponseDraft {
 
 /** What `encodeWriteTxnMarkersResponse` takes, in part. */
 export interface WriteTxnMarkersResponseWritableTxnMarkerResultDraft {
-  producerId: number;
+  producerId: number | bigint;
   topics: readonly WriteTxnMarkersResponseWritableTxnMarkerTopicResultDraft[];
 }
 
@@ -246,7 +249,7 @@ function encodeWriteTxnMarkersResponseWritableTxnMarkerResult(
   draft: WriteTxnMarkersResponseWritableTxnMarkerResultDraft,
   version: number,
 ): void {
-  writer.int64(draft.producerId);
+  writer.int64Wide(draft.producerId);
   const topics = draft.topics;
   writer.count(topics.length, true);
   for (const element of topics)
@@ -258,7 +261,7 @@ function decodeWriteTxnMarkersResponseWritableTxnMarkerResult(
   reader: Reader,
   version: number,
 ): WriteTxnMarkersResponseWritableTxnMarkerResult {
-  const producerId = reader.int64("WritableTxnMarkerResult.producerId");
+  const producerId = reader.int64Wide("WritableTxnMarkerResult.producerId");
   const topics: WriteTxnMarkersResponseWritableTxnMarkerTopicResult[] =
     decodeWriteTxnMarkersResponseWritableTxnMarkerTopicResultArray(
       reader,
@@ -266,7 +269,7 @@ function decodeWriteTxnMarkersResponseWritableTxnMarkerResult(
       reader.count("WritableTxnMarkerResult.topics", true, 3),
     );
   reader.skipTags();
-  return { producerId, topics };
+  return { ...producerIdFields(producerId), topics };
 }
 
 function encodeWriteTxnMarkersResponseWritableTxnMarkerTopicResult(

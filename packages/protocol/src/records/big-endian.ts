@@ -58,3 +58,14 @@ export function putInt64(bytes: Uint8Array, at: number, value: number): void {
   putInt32(bytes, at, Math.floor(value / TWO_TO_32));
   putInt32(bytes, at + 4, value % TWO_TO_32);
 }
+
+/** Reads a signed 64-bit number exactly. */
+export function bigInt64At(bytes: Uint8Array, at: number): bigint {
+  return (BigInt(int32At(bytes, at)) << 32n) | BigInt(uint32At(bytes, at + 4));
+}
+
+/** Writes a safe integer or a bigint as 64 bits. */
+export function putInt64Wide(bytes: Uint8Array, at: number, value: number | bigint): void {
+  if (typeof value === "number") putInt64(bytes, at, value);
+  else new DataView(bytes.buffer, bytes.byteOffset, bytes.length).setBigInt64(at, value);
+}

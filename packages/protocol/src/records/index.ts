@@ -7,3 +7,6 @@ export * from "./control-batch.ts";
 export * from "./record-batch-builder.ts";
 export * from "./record-reader.ts";
 export { putVarint, putVarlong, varintBytes, VarintCursor, varlongBytes } from "./varint.ts";
+export * from "./record-errors.ts";
+export * from "./validate-batch.ts";
+export { walkRecords, type RecordWalk } from "./walk-records.ts";

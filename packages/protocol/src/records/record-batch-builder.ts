@@ -3,7 +3,7 @@ import { compressionCodecs, type CompressionType } from "../compression/compress
 import { crc32c } from "../crc32c.ts";
 import { asBuffer, type FastBuffer } from "../node-buffer.ts";
 import * as header from "./batch-header.ts";
-import { putInt16, putInt32, putInt64 } from "./big-endian.ts";
+import { putInt16, putInt32, putInt64, putInt64Wide } from "./big-endian.ts";
 import { payloadBytes, payloadLength, putPayload } from "./payload.ts";
 import type { TimestampType } from "./record-batch.ts";
 import { putVarint, putVarlong, varintBytes, varlongBytes } from "./varint.ts";
@@ -43,7 +43,7 @@ export interface BatchOptions {
   /** For gzip and zstd. */
   readonly compressionLevel?: number | undefined;
   readonly timestampType?: TimestampType;
-  readonly producerId?: number;
+  readonly producerId?: number | bigint;
   readonly producerEpoch?: number;
   readonly baseSequence?: number;
   readonly isTransactional?: boolean;
@@ -57,7 +57,6 @@ export interface BatchOptions {
 }
 
 const INITIAL_BYTES = 16_384;
-const NO_HEADERS: readonly HeaderToWrite[] = [];
 
 /**
  * Builds batches one after another in a buffer that it keeps: `begin`, `append` ..., `build`. A
@@ -71,6 +70,10 @@ export class RecordBatchBuilder {
   #precompressed: Uint8Array | undefined;
   #at = header.BATCH_HEADER_BYTES;
   #options: BatchOptions = {};
+  #producerId: number | bigint = header.NO_PRODUCER_ID;
+  #producerEpoch = header.NO_PRODUCER_EPOCH;
+  #baseSequence = header.NO_SEQUENCE;
+  #isTransactional = false;
   #count = 0;
   #baseOffset = 0;
   #nextOffset = 0;
@@ -85,6 +88,10 @@ export class RecordBatchBuilder {
   /** Starts a batch and forgets the one before. */
   begin(options: BatchOptions = {}): this {
     this.#options = options;
+    this.#producerId = options.producerId ?? header.NO_PRODUCER_ID;
+    this.#producerEpoch = options.producerEpoch ?? header.NO_PRODUCER_EPOCH;
+    this.#baseSequence = options.baseSequence ?? header.NO_SEQUENCE;
+    this.#isTransactional = options.isTransactional ?? false;
     this.#precompressed = undefined;
     this.#at = header.BATCH_HEADER_BYTES;
     this.#count = 0;
@@ -102,7 +109,10 @@ export class RecordBatchBuilder {
       "producerId" | "producerEpoch" | "baseSequence" | "isTransactional"
     >,
   ): void {
-    this.#options = { ...this.#options, ...producer };
+    this.#producerId = producer.producerId ?? this.#producerId;
+    this.#producerEpoch = producer.producerEpoch ?? this.#producerEpoch;
+    this.#baseSequence = producer.baseSequence ?? this.#baseSequence;
+    this.#isTransactional = producer.isTransactional ?? this.#isTransactional;
   }
 
   /** Memory that the builder holds, used or not. */
@@ -160,13 +170,8 @@ export class RecordBatchBuilder {
     at = putVarint(bytes, at, offsetDelta);
     at = putPayload(bytes, at, record.key, keyLength);
     at = putPayload(bytes, at, record.value, valueLength);
-    const headers = record.headers ?? NO_HEADERS;
-    at = putVarint(bytes, at, headers.length);
-    for (const { key, value } of headers) {
-      at = putPayload(bytes, at, key, payloadLength(key));
-      at = putPayload(bytes, at, value, payloadLength(value));
-    }
-    this.#at = at;
+    const { headers } = record;
+    this.#at = headers === undefined ? putVarint(bytes, at, 0) : putHeaders(bytes, at, headers);
     this.#count += 1;
     this.#nextOffset = this.#baseOffset + offsetDelta + 1;
     if (record.timestamp > this.#maxTimestamp) this.#maxTimestamp = record.timestamp;
@@ -198,13 +203,14 @@ export class RecordBatchBuilder {
     putInt32(bytes, header.LENGTH_AT, bytes.length - header.LOG_OVERHEAD_BYTES);
     putInt32(bytes, header.PARTITION_LEADER_EPOCH_AT, options.partitionLeaderEpoch ?? -1);
     bytes[header.MAGIC_AT] = header.MAGIC_V2;
-    putInt16(bytes, header.ATTRIBUTES_AT, attributesOf(options));
+    const transactional = this.#isTransactional ? header.TRANSACTIONAL_BIT : 0;
+    putInt16(bytes, header.ATTRIBUTES_AT, attributesOf(options) | transactional);
     putInt32(bytes, header.LAST_OFFSET_DELTA_AT, lastOffset - this.#baseOffset);
     putInt64(bytes, header.BASE_TIMESTAMP_AT, this.#baseTimestamp);
     putInt64(bytes, header.MAX_TIMESTAMP_AT, options.maxTimestamp ?? this.#maxTimestamp);
-    putInt64(bytes, header.PRODUCER_ID_AT, options.producerId ?? header.NO_PRODUCER_ID);
-    putInt16(bytes, header.PRODUCER_EPOCH_AT, options.producerEpoch ?? header.NO_PRODUCER_EPOCH);
-    putInt32(bytes, header.BASE_SEQUENCE_AT, options.baseSequence ?? header.NO_SEQUENCE);
+    putInt64Wide(bytes, header.PRODUCER_ID_AT, this.#producerId);
+    putInt16(bytes, header.PRODUCER_EPOCH_AT, this.#producerEpoch);
+    putInt32(bytes, header.BASE_SEQUENCE_AT, this.#baseSequence);
     putInt32(bytes, header.RECORD_COUNT_AT, this.#count);
     putInt32(bytes, header.CRC_AT, crc32c(bytes.subarray(header.ATTRIBUTES_AT)));
     return bytes;
@@ -247,18 +253,30 @@ export class RecordBatchBuilder {
 
 /** Bytes of a record's body without its key and value. */
 function overheadBytes(record: RecordToWrite, timestampDelta: number, offsetDelta: number): number {
-  const headers = record.headers ?? NO_HEADERS;
-  let bytes = 1 + varlongBytes(timestampDelta) + varintBytes(offsetDelta);
+  const bytes = 1 + varlongBytes(timestampDelta) + varintBytes(offsetDelta);
+  return bytes + (record.headers === undefined ? 1 : headersBytes(record.headers));
+}
+
+function headersBytes(headers: readonly HeaderToWrite[]): number {
+  let bytes = varintBytes(headers.length);
   for (const { key, value } of headers)
     bytes += payloadBytes(payloadLength(key)) + payloadBytes(payloadLength(value));
-  return bytes + varintBytes(headers.length);
+  return bytes;
+}
+
+function putHeaders(bytes: FastBuffer, start: number, headers: readonly HeaderToWrite[]): number {
+  let at = putVarint(bytes, start, headers.length);
+  for (const { key, value } of headers) {
+    at = putPayload(bytes, at, key, payloadLength(key));
+    at = putPayload(bytes, at, value, payloadLength(value));
+  }
+  return at;
 }
 
 function attributesOf(options: BatchOptions): number {
   return (
     compressionCodecs[options.compression ?? "none"] |
     (options.timestampType === "LogAppendTime" ? header.LOG_APPEND_TIME_BIT : 0) |
-    (options.isTransactional === true ? header.TRANSACTIONAL_BIT : 0) |
     (options.isControl === true ? header.CONTROL_BIT : 0) |
     (options.deleteHorizonMs === undefined ? 0 : header.DELETE_HORIZON_BIT)
   );

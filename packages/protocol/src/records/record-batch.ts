@@ -2,7 +2,17 @@ import type { CompressionType } from "../compression/compression-type.ts";
 import { compressionTypeOf } from "../compression/compression-type.ts";
 import { batchFrameAt } from "./batch-frame.ts";
 import * as header from "./batch-header.ts";
-import { int16At, int32At, int64At, putInt16, putInt32, putInt64 } from "./big-endian.ts";
+import {
+  bigInt64At,
+  int16At,
+  int32At,
+  int64At,
+  isSafeInt64At,
+  putInt16,
+  putInt32,
+  putInt64,
+  putInt64Wide,
+} from "./big-endian.ts";
 
 /** The source of a record's timestamp: the producer, or the broker at the append. */
 export type TimestampType = "CreateTime" | "LogAppendTime";
@@ -138,6 +148,12 @@ export class RecordBatch {
     return int64At(this.bytes, this.position + header.PRODUCER_ID_AT);
   }
 
+  /** The producer id if it is beyond 2^53, where `producerId` is clamped. */
+  get exactProducerId(): bigint | undefined {
+    const at = this.position + header.PRODUCER_ID_AT;
+    return isSafeInt64At(this.bytes, at) ? undefined : bigInt64At(this.bytes, at);
+  }
+
   get hasProducerId(): boolean {
     return this.producerId > header.NO_PRODUCER_ID;
   }
@@ -187,11 +203,11 @@ export class RecordBatch {
 
   /** Rewrites who numbers the records and from where, and with them the CRC. */
   setProducer(producer: {
-    readonly producerId: number;
+    readonly producerId: number | bigint;
     readonly producerEpoch: number;
     readonly baseSequence: number;
   }): void {
-    putInt64(this.bytes, this.position + header.PRODUCER_ID_AT, producer.producerId);
+    putInt64Wide(this.bytes, this.position + header.PRODUCER_ID_AT, producer.producerId);
     putInt16(this.bytes, this.position + header.PRODUCER_EPOCH_AT, producer.producerEpoch);
     putInt32(this.bytes, this.position + header.BASE_SEQUENCE_AT, producer.baseSequence);
     putInt32(this.bytes, this.position + header.CRC_AT, this.computeCrc());

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { RecordBatch, RecordBatchBuilder } from "@naru/protocol";
-import type { BatchOptions } from "@naru/protocol";
+import { RecordBatchBuilder, type BatchOptions } from "./record-batch-builder.ts";
+import { RecordBatch } from "./record-batch.ts";
 
 import { findRecordErrors, type RecordRules } from "./record-errors.ts";
 

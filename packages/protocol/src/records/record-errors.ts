@@ -1,14 +1,10 @@
 /**
  * The checks of single records that depend on the topic, and Kafka's texts for them. One bad record
  * fails the whole batch. The response names every bad record (KIP-467).
- *
- * The records are read only when the batch's timestamps or a missing key show that one is bad.
  */
-import { BATCH_HEADER_BYTES, NO_TIMESTAMP, RecordCursor } from "@naru/protocol";
-import type { RecordBatch, TimestampType } from "@naru/protocol";
-
-import type { RecordError } from "../append-result.ts";
-import type { BatchVerdict } from "./validate-batch.ts";
+import { BATCH_HEADER_BYTES, NO_TIMESTAMP } from "./batch-header.ts";
+import type { RecordBatch, TimestampType } from "./record-batch.ts";
+import { RecordCursor } from "./record-cursor.ts";
 
 /** The rules of a topic for each record. */
 export interface RecordRules {
@@ -28,6 +24,12 @@ export interface RecordRules {
   readonly requiresKeys: boolean;
 }
 
+/** One rejected record. */
+export interface RecordError {
+  readonly batchIndex: number;
+  readonly message: string;
+}
+
 /** The response to a batch with records that break a rule. */
 export interface RecordErrors {
   readonly error: "INVALID_TIMESTAMP" | "INVALID_RECORD";
@@ -42,29 +44,6 @@ export interface RecordErrors {
 const RECORD_ERRORS_MAX = 1000;
 const ERRORS_IN_MESSAGE = 3;
 const LONG_MAX_VALUE = 9_223_372_036_854_775_807n;
-
-/** The records that break a topic's rules, in a batch that is itself valid. */
-export function checkRecords(
-  batch: RecordBatch,
-  verdict: BatchVerdict,
-  rules: RecordRules,
-  opened?: Uint8Array,
-): RecordErrors | undefined {
-  const hasBadKey = verdict.hasNullKey && rules.requiresKeys;
-  const hasAppendTimes = batch.timestampType === "LogAppendTime";
-  if (timestampsAreInRange(verdict, rules) && !hasBadKey && !hasAppendTimes) return undefined;
-  return findRecordErrors(batch, rules, opened);
-}
-
-function timestampsAreInRange(
-  { minTimestamp, maxTimestamp }: BatchVerdict,
-  { timestampType, nowMs, beforeMaxMs, afterMaxMs }: RecordRules,
-): boolean {
-  if (timestampType === "LogAppendTime") return true;
-  const isEarly = minTimestamp !== NO_TIMESTAMP && minTimestamp < nowMs - beforeMaxMs;
-  const isLate = maxTimestamp !== NO_TIMESTAMP && maxTimestamp > nowMs + afterMaxMs;
-  return !isEarly && !isLate;
-}
 
 /**
  * The records that break a rule; undefined when none does. `records` are the decompressed ones:

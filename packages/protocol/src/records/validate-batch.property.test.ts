@@ -1,14 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import {
-  RecordBatch,
-  RecordBatchBuilder,
-  batchFrameAt,
-  compressionCodecs,
-  readRecords,
-} from "@naru/protocol";
-import type { CompressionType, RecordToWrite } from "@naru/protocol";
+import { compressionCodecs, type CompressionType } from "../compression/compression-type.ts";
+import { batchFrameAt } from "./batch-frame.ts";
+import { RecordBatchBuilder, type RecordToWrite } from "./record-batch-builder.ts";
+import { RecordBatch } from "./record-batch.ts";
+import { readRecords } from "./record-reader.ts";
 import fc from "fast-check";
 
 import { validateBatch } from "./validate-batch.ts";

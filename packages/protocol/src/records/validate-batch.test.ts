@@ -1,16 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import * as header from "@naru/protocol";
-import {
-  RecordBatch,
-  RecordBatchBuilder,
-  compress,
-  putInt16,
-  putInt32,
-  putInt64,
-} from "@naru/protocol";
-import type { BatchOptions } from "@naru/protocol";
+import * as header from "./batch-header.ts";
+import { compress } from "../compression/compression.ts";
+import { putInt16, putInt32, putInt64 } from "./big-endian.ts";
+import { RecordBatchBuilder, type BatchOptions } from "./record-batch-builder.ts";
+import { RecordBatch } from "./record-batch.ts";
 
 import { validateBatch } from "./validate-batch.ts";
 

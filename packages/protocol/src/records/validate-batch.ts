@@ -10,19 +10,19 @@
  *
  * Size limits, timestamp ranges and keys depend on the topic: see `record-errors.ts`.
  */
+import { compressionCodecs } from "../compression/compression-type.ts";
+import type { ErrorName } from "../errors.ts";
+import { batchFrameAt, type BatchFrame } from "./batch-frame.ts";
 import {
   LOG_OVERHEAD_BYTES,
   NO_PRODUCER_ID,
   NO_TIMESTAMP,
   PRODUCER_ID_AT,
-  RecordBatch,
-  batchFrameAt,
   batchLengthBytes,
   batchMagic,
-  compressionCodecs,
-  isSafeInt64At,
-} from "@naru/protocol";
-import type { BatchFrame, ErrorName } from "@naru/protocol";
+} from "./batch-header.ts";
+import { isSafeInt64At } from "./big-endian.ts";
+import { RecordBatch } from "./record-batch.ts";
 
 import { walkRecords } from "./walk-records.ts";
 

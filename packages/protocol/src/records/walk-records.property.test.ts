@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BATCH_HEADER_BYTES, RecordBatch, RecordBatchBuilder } from "@naru/protocol";
+import { BATCH_HEADER_BYTES } from "./batch-header.ts";
+import { RecordBatchBuilder } from "./record-batch-builder.ts";
+import { RecordBatch } from "./record-batch.ts";
 import fc from "fast-check";
 import { walkAnyRecords, walkPlainRecords } from "./walk-records.ts";
 

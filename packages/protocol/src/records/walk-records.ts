@@ -1,5 +1,6 @@
-import { BATCH_HEADER_BYTES, NO_TIMESTAMP, RecordCursor } from "@naru/protocol";
-import type { RecordBatch } from "@naru/protocol";
+import { BATCH_HEADER_BYTES, NO_TIMESTAMP } from "./batch-header.ts";
+import type { RecordBatch } from "./record-batch.ts";
+import { RecordCursor } from "./record-cursor.ts";
 
 /** No varint of three bytes is further from 0. */
 const SHORT_VARINT_LIMIT = 1_048_576;

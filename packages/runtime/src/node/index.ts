@@ -1,6 +1,8 @@
 export { appendToFile } from "./append-to-file.ts";
 export { asyncContext } from "./async-context.ts";
 export type { AsyncContext } from "./async-context.ts";
+export { completeRuntime } from "./complete-runtime.ts";
+export { memoryRuntime } from "./deprecated.ts";
 export { diagnosticsChannel } from "./diagnostics.ts";
 export type { DiagnosticsChannel } from "./diagnostics.ts";
 export { download } from "./download.ts";
@@ -10,5 +12,6 @@ export { nodeRuntime } from "./node-runtime.ts";
 export type { NodeRuntimeOptions } from "./node-runtime.ts";
 export { locateModule } from "./node-workers.ts";
 export { optionalModule } from "./optional-module.ts";
+export { emitWarning, environmentVariable } from "./process.ts";
 export { readWholeFile } from "./read-whole-file.ts";
 export { dateAt } from "./real-time.ts";

@@ -1,31 +1,41 @@
 import { NetworkError } from "../network.ts";
 import { osCodeOf } from "./node-disk-error.ts";
 
-/** Explanations of Node's TLS codes whose own message is unclear. */
-const tlsReasons: readonly (readonly [codes: RegExp, reason: string])[] = [
-  [/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/, "there is no TLS on that port"],
+const NOT_TLS = /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG/;
+
+/**
+ * The TLS failures that prove a wrong certificate or configuration, with an explanation where
+ * Node's message is unclear. Others, such as a corrupt record or an internal error, are transient.
+ */
+const permanentFailures: readonly (readonly [codes: RegExp, reason?: string])[] = [
+  [NOT_TLS, "there is no TLS on that port"],
   [
     /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/,
-    "its certificate comes from an authority that is not trusted here",
+    "its certificate is signed by an untrusted certificate authority",
   ],
   [
     /ALERT_(CERTIFICATE|BAD_CERTIFICATE|UNKNOWN_CA|HANDSHAKE_FAILURE)/,
-    "it asks for a certificate of this side that it trusts",
+    "it requires a trusted client certificate",
   ],
+  [/CERT|CRL|^UNABLE_TO_|^INVALID_(CA|PURPOSE)$|^PATH_LENGTH|^HOSTNAME_MISMATCH$|^UNSPECIFIED$/],
+  [/ALERT_(PROTOCOL_VERSION|INSUFFICIENT_SECURITY|ACCESS_DENIED)|KEY_TOO_SMALL/],
+  [/UNSUPPORTED_PROTOCOL|NO_PROTOCOLS_AVAILABLE|NO_CIPHERS?_|LEGACY_RENEGOTIATION/],
 ];
 
-/** An error of a socket, as the owners of connections know it. */
-export function toNetworkError(what: string, cause: Error): NetworkError {
+/** Converts a socket error. Its code is "TLS" only if a retry cannot succeed. */
+export function toNetworkError(
+  what: string,
+  cause: Error,
+  { isEstablished = false }: { readonly isEstablished?: boolean } = {},
+): NetworkError {
   const osCode = osCodeOf(cause) ?? "OTHER";
-  if (!isTlsCode(osCode)) {
-    return new NetworkError(`${what}: ${cause.message}.`, { code: osCode, cause });
-  }
-  const reason = tlsReasons.find(([codes]) => codes.test(osCode))?.[1];
+  // When a write fails, OpenSSL's reason is only in the message.
+  const code = osCode === "EPROTO" ? cause.message.toUpperCase().replaceAll(" ", "_") : osCode;
+  const permanent = permanentFailures.find(([codes]) => codes.test(code));
+  // After the handshake, bytes that are not TLS were corrupted in transit.
+  if (permanent === undefined || (isEstablished && NOT_TLS.test(code)))
+    return new NetworkError(`${what}: ${cause.message.trim()}.`, { code: osCode, cause });
+  const [, reason] = permanent;
   const message = reason === undefined ? cause.message.trim() : `${reason} (${osCode})`;
   return new NetworkError(`${what}: ${message}.`, { code: "TLS", cause });
-}
-
-/** Codes of certificates (CERT_HAS_EXPIRED) and of OpenSSL (ERR_SSL_...), not of the system. */
-function isTlsCode(code: string): boolean {
-  return /^(?!E|OTHER)|^ERR_(SSL|TLS|OSSL|CRYPTO)|^EPROTO$/.test(code);
 }

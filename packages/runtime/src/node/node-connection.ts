@@ -42,7 +42,8 @@ export class NodeConnection implements Connection {
   start(receiver: Receiver): void {
     this.#receiver = receiver;
     this.#socket.on("error", (error) => {
-      this.#error = toNetworkError(`connection to ${this.remoteHost}:${this.remotePort}`, error);
+      const what = `connection to ${this.remoteHost}:${this.remotePort}`;
+      this.#error = toNetworkError(what, error, { isEstablished: true });
     });
     this.#socket.once("close", () => receiver.closed(this.#error));
     // Without a reader of 'data' this only lets the end of the stream through.

@@ -43,9 +43,9 @@ test("a value that is no error has no code", () => {
 
 test("an error of the system says what an operator can do", () => {
   for (const [osCode, code, hint] of [
-    ["EROFS", "EROFS", /Mount the volume for writing/],
-    ["EPERM", "EACCES", /Give the user that runs this process \(id \w+\) the right/],
-    ["EDQUOT", "ENOSPC", /Make room on the volume/],
+    ["EROFS", "EROFS", /Mount the volume as writable/],
+    ["EPERM", "EACCES", /permission on this path to the user that runs this process \(id \w+\)/],
+    ["EDQUOT", "ENOSPC", /Free space on the volume/],
     ["EMFILE", "EMFILE", /ulimit -n/],
   ] as const) {
     const cause = Object.assign(new Error(`${osCode}: it failed`), { code: osCode });

@@ -17,13 +17,13 @@ const codes = new Map<string, DiskErrorCode>([
 ]);
 
 const hints = new Map<DiskErrorCode, string>([
-  ["ENOSPC", "Make room on the volume, or lower the retention of its topics."],
+  ["ENOSPC", "Free space on the volume, or lower the retention of its topics."],
   [
     "EACCES",
-    `Give the user that runs this process (id ${process.getuid?.() ?? "unknown"}) the right to ` +
-      "read and write here.",
+    "Grant read and write permission on this path to the user that runs this process (id " +
+      `${process.getuid?.() ?? "unknown"}).`,
   ],
-  ["EROFS", "Mount the volume for writing, or choose another folder."],
+  ["EROFS", "Mount the volume as writable, or choose another directory."],
   ["EMFILE", "Raise the limit of open files (ulimit -n)."],
 ]);
 

@@ -65,6 +65,21 @@ export class NodeDiskFile implements DiskFile {
     }
   }
 
+  appendInBackground(chunks: readonly Uint8Array[], done: (isWritten: boolean) => void): void {
+    const position = this.#bytes;
+    const end = chunks.reduce((sum, { byteLength }) => sum + byteLength, position);
+    this.#async<number>("write", (descriptor, callback) =>
+      fs.writev(descriptor, chunks, position, callback),
+    ).then(
+      (written) => {
+        const isWritten = position + written === end;
+        if (isWritten) this.#bytes = Math.max(this.#bytes, end);
+        done(isWritten);
+      },
+      () => done(false),
+    );
+  }
+
   writeAt(bytes: Uint8Array, position: number): void {
     assert(
       position >= 0 && position + bytes.byteLength <= this.#bytes,

@@ -75,7 +75,7 @@ test("reads stop at the end, in place and off the event loop", async () => {
   assert.deepEqual(target, patterned(100).subarray(20, 80));
   assert.equal(file.readAt(target, 1000), 0);
   for (const position of [50, 60]) {
-    const count = await file.readLarge(target, position);
+    const count = await file.readLarge!(target, position);
     assert.deepEqual(target.subarray(0, count), patterned(100).subarray(position));
   }
   file.close();
@@ -160,7 +160,7 @@ test("a full disk is ENOSPC", { skip: !fs.existsSync("/dev/full") && "no /dev/fu
   const file = disk.open("/dev/full", { mode: "existing" });
   assert.throws(() => file.append([Buffer.alloc(10)]), {
     code: "ENOSPC",
-    hint: /Make room/,
+    hint: /Free space/,
     message: /\/dev\/full: write failed: ENOSPC/,
   });
   assert.equal(file.bytes, 0, "what was not written does not count");
@@ -188,3 +188,57 @@ function skipStrace(): string | false {
   const isThere = spawnSync("strace", ["-qq", "-o", "/dev/null", "true"]).status === 0;
   return isThere ? false : "strace is not here, or may not trace";
 }
+
+function osError(code: string): Error {
+  return Object.assign(new Error(code), { code });
+}
+
+test("on Windows a rename is retried while another program has the file open, up to a limit", (t) => {
+  const { platform } = process;
+  const rename = t.mock.method(mutableFs, "renameSync", () => {
+    if (rename.mock.callCount() !== 3) throw osError("EPERM");
+  });
+  syncBuiltinESMExports();
+  try {
+    assert.throws(() => disk.rename(at("a"), at("b")), { code: "EACCES" });
+    assert.equal(rename.mock.callCount(), 1, "no retry on Linux");
+    Object.defineProperty(process, "platform", { value: "win32" });
+    disk.rename(at("a"), at("b"));
+    assert.equal(rename.mock.callCount(), 4);
+    assert.throws(() => disk.rename(at("a"), at("b")), { code: "EACCES" });
+  } finally {
+    Object.defineProperty(process, "platform", { value: platform });
+    rename.mock.restore();
+    syncBuiltinESMExports();
+  }
+});
+
+test("a file system that cannot sync a directory is tolerated, and an I/O error is not", async (t) => {
+  const failWith = (code: string) =>
+    t.mock.method(fs.promises, "open", async () => ({
+      sync: () => Promise.reject(osError(code)),
+      close: async () => {},
+    }));
+  failWith("EINVAL");
+  await disk.syncFolder(folder);
+  t.mock.restoreAll();
+  failWith("EIO");
+  await assert.rejects(disk.syncFolder(folder), { code: "EIO" });
+});
+
+test("a background append lands in place, also when an append has overtaken it", async () => {
+  const file = disk.open(at("background"), { mode: "new" });
+  const [first, second] = [patterned(300_000), patterned(50)];
+  const inBackground = (chunks: Uint8Array[]): Promise<boolean> =>
+    new Promise((resolve) => file.appendInBackground!(chunks, resolve));
+  assert.equal(await inBackground([first, second]), true);
+  const overtaken = inBackground([first]);
+  assert.equal(file.bytes, 300_050);
+  file.append([first, second]);
+  assert.equal(await overtaken, true);
+  assert.equal(file.bytes, 600_100);
+  file.close();
+  assert.equal(await inBackground([second]), false);
+  const expected = Buffer.concat([first, second, first, second]);
+  assert.ok(expected.equals(disk.readWhole(at("background"), 10_000_000)));
+});

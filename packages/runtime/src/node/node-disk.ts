@@ -14,6 +14,10 @@ const openFlags = {
   any: O_RDWR | O_CREAT,
 } as const satisfies Record<OpenOptions["mode"], number>;
 
+/** On Windows a virus scanner or search indexer briefly opens new files, which blocks renames. */
+const IN_USE_RETRIES_MAX = 20;
+const IN_USE_RETRY_DELAY_MS = 10;
+
 /** The operating system's files. */
 export class NodeDisk implements Disk {
   readonly outlivesProcess = true;
@@ -61,7 +65,16 @@ export class NodeDisk implements Disk {
   }
 
   rename(from: string, to: string): void {
-    diskCall("rename", from, () => fs.renameSync(from, to));
+    diskCall("rename", from, () => {
+      for (let attempt = 1; ; attempt += 1) {
+        try {
+          return fs.renameSync(from, to);
+        } catch (error) {
+          if (attempt > IN_USE_RETRIES_MAX || !isInUseOnWindows(error)) throw error;
+          Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, IN_USE_RETRY_DELAY_MS);
+        }
+      }
+    });
   }
 
   async unlink(file: string): Promise<void> {
@@ -71,7 +84,8 @@ export class NodeDisk implements Disk {
   }
 
   async removeFolder(folder: string): Promise<void> {
-    await fs.promises.rm(folder, { recursive: true }).catch((error: unknown) => {
+    const retries = { maxRetries: IN_USE_RETRIES_MAX, retryDelay: IN_USE_RETRY_DELAY_MS };
+    await fs.promises.rm(folder, { recursive: true, ...retries }).catch((error: unknown) => {
       throw toDiskError("remove", folder, error);
     });
   }
@@ -87,6 +101,8 @@ export class NodeDisk implements Disk {
         await handle.close();
       }
     } catch (error) {
+      // Some file systems, such as SMB shares and a few container mounts, cannot sync a directory.
+      if (["EINVAL", "ENOTSUP"].includes(osCodeOf(error) ?? "")) return;
       throw toDiskError("fsync", folder, error);
     }
   }
@@ -118,6 +134,12 @@ export class NodeDisk implements Disk {
   lock(file: string): DiskLock {
     return lockFile(file);
   }
+}
+
+function isInUseOnWindows(error: unknown): boolean {
+  return (
+    process.platform === "win32" && ["EPERM", "EACCES", "EBUSY"].includes(osCodeOf(error) ?? "")
+  );
 }
 
 function toEntry(name: string, stats: fs.Stats): DiskEntry {

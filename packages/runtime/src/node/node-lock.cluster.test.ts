@@ -42,7 +42,7 @@ test("a lock is refused to a second taker in this process until it is released",
   assert.throws(() => lockFile(file), {
     name: "DiskError",
     code: "LOCKED",
-    message: new RegExp(`own: held by this process \\(${process.pid}\\), expected to be free`),
+    message: new RegExp(`own: locked by this process \\(${process.pid}\\)\\. Stop`),
   });
   lock.release();
   lock.release();
@@ -55,10 +55,7 @@ test("another process is refused and told who holds the lock, until kill -9 ends
   const { child, said } = await start(file);
   assert.equal(said, "held");
   const second = await start(file);
-  assert.match(
-    second.said,
-    new RegExp(`held by process ${child.pid} \\(.+\\), expected to be free`),
-  );
+  assert.match(second.said, new RegExp(`locked by process ${child.pid} \\(.+\\)\\. Stop`));
   assert.throws(() => lockFile(file), {
     code: "LOCKED",
     hint: new RegExp(`Stop process ${child.pid}`),
@@ -97,7 +94,7 @@ test(
     const source = path.join(import.meta.dirname, "testdata/HoldLock.java");
     const { child, said } = await start(file, ["java", source]);
     assert.equal(said, "held");
-    const message = new RegExp(`held by process ${child.pid} \\(java\\), expected to be free`);
+    const message = new RegExp(`locked by process ${child.pid} \\(java\\)\\. Stop`);
     assert.throws(() => lockFile(file), { code: "LOCKED", message });
     assert.throws(() => lockFile(file), { code: "LOCKED", message }, "our own part was given back");
     await kill(child);

@@ -85,8 +85,8 @@ function lockByOpening(file: string): DiskLock {
 
 function lockedError(file: string, holder: string | undefined): DiskError {
   const who = holder ?? "another process";
-  const hint = `Stop ${who}, or start on another folder.`;
-  return new DiskError(`${file}: held by ${who}, expected to be free. ${hint}`, {
+  const hint = `Stop ${who}, or use another data directory.`;
+  return new DiskError(`${file}: locked by ${who}. ${hint}`, {
     code: "LOCKED",
     path: file,
     hint,

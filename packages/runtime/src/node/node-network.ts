@@ -95,7 +95,7 @@ export class NodeNetwork implements Network {
       };
       const onAbort = (): void => giveUp(signal?.reason);
       const timeout = setTimeout(() => {
-        const waited = `no answer within ${timeoutMs} ms`;
+        const waited = `no response within ${timeoutMs} ms`;
         giveUp(new NetworkError(`cannot connect to ${where}: ${waited}.`, { code: "TIMEOUT" }));
       }, timeoutMs);
       signal?.addEventListener("abort", onAbort);

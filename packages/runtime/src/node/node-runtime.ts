@@ -1,4 +1,4 @@
-import type { Runtime } from "../runtime.ts";
+import type { BuiltInRuntime } from "../built-in-runtime.ts";
 import { NodeClock } from "./node-clock.ts";
 import { nodeCrypto } from "./node-crypto.ts";
 import { NodeDisk } from "./node-disk.ts";
@@ -17,7 +17,7 @@ export interface NodeRuntimeOptions {
 }
 
 /** The real outside world. */
-export function nodeRuntime(options: NodeRuntimeOptions = {}): Runtime {
+export function nodeRuntime(options: NodeRuntimeOptions = {}): BuiltInRuntime {
   return {
     clock: new NodeClock(),
     crypto: nodeCrypto,

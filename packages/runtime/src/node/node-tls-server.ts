@@ -1,18 +1,18 @@
 import { constants, createPrivateKey, X509Certificate } from "node:crypto";
-import net from "node:net";
+import type * as net from "node:net";
 import type * as tls from "node:tls";
 import { deferred } from "../deferred.ts";
 import { NetworkError } from "../network.ts";
 import type { TlsServer, TlsServerOptions } from "../tls-server.ts";
 import { nodeTls } from "./late-modules.ts";
+import { withPemKeyStore } from "./pkcs12.ts";
+import { RealDate } from "./real-time.ts";
 
 /** A connection after its handshake. */
 export interface SecuredSocket {
   readonly socket: tls.TLSSocket;
   readonly certificate: Uint8Array | undefined;
 }
-
-const CHAIN_LENGTH_MAX = 10;
 
 /** What `tls.Server` uses of a socket. If Node takes one away, every handshake fails. */
 interface PrivateParts {
@@ -34,27 +34,28 @@ export class NodeTlsServer implements TlsServer {
   readonly #chain: readonly X509Certificate[];
   #context: tls.SecureContext | undefined;
 
-  constructor(options: TlsServerOptions) {
+  constructor(given: TlsServerOptions) {
+    const options = withPemKeyStore(given);
     this.#options = options;
     const { clientAuth } = options;
     this.#authorities = certificatesIn(options.ca ?? "");
     if (clientAuth !== "none" && this.#authorities.length === 0)
-      throw new Error("the trust store has no certificate");
+      throw new Error("the truststore has no certificate");
     // Any authority in a context makes Node parse all well-known ones, which takes 15 ms. So the
     // key is checked without them, and a listener that needs them waits for its first client.
     const context = contextOf(options, []);
     if (clientAuth === "none") this.#context = context;
-    this.#chain = ownChain(options, context);
+    this.#chain = ownChain(options);
     const [own] = this.#chain;
-    if (own === undefined) throw new Error("the key store has no certificate for its key");
+    if (own === undefined) throw new Error("the keystore has no certificate for its key");
     this.subject = own.subject;
     this.alternativeNames = own.subjectAltName?.split(", ") ?? [];
-    this.validFromMs = own.validFromDate.getTime();
-    this.validToMs = own.validToDate.getTime();
+    this.validFromMs = RealDate.parse(own.validFrom);
+    this.validToMs = RealDate.parse(own.validTo);
   }
 
-  trustsItself(): boolean | undefined {
-    return this.#isTrusted(this.#chain) || (this.#options.pfx === undefined ? false : undefined);
+  trustsItself(): boolean {
+    return this.#isTrusted(this.#chain);
   }
 
   /** Rejects with a `NetworkError`: of code "TLS", unless the client just went away. */
@@ -87,16 +88,13 @@ export class NodeTlsServer implements TlsServer {
 
   #verified(socket: tls.TLSSocket & PrivateParts): Uint8Array | undefined {
     if (socket.destroyed) throw new NetworkError("the client has left", { code: "ECONNRESET" });
-    const peer = socket.getPeerCertificate(true);
+    const peer = socket.getPeerCertificate();
     // An empty object when the client has shown none.
     const isShown = Object.hasOwn(peer, "raw");
     if (!isShown && this.#options.clientAuth === "requested") return undefined;
     const fault = socket._handle.verifyError();
-    if (isShown && fault === null) {
-      // Node also trusts the authorities inside a PKCS#12 key store, which Java does not.
-      if (this.#options.pfx === undefined || this.#isTrusted(chainOf(peer))) return peer.raw;
-    }
-    const reason = fault?.code ?? "its authority is not in the trust store";
+    if (isShown && fault === null) return peer.raw;
+    const reason = fault?.code ?? "it sent none";
     throw new NetworkError(`the client's certificate is not trusted: ${reason}`, { code: "TLS" });
   }
 
@@ -139,34 +137,15 @@ function certificatesIn(text: string): X509Certificate[] {
   return pems.map((pem) => new X509Certificate(pem));
 }
 
-function chainOf(peer: tls.DetailedPeerCertificate): X509Certificate[] {
-  const links = new Set([peer]);
-  // A root is its own issuer, which ends the loop.
-  for (const { issuerCertificate } of links as Set<Partial<tls.DetailedPeerCertificate>>)
-    if (issuerCertificate !== undefined && links.size < CHAIN_LENGTH_MAX)
-      links.add(issuerCertificate);
-  return Array.from(links, ({ raw }) => new X509Certificate(raw));
-}
-
 function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
   return issuer.ca && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
 }
 
-/** The key's certificate and its issuers. Of a `pfx` only a socket tells, and only the first. */
-function ownChain(
-  { cert, key = "", passphrase = "" }: TlsServerOptions,
-  secureContext: tls.SecureContext,
-): X509Certificate[] {
-  if (cert !== undefined) {
-    const chain = certificatesIn(Buffer.from(cert).toString());
-    // OpenSSL takes a key of another algorithm than the certificate's without a word.
-    const isPair = chain[0]?.checkPrivateKey(
-      createPrivateKey({ key: Buffer.from(key), passphrase }),
-    );
-    return isPair === true ? chain : [];
-  }
-  const probe = new (nodeTls().TLSSocket)(new net.Socket(), { secureContext, isServer: true });
-  const certificate = probe.getX509Certificate();
-  probe.destroy();
-  return certificate === undefined ? [] : [certificate];
+/** The key's certificate and its issuers. */
+function ownChain({ cert, key = "", passphrase = "" }: TlsServerOptions): X509Certificate[] {
+  if (cert === undefined) return [];
+  const chain = certificatesIn(Buffer.from(cert).toString());
+  // OpenSSL accepts a key of another algorithm than the certificate's without an error.
+  const isPair = chain[0]?.checkPrivateKey(createPrivateKey({ key: Buffer.from(key), passphrase }));
+  return isPair === true ? chain : [];
 }

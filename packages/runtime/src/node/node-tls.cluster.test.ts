@@ -75,7 +75,7 @@ describe("a connection with TLS", () => {
   test("is refused at once where a retry would not help, and says why", async () => {
     const port = await portOf(tls.createServer({ key: pem, cert: pem }, echo));
     const refused = (message: RegExp): object => ({ code: "TLS", message });
-    await assert.rejects(talk(port, {}), refused(/comes from an authority that is not trusted/));
+    await assert.rejects(talk(port, {}), refused(/signed by an untrusted certificate authority/));
     const other = { ca: pem, servername: "broker.example" };
     await assert.rejects(talk(port, other), refused(/broker\.example.*localhost/));
     await assert.rejects(
@@ -99,7 +99,7 @@ describe("a connection with TLS", () => {
     assert.equal(await talk(port, { ca: pem, key: pem, cert: pem }), "x");
     await assert.rejects(talk(port, { ca: pem }), {
       code: "TLS",
-      message: /asks for a certificate/,
+      message: /requires a trusted client certificate/,
     });
   });
 });

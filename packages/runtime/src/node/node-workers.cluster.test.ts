@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { once } from "node:events";
 import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
 import { after, test } from "node:test";
 
-import type { Job } from "../workers.ts";
+import { jobUrl, type Job } from "../workers.ts";
 import { NodeWorkers } from "./node-workers.ts";
 import * as jobs from "./testdata/double.job.ts";
 
@@ -65,7 +66,7 @@ test("a job hears that it is aborted; a thread that does not listen is ended", a
   const busy = jobOf("neverEnd", jobs.neverEnd);
   controller.abort(new Error("enough"));
   assert.equal(await heard, "Error: enough");
-  await assert.rejects(busy, /ended with code 1 during a job/);
+  await assert.rejects(busy, /exited with code 1 during a job/);
   await assert.rejects(jobOf("waitForAbort", jobs.waitForAbort), /enough/);
   assert.equal(await workers.run(double, 4), 8);
 });
@@ -85,6 +86,14 @@ test("compiled files and bundles: a job's .ts address finds its .js neighbour", 
   const half = { moduleUrl: `file://${folder}/half.job.ts`, exportName: "half", run: () => 0 };
   assert.equal(await workers.run(half, 8), 4);
   fs.rmSync(folder, { recursive: true });
+});
+
+test("a job whose file an application's bundle lacks runs on the main thread", async () => {
+  const warned = once(process, "warning");
+  const bundled = { ...double, moduleUrl: jobUrl("./double.job.ts", undefined) };
+  assert.equal(await workers.run(bundled, 4), 8);
+  assert.equal((await warned)[0].code, "NARU_NO_WORKER_THREADS");
+  await assert.rejects(workers.run(bundled, 4, [], AbortSignal.abort(new Error("no"))), /no/);
 });
 
 test("idle threads do not keep the process alive", () => {

@@ -1,5 +1,4 @@
 import { existsSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import type { Worker } from "node:worker_threads";
 
 import { toError } from "../is-error.ts";
@@ -71,10 +70,16 @@ export class NodeWorkers implements Workers {
   ): Promise<Awaited<Output>> {
     return new Promise((resolve, reject) => {
       if (this.#isClosed) {
-        reject(new Error("workers: closed, so no job can run."));
+        reject(new Error("workers: cannot run a job because the pool is closed."));
         return;
       }
-      this.#waiting.push({ job, input, transfer, signal, resolve, reject });
+      const moduleUrl = locateModule(job.moduleUrl);
+      if (moduleUrl === undefined && job.moduleUrl.endsWith(".job.ts")) {
+        resolve(runOnMainThread(job, input, signal));
+        return;
+      }
+      const located = { ...job, moduleUrl: moduleUrl ?? job.moduleUrl };
+      this.#waiting.push({ job: located, input, transfer, signal, resolve, reject });
       this.#assign();
     });
   }
@@ -85,7 +90,7 @@ export class NodeWorkers implements Workers {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    const closed = new Error("workers: closed before the job was done.");
+    const closed = new Error("workers: the pool was closed before the job finished.");
     for (const task of this.#waiting.splice(0)) task.reject(closed);
     const threads = [...this.#threads];
     this.#threads.clear();
@@ -106,8 +111,7 @@ export class NodeWorkers implements Workers {
         task.reject(task.signal.reason);
         continue;
       }
-      const { exportName } = task.job;
-      const moduleUrl = locateModule(task.job.moduleUrl) ?? task.job.moduleUrl;
+      const { moduleUrl, exportName } = task.job;
       const message = { moduleUrl, exportName, input: task.input };
       try {
         thread.worker.postMessage(message, task.transfer);
@@ -142,7 +146,7 @@ export class NodeWorkers implements Workers {
     // The thread itself broke (out of memory, a reply that cannot be cloned): only its job fails.
     thread.worker.on("error", (error) => this.#lose(thread, error));
     thread.worker.on("exit", (code) => {
-      this.#lose(thread, new Error(`workers: a thread ended with code ${code} during a job.`));
+      this.#lose(thread, new Error(`workers: a thread exited with code ${code} during a job.`));
     });
     this.#threads.add(thread);
     return thread;
@@ -154,6 +158,26 @@ export class NodeWorkers implements Workers {
     thread.task = undefined;
     this.#assign();
   }
+}
+
+let hasWarnedOfMissingJobs = false;
+
+/** The fallback for an application that has bundled Naru, and so lacks the files of its jobs. */
+async function runOnMainThread<Input, Output>(
+  job: Job<Input, Output>,
+  input: Input,
+  signal = new AbortController().signal,
+): Promise<Awaited<Output>> {
+  if (!hasWarnedOfMissingJobs) {
+    hasWarnedOfMissingJobs = true;
+    process.emitWarning(
+      "Naru's worker thread modules were not found, so their work runs on the main thread. " +
+        "To use worker threads, mark Naru as external in your bundler.",
+      { code: "NARU_NO_WORKER_THREADS" },
+    );
+  }
+  signal.throwIfAborted();
+  return await job.run(input, signal);
 }
 
 /** Tells the job, and ends the thread if that does not help: a busy loop hears nothing. */
@@ -176,5 +200,5 @@ export function locateModule(moduleUrl: string): string | undefined {
   if (!moduleUrl.startsWith("file:")) return moduleUrl;
   const stem = moduleUrl.replace(/\.ts$/, "");
   const names = [moduleUrl, ...[".js", ".mjs", ".cjs"].map((ending) => stem + ending)];
-  return names.find((name) => existsSync(fileURLToPath(name)));
+  return names.find((name) => existsSync(new URL(name)));
 }

@@ -6,6 +6,7 @@ import { NetworkError, type ConnectAddress } from "../network.ts";
 import type { TlsOptions } from "../tls-options.ts";
 import { nodeTls } from "./late-modules.ts";
 import type { OnRead } from "./on-read.ts";
+import { withPemKeyStore } from "./pkcs12.ts";
 
 /** A socket on its way, and the event after which its owner may use it. */
 export interface OpeningSocket {
@@ -45,11 +46,13 @@ export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSock
 }
 
 function nodeOptions(options: TlsOptions, host: string): tls.ConnectionOptions {
-  const { checksServerName = true, ...given } = options;
+  const { checksServerName = true, ...given } = withPemKeyStore(options);
   const set = Object.entries(given).filter(([, value]) => value !== undefined);
   return {
     // Node names no server unless it is told to, and a server with several certificates needs that.
     ...(net.isIP(host) === 0 ? { servername: host } : {}),
+    // As in Java, any certificate in the trust store is a trust anchor, not only a root.
+    ...(options.ca ? { allowPartialTrustChain: true } : {}),
     ...Object.fromEntries(set),
     ...(checksServerName ? {} : { checkServerIdentity: () => undefined }),
   };

@@ -95,7 +95,9 @@ export class MachineClock implements Clock {
   }
 
   atEndOfNextTurn(callback: () => void): void {
-    this.#clock.atEndOfNextTurn(() => this.#turnEnded(callback));
+    const ended = (): void => this.#turnEnded(callback);
+    if (this.#clock.atEndOfNextTurn === undefined) this.#clock.schedule(0, ended);
+    else this.#clock.atEndOfNextTurn(ended);
   }
 
   #turnEnded(callback: () => void): void {

@@ -119,8 +119,8 @@ export class SimulatedClock implements Clock {
       if (isSettled) return "done";
       if (this.#hasNext()) return "go on";
       throw new Error(
-        `simulated clock: deadlock at ${this.#monotonicMs} ms: the promise waits for something that no ` +
-          "timer, disk call or connection will bring.",
+        `simulated clock: deadlock at ${this.#monotonicMs} ms: the promise is still pending, ` +
+          "and no timer, disk operation or connection can resolve it.",
       );
     });
     return promise;
@@ -159,7 +159,7 @@ export class SimulatedClock implements Clock {
         await (count % this.#eventsPerTurn === 0 ? microtasksDone() : microtasksDrained());
         if (next() === "done") return;
         if (count === EVENT_COUNT_MAX) {
-          throw new Error(`simulated clock: ${count} events did not bring the end.`);
+          throw new Error(`simulated clock: still not finished after ${count} events.`);
         }
         this.#step();
       }

@@ -1,7 +1,7 @@
 import { assert } from "../assert.ts";
-import { DiskError } from "../disk.ts";
+import { DiskError, isDiskError } from "../disk.ts";
 import type { DiskFile } from "../disk.ts";
-import type { DiskCallKind } from "./disk-faults.ts";
+import { CrashError, type DiskCallKind } from "./disk-faults.ts";
 import type { SimulatedDiskCore } from "./simulated-disk-core.ts";
 import type { SimulatedInode } from "./simulated-inode.ts";
 
@@ -45,6 +45,25 @@ export class SimulatedDiskFile implements DiskFile {
     this.#inode.modifiedMs = this.#core.nowMs();
     if (failed !== undefined) throw failed;
     if (isFull) throw this.#error("ENOSPC", "append failed: no space left on the device");
+  }
+
+  appendInBackground(chunks: readonly Uint8Array[], done: (isWritten: boolean) => void): void {
+    const position = this.bytes;
+    const write = (failed: DiskError | undefined): boolean => {
+      // The chunks are read only now, so that a caller that has reused them is noticed.
+      const bytes = Buffer.concat(chunks);
+      const growth = Math.max(0, position + bytes.length - this.bytes);
+      if (failed !== undefined || this.#core.fitting(this.#inode, growth) < growth) return false;
+      this.#inode.write(position, bytes, this.#core.nowMs());
+      this.#core.use(this.#inode, growth);
+      this.#inode.modifiedMs = this.#core.nowMs();
+      return true;
+    };
+    // Nothing is called back on a machine that is off.
+    this.#later("append", (failed) => done(write(failed))).catch((error: unknown) => {
+      if (isDiskError(error)) done(false);
+      else if (!(error instanceof CrashError)) throw error;
+    });
   }
 
   writeAt(bytes: Uint8Array, position: number): void {

@@ -1,15 +1,8 @@
 import { assert } from "../assert.ts";
+import type { BuiltInRuntime } from "../built-in-runtime.ts";
 import type { Clock } from "../clock.ts";
 import { DiskError } from "../disk.ts";
-import type {
-  Disk,
-  DiskEntry,
-  DiskErrorCode,
-  DiskFile,
-  DiskLock,
-  DiskSpace,
-  OpenOptions,
-} from "../disk.ts";
+import type { Disk, DiskEntry, DiskErrorCode, DiskLock, DiskSpace, OpenOptions } from "../disk.ts";
 import type { Random } from "../random.ts";
 import type { DiskCallKind, DiskCallMatch } from "./disk-faults.ts";
 import { SimulatedDiskCore } from "./simulated-disk-core.ts";
@@ -124,7 +117,7 @@ export class SimulatedDisk implements Disk {
     return new SimulatedDisk({ ...this.#options, random }, this.#tree);
   }
 
-  open(path: string, options: OpenOptions): DiskFile {
+  open(path: string, options: OpenOptions): ReturnType<BuiltInRuntime["disk"]["open"]> {
     this.#enter("open", path);
     let node = this.#tree.find(path);
     if (node === undefined) {
@@ -135,7 +128,7 @@ export class SimulatedDisk implements Disk {
     } else if (options.mode === "new") {
       throw failure("EEXIST", path, "exists already");
     }
-    if (node.kind === "folder") throw failure("OTHER", path, "is a folder");
+    if (node.kind === "folder") throw failure("OTHER", path, "is a directory");
     return new SimulatedDiskFile(this.#core, path, node);
   }
 
@@ -165,7 +158,7 @@ export class SimulatedDisk implements Disk {
     return this.#core.later("unlink", path, (failed) => {
       if (failed !== undefined) throw failed;
       const node = this.#tree.existing(path);
-      if (node.kind === "folder") throw failure("OTHER", path, "is a folder");
+      if (node.kind === "folder") throw failure("OTHER", path, "is a directory");
       this.#tree.remove(path);
     });
   }
@@ -206,7 +199,7 @@ export class SimulatedDisk implements Disk {
   readWhole(path: string, maxBytes: number): Uint8Array {
     this.#enter("readWhole", path);
     const node = this.#tree.existing(path);
-    if (node.kind === "folder") throw failure("OTHER", path, "is a folder");
+    if (node.kind === "folder") throw failure("OTHER", path, "is a directory");
     const bytes = node.content.length;
     if (bytes > maxBytes) {
       throw failure("TOO_LARGE", path, `has ${bytes} bytes, at most ${maxBytes} were expected`);
@@ -230,8 +223,7 @@ export class SimulatedDisk implements Disk {
   lock(path: string): DiskLock {
     this.#enter("lock", path);
     if (this.#tree.find(path) === undefined) this.open(path, { mode: "any" });
-    if (this.#locked.has(path))
-      throw failure("LOCKED", path, "held by another, expected to be free");
+    if (this.#locked.has(path)) throw failure("LOCKED", path, "locked by another process");
     this.#locked.add(path);
     let isHeld = true;
     return {

@@ -163,7 +163,7 @@ export class SimulatedNetwork {
       };
       const timeout = clock.schedule(address.timeoutMs, () => {
         isWaiting = false;
-        fail("TIMEOUT", `no answer within ${address.timeoutMs} ms`);
+        fail("TIMEOUT", `no response within ${address.timeoutMs} ms`);
       });
       let isWaiting = true;
       if (address.tls !== undefined) {

@@ -38,13 +38,13 @@ export class SimulatedTree {
 
   existing(path: string): SimulatedNode {
     const node = this.find(path);
-    if (node === undefined) throw failure("ENOENT", path, "no such file or folder");
+    if (node === undefined) throw failure("ENOENT", path, "no such file or directory");
     return node;
   }
 
   folder(path: string): SimulatedFolder {
     const node = this.existing(path);
-    if (node.kind !== "folder") throw failure("OTHER", path, "is not a folder");
+    if (node.kind !== "folder") throw failure("OTHER", path, "is not a directory");
     return node;
   }
 
@@ -59,7 +59,7 @@ export class SimulatedTree {
       at += `/${name}`;
       const node = this.find(at);
       if (node === undefined) this.put(at, new SimulatedFolder(this.#core.nowMs()));
-      else if (node.kind === "file") throw failure("EEXIST", at, "is a file, not a folder");
+      else if (node.kind === "file") throw failure("EEXIST", at, "is a file, not a directory");
     }
   }
 
@@ -68,7 +68,7 @@ export class SimulatedTree {
     const replaced = this.find(to);
     if (replaced === node) return;
     if (node.kind === "folder" && `${clean(to)}/`.startsWith(`${clean(from)}/`)) {
-      throw failure("OTHER", from, "cannot become a folder inside itself");
+      throw failure("OTHER", from, "a directory cannot be moved into itself");
     }
     if (replaced !== undefined && (replaced.kind === "folder" || node.kind === "folder")) {
       throw failure("EEXIST", to, "exists already");
@@ -109,7 +109,7 @@ export class SimulatedTree {
   #naming(path: string, node: SimulatedNode | undefined): Naming {
     const names = namesOf(path);
     const name = names.pop();
-    if (name === undefined) throw failure("OTHER", path, "the root folder keeps its name");
+    if (name === undefined) throw failure("OTHER", path, "the root directory cannot be renamed");
     return { folder: this.folder(names.join("/")), name, node };
   }
 }

@@ -23,12 +23,12 @@ export class SimulatedWorkers implements Workers {
     signal: AbortSignal = new AbortController().signal,
   ): Promise<Awaited<Output>> {
     return new Promise((resolve, reject) => {
-      if (this.#isClosed) throw new Error("workers: closed, so no job can run.");
+      if (this.#isClosed) throw new Error("workers: cannot run a job because the pool is closed.");
       // Input and output cross as between threads: nothing is shared, and what was moved is gone.
       const arrived = structuredClone(input, { transfer });
       this.#clock.schedule(this.#random.next() * JOB_MS_MAX, () => {
         if (this.#isClosed) {
-          reject(new Error("workers: closed before the job was done."));
+          reject(new Error("workers: the pool was closed before the job finished."));
           return;
         }
         const run = async (): Promise<Awaited<Output>> =>

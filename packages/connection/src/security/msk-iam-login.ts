@@ -1,0 +1,145 @@
+import { suggestKey } from "@naru/config";
+import type { Clock } from "@naru/runtime";
+import { environmentVariable, optionalModule } from "@naru/runtime/node";
+import { cachedValue } from "../sasl/cached-value.ts";
+import { mskIamToken, type AwsCredentials } from "../sasl/msk-iam-token.ts";
+import type { TokenLogin } from "../sasl/sasl-options.ts";
+import { invalidSetting } from "./security-configs.ts";
+
+const SDK = "@aws-sdk/credential-providers";
+const REFRESH_BEFORE_EXPIRY_MS = 300_000;
+/** `b-1.x.c2.kafka.eu-west-1.amazonaws.com`, and the same for Serverless and for China. */
+const MSK_HOST = /\.([a-z]{2,4}(?:-[a-z]+)+-\d+)\.(?:amazonaws\.com(?:\.cn)?|(?:api|on)\.aws)\.?$/i;
+
+/** The JAAS options of Amazon's library aws-msk-iam-auth. */
+const roleOptions = [
+  "awsRoleArn",
+  "awsRoleSessionName",
+  "awsRoleExternalId",
+  "awsRoleAccessKeyId",
+  "awsRoleSecretAccessKey",
+  "awsRoleSessionToken",
+  "awsStsRegion",
+];
+const supportedOptions = [...roleOptions, "awsProfileName"];
+const ignoredOptions = [
+  "awsAddDefaultProviders",
+  "awsDebugCreds",
+  "awsMaxRetries",
+  "awsMaxBackOffTimeMs",
+];
+
+type JaasOptions = ReadonlyMap<string, string>;
+type Provider = () => Promise<AwsCredentials & { readonly expiration?: { getTime(): number } }>;
+
+/** The functions of the AWS SDK that are used. */
+export type AwsSdk = Readonly<
+  Record<
+    "fromNodeProviderChain" | "fromIni" | "fromTemporaryCredentials",
+    (init: object) => Provider
+  >
+>;
+
+/** The SDK, if it is installed, and the environment. */
+export interface AwsSetup {
+  readonly loadSdk: () => AwsSdk | undefined;
+  readonly variable: (name: string) => string | undefined;
+}
+
+const installed: AwsSetup = {
+  loadSdk: () => optionalModule(SDK, import.meta.url) as AwsSdk | undefined,
+  variable: environmentVariable,
+};
+
+/** Returns IAM credentials for Amazon MSK, whose IAM listeners also accept OAUTHBEARER. */
+export function mskIamLogin(
+  options: JaasOptions,
+  warn: (note: string) => void,
+  setup = installed,
+): TokenLogin {
+  checkOptions(options, warn);
+  const provider = providerOf(options, setup);
+  const credentialsAt: (clock: Clock) => Promise<AwsCredentials> = cachedValue(async () => {
+    const value = await provider();
+    const expiresAtMs = value.expiration?.getTime() ?? 0;
+    return { value, expiresAtMs, refreshAtMs: expiresAtMs - REFRESH_BEFORE_EXPIRY_MS };
+  });
+  return {
+    mechanism: "OAUTHBEARER",
+    token: async (runtime, broker) => {
+      const region = regionOf(broker?.host ?? "", setup);
+      return mskIamToken({ region, credentials: await credentialsAt(runtime.clock) })(runtime);
+    },
+  };
+}
+
+/** A misspelled option would silently select another identity. */
+function checkOptions(options: JaasOptions, warn: (note: string) => void): void {
+  for (const name of options.keys()) {
+    if (ignoredOptions.includes(name)) warn(`sasl.jaas.config: the option ${name} is ignored.`);
+    else if (!supportedOptions.includes(name)) {
+      const nearest = suggestKey(name, supportedOptions);
+      const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
+      throw invalidOptions(`the option ${name} is not supported for IAM.${hint}`);
+    } else if (roleOptions.includes(name) && !options.has("awsRoleArn")) {
+      warn(`sasl.jaas.config: the option ${name} is ignored without awsRoleArn.`);
+    }
+  }
+  if (options.has("awsProfileName") && options.has("awsRoleArn")) {
+    throw invalidOptions(
+      "set awsProfileName or awsRoleArn, not both. A profile can name a role_arn.",
+    );
+  }
+}
+
+function providerOf(options: JaasOptions, { loadSdk, variable }: AwsSetup): Provider {
+  const [profile, RoleArn] = [options.get("awsProfileName"), options.get("awsRoleArn")];
+  const sdk = loadSdk();
+  if (sdk === undefined) {
+    const keys = keysOf(
+      ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"].map(variable),
+    );
+    const needsSdk = (profile ?? RoleArn ?? variable("AWS_PROFILE")) !== undefined;
+    if (keys !== undefined && !needsSdk) return () => Promise.resolve(keys);
+    throw invalidSetting(
+      "sasl.mechanism",
+      `IAM authentication needs the AWS SDK to find credentials. Run 'npm install ${SDK}' where Naru is installed.`,
+    );
+  }
+  if (RoleArn !== undefined) {
+    return sdk.fromTemporaryCredentials({
+      params: {
+        RoleArn,
+        // A fixed name keeps the principal the same when MSK re-authenticates a connection.
+        RoleSessionName: options.get("awsRoleSessionName") ?? "aws-msk-iam-auth",
+        ExternalId: options.get("awsRoleExternalId"),
+      },
+      masterCredentials: keysOf(
+        ["awsRoleAccessKeyId", "awsRoleSecretAccessKey", "awsRoleSessionToken"].map((name) =>
+          options.get(name),
+        ),
+      ),
+      clientConfig: options.has("awsStsRegion") ? { region: options.get("awsStsRegion") } : {},
+    });
+  }
+  // Java falls back to other credentials if the profile fails, and so to another identity.
+  return profile === undefined ? sdk.fromNodeProviderChain({}) : sdk.fromIni({ profile });
+}
+
+function keysOf([accessKeyId, secretAccessKey, sessionToken]: readonly (string | undefined)[]):
+  | AwsCredentials
+  | undefined {
+  if (accessKeyId === undefined || secretAccessKey === undefined) return undefined;
+  return { accessKeyId, secretAccessKey, sessionToken };
+}
+
+function regionOf(host: string, { variable }: AwsSetup): string {
+  const region =
+    MSK_HOST.exec(host)?.[1] ?? variable("AWS_REGION") ?? variable("AWS_DEFAULT_REGION");
+  if (region !== undefined) return region.toLowerCase();
+  throw new Error(`the host name ${host} contains no AWS region. Set AWS_REGION.`);
+}
+
+function invalidOptions(problem: string): Error {
+  return invalidSetting("sasl.jaas.config", problem);
+}

@@ -1,0 +1,101 @@
+/**
+ * Converts a PKCS#12 key store (RFC 7292) to PEM. Given the store itself, Node trusts every
+ * certificate authority in it. Given PEM, it only presents them to the peer, as Java does.
+ *
+ *   PFX          = SEQUENCE { version, ContentInfo(data: SEQUENCE OF ContentInfo), MAC }
+ *   ContentInfo  = SEQUENCE { data | encryptedData, [0] content }   content: SEQUENCE OF SafeBag
+ *   SafeBag      = SEQUENCE { key | encrypted key | certificate | ..., [0] value, attributes }
+ *
+ * OpenSSL opens the store first, so it is OpenSSL that checks the password, the MAC and the format.
+ */
+import { createPrivateKey, X509Certificate, type KeyObject } from "node:crypto";
+import type { TlsOptions } from "../tls-options.ts";
+import { Asn1 } from "./asn1.ts";
+import { nodeTls } from "./late-modules.ts";
+import { decryptWithPassword } from "./password-encryption.ts";
+
+/** Object identifiers, as the hexadecimal digits of their encoding. */
+const DATA = "2a864886f70d010701";
+const ENCRYPTED_DATA = "2a864886f70d010706";
+const KEY_BAG = "2a864886f70d010c0a0101";
+const ENCRYPTED_KEY_BAG = "2a864886f70d010c0a0102";
+const CERTIFICATE_BAG = "2a864886f70d010c0a0103";
+const NESTED_BAGS = "2a864886f70d010c0a0106";
+
+type KeyStoreOptions = Pick<TlsOptions, "cert" | "key" | "pfx" | "passphrase">;
+
+interface PemKeyStore {
+  readonly key: string;
+  /** The key's certificate, followed by the others. */
+  readonly cert: string;
+}
+
+interface Bag {
+  readonly type: string;
+  readonly value: Asn1;
+}
+
+/** Key derivation is slow by design, and each connection needs the result. */
+const converted = new WeakMap<Uint8Array, { passphrase: string; store: PemKeyStore }>();
+
+/** Returns the options with `key` and `cert` in place of `pfx`. Throws if it cannot be opened. */
+export function withPemKeyStore<Options extends KeyStoreOptions>(options: Options): Options {
+  const { pfx, passphrase } = options;
+  if (!pfx) return options;
+  if (!Array.isArray(pfx)) return { ...options, pfx: undefined, ...toPem(pfx, passphrase) };
+  // KafkaJS passes any option of `tls.connect`, where `pfx` may be a list.
+  const stores = pfx.map((entry: Uint8Array & { buf?: Uint8Array; passphrase?: string }) =>
+    toPem(entry.buf ?? entry, entry.passphrase ?? passphrase),
+  );
+  const [key, cert] = [stores.map((store) => store.key), stores.map((store) => store.cert)];
+  return { ...options, pfx: undefined, key, cert };
+}
+
+function toPem(pfx: Uint8Array, password: string | undefined): PemKeyStore {
+  const passphrase = password ?? "";
+  const cached = converted.get(pfx);
+  if (cached?.passphrase === passphrase) return cached.store;
+  const bytes = Buffer.from(pfx);
+  nodeTls().createSecureContext({ pfx: bytes, passphrase });
+  const store = readPkcs12(bytes, passphrase);
+  converted.set(pfx, { passphrase, store });
+  return store;
+}
+
+/** Returns the first key of a store, and its certificates. Does not verify the MAC. */
+export function readPkcs12(bytes: Buffer, passphrase: string): PemKeyStore {
+  const contents = Asn1.parse(Asn1.parse(bytes).at(1, 1, 0).octets).children;
+  const bags = contents.flatMap((content) => bagsOf(content, passphrase));
+  const key = bags.flatMap((bag) => keyOf(bag, passphrase) ?? []).at(0);
+  const certificates = bags
+    .filter(({ type }) => type === CERTIFICATE_BAG)
+    .map(({ value }) => new X509Certificate(value.at(1, 0).octets));
+  const own = key && certificates.find((certificate) => certificate.checkPrivateKey(key));
+  if (key === undefined || own === undefined)
+    throw new Error("the PKCS#12 store has no key with a matching certificate");
+  return {
+    key: key.export({ type: "pkcs8", format: "pem" }).toString(),
+    cert: [own, ...certificates.filter((certificate) => certificate !== own)].join(""),
+  };
+}
+
+function bagsOf(content: Asn1, passphrase: string): Bag[] {
+  const type = content.at(0).hex;
+  if (type === DATA) return bagsIn(Asn1.parse(content.at(1, 0).octets));
+  if (type !== ENCRYPTED_DATA) return [];
+  const encrypted = content.at(1, 0, 1);
+  const decrypted = decryptWithPassword(encrypted.at(1), encrypted.at(2).octets, passphrase);
+  return bagsIn(Asn1.parse(decrypted));
+}
+
+function bagsIn(list: Asn1): Bag[] {
+  return list.children.flatMap((bag) => {
+    const [type, value] = [bag.at(0).hex, bag.at(1, 0)];
+    return type === NESTED_BAGS ? bagsIn(value) : [{ type, value }];
+  });
+}
+
+function keyOf({ type, value }: Bag, passphrase: string): KeyObject | undefined {
+  if (type !== KEY_BAG && type !== ENCRYPTED_KEY_BAG) return undefined;
+  return createPrivateKey({ key: value.encoded, format: "der", type: "pkcs8", passphrase });
+}
