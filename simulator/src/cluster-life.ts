@@ -1,5 +1,6 @@
 import { messageOf, type Logger } from "@naru/runtime";
 import type { Findings } from "./checkers.ts";
+import { hiddenDamageLife } from "./hidden-damage-life.ts";
 import { nemesis, shuffledBrokers } from "./nemesis.ts";
 import { operator } from "./operator.ts";
 import { differingReplicas } from "./replica-logs.ts";
@@ -23,6 +24,9 @@ const COMPARED = ["numbers", "copies", "transfers", ...INTERNAL];
 const NEAREST = {
   "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
 };
+
+/** The workloads' records are too small for the default. */
+const BACKGROUND_WRITES = { "naru.background.write.min.bytes": "0" };
 
 export interface LifeOptions extends Pick<Stage, "faults"> {
   readonly seed: number;
@@ -52,16 +56,19 @@ export async function clusterLife({
   // In every third run replicas move, and consumers read from the broker in their rack.
   const hasMoves = seed % 3 === 1;
   const cluster = new SimulatedCluster(seed, {
-    config: { ...(hasMoves && NEAREST), ...config },
+    config: { ...(hasMoves && NEAREST), ...(seed % 5 < 2 && BACKGROUND_WRITES), ...config },
     ...(logger && { logger }),
   });
   const { clock } = cluster.sim;
-  const life = live(cluster, {
-    hasMoves,
-    cancelsMoves: hasMoves && faults === undefined && seed % 9 !== 4,
-    faults,
-    tell: (line) => tell(`${Math.round(clock.monotonicMs())} ms: ${line}`),
-  });
+  const isHidden = faults === undefined && seed % 30 === 29;
+  const life = isHidden
+    ? hiddenDamageLife(cluster)
+    : live(cluster, {
+        hasMoves,
+        cancelsMoves: hasMoves && faults === undefined && seed % 9 !== 4,
+        faults,
+        tell: (line) => tell(`${Math.round(clock.monotonicMs())} ms: ${line}`),
+      });
   const hang = clock.after(LIFE_MS_MAX).then(() => ["hang: the run did not end."]);
   const findings = await cluster.sim
     .run(Promise.race([life, hang]))

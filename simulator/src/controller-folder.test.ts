@@ -39,7 +39,7 @@ for (const [name, config] of Object.entries({ log: {}, snapshot: snapshots })) {
       const restoreFrom = BROKERS.map((broker) => `/${broker}`);
       const options = { runtime, dataDir: "/data", restoreFrom, config: { "node.id": 100 } };
       await (await startController(options)).close();
-      await assert.rejects(startController(options), /expected an empty folder/);
+      await assert.rejects(startController(options), /expected an empty directory/);
       await cluster.startAll();
       await cluster.inSync(kafka, ["orders"]);
       cluster.kill("b2");
@@ -77,7 +77,10 @@ for (const restarts of [0, 1, 2]) {
       await cluster.sim.clock.after(12_000);
       await producer.send({ topic: "orders", value: "book" });
       assert.equal((await readAll(kafka, "orders")).length, 2);
-      assert.equal(errors.filter((line) => line.includes("its folder is an old one")).length, 3);
+      assert.equal(
+        errors.filter((line) => line.includes("its data directory is outdated")).length,
+        3,
+      );
     });
   });
 }

@@ -2,10 +2,19 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apiCall, openConnection } from "@naru/connection";
 import { apis, errorByCode } from "@naru/protocol";
+import {
+  decodeConsumerGroupHeartbeatResponse,
+  encodeConsumerGroupHeartbeatRequest,
+} from "@naru/protocol/messages/consumer-group-heartbeat";
 import { decodeEndTxnResponse, encodeEndTxnRequest } from "@naru/protocol/messages/end-txn";
 import { BROKERS, CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 
 const endCall = apiCall(apis.EndTxn, encodeEndTxnRequest, decodeEndTxnResponse);
+const heartbeatCall = apiCall(
+  apis.ConsumerGroupHeartbeat,
+  encodeConsumerGroupHeartbeatRequest,
+  decodeConsumerGroupHeartbeatResponse,
+);
 const connecting = { clientId: "app", connectTimeoutMs: 2_000, requestTimeoutMs: 60_000 };
 
 for (const { what, version, epochsAhead, answer } of [
@@ -43,3 +52,27 @@ for (const { what, version, epochsAhead, answer } of [
     });
   });
 }
+
+test("a group coordinator that is deposed without knowing it does not reject a later member", async () => {
+  const cluster = new SimulatedCluster(1, { config: { "offsets.topic.num.partitions": 1 } });
+  await cluster.run(async () => {
+    const { clock, links } = cluster.sim;
+    await cluster.startAll();
+    const kafka = cluster.kafka("app");
+    await kafka.admin().listConsumerGroupOffsets("workers");
+    const { partitions } = await kafka.admin().describeTopic("__consumer_offsets");
+    await kafka.close();
+    const host = `b${partitions[0]!.leader}`;
+    const runtime = cluster.machine("app");
+    const connection = await openConnection({ host, port: 9092 }, { ...connecting, runtime });
+    const heartbeat = async (): Promise<string> => {
+      const draft = { groupId: "workers", memberId: "m", memberEpoch: 3 };
+      return errorByCode((await connection.request(heartbeatCall, draft)).errorCode);
+    };
+
+    assert.equal(await heartbeat(), "GROUP_ID_NOT_FOUND");
+    links.partition([host], [...BROKERS.filter((name) => name !== host), CONTROLLER]);
+    await clock.after(12_000);
+    assert.equal(await heartbeat(), "NOT_COORDINATOR");
+  });
+});

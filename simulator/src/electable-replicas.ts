@@ -1,16 +1,13 @@
 import { batchesIn } from "@naru/protocol";
-import { decodeMetadataRecord } from "@naru/protocol/messages/metadata-records";
-import {
-  emptyImage,
-  type MetadataImage,
-} from "../../packages/broker/src/metadata/metadata-image.ts";
-import { MetadataReplay } from "../../packages/broker/src/metadata/metadata-replay.ts";
-import { readMetadataBatch } from "../../packages/broker/src/server/metadata-log/metadata-batch.ts";
+import type { SimulatedDisk } from "@naru/runtime/simulated";
+import { decodeHeader, readEntries } from "../../packages/broker/src/log/journal/journal-format.ts";
+import { parseMarkerName } from "../../packages/broker/src/log/journal/journal-marker.ts";
 import type { Read } from "./checkers.ts";
-import { CONTROLLER, type SimulatedCluster } from "./simulated-cluster.ts";
+import type { SimulatedCluster } from "./simulated-cluster.ts";
 
 const LOOK_MS = 200;
 const SEGMENTS = /\.log$/;
+const JOURNAL = /^naru-journal$/;
 
 /**
  * The invariant behind the other promises: every replica that may be elected (ISR and ELR, by the
@@ -22,10 +19,8 @@ const SEGMENTS = /\.log$/;
 export class ElectableReplicas {
   readonly #cluster: SimulatedCluster;
   readonly #topic: string;
-  readonly #replay = new MetadataReplay(emptyImage);
   /** The last promised record of each partition. */
   readonly #promised = new Map<number, Read>();
-  #replayedBytes = 0;
 
   constructor(cluster: SimulatedCluster, topic: string) {
     this.#cluster = cluster;
@@ -42,12 +37,11 @@ export class ElectableReplicas {
   async watch(until: AbortSignal): Promise<void> {
     while (!until.aborted) {
       await this.#cluster.sim.clock.after(LOOK_MS);
-      const { topics, brokers } = this.#image();
+      const { topics } = this.#cluster.image;
       for (const record of this.#promised.values()) {
         const { isr, elr } = topics.byName(this.#topic)!.partitions.get(record.partition)!;
         const lacking = [...isr, ...elr].find(
-          (id) =>
-            !this.#has(id, record) && this.#hasDirectory(id, brokers.get(id)!.directories[0]!),
+          (id) => !this.#cluster.hidesDamage(`b${id}`) && !this.#has(id, record),
         );
         if (lacking === undefined) continue;
         throw new Error(
@@ -58,38 +52,34 @@ export class ElectableReplicas {
     }
   }
 
-  #has(brokerId: number, { partition, offset, value }: Read): boolean {
-    const folder = `/data/${this.#topic}-${partition}`;
-    for (const bytes of this.#cluster
-      .disk(`b${brokerId}`)
-      .syncedFiles(folder, SEGMENTS)
-      .toReversed()) {
-      for (const batch of batchesIn(bytes)) {
-        if (batch.baseOffset <= offset && offset < batch.nextOffset)
-          return Buffer.from(batch.recordsBytes).includes(value);
-      }
-    }
-    return false;
+  #has(brokerId: number, record: Read): boolean {
+    const disk = this.#cluster.disk(`b${brokerId}`);
+    const folder = `/data/${this.#topic}-${record.partition}`;
+    return (
+      holds(disk.syncedFiles(folder, SEGMENTS), record) || holds(journaled(disk, folder), record)
+    );
   }
+}
 
-  /** False from the replacement of a disk until its broker registers, and leaves ISR and ELR. */
-  #hasDirectory(brokerId: number, directoryId: string): boolean {
-    const files = this.#cluster.disk(`b${brokerId}`).syncedFiles("/data", /^meta\.properties$/);
-    return Buffer.concat(files).includes(directoryId);
-  }
-
-  #image(): MetadataImage {
-    // No run is long enough for a second segment.
-    const [bytes] = this.#cluster
-      .disk(CONTROLLER)
-      .syncedFiles("/data/__cluster_metadata-0", SEGMENTS);
-    for (;;) {
-      const batch = readMetadataBatch(bytes!, this.#replayedBytes);
-      if (typeof batch === "string") return this.#replay.image;
-      this.#replayedBytes += batch.bytes;
-      if (batch.controlTypes !== undefined) continue;
-      const records = batch.values.map((value) => decodeMetadataRecord(value));
-      this.#replay.batch(records, { lastOffset: batch.nextOffset - 1, epoch: batch.epoch });
+function holds(files: readonly Uint8Array[], { offset, value }: Read): boolean {
+  for (const bytes of files.toReversed()) {
+    for (const batch of batchesIn(bytes)) {
+      if (batch.baseOffset <= offset && offset < batch.nextOffset)
+        return Buffer.from(batch.recordsBytes).includes(value);
     }
   }
+  return false;
+}
+
+/** Returns the batches that a replay of the synced part of the journal would give to a log. */
+function journaled(disk: SimulatedDisk, folder: string): Uint8Array[] {
+  if (disk.stat(folder) === undefined) return [];
+  const [marker] = disk.list(folder).flatMap(({ name }) => parseMarkerName(name) ?? []);
+  const [bytes = new Uint8Array()] = disk.syncedFiles("/data", JOURNAL);
+  const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  const header = decodeHeader(file);
+  if (header === undefined || header.journalId !== marker?.journalId) return [];
+  return readEntries(file, header)
+    .entries.filter(({ key, generation }) => key === marker.key && generation === marker.generation)
+    .map((entry) => entry.bytes);
 }

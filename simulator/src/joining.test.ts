@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker, startController, type Broker, type BrokerOptions } from "@naru/broker";
-import { silentLogger } from "@naru/runtime";
+import { silentLogger, type Logger } from "@naru/runtime";
 import { CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 
 /** Starts a broker on a machine, as one does by hand. */
@@ -69,7 +69,7 @@ story(
 
 story("a node id that is alive elsewhere is refused, and no folder is made", async (cluster) => {
   await cluster.startAll();
-  await assert.rejects(join(cluster, "b4"), /Broker 1 is running at b1:9092.*--node-id/);
+  await assert.rejects(join(cluster, "b4"), /Broker 1 is already running at b1:9092.*--node-id/);
   assert.equal(cluster.disk("b4").stat("/data"), undefined);
 });
 
@@ -84,7 +84,7 @@ story("a folder of another cluster is refused, and stays as it is", async (clust
       .list("/data")
       .filter(({ name }) => name !== ".lock");
   const before = files();
-  await assert.rejects(join(cluster, "b1"), /belongs to another cluster/);
+  await assert.rejects(join(cluster, "b1"), /belong to different clusters.*--restore-from/);
   assert.deepEqual(files(), before);
 });
 
@@ -137,4 +137,92 @@ story("a broker that comes back at another address is followed there", async (cl
   await kafka.producer().send({ topic: "t", value: "on all" });
   const { partitions } = await kafka.admin().describeTopic("t");
   assert.deepEqual([partitions[0]?.leader, partitions[0]?.isr.length], [1, 3]);
+});
+
+/** A cluster whose warnings and errors are kept. */
+function loggedStory(
+  name: string,
+  tell: (cluster: SimulatedCluster, logger: Logger, lines: string[]) => Promise<void>,
+): void {
+  test(name, () => {
+    const lines: string[] = [];
+    const keep = (line: string): void => void lines.push(line);
+    const logger = { ...silentLogger, warn: keep, error: keep };
+    const cluster = new SimulatedCluster(1, { logger });
+    return cluster.run(() => tell(cluster, logger, lines));
+  });
+}
+
+function count(lines: readonly string[], pattern: RegExp): number {
+  return lines.filter((line) => pattern.test(line)).length;
+}
+
+loggedStory(
+  "running brokers and an emptied controller each name the repair once",
+  async (cluster, _, lines) => {
+    await cluster.startAll();
+    cluster.replaceDisk(CONTROLLER);
+    await cluster.start(CONTROLLER);
+    await cluster.sim.clock.after(60_000);
+    assert.equal(
+      count(lines, /^\d+ ms: b1: The controller belongs to a different cluster.*--restore-from/),
+      1,
+    );
+    assert.equal(count(lines, /controller: A broker of another cluster.*--restore-from/), 1);
+    assert.equal(count(lines, /b1: .*heartbeat/), 1);
+  },
+);
+
+loggedStory(
+  "a listener name that the leader lacks is named once",
+  async (cluster, logger, lines) => {
+    await cluster.startAll();
+    const config = {
+      "node.id": 4,
+      "process.roles": "broker",
+      "controller.quorum.bootstrap.servers": `${CONTROLLER}:9093`,
+      listeners: "INSIDE://b4:9092",
+      "inter.broker.listener.name": "INSIDE",
+      "listener.security.protocol.map": "INSIDE:PLAINTEXT,CONTROLLER:PLAINTEXT",
+    };
+    await startBroker({
+      runtime: cluster.machine("b4"),
+      dataDir: "/data",
+      insecureListen: true,
+      config,
+      logger,
+    });
+    await cluster
+      .kafka("app")
+      .admin()
+      .createTopic({ name: "orders", replicasAssignments: [[1, 4]] });
+    await cluster.sim.clock.after(60_000);
+    assert.equal(count(lines, /Broker 1 has no listener INSIDE, only PLAINTEXT/), 1);
+    assert.equal(count(lines, /controller: Brokers 4 and 1 have no listener name in common/), 1);
+  },
+);
+
+loggedStory(
+  "a broker that advertises another's address is named once",
+  async (cluster, logger, lines) => {
+    await cluster.startAll();
+    await join(cluster, "b4", {
+      config: { "node.id": 4, "advertised.listeners": "PLAINTEXT://b1:9092" },
+      logger,
+    });
+    const admin = cluster.kafka("app").admin();
+    admin.createTopic({ name: "orders", replicasAssignments: [[4, 2]] }).catch(() => {});
+    await cluster.sim.clock.after(90_000);
+    assert.equal(count(lines, /controller: Brokers 4 and 1 both advertise b1:9092/), 1);
+    assert.equal(
+      count(lines, /b2: orders-0: the leader, broker 4, keeps returning .* at b1:9092/),
+      1,
+    );
+  },
+);
+
+story("--controllers with a broker's port names the cause", async (cluster) => {
+  await cluster.startAll();
+  const config = { "node.id": 4, "controller.quorum.bootstrap.servers": "b1:9092" };
+  await assert.rejects(join(cluster, "b4", { config }), /b1:9092 is a broker's listener/);
 });

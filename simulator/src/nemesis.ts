@@ -1,4 +1,12 @@
-import type { Random } from "@naru/runtime";
+import type { Disk, Random } from "@naru/runtime";
+import {
+  copyDirectory,
+  corruptSegment,
+  removeDirectory,
+  removeJournal,
+  restoreDirectory,
+  shortenSegment,
+} from "./disk-damage.ts";
 import { BROKERS, CONTROLLER, isDiskFull, type SimulatedCluster } from "./simulated-cluster.ts";
 import { CLIENTS, type Stage } from "./workloads/workload.ts";
 
@@ -24,7 +32,41 @@ const RESTART_MS = 1_000;
 const JUMP_MS_MAX = 7_200_000;
 const TOPIC_SEGMENT = /^\/data\/[a-z].*\.log$/;
 
-const faults: Readonly<Record<string, (harm: Harm) => void | Promise<void>>> = {
+/** Longer than the time after which a broker gives up on a sync. */
+const HANG_MS = 45_000;
+/** Longer than the default of delete.retention.ms. */
+const DAY_MS = 90_000_000;
+/** Enough for a segment to roll and for the cleaner to run. */
+const CLEANING_MS = 25_000;
+/** Longer than a broker's session. */
+const FENCING_MS = 10_000;
+const DAMAGED_LOGS = ["numbers-0", "numbers-1", "transfers-2", "prices-0", "__consumer_offsets-0"];
+
+type Faults = Readonly<Record<string, (harm: Harm) => void | Promise<void>>>;
+
+/** Two replicas in sync survive one of these. The next comes only when the broker is repaired. */
+const damages: Faults = {
+  "disk replaced": ({ cluster, brokers: [one], undo }) => {
+    cluster.replaceDisk(one);
+    cluster.noteDamage(one);
+    undo(startWithoutRoom(cluster, one));
+  },
+  "partition directory lost": (harm) => damage(harm, removeDirectory),
+  "segment shortened": (harm) => damage(harm, shortenSegment),
+  "segment corrupted": (harm) => damage(harm, corruptSegment),
+  "journal lost": (harm) => damage(harm, removeJournal),
+  "older copy restored": async (harm) => {
+    const { cluster, random, brokers } = harm;
+    cluster.kill(brokers[0]);
+    const copy = copyDirectory(cluster.disk(brokers[0]));
+    start(cluster, brokers[0]);
+    await cluster.sim.clock.after(random.integer(2 * FENCING_MS));
+    await damage(harm, (disk) => restoreDirectory(disk, copy));
+  },
+};
+
+const faults: Faults = {
+  ...damages,
   kill: ({ cluster, node }) => cluster.kill(node),
   "power cut": ({ cluster, node }) => cluster.losePower(node),
   "power cut of all": async ({ cluster, acknowledgement }) => {
@@ -66,6 +108,7 @@ const faults: Readonly<Record<string, (harm: Harm) => void | Promise<void>>> = {
   },
   "slow disk": ({ cluster, random, node, undo }) =>
     undo(cluster.disk(node).slowBy(random.integer(3_000))),
+  "hanging disk": ({ cluster, node, undo }) => undo(cluster.disk(node).slowBy(HANG_MS)),
   "full disk": ({ cluster, node, undo }) =>
     undo(cluster.disk(node).failAt(({ kind }) => kind === "append", "ENOSPC")),
   "clock jump": ({ cluster, random, node, undo }) => {
@@ -86,11 +129,35 @@ const faults: Readonly<Record<string, (harm: Harm) => void | Promise<void>>> = {
     cluster.kill(other);
     undo(startWithoutRoom(cluster, one));
   },
-  "disk replaced": ({ cluster, brokers: [one], undo }) => {
-    cluster.replaceDisk(one);
-    undo(startWithoutRoom(cluster, one));
+  "away for days": async ({ cluster, brokers: [one] }) => {
+    const { clock } = cluster.sim;
+    cluster.kill(one);
+    await clock.after(CLEANING_MS);
+    clock.jumpWall(DAY_MS);
+    await clock.after(CLEANING_MS);
   },
 };
+
+/**
+ * Ends a broker, damages its disk, and starts it. Half of the time it is the last leader of all its
+ * partitions, and returns before the other brokers.
+ */
+async function damage(
+  { cluster, random, brokers: [one, ...others] }: Harm,
+  change: (disk: Disk, log: string, random: Random) => Promise<void>,
+): Promise<void> {
+  const { clock } = cluster.sim;
+  for (const name of random.integer(2) === 0 ? [...others, one] : [one]) {
+    // A failed stop is among the cluster's failures.
+    if (random.integer(2) === 0) cluster.stop(name).catch(() => {});
+    else cluster.losePower(name);
+    await clock.after(random.integer(2 * FENCING_MS));
+    cluster.kill(name);
+  }
+  cluster.noteDamage(one);
+  await change(cluster.disk(one), pick(random, DAMAGED_LOGS), random);
+  start(cluster, one);
+}
 
 /** Does harm for a time, one or two faults at a time, and heals all in the end. */
 export async function nemesis(
@@ -100,7 +167,6 @@ export async function nemesis(
   const { clock, links } = cluster.sim;
   const random = cluster.sim.random.fork("nemesis");
   const names = new Set(Object.keys(faults).filter((name) => chosen.test(name)));
-  if (cancelsMoves === true) names.delete("disk replaced");
   const ends: (() => void)[] = [];
   const tools = {
     cluster,
@@ -112,9 +178,12 @@ export async function nemesis(
   while (clock.monotonicMs() < endMs) {
     await clock.after(random.integer(PAUSE_MS_MAX));
     for (let count = 1 + random.integer(2); count > 0; count -= 1) {
-      const name = pick(random, [...names]);
-      // Two replicas in sync survive the loss of one disk.
-      if (name === "disk replaced") names.delete(name);
+      const mayDamage = cancelsMoves !== true && cluster.isRepaired;
+      const allowed = [...names].filter((each) => mayDamage || !(each in damages));
+      if (allowed.length === 0) break;
+      const name = pick(random, allowed);
+      // Once is enough, and committed offsets expire after a week.
+      if (name === "away for days") names.delete(name);
       const brokers = shuffledBrokers(random);
       const node = random.integer(NODES.length) === 0 ? CONTROLLER : brokers[0];
       tell(`${name}: ${node} (${brokers.join()})`);

@@ -6,17 +6,27 @@ import assert from "node:assert/strict";
 import { describe, test, type TestContext } from "node:test";
 import { controllerCalls } from "../../packages/broker/src/controller/controller-calls.ts";
 import { EmbeddedController } from "../../packages/broker/src/controller/embedded-controller.ts";
+import { JournalFile } from "../../packages/broker/src/log/journal/journal-file.ts";
+import { Log } from "../../packages/broker/src/log/log.ts";
+import { SavedRecords } from "../../packages/broker/src/log/saved-records.ts";
+import { LOST_DIRECTORY } from "../../packages/broker/src/metadata/partition-image.ts";
 import { InSyncReplicas } from "../../packages/broker/src/partition/in-sync-replicas.ts";
 import { Partition } from "../../packages/broker/src/partition/partition.ts";
 import { ReplicaFetchers } from "../../packages/broker/src/replication/replica-fetchers.ts";
+import { BrokerLifecycle } from "../../packages/broker/src/server/broker-lifecycle.ts";
 import { clusterLife } from "./cluster-life.ts";
 
 const SEEDS = 300;
 const LOSS = /unsafe replica|lost write|inconsistent offset|taken back/;
 
-async function assertFound(context: TestContext, expected: RegExp, showing: RegExp): Promise<void> {
+async function assertFound(
+  context: TestContext,
+  expected: RegExp,
+  showing: RegExp,
+  firstSeed = 1,
+): Promise<void> {
   const faults = process.env["NARU_ALL_FAULTS"] === undefined ? showing : undefined;
-  for (let seed = 1; seed <= SEEDS; seed += 1) {
+  for (let seed = firstSeed; seed < firstSeed + SEEDS; seed += 1) {
     const { findings } = await clusterLife({ seed, faults });
     const finding = findings.find((each) => expected.test(each));
     if (finding !== undefined) return context.diagnostic(`seed ${seed}: ${finding}`);
@@ -66,6 +76,13 @@ describe("a planted fault is found", () => {
   test("a leader counts what is not synced", async (context) => {
     plant(context, [Partition.prototype, "countedEndOffset"], ({ log }) => log.writtenEndOffset);
     await assertFound(context, LOSS, /slow disk/);
+  });
+
+  test("a broker acknowledges before the journal is synced", async (context) => {
+    plant(context, [JournalFile.prototype, "sync"], (_, sync) => async () => {
+      sync().catch(() => {});
+    });
+    await assertFound(context, LOSS, /slow disk|power cut/);
   });
 
   test("a replica is let in by the offset of its earlier life", async (context) => {
@@ -121,6 +138,39 @@ describe("a planted fault is found", () => {
       append(topic === "__consumer_offsets" ? { ...request, requiredAcks: 1 } : request);
     });
     await assertFound(context, /lost commit|eos copy/, /cut off/);
+  });
+
+  test("a damaged broker registers as if it had everything", async (context) => {
+    plant(
+      context,
+      [BrokerLifecycle.prototype, "assignReplicas"],
+      (_, assign) => (id, replicas) => assign(id, id === LOST_DIRECTORY ? [] : replicas),
+    );
+    plant(
+      context,
+      [EmbeddedController.prototype, "request"],
+      (controller, request) => (call, draft) => {
+        if (call.api.name !== "BrokerRegistration") return request(call, draft);
+        const { brokerId } = draft as { brokerId: number };
+        return request(call, {
+          ...draft,
+          previousBrokerEpoch: controller.image.brokers.get(brokerId)?.epoch ?? -1,
+        });
+      },
+    );
+    await assertFound(context, LOSS, /directory lost|segment/);
+  });
+
+  test("a follower discards committed records", async (context) => {
+    plant(context, [SavedRecords.prototype, "saveTail"], () => async () => undefined);
+    const { findings } = await clusterLife({ seed: 29 });
+    assert.match(findings.join(), /neither in the log nor in a saved file/);
+  });
+
+  test("tombstones expire while a replica is away", async (context) => {
+    context.mock.setter(Log.prototype, "keepsTombstones", () => {});
+    // Few seeds show this fault, and each takes seconds. The search starts at one that does.
+    await assertFound(context, /replicas differ/, /away for days|reset/, 29);
   });
 
   test("a broker that lost power loses its place in the ELR", async (context) => {

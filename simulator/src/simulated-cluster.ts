@@ -7,6 +7,8 @@ import {
   type SimulatedNode,
   type SimulatedRuntime,
 } from "@naru/runtime/simulated";
+import type { MetadataImage } from "../../packages/broker/src/metadata/metadata-image.ts";
+import { ControllerImage } from "./controller-image.ts";
 
 type Config = Readonly<Record<string, string | number | boolean>>;
 
@@ -27,10 +29,14 @@ const BROKER_CONFIG: Config = {
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": 1_000,
   "group.initial.rebalance.delay.ms": 0,
   "log.retention.ms": -1,
+  // Small, so that it wraps around and fills up.
+  "naru.journal.bytes": 131_072,
   "log.cleaner.dedupe.buffer.size": 1_048_576,
   // Clocks jump, and a controller may be away for long.
   "log.message.timestamp.after.max.ms": "9223372036854775807",
   "initial.broker.registration.timeout.ms": 600_000,
+  // Days pass while a replica is away, and the producers are not idle.
+  "producer.id.expiration.ms": 2_000_000_000,
 };
 
 interface WorldOptions {
@@ -49,6 +55,9 @@ export class SimulatedCluster {
   /** What runs now; a start that is under way counts. */
   readonly #running = new Map<string, Promise<Broker | Controller>>();
   readonly #stopped = new WeakSet<Promise<Broker | Controller>>();
+  readonly #image = new ControllerImage();
+  /** The broker that was damaged last, and its broker epoch at that time. */
+  #damaged: { readonly id: number; readonly epoch: number } | undefined;
   /** Programs that ended without a fault of the simulation. */
   readonly failures: string[] = [];
 
@@ -120,6 +129,37 @@ export class SimulatedCluster {
   replaceDisk(name: string): void {
     this.kill(name);
     this.#machines.delete(name);
+  }
+
+  /** The metadata that the controller has synced. */
+  get image(): MetadataImage {
+    return this.#image.read(this.disk(CONTROLLER));
+  }
+
+  /** Call it before the disk of a broker that is down is damaged. */
+  noteDamage(name: string): void {
+    const id = Number(name.slice(1));
+    this.#damaged = { id, epoch: this.image.brokers.get(id)?.epoch ?? -1 };
+  }
+
+  /** True from the damage until the broker registers again, which tells the controller. */
+  hidesDamage(name: string): boolean {
+    if (name !== `b${this.#damaged?.id}`) return false;
+    const broker = this.image.brokers.get(this.#damaged!.id)!;
+    return broker.epoch === this.#damaged!.epoch;
+  }
+
+  /** Whether the broker that was damaged last is in the ISR of all its partitions again. */
+  get isRepaired(): boolean {
+    if (this.#damaged === undefined) return true;
+    const { id } = this.#damaged;
+    const partitions = [...this.image.topics.all()].flatMap((topic) => [
+      ...topic.partitions.values(),
+    ]);
+    const isInSync = partitions.every(
+      ({ replicas, isr }) => isr.includes(id) || !replicas.includes(id),
+    );
+    return isInSync && !this.hidesDamage(`b${id}`);
   }
 
   /** A clean stop. */

@@ -1,6 +1,7 @@
 export { invalidTopicName } from "./controller/topic-names.ts";
 export { compilePattern } from "./coordinator/name-pattern.ts";
 export type { ConfigEntry } from "@naru/config";
+export { parseProperties } from "./deprecated.ts";
 export type { Broker } from "./server/broker.ts";
 export type { BrokerOptions } from "./server/broker-options.ts";
 export {

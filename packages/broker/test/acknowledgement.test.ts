@@ -113,7 +113,7 @@ describe("a stop", () => {
       assert.ok(sim.clock.monotonicMs() - startedMs < 1_000, "it did not take its grace time");
       await assert.rejects(send(orders, "late"));
       assert.equal(
-        world.lines.some((line) => line.includes("The broker stops")),
+        world.lines.some((line) => line.includes("Stopping the broker:")),
         false,
       );
       const again = await world.restart();

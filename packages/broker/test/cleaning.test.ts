@@ -47,7 +47,7 @@ suite("the cleaner of a broker", () => {
         const checkpoint = `${DATA_DIR}/cleaner-offset-checkpoint`;
         const text = Buffer.from(world.machine.disk.readWhole(checkpoint, 1_000)).toString();
         assert.match(text, /^0\n1\nbalances 0 \d+\n$/);
-        assert.ok(world.lines.some((line) => /balances-0: cleaned from offset 0 to/.test(line)));
+        assert.ok(world.lines.some((line) => /balances-0: compacted offsets 0 to/.test(line)));
 
         const again = await world.restart(world.machine.disk.crash(world.sim.node("x").random));
         for (let count = 0; count < 40; count += 1) await put(again, `k${count % 5}`, `${count}`);
@@ -55,7 +55,7 @@ suite("the cleaner of a broker", () => {
         const { records, endOffset } = await again.client.fetchAll(place);
         assert.equal(endOffset, 240);
         assert.deepEqual([...records.values()].slice(-5), ["35", "36", "37", "38", "39"]);
-        assert.ok(!again.lines.some((line) => /cleaned from offset 0 /.test(line)));
+        assert.ok(!again.lines.some((line) => /compacted offsets 0 /.test(line)));
         await again.broker.close();
       },
       { config },
@@ -124,7 +124,7 @@ suite("the cleaner of a broker", () => {
             assert.ok(ageMs <= 60_000 + 2 * 5_000, `a segment before ${nextBase}: ${ageMs} ms`);
           }
         }
-        assert.ok(world.lines.some((line) => line.includes("balances-0: cleaned")));
+        assert.ok(world.lines.some((line) => line.includes("balances-0: compacted")));
         assert.ok((await world.client.offset(place, -2)) > 300);
         await world.broker.close();
       },

@@ -19,7 +19,7 @@ const describeQuotas = apiCall(
 );
 
 describe("what operators change", () => {
-  test("a broker that is unregistered while it serves registers again at once", async () => {
+  test("a broker that is unregistered while running registers again at once", async () => {
     await inWorld(async ({ broker, client, send, lines }) => {
       await client.createTopic("orders");
       await send(orders, "before");
@@ -31,7 +31,7 @@ describe("what operators change", () => {
       // The partition has no leader until the broker is registered.
       while (response.error === "NOT_LEADER_OR_FOLLOWER") response = await send(orders, "after");
       assert.deepEqual(response, { error: "NONE", baseOffset: 1 });
-      assert.match(lines.join("\n"), /unregistered while it serves/);
+      assert.match(lines.join("\n"), /unregistered while running/);
       await broker.close();
     });
   });

@@ -138,7 +138,7 @@ test("damaged checkpoints lose no records", async () => {
       }
       const again = await world.restart(disk);
       for (const name of names)
-        assert.ok(again.lines.some((line) => line.includes(`${name}: it has`)));
+        assert.ok(again.lines.some((line) => line.includes(`${name}: the file has`)));
       assert.ok(
         again.lines.some((line) => line.startsWith("orders-0: opened after an unclean stop")),
       );
@@ -161,7 +161,7 @@ test("a stopped broker does not remove the files of a deleted topic", async () =
     assert.deepEqual(await again.client.topics(), new Map());
     await sim.clock.after(120_000);
     await broker.closed;
-    assert.ok(![...lines, ...again.lines].some((line) => line.includes("The broker stops")));
+    assert.ok(![...lines, ...again.lines].some((line) => line.includes("Stopping the broker:")));
     await again.broker.close();
   });
 });

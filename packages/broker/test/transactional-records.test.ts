@@ -231,7 +231,7 @@ describe("offsets of a transaction", () => {
     await young.init();
     assert.equal(await old.commitOffset("g", 6), "INVALID_PRODUCER_EPOCH");
     assert.equal(await stableOffset(wire, "g"), -1);
-    assert.ok(!world.lines.some((line) => line.includes("is read again")));
+    assert.ok(!world.lines.some((line) => line.includes("Reloading the state from the log")));
   });
 
   transactionTest("are decided by a marker after a restart, too", async (world) => {

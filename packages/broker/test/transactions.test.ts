@@ -168,6 +168,8 @@ describe("transactions of a broker", () => {
       assert.equal(await producer.end("commit"), "NONE");
       assert.equal(producer.producerEpoch, version === 5 ? 1 : 0);
     }
+    // The markers are written after EndTxn has returned.
+    await world.sim.clock.after(100);
     const init = codecs.initProducerId;
     const request = { transactionalId: "end 5", transactionTimeoutMs: 60_000 };
     for (const version of versionsOf(init).filter((each) => each <= 5)) {

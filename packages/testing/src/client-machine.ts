@@ -2,17 +2,20 @@ import type { Runtime } from "@naru/runtime";
 import type { Machine } from "./machine.ts";
 import { RealWorld } from "./real-world.ts";
 
-/** The machine of an application: `new Kafka({ bootstrapServers, runtime: machine.runtime })`. */
+/**
+ * A client host that a test can kill. Pass its runtime to the client: `new Kafka({
+ * bootstrapServers, runtime: machine.runtime })`.
+ */
 export interface ClientMachine {
   readonly runtime: Runtime;
   /**
-   * As `kill -9`: its connections are cut, it neither commits nor leaves its group, and its pending
-   * promises never settle. Do not close its clients afterwards.
+   * Simulates `kill -9`. Connections are dropped, clients neither commit offsets nor leave their
+   * groups, and pending promises never settle. Do not close the clients afterwards.
    */
   kill(): void;
 }
 
-/** A machine for a client of any cluster, also of one that `startCluster` did not start. */
+/** Creates a client machine for any cluster, including one not started by `startCluster`. */
 export function clientMachine(runtime: Runtime): ClientMachine {
   return clientOn(new RealWorld(runtime, { keepsFiles: true }).machine("client"));
 }

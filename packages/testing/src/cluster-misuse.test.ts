@@ -4,7 +4,7 @@ import { startCluster, type ClusterOptions } from "./index.ts";
 import { withShop } from "./shop-rig.test.ts";
 
 const refusals: readonly [ClusterOptions, RegExp][] = [
-  [{ brokers: 0 }, /^brokers: found 0, expected a whole number from 1 to 99\.$/],
+  [{ brokers: 0 }, /^brokers: found 0, expected an integer from 1 to 99\.$/],
   [{ brokers: 100, time: "virtual" }, /^brokers: found 100/],
   [{ time: "fake" as "real" }, /^time: found "fake", expected "real" or "virtual"\.$/],
   [{ seed: 7 }, /^seed: .* time: "virtual"/],
@@ -40,7 +40,7 @@ test("a broker that is killed while it starts ends that start, and starts again"
   withShop({}, async ({ cluster, untilInSync }) => {
     const broker = cluster.brokers[0]!;
     await broker.kill();
-    await Promise.all([assert.rejects(broker.start(), /killed while it started/), broker.kill()]);
+    await Promise.all([assert.rejects(broker.start(), /killed during startup/), broker.kill()]);
     assert.equal(broker.isRunning, false);
     await broker.start();
     await untilInSync(3);

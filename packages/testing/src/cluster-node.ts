@@ -15,7 +15,7 @@ export interface ClusterNodeOptions {
   readonly note: (event: string) => void;
 }
 
-/** A broker or the controller of a test's cluster, and what may befall it. */
+/** A broker or controller in a test cluster, with methods that inject faults. */
 export class ClusterNode {
   readonly id: number;
   readonly port: number;
@@ -26,7 +26,7 @@ export class ClusterNode {
   #endFaults: (() => void)[] = [];
   #isPaused = false;
   #hasFailingDisk = false;
-  /** Why it ended, when no fault of the test was the reason. */
+  /** The error that stopped the node, if it was not caused by an injected fault. */
   failure: unknown;
 
   constructor(options: ClusterNodeOptions) {
@@ -44,12 +44,12 @@ export class ClusterNode {
     return this.#isPaused;
   }
 
-  /** Starts it again, with the port and the disk that it had. Rejects if it is killed meanwhile. */
+  /** Restarts the node with the same port and disk. Rejects if it is killed during startup. */
   start(): Promise<void> {
     return this.#options.drive(() => this.begin());
   }
 
-  /** The same inside a program that `run` drives already. */
+  /** Like `start`, for use inside a program that `run` is already driving. */
   async begin(): Promise<void> {
     if (this.#program !== undefined) return;
     if (this.#starting !== undefined) return this.#starting.promise;
@@ -76,7 +76,7 @@ export class ClusterNode {
     });
   }
 
-  /** A clean stop: its partitions are led by others before it goes. */
+  /** Shuts down gracefully, moving partition leadership to other brokers first. */
   stop(): Promise<void> {
     return this.#options.drive(() => this.end());
   }
@@ -93,17 +93,17 @@ export class ClusterNode {
     });
   }
 
-  /** As `kill -9`: nobody is told, and the disk keeps what was written. */
+  /** Simulates `kill -9`. Other nodes are not notified, and written data stays on disk. */
   async kill(): Promise<void> {
     this.#ended("killed", this.#machine.kill());
   }
 
-  /** As `kill`, and what was not synced is gone. */
+  /** Simulates a power loss. Like `kill`, but unsynced data is lost. */
   async losePower(): Promise<void> {
     this.#ended("lost power", this.#machine.losePower());
   }
 
-  /** Holds it as SIGSTOP does: it looks alive and does nothing. */
+  /** Freezes the node, as SIGSTOP does. It appears to be alive but does not respond. */
   pause(): void {
     this.#note("paused");
     this.#isPaused = true;
@@ -117,7 +117,7 @@ export class ClusterNode {
     this.#machine.resume();
   }
 
-  /** Faults of its disk, until `heal`. */
+  /** Injects disk faults, which last until `heal` is called. */
   get disk(): NodeDisk {
     return {
       slow: (ms) => this.#fault(`its disk takes ${ms} ms longer`, (disk) => disk.slowBy(ms)),
@@ -132,7 +132,9 @@ export class ClusterNode {
     };
   }
 
-  /** Ends its faults. A program on a failed disk is killed, since it may be about to stop. */
+  /**
+   * Clears the node's faults. A node whose disk failed is killed, because it may be about to stop.
+   */
   heal(): void {
     if (this.#hasFailingDisk) this.#ended("got a working disk", this.#machine.kill());
     this.resume();
@@ -142,7 +144,9 @@ export class ClusterNode {
   #fault(what: string, begin: (disk: SimulatedDisk) => () => void): void {
     const { disk } = this.#machine;
     if (disk === undefined) {
-      throw new TypeError("real files do not fail on demand: leave out dataDir.");
+      throw new TypeError(
+        "disk faults cannot be injected into real files. Omit dataDir to use a simulated disk.",
+      );
     }
     this.#note(what);
     this.#endFaults.push(begin(disk));
@@ -150,7 +154,7 @@ export class ClusterNode {
 
   #ended(how: string, machine: Machine): void {
     this.#note(how);
-    this.#starting?.reject(new Error(`${machine.name}: ${how} while it started.`));
+    this.#starting?.reject(new Error(`${machine.name}: ${how} during startup.`));
     this.#starting = undefined;
     this.#program = undefined;
     this.#machine = machine;
@@ -164,12 +168,12 @@ export class ClusterNode {
   }
 }
 
-/** What may befall a disk in memory. */
+/** Faults that can be injected into an in-memory disk. */
 export interface NodeDisk {
-  /** Syncs take so much longer. */
+  /** Delays each sync by `ms` milliseconds. */
   slow(ms: number): void;
-  /** Nothing more can be written. */
+  /** Fills the disk so that writes fail. */
   fill(): void;
-  /** Every call fails; a broker stops then. */
+  /** Makes every disk operation fail, which stops a broker. */
   fail(): void;
 }

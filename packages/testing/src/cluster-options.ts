@@ -1,25 +1,31 @@
 import type { TestSecurity } from "@naru/broker";
 import type { Logger } from "@naru/runtime";
 
-/** How a cluster of a test begins. */
+/** Options for `startCluster`. */
 export interface ClusterOptions {
-  /** How many; their node ids are 1, 2, 3 ... Default: 3. */
+  /** Number of brokers. Node IDs start at 1. Default: 3. */
   readonly brokers?: number | undefined;
-  /** Racks that the brokers are divided among. */
+  /** Racks to distribute the brokers across. */
   readonly racks?: readonly string[] | undefined;
-  /** Kafka's own keys, for every broker and the controller. */
+  /** Configuration with Kafka's keys, applied to every broker and the controller. */
   readonly config?: Readonly<Record<string, string | number | boolean>> | undefined;
-  /** Users and permissions: clients must log in, as with `startBroker`. */
+  /** Users and ACLs. Clients must authenticate, as with `startBroker`. */
   readonly security?: TestSecurity | undefined;
-  /** Keeps everything in real files below this folder, which cannot lose power. */
+  /**
+   * Stores data in real files under this directory. Power loss cannot be simulated on real files.
+   */
   readonly dataDir?: string | undefined;
-  /** "virtual": an hour passes in milliseconds, by the cluster's methods and `run`. */
+  /**
+   * With "virtual", time advances only through the cluster's methods, such as `run`, and an hour
+   * can pass in milliseconds.
+   */
   readonly time?: "real" | "virtual" | undefined;
-  /** Of a virtual cluster: one seed, one history. */
+  /** Random seed of a virtual cluster. The same seed reproduces the same run. */
   readonly seed?: number | undefined;
   /**
-   * Unsynced bytes reach a disk at this age (Linux: 30,000), so a power cut takes exactly the
-   * younger ones. Default: chance decides which unsynced bytes are lost, which finds more faults.
+   * Age at which unsynced data is written back to disk (30,000 on Linux), so that a power loss
+   * discards exactly the newer data. By default, a random part of the unsynced data is lost, which
+   * finds more bugs.
    */
   readonly writeBackMs?: number | undefined;
   readonly logger?: Logger | undefined;
@@ -38,7 +44,7 @@ export function checkOptions(options: ClusterOptions): void {
 
 function wrongValue({ brokers = 1, time = "real" }: ClusterOptions): string | undefined {
   if (!Number.isInteger(brokers) || brokers < 1 || brokers >= CONTROLLER_ID) {
-    return `brokers: found ${brokers}, expected a whole number from 1 to ${CONTROLLER_ID - 1}.`;
+    return `brokers: found ${brokers}, expected an integer from 1 to ${CONTROLLER_ID - 1}.`;
   }
   if (["real", "virtual"].includes(time)) return undefined;
   return `time: found ${JSON.stringify(time)}, expected "real" or "virtual".`;
@@ -46,12 +52,12 @@ function wrongValue({ brokers = 1, time = "real" }: ClusterOptions): string | un
 
 function withoutEffect({ time, seed, dataDir, writeBackMs }: ClusterOptions): string | undefined {
   if (time !== "virtual" && seed !== undefined) {
-    return 'seed: a run in real time cannot be repeated. Add time: "virtual", or leave it out.';
+    return 'seed: a run in real time is not reproducible. Add time: "virtual", or omit seed.';
   }
   if (dataDir === undefined) return undefined;
-  if (time === "virtual") return "dataDir: a virtual cluster has simulated disks. Leave it out.";
+  if (time === "virtual") return "dataDir: a virtual cluster uses simulated disks. Omit dataDir.";
   if (writeBackMs === undefined) return undefined;
-  return "writeBackMs: real files cannot lose power. Leave out this or dataDir.";
+  return "writeBackMs: power loss cannot be simulated on real files. Omit writeBackMs or dataDir.";
 }
 
 /** Replicas and settings that fit this number of brokers. */

@@ -1,6 +1,6 @@
 import type { ClusterDescription, TopicDescription } from "@naru/client";
 
-/** A topic as the cluster's metadata has it. */
+/** A topic's state according to the cluster metadata. */
 export class TopicState {
   readonly name: string;
   readonly partitions: TopicDescription["partitions"];
@@ -18,10 +18,10 @@ export class TopicState {
   }
 }
 
-/** What the cluster is like at one moment. */
+/** A snapshot of the cluster's state. */
 export class ClusterState {
   readonly #topics: ReadonlyMap<string, TopicState>;
-  /** Node ids of the brokers that may lead. */
+  /** Node IDs of the brokers that can be partition leaders. */
   readonly brokers: readonly number[];
 
   constructor(topics: readonly TopicDescription[], cluster: ClusterDescription) {
@@ -29,7 +29,7 @@ export class ClusterState {
     this.brokers = cluster.nodes.filter(({ isFenced }) => !isFenced).map(({ nodeId }) => nodeId);
   }
 
-  /** A topic that is not there has no partitions, and nothing in sync. */
+  /** Returns a topic's state. A missing topic has no partitions and is not in sync. */
   topic(name: string): TopicState {
     return this.#topics.get(name) ?? new MissingTopic(name);
   }

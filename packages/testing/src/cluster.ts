@@ -21,7 +21,10 @@ import type { VirtualTime } from "./virtual-time.ts";
 const UNTIL_TIMEOUT_MS = { real: 4_000, virtual: 60_000 };
 const LOOK_AGAIN_MS = 20;
 
-/** One side of `disconnect`: a broker's node id, the controller, or the application's clients. */
+/**
+ * One side of a network partition: a broker's node ID, the controller, or the application's
+ * clients.
+ */
 export type Side = number | "controller" | "clients";
 
 export interface ClusterParts {
@@ -39,10 +42,15 @@ export interface ClusterParts {
   readonly security: TestSecurity | undefined;
 }
 
-/** Brokers and a controller inside a test, for any Kafka client. */
+/**
+ * A cluster of brokers and a controller that runs inside a test and works with any Kafka client.
+ */
 export class Cluster implements AsyncDisposable {
   readonly brokers: readonly ClusterNode[];
-  /** It decides who leads. It has a node of its own, so that no broker's death takes it along. */
+  /**
+   * The controller, which elects leaders. It is a separate node, so killing a broker never stops
+   * it.
+   */
   readonly controller: ClusterNode;
   readonly #parts: ClusterParts;
   readonly #observer: Observer;
@@ -72,26 +80,26 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * What KafkaJS takes: `new Kafka(cluster.clientSettings())`. With `security` it logs in as this
-   * user, or without a name as a superuser.
+   * Returns settings for KafkaJS: `new Kafka(cluster.clientSettings())`. With `security`, the
+   * client authenticates as `user`, or as a superuser if `user` is omitted.
    */
   clientSettings(user?: string): ClientSettings {
     return clientSettingsOf(this.clientOptions(user));
   }
 
-  /** The same for Naru's own client. */
+  /** Like `clientSettings`, but returns options for Naru's client. */
   clientOptions(user?: string): ClientOptions {
     return clientOptionsOf(this.bootstrapServers, this.#parts.security, user);
   }
 
-  /** Resolves when the topic has leaders. */
+  /** Creates a topic and resolves when its partitions have leaders. */
   createTopic(name: string, options: Omit<NewTopic, "name"> = {}): Promise<void> {
     return this.#drive(async () => {
       await this.#observer.kafka.admin().createTopic({ name, ...options });
     });
   }
 
-  /** The broker that leads a partition now; waits while nobody does. */
+  /** Returns the current leader of a partition, waiting until there is one. */
   async leader(topic: string, partition: number): Promise<ClusterNode> {
     let leader: number | undefined;
     await this.until((state) => {
@@ -102,7 +110,10 @@ export class Cluster implements AsyncDisposable {
     return this.brokers.find(({ id }) => id === leader)!;
   }
 
-  /** The values of a topic as text, by partition and offset. Rejects for a missing topic. */
+  /**
+   * Returns a topic's record values as strings, ordered by partition and offset. Rejects if the
+   * topic does not exist.
+   */
   values(topic: string): Promise<string[]> {
     return this.#drive(async () => {
       await this.#observer.kafka.admin().describeTopics([topic]);
@@ -121,8 +132,9 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Resolves when the cluster is as the condition wants it. Rejects after `timeoutMs` (4,000; in
-   * virtual time 60,000) with the cluster as it is, and all that happened to it.
+   * Resolves when the cluster state satisfies the condition. Rejects after `timeoutMs` (default
+   * 4,000, or 60,000 in virtual time) with an error that includes the cluster's state and event
+   * history.
    */
   until(
     condition: (state: ClusterState) => boolean,
@@ -142,7 +154,10 @@ export class Cluster implements AsyncDisposable {
     });
   }
 
-  /** Cuts the network between two sides; with `oneWay` only what the first ones send is held. */
+  /**
+   * Partitions the network between two sides. With `oneWay`, only traffic from the first side is
+   * blocked.
+   */
   disconnect(
     one: readonly Side[],
     other: readonly Side[],
@@ -166,7 +181,7 @@ export class Cluster implements AsyncDisposable {
     }
   }
 
-  /** Ends every fault, and starts who is down. */
+  /** Clears all injected faults and restarts stopped nodes. */
   heal(): Promise<void> {
     this.#parts.note("healed");
     this.#endFaults();
@@ -176,37 +191,37 @@ export class Cluster implements AsyncDisposable {
     });
   }
 
-  /** A power cut of all brokers and the controller at once. */
+  /** Simulates a simultaneous power loss on all brokers and the controller. */
   async losePower(): Promise<void> {
     for (const node of [...this.brokers, this.controller]) await node.losePower();
   }
 
-  /** The world as a program of the application sees it: for Naru's client in virtual time. */
+  /** Returns a named runtime for an application, so that Naru's client can run in virtual time. */
   runtime(name: string): Runtime {
     return this.#parts.world.machine(name).runtime;
   }
 
-  /** A machine for Naru's client, which the test may kill. Each needs a name of its own. */
+  /** Creates a machine for Naru's client that the test can kill. Each needs a unique name. */
   clientMachine(name: string): ClientMachine {
     return clientOn(this.#parts.world.machine(name));
   }
 
-  /** Lets virtual time pass until your promise has settled. */
+  /** Advances virtual time until the promise settles. */
   run<Result>(program: Promise<Result> | (() => Promise<Result>)): Promise<Result> {
     return this.#drive(() => (typeof program === "function" ? program() : program));
   }
 
-  /** Lives through so much virtual time. */
+  /** Advances virtual time by `byMs`, running the timers that become due. */
   advance(byMs: number): Promise<void> {
     return this.#virtual.advance(byMs);
   }
 
-  /** Sets the date so much later, for retention; nothing that waits notices. */
+  /** Moves the wall clock forward, for example to test retention. Timers are not affected. */
   jump(byMs: number): void {
     this.#virtual.jump(byMs);
   }
 
-  /** Stops all. Rejects when a node had ended without a fault of yours. */
+  /** Stops all nodes. Rejects if a node exited for a reason other than an injected fault. */
   close(): Promise<void> {
     this.#closing ??= this.#drive(() => this.#close());
     return this.#closing;
@@ -233,7 +248,7 @@ export class Cluster implements AsyncDisposable {
     await this.#parts.release();
     const failed = [...this.brokers, this.controller].find(({ failure }) => failure !== undefined);
     if (failed !== undefined) {
-      throw new Error(`node ${failed.id} has ended by itself. ${this.#story}`, {
+      throw new Error(`node ${failed.id} exited unexpectedly. ${this.#story}`, {
         cause: failed.failure,
       });
     }
@@ -257,7 +272,9 @@ export class Cluster implements AsyncDisposable {
   get #virtual(): VirtualTime {
     const { time } = this.#parts;
     if (time === undefined)
-      throw new TypeError('time passes by itself here: start it with time: "virtual".');
+      throw new TypeError(
+        'cannot advance the clock of a real-time cluster. Start it with time: "virtual".',
+      );
     return time;
   }
 

@@ -11,7 +11,7 @@ test("a broker on real files is killed and starts again; it cannot lose power", 
   context.after(() => fs.rmSync(dataDir, { recursive: true }));
   await withShop({ time: "real", dataDir }, async ({ cluster, order, untilInSync }) => {
     const broker = cluster.brokers[0]!;
-    await assert.rejects(broker.losePower(), /real files cannot lose power/);
+    await assert.rejects(broker.losePower(), /power loss cannot be simulated on real files/);
     await broker.kill();
     await order("book");
     await broker.start();

@@ -13,8 +13,8 @@ export interface FreePorts {
 }
 
 /**
- * Ports that nobody listens on. Each is claimed by listening on the one after it, so that no
- * cluster of another test process takes it while its broker is down.
+ * Reserves unused ports. Each is reserved by listening on the next port number, so that another
+ * test process cannot take it while its broker is down.
  */
 export async function freePorts({ network, random }: Runtime, count: number): Promise<FreePorts> {
   const claims: Listener[] = [];

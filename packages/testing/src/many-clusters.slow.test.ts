@@ -25,6 +25,8 @@ async function live(): Promise<void> {
 async function left(): Promise<{ resources: string[]; bytes: number }> {
   // Sockets say that they have closed in the next turns of the event loop.
   for (let turn = 0; turn < 10; turn += 1) await setTimeout(0);
+  // V8 frees array buffers on another thread after a collection. The next one waits for that.
+  collect();
   collect();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
   return { resources: process.getActiveResourcesInfo(), bytes: heapUsed + arrayBuffers };

@@ -107,7 +107,7 @@ class RealMachine implements Machine {
   losePower(): Machine {
     if (this.disk === undefined) {
       throw new TypeError(
-        `${this.name}: real files cannot lose power. Leave out dataDir, or use kill().`,
+        `${this.name}: power loss cannot be simulated on real files. Omit dataDir, or use kill().`,
       );
     }
     return this.#off(this.disk.crash());

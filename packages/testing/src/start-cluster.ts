@@ -35,9 +35,9 @@ const CONTROLLER_PORT = 9_093;
 const MEMORY_FOLDER = "/data";
 
 /**
- * Starts brokers and a controller inside this process, and resolves when clients may produce. Each
- * has a port of its own on localhost; their disks are in memory. Rejects with a TypeError for
- * options that contradict each other.
+ * Starts brokers and a controller in this process and resolves when they are ready for clients.
+ * Each node has its own port on localhost and, by default, an in-memory disk. Rejects with a
+ * TypeError if options conflict.
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions(options);

@@ -6,17 +6,21 @@ import { PATIENCE_MS, patient, type Stage, type Workload } from "./workload.ts";
 const TOPIC = "prices";
 const KEYS = 8;
 
-/** A compacted topic. Each replica cleans by itself, and all must keep each key's last value. */
+/** A compacted topic. Each replica cleans by itself, and all must agree on each key. */
 export class Prices implements Workload {
   readonly topics = [
     {
       name: TOPIC,
       numPartitions: 1,
-      configs: { "cleanup.policy": "compact", "segment.ms": "10000" },
+      configs: {
+        "cleanup.policy": "compact",
+        "segment.ms": "5000",
+        "min.cleanable.dirty.ratio": "0.01",
+      },
     },
   ];
   readonly #stage: Stage;
-  readonly #latest = new Map<string, string>();
+  readonly #latest = new Map<string, string | null>();
 
   constructor(stage: Stage) {
     this.#stage = stage;
@@ -28,8 +32,9 @@ export class Prices implements Workload {
     await using kafka = cluster.kafka("writer", patient);
     const producer = kafka.producer({ deliveryTimeoutMs: PATIENCE_MS, maxBlockMs: PATIENCE_MS });
     for (let number = 0; !calm.aborted; number += 1) {
-      const key = `k${random.integer(KEYS)}`;
-      const value = `${key}=${number}`;
+      // Old keys are no longer written, so that nothing hides a missed tombstone.
+      const key = `k${Math.floor(number / 4) + random.integer(KEYS)}`;
+      const value = random.integer(3) === 0 ? null : `${key}=${number}`;
       await producer.send({ topic: TOPIC, key, value });
       this.#latest.set(key, value);
       await clock.after(random.integer(4_000));
@@ -38,15 +43,15 @@ export class Prices implements Workload {
 
   async check(): Promise<Findings> {
     return BROKERS.flatMap((name) => {
-      const values = [...this.#valuesOn(name)];
+      const values = new Map(this.#recordsOn(name));
       return [...this.#latest].flatMap(([key, value]) => {
-        const found = values.findLast((each) => each.startsWith(`${key}=`));
+        const found = values.get(key) ?? null;
         return found === value ? [] : [`replicas differ: ${name} has ${found}, expected ${value}.`];
       });
     });
   }
 
-  *#valuesOn(name: string): Generator<string> {
+  *#recordsOn(name: string): Generator<[string, string | null]> {
     // In the middle of a cleaning a segment has the ending .log.swap.
     const segments = this.#stage.cluster
       .disk(name)
@@ -60,11 +65,10 @@ export class Prices implements Workload {
     for (const { recordsBytes } of batches.toSorted((a, b) => a.baseOffset - b.baseOffset)) {
       const record = new RecordCursor(recordsBytes);
       while (!record.isAtEnd && record.next()) {
-        yield Buffer.from(recordsBytes).toString(
-          "utf8",
-          record.valueAt,
-          record.valueAt + record.valueLength,
-        );
+        const text = (at: number, length: number): string =>
+          Buffer.from(recordsBytes).toString("utf8", at, at + length);
+        const value = record.valueLength < 0 ? null : text(record.valueAt, record.valueLength);
+        yield [text(record.keyAt, record.keyLength), value];
       }
     }
   }

@@ -20,7 +20,7 @@ export interface Stage {
   readonly faults?: RegExp | undefined;
   /**
    * Whether moves are cancelled. As in Kafka, that can leave a record on a single disk, so no disk
-   * is replaced in such a run.
+   * is damaged in such a run.
    */
   readonly cancelsMoves?: boolean;
   readonly tell: (line: string) => void;

@@ -12,10 +12,10 @@ import {
 import { addPartitions } from "../coordinator/transaction/add-partitions.ts";
 import { isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
-import type { LaterResponse } from "../network/later-response.ts";
+import type { DeferredResponse } from "../network/deferred-response.ts";
 import { onGroup, onTransactionalId } from "../security/needs.ts";
 import type { Api } from "./api.ts";
-import { askTransaction, fencedInVersion } from "./ask-transaction.ts";
+import { sendTransactionRequest, fencedInVersion } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "groups" | "transactions" | "config">;
@@ -43,7 +43,7 @@ function handleAddOffsetsToTxn(
   broker: Broker,
   { transactionalId, producerId, producerEpoch, groupId }: AddOffsetsToTxnRequest,
   apiVersion: number,
-): AddOffsetsToTxnResponseDraft | LaterResponse<AddOffsetsToTxnResponseDraft> {
+): AddOffsetsToTxnResponseDraft | DeferredResponse<AddOffsetsToTxnResponseDraft> {
   if (transactionalId === "") return response("INVALID_REQUEST");
   // The topic may not be there yet: it is made when the client looks for the group's coordinator.
   const partition =
@@ -56,7 +56,7 @@ function handleAddOffsetsToTxn(
     partitions: [{ topic: OFFSETS_TOPIC, partition }],
     clientTransactionVersion: 0,
   };
-  return askTransaction<AddOffsetsToTxnResponseDraft>(broker, transactionalId, {
+  return sendTransactionRequest<AddOffsetsToTxnResponseDraft>(broker, transactionalId, {
     run: (context, to) => {
       const error = addPartitions(context, call);
       context.step.reply(

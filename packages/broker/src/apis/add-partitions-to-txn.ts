@@ -24,7 +24,7 @@ import { may, type Caller } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { askTransaction, fencedInVersion } from "./ask-transaction.ts";
+import { sendTransactionRequest, fencedInVersion } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "transactions" | "image">;
@@ -46,7 +46,11 @@ export function addPartitionsToTxnApi(
     needs: [
       inHandler("WRITE", "TRANSACTIONAL_ID"),
       inHandler("WRITE", "TOPIC"),
-      inHandler("CLUSTER_ACTION", "CLUSTER", "instead, from version 4 on: between brokers"),
+      inHandler(
+        "CLUSTER_ACTION",
+        "CLUSTER",
+        "instead, for inter-broker requests of version 4 and later",
+      ),
     ],
     decode: decodeAddPartitionsToTxnRequest,
     handle: (request, context) =>
@@ -136,7 +140,7 @@ async function ask(
   if (transactionalId === "") return resultsOf(topics, () => "INVALID_REQUEST");
   const call = { ...asked, partitions };
   const all = (error: ErrorName): readonly ErrorName[] => partitions.map(() => told(error));
-  const errors = await askTransaction<readonly ErrorName[]>(broker, transactionalId, {
+  const errors = await sendTransactionRequest<readonly ErrorName[]>(broker, transactionalId, {
     run: (context, to) => {
       const found = verifyOnly
         ? verifyPartitions(context.state, call)

@@ -22,7 +22,7 @@ export function addRaftVoterApi(
     name: "AddRaftVoter",
     minVersion: 0,
     maxVersion: 1,
-    gaps: ["Under Naru's own controller, which is the only voter, it is refused."],
+    gaps: ["Rejected by Naru's built-in controller, which is the only voter."],
     needs: checkedByController(controllerCalls.addRaftVoter),
     decode: decodeAddRaftVoterRequest,
     handle: (request, context) =>

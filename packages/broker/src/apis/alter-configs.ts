@@ -29,7 +29,7 @@ export function alterConfigsApi(
     name: "AlterConfigs",
     minVersion: 0,
     maxVersion: 2,
-    gaps: ["Naru's own controller refuses client metrics."],
+    gaps: ["Naru's built-in controller rejects client metrics resources."],
     needs: checkedByController(controllerCalls.alterConfigs),
     decode: decodeAlterConfigsRequest,
     handle: (request, context) => {

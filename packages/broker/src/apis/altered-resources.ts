@@ -159,7 +159,7 @@ export async function forwardAltered<Resource extends ConfigResourceName>(
 
 const missing: ApiError = {
   error: "UNKNOWN_SERVER_ERROR",
-  message: "The controller's response does not name this resource.",
+  message: "The controller's response does not include this resource.",
 };
 
 function responseOf(

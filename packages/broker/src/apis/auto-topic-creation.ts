@@ -28,6 +28,7 @@ const coordinatorTopics: ReadonlyMap<string, CoordinatorTopic> = new Map(
  */
 export class AutoTopicCreation {
   readonly #broker: Broker;
+  readonly #warned = new Map<string, string>();
   readonly #underWay = new Set<string>();
 
   constructor(broker: Broker) {
@@ -44,9 +45,7 @@ export class AutoTopicCreation {
       () => this.#underWay.delete(name),
       (error: unknown) => {
         this.#underWay.delete(name);
-        this.#broker.logger.warn(
-          `Topic ${name} could not be created automatically: ${String(error)}`,
-        );
+        this.#warn(name, String(error));
       },
     );
   }
@@ -65,9 +64,15 @@ export class AutoTopicCreation {
     const { errorCode = 0, errorMessage = null } = response.topics[0] ?? {};
     const error = errorByCode(errorCode);
     if (error === "NONE" || error === "TOPIC_ALREADY_EXISTS") return;
-    this.#broker.logger.warn(
-      `Topic ${name} could not be created automatically: ${error}${errorMessage === null ? "" : `: ${errorMessage}`}`,
-    );
+    this.#warn(name, errorMessage === null ? error : `${error}: ${errorMessage}`);
+  }
+
+  /** Clients ask several times a second, so each reason is logged once for a topic. */
+  #warn(name: string, reason: string): void {
+    if (this.#warned.get(name) === reason) return;
+    if (this.#warned.size >= UNDER_WAY_MAX) this.#warned.clear();
+    this.#warned.set(name, reason);
+    this.#broker.logger.warn(`Topic ${name} could not be created automatically: ${reason}`);
   }
 
   #topic(name: string): CreateTopicsRequestCreatableTopicDraft {

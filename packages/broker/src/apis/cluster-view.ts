@@ -1,6 +1,6 @@
 import type { BrokerEndpoint, BrokerImage } from "../metadata/brokers-image.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
-import type { PartitionImage } from "../metadata/partition-image.ts";
+import { lostReplicas, type PartitionImage } from "../metadata/partition-image.ts";
 
 /**
  * The cluster as clients of one listener see it: brokers that are not fenced and have that
@@ -40,7 +40,8 @@ export class ClusterView {
   }
 
   offlineReplicas(partition: PartitionImage): number[] {
-    return partition.replicas.filter((id) => !this.isReachable(id));
+    const lost = lostReplicas(partition);
+    return partition.replicas.filter((id) => !this.isReachable(id) || lost.includes(id));
   }
 
   /**

@@ -102,7 +102,7 @@ test("documentation is returned on request", async () => {
   ];
   const request = { resources, includeDocumentation: true };
   const response = await call(describeConfigsApi(rig()), describeCodec, { version: 4, request });
-  assert.match(response.results[0]?.configs[0]?.documentation ?? "", /kept/);
+  assert.match(response.results[0]?.configs[0]?.documentation ?? "", /Retention time/);
   assert.deepEqual(response.results[0]?.configs[0]?.synonyms, []);
 });
 

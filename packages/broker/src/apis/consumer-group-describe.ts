@@ -17,7 +17,7 @@ import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { OPERATIONS_NOT_ASKED, authorizedOperations } from "./authorized-operations.ts";
 import { isConsumerProtocolServed } from "./consumer-protocol.ts";
-import { askGroup } from "./ask-group.ts";
+import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "groups" | "image" | "config">;
@@ -33,7 +33,7 @@ export function consumerGroupDescribeApi(
     maxVersion: 1,
     needs: [
       inHandler("DESCRIBE", "GROUP"),
-      inHandler("DESCRIBE", "TOPIC", "for every topic that members have"),
+      inHandler("DESCRIBE", "TOPIC", "for every topic assigned to a member"),
     ],
     decode: decodeConsumerGroupDescribeRequest,
     handle: async ({ groupIds, includeAuthorizedOperations }, context) => {
@@ -67,7 +67,7 @@ async function describeOne(
   }
   if (groupId === "") return undescribedConsumerGroup(groupId, "INVALID_GROUP_ID");
   const failed = (error: ErrorName): DescribedGroup => undescribedConsumerGroup(groupId, error);
-  const response = await askGroup<DescribedGroup>(broker, groupId, {
+  const response = await sendGroupRequest<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeConsumerGroup(state, groupId)),
     failed,
   });

@@ -9,17 +9,18 @@ import {
   type ConsumerGroupHeartbeatResponseDraft,
 } from "@naru/protocol/messages/consumer-group-heartbeat";
 import { checkHeartbeat } from "../coordinator/group/consumer/check-heartbeat.ts";
+import { isMemberAhead } from "../coordinator/group/member-ahead.ts";
 import {
   consumerGroupHeartbeat,
   failedHeartbeat,
 } from "../coordinator/group/requests/consumer-group-heartbeat.ts";
-import type { LaterResponse } from "../network/later-response.ts";
+import type { DeferredResponse } from "../network/deferred-response.ts";
 import { may } from "../security/access.ts";
 import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { isConsumerProtocolServed } from "./consumer-protocol.ts";
 import { isAboutMembers } from "../coordinator/group/group-step.ts";
-import { askGroup } from "./ask-group.ts";
+import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "groups" | "image" | "config">;
@@ -50,7 +51,7 @@ function handleHeartbeat(
   broker: Broker,
   request: ConsumerGroupHeartbeatRequest,
   caller: RequestContext,
-): Response | LaterResponse<Response> {
+): Response | DeferredResponse<Response> {
   if (!isConsumerProtocolServed(broker)) return withError("UNSUPPORTED_VERSION");
   const { apiVersion, clientId, clientHost, access } = caller;
   const isRefused = (topic: string): boolean => !may(caller, "DESCRIBE", "TOPIC", topic);
@@ -60,7 +61,7 @@ function handleHeartbeat(
   const { groupConsumerAssignors: assignors } = broker.config();
   const wrong = checkHeartbeat(request, { apiVersion, assignors });
   if (wrong !== undefined) return failedHeartbeat(wrong);
-  return askGroup<Response>(broker, request.groupId, {
+  return sendGroupRequest<Response>(broker, request.groupId, {
     run: (context, to) =>
       consumerGroupHeartbeat(
         context,
@@ -68,6 +69,7 @@ function handleHeartbeat(
         to,
       ),
     dependsOn: (record) => isAboutMembers(record, request.groupId),
+    isAhead: (state) => isMemberAhead(state, request.groupId, request.memberEpoch),
     failed: withError,
   });
 }

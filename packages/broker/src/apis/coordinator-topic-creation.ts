@@ -80,8 +80,8 @@ export class CoordinatorTopicCreation {
     this.#lastRefusal = why;
     const { name, uses } = this.#topic;
     this.#broker.logger.error(
-      `${name} could not be created: ${why} Clients cannot use ${uses} until it is; ` +
-        `they are told COORDINATOR_NOT_AVAILABLE and ask again.`,
+      `${name} could not be created: ${why} Until the topic exists, clients cannot use ` +
+        `${uses}. They receive COORDINATOR_NOT_AVAILABLE and retry.`,
     );
   }
 }

@@ -23,7 +23,9 @@ export function createDelegationTokenApi(): Api<
     name: "CreateDelegationToken",
     minVersion: 1,
     maxVersion: 3,
-    gaps: ["Tokens are not served: the error is always DELEGATION_TOKEN_REQUEST_NOT_ALLOWED."],
+    gaps: [
+      "Delegation tokens are not supported. Always fails with DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.",
+    ],
     needs: [],
     decode: decodeCreateDelegationTokenRequest,
     handle: ({ ownerPrincipalType, ownerPrincipalName }, { apiVersion, principal }) => {

@@ -11,7 +11,7 @@ import { deleteGroup } from "../coordinator/group/requests/delete-group.ts";
 import { may } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { askGroup } from "./ask-group.ts";
+import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 /** Removes groups without members, with their offsets. */
@@ -48,7 +48,7 @@ async function deleteOne(
   caller: RequestContext,
 ): Promise<ErrorName> {
   if (!may(caller, "DELETE", "GROUP", groupId)) return "GROUP_AUTHORIZATION_FAILED";
-  const response = await askGroup<ErrorName>(broker, groupId, {
+  const response = await sendGroupRequest<ErrorName>(broker, groupId, {
     run: (context, to) => context.step.reply(to, deleteGroup(context, groupId)),
     failed: (error) => error,
   });

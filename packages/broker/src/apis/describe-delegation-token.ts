@@ -21,7 +21,9 @@ export function describeDelegationTokenApi(): Api<
     name: "DescribeDelegationToken",
     minVersion: 1,
     maxVersion: 3,
-    gaps: ["Tokens are not served: the error is always DELEGATION_TOKEN_REQUEST_NOT_ALLOWED."],
+    gaps: [
+      "Delegation tokens are not supported. Always fails with DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.",
+    ],
     needs: [],
     decode: decodeDescribeDelegationTokenRequest,
     handle: () => ({

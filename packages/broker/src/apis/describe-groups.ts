@@ -16,7 +16,7 @@ import { may } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { OPERATIONS_NOT_ASKED, authorizedOperations } from "./authorized-operations.ts";
-import { askGroup } from "./ask-group.ts";
+import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 /** State and members of classic groups. */
@@ -59,7 +59,7 @@ async function describeOne(
   const failed = (error: ErrorName): DescribedGroup => undescribed(groupId, error);
   if (!may(context, "DESCRIBE", "GROUP", groupId)) return failed("GROUP_AUTHORIZATION_FAILED");
   const { apiVersion } = context;
-  const response = await askGroup<DescribedGroup>(broker, groupId, {
+  const response = await sendGroupRequest<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeGroup(state, groupId, apiVersion)),
     failed,
   });

@@ -14,7 +14,7 @@ import {
 import { may, type Caller } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
-import { askTransaction } from "./ask-transaction.ts";
+import { sendTransactionRequest } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 /** State, producer and partitions of transactional ids. */
@@ -28,7 +28,7 @@ export function describeTransactionsApi(
     maxVersion: 0,
     needs: [
       inHandler("DESCRIBE", "TRANSACTIONAL_ID"),
-      inHandler("DESCRIBE", "TOPIC", "others are left out"),
+      inHandler("DESCRIBE", "TOPIC", "unauthorized resources are omitted"),
     ],
     decode: decodeDescribeTransactionsRequest,
     handle: async ({ transactionalIds }, context) => ({
@@ -55,7 +55,7 @@ async function describeOne(
     return failed("TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
   }
   if (transactionalId === "") return failed("INVALID_REQUEST");
-  const described = await askTransaction<Described>(broker, transactionalId, {
+  const described = await sendTransactionRequest<Described>(broker, transactionalId, {
     run: ({ state, step }, to) => step.reply(to, describeTransaction(state, transactionalId)),
     failed,
   });

@@ -19,7 +19,7 @@ import {
 } from "../coordinator/transaction/transaction-metadata.ts";
 import { onTransactionalId } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { askTransaction, fencedInVersion } from "./ask-transaction.ts";
+import { sendTransactionRequest, fencedInVersion } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "transactions" | "producerIdAtHand">;
@@ -58,7 +58,7 @@ async function end(
   const sender = { transactionalId, producerId, producerEpoch };
   // Such an abort is written also without a transaction, which a deposed coordinator cannot do.
   const isAhead = bumpsEpoch && !committed ? isProducerAhead : isEndAhead;
-  const identity = await askTransaction<ProducerIdentity>(broker, transactionalId, {
+  const identity = await sendTransactionRequest<ProducerIdentity>(broker, transactionalId, {
     run: (context, to) => {
       const call = { ...sender, outcome, to } as const;
       (bumpsEpoch ? endTransactionV2 : endTransaction)(context, call);

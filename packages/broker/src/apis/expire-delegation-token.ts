@@ -20,7 +20,9 @@ export function expireDelegationTokenApi(): Api<
     name: "ExpireDelegationToken",
     minVersion: 1,
     maxVersion: 2,
-    gaps: ["Tokens are not served: the error is always DELEGATION_TOKEN_REQUEST_NOT_ALLOWED."],
+    gaps: [
+      "Delegation tokens are not supported. Always fails with DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.",
+    ],
     needs: [],
     decode: decodeExpireDelegationTokenRequest,
     handle: () => ({

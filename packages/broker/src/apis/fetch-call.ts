@@ -7,7 +7,7 @@ import type {
   FetchResponsePartitionDataDraft as PartitionResponse,
 } from "@naru/protocol/messages/fetch";
 import type { Partition, PartitionWaiter } from "../partition/partition.ts";
-import { LaterResponse } from "../network/later-response.ts";
+import { DeferredResponse } from "../network/deferred-response.ts";
 import type { EventualResponse, RequestContext } from "./api.ts";
 import type { FetchPlan } from "./fetch-plan.ts";
 import { FetchRead, followerOf, readableBytesOf, type FetchingFollower } from "./fetch-read.ts";
@@ -53,7 +53,7 @@ export class FetchCall implements PartitionWaiter {
   #timer: Timer | undefined;
   #isReading = false;
   #isOver = false;
-  #later: LaterResponse<FetchResponseDraft> | undefined;
+  #later: DeferredResponse<FetchResponseDraft> | undefined;
 
   constructor(
     broker: Broker,
@@ -77,7 +77,7 @@ export class FetchCall implements PartitionWaiter {
 
   start(): EventualResponse<FetchResponseDraft> {
     const read = this.#read();
-    // A LaterResponse can be awaited, so a promise of one becomes a promise of the response.
+    // A DeferredResponse can be awaited, so a promise of one becomes a promise of the response.
     if (read instanceof Promise) return read.then((done) => this.#respondOrWait(done));
     return this.#respondOrWait(read);
   }
@@ -113,7 +113,7 @@ export class FetchCall implements PartitionWaiter {
     }
     read.release();
     this.#arrivedBytes = read.bytes;
-    this.#later = new LaterResponse();
+    this.#later = new DeferredResponse();
     this.#timer = this.#broker.clock.schedule(maxWaitMs, () => this.#tryAgain("time-is-over"));
     for (const { partition, readableBytes } of read.partitions) {
       this.#watched.set(partition, readableBytes);

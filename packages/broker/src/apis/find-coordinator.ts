@@ -72,7 +72,7 @@ export function findCoordinatorApi(
     name: "FindCoordinator",
     minVersion: 0,
     maxVersion: 6,
-    gaps: ["Share groups are answered with error 42."],
+    gaps: ["Share group lookups fail with error 42 (INVALID_REQUEST)."],
     needs: [
       inHandler("DESCRIBE", "GROUP"),
       inHandler("DESCRIBE", "TRANSACTIONAL_ID", "instead, for a transaction coordinator"),

@@ -12,7 +12,7 @@ import { isAboutMembers } from "../coordinator/group/group-step.ts";
 import { heartbeat } from "../coordinator/group/requests/heartbeat.ts";
 import { onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
-import { askGroup } from "./ask-group.ts";
+import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 /** Keeps a member of a classic group alive, and tells it whether it must join again. */
@@ -29,7 +29,7 @@ export function heartbeatApi(
     handle: (request) =>
       request.groupId === ""
         ? failed("INVALID_GROUP_ID")
-        : askGroup<HeartbeatResponseDraft>(broker, request.groupId, {
+        : sendGroupRequest<HeartbeatResponseDraft>(broker, request.groupId, {
             run: (context, to) => heartbeat(context, { request, to }),
             dependsOn: (record) => isAboutMembers(record, request.groupId),
             // While the coordinator loads the group, a heartbeat succeeds: sessions begin after the

@@ -29,7 +29,9 @@ export function incrementalAlterConfigsApi(
     name: "IncrementalAlterConfigs",
     minVersion: 0,
     maxVersion: 1,
-    gaps: ["Naru's own controller refuses client metrics. A broker has one logger, `root`."],
+    gaps: [
+      "Naru's built-in controller rejects client metrics resources. A broker has one logger, `root`.",
+    ],
     needs: checkedByController(controllerCalls.incrementalAlterConfigs),
     decode: decodeIncrementalAlterConfigsRequest,
     handle: (request, context) => {

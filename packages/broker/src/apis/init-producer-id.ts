@@ -21,7 +21,7 @@ import { may, type Caller } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { askTransaction, fencedInVersion } from "./ask-transaction.ts";
+import { sendTransactionRequest, fencedInVersion } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "transactions" | "config" | "nextProducerId" | "producerIdAtHand">;
@@ -39,7 +39,11 @@ export function initProducerIdApi(
     maxVersion: 5,
     needs: [
       inHandler("WRITE", "TRANSACTIONAL_ID"),
-      inHandler("IDEMPOTENT_WRITE", "CLUSTER", "without an id; WRITE on any topic does, too"),
+      inHandler(
+        "IDEMPOTENT_WRITE",
+        "CLUSTER",
+        "without a transactional ID; WRITE on any topic is also sufficient",
+      ),
     ],
     decode: decodeInitProducerIdRequest,
     handle: async (request, context) => response(await identify(broker, request, context), context),
@@ -93,7 +97,7 @@ async function identifyTransactional(
   }
   await broker.producerIdAtHand();
   const expected = producerId === NONE ? undefined : { producerId, producerEpoch };
-  const identity = await askTransaction<ProducerIdentity>(broker, transactionalId, {
+  const identity = await sendTransactionRequest<ProducerIdentity>(broker, transactionalId, {
     run: (context, to) => initProducerId(context, { transactionalId, timeoutMs, expected, to }),
     isAhead: expected && ((state) => isProducerAhead(state, { transactionalId, ...expected })),
     failed: noIdentity,

@@ -15,10 +15,10 @@ import {
 } from "@naru/protocol/messages/join-group";
 import { failedJoin } from "../coordinator/group/classic/rebalance.ts";
 import { joinGroup } from "../coordinator/group/requests/join-group.ts";
-import type { LaterResponse } from "../network/later-response.ts";
+import type { DeferredResponse } from "../network/deferred-response.ts";
 import { onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { askGroup } from "./ask-group.ts";
+import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "groups" | "config">;
@@ -45,10 +45,10 @@ function handleJoinGroup(
   broker: Broker,
   request: JoinGroupRequest,
   { apiVersion, clientId, clientHost, access }: RequestContext,
-): JoinGroupResponseDraft | LaterResponse<JoinGroupResponseDraft> {
+): JoinGroupResponseDraft | DeferredResponse<JoinGroupResponseDraft> {
   const error = requestError(broker, request);
   if (error !== undefined) return failedJoin(request.memberId, error);
-  return askGroup<JoinGroupResponseDraft>(broker, request.groupId, {
+  return sendGroupRequest<JoinGroupResponseDraft>(broker, request.groupId, {
     run: (context, to) => {
       const who = { clientId: clientId ?? "", clientHost: `/${clientHost}` };
       const mayDescribe = (topic: string): boolean => access.allows("DESCRIBE", "TOPIC", topic);

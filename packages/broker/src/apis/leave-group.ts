@@ -13,7 +13,7 @@ import { leaveGroup } from "../coordinator/group/requests/leave-group.ts";
 import type { AuditedChange } from "../security/guard.ts";
 import { onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
-import { askGroup } from "./ask-group.ts";
+import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 const MEMBERS_SINCE_VERSION = 3;
@@ -33,7 +33,7 @@ export function leaveGroupApi(
       if (groupId === "") return failed("INVALID_GROUP_ID");
       const leavers =
         caller.apiVersion < MEMBERS_SINCE_VERSION ? [{ memberId, groupInstanceId: null }] : members;
-      const left = askGroup<LeaveGroupResponseDraft>(broker, groupId, {
+      const left = sendGroupRequest<LeaveGroupResponseDraft>(broker, groupId, {
         run: (context, to) => leaveGroup(context, { groupId, leavers, to }),
         failed,
       });

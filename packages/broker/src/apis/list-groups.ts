@@ -12,7 +12,7 @@ import {
 } from "@naru/protocol/messages/list-groups";
 import { listGroups } from "../coordinator/group/requests/list-groups.ts";
 import { listedByAll } from "../coordinator/runtime/shards.ts";
-import { LaterResponse } from "../network/later-response.ts";
+import { DeferredResponse } from "../network/deferred-response.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
@@ -28,7 +28,7 @@ export function listGroupsApi(
     minVersion: 0,
     maxVersion: 5,
     needs: [
-      inHandler("DESCRIBE", "GROUP", "others are left out"),
+      inHandler("DESCRIBE", "GROUP", "unauthorized resources are omitted"),
       inHandler("DESCRIBE", "CLUSTER", "instead, for all groups"),
     ],
     decode: decodeListGroupsRequest,
@@ -37,7 +37,7 @@ export function listGroupsApi(
       const isSeen = ({ groupId }: ListedGroup): boolean =>
         seesAll || access.allows("DESCRIBE", "GROUP", groupId);
       const filter = { states: lowerCase(statesFilter), types: lowerCase(typesFilter) };
-      const response = new LaterResponse<ListGroupsResponseDraft>();
+      const response = new DeferredResponse<ListGroupsResponseDraft>();
       broker.groups.shards.runOnAll<ListedGroup[] | ErrorName>({
         run: ({ state }) => listGroups(state, filter).filter(isSeen),
         failed: (error) => error,

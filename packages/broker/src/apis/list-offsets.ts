@@ -21,7 +21,7 @@ import type { Partition } from "../partition/partition.ts";
 import { may } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { checkLeaderEpoch, findLeader } from "./find-leader.ts";
+import { checkLeaderEpoch, findLeader, type Found } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "logger" | "replicas" | "image">;
@@ -42,6 +42,7 @@ const SINCE: ReadonlyMap<number, number> = new Map([
 const LEADER_EPOCH_SINCE_VERSION = 4;
 const OFFSET_NOT_AVAILABLE_SINCE_VERSION = 5;
 const CONSUMER_REPLICA_ID = -1;
+const DEBUGGING_REPLICA_ID = -2;
 
 /** Finds offsets: the ends of a partition, or the first record at or after a time. */
 export function listOffsetsApi(broker: Broker): Api<ListOffsetsRequest, ListOffsetsResponseDraft> {
@@ -97,7 +98,7 @@ async function respondToOne(broker: Broker, question: Question): Promise<Partiti
   if (!isKnown || version < (SINCE.get(asked.timestamp) ?? 0)) {
     return failed(asked, "UNSUPPORTED_VERSION");
   }
-  const found = findLeader(broker, { name }, asked.partitionIndex);
+  const found = findReplica(broker, question);
   if (found.partition === undefined) return failed(asked, found.error);
   const { partition } = found;
   const epochError = checkLeaderEpoch(partition, asked.currentLeaderEpoch);
@@ -119,6 +120,13 @@ async function respondToOne(broker: Broker, question: Question): Promise<Partiti
     broker.logger.warn(`ListOffsets of ${name}-${asked.partitionIndex} failed: ${String(error)}`);
     return failed(asked, partition.errorOf(error));
   }
+}
+
+/** As in Kafka, the debugging replica id may ask any replica. Brokers compare logs with it. */
+function findReplica(broker: Broker, { request, name, asked }: Question): Found {
+  const partition = broker.replicas.byName(name, asked.partitionIndex);
+  if (partition !== undefined && request.replicaId === DEBUGGING_REPLICA_ID) return { partition };
+  return findLeader(broker, { name }, asked.partitionIndex);
 }
 
 /**
@@ -154,8 +162,11 @@ async function findOffset(
 ): Promise<FoundOffset> {
   const { log } = partition;
   switch (timestamp) {
-    case LATEST:
-      return { timestamp: -1, offset: end, leaderEpoch: partition.leaderEpoch };
+    case LATEST: {
+      // Without a leader, the epoch of the last record shows which replica is the most complete.
+      const leaderEpoch = partition.leaderId < 0 ? log.epochAt(end - 1) : partition.leaderEpoch;
+      return { timestamp: -1, offset: end, leaderEpoch };
+    }
     case EARLIEST:
     case EARLIEST_LOCAL:
       return {

@@ -16,7 +16,7 @@ import {
   type TransactionFilter,
 } from "../coordinator/transaction/list-transactions.ts";
 import { isTransactionState } from "../coordinator/transaction/transaction-state.ts";
-import { LaterResponse } from "../network/later-response.ts";
+import { DeferredResponse } from "../network/deferred-response.ts";
 import type { Caller } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { EventualResponse, Api } from "./api.ts";
@@ -31,7 +31,7 @@ export function listTransactionsApi(
     name: "ListTransactions",
     minVersion: 0,
     maxVersion: 2,
-    needs: [inHandler("DESCRIBE", "TRANSACTIONAL_ID", "others are left out")],
+    needs: [inHandler("DESCRIBE", "TRANSACTIONAL_ID", "unauthorized resources are omitted")],
     decode: decodeListTransactionsRequest,
     handle: (request, context) => handleListTransactions(broker, request, context),
     encode: encodeListTransactionsResponse,
@@ -54,7 +54,7 @@ function handleListTransactions(
     ids,
   };
   const unknownStateFilters = request.stateFilters.filter((name) => !isTransactionState(name));
-  const response = new LaterResponse<ListTransactionsResponseDraft>();
+  const response = new DeferredResponse<ListTransactionsResponseDraft>();
   broker.transactions.shards.runOnAll<ListedTransaction[] | ErrorName>({
     run: ({ state, step }) =>
       listTransactions(state, filter, step.nowMs).filter(({ transactionalId }) =>

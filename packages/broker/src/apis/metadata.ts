@@ -55,7 +55,7 @@ export function metadataApi(broker: Broker): Api<MetadataRequest, MetadataRespon
     maxVersion: 13,
     needs: [
       inHandler("DESCRIBE", "TOPIC"),
-      inHandler("CREATE", "TOPIC", "or on the cluster, to create a topic by asking for it"),
+      inHandler("CREATE", "TOPIC", "or on the cluster, for automatic topic creation"),
     ],
     decode: decodeMetadataRequest,
     handle: (request, context) => handleMetadata(request, context, { broker, autoCreation }),

@@ -16,7 +16,8 @@ import {
 } from "@naru/protocol/messages/offset-commit";
 import { commitOffsets, failedCommit } from "../coordinator/group/offsets/commit-offsets.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
-import { LaterResponse } from "../network/later-response.ts";
+import { DeferredResponse } from "../network/deferred-response.ts";
+import { isMemberAhead } from "../coordinator/group/member-ahead.ts";
 import { may } from "../security/access.ts";
 import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
@@ -48,12 +49,12 @@ function handleOffsetCommit(
   broker: Broker,
   request: OffsetCommitRequest,
   caller: RequestContext,
-): OffsetCommitResponseDraft | LaterResponse<OffsetCommitResponseDraft> {
+): OffsetCommitResponseDraft | DeferredResponse<OffsetCommitResponseDraft> {
   const { apiVersion } = caller;
   const found = request.topics.map((topic) => find(broker, topic, caller));
   const known = { ...request, topics: knownTopics(found) };
   if (known.topics.length === 0) return responseOf(found, []);
-  const later = new LaterResponse<OffsetCommitResponseDraft>();
+  const later = new DeferredResponse<OffsetCommitResponseDraft>();
   // Tools reset offsets by a commit without a member.
   const isAudited = request.memberId === "" && caller.guard.hasAuditFile;
   let audited: AuditedOffsets | undefined;
@@ -67,6 +68,7 @@ function handleOffsetCommit(
       if (audited !== undefined) caller.guard.changed(caller, audited.changes(topics));
       later.resolve(responseOf(found, topics));
     },
+    isAhead: (state) => isMemberAhead(state, request.groupId, request.generationIdOrMemberEpoch),
     onlyWrites: true,
   });
   return later;

@@ -10,7 +10,7 @@ import { deleteOffsets, failedOffsetDelete } from "../coordinator/group/offsets/
 import { may } from "../security/access.ts";
 import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
-import { askGroup } from "./ask-group.ts";
+import { sendGroupRequest } from "./group-request.ts";
 import { AuditedOffsets } from "./audited-offsets.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -38,7 +38,7 @@ export function offsetDeleteApi(
       }));
       const asked = { ...request, topics: known.filter(({ partitions }) => partitions.length > 0) };
       let audited: AuditedOffsets | undefined;
-      const response = await askGroup<OffsetDeleteResponseDraft>(broker, request.groupId, {
+      const response = await sendGroupRequest<OffsetDeleteResponseDraft>(broker, request.groupId, {
         run: (context, to) => {
           audited = new AuditedOffsets(context.state, asked);
           deleteOffsets(context, asked, to);

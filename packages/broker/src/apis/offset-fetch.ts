@@ -16,11 +16,12 @@ import {
   type OffsetFetchResponseOffsetFetchResponseGroupDraft as GroupResponse,
   type OffsetFetchResponseOffsetFetchResponseTopicsDraft as TopicResponse,
 } from "@naru/protocol/messages/offset-fetch";
+import { isMemberAhead } from "../coordinator/group/member-ahead.ts";
 import { fetchError, fetchOffsets, noOffset } from "../coordinator/group/offsets/fetch-offsets.ts";
 import { may } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { askGroup } from "./ask-group.ts";
+import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "groups" | "image">;
@@ -115,13 +116,14 @@ async function fetchGroup(
       );
       return [];
     }) ?? null;
-  const response = await askGroup<GroupResponse>(broker, groupId, {
+  const response = await sendGroupRequest<GroupResponse>(broker, groupId, {
     run: ({ state, step }, to) => {
       const error = fetchError(state, asked);
       if (error !== undefined) return step.reply(to, failedGroup(groupId, error));
       const topics = fetchOffsets(state, { groupId, topics: wanted, requireStable });
       step.reply(to, { groupId, topics, errorCode: 0 });
     },
+    isAhead: (state) => isMemberAhead(state, groupId, asked.memberEpoch),
     failed: (error) => failedGroup(groupId, error),
   });
   const fetched = response ?? failedGroup(groupId, "UNKNOWN_SERVER_ERROR");

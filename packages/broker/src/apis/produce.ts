@@ -21,7 +21,7 @@ import {
 } from "@naru/protocol/messages/produce";
 import type { Timer } from "@naru/runtime";
 import type { AppendResult } from "../log/log.ts";
-import { LaterResponse } from "../network/later-response.ts";
+import { DeferredResponse } from "../network/deferred-response.ts";
 import type { Partition } from "../partition/partition.ts";
 import { inHandler } from "../security/needs.ts";
 import { addWrittenPartitions, type Verification } from "./add-written-partitions.ts";
@@ -98,7 +98,7 @@ class ProduceCall {
   #timer: Timer | undefined;
   #hasError = false;
   #hasMoved = false;
-  #later: LaterResponse<ProduceResponseDraft> | undefined;
+  #later: DeferredResponse<ProduceResponseDraft> | undefined;
 
   constructor(broker: Broker, request: ProduceRequest, context: RequestContext) {
     this.#broker = broker;
@@ -119,7 +119,7 @@ class ProduceCall {
     else this.#appendAll();
     this.#open -= 1;
     if (this.#open === 0) return this.#response();
-    this.#later = new LaterResponse();
+    this.#later = new DeferredResponse();
     if (this.#waiting !== undefined && this.#waiting.size > 0) {
       const { timeoutMs } = this.#request;
       this.#timer = this.#broker.clock.schedule(timeoutMs, () => this.#timeIsOver());
@@ -319,7 +319,8 @@ class ProduceCall {
     if (this.#request.acks === 0) {
       // With acks=0 there is no response. Like Kafka, a closed connection says that a batch was
       // refused.
-      if (this.#hasError) this.#context.closeConnection("a Produce with acks=0 was refused");
+      if (this.#hasError)
+        this.#context.closeConnection("a Produce request with acks=0 was rejected");
       return undefined;
     }
     return this.#hasMoved

@@ -21,7 +21,7 @@ export function removeRaftVoterApi(
     name: "RemoveRaftVoter",
     minVersion: 0,
     maxVersion: 0,
-    gaps: ["Under Naru's own controller, which is the only voter, it is refused."],
+    gaps: ["Rejected by Naru's built-in controller, which is the only voter."],
     needs: checkedByController(controllerCalls.removeRaftVoter),
     decode: decodeRemoveRaftVoterRequest,
     handle: (request, context) =>

@@ -8,7 +8,7 @@ import {
   type SaslAuthenticateRequest,
   type SaslAuthenticateResponseDraft,
 } from "@naru/protocol/messages/sasl-authenticate";
-import type { SaslReply } from "../network/login.ts";
+import type { SaslReply } from "../network/sasl-authenticator.ts";
 import type { Api } from "./api.ts";
 
 const notExpected: SaslReply = {

@@ -12,7 +12,7 @@ import { failedSync } from "../coordinator/group/classic/sync-classic-group.ts";
 import { syncGroup } from "../coordinator/group/requests/sync-group.ts";
 import { onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
-import { askGroup } from "./ask-group.ts";
+import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 const PROTOCOL_SINCE_VERSION = 5;
@@ -37,7 +37,7 @@ export function syncGroupApi(
         return failedSync("INCONSISTENT_GROUP_PROTOCOL");
       }
       if (groupId === "") return failedSync("INVALID_GROUP_ID");
-      return askGroup<SyncGroupResponseDraft>(broker, groupId, {
+      return sendGroupRequest<SyncGroupResponseDraft>(broker, groupId, {
         run: (context, to) => syncGroup(context, { request, to }),
         // While the coordinator loads the group it does not know the generation yet, so the member
         // joins again.

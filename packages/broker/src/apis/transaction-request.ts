@@ -1,15 +1,15 @@
 import type { ErrorName } from "@naru/protocol";
 import type { TransactionRequest } from "../coordinator/transaction/transaction-coordinator.ts";
-import { LaterResponse } from "../network/later-response.ts";
+import { DeferredResponse } from "../network/deferred-response.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** Asks the shard of a transactional id. */
-export function askTransaction<Response>(
+/** Sends a request to the coordinator shard of a transactional id. */
+export function sendTransactionRequest<Response>(
   { transactions }: Pick<ApiBroker, "transactions">,
   transactionalId: string,
   request: Pick<TransactionRequest<Response>, "run" | "failed" | "isAhead">,
-): LaterResponse<Response> {
-  const later = new LaterResponse<Response>();
+): DeferredResponse<Response> {
+  const later = new DeferredResponse<Response>();
   transactions.shards.run(transactionalId, {
     ...request,
     done: (response) => later.resolve(response),
@@ -17,7 +17,7 @@ export function askTransaction<Response>(
   return later;
 }
 
-/** PRODUCER_FENCED, or in versions that do not have this error yet INVALID_PRODUCER_EPOCH. */
+/** Maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for API versions that predate it. */
 export function fencedInVersion(error: ErrorName, hasProducerFenced: boolean): ErrorName {
   return error === "PRODUCER_FENCED" && !hasProducerFenced ? "INVALID_PRODUCER_EPOCH" : error;
 }

@@ -17,7 +17,7 @@ import {
 } from "../coordinator/group/offsets/commit-transactional-offsets.ts";
 import type { BatchTransaction } from "../coordinator/runtime/coordinator-log.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
-import { LaterResponse } from "../network/later-response.ts";
+import { DeferredResponse } from "../network/deferred-response.ts";
 import { may } from "../security/access.ts";
 import { inHandler, onGroup, onTransactionalId } from "../security/needs.ts";
 import {
@@ -68,7 +68,7 @@ function handleTxnOffsetCommit(
     { ...request, topics: request.topics.filter((topic) => !allowed.has(topic)) },
     "TOPIC_AUTHORIZATION_FAILED",
   );
-  const later = new LaterResponse<TxnOffsetCommitResponseDraft>();
+  const later = new DeferredResponse<TxnOffsetCommitResponseDraft>();
   const done = (response: TxnOffsetCommitResponseDraft): void =>
     later.resolve(forAll(request, [...response.topics, ...refused.topics], apiVersion));
   const failed = (error: ErrorName): void => done(failedTxnOffsetCommit(known, error));

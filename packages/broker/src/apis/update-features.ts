@@ -23,7 +23,7 @@ export function updateFeaturesApi(
     name: "UpdateFeatures",
     minVersion: 0,
     maxVersion: 2,
-    gaps: ["kraft.version stays as the folder was formatted."],
+    gaps: ["kraft.version cannot be changed after the data directory is formatted."],
     needs: checkedByController(controllerCalls.updateFeatures),
     decode: decodeUpdateFeaturesRequest,
     handle: (request, context) =>

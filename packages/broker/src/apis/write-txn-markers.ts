@@ -12,7 +12,7 @@ import {
 import type { EndMarker } from "../coordinator/runtime/coordinator-log.ts";
 import type { TopicPartition } from "../coordinator/transaction/partition-set.ts";
 import type { MarkerWriter } from "../coordinator/transaction/transaction-coordinator.ts";
-import { LaterResponse } from "../network/later-response.ts";
+import { DeferredResponse } from "../network/deferred-response.ts";
 import { may } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
@@ -82,7 +82,7 @@ class MarkersCall {
     writer: MarkerWriter,
     caller: RequestContext,
   ): EventualResponse<WriteTxnMarkersResponseDraft> {
-    const later = new LaterResponse<WriteTxnMarkersResponseDraft>();
+    const later = new DeferredResponse<WriteTxnMarkersResponseDraft>();
     const close = (): void => {
       this.#open -= 1;
       if (this.#open === 0) later.resolve(this.response());

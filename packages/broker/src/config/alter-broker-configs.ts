@@ -174,10 +174,13 @@ function fixedKey(name: string, definition: ConfigDefinition): string | undefine
   if (applies && base !== name && !isListenerKey(base))
     return `Configuration ${name} cannot be set for one listener.`;
   if (applies && isLoginKey(base)) {
-    return `Configuration ${name} decides how clients log in, so no request can change it. Set it in the file and start again.`;
+    return (
+      `Configuration ${name} controls client authentication and cannot be changed ` +
+      "dynamically. Set it in the configuration file and restart the broker."
+    );
   }
   if (name === "listeners" || name === "listener.security.protocol.map") {
-    return `Configuration ${name} cannot be changed while the broker runs yet. Set it in the file and start again.`;
+    return `Configuration ${name} cannot be changed at runtime yet. Set it in the configuration file and restart the broker.`;
   }
   return undefined;
 }
@@ -186,7 +189,7 @@ function notesOn({ name, value }: ConfigUpdate): string[] {
   if (value === null) return [];
   const definition = definitionOf(name);
   if (definition === undefined)
-    return [`${name} is not a configuration of a broker: kept, unused.`];
+    return [`${name} is not a known broker configuration. It is stored but has no effect.`];
   if (definition.state !== "does-not-apply") return [];
   return [`${name} does not apply here. ${definition.doc}`];
 }

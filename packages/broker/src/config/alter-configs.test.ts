@@ -40,7 +40,7 @@ describe("altering a topic", () => {
     const appended = (value: string): string =>
       outcome(alterTopicConfigs(current, changes(["APPEND", name, value])));
     assert.match(appended("2:1"), /^leader\..*:1,2:1$/);
-    assert.match(appended("22:1"), /^INVALID_CONFIG: .* 32768 bytes, expected at most 32767/);
+    assert.match(appended("22:1"), /^INVALID_CONFIG: .* 32768 bytes long, but the limit is 32767/);
   });
 
   test("is refused in Kafka's words", () => {
@@ -169,7 +169,9 @@ describe("altering a broker", () => {
   test("keeps an unknown key and notes it", () => {
     const result = alterBrokerConfigs(emptyLayers, "broker", changes(["SET", "my.key", "1"]));
     assert.ok(result.error === undefined);
-    assert.deepEqual(result.notes, ["my.key is not a configuration of a broker: kept, unused."]);
+    assert.deepEqual(result.notes, [
+      "my.key is not a known broker configuration. It is stored but has no effect.",
+    ]);
   });
 
   test("may leave a rule broken that was broken before", () => {

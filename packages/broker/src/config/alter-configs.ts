@@ -74,7 +74,7 @@ function overlongValue(configs: ConfigTexts): ApiError | undefined {
   for (const [name, value] of configs) {
     const sizeBytes = Buffer.byteLength(value);
     if (sizeBytes <= STRING_BYTES_MAX) continue;
-    const message = `${name}: the value would have ${sizeBytes} bytes, expected at most ${STRING_BYTES_MAX}. Nothing was changed.`;
+    const message = `${name}: the value would be ${sizeBytes} bytes long, but the limit is ${STRING_BYTES_MAX}. Nothing was changed.`;
     return { error: "INVALID_CONFIG", message };
   }
   return undefined;

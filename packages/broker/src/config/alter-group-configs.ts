@@ -85,7 +85,7 @@ function refusedKey(updates: readonly ConfigUpdate[]): string | undefined {
   for (const { name, value } of updates) {
     const definition = groupConfigTable.get(name);
     if (value !== null && definition?.state === "not-yet") {
-      return `Configuration ${name} is not served yet. ${definition.doc}`;
+      return `Configuration ${name} is not supported yet. ${definition.doc}`;
     }
   }
   return undefined;

@@ -28,7 +28,7 @@ export const brokerConfigGroups: readonly {
   readonly title: string;
   readonly configs: Readonly<Record<string, ConfigDefinition>>;
 }[] = [
-  { title: "Keys of Naru's own", configs: naruConfigs },
+  { title: "Naru-specific settings", configs: naruConfigs },
   { title: "Roles and identity", configs: identityConfigs },
   { title: "Metadata log", configs: metadataConfigs },
   { title: "Listeners and connections", configs: networkConfigs },
@@ -37,7 +37,7 @@ export const brokerConfigGroups: readonly {
   { title: "Log", configs: logConfigs },
   { title: "Retention and flush", configs: retentionConfigs },
   { title: "Log cleaner", configs: cleanerConfigs },
-  { title: "Fetch and waiting requests", configs: fetchConfigs },
+  { title: "Fetch and delayed requests", configs: fetchConfigs },
   { title: "Replication", configs: replicationConfigs },
   { title: "Quotas and policies", configs: quotaConfigs },
   { title: "Metrics and providers", configs: metricConfigs },
@@ -50,7 +50,7 @@ export const brokerConfigGroups: readonly {
   { title: "Security: authorization and tokens", configs: securityConfigs },
   { title: "Security: SASL", configs: saslConfigs },
   { title: "Security: OAuth bearer tokens", configs: oauthConfigs },
-  { title: "Keys that Kafka keeps out of its documentation", configs: internalConfigs },
+  { title: "Internal Kafka settings", configs: internalConfigs },
 ];
 
 /** Every configuration key of a broker: Kafka's 343, those it does not document, and our own. */

@@ -11,9 +11,14 @@ export const clientMetricsConfigs = {
     ...forJavaBrokers,
     type: "int",
     default: "300000",
-    doc: "How often clients push their metrics.",
+    doc: "Interval at which clients push their metrics.",
   },
-  match: { ...forJavaBrokers, type: "list", default: "", doc: "Which clients push metrics." },
+  match: {
+    ...forJavaBrokers,
+    type: "list",
+    default: "",
+    doc: "Selects the clients that push metrics.",
+  },
   metrics: {
     ...forJavaBrokers,
     type: "list",

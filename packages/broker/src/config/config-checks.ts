@@ -12,8 +12,13 @@ interface ConfigCheck {
 
 /** What to do with a node that is one of several voters. */
 const NO_VOTER =
-  "Naru cannot vote in a quorum of several controllers. Take the node out of it with " +
-  "'naru quorum remove', and start it with process.roles=broker or --controllers.";
+  "Naru cannot vote in a quorum of several controllers, so several combined broker and " +
+  "controller nodes are not supported. Run one controller ('naru start --role " +
+  "controller') or Apache Kafka's controllers ('naru quorum start'), and start this node " +
+  "as a broker: set process.roles=broker, use a node.id that no controller has, list the " +
+  "controllers in controller.quorum.bootstrap.servers, and remove the controller " +
+  "listener from listeners. If the node is already a voter of a running quorum, remove " +
+  "it first with 'naru quorum remove'.";
 
 const noPerIp =
   "max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides";
@@ -133,17 +138,19 @@ const servedChecks: readonly ConfigCheck[] = [
     broken: (config) =>
       isBrokerAlone(config) &&
       config.controllerQuorumBootstrapServers.length + config.controllerQuorumVoters.length === 0
-        ? "process.roles is broker: controller.quorum.bootstrap.servers must say where the controllers are."
+        ? "process.roles is broker, so controller.quorum.bootstrap.servers must be set to the addresses of the controllers."
         : undefined,
   },
   {
     keys: ["log.dirs", "log.dir"],
     broken: ({ logDirs }) =>
       logDirs.length > 1
-        ? `log.dirs: found ${logDirs.length} folders (${logDirs.join(", ")}), expected one. ` +
-          "Several are not served yet: let a new broker join, and empty this one with 'naru broker drain'."
+        ? `log.dirs: found ${logDirs.length} directories (${logDirs.join(", ")}), expected one. ` +
+          "Multiple log directories are not supported yet. Add a new broker to the cluster and " +
+          "move this broker's replicas with 'naru broker drain'."
         : undefined,
   },
+  { keys: ["metadata.log.dir"], broken: separateMetadataLog },
   { keys: ["cordoned.log.dirs"], broken: foreignCordons },
   { keys: ["controller.quorum.voters"], broken: foreignVoters },
   { keys: ["controller.quorum.bootstrap.servers"], broken: foreignBootstrapServers },
@@ -176,6 +183,18 @@ export function foreignCordons({ cordonedLogDirs, logDirs }: BrokerConfig): stri
   return (
     "requirement failed: All entries in cordoned.log.dirs must be present in log.dirs or log.dir. " +
     `Missing entries : ${missing.join(", ")}`
+  );
+}
+
+function separateMetadataLog({ metadataLogDir, logDirs }: BrokerConfig): string | undefined {
+  const normalized = (path: string): string =>
+    `${path}/`.replaceAll(/\/(\.?\/)+/g, "/").replace(/^\.\//, "");
+  const [dataDir = ""] = logDirs;
+  if (metadataLogDir === null || normalized(metadataLogDir) === normalized(dataDir))
+    return undefined;
+  return (
+    `metadata.log.dir: found ${metadataLogDir}, expected the data directory, ${dataDir}. A separate directory ` +
+    "is not supported. Remove the setting, and move __cluster_metadata-0 into the data directory if it exists."
   );
 }
 

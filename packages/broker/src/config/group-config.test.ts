@@ -78,7 +78,10 @@ describe("altering a group", () => {
       set({ "share.session.timeout.ms": "45000" }),
       /share\.session\.timeout\.ms is not/,
     );
-    assert.match(set({ "streams.num.standby.replicas": "1" }), /Streams groups are not served\.$/);
+    assert.match(
+      set({ "streams.num.standby.replicas": "1" }),
+      /Streams groups are not supported\.$/,
+    );
   });
 });
 

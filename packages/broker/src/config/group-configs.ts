@@ -17,7 +17,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "group.consumer.session.timeout.ms",
-    doc: "Silence after which a member of the consumer group is removed.",
+    doc: "Time without a heartbeat after which a member is removed from the consumer group.",
   },
   "consumer.heartbeat.interval.ms": {
     type: "int",
@@ -26,7 +26,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "group.consumer.heartbeat.interval.ms",
-    doc: "How often members of the consumer group send heartbeats.",
+    doc: "Heartbeat interval for members of the consumer group.",
   },
   "consumer.assignment.interval.ms": {
     type: "int",
@@ -35,7 +35,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "group.consumer.assignment.interval.ms",
-    doc: "Shortest time between two assignments of the consumer group.",
+    doc: "Minimum interval between assignments of the consumer group.",
   },
   "share.session.timeout.ms": {
     type: "int",
@@ -44,7 +44,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.share.session.timeout.ms",
-    doc: "Silence after which a member of a share group is removed. Share groups are not served.",
+    doc: "Time without a heartbeat after which a member is removed from a share group. Share groups are not supported.",
   },
   "share.heartbeat.interval.ms": {
     type: "int",
@@ -53,7 +53,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.share.heartbeat.interval.ms",
-    doc: "How often members of a share group send heartbeats. Share groups are not served.",
+    doc: "Heartbeat interval for members of a share group. Share groups are not supported.",
   },
   "share.record.lock.duration.ms": {
     type: "int",
@@ -62,7 +62,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.share.record.lock.duration.ms",
-    doc: "How long a record is held for the member that fetched it. Share groups are not served.",
+    doc: "Time a record stays locked for the member that fetched it. Share groups are not supported.",
   },
   "share.delivery.count.limit": {
     type: "int",
@@ -71,7 +71,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.share.delivery.count.limit",
-    doc: "How often a record is delivered at the most. Share groups are not served.",
+    doc: "Maximum delivery attempts per record. Share groups are not supported.",
   },
   "share.partition.max.record.locks": {
     type: "int",
@@ -80,7 +80,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.share.partition.max.record.locks",
-    doc: "Most records of a partition that are held at a time. Share groups are not served.",
+    doc: "Maximum number of locked records per partition. Share groups are not supported.",
   },
   "share.auto.offset.reset": {
     type: "string",
@@ -88,7 +88,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: null,
-    doc: "Where a share group begins to read. Share groups are not served.",
+    doc: "Position at which a share group starts reading. Share groups are not supported.",
   },
   "share.isolation.level": {
     type: "string",
@@ -97,7 +97,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: null,
-    doc: "Whether records of open and aborted transactions are delivered. Share groups are not served.",
+    doc: "Whether records of open and aborted transactions are delivered. Share groups are not supported.",
   },
   "share.renew.acknowledge.enable": {
     type: "boolean",
@@ -105,7 +105,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: null,
-    doc: "Whether a member may ask to hold a record longer. Share groups are not served.",
+    doc: "Whether a member can renew its lock on a record. Share groups are not supported.",
   },
   "share.assignment.interval.ms": {
     type: "int",
@@ -114,7 +114,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.share.assignment.interval.ms",
-    doc: "Shortest time between two assignments of a share group. Share groups are not served.",
+    doc: "Minimum interval between assignments of a share group. Share groups are not supported.",
   },
   "streams.session.timeout.ms": {
     type: "int",
@@ -123,7 +123,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.streams.session.timeout.ms",
-    doc: "Silence after which a member of a streams group is removed. Streams groups are not served.",
+    doc: "Time without a heartbeat after which a member is removed from a streams group. Streams groups are not supported.",
   },
   "streams.heartbeat.interval.ms": {
     type: "int",
@@ -132,7 +132,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.streams.heartbeat.interval.ms",
-    doc: "How often members of a streams group send heartbeats. Streams groups are not served.",
+    doc: "Heartbeat interval for members of a streams group. Streams groups are not supported.",
   },
   "streams.num.standby.replicas": {
     type: "int",
@@ -141,7 +141,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.streams.num.standby.replicas",
-    doc: "Standby copies of each task. Streams groups are not served.",
+    doc: "Number of standby replicas of each task. Streams groups are not supported.",
   },
   "streams.initial.rebalance.delay.ms": {
     type: "int",
@@ -150,7 +150,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.streams.initial.rebalance.delay.ms",
-    doc: "How long the first rebalance of a streams group waits for more members. Streams groups are not served.",
+    doc: "Time the first rebalance of a streams group waits for more members. Streams groups are not supported.",
   },
   "streams.assignment.interval.ms": {
     type: "int",
@@ -159,7 +159,7 @@ export const groupConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: "group.streams.assignment.interval.ms",
-    doc: "Shortest time between two assignments of a streams group. Streams groups are not served.",
+    doc: "Minimum interval between assignments of a streams group. Streams groups are not supported.",
   },
 } as const satisfies Readonly<Record<string, GroupConfigDefinition>>;
 

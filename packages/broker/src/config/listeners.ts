@@ -100,8 +100,9 @@ function checkRoles(
   for (const [role, [listener]] of Object.entries(byRole)) {
     if (listener === undefined || roles.includes(role)) continue;
     const problem =
-      `listeners: found ${listener.listenerName}, which is for a ${role} (controller.listener.names), ` +
-      `and process.roles is ${roles.join()}. Take it out.`;
+      `listeners: ${listener.listenerName} is a ${role} listener (see ` +
+      `controller.listener.names), but process.roles is ${roles.join()}. Remove it from ` +
+      "listeners.";
     problems.push({ key: "listeners", problem });
   }
 }

@@ -85,17 +85,18 @@ describe("the settings of a broker", () => {
       [
         "test.properties line 1: Invalid value x for configuration num.partitions: Not a number of type INT",
         "test.properties line 2: Invalid value 100 for configuration log.segment.bytes: Value must be at least 1048576",
-        "test.properties line 3: Configuration ssl.provider is not served yet: " +
-          "found '/k', expected it unset. Java provider of TLS. Java classes cannot be loaded here.",
-        "test.properties line 4: log.dirs: found 2 folders (/a, /b), expected one. Several are " +
-          "not served yet: let a new broker join, and empty this one with 'naru broker drain'.",
+        "test.properties line 3: Configuration ssl.provider is not supported yet: " +
+          "found '/k', expected it unset. Java provider of TLS. Naru cannot load Java classes.",
+        "test.properties line 4: log.dirs: found 2 directories (/a, /b), expected one. " +
+          "Multiple log directories are not supported yet. Add a new broker to the cluster and " +
+          "move this broker's replicas with 'naru broker drain'.",
       ],
     );
   });
 
   test("never show a password in an error", () => {
     const [problem = ""] = problemsOf("delegation.token.secret.key=hunter2");
-    assert.match(problem, /secret\.key is not served yet: found a value/);
+    assert.match(problem, /secret\.key is not supported yet: found a value/);
     assert.doesNotMatch(problem, /hunter2/);
   });
 
@@ -114,15 +115,15 @@ describe("the settings of a broker", () => {
 
   test("with values that are not served yet are refused by name", () => {
     assert.deepEqual(problemsOf("log.cleanup.policy=delete,compact\ncompression.lz4.level=3"), [
-      "test.properties line 2: Invalid value 3 for configuration compression.lz4.level: It is not served yet. Served now: 9",
+      "test.properties line 2: Invalid value 3 for configuration compression.lz4.level: It is not supported yet. Supported values: 9",
     ]);
   });
 
   test("that nobody knows are noted, with the key that was perhaps meant", () => {
     const { notes } = parse("log.retentoin.ms=5\nmy.own.thing=5");
     assert.deepEqual(notes, [
-      "test.properties line 1: log.retentoin.ms is not a configuration of a broker and is ignored. Did you mean log.retention.ms?",
-      "test.properties line 2: my.own.thing is not a configuration of a broker and is ignored.",
+      "test.properties line 1: log.retentoin.ms is not a known broker configuration and is ignored. Did you mean log.retention.ms?",
+      "test.properties line 2: my.own.thing is not a known broker configuration and is ignored.",
     ]);
   });
 
@@ -157,7 +158,7 @@ describe("the settings of a broker", () => {
       ["max.connections.per.ip=0", /can be set to zero only if/],
       ["max.connections.per.ip.overrides=abc", /expected address:count/],
       ["queued.max.request.bytes=5", /must be larger or equal to socket.request.max.bytes/],
-      ["process.roles=broker", /must say where the controllers are/],
+      ["process.roles=broker", /must be set to the addresses of the controllers/],
       [
         "security.inter.broker.protocol=PLAINTEXT\ninter.broker.listener.name=PLAINTEXT",
         /Only one of/,
@@ -191,4 +192,18 @@ describe("the controller's address", () => {
     ];
     for (const text of cases) assert.equal(problemsOf(listeners + text).length, 1, text);
   });
+});
+
+test("metadata.log.dir is accepted when it is the data directory", () => {
+  for (const path of ["/var/kafka", "/var/kafka/", "/var/./kafka"]) {
+    assert.deepEqual(problemsOf(`log.dirs=/var/kafka\nmetadata.log.dir=${path}`), []);
+  }
+  const [problem] = problemsOf("log.dirs=/var/kafka\nmetadata.log.dir=/var/metadata");
+  assert.match(problem!, /expected the data directory, \/var\/kafka/);
+});
+
+test("three combined nodes are rejected with a layout that works", () => {
+  const voters = "controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093";
+  assert.match(problemsOf(voters).join(), /combined .* not supported.* process\.roles=broker/);
+  assert.deepEqual(problemsOf(`${voters}\nnode.id=4\nprocess.roles=broker`), []);
 });

@@ -1,7 +1,7 @@
 import {
   ConfigError,
   judgeSetting,
-  nearestKey,
+  suggestKey,
   type ConfigEntry,
   type SettingFinding,
 } from "@naru/config";
@@ -88,9 +88,9 @@ function judgeOther(entry: ConfigEntry): SettingFinding {
   const base = listenerConfigBase(key);
   const definition = base === undefined ? undefined : brokerConfigTable.get(base);
   if (definition === undefined) {
-    const nearest = nearestKey(key, brokerConfigTable.keys());
+    const nearest = suggestKey(key, brokerConfigTable.keys());
     const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
-    return { note: `${source}: ${key} is not a configuration of a broker and is ignored.${hint}` };
+    return { note: `${source}: ${key} is not a known broker configuration and is ignored.${hint}` };
   }
   const isServed = isListenerKey(base ?? "") || definition.state === "does-not-apply";
   if (isServed && key === key.toLowerCase()) return judgeSetting(entry, definition);
@@ -122,7 +122,8 @@ function combinedNotes(config: BrokerConfig): string[] {
   if (heartbeatMs > sessionMs / 2) {
     notes.push(
       `broker.heartbeat.interval.ms (${heartbeatMs} ms) is more than half of ` +
-        `broker.session.timeout.ms (${sessionMs} ms): one late heartbeat fences the broker.`,
+        `broker.session.timeout.ms (${sessionMs} ms), so a single late heartbeat fences the ` +
+        "broker.",
     );
   }
   return notes;

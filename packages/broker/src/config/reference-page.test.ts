@@ -23,7 +23,7 @@ test("a row of the reference says all that the table knows", () => {
   assert.equal(
     row,
     "| `retention.ms` | long | `604800000` | at least -1 | medium | has effect | `log.retention.ms` | " +
-      "How long a segment is kept after its newest record. -1 keeps it for ever. |",
+      "Retention time of a segment, measured from its newest record. Set to -1 for no limit. |",
   );
 });
 

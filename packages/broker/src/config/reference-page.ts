@@ -24,9 +24,9 @@ export function brokerConfigsPage(): string {
   return page([
     "# Broker configuration",
     "",
-    "Every configuration key of a broker, with Kafka's name, type and default. They are set in a",
-    "properties file (`--config`) or one by one (`--set key=value`). *Changes* says how a key is set",
-    "while the broker runs: for one broker, for the whole cluster, or only with a new start.",
+    "All broker settings, with Kafka's names, types and defaults. Set them in a properties file",
+    "(`--config`) or individually (`--set key=value`). The *changes* column shows whether a setting can",
+    "be updated at runtime, per broker or cluster-wide, or requires a restart.",
     "",
     ...stateLegend,
     "",
@@ -39,8 +39,8 @@ export function topicConfigsPage(): string {
   return page([
     "# Topic configuration",
     "",
-    "Every configuration key of a topic. All can be set when a topic is created and changed later.",
-    "A topic that does not set a key has the value of the broker key beside it.",
+    "All topic settings. Each can be set when the topic is created and changed later.",
+    "If a topic does not override a setting, the value of the listed broker key applies.",
     "",
     ...stateLegend,
     "",
@@ -53,9 +53,9 @@ export function groupConfigsPage(): string {
   return page([
     "# Group configuration",
     "",
-    "Every configuration key of a group. They are set for one group at a time, which need not exist",
-    "yet. A group that does not set a key has the value of the broker key beside it; a value must lie",
-    "between the broker's `group.consumer.min.` and `group.consumer.max.` key of the same name.",
+    "All group settings. They are set per group, and the group does not need to exist yet. If a group",
+    "does not override a setting, the value of the listed broker key applies. A value must be within",
+    "the broker's corresponding `group.consumer.min.` and `group.consumer.max.` limits.",
     "",
     ...stateLegend,
     "",
@@ -70,10 +70,10 @@ function page(lines: readonly string[]): string {
 function changes(definition: ConfigDefinition): string {
   switch (definition.dynamic) {
     case "per-broker":
-      return "for one broker";
+      return "per broker";
     case "cluster-wide":
-      return definition.dynamicOnly ? "dynamically only" : "for the cluster";
+      return definition.dynamicOnly ? "dynamically only" : "cluster-wide";
     default:
-      return "with a new start";
+      return "requires restart";
   }
 }

@@ -17,8 +17,8 @@ export const topicConfigs = {
     state: "has-effect",
     brokerKey: "log.cleanup.policy",
     doc:
-      "What happens to old segments. `delete` removes them by retention; " +
-      "`compact` keeps the latest record of each key; with both, both happen.",
+      "Cleanup policy for old segments. `delete` removes segments that exceed the retention " +
+      "limits. `compact` keeps the latest record for each key. The two can be combined.",
   },
   "compression.type": {
     type: "string",
@@ -31,8 +31,8 @@ export const topicConfigs = {
     state: "has-effect",
     brokerKey: "compression.type",
     doc:
-      "How batches are stored. `producer` keeps them as they were sent; " +
-      "a batch that comes in another codec than the one named here is stored in that one.",
+      "Compression codec of stored batches. `producer` stores batches as they were sent. " +
+      "With any other value, the broker recompresses batches that use a different codec.",
   },
   "compression.gzip.level": {
     type: "int",
@@ -41,7 +41,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "compression.gzip.level",
-    doc: "Level of gzip where the broker compresses a batch. -1 is gzip's own default, 6.",
+    doc: "Compression level when the broker compresses a batch with gzip. -1 selects the gzip default, 6.",
   },
   "compression.lz4.level": {
     type: "int",
@@ -51,7 +51,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "does-not-apply",
     brokerKey: "compression.lz4.level",
-    doc: "Level of lz4 where the broker compresses a batch. Naru's lz4 has one level, so others are refused.",
+    doc: "Compression level when the broker compresses a batch with lz4. Naru supports only the default level and rejects others.",
   },
   "compression.zstd.level": {
     type: "int",
@@ -60,7 +60,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "compression.zstd.level",
-    doc: "Level of zstd where the broker compresses a batch.",
+    doc: "Compression level when the broker compresses a batch with zstd.",
   },
   "retention.ms": {
     type: "long",
@@ -69,7 +69,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.retention.ms",
-    doc: "How long a segment is kept after its newest record. -1 keeps it for ever.",
+    doc: "Retention time of a segment, measured from its newest record. Set to -1 for no limit.",
   },
   "retention.bytes": {
     type: "long",
@@ -78,8 +78,8 @@ export const topicConfigs = {
     state: "has-effect",
     brokerKey: "log.retention.bytes",
     doc:
-      "Bytes that a partition keeps; older segments are deleted. " +
-      "A negative value sets no limit.",
+      "Bytes retained per partition. Older segments are deleted. A negative value means no " +
+      "limit.",
   },
   "max.message.bytes": {
     type: "int",
@@ -88,7 +88,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "message.max.bytes",
-    doc: "Largest record batch that the topic accepts, after compression.",
+    doc: "Maximum size of a record batch in this topic, after compression.",
   },
   "min.insync.replicas": {
     type: "int",
@@ -97,7 +97,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "min.insync.replicas",
-    doc: "How many replicas must be in sync for an acks=all produce to be accepted.",
+    doc: "Minimum number of in-sync replicas required to accept a write with acks=all.",
   },
   "segment.bytes": {
     type: "int",
@@ -106,7 +106,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.segment.bytes",
-    doc: "Size at which a segment is closed and a new one begun.",
+    doc: "Size at which the active segment is closed and a new segment is created.",
   },
   "segment.ms": {
     type: "long",
@@ -115,7 +115,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.roll.ms",
-    doc: "Age of its first record at which a segment is closed, so that retention can reach it.",
+    doc: "Age at which a segment is rolled so that retention can delete it, measured from its first record.",
   },
   "segment.jitter.ms": {
     type: "long",
@@ -124,7 +124,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.roll.jitter.ms",
-    doc: "Most time taken off segment.ms by chance, so that segments do not all roll together.",
+    doc: "Maximum random time subtracted from segment.ms so that segments do not all roll at once.",
   },
   "segment.index.bytes": {
     type: "int",
@@ -133,7 +133,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.index.size.max.bytes",
-    doc: "Most bytes of an offset or time index; a full index rolls the segment.",
+    doc: "Maximum size of an offset index or time index. The segment rolls when an index is full.",
   },
   "index.interval.bytes": {
     type: "int",
@@ -142,7 +142,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.index.interval.bytes",
-    doc: "Bytes of batches between two entries of the offset index.",
+    doc: "Bytes of record batches between consecutive entries in the offset index.",
   },
   "flush.messages": {
     type: "long",
@@ -151,7 +151,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.flush.interval.messages",
-    doc: "When so many records are not synced yet, responses wait for a sync, whatever their acks.",
+    doc: "Number of unsynced records at which produce responses wait for a sync to disk, regardless of acks.",
   },
   "flush.ms": {
     type: "long",
@@ -160,7 +160,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.flush.interval.ms",
-    doc: "Longest time that a record stays unsynced.",
+    doc: "Maximum time before a record is synced to disk.",
   },
   "file.delete.delay.ms": {
     type: "long",
@@ -169,7 +169,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.segment.delete.delay.ms",
-    doc: "How long a removed segment waits as a `.deleted` file before it leaves the disk.",
+    doc: "Time a deleted segment is kept as a `.deleted` file before it is removed from disk.",
   },
   "message.timestamp.type": {
     type: "string",
@@ -178,7 +178,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.message.timestamp.type",
-    doc: "Whether records keep the producer's time (CreateTime) or get the time of the append (LogAppendTime).",
+    doc: "Source of record timestamps: the producer's timestamp (CreateTime) or the broker's time at append (LogAppendTime).",
   },
   "message.timestamp.before.max.ms": {
     type: "long",
@@ -187,7 +187,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.message.timestamp.before.max.ms",
-    doc: "How far a producer's timestamp may lie in the past before the batch is refused.",
+    doc: "Maximum time by which a producer's timestamp can be in the past. Batches that exceed it are rejected.",
   },
   "message.timestamp.after.max.ms": {
     type: "long",
@@ -196,7 +196,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.message.timestamp.after.max.ms",
-    doc: "How far a producer's timestamp may lie in the future before the batch is refused.",
+    doc: "Maximum time by which a producer's timestamp can be in the future. Batches that exceed it are rejected.",
   },
   preallocate: {
     type: "boolean",
@@ -205,8 +205,8 @@ export const topicConfigs = {
     state: "does-not-apply",
     brokerKey: "log.preallocate",
     doc:
-      "Whether segment files are given their full size when created. " +
-      "Here they grow as they are written.",
+      "Whether segment files are preallocated at their full size. In Naru, segment files " +
+      "grow as they are written.",
   },
   "unclean.leader.election.enable": {
     type: "boolean",
@@ -215,8 +215,8 @@ export const topicConfigs = {
     state: "has-effect",
     brokerKey: "unclean.leader.election.enable",
     doc:
-      "Whether a replica that is not in sync may lead when none is left that is. " +
-      "It may be switched on after the failure, too.",
+      "Whether an out-of-sync replica can become leader when no in-sync replica is " +
+      "available. Can also be enabled after the failure.",
   },
   "delete.retention.ms": {
     type: "long",
@@ -226,8 +226,8 @@ export const topicConfigs = {
     state: "has-effect",
     brokerKey: "log.cleaner.delete.retention.ms",
     doc:
-      "How long tombstones and transaction markers are kept in a compacted topic " +
-      "after the first pass of the cleaner that saw them.",
+      "Retention time of tombstones and transaction markers in a compacted topic, measured " +
+      "from the first cleaner pass over them.",
   },
   "min.compaction.lag.ms": {
     type: "long",
@@ -236,7 +236,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.cleaner.min.compaction.lag.ms",
-    doc: "How long a record stays uncompacted at least.",
+    doc: "Minimum time before a record can be compacted.",
   },
   "max.compaction.lag.ms": {
     type: "long",
@@ -246,8 +246,8 @@ export const topicConfigs = {
     state: "has-effect",
     brokerKey: "log.cleaner.max.compaction.lag.ms",
     doc:
-      "How long a record stays uncompacted at most, once its segment is closed; " +
-      "a compacted topic closes segments in this time, too.",
+      "Maximum time a record in a closed segment remains uncompacted. A compacted topic also " +
+      "rolls its segments within this time.",
   },
   "min.cleanable.dirty.ratio": {
     type: "double",
@@ -256,7 +256,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.cleaner.min.cleanable.ratio",
-    doc: "Share of uncleaned bytes above which the log is compacted.",
+    doc: "Fraction of uncompacted bytes above which the log is compacted.",
   },
   "leader.replication.throttled.replicas": {
     type: "list",
@@ -265,7 +265,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: null,
-    doc: "Replicas, as partition:broker or *, that send at leader.replication.throttled.rate.",
+    doc: "Replicas that leader.replication.throttled.rate applies to, as partition:broker pairs or *.",
   },
   "follower.replication.throttled.replicas": {
     type: "list",
@@ -274,7 +274,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: null,
-    doc: "Replicas, as partition:broker or *, that fetch at follower.replication.throttled.rate.",
+    doc: "Replicas that follower.replication.throttled.rate applies to, as partition:broker pairs or *.",
   },
   "remote.storage.enable": {
     type: "boolean",
@@ -282,7 +282,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "not-yet",
     brokerKey: null,
-    doc: "Whether segments are also kept in remote storage. Remote storage is not served.",
+    doc: "Whether segments are also kept in remote storage. Remote storage is not supported.",
   },
   "remote.log.copy.disable": {
     type: "boolean",
@@ -290,7 +290,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "does-not-apply",
     brokerKey: null,
-    doc: "Whether copying to remote storage is stopped. Remote storage is not served.",
+    doc: "Whether copying to remote storage is stopped. Remote storage is not supported.",
   },
   "remote.log.delete.on.disable": {
     type: "boolean",
@@ -299,8 +299,8 @@ export const topicConfigs = {
     state: "does-not-apply",
     brokerKey: null,
     doc:
-      "Whether remote segments go when remote storage is turned off. " +
-      "Remote storage is not served.",
+      "Whether remote segments are deleted when remote storage is disabled. Remote storage " +
+      "is not supported.",
   },
   "local.retention.ms": {
     type: "long",
@@ -310,8 +310,8 @@ export const topicConfigs = {
     state: "does-not-apply",
     brokerKey: "log.local.retention.ms",
     doc:
-      "How long segments stay locally once they are in remote storage. " +
-      "Remote storage is not served.",
+      "Time segments stay locally once they are in remote storage. Remote storage is not " +
+      "supported.",
   },
   "local.retention.bytes": {
     type: "long",
@@ -320,6 +320,6 @@ export const topicConfigs = {
     importance: "medium",
     state: "does-not-apply",
     brokerKey: "log.local.retention.bytes",
-    doc: "Bytes kept locally once they are in remote storage. Remote storage is not served.",
+    doc: "Bytes kept locally once they are in remote storage. Remote storage is not supported.",
   },
 } as const satisfies Record<string, TopicConfigDefinition>;

@@ -64,7 +64,7 @@ describe("overrides of a topic", () => {
 
   test("that are not served yet are refused by name", () => {
     assert.deepEqual(errorsOf({ "compression.lz4.level": "3" }), [
-      "Invalid value 3 for configuration compression.lz4.level: It is not served yet. Served now: 9",
+      "Invalid value 3 for configuration compression.lz4.level: It is not supported yet. Supported values: 9",
     ]);
   });
 

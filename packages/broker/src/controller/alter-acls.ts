@@ -22,7 +22,7 @@ import {
 const disabled: ApiError = { error: "SECURITY_DISABLED", message: "No Authorizer is configured." };
 const tooMany: ApiError = {
   error: "INVALID_REQUEST",
-  message: `One request can change at most ${RECORDS_PER_REQUEST_MAX} ACLs. Ask for fewer at once.`,
+  message: `One request can change at most ${RECORDS_PER_REQUEST_MAX} ACLs. Split the changes into smaller requests.`,
 };
 
 /** Adds ACLs. One that exists already succeeds, and is not written again. */

@@ -2,6 +2,8 @@ import type { MetadataImage } from "../metadata/metadata-image.ts";
 
 /** The state of a broker that is not in the metadata. It is lost when the controller stops. */
 interface BrokerSession {
+  /** The process that last registered, also if a full disk has taken its registration back. */
+  incarnationId: string | undefined;
   lastContactMs: number;
   /** The metadata offset up to which the broker has replayed. */
   metadataOffset: number;
@@ -41,8 +43,12 @@ export class BrokerSessions {
     }
   }
 
-  registered(id: number, { atOffset, nowMs }: { atOffset: number; nowMs: number }): void {
+  registered(
+    id: number,
+    { atOffset, nowMs, incarnationId }: { atOffset: number; nowMs: number; incarnationId?: string },
+  ): void {
     this.#sessions.set(id, {
+      incarnationId,
       lastContactMs: nowMs,
       metadataOffset: -1,
       registeredAtOffset: atOffset,
@@ -63,6 +69,10 @@ export class BrokerSessions {
   lost(id: number): void {
     const session = this.#sessions.get(id);
     if (session !== undefined) session.isLost = true;
+  }
+
+  incarnationOf(id: number): string | undefined {
+    return this.#sessions.get(id)?.incarnationId;
   }
 
   isLost(id: number): boolean {

@@ -279,7 +279,7 @@ export function controllerApiOf<RequestDraft, Response>({
   api,
 }: ApiCall<RequestDraft, Response>): ControllerApi<RequestDraft, Response> {
   const found = byKey.get(api.key);
-  if (found === undefined) throw new Error(`${api.name} is no request for the controller.`);
+  if (found === undefined) throw new Error(`${api.name} is not a controller request.`);
   // The table ties each call to its row; TypeScript loses that in the map.
   return found as unknown as ControllerApi<RequestDraft, Response>;
 }
@@ -297,8 +297,8 @@ export function checkedByController<RequestDraft, Response>(
 export function commitFailure(error: ErrorName): CommitFailure {
   const errorMessage =
     error === "RECORD_LIST_TOO_LARGE"
-      ? "The request leads to more metadata than one batch holds (8 MiB): nothing has been changed. " +
-        "Ask for less at once."
-      : "The controller's disk is full: nothing has been changed.";
+      ? "The request would produce more metadata than fits in one batch (8 MiB). Nothing was " +
+        "changed. Split it into smaller requests."
+      : "The controller's disk is full. Nothing was changed.";
   return { errorCode: codeOf(error), errorMessage };
 }

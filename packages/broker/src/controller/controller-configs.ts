@@ -150,7 +150,7 @@ function alterResource(
 function typeRefusal(type: number): ApiError {
   const message =
     type === configResourceTypes.CLIENT_METRICS
-      ? "Client metrics are not served yet."
+      ? "Client metrics are not supported yet."
       : `Unexpected resource type ${type}.`;
   return { error: "INVALID_REQUEST", message };
 }

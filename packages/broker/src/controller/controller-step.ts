@@ -19,6 +19,8 @@ export interface ControllerConfig {
   /** `num.partitions` and `default.replication.factor`, for topics that do not say. */
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
+  /** Whether the data directory ignores letter case, as on macOS and Windows by default. */
+  readonly isCaseInsensitive?: boolean;
   /** The controller's own static settings: file and flags. */
   readonly fixedConfigs: ConfigTexts;
   /** The quorum's state, as the data folder has it. */

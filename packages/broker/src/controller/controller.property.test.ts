@@ -40,11 +40,14 @@ function perform(rig: ControllerRig, operation: Operation): void {
   switch (operation.kind) {
     case "up":
       rig.register(operation.broker);
-      rig.beat(operation.broker);
+      perform(rig, { kind: "beat", broker: operation.broker });
       return;
-    case "beat":
-      rig.beat(operation.broker);
+    case "beat": {
+      // A broker never withdraws a request to shut down. Only a new process starts without it.
+      const wantShutDown = rig.image.brokers.get(operation.broker)?.inControlledShutdown === true;
+      rig.beat(operation.broker, { wantShutDown });
       return;
+    }
     case "leave":
       rig.beat(operation.broker, { wantShutDown: true });
       return;

@@ -9,6 +9,7 @@ import type {
   CreatePartitionsRequestDraft,
   CreatePartitionsResponse,
 } from "@naru/protocol/messages/create-partitions";
+import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
 import { may } from "../security/access.ts";
@@ -93,6 +94,12 @@ function assignmentFor(
       `The topic ${topic.name} currently has ${present} partition(s); ` +
       `${wanted.count} would not be an increase.`;
     return { error: "INVALID_PARTITIONS", message };
+  }
+  if (isInternalTopic(topic.name)) {
+    const message =
+      `Partitions cannot be added to the internal topic ${topic.name}. Groups and transactional ids ` +
+      "are mapped to its partitions by their number, so coordinators would no longer find their state.";
+    return { error: "INVALID_TOPIC_EXCEPTION", message };
   }
   const replicationFactor = topic.partitions.get(0)?.replicas.length ?? 1;
   const { assignments } = wanted;

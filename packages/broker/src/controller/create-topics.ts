@@ -62,7 +62,7 @@ export function createTopics(
             error: "POLICY_VIOLATION",
             message: "Excessively large number of partitions per request.",
           }
-        : topicError(view, topic);
+        : (topicError(view, topic) ?? caseCollision(view, topic.name, topics));
     const assignment = error ?? assignmentFor(view, topic);
     if ("error" in assignment) topics.push(failed(topic.name, assignment));
     else topics.push(created(view, topic, { assignment, records }));
@@ -119,6 +119,22 @@ function topicError({ image }: ControllerView, topic: TopicDraft): ApiError | un
       ? `Null value not supported for topic configs: ${withoutValue.map((config) => config.name).join(",")}`
       : validateTopicConfigs(configsOf(topic), valuesToServe(topic))[0];
   return message === undefined ? undefined : { error: "INVALID_CONFIG", message };
+}
+
+/** Two topics whose names differ only in case would write to the same log directories. */
+function caseCollision(
+  { config, image }: ControllerView,
+  name: string,
+  earlier: readonly TopicResult[],
+): ApiError | undefined {
+  if (config.isCaseInsensitive !== true) return undefined;
+  const others = [...image.topics.from(""), ...earlier.filter(({ errorCode }) => errorCode === 0)];
+  const other = others.find((each) => each.name.toLowerCase() === name.toLowerCase());
+  if (other === undefined) return undefined;
+  const message =
+    `Topic '${name}' collides with existing topic: ${other.name}. ` +
+    "The file system of the data directory is case-insensitive. Choose another name.";
+  return { error: "INVALID_TOPIC_EXCEPTION", message };
 }
 
 /**

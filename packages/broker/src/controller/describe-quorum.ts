@@ -97,8 +97,8 @@ function unknownPartition(partitionIndex: number): QuorumPartition {
 /** AddRaftVoter and RemoveRaftVoter get the error that a quorum of static voters gives. */
 export function refuseVoterChange(): ControllerStep<AddRaftVoterResponse> {
   const errorMessage =
-    "Naru's own controller is the only voter of its quorum. 'naru quorum start --from DIR' moves " +
-    "the cluster to controllers of Apache Kafka, whose voters can change.";
+    "Naru's built-in controller is the only voter of its quorum. To add or remove voters, " +
+    "move the cluster to Apache Kafka's controllers with 'naru quorum start --from DIR'.";
   const errorCode = codeOf("UNSUPPORTED_VERSION");
   return { records: [], response: { throttleTimeMs: 0, errorCode, errorMessage } };
 }

@@ -1,6 +1,6 @@
 import { ONE_UUID, ZERO_UUID } from "@naru/protocol";
 import type { BrokerImage } from "../metadata/brokers-image.ts";
-import type { PartitionImage } from "../metadata/partition-image.ts";
+import { LOST_DIRECTORY, type PartitionImage } from "../metadata/partition-image.ts";
 
 /**
  * Kafka's reserved directory ids (KIP-858). As 128-bit numbers they are 0, 1 and 2; all up to 99
@@ -9,7 +9,7 @@ import type { PartitionImage } from "../metadata/partition-image.ts";
 export const directoryIds = {
   MIGRATING: ZERO_UUID,
   UNASSIGNED: ONE_UUID,
-  LOST: "AAAAAAAAAAAAAAAAAAAAAg",
+  LOST: LOST_DIRECTORY,
 } as const;
 
 /** Whether an id is one of the first hundred, which no directory may have. */

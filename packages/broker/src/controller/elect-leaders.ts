@@ -4,10 +4,13 @@ import type {
   ElectLeadersResponse,
   ElectLeadersResponsePartitionResult,
 } from "@naru/protocol/messages/elect-leaders";
+import { isActive } from "../metadata/brokers-image.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
-import { NO_LEADER } from "../metadata/partition-image.ts";
+import { lostReplicas, NO_LEADER, type PartitionImage } from "../metadata/partition-image.ts";
+import type { TopicImage } from "../metadata/topics-image.ts";
 import { electionRules } from "./broker-changes.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
+import { defaultDirectory } from "./directories.ts";
 import { partitionChange, partitionChangeRecord } from "./partition-change.ts";
 
 export type ElectionType = "PREFERRED" | "UNCLEAN";
@@ -75,12 +78,13 @@ export function electLeader(
     const message = "Leader election not needed for topic partition.";
     return { error: "ELECTION_NOT_NEEDED", message };
   }
-  const rules = electionRules(view, { topic, partition });
-  const change = partitionChange(
-    partition,
-    { isr: partition.isr, prefersFirst: isPreferred },
-    isPreferred ? rules : { ...rules, uncleanElection: true },
-  );
+  const change = isPreferred
+    ? partitionChange(
+        partition,
+        { isr: partition.isr, prefersFirst: true },
+        electionRules(view, { topic, partition }),
+      )
+    : uncleanElection(view, topic, partition);
   if (change !== undefined) {
     records.push(partitionChangeRecord({ topicId: topic.id, partitionId }, change));
     return { error: "NONE", message: null };
@@ -94,6 +98,25 @@ export function electLeader(
         error: "ELIGIBLE_LEADERS_NOT_AVAILABLE",
         message: "Eligible topic partition leaders are not available.",
       };
+}
+
+/** Elects any active replica. One that its broker has taken offline is the last resort. */
+function uncleanElection(
+  view: ControllerView,
+  topic: TopicImage,
+  partition: PartitionImage,
+): ReturnType<typeof partitionChange> {
+  const { brokers } = view.image;
+  const { replicas, directories, isr } = partition;
+  const elect = (placement: PartitionImage): ReturnType<typeof partitionChange> => {
+    const rules = electionRules(view, { topic, partition: placement });
+    return partitionChange(partition, { isr, placement }, { ...rules, uncleanElection: true });
+  };
+  const change = elect(partition);
+  const lost = lostReplicas(partition).find((id) => isActive(brokers, id));
+  if (change !== undefined || lost === undefined) return change;
+  const online = directories.with(replicas.indexOf(lost), defaultDirectory(brokers.get(lost)));
+  return elect({ ...partition, directories: online });
 }
 
 function unknownType(

@@ -178,7 +178,7 @@ suite("the embedded controller", () => {
     );
     const [refused] = response.responses;
     assert.equal(errorByCode(refused!.errorCode), "RECORD_LIST_TOO_LARGE");
-    assert.match(refused!.errorMessage ?? "", /more metadata than one batch holds/);
+    assert.match(refused!.errorMessage ?? "", /more metadata than fits in one batch/);
     assert.equal(world.controller.image.topics.count, 0);
     assert.equal(await world.sim.run(create(world.controller, "a")), "NONE");
   });

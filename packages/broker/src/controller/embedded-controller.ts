@@ -56,6 +56,7 @@ export class EmbeddedController implements ControllerChannel {
   #expiryTimer: Timer | undefined;
   #snapshotTimer: Timer | undefined;
   #isClosed = false;
+  #isSnapshotPostponed = false;
 
   /** Takes the lead: begins an epoch, and bootstraps a new cluster. */
   static async start(options: EmbeddedControllerOptions): Promise<EmbeddedController> {
@@ -196,7 +197,7 @@ export class EmbeddedController implements ControllerChannel {
     ];
     const outcome = await this.#commits.commit<ErrorName>({ records, response: "NONE" }, (e) => e);
     if (outcome !== "NONE") {
-      throw new Error(`the first records of the cluster could not be written: ${outcome}.`);
+      throw new Error(`the cluster's bootstrap records could not be written: ${outcome}.`);
     }
   }
 
@@ -217,15 +218,18 @@ export class EmbeddedController implements ControllerChannel {
   #fenceExpired(): void {
     const { logger } = this.#options;
     const step = fenceExpired(this.#view());
-    if (step.response !== undefined) {
-      logger.warn(
-        `Broker ${step.response} has not been heard of for ` +
-          `${this.#config.sessionTimeoutMs} ms (broker.session.timeout.ms) and is fenced.`,
-      );
-    }
     this.#commits
       // A full disk takes the fencing back, so the session is due again.
-      .commit<unknown>(step, () => this.#armExpiry(FULL_DISK_RETRY_MS))
+      .commit(step, (): undefined => {
+        this.#armExpiry(FULL_DISK_RETRY_MS);
+      })
+      .then((brokerId) => {
+        if (brokerId === undefined) return;
+        logger.warn(
+          `Fencing broker ${brokerId}: no heartbeat for ${this.#config.sessionTimeoutMs} ms ` +
+            "(broker.session.timeout.ms).",
+        );
+      })
       .catch(() => {
         // The failure of the log has been reported already.
       });
@@ -245,9 +249,12 @@ export class EmbeddedController implements ControllerChannel {
     const { log, logger, onFailure } = this.#options;
     try {
       await log.snapshotWhenDue(this.image);
+      this.#isSnapshotPostponed = false;
     } catch (error) {
       if (isDiskError(error) && error.code === "ENOSPC") {
-        logger.warn("The disk is full: no metadata snapshot was written; it is tried again later.");
+        if (!this.#isSnapshotPostponed)
+          logger.warn("The disk is full: no metadata snapshot is written until space is freed.");
+        this.#isSnapshotPostponed = true;
       } else {
         onFailure(error);
       }

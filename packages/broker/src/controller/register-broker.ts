@@ -47,11 +47,11 @@ export function registerBroker(
   if (refusal !== undefined) return refused(refusal);
   const same = existing?.incarnationId === incarnationId ? existing : undefined;
   const wasClean = !elrEnabled(image.features) || request.previousBrokerEpoch === existing?.epoch;
-  const isSuccessor = existing !== undefined && same === undefined;
-  const before = isSuccessor ? newIncarnationRecords(view, brokerId, { wasClean }) : [];
+  // A broker that was unregistered may still be in an ELR, and may return with an empty disk.
+  const before = same === undefined ? newIncarnationRecords(view, brokerId, { wasClean }) : [];
   const brokerEpoch = same?.epoch ?? nextOffset;
   const registration = registrationRecord(image, request, { brokerEpoch, same });
-  sessions.registered(brokerId, { atOffset: nextOffset + before.length, nowMs });
+  sessions.registered(brokerId, { atOffset: nextOffset + before.length, nowMs, incarnationId });
   return {
     records: [...before, registration],
     response: { throttleTimeMs: 0, errorCode: codeOf("NONE"), brokerEpoch },
@@ -100,7 +100,9 @@ function refusalOf(
   const { brokerId, incarnationId, logDirs = [] } = request;
   if (request.clusterId !== config.clusterId) return "INCONSISTENT_CLUSTER_ID";
   const existing = image.brokers.get(brokerId);
-  const isOther = existing?.incarnationId !== incarnationId;
+  const isOther = ![existing?.incarnationId, sessions.incarnationOf(brokerId)].includes(
+    incarnationId,
+  );
   // One process can hold a folder: with the same directory the earlier one has ended.
   const isSuccessor = sessions.isLost(brokerId) && existing?.directories.join() === logDirs.join();
   if (isOther && !isSuccessor && sessions.isAlive(image, brokerId, nowMs)) {

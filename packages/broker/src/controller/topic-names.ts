@@ -6,7 +6,7 @@ import type { TopicsImage } from "../metadata/topics-image.ts";
  */
 const TOPIC_NAME_CHARACTERS_MAX = 249;
 
-/** Kafka's message for an invalid topic name; undefined for a valid one. */
+/** Returns Kafka's error message for an invalid topic name, or undefined for a valid name. */
 export function invalidTopicName(name: string): string | undefined {
   if (name === "") return "Topic name is invalid: the empty string is not allowed";
   if (name === "." || name === "..") return `Topic name is invalid: '${name}' is not allowed`;

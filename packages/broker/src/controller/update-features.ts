@@ -111,7 +111,7 @@ function stepProblem(
   if (feature !== KRAFT_VERSION || level === current) return undefined;
   return level < current
     ? because("Can't downgrade the version of this feature.")
-    : because("Naru does not change the format of its quorum.");
+    : because("Naru cannot change the format of its quorum.");
 }
 
 function currentLevel({ image, config }: ControllerView, feature: string): number {

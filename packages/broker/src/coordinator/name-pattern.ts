@@ -1,8 +1,8 @@
 import { RE2JS, RE2JSException, RE2JSSyntaxException } from "re2js";
 
 /**
- * A regular expression over names of topics or transactional ids. It has RE2's syntax, and takes
- * time linear in the length of the name.
+ * A regular expression for topic names or transactional IDs. It uses RE2 syntax and matches in time
+ * linear in the length of the name.
  */
 export interface NamePattern {
   /** Whether the whole name matches. */

@@ -39,8 +39,8 @@ for (const [text, damage] of [
   ["", /version ""/],
   ["1\n0\n", /version "1"/],
   ["0\n2\norders 0 5\n", /1 entries, expected "2"/],
-  ["0\n1\norders 0\n", /not 3 words/],
-  ["0\n1\norders 0 5x\n", /whole number/],
+  ["0\n1\norders 0\n", /not have 3 fields/],
+  ["0\n1\norders 0 5x\n", /an integer/],
   ["\0\0\0\0", /version/],
 ] as const) {
   test(`${JSON.stringify(text)} is damaged`, () => {

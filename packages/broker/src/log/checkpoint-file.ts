@@ -43,9 +43,9 @@ export function parseCheckpoint(text: string, columns: number): CheckpointLines 
   else if (String(lines.length) !== count) {
     damage = `has ${lines.length} entries, expected ${JSON.stringify(count)}`;
   } else if (lines.some((words) => words.length !== columns)) {
-    damage = `has a line that is not ${columns} words`;
+    damage = `has a line that does not have ${columns} fields`;
   } else if (lines.some((words) => words.slice(-1).some((word) => !isWholeNumber(word)))) {
-    damage = "has a line that does not end with a whole number";
+    damage = "has a line that does not end with an integer";
   }
   return damage === undefined ? { lines, damage } : { lines: [], damage };
 }

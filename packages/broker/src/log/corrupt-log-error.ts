@@ -10,10 +10,13 @@ export class CorruptLogError extends Error {
   readonly path: string;
   /** What an operator can do. */
   readonly hint: string;
+  /** An offset in the first damaged segment. Undefined when cutting the log is no repair. */
+  readonly segmentOffset: number | undefined;
 
-  constructor(message: string, options: { path: string; hint: string }) {
+  constructor(message: string, options: { path: string; hint: string; segmentOffset?: number }) {
     super(message);
     this.path = options.path;
     this.hint = options.hint;
+    this.segmentOffset = options.segmentOffset;
   }
 }

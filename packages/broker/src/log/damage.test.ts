@@ -110,7 +110,7 @@ test("damage below the recovery point is not cut off: the partition does not ope
       error.message,
       /00000000000000000000\.log: record batch at byte \d+ has CRC 0x\w{8}, expected 0x\w{8}/,
     );
-    assert.match(error.message, /intact up to offset 2, and was durable up to 3/);
+    assert.match(error.message, /intact up to offset 2, but was durable up to 3/);
     assert.match(error.hint, /recovery-point-offset-checkpoint/);
     return true;
   });

@@ -127,7 +127,7 @@ test("a full disk is logged once, and so is its end", async () => {
   for (let count = 0; count < 5; count += 1) await rig.append(batch());
   assert.equal(lines.length, 2);
   assert.match(lines[0]!, /^orders-0: the disk is full: 8\d bytes were not appended/);
-  assert.match(lines[1]!, /room again/);
+  assert.match(lines[1]!, /space is available again/);
 });
 
 test("a duplicate of a staged batch is answered after that batch is written", async () => {

@@ -13,6 +13,7 @@ export class EpochCheckpoint {
   readonly #cache: LeaderEpochCache;
   readonly #warn: (message: string) => void;
   #writtenVersion: number;
+  #isPostponed = false;
   #underWay: Promise<void> | undefined;
 
   constructor(options: {
@@ -40,7 +41,7 @@ export class EpochCheckpoint {
     const { lines, damage } = readCheckpointLines(this.#disk, this.#path, 2);
     const isMissing = lines.length === 0 && this.#disk.stat(this.#path) === undefined;
     if (damage !== undefined)
-      this.#warn(`${this.#path}: ${damage}. The epochs are read from the log.`);
+      this.#warn(`${this.#path}: ${damage}. Rebuilding the leader epochs from the log.`);
     if (isMissing || damage !== undefined) return undefined;
     return lines.map(([epoch, startOffset]) => ({
       epoch: Number(epoch),
@@ -69,12 +70,15 @@ export class EpochCheckpoint {
         await replaceFile(this.#disk, this.#path, Buffer.from(formatCheckpoint(lines)));
       } catch (error) {
         if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-        this.#warn(
-          `${this.#path}: no room to write it. It will be tried again with the next sync.`,
-        );
+        if (!this.#isPostponed)
+          this.#warn(
+            `${this.#path}: the disk is full. The file is written when space is available.`,
+          );
+        this.#isPostponed = true;
         return;
       }
       this.#writtenVersion = version;
+      this.#isPostponed = false;
     }
   }
 }

@@ -51,3 +51,8 @@ export function deletedFolderName(topic: string, partition: number, uniqueId: st
   const suffix = `-${partition}.${uniqueId}-delete`;
   return topic.slice(0, 255 - suffix.length) + suffix;
 }
+
+/** Returns the directory that contains `path`. */
+export function parentOf(path: string): string {
+  return path.slice(0, path.lastIndexOf("/"));
+}

@@ -13,6 +13,12 @@ export interface FlushedLog {
   failed(error: unknown): void;
 }
 
+/** The size of a segment at some time. */
+interface SegmentEnd {
+  readonly segment: Segment;
+  readonly sizeBytes: number;
+}
+
 interface Waiter {
   readonly offset: number;
   readonly callback: (syncedEndOffset: number) => void;
@@ -20,8 +26,8 @@ interface Waiter {
 }
 
 /**
- * Group commit: one sync of a log is in flight, and the next one covers everything that was written
- * meanwhile. Segments are synced in order, so that the durable part of the log has no hole.
+ * Syncs the segments of one log. One sync is in flight, and the next one covers everything that was
+ * written meanwhile. Segments are synced in order, so that the durable part has no hole.
  *
  * Invariant: recoveryPoint <= syncedEndOffset <= writtenEndOffset.
  *
@@ -35,12 +41,16 @@ export class Flusher {
   #recoveryPoint: number;
   /** Segments that are closed for appends and not synced yet. */
   #sealed: Segment[] = [];
-  #folderChanged = false;
+  /** The active segment as the last sync, and the one in flight, found it. */
+  #syncedSegment: SegmentEnd | undefined;
+  #coveredSegment: SegmentEnd | undefined;
   #waiters: Waiter[] = [];
   /** The end offset that the sync in flight covers; -1 when there is none. */
   #covers = -1;
   #failure: unknown;
   #isStopped = false;
+  /** When `stalledMs` first saw the sync that is in flight. */
+  #seenMs: number | undefined;
 
   constructor(log: FlushedLog, start: { syncedEndOffset: number; recoveryPoint: number }) {
     this.#log = log;
@@ -57,6 +67,15 @@ export class Flusher {
     return this.#recoveryPoint;
   }
 
+  /** undefined until the first sync, and after a truncation. */
+  get syncedSegment(): SegmentEnd | undefined {
+    return this.#syncedSegment;
+  }
+
+  get hasFailed(): boolean {
+    return this.#failure !== undefined;
+  }
+
   get isIdle(): boolean {
     return this.#covers === -1;
   }
@@ -66,15 +85,16 @@ export class Flusher {
     return this.#sealed.length > 0;
   }
 
+  /** Returns how long one and the same sync has been in flight. Call it periodically. */
+  stalledMs(nowMs: number): number {
+    if (this.isIdle) return 0;
+    this.#seenMs ??= nowMs;
+    return nowMs - this.#seenMs;
+  }
+
   /** Notes that `segment` was closed for appends, and must be synced. */
   rolled(segment: Segment): void {
     this.#sealed.push(segment);
-    this.#folderChanged = true;
-  }
-
-  /** Notes that the folder has a new file or lost one, and must be synced. */
-  folderChanged(): void {
-    this.#folderChanged = true;
   }
 
   /** Notes a truncation: the log ends at `offset` now. */
@@ -82,6 +102,7 @@ export class Flusher {
     this.#syncedEndOffset = Math.min(this.#syncedEndOffset, offset);
     this.#recoveryPoint = Math.min(this.#recoveryPoint, offset);
     if (this.#covers > offset) this.#covers = offset;
+    this.#syncedSegment = this.#coveredSegment = undefined;
     this.#waiters = this.#waiters.map((waiter) => ({
       ...waiter,
       offset: Math.min(waiter.offset, offset),
@@ -106,6 +127,11 @@ export class Flusher {
     if (this.#covers === -1) void this.#run();
   }
 
+  /** The same as a promise. */
+  sync(): Promise<number> {
+    return new Promise((resolve, reject) => this.syncSoon(resolve, reject));
+  }
+
   /**
    * Called when the log closes. A sync under way no longer matters, and its waiters get `failed`.
    */
@@ -123,8 +149,10 @@ export class Flusher {
       this.#covers = this.#log.writtenEndOffset;
       try {
         const active = this.#log.activeSegment;
-        if (this.hasSealed || this.#folderChanged) await this.#syncAfterRoll();
+        this.#coveredSegment = { segment: active, sizeBytes: active.sizeBytes };
+        if (this.hasSealed) await this.#syncAfterRoll();
         await active.sync({ indexes: false });
+        this.#syncedSegment = this.#coveredSegment;
         this.#syncedEndOffset = Math.max(this.#syncedEndOffset, this.#covers);
         if (!this.#log.epochsAreWritten) await this.#log.writeEpochs();
         if (this.#log.epochsAreWritten) this.#recoveryPoint = this.#covers;
@@ -134,6 +162,7 @@ export class Flusher {
       } finally {
         this.#place.leave({ wasWrittenTo: this.#log.writtenEndOffset > askedOffset });
       }
+      this.#seenMs = undefined;
       this.#tell();
     } while (this.#waiters.length > 0);
     this.#covers = -1;
@@ -147,12 +176,8 @@ export class Flusher {
   }
 
   async #syncAfterRoll(): Promise<void> {
-    const sealed = this.#sealed;
-    const folderChanged = this.#folderChanged;
-    this.#sealed = [];
-    this.#folderChanged = false;
-    for (const segment of sealed) await segment.sync({ indexes: true });
-    if (folderChanged) await this.#log.syncFolder();
+    for (const segment of this.#sealed.splice(0)) await segment.sync({ indexes: true });
+    await this.#log.syncFolder();
   }
 
   #tell(): void {

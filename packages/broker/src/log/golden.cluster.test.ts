@@ -1,4 +1,4 @@
-// Partition folders that Apache Kafka 4.3.1 wrote (conformance/golden-folders/make.sh), on a
+// Partition folders that Apache Kafka 4.3.1 wrote (conformance/programs/golden-logs/make.sh), on a
 // simulated disk.
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -5,7 +5,7 @@ import { SimulatedRandom } from "@naru/runtime/simulated";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 
 import { Model, checkAfterCrash, newDisk, openLog, untilCrash } from "./crash-rig.test.ts";
-import { LogRig, batch } from "./log-rig.test.ts";
+import { FOLDER, LogRig, batch, marker } from "./log-rig.test.ts";
 
 // Several segments that go at once must go in order: a crash in between may leave some of them, but
 // never a hole between two that are left.
@@ -44,6 +44,26 @@ test("what a start finds after a kill is durable once it is open", async () => {
   model.sawSynced(await again.readAll());
   for (let outcome = 0; outcome < 10; outcome += 1) {
     await checkAfterCrash(disk.crash(new SimulatedRandom(`${outcome}`)), model);
+  }
+});
+
+// The records of a segment are synced before it rolls, and its indexes only afterwards.
+test("a segment that ends at the recovery point keeps its aborted transactions", async () => {
+  const disk = newDisk("roll");
+  await disk.syncFolder("/");
+  const rig = await LogRig.open({ disk });
+  await rig.append(batch({ producerId: 7, sequence: 0, isTransactional: true }), {
+    origin: "coordinator",
+  });
+  await rig.append(marker("ABORT", { producerId: 7 }), { origin: "coordinator" });
+  await rig.log.sync();
+  const { recoveryPoint } = rig.log;
+  rig.log.roll();
+  await disk.syncFolder(FOLDER);
+  for (let outcome = 0; outcome < 10; outcome += 1) {
+    const crashed = disk.crash(new SimulatedRandom(outcome));
+    const { log } = await LogRig.open({ disk: crashed, recoveryPoint });
+    assert.deepEqual(log.abortedTransactions(0, 2), [{ producerId: 7, firstOffset: 0 }]);
   }
 });
 

@@ -69,7 +69,7 @@ test("a turn writes each log, then calls back, then runs what waits for all writ
   const turn = new WriteTurn(clock);
   const events: string[] = [];
   const log = (name: string): Parameters<WriteTurn["stage"]>[0] => ({
-    writeStaged: () => void events.push(`write ${name}`),
+    write: () => void events.push(`write ${name}`),
     settle: () => {
       events.push(`tell ${name}`);
       turn.afterWrites(() => void events.push(`after ${name}`));

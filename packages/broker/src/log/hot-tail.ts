@@ -26,6 +26,10 @@ export class HotTail {
     return this.#bytes;
   }
 
+  get isOverBudget(): boolean {
+    return this.#bytes > this.#budgetBytes;
+  }
+
   add(chunk: TailChunk): void {
     this.#chunks.add(chunk);
     this.#count(chunk.buffer.length);

@@ -4,6 +4,8 @@ import type { Logger, Runtime, Timer } from "@naru/runtime";
 import type { BufferPool } from "./buffer-pool.ts";
 import type { EpochCheckpoint } from "./epoch-checkpoint.ts";
 import { Flusher } from "./flusher.ts";
+import type { Journal } from "./journal/journal.ts";
+import { JournaledLog } from "./journal/journaled-log.ts";
 import type { LeaderEpochCache } from "./leader-epoch-cache.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { LoadedLog } from "./log-loader.ts";
@@ -27,11 +29,14 @@ export interface LogParts {
   readonly decompressedBatchBytesMax: number;
   readonly tail: LogTail;
   readonly syncQueue: SyncQueue;
+  readonly journal: Journal | undefined;
   readonly producers: ProducerState;
   readonly snapshots: ProducerSnapshots;
   readonly epochs: LeaderEpochCache;
   readonly epochCheckpoint: EpochCheckpoint;
   readonly onDiskFailure: (error: DiskError) => void;
+  readonly onUnwritable: (reason: string) => void;
+  readonly checkpointLogStart: () => Promise<void>;
 }
 
 /**
@@ -45,7 +50,10 @@ export interface LogParts {
 export class LogCore {
   readonly parts: LogParts;
   readonly segments: SegmentList;
+  /** Syncs the segments. */
   readonly flusher: Flusher;
+  /** Makes records durable, in the journal or with the flusher. */
+  readonly journaled: JournaledLog;
   config: LogConfig;
   logStartOffset: number;
   /** One past the last record, staged ones included. */
@@ -55,6 +63,8 @@ export class LogCore {
   highWatermark: number;
   /** Up to here every key has one record; undefined before the first cleaning. */
   cleanedOffset: number | undefined;
+  /** Another replica may still need the tombstones and transaction markers. */
+  keepsTombstones = false;
   /** The error after which nothing is appended to this log any more. */
   failure: DiskError | undefined;
   /** Timers of files that are to be removed. */
@@ -81,6 +91,9 @@ export class LogCore {
     this.highWatermark = loaded.logStartOffset;
     const { recoveryPoint } = start;
     this.flusher = new Flusher(this, { syncedEndOffset: loaded.logEndOffset, recoveryPoint });
+    const { journal, runtime, folder } = parts;
+    const { flusher } = this;
+    this.journaled = new JournaledLog({ log: this, flusher, journal, disk: runtime.disk, folder });
   }
 
   get tail(): LogTail {
@@ -132,7 +145,8 @@ export class LogCore {
   /** Throws when the offsets are out of order, which would be a bug in Naru. */
   checkOffsets(): void {
     const { logStartOffset, highWatermark, writtenEndOffset, logEndOffset } = this;
-    const { recoveryPoint, syncedEndOffset } = this.flusher;
+    const { recoveryPoint } = this.flusher;
+    const { syncedEndOffset } = this.journaled;
     const isInOrder =
       logStartOffset <= highWatermark &&
       highWatermark <= writtenEndOffset &&

@@ -28,7 +28,9 @@ export interface LoadOptions {
   readonly recoveryWorkers?: Workers | undefined;
   readonly cleanShutdown: boolean;
   readonly recoveryPoint: number;
+  readonly cutsCompactedAtGap?: boolean;
   readonly logStartOffset: number;
+  readonly cleanedOffset?: number | undefined;
   readonly producers: ProducerState;
   readonly snapshots: ProducerSnapshots;
   readonly epochs: LeaderEpochCache;
@@ -103,17 +105,20 @@ class LogLoader {
    * Returns the index of the first segment that must be verified; the number of segments for none.
    */
   async #loadIndexes(): Promise<number> {
-    const { cleanShutdown, recoveryPoint, context } = this.#options;
+    const { cleanShutdown, recoveryPoint, cleanedOffset, context } = this.#options;
     let verifyFrom = this.#found.length;
     if (!cleanShutdown && this.#found.length > 0) {
-      const at = this.#found.findLastIndex(({ segment }) => segment.baseOffset <= recoveryPoint);
+      // A segment that ends exactly at the recovery point may have rolled without synced indexes,
+      // unless the cleaner has written it.
+      const offset = cleanedOffset === recoveryPoint ? recoveryPoint : recoveryPoint - 1;
+      const at = this.#found.findLastIndex(({ segment }) => segment.baseOffset <= offset);
       verifyFrom = Math.max(0, at);
     }
     for (let index = 0; index < verifyFrom; index += 1) {
       const { segment, files } = this.#found[index]!;
       const damage = segment.loadIndexes(files);
       if (damage !== undefined) {
-        context.warn(`${damage}. The indexes of the segment are built again.`);
+        context.warn(`${damage}. Rebuilding the segment's indexes.`);
         await segment.rebuildIndexes();
         segment.seal();
         this.#indexesRebuilt += 1;
@@ -121,7 +126,9 @@ class LogLoader {
       const transactionDamage = segment.transactionIndex.check();
       if (transactionDamage !== undefined) {
         // A damaged transaction index is rebuilt by replaying the log from this segment on.
-        context.warn(`${segment.transactionIndex.path} ${transactionDamage}. It is built again.`);
+        context.warn(
+          `${segment.transactionIndex.path} ${transactionDamage}. Rebuilding the index.`,
+        );
         return index;
       }
     }
@@ -181,12 +188,12 @@ class LogLoader {
 
   /**
    * A crash can keep a later segment whole and cut an earlier one at the end of a batch. Kafka
-   * leaves such a hole; here the log ends before it. Compaction makes holes of its own, which are
-   * right.
+   * leaves such a hole; here the log ends before it. Compaction makes holes of its own, but only
+   * below the recovery point.
    */
   #isHole(endOffset: number, nextBaseOffset: number): boolean {
-    const { context, cleanShutdown, recoveryPoint } = this.#options;
-    if (cleanShutdown || context.config().cleanupCompact) return false;
+    const { context, cleanShutdown, recoveryPoint, cutsCompactedAtGap = false } = this.#options;
+    if (cleanShutdown || (context.config().cleanupCompact && !cutsCompactedAtGap)) return false;
     if (endOffset >= nextBaseOffset || nextBaseOffset <= recoveryPoint) return false;
     if (endOffset < recoveryPoint) throw missing(context.folder, { endOffset, recoveryPoint });
     return true;
@@ -221,7 +228,7 @@ class LogLoader {
     const { disk, folder } = this.#options.context;
     // Newest first, each made durable: a crash in between must not leave a hole.
     for (const { segment } of this.#found.splice(index).toReversed()) {
-      const paths = segment.markDeleted();
+      const paths = await segment.markDeleted(() => disk.syncFolder(folder));
       await disk.syncFolder(folder);
       segment.close();
       for (const path of paths) await disk.unlink(path);
@@ -255,9 +262,13 @@ function missing(
   { endOffset, recoveryPoint }: { endOffset: number; recoveryPoint: number },
 ): CorruptLogError {
   return new CorruptLogError(
-    `${folder}: the records from offset ${endOffset} to ${recoveryPoint} were durable and are missing, ` +
-      `while later ones are there. The partition is not opened.`,
-    { path: folder, hint: "Restore the files from a replica or a backup." },
+    `${folder}: the records from offset ${endOffset} to ${recoveryPoint} were durable and ` +
+      "are missing, although later records exist. The partition cannot be opened.",
+    {
+      path: folder,
+      segmentOffset: endOffset,
+      hint: "This is the only replica. Restore the files from a backup.",
+    },
   );
 }
 

@@ -1,6 +1,7 @@
 import type { DiskError, Logger, Runtime, Workers } from "@naru/runtime";
 
 import type { HotTail } from "./hot-tail.ts";
+import type { Journal } from "./journal/journal.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { OpenSegments } from "./open-segments.ts";
 import type { SyncQueue } from "./sync-queue.ts";
@@ -18,6 +19,11 @@ export interface LogOptions {
   readonly config: LogConfig;
   /** From `recovery-point-offset-checkpoint`; 0 when not known. */
   readonly recoveryPoint: number;
+  /**
+   * Whether recovery also ends a compacted log at a gap above the recovery point. That point
+   * must be known, and other replicas must have the rest.
+   */
+  readonly cutsCompactedAtGap?: boolean;
   /** From `log-start-offset-checkpoint`; 0 when not known. */
   readonly logStartOffset: number;
   /** From `cleaner-offset-checkpoint`; undefined for a log that was never cleaned. */
@@ -29,9 +35,15 @@ export interface LogOptions {
   readonly tail: HotTail;
   readonly openSegments: OpenSegments;
   readonly syncQueue: SyncQueue;
+  /** Without a journal, the log always syncs its own segments. */
+  readonly journal?: Journal | undefined;
   readonly turn: WriteTurn;
   /** The most bytes that a batch may decompress to. */
   readonly decompressedBatchBytesMax: number;
   /** Called for every failure of the disk but ENOSPC on append. The broker must then stop. */
   onDiskFailure(error: DiskError): void;
+  /** Called while the disk is full or hangs, so that another replica can take over. */
+  onUnwritable?(reason: string): void;
+  /** Awaited before retention deletes segments, so that the next start does not miss them. */
+  checkpointLogStart?(): Promise<void>;
 }

@@ -1,5 +1,6 @@
 import { batchFrameAt, batchLastOffset, batchLengthBytes } from "@naru/protocol";
 import type { ErrorName } from "@naru/protocol";
+import type { DiskFile } from "@naru/runtime";
 
 import type { BufferPool } from "./buffer-pool.ts";
 import type { LogTail } from "./log-tail.ts";
@@ -61,7 +62,7 @@ export function readLog(log: ReadableLog, options: ReadOptions): ReadResult | Pr
   const finish = (read: number): ReadResult => fileResult(log.pool, buffer, { read, maxOffset });
   try {
     if (bytes < LARGE_BYTES) return finish(segment.file.readAt(target, batch.position));
-    const read = segment.file.readLarge(target, batch.position);
+    const read = readLarge(segment.file, target, batch.position);
     if (typeof read === "number") return finish(read);
     return read.then(finish, (error: unknown) => {
       log.pool.give(buffer);
@@ -125,4 +126,8 @@ function fileResult(
       pool.give(buffer);
     },
   };
+}
+
+function readLarge(file: DiskFile, target: Uint8Array, position: number): number | Promise<number> {
+  return file.readLarge?.(target, position) ?? file.readCold(target, position);
 }

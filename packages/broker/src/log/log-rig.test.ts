@@ -35,6 +35,7 @@ export interface RigOptions {
   readonly turn?: WriteTurn;
   readonly syncQueue?: SyncQueue;
   readonly topicId?: string;
+  readonly onUnwritable?: (reason: string) => void;
 }
 
 /** A log whose disk answers at once, so that a test needs no time to pass. */
@@ -77,6 +78,7 @@ export class LogRig {
       turn: options.turn ?? new WriteTurn(clock),
       decompressedBatchBytesMax: options.decompressedBatchBytesMax ?? 67_108_864,
       onDiskFailure: (error) => failures.push(error),
+      onUnwritable: (reason) => options.onUnwritable?.(reason),
     });
     return new LogRig(log, { disk, clock, failures });
   }

@@ -34,6 +34,11 @@ export class LogTail {
     return this.#stagedBytes;
   }
 
+  /** Whether staged bytes, which cannot be evicted, exceed the budget of all tails. */
+  get isOverBudget(): boolean {
+    return this.#hot.isOverBudget;
+  }
+
   /** The first offset that can be read from the tail; `logEndOffset` when the tail is empty. */
   startOffset(logEndOffset: number): number {
     return Math.max(this.#chunks[0]?.startOffset ?? logEndOffset, this.#cleanedOffset);
@@ -56,14 +61,35 @@ export class LogTail {
     return views;
   }
 
-  /** All staged bytes are in the file now. */
-  written(): void {
-    for (let index = this.#firstStaged(); index < this.#chunks.length; index += 1) {
+  /** Keeps the memory of the staged bytes from being reused until `release`. */
+  retainStaged(): TailChunk[] {
+    const chunks = this.#chunks.slice(this.#firstStaged());
+    for (const chunk of chunks) this.#hot.retain(chunk);
+    return chunks;
+  }
+
+  /** The first `bytes` of the staged ones are in the file now. */
+  written(bytes = this.#stagedBytes): void {
+    for (let index = this.#firstStaged(), left = bytes; left > 0; index += 1) {
       const chunk = this.#chunks[index]!;
-      chunk.writtenBytes = chunk.usedBytes;
+      const taken = Math.min(left, chunk.usedBytes - chunk.writtenBytes);
+      chunk.writtenBytes += taken;
+      left -= taken;
     }
-    this.#stagedBytes = 0;
+    this.#stagedBytes -= bytes;
     this.#hot.makeRoom();
+  }
+
+  /** Fills `target` with the last written bytes. Returns false if some of them were evicted. */
+  copyLast(target: Uint8Array): boolean {
+    let left = target.length;
+    for (let index = this.#chunks.length - 1; index >= 0 && left > 0; index -= 1) {
+      const { buffer, writtenBytes } = this.#chunks[index]!;
+      const taken = Math.min(left, writtenBytes);
+      left -= taken;
+      target.set(buffer.subarray(writtenBytes - taken, writtenBytes), left);
+    }
+    return left === 0;
   }
 
   /** The staged bytes did not reach the file. */

@@ -8,10 +8,12 @@ import { validateAppendJob } from "./append-rules/validate-append.job.ts";
 import { isSlowToValidate, validateAppend } from "./append-rules/validate-append.ts";
 import type { ValidAppend } from "./append-result.ts";
 import type { AppendContext } from "./append-rules/validate-append.ts";
+import { BackgroundWrite } from "./background-write.ts";
 import type { LogCore } from "./log-core.ts";
 import type { EpochEntry } from "./leader-epoch-cache.ts";
 import type { AppendClaim, ProducerVerdict } from "./append-rules/producer-rules.ts";
 import type { AbortedTransaction } from "./transaction-index.ts";
+import { RELATIVE_OFFSET_MAX } from "./offset-index.ts";
 import { shouldRoll } from "./roll.ts";
 import type { StagedLog, WriteTurn } from "./write-turn.ts";
 
@@ -64,6 +66,7 @@ export class LogWriter implements StagedLog {
   #isDiskFull = false;
   #aborted: AbortedTransaction[] = [];
   #epochsBefore: readonly EpochEntry[] | undefined;
+  #background: BackgroundWrite | undefined;
 
   constructor(core: LogCore, turn: WriteTurn) {
     this.#core = core;
@@ -139,11 +142,32 @@ export class LogWriter implements StagedLog {
     });
   }
 
+  /** Returns how long a background write has been in flight. */
+  stalledMs(nowMs: number): number {
+    return nowMs - (this.#background?.startedMs ?? nowMs);
+  }
+
+  /** Resolves when no write is in flight. Call `writeStaged` first, so that none follows. */
+  async backgroundEnded(): Promise<void> {
+    await this.#background?.ended;
+  }
+
+  write(): void {
+    const { tail } = this.#core;
+    if (tail.stagedBytes === 0) return;
+    // Blocking the event loop is the backpressure of last resort, for example with acks=0.
+    if (tail.isOverBudget) this.writeStaged();
+    else if (this.#background !== undefined) return;
+    else if (this.#mayWriteInBackground()) this.#startBackground();
+    else this.writeStaged();
+  }
+
+  /** Writes all staged bytes before it returns. */
   writeStaged(): void {
     const core = this.#core;
     const { tail, activeSegment } = core;
     if (tail.stagedBytes === 0) return;
-    const { producers } = core.parts;
+    if (this.#background !== undefined) this.#background.state = "superseded";
     try {
       for (const entry of this.#aborted) activeSegment.transactionIndex.append(entry);
       activeSegment.write(tail.staged());
@@ -154,20 +178,10 @@ export class LogWriter implements StagedLog {
     }
     core.writtenEndOffset = core.logEndOffset;
     tail.written();
-    producers.commit();
+    core.parts.producers.commit();
     this.#aborted = [];
     this.#epochsBefore = undefined;
-    try {
-      core.checkOffsets();
-    } catch (error) {
-      core.failed(error);
-      this.#decide("KAFKA_STORAGE_ERROR");
-      return;
-    }
-    this.#decide("NONE");
-    if (!this.#isDiskFull) return;
-    this.#isDiskFull = false;
-    core.parts.logger.info(`${core.parts.name}: the disk has room again, and appends are taken.`);
+    this.#written(this.#undecidedCount);
   }
 
   settle(): void {
@@ -178,7 +192,7 @@ export class LogWriter implements StagedLog {
     this.#callbacks = callbacks.splice(outcomes.length);
     this.#outcomes = [];
     this.#isInTurn = false;
-    if (this.#callbacks.length > 0) this.#joinTurn();
+    if (this.#callbacks.length > 0 && this.#background === undefined) this.#joinTurn();
     this.#isRefusing = false;
     for (let index = 0; index < callbacks.length; index += 1)
       callbacks[index]!.onWritten(outcomes[index]!);
@@ -187,7 +201,7 @@ export class LogWriter implements StagedLog {
   /** Closes the active segment and begins a new one; false when the disk has no room for it. */
   roll(baseOffset = this.#core.logEndOffset): boolean {
     this.writeStaged();
-    if (this.#isRefusing) return false;
+    if (this.#isRefusing || this.#background?.state === "abandoned") return false;
     const core = this.#core;
     const old = core.activeSegment;
     if (old.baseOffset === baseOffset) return true;
@@ -198,7 +212,7 @@ export class LogWriter implements StagedLog {
       if (!isDiskError(error)) throw error;
       if (error.code !== "ENOSPC") core.failed(error);
       else {
-        core.parts.logger.warn(`${core.parts.name}: no room for a new segment. ${error.message}`);
+        this.#diskFull("a new segment could not be created");
         old.reopen();
       }
       return false;
@@ -216,7 +230,8 @@ export class LogWriter implements StagedLog {
 
   #cannotAppend(): boolean {
     assert(!this.#core.isTruncating, "nothing is appended to a log while it is truncated");
-    return this.#isRefusing || this.#core.failure !== undefined;
+    const isAbandoned = this.#background?.state === "abandoned";
+    return this.#isRefusing || isAbandoned || this.#core.failure !== undefined;
   }
 
   #refuse(refusal: Parameters<typeof refusedAppend>[0]): AppendResult {
@@ -279,7 +294,7 @@ export class LogWriter implements StagedLog {
       position = source.endPosition;
     }
     this.#callbacks.push(options);
-    if (core.tail.stagedBytes >= STAGED_BYTES_MAX) this.writeStaged();
+    if (core.tail.stagedBytes >= STAGED_BYTES_MAX) this.write();
     return { first, last };
   }
 
@@ -325,7 +340,12 @@ export class LogWriter implements StagedLog {
     };
     const context = { config, clock: parts.runtime.clock, stagedBytes: tail.stagedBytes };
     if (!shouldRoll(activeSegment, next, context)) return true;
-    return this.roll(baseOffset);
+    // A follower that copies a compacted log leaves no gap between segments, so that recovery can
+    // tell a gap as the trace of a crash.
+    const { logEndOffset } = this.#core;
+    return this.roll(
+      next.lastOffset - logEndOffset > RELATIVE_OFFSET_MAX ? baseOffset : logEndOffset,
+    );
   }
 
   /**
@@ -333,8 +353,9 @@ export class LogWriter implements StagedLog {
    */
   #takeBack(error: DiskError): void {
     const core = this.#core;
-    const { producers, epochs, logger, name } = core.parts;
+    const { producers, epochs } = core.parts;
     const stagedBytes = core.tail.stagedBytes;
+    if (this.#background !== undefined) this.#background.state = "abandoned";
     core.tail.dropStaged();
     core.logEndOffset = core.writtenEndOffset;
     producers.rollback(core.writtenEndOffset);
@@ -350,18 +371,74 @@ export class LogWriter implements StagedLog {
       core.failed(second);
     }
     this.#aborted = [];
-    if (error.code !== "ENOSPC") core.failed(error);
-    else if (!this.#isDiskFull) {
-      this.#isDiskFull = true;
-      logger.error(
-        `${name}: the disk is full: ${stagedBytes} bytes were not appended, and their producers get ` +
-          `KAFKA_STORAGE_ERROR. The log ends at offset ${core.logEndOffset} as before, and can be read.`,
-      );
-    }
+    if (error.code === "ENOSPC") this.#diskFull(`${stagedBytes} bytes were not appended`);
+    else core.failed(error);
   }
 
-  #decide(outcome: WriteOutcome): void {
-    while (this.#outcomes.length < this.#callbacks.length) this.#outcomes.push(outcome);
+  #diskFull(consequence: string): void {
+    const { logEndOffset, parts } = this.#core;
+    if (!this.#isDiskFull) {
+      parts.logger.error(
+        `${parts.name}: the disk is full: ${consequence} (KAFKA_STORAGE_ERROR). The log ends at ` +
+          `offset ${logEndOffset} and can be read. Free disk space; no restart is needed.`,
+      );
+    }
+    this.#isDiskFull = true;
+    parts.onUnwritable("the disk is full");
+  }
+
+  #mayWriteInBackground(): boolean {
+    const { tail, activeSegment } = this.#core;
+    // The transaction index must have an aborted transaction before its marker counts as written.
+    if (tail.stagedBytes < this.#turn.backgroundBytesMin || this.#aborted.length > 0) return false;
+    return activeSegment.canAppendInBackground;
+  }
+
+  #startBackground(): void {
+    const write = (this.#background = new BackgroundWrite(this.#core, this.#undecidedCount));
+    this.#core.parts.producers.setAside();
+    write.start((isWritten) => {
+      this.#background = undefined;
+      this.#joinTurn();
+      if (write.state !== "running") return;
+      // A synchronous write reports the error, or succeeds after all.
+      if (isWritten) this.#writtenInBackground(write);
+      else this.writeStaged();
+    });
+  }
+
+  #writtenInBackground(write: BackgroundWrite): void {
+    const core = this.#core;
+    write.segment.noteWritten(write.views);
+    core.writtenEndOffset = write.endOffset;
+    core.tail.written(write.bytes);
+    core.parts.producers.commitSetAside();
+    this.#epochsBefore = core.tail.stagedBytes > 0 ? write.epochs : undefined;
+    this.#written(write.appendCount);
+  }
+
+  #written(appendCount: number): void {
+    const core = this.#core;
+    try {
+      core.checkOffsets();
+    } catch (error) {
+      core.failed(error);
+      this.#decide("KAFKA_STORAGE_ERROR");
+      return;
+    }
+    this.#decide("NONE", appendCount);
+    if (!this.#isDiskFull) return;
+    this.#isDiskFull = false;
+    core.parts.logger.info(`${core.parts.name}: disk space is available again; accepting writes.`);
+  }
+
+  get #undecidedCount(): number {
+    return this.#callbacks.length - this.#outcomes.length;
+  }
+
+  #decide(outcome: WriteOutcome, count = this.#undecidedCount): void {
+    for (let index = 0; index < count; index += 1) this.#outcomes.push(outcome);
+    this.#joinTurn();
   }
 }
 

@@ -1,5 +1,5 @@
 import { ClosedError } from "@naru/protocol";
-import { assert, DiskError, isDiskError } from "@naru/runtime";
+import { assert, isDiskError } from "@naru/runtime";
 import type { Timer } from "@naru/runtime";
 
 import { abortedTransactions } from "./aborted-transactions.ts";
@@ -11,30 +11,24 @@ import { cleanableOf } from "./cleaner/cleanable.ts";
 import type { CleanableLog } from "./cleaner/cleanable.ts";
 import type { CleaningReport } from "./cleaner/cleaning-report.ts";
 import { recallEarlierBatches } from "./earlier-batches.ts";
-import { EpochCheckpoint } from "./epoch-checkpoint.ts";
-import { deletedFolderName } from "./file-names.ts";
-import { LeaderEpochCache } from "./leader-epoch-cache.ts";
+import { deletedFolderName, parentOf } from "./file-names.ts";
 import type { EpochEndOffset } from "./leader-epoch-cache.ts";
 import type { LogConfig } from "./log-config.ts";
-import { LogCore } from "./log-core.ts";
+import type { LogCore } from "./log-core.ts";
 import type { LogOptions } from "./log-options.ts";
-import { loadLog } from "./log-loader.ts";
+import { LogLayout } from "./log-layout.ts";
 import { readLog } from "./log-reader.ts";
 import type { ReadOptions, ReadResult } from "./log-reader.ts";
-import { LogTail } from "./log-tail.ts";
 import { LogWriter } from "./log-writer.ts";
 import type { AppendOptions, FollowerAppendOptions } from "./log-writer.ts";
-import { claimFolder } from "./partition-metadata.ts";
-import { ProducerSnapshots } from "./producer-snapshots.ts";
-import { ProducerState } from "./producer-state.ts";
+import { openCore } from "./open-core.ts";
 import { producerView } from "./producer-view.ts";
 import type { ProducerView } from "./producer-view.ts";
-import { describeRecovery } from "./recovery-report.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
 import { retain } from "./retention.ts";
 import { findByTimestamp, findLargestTimestamp } from "./timestamp-lookup.ts";
 import type { TimestampedOffset } from "./timestamp-lookup.ts";
-import { restartLog, truncateLog } from "./truncation.ts";
+import { restartLog, truncateLog, type SaveSegment } from "./truncation.ts";
 import { TransactionChecks } from "./transaction-checks.ts";
 
 export type { AppendError, AppendResult, ValidAppend } from "./append-result.ts";
@@ -55,6 +49,8 @@ export { SyncQueue } from "./sync-queue.ts";
 export { WriteTurn } from "./write-turn.ts";
 
 const RANDOM_ID_BYTES = 16;
+/** A longer sync or write counts as a hanging disk. The default of replica.lag.time.max.ms. */
+const SYNC_MS_MAX = 30_000;
 
 /** One aborted transaction as Fetch tells it to a read_committed consumer. */
 export interface AbortedTransactionView {
@@ -68,6 +64,7 @@ export class Log {
   readonly recovery: RecoveryReport;
   /** The checks before a batch or a marker of a transaction is written. */
   readonly transactions: TransactionChecks;
+  readonly layout: LogLayout;
   readonly #core: LogCore;
   readonly #writer: LogWriter;
   readonly #options: LogOptions;
@@ -79,6 +76,7 @@ export class Log {
     this.#core = core;
     this.#writer = new LogWriter(core, options.turn);
     this.recovery = recovery;
+    this.layout = new LogLayout(core);
     this.transactions = new TransactionChecks(core.parts.producers, options.runtime.clock);
     this.#lastFlushMs = options.runtime.clock.monotonicMs();
   }
@@ -87,49 +85,8 @@ export class Log {
    * Opens or creates the folder, and recovers after a crash. Throws `CorruptLogError` for damage.
    */
   static async open(options: LogOptions): Promise<Log> {
-    const { runtime, folder, logger, tail } = options;
-    const { disk, clock } = runtime;
-    const name = `${options.topic}-${options.partition}`;
-    await makeFolder(options);
-    const warn = (message: string): void => logger.warn(message);
-    const epochs = new LeaderEpochCache();
-    let config = (): LogConfig => options.config;
-    const random = runtime.random.fork(`log ${name}`);
-    const context = {
-      disk,
-      clock,
-      random,
-      folder,
-      pool: tail.pool,
-      openSegments: options.openSegments,
-      config: () => config(),
-      warn,
-    };
-    const parts = {
-      runtime,
-      logger,
-      name,
-      folder,
-      context,
-      pool: tail.pool,
-      decompressedBatchBytesMax: options.decompressedBatchBytesMax,
-      syncQueue: options.syncQueue,
-      tail: new LogTail(tail),
-      producers: new ProducerState(),
-      snapshots: new ProducerSnapshots({ disk, folder, warn }),
-      epochs,
-      epochCheckpoint: new EpochCheckpoint({ disk, folder, cache: epochs, warn }),
-      onDiskFailure: (error: DiskError) => options.onDiskFailure(error),
-    };
-    const loaded = await loadLog({ ...options, ...parts });
-    const recoveryPoint = loaded.logEndOffset;
-    const core = new LogCore(parts, loaded, { config: options.config, recoveryPoint });
-    core.cleanedOffset = options.cleanedOffset;
-    config = () => core.config;
-    const said = describeRecovery(name, loaded.recovery);
-    if (said !== undefined) logger.info(said);
-    await core.writeEpochs();
-    return new Log(options, core, loaded.recovery);
+    const { core, recovery } = await openCore(options);
+    return new Log(options, core, recovery);
   }
 
   get logStartOffset(): number {
@@ -145,8 +102,14 @@ export class Log {
     return this.#core.writtenEndOffset;
   }
 
+  /** One past the last record that is durable, in a segment or in the journal. */
   get syncedEndOffset(): number {
-    return this.#core.flusher.syncedEndOffset;
+    return this.#core.journaled.syncedEndOffset;
+  }
+
+  /** Whether a replay of the journal would find entries of this log. */
+  get isInJournal(): boolean {
+    return this.#core.journaled.isInJournal;
   }
 
   /**
@@ -200,6 +163,11 @@ export class Log {
 
   updateConfig(config: LogConfig): void {
     this.#core.config = config;
+  }
+
+  /** While this is set, the cleaner removes no tombstones and no transaction markers. */
+  set keepsTombstones(keeps: boolean) {
+    this.#core.keepsTombstones = keeps;
   }
 
   /** Appends one batch of a producer, or batches of the broker itself, as the leader. */
@@ -286,13 +254,19 @@ export class Log {
   /** Makes all that is written durable; rejects when that failed, and then the broker stops. */
   async sync(): Promise<number> {
     this.#writer.writeStaged();
-    const { flusher } = this.#core;
-    return await new Promise((resolve, reject) => flusher.syncSoon(resolve, reject));
+    const { journaled } = this.#core;
+    return await new Promise((resolve, reject) => journaled.syncSoon(resolve, reject));
+  }
+
+  /** Like `sync`, but never through the journal, so that the recovery point advances. */
+  async syncSegments(): Promise<void> {
+    this.#writer.writeStaged();
+    await this.#core.flusher.sync();
   }
 
   /** Calls back once everything that is written now is durable; never when the sync fails. */
   syncSoon(callback: (syncedEndOffset: number) => void): void {
-    this.#core.flusher.syncSoon(callback);
+    this.#core.journaled.syncSoon(callback);
   }
 
   /**
@@ -304,15 +278,15 @@ export class Log {
 
   /**
    * Truncates the log to `offset`, or to the start of the batch that holds it. The recovery point
-   * falls, too: write its checkpoint before the next append.
+   * falls, too: lower its checkpoint first.
    */
   async truncateTo(offset: number): Promise<void> {
     await this.#changing(() => truncateLog(this.#core, offset));
   }
 
-  /** Deletes all records, and begins again at `offset`. */
-  async truncateFullyAndStartAt(offset: number): Promise<void> {
-    await this.#changing(() => restartLog(this.#core, offset));
+  /** Removes all records, and begins again at `offset`. `save` may move the segment files away. */
+  async truncateFullyAndStartAt(offset: number, save?: SaveSegment): Promise<void> {
+    await this.#changing(() => restartLog(this.#core, offset, save));
   }
 
   /** Deletes the segments that retention no longer keeps; returns how many. */
@@ -365,13 +339,19 @@ export class Log {
     const core = this.#core;
     if (this.#isClosed || core.isTruncating) return;
     const monotonicMs = this.#options.runtime.clock.monotonicMs();
+    if (core.journaled.stalledMs(monotonicMs) > SYNC_MS_MAX) {
+      core.parts.onUnwritable(`a sync has not completed for ${SYNC_MS_MAX} ms`);
+    }
+    if (this.#writer.stalledMs(monotonicMs) > SYNC_MS_MAX) {
+      core.parts.onUnwritable(`a write has not completed for ${SYNC_MS_MAX} ms`);
+    }
     // A sealed segment keeps its files open, and the recovery point where it is, until its sync.
-    if (core.flusher.hasSealed && core.flusher.isIdle) this.syncSoon(() => {});
-    const isUnsynced = core.writtenEndOffset > core.flusher.syncedEndOffset;
+    if (core.flusher.hasSealed && core.flusher.isIdle) core.flusher.syncSoon(() => {});
+    const isUnsynced = core.writtenEndOffset > this.syncedEndOffset;
     if (!isUnsynced) this.#lastFlushMs = monotonicMs;
     else if (monotonicMs - this.#lastFlushMs >= core.config.flushMs) {
       this.#lastFlushMs = monotonicMs;
-      if (core.flusher.isIdle) this.syncSoon(() => {});
+      if (core.flusher.isIdle) core.flusher.syncSoon(() => {});
     }
   }
 
@@ -401,9 +381,10 @@ export class Log {
     this.#isClosed = true;
     for (const timer of core.removals) timer.cancel();
     await core.exclusively(async () => {
+      await this.#writer.backgroundEnded();
       if (options.clean && core.failure === undefined) await this.#finish();
       const { name, epochCheckpoint } = core.parts;
-      core.flusher.stop(new ClosedError(`${name}: the log was closed before it was synced.`));
+      core.journaled.stop(new ClosedError(`${name}: the log was closed before it was synced.`));
       core.isClosed = true;
       await epochCheckpoint.settled();
       core.tail.clear();
@@ -452,7 +433,7 @@ export class Log {
     this.#writer.writeStaged();
     core.isTruncating = true;
     try {
-      await core.exclusively(work);
+      await core.exclusively(() => this.#writer.backgroundEnded().then(work));
     } finally {
       core.isTruncating = false;
     }
@@ -462,26 +443,14 @@ export class Log {
   async #finish(): Promise<void> {
     const core = this.#core;
     const { snapshots, producers } = core.parts;
-    await this.sync();
+    await this.syncSegments();
     const active = core.activeSegment;
     active.seal();
     await active.sync({ indexes: true });
     if (core.logEndOffset > 0) snapshots.write(core.logEndOffset, producers.entries);
     await snapshots.sync(core.logEndOffset);
     await core.writeEpochs();
+    await core.journaled.removeMarker();
     await core.syncFolder();
   }
-}
-
-async function makeFolder({ runtime, folder, topicId }: LogOptions): Promise<void> {
-  const { disk } = runtime;
-  if (disk.stat(folder) === undefined) {
-    disk.makeFolder(folder);
-    await disk.syncFolder(parentOf(folder));
-  }
-  await claimFolder(disk, folder, topicId);
-}
-
-function parentOf(folder: string): string {
-  return folder.slice(0, folder.lastIndexOf("/"));
 }

@@ -31,7 +31,7 @@ export async function claimFolder(disk: Disk, folder: string, topicId: string): 
     return;
   }
   throw new CorruptLogError(
-    `${path}: topic id is ${found}, expected ${topicId}. The folder belongs to another topic and is not opened.`,
-    { path, hint: "Move the folder away if its topic was deleted." },
+    `${path}: topic id is ${found}, expected ${topicId}. The directory belongs to another topic and cannot be opened.`,
+    { path, hint: "If that topic was deleted, move the directory out of the data directory." },
   );
 }

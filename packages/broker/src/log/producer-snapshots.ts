@@ -51,7 +51,9 @@ export class ProducerSnapshots {
       );
       const problem = typeof decoded === "string" ? decoded : entryBeyond(decoded, newest);
       if (problem === undefined) return { offset: newest, entries: decoded as ProducerEntry[] };
-      this.#warn(`${this.#path(newest)}: ${problem}. An older snapshot and the log will do.`);
+      this.#warn(
+        `${this.#path(newest)}: ${problem}. Recovering producer state from an older snapshot and the log.`,
+      );
       await this.remove((each) => each === newest);
     }
   }
@@ -69,7 +71,9 @@ export class ProducerSnapshots {
     } catch (error) {
       if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
       file.truncate(0);
-      this.#warn(`${this.#path(offset)}: no room for a producer snapshot. The log holds the same.`);
+      this.#warn(
+        `${this.#path(offset)}: no disk space for a producer snapshot. Producer state can still be recovered from the log.`,
+      );
     } finally {
       file.close();
     }

@@ -39,7 +39,9 @@ export class ProducerState {
   /** Transactions that have ended with a marker above the high watermark. */
   #unreplicated: CompletedTransaction[] = [];
   /** Entries as they were before the staged batches, for a rollback. */
-  readonly #before = new Map<number, ProducerEntry | undefined>();
+  #before = new Map<number, ProducerEntry | undefined>();
+  /** The same for the batches of a background write, which precede the other staged ones. */
+  #beforeSetAside: ReadonlyMap<number, ProducerEntry | undefined> | undefined;
   readonly #verifications = new VerificationStates();
   /** One past the last batch that was seen. */
   endOffset = 0;
@@ -121,15 +123,26 @@ export class ProducerState {
   /** Makes all batches so far final: a rollback stops here. */
   commit(): void {
     if (this.#before.size > 0) this.#before.clear();
+    this.#beforeSetAside = undefined;
+  }
+
+  /** Sets the batches so far aside, so that they can be made final without the later ones. */
+  setAside(): void {
+    this.#beforeSetAside = this.#before;
+    this.#before = new Map();
+  }
+
+  commitSetAside(): void {
+    this.#beforeSetAside = undefined;
   }
 
   /** Undoes the batches since the last `commit`. The log ends at `endOffset` again. */
   rollback(endOffset: number): void {
-    for (const [producerId, entry] of this.#before) {
+    for (const [producerId, entry] of [...this.#before, ...(this.#beforeSetAside ?? [])]) {
       if (entry === undefined) this.#producers.delete(producerId);
       else this.#producers.set(producerId, entry);
     }
-    this.#before.clear();
+    this.commit();
     this.#unreplicated = this.#unreplicated.filter(({ lastOffset }) => lastOffset < endOffset);
     this.#findOpen();
     this.endOffset = endOffset;

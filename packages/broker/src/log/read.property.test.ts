@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { batchesIn } from "@naru/protocol";
+import { SimulatedDisk } from "@naru/runtime/simulated";
 import fc from "fast-check";
 
 import { LogRig, batch } from "./log-rig.test.ts";
@@ -138,4 +139,16 @@ test("a large read from a file goes off the event loop, and gives the same", asy
   assert.equal([...batchesIn(Buffer.concat(chunks))].length, 6);
   assert.ok(bytes <= 400_000);
   assert.ok(Buffer.concat(chunks).subarray(0, small.bytes).equals(Buffer.concat(small.chunks)));
+});
+
+test("a large read works on a disk whose files have no readLarge", async () => {
+  const disk = new SimulatedDisk();
+  const open = disk.open.bind(disk);
+  disk.open = (...given) =>
+    Object.defineProperty(open(...given), "readLarge", { value: undefined });
+  const rig = await LogRig.open({ disk, tailBytes: 0 });
+  for (let count = 0; count < 10; count += 1) await rig.append(batch({ valueBytes: 60_000 }));
+  const options = { startOffset: 0, maxOffset: 10, minOneBatch: true, maxBytes: 400_000 };
+  const { chunks } = await rig.log.read(options);
+  assert.equal([...batchesIn(Buffer.concat(chunks))].length, 6);
 });

@@ -19,14 +19,17 @@ const untouched: RecoveryReport = {
 test("the report of a crash says how much was verified, and that nothing was cut off", () => {
   assert.equal(
     describeRecoveries([untouched, untouched]),
-    "The last stop was not clean: 2 log(s) were looked at, 2000 bytes verified. " +
-      "Nothing had to be cut off.",
+    "Recovered from an unclean shutdown: checked 2 log(s) and verified 2000 bytes. " +
+      "No data was truncated.",
   );
 });
 
 test("the report of a crash says what was cut off, and from how many logs", () => {
   const torn = { ...untouched, bytesTruncated: 70, truncatedFrom: 12 };
-  assert.match(describeRecoveries([untouched, torn]), /70 bytes .* cut off the end of 1 of them/);
+  assert.match(
+    describeRecoveries([untouched, torn]),
+    /Truncated 70 bytes .* from the end of 1 log/,
+  );
 });
 
 test("there is no report after a clean stop", () => {

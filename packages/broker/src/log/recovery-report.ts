@@ -22,12 +22,10 @@ export function describeRecovery(name: string, report: RecoveryReport): string |
     parts.push(`${report.segmentsVerified} segment(s), ${report.bytesVerified} bytes verified`);
   }
   if (report.bytesTruncated > 0) {
-    parts.push(`${report.bytesTruncated} bytes cut off from offset ${report.truncatedFrom} on`);
+    parts.push(`${report.bytesTruncated} bytes truncated from offset ${report.truncatedFrom}`);
   }
   if (report.segmentsRemoved > 0) {
-    parts.push(
-      `${report.segmentsRemoved} segment(s) behind offset ${report.truncatedFrom} removed`,
-    );
+    parts.push(`${report.segmentsRemoved} segment(s) after offset ${report.truncatedFrom} removed`);
   }
   if (report.indexesRebuilt > 0)
     parts.push(`indexes of ${report.indexesRebuilt} segment(s) rebuilt`);
@@ -43,11 +41,11 @@ export function describeRecoveries(reports: readonly RecoveryReport[]): string {
   const cut = reports.filter(({ bytesTruncated }) => bytesTruncated > 0).length;
   const found =
     cut === 0
-      ? "Nothing had to be cut off."
-      : `${sum((report) => report.bytesTruncated)} bytes that were no whole batch were cut off ` +
-        `the end of ${cut} of them.`;
+      ? "No data was truncated."
+      : `Truncated ${sum((report) => report.bytesTruncated)} bytes of incomplete batches from ` +
+        `the end of ${cut} log(s).`;
   return (
-    `The last stop was not clean: ${reports.length} log(s) were looked at, ` +
-    `${sum((report) => report.bytesVerified)} bytes verified. ${found}`
+    `Recovered from an unclean shutdown: checked ${reports.length} log(s) and verified ` +
+    `${sum((report) => report.bytesVerified)} bytes. ${found}`
   );
 }

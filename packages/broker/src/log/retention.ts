@@ -16,10 +16,13 @@ export async function retain(core: LogCore, nowMs: number, roll: () => boolean):
     deleted += count;
   };
   if (core.config.cleanupDelete) {
-    await deleteFirst(expiredCount(core, nowMs), "their newest record is too old");
-    await deleteFirst(surplusCount(core), "the log is too large");
+    await deleteFirst(
+      expiredCount(core, nowMs),
+      "their newest record is older than the retention time",
+    );
+    await deleteFirst(surplusCount(core), "the log exceeds the retention size");
   }
-  await deleteFirst(belowStartCount(core), "they lie below the log start offset");
+  await deleteFirst(belowStartCount(core), "they are below the log start offset");
   return deleted;
 }
 
@@ -64,14 +67,17 @@ async function deleteOldest(core: LogCore, count: number, reason: string): Promi
   const gone = core.segments.takeFirst(count);
   core.raiseLogStart(core.segments.first.baseOffset);
   core.parts.logger.info(
-    `${core.parts.name}: ${count} segment(s) from offset ${gone[0]!.baseOffset} on are deleted, because ${reason}; ` +
-      `the log starts at ${core.logStartOffset} now.`,
+    `${core.parts.name}: deleted ${count} segment(s) starting at offset ` +
+      `${gone[0]!.baseOffset} because ${reason}. The log start offset is now ` +
+      `${core.logStartOffset}.`,
   );
   // The name of a segment that has just been begun is durable first: a crash that kept the
   // deletions and not that name would give its offsets to other records.
   await core.syncFolder();
+  await core.parts.checkpointLogStart();
+  await core.journaled.leave();
   for (const segment of gone) {
-    const paths = segment.markDeleted();
+    const paths = await segment.markDeleted(() => core.syncFolder());
     // Oldest first, each made durable: a crash in between must not leave a hole.
     await core.syncFolder();
     removeLater(core, async () => {

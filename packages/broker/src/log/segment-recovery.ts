@@ -162,14 +162,16 @@ function refuseIfDurable(
 ): void {
   if (damage.endOffset >= recoveryPoint) return;
   throw new CorruptLogError(
-    `${segment.path}: record batch at byte ${damage.at} ${damage.found}. The log is intact up to offset ` +
-      `${damage.endOffset}, and was durable up to ${recoveryPoint}: this is damage, not the trace of a crash. ` +
-      `The partition is not opened.`,
+    `${segment.path}: record batch at byte ${damage.at} ${damage.found}. The log is intact ` +
+      `up to offset ${damage.endOffset}, but was durable up to ${recoveryPoint}, so this is ` +
+      "corruption and not an interrupted write. The partition cannot be opened.",
     {
       path: segment.path,
+      segmentOffset: segment.baseOffset,
       hint:
-        "Restore the file from a replica or a backup. To give up the records from there on, lower the " +
-        "partition's line in recovery-point-offset-checkpoint and remove .kafka_cleanshutdown.",
+        "This is the only replica. Restore the file from a backup. To discard the records from " +
+        "that offset onward, lower the partition's offset in recovery-point-offset-checkpoint " +
+        "and remove .kafka_cleanshutdown.",
     },
   );
 }
@@ -184,8 +186,8 @@ function frameAt(segment: Segment, position: number): Uint8Array {
 
 function oldMagic(segment: Segment, position: number): CorruptLogError {
   return new CorruptLogError(
-    `${segment.path}: byte ${position} begins a message of magic 0 or 1, from before Kafka 0.11, which is not read here.`,
-    { path: segment.path, hint: "Let Apache Kafka serve this partition, or remove its topic." },
+    `${segment.path}: the message at byte ${position} has magic 0 or 1, a format from before Kafka 0.11 that Naru cannot read.`,
+    { path: segment.path, hint: "Keep this partition on Apache Kafka, or delete its topic." },
   );
 }
 
@@ -194,9 +196,9 @@ function describeFrame(found: ReturnType<typeof batchFrameAt> | "end" | "stopped
     case "truncated":
       return "is cut off by the end of the file";
     case "bad-length":
-      return "has a length that no batch has";
+      return "has an invalid length";
     case "bad-magic":
-      return "has a magic that no batch has";
+      return "has an invalid magic byte";
     case "old-magic":
       return "has magic 0 or 1";
     case "whole":

@@ -3,11 +3,7 @@ import type { Disk, Timer } from "@naru/runtime";
 
 import type { LogCore } from "./log-core.ts";
 
-/**
- * Removes files, and ignores missing ones. A segment that was cleaned twice, or cleaned and then
- * deleted, had its name twice in a short time: the later `.deleted` took the place of the earlier
- * one.
- */
+/** Removes files, and ignores missing ones. */
 export async function removeFiles(disk: Disk, paths: readonly string[]): Promise<void> {
   for (const path of paths) {
     try {

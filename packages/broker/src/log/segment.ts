@@ -68,6 +68,8 @@ export class Segment {
   readonly jitterMs: number;
   /** Its files were renamed to `.deleted`, or removed. */
   isDeleted = false;
+  /** The offset index that was found at the start pointed beyond the end of the file. */
+  wasLonger = false;
   readonly #context: SegmentContext;
   #path: string;
   #file: DiskFile | undefined;
@@ -117,6 +119,7 @@ export class Segment {
     const times = this.timeIndex.load(files.timeIndexBytes);
     if (times !== undefined) return `${this.timeIndex.file.path} ${times}`;
     if (this.offsetIndex.lastEntry.position > Math.max(0, this.sizeBytes - 1)) {
+      this.wasLonger = true;
       return `${this.offsetIndex.file.path} ends with position ${this.offsetIndex.lastEntry.position}`;
     }
     const largest = this.timeIndex.lastEntry;
@@ -160,6 +163,11 @@ export class Segment {
     return this.#file;
   }
 
+  /** False while the file is not open, because only a synchronous write reports a failed open. */
+  get canAppendInBackground(): boolean {
+    return this.#file?.appendInBackground !== undefined;
+  }
+
   get path(): string {
     return this.#path;
   }
@@ -200,6 +208,11 @@ export class Segment {
       this.file.truncate(before);
       throw error;
     }
+    this.noteWritten(views);
+  }
+
+  /** Notes whole batches that were appended to the file. */
+  noteWritten(views: readonly Uint8Array[]): void {
     for (const view of views) {
       for (let position = 0; position < view.length;) {
         this.note(view, position, this.sizeBytes);
@@ -249,8 +262,8 @@ export class Segment {
     let entry = this.offsetIndex.lookup(offset);
     if (!this.#isPlausible(entry)) {
       this.#context.warn(
-        `${this.offsetIndex.file.path}: entry for offset ${entry.offset} points at byte ${entry.position}, ` +
-          `where no such batch begins. The index will be built again.`,
+        `${this.offsetIndex.file.path}: entry for offset ${entry.offset} points at byte ` +
+          `${entry.position}, which is not the start of that batch. The index will be rebuilt.`,
       );
       this.#rebuildNow();
       entry = this.offsetIndex.lookup(offset);
@@ -272,8 +285,8 @@ export class Segment {
     });
     if (isTrue) return batch.position;
     this.#context.warn(
-      `${this.timeIndex.file.path}: entry for timestamp ${entry.timestamp} names offset ${entry.offset}, ` +
-        `whose batch has another. The index will be built again.`,
+      `${this.timeIndex.file.path}: entry for timestamp ${entry.timestamp} points at offset ` +
+        `${entry.offset}, whose batch has a different timestamp. The index will be rebuilt.`,
     );
     this.#rebuildNow();
     return 0;
@@ -361,8 +374,11 @@ export class Segment {
    * Renames the files to `.deleted`, so that they are no segment after a crash; returns their
    * paths.
    */
-  markDeleted(): string[] {
-    return [...this.markLogDeleted(), ...this.renameIndexes(DELETED_SUFFIX)];
+  async markDeleted(syncFolder: () => Promise<void>): Promise<string[]> {
+    const paths = this.markLogDeleted();
+    // A crash must not keep the log without its transaction index, whose loss cannot be detected.
+    if (!this.transactionIndex.isEmpty) await syncFolder();
+    return [...paths, ...this.renameIndexes(DELETED_SUFFIX)];
   }
 
   /** The first half of `markDeleted`. Without its log file the rest is no segment any more. */
@@ -377,7 +393,7 @@ export class Segment {
    * go on through the open files.
    */
   renameLog(ending: string): string[] {
-    const path = this.#pathOf(LOG_SUFFIX, ending);
+    const path = this.#renamedPath(LOG_SUFFIX, ending);
     if (!this.#rename(this.#path, path)) return [];
     this.#path = path;
     this.#file?.renamed(path);
@@ -392,7 +408,7 @@ export class Segment {
       [this.timeIndex.file, TIME_INDEX_SUFFIX],
       [this.offsetIndex.file, INDEX_SUFFIX],
     ] as const) {
-      const path = this.#pathOf(suffix, ending);
+      const path = this.#renamedPath(suffix, ending);
       if (this.#rename(index.path, path)) renamed.push(path);
       index.renamed(path);
     }
@@ -414,6 +430,16 @@ export class Segment {
 
   #pathOf(suffix: string, ending: string): string {
     return `${this.#context.folder}/${offsetFileName(this.baseOffset, suffix)}${ending}`;
+  }
+
+  /** The `.deleted` file of an earlier compaction may be open, and Windows cannot replace it. */
+  #renamedPath(suffix: string, ending: string): string {
+    let path = this.#pathOf(suffix, ending);
+    if (ending !== DELETED_SUFFIX) return path;
+    for (let copy = 1; this.#context.disk.stat(path) !== undefined; copy += 1) {
+      path = this.#pathOf(suffix, `.${copy}${ending}`);
+    }
+    return path;
   }
 
   #rename(from: string, to: string): boolean {

@@ -60,6 +60,10 @@ export class TransactionIndex {
       : "has an entry of an unknown version";
   }
 
+  get isEmpty(): boolean {
+    return this.#fileBytes === 0;
+  }
+
   get entries(): readonly AbortedTransaction[] {
     return this.#loaded();
   }

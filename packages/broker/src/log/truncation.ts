@@ -7,8 +7,8 @@ import { Segment } from "./segment.ts";
  * Truncates the log to `offset`, or to the start of the batch that holds it. Readers and appends
  * see the shorter log at once; it is durable once this resolves.
  *
- * The recovery point falls with it: its checkpoint must be written before anything new is appended,
- * or a crash would take new bytes for damage of old ones.
+ * The recovery point falls with it. Lower its checkpoint first, or after a crash the shorter log
+ * looks damaged.
  */
 export async function truncateLog(core: LogCore, offset: number): Promise<void> {
   if (offset >= core.logEndOffset) {
@@ -21,6 +21,7 @@ export async function truncateLog(core: LogCore, offset: number): Promise<void> 
     await restartLog(core, offset);
     return;
   }
+  await core.journaled.leave();
   const gone = core.segments.takeFrom(offset + 1);
   setEnd(core, offset);
   await removeNewestFirst(core, gone);
@@ -33,9 +34,13 @@ export async function truncateLog(core: LogCore, offset: number): Promise<void> 
   await core.writeEpochs();
 }
 
-/** Deletes all records, and begins again at `offset`. */
-export async function restartLog(core: LogCore, offset: number): Promise<void> {
+/** Moves the file of a segment out of its log's directory. */
+export type SaveSegment = (segment: Pick<Segment, "path" | "baseOffset">) => Promise<void>;
+
+/** Removes all records, and begins again at `offset`. */
+export async function restartLog(core: LogCore, offset: number, save?: SaveSegment): Promise<void> {
   const { context, epochs, producers, snapshots } = core.parts;
+  await core.journaled.leave();
   const gone = core.segments.takeFrom(0);
   core.tail.clear();
   core.logStartOffset = offset;
@@ -43,7 +48,7 @@ export async function restartLog(core: LogCore, offset: number): Promise<void> {
   core.flusher.restarted(offset);
   core.cleanedOffset = undefined;
   core.truncationCount += 1;
-  await removeNewestFirst(core, gone);
+  await removeNewestFirst(core, gone, save);
   core.segments.add(Segment.create(context, offset));
   await core.syncFolder();
   epochs.clear();
@@ -62,9 +67,14 @@ function setEnd(core: LogCore, offset: number): void {
   if (core.cleanedOffset !== undefined) core.cleanedOffset = Math.min(core.cleanedOffset, offset);
 }
 
-async function removeNewestFirst(core: LogCore, gone: readonly Segment[]): Promise<void> {
+async function removeNewestFirst(
+  core: LogCore,
+  gone: readonly Segment[],
+  save?: SaveSegment,
+): Promise<void> {
   for (const segment of gone) {
-    const paths = segment.markDeleted();
+    if (segment.sizeBytes > 0) await save?.(segment);
+    const paths = await segment.markDeleted(() => core.syncFolder());
     // Each made durable before the next: a crash in between must not leave a hole.
     await core.syncFolder();
     segment.close();

@@ -3,7 +3,7 @@
  * checks the CRCs. The event loop gets only what indexes, producers and epochs are built from.
  */
 import { BATCH_HEADER_BYTES, RecordBatch } from "@naru/protocol";
-import type { Job } from "@naru/runtime";
+import { jobUrl, type Job } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { BufferPool } from "./buffer-pool.ts";
 import { scanBatches } from "./segment-scan.ts";
@@ -48,7 +48,7 @@ export async function verifyBatches({ path, from }: Stretch): Promise<Uint8Array
 }
 
 export const verifyBatchesJob: Job<Stretch, Promise<Uint8Array>> = {
-  moduleUrl: new URL("./verify-batches.job.ts", import.meta.url).href,
+  moduleUrl: jobUrl("./verify-batches.job.ts", import.meta.url),
   exportName: "verifyBatches",
   run: verifyBatches,
 };

@@ -1,9 +1,14 @@
 import type { Clock } from "@naru/runtime";
 
+/** A turn whose writes took this long has probably waited for the file system's write-back. */
+const STALL_MS = 100;
+/** Write-back of several gigabytes takes a while, and blocks writes repeatedly. */
+const AFTER_STALL_MS = 60_000;
+
 /** A log with bytes to be written at the end of the turn. */
 export interface StagedLog {
-  /** Writes the staged bytes. Never throws: `settle` reports a failure. */
-  writeStaged(): void;
+  /** Writes the staged bytes, or starts to. Never throws: `settle` reports a failure. */
+  write(): void;
   /** Calls the callbacks of the appends with their outcomes. */
   settle(): void;
 }
@@ -15,12 +20,22 @@ export interface StagedLog {
  */
 export class WriteTurn {
   readonly #clock: Clock;
+  readonly #backgroundBytesMin: number;
+  #stalledAtMs = -Infinity;
+  #isAfterStall = false;
   #logs: StagedLog[] = [];
   #callbacks: (() => void)[] = [];
   #isScheduled = false;
 
-  constructor(clock: Clock) {
+  /** `backgroundBytesMin` is `naru.background.write.min.bytes`. Without it, all writes block. */
+  constructor(clock: Clock, { backgroundBytesMin = Infinity } = {}) {
     this.#clock = clock;
+    this.#backgroundBytesMin = backgroundBytesMin;
+  }
+
+  /** A write of at least this size runs off the event loop. After a stall, every write does. */
+  get backgroundBytesMin(): number {
+    return this.#isAfterStall ? 0 : this.#backgroundBytesMin;
   }
 
   /** Called once for a log until it has been settled. */
@@ -48,8 +63,17 @@ export class WriteTurn {
     this.#logs = [];
     this.#callbacks = [];
     this.#isScheduled = false;
-    for (const log of logs) log.writeStaged();
+    if (logs.length > 0) this.#write(logs);
     for (const log of logs) log.settle();
     for (const callback of callbacks) callback();
+  }
+
+  #write(logs: readonly StagedLog[]): void {
+    const startMs = this.#clock.monotonicMs();
+    for (const log of logs) log.write();
+    const endMs = this.#clock.monotonicMs();
+    if (endMs - startMs >= STALL_MS && this.#backgroundBytesMin < Infinity)
+      this.#stalledAtMs = endMs;
+    this.#isAfterStall = endMs - this.#stalledAtMs < AFTER_STALL_MS;
   }
 }

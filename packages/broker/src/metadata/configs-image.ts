@@ -3,8 +3,8 @@
  * and adds the defaults. Values that Naru does not know or serve stay here as they are.
  */
 import type { ConfigRecord } from "@naru/protocol/messages/config-record";
-import type { KeptRecords } from "./kept-records.ts";
-import { tagsOf } from "./kept-records.ts";
+import type { UnsupportedRecords } from "./unsupported-records.ts";
+import { tagsOf } from "./unsupported-records.ts";
 import type { MetadataRecordDraft } from "./metadata-record.ts";
 import { draftRecord } from "./metadata-record.ts";
 import { SortedMap } from "./sorted-map.ts";
@@ -71,7 +71,7 @@ export function replayConfig(configs: ConfigsImage, record: ConfigRecord): Confi
 
 export function* configRecords(
   configs: ConfigsImage,
-  kept: KeptRecords,
+  kept: UnsupportedRecords,
 ): Generator<MetadataRecordDraft> {
   for (const resource of configs.resources()) {
     for (const [name, value] of configs.of(resource.type, resource.name)) {

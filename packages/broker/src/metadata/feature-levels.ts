@@ -71,7 +71,10 @@ export const kafkaFeatures: ReadonlySet<string> = new Set([
   TRANSACTION_VERSION,
 ]);
 
-/** Kafka's name of a metadata.version, such as "4.0-IV3"; the bare number of one we do not know. */
+/**
+ * Returns Kafka's name for a metadata.version level, such as "4.0-IV3", or the number if the level
+ * is unknown.
+ */
 export function metadataVersionName(level: number): string {
   return (metadataVersions as Record<number, string>)[level] ?? String(level);
 }

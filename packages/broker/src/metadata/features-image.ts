@@ -5,8 +5,8 @@ import {
   TRANSACTION_VERSION,
 } from "./feature-levels.ts";
 import type { FeatureLevelRecord } from "@naru/protocol/messages/feature-level-record";
-import type { KeptRecords } from "./kept-records.ts";
-import { tagsOf } from "./kept-records.ts";
+import type { UnsupportedRecords } from "./unsupported-records.ts";
+import { tagsOf } from "./unsupported-records.ts";
 import type { MetadataRecordDraft } from "./metadata-record.ts";
 import { draftRecord } from "./metadata-record.ts";
 import { SortedMap } from "./sorted-map.ts";
@@ -36,7 +36,7 @@ export function replayFeatureLevel(
  */
 export function* featureRecords(
   features: FeaturesImage,
-  kept: KeptRecords,
+  kept: UnsupportedRecords,
 ): Generator<MetadataRecordDraft> {
   const record = (name: string, featureLevel: number): MetadataRecordDraft => {
     const unknownTaggedFields = tagsOf(kept, { of: "feature", name });

@@ -1,7 +1,7 @@
 import { brokerRecords } from "./brokers-image.ts";
 import { configRecords } from "./configs-image.ts";
 import { featureRecords } from "./features-image.ts";
-import { tagsOf } from "./kept-records.ts";
+import { tagsOf } from "./unsupported-records.ts";
 import type { MetadataImage } from "./metadata-image.ts";
 import type { MetadataRecordDraft } from "./metadata-record.ts";
 import { draftRecord } from "./metadata-record.ts";

@@ -5,8 +5,8 @@ import { ClientQuotasImage } from "./client-quotas-image.ts";
 import { ConfigsImage } from "./configs-image.ts";
 import type { FeaturesImage } from "./features-image.ts";
 import { noFeatures } from "./features-image.ts";
-import type { KeptRecords } from "./kept-records.ts";
-import { nothingKept } from "./kept-records.ts";
+import type { UnsupportedRecords } from "./unsupported-records.ts";
+import { noUnsupportedRecords } from "./unsupported-records.ts";
 import { ScramCredentialsImage } from "./scram-credentials-image.ts";
 import { TopicsImage } from "./topics-image.ts";
 
@@ -28,7 +28,7 @@ export interface MetadataImage {
   readonly scramCredentials: ScramCredentialsImage;
   /** The first producer id that no broker has been given. */
   readonly nextProducerId: number;
-  readonly kept: KeptRecords;
+  readonly kept: UnsupportedRecords;
 }
 
 export const emptyImage: MetadataImage = {
@@ -42,5 +42,5 @@ export const emptyImage: MetadataImage = {
   clientQuotas: ClientQuotasImage.none,
   scramCredentials: ScramCredentialsImage.none,
   nextProducerId: 0,
-  kept: nothingKept,
+  kept: noUnsupportedRecords,
 };

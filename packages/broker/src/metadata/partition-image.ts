@@ -14,6 +14,9 @@ export const NO_LEADER_CHANGE = -2;
 /** The directory of replicas in old logs, which have no directory ids: "migrating". */
 const DIRECTORY_NOT_KNOWN = ZERO_UUID;
 
+/** Kafka's directory id for a replica that is offline (KIP-858). No controller elects it. */
+export const LOST_DIRECTORY = "AAAAAAAAAAAAAAAAAAAAAg";
+
 export type LeaderRecoveryState = "RECOVERED" | "RECOVERING";
 
 /** The metadata of one partition. */
@@ -35,6 +38,11 @@ export interface PartitionImage {
   /** The last leader, while there is none. */
   readonly lastKnownElr: readonly number[];
   readonly unknownTags: readonly UnknownTaggedField[];
+}
+
+/** Returns the replicas that their brokers have taken offline. */
+export function lostReplicas({ replicas, directories }: PartitionImage): number[] {
+  return replicas.filter((_, index) => directories[index] === LOST_DIRECTORY);
 }
 
 export function partitionImageOf(record: PartitionRecord): PartitionImage {

@@ -13,7 +13,7 @@ import {
 } from "./brokers-image.ts";
 import { configResourceTypes, replayConfig } from "./configs-image.ts";
 import { replayFeatureLevel } from "./features-image.ts";
-import * as kept from "./kept-records.ts";
+import * as kept from "./unsupported-records.ts";
 import type { MetadataImage } from "./metadata-image.ts";
 import type { MetadataRecord, MetadataRecordOf, MetadataRecordType } from "./metadata-record.ts";
 import type { PartitionImage } from "./partition-image.ts";

@@ -3,56 +3,53 @@ import type { MetadataRecord, MetadataRecordOf } from "./metadata-record.ts";
 import { SortedMap } from "./sorted-map.ts";
 
 /**
- * Records that Naru does not serve yet: the newest one of each kind and key, as it was read.
- * Snapshots contain them unchanged, so that nothing is lost when Apache Kafka opens the folder
- * again.
+ * Metadata records that Naru does not support yet: the latest of each type and key. Snapshots
+ * include them unchanged, so that nothing is lost when Apache Kafka reopens the directory.
  */
-export interface KeptRecords {
+export interface UnsupportedRecords {
   readonly controllers: SortedMap<number, MetadataRecord>;
   readonly delegationTokens: SortedMap<string, MetadataRecord>;
-  /**
-   * Tagged fields that a newer Kafka put into records which the image takes apart; see `TagOwner`.
-   */
+  /** Tagged fields that a newer Kafka added to supported records. See `TagOwner`. */
   readonly unknownTags: SortedMap<string, readonly UnknownTaggedField[]>;
 }
 
 /**
- * Whose unknown tagged fields: a configuration value's, a feature's, or those of the producer ids.
- * (Brokers, topics and partitions hold theirs themselves. Those of change records are not kept: the
- * snapshot has no change records, and a tag means another field in the record that it does have.)
+ * The owner of unknown tagged fields: a configuration value, a feature or the producer ids.
+ * Brokers, topics and partitions store their own. Tags of change records are dropped, because a
+ * snapshot has no change records and the same tag means a different field in the full record.
  */
 export type TagOwner =
   | { readonly of: "config"; readonly type: number; readonly name: string; readonly key: string }
   | { readonly of: "feature"; readonly name: string }
   | { readonly of: "producer ids" };
 
-export const nothingKept: KeptRecords = {
+export const noUnsupportedRecords: UnsupportedRecords = {
   controllers: SortedMap.empty(),
   delegationTokens: SortedMap.empty(),
   unknownTags: SortedMap.empty(),
 };
 
-/** Keeps the unknown tagged fields of the newest record. Usually there are none. */
+/** Stores the unknown tagged fields of the latest record. Usually there are none. */
 export function keepTags(
-  kept: KeptRecords,
+  kept: UnsupportedRecords,
   owner: TagOwner,
   tags: readonly UnknownTaggedField[],
-): KeptRecords {
+): UnsupportedRecords {
   const id = tagOwnerId(owner);
   if (tags.length > 0) return { ...kept, unknownTags: kept.unknownTags.set(id, tags) };
   if (kept.unknownTags.get(id) === undefined) return kept;
   return { ...kept, unknownTags: kept.unknownTags.delete(id) };
 }
 
-export function tagsOf(kept: KeptRecords, owner: TagOwner): readonly UnknownTaggedField[] {
+export function tagsOf(kept: UnsupportedRecords, owner: TagOwner): readonly UnknownTaggedField[] {
   return kept.unknownTags.size === 0 ? [] : (kept.unknownTags.get(tagOwnerId(owner)) ?? []);
 }
 
-/** Drops the fields of all values of a resource that was removed. */
+/** Drops the tagged fields of all configuration values of a removed resource. */
 export function forgetConfigTags(
-  kept: KeptRecords,
+  kept: UnsupportedRecords,
   resource: { readonly type: number; readonly name: string },
-): KeptRecords {
+): UnsupportedRecords {
   const prefix = configTagPrefix(resource);
   let { unknownTags } = kept;
   for (const id of kept.unknownTags.keys()) {
@@ -66,26 +63,29 @@ function tagOwnerId(owner: TagOwner): string {
   return owner.of === "feature" ? `feature ${owner.name}` : owner.of;
 }
 
-/** A zero byte ends the name: no name of a resource has one. */
+/** A zero byte terminates the name, since no resource name contains one. */
 function configTagPrefix({ type, name }: { type: number; name: string }): string {
   return `config ${type} ${name}\0`;
 }
 
 export function keepController(
-  kept: KeptRecords,
+  kept: UnsupportedRecords,
   record: MetadataRecordOf<"RegisterControllerRecord">,
-): KeptRecords {
+): UnsupportedRecords {
   return { ...kept, controllers: kept.controllers.set(record.record.controllerId, record) };
 }
 
 export function keepDelegationToken(
-  kept: KeptRecords,
+  kept: UnsupportedRecords,
   record: MetadataRecordOf<"DelegationTokenRecord">,
-): KeptRecords {
+): UnsupportedRecords {
   const delegationTokens = kept.delegationTokens.set(record.record.tokenId, record);
   return { ...kept, delegationTokens };
 }
 
-export function forgetDelegationToken(kept: KeptRecords, tokenId: string): KeptRecords {
+export function forgetDelegationToken(
+  kept: UnsupportedRecords,
+  tokenId: string,
+): UnsupportedRecords {
   return { ...kept, delegationTokens: kept.delegationTokens.delete(tokenId) };
 }

@@ -2,8 +2,8 @@ import type { ErrorName, Reader, Writer } from "@naru/protocol";
 import type { Caller } from "../security/access.ts";
 import type { Guard } from "../security/guard.ts";
 import type { Need } from "../security/needs.ts";
-import type { LaterResponse } from "./later-response.ts";
-import type { Login } from "./login.ts";
+import type { DeferredResponse } from "./deferred-response.ts";
+import type { SaslAuthenticator } from "./sasl-authenticator.ts";
 
 /**
  * One API of the broker: its key, the versions it serves, and how a request becomes a response.
@@ -54,7 +54,7 @@ export type EventualResponse<Response> =
   | Response
   | undefined
   | Promise<Response | undefined>
-  | LaterResponse<Response>;
+  | DeferredResponse<Response>;
 
 /** An API of any request and response, as tables hold it. */
 // oxlint-disable-next-line typescript/no-explicit-any -- argument and result: only any fits.
@@ -73,7 +73,7 @@ export interface RequestContext extends Caller {
   readonly principal: string;
   readonly guard: Guard;
   /** undefined on a PLAINTEXT listener. */
-  readonly login?: Login | undefined;
+  readonly login?: SaslAuthenticator | undefined;
   /** The size of the request on the wire. */
   readonly sizeBytes: number;
   /** Set by a handler whose client is over a quota: the connection is not read for so long. */

@@ -6,20 +6,20 @@ import { noAccess, type Access } from "../security/access.ts";
 import { ANONYMOUS, type Guard } from "../security/guard.ts";
 import type { ClientSoftware } from "./api.ts";
 import type { Admission } from "./connection-rates.ts";
-import { refuseFrameSize } from "./frame-refusal.ts";
+import { frameSizeError } from "./frame-size-check.ts";
 import type { ListenerSecurity } from "./listener-security.ts";
-import type { LoginMemory } from "./login-memory.ts";
-import { Login, type LoginOwner } from "./login.ts";
+import type { UnauthenticatedMemory } from "./unauthenticated-memory.ts";
+import { SaslAuthenticator, type AuthenticatorOwner } from "./sasl-authenticator.ts";
 import { ResponseQueue } from "./response-queue.ts";
 import type { ResponseWriter } from "./response-writer.ts";
 import { FrameAssembler, type FrameSink } from "./frame-assembler.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 import { Outbox } from "./outbox.ts";
-import { ReadingTime } from "./reading-time.ts";
+import { ReadTimeouts } from "./read-timeouts.ts";
 import type { Requester, RequestDispatch } from "./request-dispatch.ts";
 import { READ_BYTES, type MemoryOwner, type RequestMemory } from "./request-memory.ts";
-import { ServedRequest, type RequestHead } from "./served-request.ts";
-import { REQUEST_BYTES, type TurnBudget, type TurnWaiter } from "./turn-budget.ts";
+import { InFlightRequest, type RequestHead } from "./in-flight-request.ts";
+import { REQUEST_BYTES, type EventLoopBudget, type BudgetWaiter } from "./event-loop-budget.ts";
 
 /** Frames that wait for a later turn are copied. Beyond so many bytes they are served at once. */
 const WAITING_BYTES_MAX = 8_388_608;
@@ -47,9 +47,9 @@ export interface SharedByConnections {
   readonly dispatch: RequestDispatch;
   readonly guard: Guard;
   readonly memory: RequestMemory;
-  readonly loginMemory: LoginMemory;
+  readonly loginMemory: UnauthenticatedMemory;
   readonly writer: ResponseWriter;
-  readonly budget: TurnBudget;
+  readonly budget: EventLoopBudget;
   limits: NetworkLimits;
   /** A line for the operator: a client's connection was ended because of what it sent. */
   warn(message: string): void;
@@ -70,20 +70,20 @@ export interface SharedByConnections {
  * keep a turn of the event loop short, and for good once the connection is ending.
  */
 export class ClientConnection
-  implements Receiver, FrameSink, Requester, MemoryOwner, LoginOwner, TurnWaiter
+  implements Receiver, FrameSink, Requester, MemoryOwner, AuthenticatorOwner, BudgetWaiter
 {
   readonly clientHost: string;
   readonly listenerName: string;
   readonly connectionId: string;
   readonly guard: Guard;
-  readonly login: Login | undefined;
+  readonly login: SaslAuthenticator | undefined;
   readonly clientSoftware: ClientSoftware = { name: "unknown", version: "unknown" };
   readonly #shared: SharedByConnections;
   readonly #connection: Connection;
   readonly #frames: FrameAssembler;
   readonly #responses = new ResponseQueue();
   readonly #outbox: Outbox;
-  readonly #time: ReadingTime;
+  readonly #time: ReadTimeouts;
   readonly #anonymousAccess: Access;
   /** Set while the connection takes no request: until its turn, or the end of a throttle. */
   #rest: { readonly timer: Timer; readonly untilMs: number } | undefined;
@@ -107,9 +107,9 @@ export class ClientConnection
     this.connectionId = name.connectionId;
     this.#frames = new FrameAssembler(shared.memory, this);
     this.#outbox = new Outbox(connection, shared.writer);
-    this.#time = new ReadingTime(shared.clock.monotonicMs());
+    this.#time = new ReadTimeouts(shared.clock.monotonicMs());
     this.guard = shared.guard;
-    this.login = name.security && new Login(this, name.security, shared.clock);
+    this.login = name.security && new SaslAuthenticator(this, name.security, shared.clock);
     this.#anonymousAccess =
       this.login === undefined ? this.guard.accessOf(ANONYMOUS, this.clientHost) : noAccess;
   }
@@ -161,7 +161,7 @@ export class ClientConnection
 
   frameRefusal(size: number): string | undefined {
     if (this.login?.access === noAccess) return this.login.frameRefusal(size);
-    return refuseFrameSize(size, this.#shared.limits.requestMaxBytes);
+    return frameSizeError(size, this.#shared.limits.requestMaxBytes);
   }
 
   isOver(): boolean {
@@ -194,12 +194,12 @@ export class ClientConnection
 
   // The requests (Requester).
 
-  begin(request: ServedRequest): void {
+  begin(request: InFlightRequest): void {
     request.hasBegun = true;
     this.#responses.begin(request);
   }
 
-  respond(request: ServedRequest, write: ((writer: Writer) => void) | undefined): void {
+  respond(request: InFlightRequest, write: ((writer: Writer) => void) | undefined): void {
     if (this.#state === "over") {
       request.abandon();
       return;
@@ -284,7 +284,7 @@ export class ClientConnection
     if (finding === "frame") {
       const received = this.#frames.leftOverBytes;
       this.refused(
-        `has sent ${received} bytes of a frame and no 64 KiB more of it within ` +
+        `sent ${received} bytes of a frame, then less than 64 KiB within ` +
           `${limits.frameTimeoutMs} ms (naru.frame.timeout.ms)`,
       );
     } else if (finding === "idle" && this.#responses.count === 0) {
@@ -333,8 +333,8 @@ export class ClientConnection
   }
 
   /** A SASL message without a request around it. A failure has no response: the connection ends. */
-  #takeBareMessage(login: Login, message: Uint8Array): void {
-    const request = new ServedRequest(this, bareMessageHead);
+  #takeBareMessage(login: SaslAuthenticator, message: Uint8Array): void {
+    const request = new InFlightRequest(this, bareMessageHead);
     this.begin(request);
     login.authenticate(message).then(
       (reply) =>
@@ -408,7 +408,7 @@ export class ClientConnection
     return this.#outbox.unsentBytes > this.#shared.limits.responseBacklogBytes;
   }
 
-  #write(request: ServedRequest, write: ((writer: Writer) => void) | undefined): void {
+  #write(request: InFlightRequest, write: ((writer: Writer) => void) | undefined): void {
     if (this.#state === "over") {
       request.abandon();
       return;

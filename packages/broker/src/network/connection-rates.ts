@@ -45,7 +45,7 @@ export class ConnectionRates {
     if (delayMs <= WAIT_MS_MAX) return { delayMs };
     return {
       delayMs: 0,
-      refusal: "comes when too many wait for their turn (max.connection.creation.rate)",
+      refusal: "arrived while too many connections were queued (max.connection.creation.rate)",
     };
   }
 
@@ -62,7 +62,7 @@ export class ConnectionRates {
     rate.record(-1, nowMs);
     return {
       delayMs,
-      refusal: `is over its address's quota of ${perSecond} a second (connection_creation_rate)`,
+      refusal: `exceeded its address's quota of ${perSecond} connections per second (connection_creation_rate)`,
     };
   }
 

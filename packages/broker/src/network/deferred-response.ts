@@ -1,17 +1,17 @@
 /**
- * A response that comes later. Unlike a promise it calls its listener at once, so that a batch can
- * be written, acknowledged and answered within one turn of the event loop. It can also be awaited.
+ * A deferred response. Unlike a promise it calls its listener synchronously, so that a batch can be
+ * written and acknowledged within one event-loop iteration. It can also be awaited.
  */
-export class LaterResponse<Response> implements PromiseLike<Response | undefined> {
+export class DeferredResponse<Response> implements PromiseLike<Response | undefined> {
   #outcome: Outcome<Response> | undefined;
   /**
-   * Kept as they come. V8 puts a function that is written as `this.x = () => …` among the old
-   * objects, where it holds its whole request until the next full garbage collection.
+   * The callbacks are stored unwrapped. V8 allocates a function written as `this.x = () => …` in
+   * the old generation, where it would retain its request until the next full garbage collection.
    */
   #onResponse: ((response: Response | undefined) => void) | undefined;
   #onFailure: ((error: unknown) => void) | undefined;
 
-  /** The response; undefined when none is sent. What comes after the first outcome is dropped. */
+  /** Sets the response, or undefined to send none. Only the first outcome counts. */
   resolve(response: Response | undefined): void {
     this.#settle({ isFailure: false, response });
   }
@@ -21,7 +21,7 @@ export class LaterResponse<Response> implements PromiseLike<Response | undefined
     this.#settle({ isFailure: true, error });
   }
 
-  /** Calls one of the two back, once: now, when the outcome is there. It has one listener. */
+  /** Registers the only listener. It is called once, immediately if the outcome is known. */
   whenSettled(
     onResponse: (response: Response | undefined) => void,
     onFailure: (error: unknown) => void,

@@ -16,7 +16,10 @@ test("connections leave two thirds of the descriptors to files, and 1,024 at mos
     const refusal = (connectionCount: number): string | undefined =>
       budget.refusal({ descriptor: connectionCount, connectionCount });
     assert.equal(refusal(connectionsMax - 1), undefined);
-    assert.match(refusal(connectionsMax) ?? "", new RegExp(`of the ${descriptorsMax} files`));
+    assert.match(
+      refusal(connectionsMax) ?? "",
+      new RegExp(`the process's ${descriptorsMax} file descriptors`),
+    );
   }
   const unknown = new DescriptorBudget(Number.POSITIVE_INFINITY);
   assert.equal(unknown.refusal({ descriptor: -1, connectionCount: 1e6 }), undefined);
@@ -39,7 +42,10 @@ test("without a free descriptor the connection that was idle longest is closed f
   const early = await connect();
   await sim.clock.advance(2_000);
   assert.equal(early.isClosed, true);
-  assert.match(lines.join("\n"), /is refused: 3 connections are open, and of the 9 files/);
+  assert.match(
+    lines.join("\n"),
+    /is refused: 3 connections are open, and the rest of the process's 9 file/,
+  );
   assert.deepEqual(clients.map(isClosed), [false, false, false], "nobody was idle long enough");
 
   await connect();

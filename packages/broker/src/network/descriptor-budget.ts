@@ -26,9 +26,9 @@ export class DescriptorBudget {
     const isNearEnd = options.descriptor >= this.#max - this.#keptForFiles / 4;
     if (!isFull && !isNearEnd) return undefined;
     return (
-      `${options.connectionCount} connections are open, and of the ${this.#max} files and ` +
-      `connections that the process may open the others are kept for the logs. Raise the limit ` +
-      `of open files (ulimit -n)`
+      `${options.connectionCount} connections are open, and the rest of the process's ` +
+      `${this.#max} file descriptors are reserved for logs. Raise the open file limit ` +
+      "(ulimit -n)"
     );
   }
 }

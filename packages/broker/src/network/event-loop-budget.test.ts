@@ -3,13 +3,13 @@ import { test } from "node:test";
 
 import { SimulatedClock } from "@naru/runtime/simulated";
 
-import { TurnBudget } from "./turn-budget.ts";
+import { EventLoopBudget } from "./event-loop-budget.ts";
 
 const MIB = 1_048_576;
 
 test("the budget is spent after 2 MiB, and new in the next turn", async () => {
   const clock = new SimulatedClock();
-  const budget = new TurnBudget(clock);
+  const budget = new EventLoopBudget(clock);
   budget.spend(2 * MIB - 1);
   assert.equal(budget.isSpent, false);
   budget.spend(1);
@@ -20,7 +20,7 @@ test("the budget is spent after 2 MiB, and new in the next turn", async () => {
 
 test("waiting connections go on in their order, a few in each turn, and nobody overtakes them", async () => {
   const clock = new SimulatedClock();
-  const budget = new TurnBudget(clock);
+  const budget = new EventLoopBudget(clock);
   const seen: string[] = [];
   budget.spend(2 * MIB);
   for (const name of ["a", "b", "c", "d", "e"]) {
@@ -34,5 +34,14 @@ test("waiting connections go on in their order, a few in each turn, and nobody o
   }
   await clock.settle();
   assert.deepEqual(seen, ["a", "b", "spent: true", "c", "d", "spent: true", "e"]);
+  assert.equal(budget.isSpent, false);
+});
+
+test("waiting connections are served with a clock that has no atEndOfNextTurn", async () => {
+  const clock = new SimulatedClock();
+  Object.assign(clock, { atEndOfNextTurn: undefined });
+  const budget = new EventLoopBudget(clock);
+  budget.spend(2 * MIB);
+  await clock.run(new Promise<void>((resolve) => budget.wait({ turnCame: resolve })));
   assert.equal(budget.isSpent, false);
 });

@@ -4,12 +4,12 @@ import { test } from "node:test";
 import fc from "fast-check";
 
 import { FrameAssembler, type FrameSink } from "./frame-assembler.ts";
-import { refuseFrameSize } from "./frame-refusal.ts";
+import { frameSizeError } from "./frame-size-check.ts";
 import { RequestMemory } from "./request-memory.ts";
 
 class Collector implements FrameSink {
   requestMaxBytes = 104_857_600;
-  readonly frameRefusal = (size: number) => refuseFrameSize(size, this.requestMaxBytes);
+  readonly frameRefusal = (size: number) => frameSizeError(size, this.requestMaxBytes);
   readonly frames: string[] = [];
   reason: string | undefined;
   mayTake = true;

@@ -1,11 +1,11 @@
-/** Apache Kafka's shortest request header: key, version, correlation id. */
+/** The size of Apache Kafka's shortest request header: API key, version and correlation id. */
 export const SHORTEST_FRAME_BYTES = 8;
 
 /**
- * Why a frame of this size is refused, for the log; undefined when it is accepted. The size is the
- * first four bytes of a frame, which show when a client speaks another protocol.
+ * Returns the reason to reject a frame of this size, or undefined to accept it. The size is the
+ * first four bytes of a frame, so it also reveals clients that use another protocol.
  */
-export function refuseFrameSize(
+export function frameSizeError(
   size: number,
   requestMaxBytes: number,
   key = "socket.request.max.bytes",
@@ -29,8 +29,8 @@ const openings: readonly [prefix: string, meaning: string][] = [
   ["DELE", "an HTTP request"],
   ["PRI ", "an HTTP/2 request"],
   ["SSH-", "an SSH client"],
-  ["PROX", "a PROXY protocol header, which this listener does not read"],
-  ["\r\n\r\n", "a PROXY protocol header, which this listener does not read"],
+  ["PROX", "a PROXY protocol header, which this listener does not support"],
+  ["\r\n\r\n", "a PROXY protocol header, which this listener does not support"],
 ];
 
 function looksLike(size: number): string {

@@ -28,7 +28,7 @@ export class HostNames {
       this.#addresses.set(name, found.map(javaAddress));
       if (found.length === 0)
         this.#logger.warn(
-          `Host ${name} has no address, so its limit on connections has no effect.`,
+          `Host ${name} could not be resolved, so its connection limit has no effect.`,
         );
     }
   }

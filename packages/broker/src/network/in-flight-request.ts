@@ -1,9 +1,9 @@
 import type { Access } from "../security/access.ts";
 import type { Guard } from "../security/guard.ts";
 import type { ClientSoftware, RequestContext } from "./api.ts";
-import type { Login } from "./login.ts";
+import type { SaslAuthenticator } from "./sasl-authenticator.ts";
 
-/** The part of a connection that its requests know. */
+/** The part of a connection that its requests can access. */
 export interface RequestOrigin {
   readonly clientHost: string;
   readonly listenerName: string;
@@ -11,7 +11,7 @@ export interface RequestOrigin {
   readonly principal: string;
   readonly access: Access;
   readonly guard: Guard;
-  readonly login?: Login | undefined;
+  readonly login?: SaslAuthenticator | undefined;
   readonly clientSoftware: ClientSoftware;
   closeConnection(reason: string): void;
 }
@@ -23,12 +23,12 @@ export interface RequestHead {
   readonly correlationId: number;
   readonly clientId: string | null;
   readonly receivedMs: number;
-  /** Whether later pipelined requests may begin before this one is answered. */
+  /** Whether later pipelined requests may start before this one has a response. */
   readonly pipelined: boolean;
 }
 
-/** One request between its decoding and the moment its response has been sent. */
-export class ServedRequest implements RequestContext {
+/** A request, from its decoding until its response has been sent. */
+export class InFlightRequest implements RequestContext {
   readonly apiName: string;
   readonly apiVersion: number;
   readonly sizeBytes: number;
@@ -41,9 +41,9 @@ export class ServedRequest implements RequestContext {
   #sent: (() => void)[] | undefined;
   #closed: (() => void)[] | undefined;
   #isAbandoned = false;
-  /** Whether the request is in the response queue, because it was not answered at once. */
+  /** Whether the request is in the response queue because it did not complete synchronously. */
   hasBegun = false;
-  /** Writes the response. Set when it is ready, and waits for its turn. */
+  /** Writes the response. Set while a ready response waits for earlier ones. */
   write: (() => void) | undefined;
 
   constructor(origin: RequestOrigin, head: RequestHead) {
@@ -81,7 +81,7 @@ export class ServedRequest implements RequestContext {
     return this.#origin.guard;
   }
 
-  get login(): Login | undefined {
+  get login(): SaslAuthenticator | undefined {
     return this.#origin.login;
   }
 
@@ -107,17 +107,14 @@ export class ServedRequest implements RequestContext {
     this.#origin.closeConnection(reason);
   }
 
-  /** Takes the `onSent` callbacks, to be called when the response was sent. */
+  /** Removes and returns the `onSent` callbacks. */
   takeSentCallbacks(): readonly (() => void)[] {
     const callbacks = this.#sent ?? NONE;
     this.#sent = undefined;
     return callbacks;
   }
 
-  /**
-   * Called when the connection ends before the response: runs the callbacks of `onSent` and
-   * `onClosed`.
-   */
+  /** Runs the `onSent` and `onClosed` callbacks when the connection closes before the response. */
   abandon(): void {
     this.#isAbandoned = true;
     const closed = this.#closed ?? NONE;

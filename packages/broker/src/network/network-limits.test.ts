@@ -77,7 +77,7 @@ test("half a frame is waited for as long as naru.frame.timeout.ms, and its memor
   assert.equal(server.stats.heldRequestBytes, 1_024);
   await sim.clock.advance(2_000);
   assert.equal(client.isClosed, true);
-  assert.match(lines.join("\n"), /9 bytes of a frame .* 30000 ms \(naru\.frame\.timeout\.ms\)/);
+  assert.match(lines.join("\n"), /9 bytes of a frame, .* 30000 ms \(naru\.frame\.timeout\.ms\)/);
   assert.equal(server.stats.heldRequestBytes, 0);
 });
 

@@ -6,7 +6,7 @@ import { SimulatedClock } from "@naru/runtime/simulated";
 
 import { ResponseWriter } from "./response-writer.ts";
 import { Outbox } from "./outbox.ts";
-import { ServedRequest, type RequestOrigin } from "./served-request.ts";
+import { InFlightRequest, type RequestOrigin } from "./in-flight-request.ts";
 
 function rig() {
   const clock = new SimulatedClock();
@@ -28,7 +28,7 @@ function rig() {
       clientId: null,
       receivedMs: 0,
     };
-    const request = new ServedRequest({} as RequestOrigin, { ...head, pipelined: false });
+    const request = new InFlightRequest({} as RequestOrigin, { ...head, pipelined: false });
     request.onSent(() => events.push(name));
     outbox.add(request, (writer) => writer.int32(7));
   };

@@ -1,7 +1,7 @@
 import type { Connection } from "@naru/runtime";
 
 import type { ResponseWriter } from "./response-writer.ts";
-import type { ServedRequest } from "./served-request.ts";
+import type { InFlightRequest } from "./in-flight-request.ts";
 
 /**
  * The responses of one connection that are not sent yet.
@@ -32,7 +32,7 @@ export class Outbox {
   }
 
   /** Writes one response and returns its length; throws what `write` throws. */
-  add(request: ServedRequest, write: Parameters<ResponseWriter["frame"]>[1]): number {
+  add(request: InFlightRequest, write: Parameters<ResponseWriter["frame"]>[1]): number {
     const bytes = this.#writer.frame(this, write);
     this.#turnBytes += bytes;
     for (const callback of request.takeSentCallbacks()) this.#turnCallbacks.push(callback);

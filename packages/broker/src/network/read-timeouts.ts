@@ -1,17 +1,15 @@
 import type { NetworkLimits } from "./network-limits.ts";
 
-/** The bytes that must arrive of an unfinished frame in each `naru.frame.timeout.ms`. */
+/** Minimum bytes of an incomplete frame that must arrive in each `naru.frame.timeout.ms`. */
 const PROGRESS_BYTES = 65_536;
 
 /**
- * How long a connection may be silent, and how long a frame may take (monotonic milliseconds).
- *
- * Slow connections and large frames are fine. A connection ends when an unfinished frame hardly
- * grows.
+ * Tracks the idle timeout and the frame timeout of a connection, in monotonic milliseconds. Slow
+ * connections and large frames are allowed. Only a frame that barely grows times out.
  */
-export class ReadingTime {
+export class ReadTimeouts {
   #activeMs: number;
-  /** When the frame that is unfinished last made progress; undefined when there is none. */
+  /** When the incomplete frame last made progress, or undefined if there is none. */
   #progressMs: number | undefined;
   #progressBytes = 0;
 
@@ -27,7 +25,7 @@ export class ReadingTime {
     this.#activeMs = nowMs;
   }
 
-  /** Bytes of an unfinished frame that are there; 0: there is none, or we do not read. */
+  /** Records the received bytes of an incomplete frame. 0 means no frame, or reading is paused. */
   frameHas(bytes: number, nowMs: number): void {
     this.#activeMs = nowMs;
     if (bytes === 0) {
@@ -42,7 +40,7 @@ export class ReadingTime {
     }
   }
 
-  /** Which of the two times is up. */
+  /** Returns which timeout has expired, if any. */
   check(nowMs: number, limits: NetworkLimits): "frame" | "idle" | undefined {
     if (this.#progressMs !== undefined && nowMs >= this.#progressMs + limits.frameTimeoutMs) {
       return "frame";
@@ -51,7 +49,7 @@ export class ReadingTime {
     return undefined;
   }
 
-  /** When `check` has to be asked next. */
+  /** Returns when `check` must be called next. */
   nextMs(limits: NetworkLimits): number {
     const idleMs =
       limits.idleMaxMs < 0 ? Number.POSITIVE_INFINITY : this.#activeMs + limits.idleMaxMs;

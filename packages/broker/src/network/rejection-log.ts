@@ -4,10 +4,10 @@ const WINDOW_MS = 10_000;
 const LINES_PER_WINDOW = 10;
 
 /**
- * Logs connections that were refused or closed, a few lines per window, so that a client in a loop
- * does not fill the disk.
+ * Logs rejected and closed connections with a rate limit, so that a client in a retry loop cannot
+ * fill the disk.
  */
-export class RefusalLog {
+export class RejectionLog {
   readonly #clock: Clock;
   readonly #logger: Logger;
   #windowEndsMs = 0;
@@ -33,7 +33,7 @@ export class RefusalLog {
   #openWindow(nowMs: number): void {
     if (this.#suppressed > 0) {
       this.#logger.warn(
-        `${this.#suppressed} more connections were refused or closed; their lines were left out.`,
+        `${this.#suppressed} more connections were refused or closed; their log messages were suppressed.`,
       );
     }
     this.#windowEndsMs = nowMs + WINDOW_MS;

@@ -4,11 +4,11 @@ import { AssertionError, type Clock, isAssertionError, type Logger } from "@naru
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { unmetNeed } from "../security/needs.ts";
 import type { AnyApi } from "./api.ts";
-import { LaterResponse } from "./later-response.ts";
+import { DeferredResponse } from "./deferred-response.ts";
 import { failureOf } from "./handler-failure.ts";
 import { headerVersions } from "./header-versions.ts";
 import { readClientId, readRequestStart, type RequestStart } from "./request-header.ts";
-import { ServedRequest, type RequestOrigin } from "./served-request.ts";
+import { InFlightRequest, type RequestOrigin } from "./in-flight-request.ts";
 
 /** Which APIs are served. */
 export interface RequestTable {
@@ -24,9 +24,9 @@ export interface Requester extends RequestOrigin {
   /**
    * Notes that the response to this request comes later. Responses to later requests wait for it.
    */
-  begin(request: ServedRequest): void;
+  begin(request: InFlightRequest): void;
   /** Writes the response, or queues it until its turn. undefined when the request has none. */
-  respond(request: ServedRequest, write: ((writer: Writer) => void) | undefined): void;
+  respond(request: InFlightRequest, write: ((writer: Writer) => void) | undefined): void;
 }
 
 export interface DispatchOptions {
@@ -59,7 +59,7 @@ export class RequestDispatch {
     if (requester.login?.admits(start, receivedMs) === false) return;
     const api = this.#options.table.find(start.apiKey);
     if (api === undefined) {
-      requester.refused(`sent a request with API key ${start.apiKey}, which is not served here`);
+      requester.refused(`sent a request with API key ${start.apiKey}, which is not supported`);
       return;
     }
     if (start.apiVersion < api.minVersion || start.apiVersion > api.maxVersion) {
@@ -74,10 +74,10 @@ export class RequestDispatch {
     } catch (error) {
       if (!isDecodeError(error)) throw error;
       const finding = error.message.replace(/\.$/, "");
-      requester.refused(`sent a request for ${api.name} that is not one: ${finding}`);
+      requester.refused(`sent a malformed ${api.name} request: ${finding}`);
       return;
     }
-    const request = new ServedRequest(requester, {
+    const request = new InFlightRequest(requester, {
       apiName: api.name,
       apiVersion: start.apiVersion,
       correlationId: start.correlationId,
@@ -94,14 +94,14 @@ export class RequestDispatch {
     if (response === undefined) {
       const served = `${api.minVersion} to ${api.maxVersion}`;
       requester.refused(
-        `sent a ${api.name} request of version ${start.apiVersion}, served are ${served}`,
+        `sent a ${api.name} request of version ${start.apiVersion}, but the supported versions are ${served}`,
       );
       return;
     }
     const atZero = { ...start, apiVersion: 0 };
     const receivedMs = this.#options.clock.monotonicMs();
     const head = { ...atZero, clientId: null, receivedMs, pipelined: false };
-    const request = new ServedRequest(requester, { ...head, apiName: api.name, sizeBytes: 0 });
+    const request = new InFlightRequest(requester, { ...head, apiName: api.name, sizeBytes: 0 });
     this.#respond({ api, start: atZero, body: undefined, request, requester }, response);
   }
 
@@ -120,7 +120,7 @@ export class RequestDispatch {
       // Pipelined requests must not get in before the response that tells of the throttle.
       requester.throttle?.(request.throttleMs);
     }
-    if (handled instanceof LaterResponse) {
+    if (handled instanceof DeferredResponse) {
       requester.begin(request);
       handled.whenSettled(
         (response: unknown) => this.#respond(call, response),
@@ -186,7 +186,8 @@ export class RequestDispatch {
 
   #failedWith({ api, body, requester }: Call, failure: ApiError): unknown {
     const response = api.failed?.(body, failure.error, failure.message);
-    if (response === undefined) requester.closeConnection(`${api.name} could not be answered`);
+    if (response === undefined)
+      requester.closeConnection(`no response could be sent for ${api.name}`);
     return response;
   }
 }
@@ -207,6 +208,6 @@ interface Call {
   readonly api: AnyApi;
   readonly start: RequestStart;
   readonly body: unknown;
-  readonly request: ServedRequest;
+  readonly request: InFlightRequest;
   readonly requester: Requester;
 }

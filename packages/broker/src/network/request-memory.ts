@@ -18,10 +18,10 @@ export interface MemoryOwner {
  * (`queued.max.request.bytes`). A frame that is whole when it arrives is handled where it lies and
  * needs none of it.
  *
- * Received bytes are always kept. Above the limit, connections are not read until there is room,
- * except for one, which may finish its frame: otherwise many unfinished large frames could wait for
- * each other for ever. So what is held is at most the limit, one frame, and one read for each
- * connection: 64 KiB, or 256 KiB for one that has logged in and sends much.
+ * Received bytes are always kept. Above the limit, the broker applies backpressure: it reads only
+ * from one connection, which may finish its frame. Otherwise, large incomplete frames could block
+ * each other forever. Memory use is therefore at most the limit, one frame, and one read for each
+ * connection: 64 KiB, or 256 KiB for a busy authenticated connection.
  */
 export class RequestMemory {
   limitBytes: number;

@@ -1,4 +1,4 @@
-import type { ServedRequest } from "./served-request.ts";
+import type { InFlightRequest } from "./in-flight-request.ts";
 
 /** Requests of one connection that may be under way at once. */
 export const PENDING_MAX = 1_000;
@@ -10,7 +10,7 @@ export const PENDING_MAX = 1_000;
  * response that is ready too early waits for its turn.
  */
 export class ResponseQueue {
-  readonly #pending: ServedRequest[] = [];
+  readonly #pending: InFlightRequest[] = [];
 
   get count(): number {
     return this.#pending.length;
@@ -22,7 +22,7 @@ export class ResponseQueue {
     return isPipelined && last.pipelined && this.#pending.length < PENDING_MAX;
   }
 
-  begin(request: ServedRequest): void {
+  begin(request: InFlightRequest): void {
     this.#pending.push(request);
   }
 
@@ -30,7 +30,7 @@ export class ResponseQueue {
    * Notes that a response is ready, and writes all responses whose turn it is. Returns whether
    * there were any.
    */
-  ready(request: ServedRequest, write: () => void): boolean {
+  ready(request: InFlightRequest, write: () => void): boolean {
     request.write = write;
     if (this.#pending[0] !== request) return false;
     while (this.#pending[0]?.write !== undefined) this.#pending.shift()!.write!();

@@ -1,5 +1,5 @@
 /**
- * Who is on a connection, as a state machine.
+ * The authentication state machine of a connection (Kafka's SaslServerAuthenticator).
  *
  *   new ── ApiVersions ──► greeted ── SaslHandshake ──► exchanging ── SaslAuthenticate ──► in
  *    │└──────────────── SaslHandshake ───────────────────►│  ▲                             │
@@ -8,7 +8,7 @@
  *
  * Invariants:
  *   only the state `in` admits requests other than those on the arrows
- *   `access` is `noAccess` until the first login, and the principal never changes after it
+ *   `access` is `noAccess` until the first authentication, and the principal never changes after it
  */
 import { apiByKey, apis, type ApiError, type ErrorName } from "@naru/protocol";
 import { messageOf, type Clock, type Connection, type Timer } from "@naru/runtime";
@@ -20,39 +20,39 @@ import {
   type SaslExchange,
   type SaslFailure,
 } from "../security/sasl/sasl-exchange.ts";
-import { refuseFrameSize, SHORTEST_FRAME_BYTES } from "./frame-refusal.ts";
+import { frameSizeError, SHORTEST_FRAME_BYTES } from "./frame-size-check.ts";
 import type { ListenerSecurity, LoginReport } from "./listener-security.ts";
 import type { RequestStart } from "./request-header.ts";
 
-/** The connection, as its login sees it. */
-export interface LoginOwner {
+/** The operations that the authenticator needs from its connection. */
+export interface AuthenticatorOwner {
   readonly clientHost: string;
   readonly listenerName: string;
   readonly guard: Guard;
-  /** Ends the connection once the response of this turn is sent. */
+  /** Closes the connection after the pending response is sent. */
   endAfterResponse(): void;
   destroy(): void;
   loggedIn(): void;
 }
 
-/** The answer to one SASL message. */
+/** The response to one SASL message. */
 export interface SaslReply extends ApiError {
   readonly bytes: Uint8Array;
-  /** 0 for a session without an end. */
+  /** The session lifetime, or 0 if the session does not expire. */
   readonly sessionMs: number;
 }
 
 const HANDSHAKE = apis.SaslHandshake.key;
 const AUTHENTICATE = apis.SaslAuthenticate.key;
-/** Kafka's shortest time between two re-authentications. */
+/** Kafka's minimum interval between two re-authentications. */
 const RENEWAL_INTERVAL_MS = 1_000;
 
-export class Login {
+export class SaslAuthenticator {
   principal = ANONYMOUS;
   access = noAccess;
-  /** After SaslHandshake 0 the messages of SASL come as frames without a request header. */
+  /** After SaslHandshake v0, SASL messages arrive as frames without a request header. */
   expectsBareMessage = false;
-  readonly #owner: LoginOwner;
+  readonly #owner: AuthenticatorOwner;
   readonly #security: ListenerSecurity;
   readonly #clock: Clock;
   #state: "new" | "greeted" | "exchanging" | "in" | "over" = "new";
@@ -64,7 +64,7 @@ export class Login {
   #renewedMs = Number.NEGATIVE_INFINITY;
   #hasReportedFailure = false;
 
-  constructor(owner: LoginOwner, security: ListenerSecurity, clock: Clock) {
+  constructor(owner: AuthenticatorOwner, security: ListenerSecurity, clock: Clock) {
     this.#owner = owner;
     this.#security = security;
     this.#clock = clock;
@@ -74,12 +74,12 @@ export class Login {
     return this.#state === "in";
   }
 
-  /** Whether the credential of this login was deleted. */
+  /** Whether the credential that authenticated this connection was deleted. */
   get isRevoked(): boolean {
     return this.#identity?.isRevoked?.() === true;
   }
 
-  /** Starts the time for the login, and resolves when TLS, if any, has succeeded or failed. */
+  /** Starts the authentication timeout. Resolves when the TLS handshake, if any, has ended. */
   async begin(connection: Connection): Promise<void> {
     const { tls, mechanisms } = this.#security;
     this.#armDeadline();
@@ -98,19 +98,19 @@ export class Login {
     }
   }
 
-  /** Called when the connection has ended. */
+  /** Called when the connection has closed. */
   close(): void {
     this.#state = "over";
     this.#deadline?.cancel();
   }
 
-  /** Why a frame of this size is refused before the login; undefined when it is accepted. */
+  /** Returns the reason to reject a frame of this size before authentication, if there is one. */
   frameRefusal(size: number): string | undefined {
     if (this.expectsBareMessage && size >= 0 && size < SHORTEST_FRAME_BYTES) return undefined;
-    return refuseFrameSize(size, this.#security.loginFrameMaxBytes, "sasl.server.max.receive.size");
+    return frameSizeError(size, this.#security.loginFrameMaxBytes, "sasl.server.max.receive.size");
   }
 
-  /** Whether a request may be decoded and served now. If not, the connection is closed. */
+  /** Returns whether a request is allowed in the current state. If not, closes the connection. */
   admits({ apiKey, apiVersion }: RequestStart, nowMs: number): boolean {
     if (this.#state === "in" && (nowMs < this.#sessionEndsMs || apiKey === HANDSHAKE)) return true;
     if (this.#isNext(apiKey)) {
@@ -125,7 +125,7 @@ export class Login {
     return false;
   }
 
-  /** SaslHandshake: chooses the mechanism of the first login, or begins a re-authentication. */
+  /** Handles SaslHandshake: selects the mechanism, or begins a re-authentication. */
   handshake(name: string, apiVersion: number): { error: ErrorName; mechanisms: string[] } {
     const offered = this.#security.mechanisms;
     if (offered === undefined || (this.isIn && !this.#beginsRenewal())) {
@@ -146,7 +146,7 @@ export class Login {
     return { error: "NONE", mechanisms };
   }
 
-  /** SaslAuthenticate: takes one message; undefined when no exchange is under way. */
+  /** Handles SaslAuthenticate. Returns undefined if no exchange is in progress. */
   async authenticate(message: Uint8Array): Promise<SaslReply | undefined> {
     const exchange = this.#exchange;
     if (exchange === undefined) return undefined;

@@ -14,7 +14,7 @@ import {
   startRig,
   type RawClient,
 } from "./network-rig.test.ts";
-import { LaterResponse } from "./later-response.ts";
+import { DeferredResponse } from "./deferred-response.ts";
 import { defaultNetworkLimits } from "./network-limits.ts";
 import { SocketServer } from "./socket-server.ts";
 
@@ -23,16 +23,16 @@ const API_VERSIONS = 18;
 const echo = echoApi(PLAIN, (text) => text);
 
 const refusals: readonly [what: string, bytes: Uint8Array, line: RegExp][] = [
-  ["an unknown API key", echoRequest(999, 1, ""), /API key 999, which is not served here/],
+  ["an unknown API key", echoRequest(999, 1, ""), /API key 999, which is not supported/],
   [
     "a version that is not served",
     requestFrame({ key: PLAIN, version: 9, correlationId: 1 }, () => {}),
-    /Echo3 request of version 9, served are 0 to 3/,
+    /Echo3 request of version 9, but the supported versions are 0 to 3/,
   ],
   [
     "a body that is cut short",
     requestFrame({ key: PLAIN, version: 0, correlationId: 1 }, (writer) => writer.int16(100)),
-    /request for Echo3 that is not one: .*text: found 0 bytes/,
+    /malformed Echo3 request: .*text: found 0 bytes/,
   ],
   [
     "a client id past the end",
@@ -154,7 +154,7 @@ test("a response that cannot be written closes its connection and no other", asy
 test("a broken invariant stops the broker, also from an asynchronous handler", async () => {
   const sim = (await startRig({ apis: [] })).sim;
   const bugs: string[] = [];
-  const later = new LaterResponse<string>();
+  const later = new DeferredResponse<string>();
   const server = await sim.run(
     SocketServer.listen({
       runtime: sim,

@@ -11,17 +11,17 @@ import type {
 import { openGuard, type Guard } from "../security/guard.ts";
 import { ConnectionRates } from "./connection-rates.ts";
 import type { ListenerSecurity } from "./listener-security.ts";
-import { LoginMemory } from "./login-memory.ts";
+import { UnauthenticatedMemory } from "./unauthenticated-memory.ts";
 import { ResponseWriter } from "./response-writer.ts";
 import { ClientConnection, type SharedByConnections } from "./client-connection.ts";
 import { ConnectionCounts } from "./connection-counts.ts";
 import { DescriptorBudget } from "./descriptor-budget.ts";
 import { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
-import { RefusalLog } from "./refusal-log.ts";
+import { RejectionLog } from "./rejection-log.ts";
 import { RequestDispatch, type RequestTable } from "./request-dispatch.ts";
 import { RequestMemory } from "./request-memory.ts";
-import { TurnBudget } from "./turn-budget.ts";
+import { EventLoopBudget } from "./event-loop-budget.ts";
 
 /** The shortest idle time. A pause between two requests is shorter. */
 const IDLE_BEFORE_GIVING_WAY_MS = 5_000;
@@ -68,7 +68,7 @@ export interface SocketServerStats {
 /** The listeners of a broker and their connections. */
 export class SocketServer {
   readonly #runtime: Runtime;
-  readonly #refusals: RefusalLog;
+  readonly #refusals: RejectionLog;
   readonly #hosts: HostNames;
   readonly #counts: ConnectionCounts;
   readonly #descriptors: DescriptorBudget;
@@ -104,7 +104,7 @@ export class SocketServer {
     if (options.isHeld === true) this.#held = [];
     this.#onEnded = options.onEnded && ((connectionId) => options.onEnded?.(connectionId));
     this.#runtime = runtime;
-    this.#refusals = new RefusalLog(runtime.clock, logger);
+    this.#refusals = new RejectionLog(runtime.clock, logger);
     this.#descriptors = new DescriptorBudget(runtime.network.descriptorsMax);
     this.#security = options.security;
     this.#security?.onChanged(() => {
@@ -117,7 +117,7 @@ export class SocketServer {
     this.#rates = new ConnectionRates(guard.quotas, this.#hosts);
     this.#shared = {
       guard,
-      loginMemory: new LoginMemory(),
+      loginMemory: new UnauthenticatedMemory(),
       clock: runtime.clock,
       dispatch: new RequestDispatch({
         clock: runtime.clock,
@@ -127,7 +127,7 @@ export class SocketServer {
       }),
       memory: new RequestMemory(limits.requestBytesInFlightMax),
       writer: new ResponseWriter(runtime.clock),
-      budget: new TurnBudget(runtime.clock),
+      budget: new EventLoopBudget(runtime.clock),
       limits,
       warn: (message) => this.#refusals.warn(message),
       lookAgainAt: (atMs) => this.#lookAt(atMs),
@@ -229,7 +229,7 @@ export class SocketServer {
   #closeRevoked(): void {
     for (const connection of this.#connections) {
       if (connection.login?.isRevoked === true)
-        connection.refused("has a credential that was deleted");
+        connection.refused("authenticated with a credential that has been deleted");
     }
   }
 

@@ -9,7 +9,7 @@ import type {
   ReadResult,
   WriteOutcome,
 } from "../log/log.ts";
-import type { PartitionImage } from "../metadata/partition-image.ts";
+import { lostReplicas, type PartitionImage } from "../metadata/partition-image.ts";
 import type { AppendRequest } from "./append-request.ts";
 import { InSyncReplicas, type FollowerFetch } from "./in-sync-replicas.ts";
 import { PendingAcks } from "./pending-acks.ts";
@@ -53,6 +53,8 @@ export class Partition {
   partitionEpoch = -1;
   isr: readonly number[] = [];
   replicas: readonly number[] = [];
+  /** Replicas that their brokers have taken offline. They do not join the ISR. */
+  lostReplicas: readonly number[] = [];
   /** What the leader knows of the followers. */
   readonly inSync: InSyncReplicas;
   /**
@@ -130,8 +132,9 @@ export class Partition {
     this.leaderId = image.leader;
     this.leaderEpoch = image.leaderEpoch;
     this.partitionEpoch = image.partitionEpoch;
-    this.isr = image.isr;
     this.replicas = image.replicas;
+    this.lostReplicas = lostReplicas(image);
+    this.#setIsr(image.isr);
     this.inSync.setMinInsync(minInsyncReplicas);
     this.inSync.setAdding(image);
     if (this.isLeader) {
@@ -146,6 +149,12 @@ export class Partition {
       this.#pending.failAll("NOT_LEADER_OR_FOLLOWER");
     }
     this.#notify();
+  }
+
+  /** A replica outside the ISR would keep deleted and aborted records if it missed their end. */
+  #setIsr(isr: readonly number[]): void {
+    this.isr = isr;
+    this.log.keepsTombstones = this.replicas.some((id) => !isr.includes(id));
   }
 
   setMinInsyncReplicas(count: number): void {
@@ -165,7 +174,7 @@ export class Partition {
     // The metadata may have been faster.
     if (change.partitionEpoch <= this.partitionEpoch) return;
     this.partitionEpoch = change.partitionEpoch;
-    this.isr = change.isr;
+    this.#setIsr(change.isr);
     this.inSync.take(this);
     this.#advance();
   }

@@ -26,6 +26,12 @@ export class Replicas {
     for (const partitions of this.#byName.values()) yield* partitions.values();
   }
 
+  /** Returns `<topic>-<partition>` of each replica that is not in its ISR. */
+  outOfSync(nodeId: number): string[] {
+    const behind = [...this.all()].filter(({ isr }) => !isr.includes(nodeId));
+    return behind.map(({ topic, index }) => `${topic}-${index}`);
+  }
+
   /** Called when the broker stops serving: fails everything that waits for a partition. */
   retireAll(): void {
     for (const partition of this.all()) partition.retire();

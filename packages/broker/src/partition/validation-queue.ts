@@ -42,7 +42,8 @@ export class ValidationQueue {
   delays(request: AppendRequest): boolean {
     const isAlone = this.#waiting.length === 0;
     if (!isAlone && this.#waitingBytes + request.bytes.length > WAITING_BYTES_MAX) {
-      const message = "Too many large batches wait to be opened or compressed. Send it again.";
+      const message =
+        "Too many large batches are queued for decompression or compression. Retry the request.";
       this.#refuse(request, { error: "REQUEST_TIMED_OUT", message });
       return true;
     }

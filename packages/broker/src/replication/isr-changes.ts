@@ -105,7 +105,8 @@ export class IsrChanges {
       own: identity(),
       broker: (id) => {
         const broker = image.get(id);
-        return broker && { epoch: broker.epoch, isActive: isActive(image, id) };
+        const isOnline = isActive(image, id) && !partition.lostReplicas.includes(id);
+        return broker && { epoch: broker.epoch, isActive: isOnline };
       },
     });
     if (wanted !== undefined) partition.inSync.asked(wanted);
@@ -142,7 +143,7 @@ export class IsrChanges {
       }
       return [];
     } catch (error) {
-      logger.debug(`The controller was not told who is in sync. ${messageOf(error)}`);
+      logger.debug(`Could not report the ISR change to the controller. ${messageOf(error)}`);
       if (!this.#isClosed) await clock.after(RETRY_MS);
       return asked;
     }

@@ -12,13 +12,11 @@ import {
   encodeFetchRequest,
   type FetchResponsePartitionData as PartitionAnswer,
 } from "@naru/protocol/messages/fetch";
-import {
-  decodeListOffsetsResponse,
-  encodeListOffsetsRequest,
-} from "@naru/protocol/messages/list-offsets";
 import { messageOf, type Logger, type Runtime, type Timer } from "@naru/runtime";
 import type { LeaderOffsets, Partition } from "../partition/partition.ts";
 import { afterFetch, afterOutOfRange } from "./follower-rules.ts";
+import type { FollowerTruncation } from "./follower-truncation.ts";
+import { EARLIEST, LATEST, listOffsetsCall } from "./log-ends.ts";
 import type { ThrottledFetches } from "./throttled-fetches.ts";
 
 // From version 15 on a follower names its broker epoch, by which a leader tells its lives apart.
@@ -27,19 +25,15 @@ const fetchCall = apiCall(
   encodeFetchRequest,
   decodeFetchResponse,
 );
-const listOffsetsCall = apiCall(
-  apis.ListOffsets,
-  encodeListOffsetsRequest,
-  decodeListOffsetsResponse,
-);
-const LATEST = -1;
-const EARLIEST = -2;
 /** How long a replica that its throttle holds back is left out of fetches. */
 const THROTTLED_MS = 50;
 /** The first rest of a partition after an error. It doubles, up to `replica.fetch.backoff.ms`. */
 const BACKOFF_MS_MIN = 2;
 /** How long a new partition waits for a Fetch that is under way without it. */
 const INTERRUPT_MS = 2;
+const LOGGED_FAILURES_MAX = 4;
+/** New metadata reaches every broker sooner. After this, the address may be wrong. */
+const DISAGREEMENT_MS_MAX = 30_000;
 
 /** Kafka's keys for followers. */
 export interface FetcherConfig {
@@ -61,10 +55,9 @@ export interface FetcherOptions {
   readonly leaderId: number;
   readonly config: () => FetcherConfig;
   readonly brokerEpoch: () => number;
-  /** Where the leader is reached now; undefined while it is not registered. */
-  readonly address: () => BrokerAddress | undefined;
-  /** A log was cut off: its recovery point must be on disk before the next append. */
-  readonly onTruncated: () => Promise<void>;
+  /** Where the leader is reached now; throws when there is no such address. */
+  readonly address: () => BrokerAddress;
+  readonly truncation: FollowerTruncation;
 }
 
 interface Followed {
@@ -73,6 +66,8 @@ interface Followed {
   backoffMs: number;
   /** What the log was last told of it, since its last append. */
   problem?: string | undefined;
+  /** Since when the leader has answered as if it had other metadata. */
+  waitingSinceMs?: number | undefined;
   /** No Fetch has asked for it in this leader epoch. */
   isNew: boolean;
   /** An append or a truncation that is under way. */
@@ -92,7 +87,8 @@ export class ReplicaFetcher {
   #wake: () => void = () => {};
   #isRunning = false;
   #isClosed = false;
-  #isFailing = false;
+  /** The failures that were logged since the last successful Fetch. */
+  readonly #failures = new Set<string>();
 
   constructor(options: FetcherOptions) {
     this.#options = options;
@@ -156,7 +152,7 @@ export class ReplicaFetcher {
   }
 
   async #run(): Promise<void> {
-    const { runtime, logger, leaderId, config } = this.#options;
+    const { runtime, config } = this.#options;
     while (!this.#isClosed) {
       const { signal } = this.#line;
       try {
@@ -165,14 +161,21 @@ export class ReplicaFetcher {
         const wasMeant = signal.aborted;
         this.#hangUp();
         if (wasMeant) continue;
-        // One line for a leader that is away, not one a second.
-        if (!this.#isFailing) {
-          logger.warn(`replication: broker ${leaderId} cannot be read. ${messageOf(error)}`);
-        }
-        this.#isFailing = true;
+        this.#logFailure(messageOf(error));
         await this.#rest(config().replicaFetchBackoffMs, runtime.clock);
       }
     }
+  }
+
+  /** One line for each cause, not one for each attempt. */
+  #logFailure(cause: string): void {
+    if (this.#failures.has(cause) || this.#failures.size >= LOGGED_FAILURES_MAX) return;
+    this.#failures.add(cause);
+    const { logger, leaderId } = this.#options;
+    logger.warn(
+      `Replication from broker ${leaderId} failed and will be retried. ${cause} If that ` +
+        "broker is running, check its listeners and advertised.listeners.",
+    );
   }
 
   async #step(signal: AbortSignal): Promise<void> {
@@ -188,9 +191,8 @@ export class ReplicaFetcher {
   }
 
   async #connect(signal: AbortSignal): Promise<BrokerConnection> {
-    const { runtime, nodeId, leaderId, address, config } = this.#options;
+    const { runtime, nodeId, address, config } = this.#options;
     const place = address();
-    if (place === undefined) throw new Error(`broker ${leaderId} is not registered.`);
     const timeoutMs = config().replicaSocketTimeoutMs;
     const options = {
       connectTimeoutMs: timeoutMs,
@@ -250,8 +252,8 @@ export class ReplicaFetcher {
     });
     const error = errorByCode(response.errorCode);
     if (error.includes("FETCH_SESSION")) return this.#session.reset();
-    if (error !== "NONE") throw new Error(`It answered a Fetch with ${error}.`);
-    this.#isFailing = false;
+    if (error !== "NONE") throw new Error(`The Fetch request failed with ${error}.`);
+    this.#failures.clear();
     this.#session.answered(response);
     const working: Promise<void>[] = [];
     for (const { topicId, partitions } of response.responses) {
@@ -303,46 +305,53 @@ export class ReplicaFetcher {
     if (step.kind === "append") {
       const records = ofEpoch(answer.records ?? NOTHING, partition.leaderEpoch);
       const appending = this.#append(partition, records, { highWatermark, logStartOffset });
-      const outcome = await (followed.working = appending);
+      const problem = await (followed.working = appending);
       this.#options.throttled.fetched(partition, { bytes: records.length, highWatermark });
-      if (outcome === "NONE") {
+      if (problem === undefined) {
         followed.backoffMs = 0;
         followed.problem = undefined;
-      } else this.#backOff(followed, `it could not be appended: ${outcome}`);
+        followed.waitingSinceMs = undefined;
+      } else this.#backOff(followed, problem);
     } else if (step.kind === "truncate") {
       this.#askAgain();
-      await (followed.working = this.#truncate(partition, step.offset));
+      const truncating = this.#options.truncation.truncate(partition, step.offset);
+      const problem = await (followed.working = truncating);
+      if (problem !== undefined) this.#backOff(followed, problem);
     } else if (step.kind === "find-start") await this.#findStart(followed, connection);
-    else if (step.kind === "wait") this.#backOff(followed, undefined);
+    else if (step.kind === "wait") this.#backOff(followed, this.#disagreement(followed, error));
     else this.#backOff(followed, refusalText(this.#options.leaderId, error));
   }
 
+  #disagreement(followed: Followed, error: ErrorName): string | undefined {
+    const { runtime, leaderId, address } = this.#options;
+    const nowMs = runtime.clock.monotonicMs();
+    followed.waitingSinceMs ??= nowMs;
+    if (nowMs - followed.waitingSinceMs < DISAGREEMENT_MS_MAX) return undefined;
+    const { host, port } = address();
+    return (
+      `the leader, broker ${leaderId}, keeps returning ${error} at ${host}:${port}. Check ` +
+      "that its advertised.listeners do not point to another broker, and that both brokers " +
+      "can reach the controller"
+    );
+  }
+
+  /** Resolves to the reason why the records were not appended, or to undefined. */
   async #append(
     partition: Partition,
     records: Uint8Array,
     leader: LeaderOffsets,
-  ): Promise<ErrorName> {
+  ): Promise<string | undefined> {
     const { logStartOffset, logEndOffset } = partition.log;
     if (logStartOffset === logEndOffset) {
       // After DeleteRecords the leader's log may begin inside a batch, which is copied whole.
       const [first] = batchesIn(records);
-      if (first !== undefined && first.baseOffset < logEndOffset)
-        await this.#restart(partition, first.baseOffset);
+      if (first !== undefined && first.baseOffset < logEndOffset) {
+        const problem = await this.#options.truncation.restart(partition, first.baseOffset);
+        if (problem !== undefined) return problem;
+      }
     }
-    return partition.appendAsFollower(records, leader);
-  }
-
-  async #truncate(partition: Partition, offset: number): Promise<void> {
-    const { log, topic, index } = partition;
-    const { logEndOffset } = log;
-    if (offset < logEndOffset) {
-      const { logger, leaderId } = this.#options;
-      logger.info(
-        `${topic}-${index}: truncated from ${logEndOffset} to ${offset}, where broker ${leaderId} goes on.`,
-      );
-    }
-    await log.truncateTo(offset);
-    await this.#options.onTruncated();
+    const error = await partition.appendAsFollower(records, leader);
+    return error === "NONE" ? undefined : appendFailureText(partition, error);
   }
 
   async #findStart(followed: Followed, connection: BrokerConnection): Promise<void> {
@@ -359,17 +368,8 @@ export class ReplicaFetcher {
     const [endOffset, startOffset] = ends as [number, number];
     const next = afterOutOfRange(partition.log, { startOffset, endOffset });
     if (followed.isGone) return;
-    followed.working =
-      next.kind === "truncate"
-        ? this.#truncate(partition, next.offset)
-        : this.#restart(partition, next.offset);
-    await followed.working;
-    this.#backOff(followed, undefined);
-  }
-
-  async #restart({ log }: Partition, offset: number): Promise<void> {
-    await log.truncateFullyAndStartAt(offset);
-    await this.#options.onTruncated();
+    const working = this.#options.truncation[next.kind](partition, next.offset);
+    this.#backOff(followed, await (followed.working = working));
   }
 
   async #askOffset(
@@ -391,7 +391,7 @@ export class ReplicaFetcher {
     const { runtime, logger, config } = this.#options;
     const { topic, index } = followed.partition;
     if (problem !== undefined && problem !== followed.problem) {
-      logger.error(`${topic}-${index}: ${problem}. It is tried again.`);
+      logger.error(`${topic}-${index}: ${problem}. Retrying.`);
       followed.problem = problem;
     }
     const doubledMs =
@@ -403,10 +403,17 @@ export class ReplicaFetcher {
 
 const NOTHING = new Uint8Array();
 
+function appendFailureText({ leaderId, log }: Partition, error: ErrorName): string {
+  const failure = `records from broker ${leaderId} could not be appended at offset ${log.logEndOffset} (${error})`;
+  return error === "KAFKA_STORAGE_ERROR"
+    ? `${failure}. Check this broker's disk for free space`
+    : `${failure}. The leader's log may be corrupt there: see docs/operating/damaged-data.md`;
+}
+
 function refusalText(leaderId: number, error: ErrorName): string {
   const hint =
     error === "TOPIC_AUTHORIZATION_FAILED" ? ": brokers need CLUSTER_ACTION on the cluster" : "";
-  return `broker ${leaderId} refuses this follower with ${error}${hint}`;
+  return `broker ${leaderId} rejects this follower with ${error}${hint}`;
 }
 
 function keyOf(topicId: string, index: number): string {

@@ -1,6 +1,7 @@
 import type { BrokerAddress } from "@naru/connection";
 import type { Logger, Runtime } from "@naru/runtime";
 import type { Partition } from "../partition/partition.ts";
+import type { FollowerTruncation } from "./follower-truncation.ts";
 import { ReplicaFetcher, type FetcherConfig } from "./replica-fetcher.ts";
 import type { ThrottledFetches } from "./throttled-fetches.ts";
 
@@ -11,9 +12,9 @@ export interface FetchersOptions {
   readonly nodeId: number;
   readonly config: () => FetcherConfig & { readonly numReplicaFetchers: number };
   readonly brokerEpoch: () => number;
-  /** Where another broker is reached by brokers; undefined when it is not registered. */
-  readonly addressOf: (nodeId: number) => BrokerAddress | undefined;
-  readonly onTruncated: () => Promise<void>;
+  /** Where another broker is reached by brokers; throws when there is no such address. */
+  readonly addressOf: (nodeId: number) => BrokerAddress;
+  readonly truncation: FollowerTruncation;
 }
 
 /** Has this broker's followers copied: `num.replica.fetchers` connections to each leader. */
@@ -73,7 +74,7 @@ export class ReplicaFetchers {
     const key = `${leaderId} ${index}`;
     let fetcher = this.#fetchers.get(key);
     if (fetcher === undefined) {
-      const address = (): BrokerAddress | undefined => addressOf(leaderId);
+      const address = (): BrokerAddress => addressOf(leaderId);
       fetcher = new ReplicaFetcher({ ...this.#options, leaderId, address });
       this.#fetchers.set(key, fetcher);
     }

@@ -69,7 +69,6 @@ function lifecycleOf(): {
       features: [],
       rack: null,
       logDirs: [],
-      previousBrokerEpoch: -1,
     },
     heartbeatIntervalMs: HEARTBEAT_MS,
     registrationTimeoutMs: 60_000,
@@ -136,7 +135,7 @@ describe("the life of a broker", () => {
     await clock.run(lifecycle.controlledShutdown());
     const tookMs = clock.monotonicMs() - startedMs;
     assert.ok(tookMs >= 10_000 && tookMs < 11_000, `${tookMs} ms`);
-    assert.match(lines.at(-1)!, /controlled shutdown did not end in time/);
+    assert.match(lines.at(-1)!, /controlled shutdown timed out/);
   });
 
   test("ends all waiting when it is stopped", async () => {

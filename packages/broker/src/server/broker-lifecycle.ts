@@ -8,7 +8,7 @@ import type {
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
-import { misplacedReplicas } from "./misplaced-replicas.ts";
+import { assignDirectory, type ReplicaId } from "../replication/assign-directory.ts";
 import { METADATA_VERSION_CORDONS } from "../metadata/feature-levels.ts";
 
 /** How often to ask while something is awaited: Kafka's constant. */
@@ -23,7 +23,7 @@ export interface LifecycleOptions {
   readonly logger: Logger;
   readonly controller: ControllerChannel;
   /** The registration without the listeners, whose ports are known once they are open. */
-  readonly identity: Omit<BrokerRegistrationRequestDraft, "listeners">;
+  readonly identity: Omit<BrokerRegistrationRequestDraft, "listeners" | "previousBrokerEpoch">;
   readonly heartbeatIntervalMs: number;
   readonly registrationTimeoutMs: number;
   /** `controlled.shutdown.enable` */
@@ -41,12 +41,13 @@ export interface LifecycleOptions {
  *
  *   register -> caught up (still fenced) -> unfenced, serving -> shutting down -> fenced
  *
- * Logs are recovered between "caught up" and "unfenced"; heartbeats go on meanwhile.
+ * Logs are recovered and checked before the registration.
  */
 export class BrokerLifecycle {
   readonly #options: LifecycleOptions;
   #brokerEpoch = -1;
   #listeners: BrokerRegistrationRequestDraft["listeners"] = [];
+  #previousBrokerEpoch = -1;
   #wantsFence = true;
   #wantsShutDown = false;
   /** As the last heartbeat has reported it. */
@@ -74,8 +75,12 @@ export class BrokerLifecycle {
   }
 
   /** Registers this broker, and sends heartbeats from then on. */
-  async register(listeners: BrokerRegistrationRequestDraft["listeners"]): Promise<void> {
+  async register(
+    listeners: BrokerRegistrationRequestDraft["listeners"],
+    previousBrokerEpoch = -1,
+  ): Promise<void> {
     this.#listeners = listeners;
+    this.#previousBrokerEpoch = previousBrokerEpoch;
     await this.#takePlace();
     this.#beatLater();
   }
@@ -91,19 +96,14 @@ export class BrokerLifecycle {
     unsubscribe();
   }
 
-  /**
-   * Tells the controller that this broker's replicas are on a new disk. Until then none may lead.
-   */
-  async assignReplicas(directoryId: string): Promise<void> {
-    const { clock, controller, identity, heartbeatIntervalMs } = this.#options;
-    for (const topics of misplacedReplicas(controller.image, identity.brokerId)) {
-      const request = { ...this.identity, directories: [{ id: directoryId, topics }] };
-      while (!this.#isStopped) {
-        const outcome = await controller
-          .request(controllerCalls.assignReplicasToDirs, request)
-          .then(({ errorCode }) => errorByCode(errorCode), messageOf);
-        if (outcome === "NONE") break;
-        this.#warn(`The controller has not noted the new data folder yet: ${outcome}`);
+  /** Reports the directory of replicas to the controller, and retries until that is committed. */
+  async assignReplicas(id: string, replicas: readonly ReplicaId[]): Promise<void> {
+    const { clock, controller, heartbeatIntervalMs } = this.#options;
+    while (!this.#isStopped) {
+      try {
+        return await assignDirectory(controller, this.identity, { id, replicas });
+      } catch (error) {
+        this.#warn(`Could not report the state of this broker's replicas yet. ${messageOf(error)}`);
         await clock.after(heartbeatIntervalMs);
       }
     }
@@ -123,7 +123,7 @@ export class BrokerLifecycle {
       const message = `another process has registered as broker ${identity.brokerId} while this one was fenced.`;
       return this.#options.onReplaced(new ProtocolError("STALE_BROKER_EPOCH", message));
     }
-    logger.warn("This broker was unregistered while it serves. It registers again.");
+    logger.warn("This broker was unregistered while running. Registering again.");
     this.#takePlace()
       .then(() => this.unfence())
       .catch((error: unknown) => logger.error(String(error)));
@@ -138,7 +138,11 @@ export class BrokerLifecycle {
       this.#options;
     const deadlineMs = clock.monotonicMs() + registrationTimeoutMs;
     for (;;) {
-      const request = { ...identity, listeners: this.#listeners };
+      const request = {
+        ...identity,
+        listeners: this.#listeners,
+        previousBrokerEpoch: this.#previousBrokerEpoch,
+      };
       let response: BrokerRegistrationResponse;
       try {
         response = await controller.request(controllerCalls.registerBroker, request);
@@ -156,7 +160,7 @@ export class BrokerLifecycle {
       const mayPass = error === "DUPLICATE_BROKER_REGISTRATION" || error === "KAFKA_STORAGE_ERROR";
       const refusal = refusalOf(identity.brokerId, error);
       if (!mayPass || this.#isStopped || clock.monotonicMs() >= deadlineMs) throw refusal;
-      this.#warn(`${refusal.message} It is tried again.`);
+      this.#warn(`${refusal.message} Retrying.`);
       await clock.after(heartbeatIntervalMs);
     }
   }
@@ -178,7 +182,7 @@ export class BrokerLifecycle {
     const left = await Promise.race([leaving, this.#stopped.promise]);
     timer.cancel();
     if (left === undefined) {
-      logger.warn("The controlled shutdown did not end in time. The broker stops without it.");
+      logger.warn("The controlled shutdown timed out. Stopping the broker anyway.");
     }
   }
 
@@ -228,7 +232,7 @@ export class BrokerLifecycle {
         this.#problem = undefined;
         return response;
       }
-      this.#warn(`The controller answered a heartbeat with ${error}, expected NONE.`);
+      this.#warn(`The controller rejected a heartbeat with ${error}. ${reasonOf(error)}`);
     } catch (error) {
       this.#warn(`A heartbeat did not reach the controller: ${messageOf(error)}`);
     }
@@ -241,14 +245,27 @@ export class BrokerLifecycle {
   }
 }
 
+/** What the controller's errors mean for a broker, where Kafka's description would mislead. */
+const reasons: Partial<Record<ErrorName, string>> = {
+  DUPLICATE_BROKER_REGISTRATION:
+    "Another process has an active session with this node id. If that process was killed, " +
+    "its session expires after broker.session.timeout.ms (9 s by default). If it is still " +
+    "running, stop it or choose another --node-id.",
+  KAFKA_STORAGE_ERROR: "The controller's disk is full. Free disk space there.",
+  INVALID_REGISTRATION:
+    "Another broker may have the same directory.id in meta.properties. Do not copy a data " +
+    "directory between brokers. Start each new broker with an empty directory.",
+  STALE_BROKER_EPOCH:
+    "The controller has no registration for this process. If the error persists, restart the broker.",
+};
+
+function reasonOf(error: ErrorName): string {
+  return reasons[error] ?? errors[error].description;
+}
+
 function refusalOf(brokerId: number, error: ErrorName): ProtocolError {
-  const reason =
-    error === "DUPLICATE_BROKER_REGISTRATION"
-      ? "Another process with this node id has a session. After a kill that ends with " +
-        "broker.session.timeout.ms (9 s by default). If it still runs, stop it or choose another --node-id."
-      : errors[error].description;
   return new ProtocolError(
     error,
-    `broker ${brokerId}: the controller refused its registration with ${error}. ${reason}`,
+    `broker ${brokerId}: the controller rejected its registration with ${error}. ${reasonOf(error)}`,
   );
 }

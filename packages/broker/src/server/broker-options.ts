@@ -6,42 +6,47 @@ import { parseBrokerConfig, type ParsedBrokerConfig } from "../config/parse-brok
 import type { FirstUser } from "./security/first-users.ts";
 import { testSecurityEntries, type TestSecurity } from "./security/test-security.ts";
 
-/** How to start a broker inside this process. */
+/** Options for starting a broker in this process. */
 export interface BrokerOptions {
-  /** Where its data is kept; made when it is missing. Without a folder everything is in memory. */
+  /** Path of the data directory, created if missing. Without one, data is kept in memory. */
   readonly dataDir?: string;
-  /** Keep everything in memory, whatever folder `config` names. */
+  /** Keeps all data in memory, even if `config` sets a data directory. */
   readonly memory?: boolean;
-  /** 0 takes a free one. Default: 0, or what `listeners` says in `config`. */
+  /**
+   * Port to listen on; 0 selects a free port. Default: 0, or the port of `listeners` in `config`.
+   */
   readonly port?: number;
-  /** Default: 127.0.0.1. */
+  /** Host to listen on. Default: 127.0.0.1. */
   readonly host?: string;
-  /** Kafka's own keys: `{ "num.partitions": 3 }`. */
+  /** Broker configuration with Kafka's keys, for example `{ "num.partitions": 3 }`. */
   readonly config?: Readonly<Record<string, string | number | boolean>>;
   /** Configuration keys with their sources, for error messages. `config` overrides them. */
   readonly configEntries?: readonly ConfigEntry[];
-  /** Users and permissions for a test: clients must log in, on loopback and without TLS. */
+  /** Users and ACLs for a test. Clients must authenticate, over loopback and without TLS. */
   readonly security?: TestSecurity | undefined;
   readonly firstUser?: FirstUser | undefined;
-  /** Listen on other than loopback without TLS, or without asking who is there. */
+  /** Allows listening on a non-loopback address without TLS or without authentication. */
   readonly insecureListen?: boolean;
   readonly logger?: Logger;
-  /** The machine's when left out. A broker in memory does not touch the disk of the machine. */
+  /**
+   * Runtime to use. Defaults to the real one. In memory mode, the broker does not use the real
+   * disk.
+   */
   readonly runtime?: Runtime;
 }
 
-/** All settings together, checked; throws a ConfigError that names everything that is wrong. */
+/** Merges and validates the settings. Throws a ConfigError that lists every problem. */
 export function readBrokerOptions(options: BrokerOptions): ParsedBrokerConfig {
   return readOptions(options, { name: "PLAINTEXT", port: 0 });
 }
 
-/** The same for a process that is a controller only. */
+/** Like `readBrokerOptions`, for a controller-only process. */
 export function readControllerOptions(options: BrokerOptions): ParsedBrokerConfig {
   const config = { ...options.config, "process.roles": "controller" };
   return readOptions({ ...options, config }, { name: "CONTROLLER", port: 9093 });
 }
 
-/** Whether Kafka's keys among the options say where the data is. */
+/** Whether the configuration keys in the options set a data directory. */
 export function namesFolder({ config = {}, configEntries = [] }: BrokerOptions): boolean {
   const isFolder = (key: string): boolean => key === "log.dirs" || key === "log.dir";
   return Object.keys(config).some(isFolder) || configEntries.some(({ key }) => isFolder(key));
@@ -63,7 +68,7 @@ function readOptions(options: BrokerOptions, listener: DefaultListener): ParsedB
   return parsed;
 }
 
-/** Whether a listener has TLS and asks who is there. */
+/** Whether a listener uses TLS and authenticates its clients. */
 function isSafe(settings: ParsedBrokerConfig, endpoint: Endpoint): boolean {
   const { securityProtocol } = endpoint;
   if (securityProtocol === "SASL_SSL") return true;
@@ -102,7 +107,7 @@ function refusedListeners(open: readonly Endpoint[]): ConfigError {
       problem:
         `${listenerName}://${host}:${port} can be reached from other machines, and there is no ` +
         (securityProtocol === "SASL_PLAINTEXT"
-          ? "TLS: passwords and records can be read on the way. "
+          ? "TLS: passwords and records can be read in transit. "
           : "authentication: every client can read and write everything. ") +
         "Listen on localhost, use --secure (SASL_SSL, or SSL with ssl.client.auth=required), or set " +
         "--insecure-listen (in code: insecureListen: true).",

@@ -5,29 +5,39 @@ import type { ClientOptions, ClientSettings } from "./security/test-security.ts"
  * A running broker. `await using broker = await startBroker()` closes it at the end of its scope.
  */
 export interface Broker extends AsyncDisposable {
-  /** Where clients on this machine connect: `host:port`, by comma for several listeners. */
+  /**
+   * Bootstrap address for clients on this machine, as `host:port`. Comma-separated if there are
+   * several listeners.
+   */
   readonly bootstrapServers: string;
-  /** The addresses that it listens on. An empty host stands for all addresses of the machine. */
+  /** Addresses that the broker listens on. An empty host means all interfaces. */
   readonly endpoints: readonly ListenerAddress[];
-  /** The addresses that clients learn from the broker: `advertised.listeners`. */
+  /** Addresses advertised to clients (`advertised.listeners`). */
   readonly advertisedListeners: readonly ListenerAddress[];
-  /** Where other brokers reach its controller; undefined without a CONTROLLER listener. */
+  /**
+   * Address at which other brokers reach this node's controller, or undefined if it has no
+   * CONTROLLER listener.
+   */
   readonly controllerEndpoint: ListenerAddress | undefined;
   readonly clusterId: string;
   readonly nodeId: number;
-  /** undefined when everything is kept in memory. */
+  /** Path of the data directory, or undefined in memory mode. */
   readonly dataDir: string | undefined;
-  /** Resolves after `close`; rejects when the broker had to stop by itself (its disk failed). */
+  /**
+   * Resolves after `close`. Rejects if the broker stops on a fatal error, such as a disk failure.
+   */
   readonly closed: Promise<void>;
-  /** Whether its cluster has users or ACLs, and this broker is configured to check nobody. */
+  /** True if the cluster has users or ACLs but this broker is not configured to enforce them. */
   readonly isUnguarded: boolean;
   /**
-   * The settings of KafkaJS for a user of `security.users`; without a name for a superuser. Throws
-   * a TypeError for another name.
+   * Returns KafkaJS client settings for a user in `security.users`, or for a superuser if `user` is
+   * omitted. Throws a TypeError for an unknown user.
    */
   clientSettings(user?: string): ClientSettings;
-  /** The same for Naru's own client. */
+  /** Like `clientSettings`, but returns options for Naru's client. */
   clientOptions(user?: string): ClientOptions;
-  /** Stops cleanly: all records are synced, and the next start need not verify them. */
+  /**
+   * Shuts down gracefully. All records are synced to disk, so the next startup skips log recovery.
+   */
   close(): Promise<void>;
 }

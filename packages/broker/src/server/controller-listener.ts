@@ -5,7 +5,7 @@ import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import type { EmbeddedController } from "../controller/embedded-controller.ts";
 import { SocketServer } from "../network/socket-server.ts";
 import type { VoterEndpoint } from "./data-folder/format-folder.ts";
-import { EndedBrokers } from "./ended-brokers.ts";
+import { CrashedBrokerDetector } from "./crashed-broker-detector.ts";
 import type { MetadataLog } from "./metadata-log/metadata-log.ts";
 import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
@@ -37,7 +37,7 @@ export async function openControllerListener(
   const { runtime, logger, settings, clusterId, controller, metadataLog } = options;
   const { config, listeners } = settings;
   const endpoint = { ...options.voterEndpoint };
-  const ends = config.naruFenceOnLostConnection ? new EndedBrokers(options) : undefined;
+  const ends = config.naruFenceOnLostConnection ? new CrashedBrokerDetector(options) : undefined;
   ends?.begin();
   const table = controllerTable({
     heardOf: (brokerId, connectionId) => ends?.heardOf(brokerId, connectionId),

@@ -2,27 +2,26 @@ import type { Logger, Runtime } from "@naru/runtime";
 import type { EmbeddedController } from "../controller/embedded-controller.ts";
 import { probePort } from "./probe-port.ts";
 
-export interface EndedBrokersOptions {
+export interface CrashedBrokerDetectorOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly controller: Pick<EmbeddedController, "image" | "lostConnection" | "fenceEnded">;
 }
 
-/** The rests between probes: the system closes the sockets of a killed process one by one. */
+/** The delays between probes. The system closes the sockets of a killed process one by one. */
 const PROBE_AGAIN_MS = [10, 100, 1_000];
 
 /**
- * Notices that a broker's process has ended before its session has: the connection of its
- * heartbeats is gone, and its port refuses a new one. A refusal comes from a machine that is there
- * and on which nobody listens; silence says nothing. A mistake costs an election, for the next
- * heartbeat unfences the broker.
+ * Detects that a broker's process has exited before its session expires: its heartbeat connection
+ * is closed, and its port refuses a new one. A timeout proves nothing, and is ignored. A false
+ * alarm costs one election, because the next heartbeat unfences the broker.
  */
-export class EndedBrokers {
-  readonly #options: EndedBrokersOptions;
+export class CrashedBrokerDetector {
+  readonly #options: CrashedBrokerDetectorOptions;
   readonly #connections = new Map<string, number>();
   readonly #stop = new AbortController();
 
-  constructor(options: EndedBrokersOptions) {
+  constructor(options: CrashedBrokerDetectorOptions) {
     this.#options = options;
   }
 
@@ -66,8 +65,9 @@ export class EndedBrokers {
     }
     if (!(await controller.fenceEnded({ brokerId, brokerEpoch: broker.epoch }))) return;
     logger.warn(
-      `Broker ${brokerId} has ended: its connection is gone, and ${endpoint.host}:${endpoint.port} ` +
-        `refuses new ones. It is fenced (naru.fence.on.lost.connection).`,
+      `Fencing broker ${brokerId}, which has exited: its connection closed and ` +
+        `${endpoint.host}:${endpoint.port} refuses new connections ` +
+        "(naru.fence.on.lost.connection).",
     );
   }
 }

@@ -7,7 +7,7 @@ import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
 import { GroupTopics, changedTopics } from "./group-topics.ts";
-import { followLeadership } from "./led-partitions.ts";
+import { followLeadership } from "./shard-leadership.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 import { uuidText } from "./uuid-text.ts";
 

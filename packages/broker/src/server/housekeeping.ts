@@ -9,6 +9,19 @@ import type { MetadataPublisher } from "./metadata-publisher.ts";
 
 /** The time between checks of `flush.ms`. Kafka's own default never checks it. */
 const MAINTAIN_MS_MAX = 1_000;
+const WARNING_INTERVAL_MS = 3_600_000;
+
+export interface HousekeepingOptions {
+  clock: Clock;
+  logger: Logger;
+  logs: Logs;
+  folder: Pick<DataFolder, "writePostponed">;
+  publisher: MetadataPublisher;
+  config: () => BrokerConfig;
+  /** Returns the names of the logs that are not in their ISR. */
+  catchingUp(): string[];
+  onFailure(error: unknown): void;
+}
 
 /** The periodic work of a broker: retention, cleaning, time-based flushes, checkpoints. */
 export class Housekeeping {
@@ -16,16 +29,9 @@ export class Housekeeping {
   readonly #timers = new Set<Timer>();
   readonly #cleaner: LogCleaner;
   #isStopped = false;
+  #warnedMs = -Infinity;
 
-  constructor(options: {
-    clock: Clock;
-    logger: Logger;
-    logs: Logs;
-    folder: Pick<DataFolder, "writePostponed">;
-    publisher: MetadataPublisher;
-    config: () => BrokerConfig;
-    onFailure(error: unknown): void;
-  }) {
+  constructor(options: HousekeepingOptions) {
     this.#clock = options.clock;
     const { logs, publisher, config, logger } = options;
     this.#cleaner = new LogCleaner({
@@ -33,15 +39,15 @@ export class Housekeeping {
       logger,
       config: () => cleanerConfigOf(config()),
       logs: () => logs.named(),
-      checkpointRecoveryPoints: () => logs.checkpointRecoveryPoints(),
-      checkpointCleanedOffsets: () => logs.checkpointCleanedOffsets(),
+      checkpointRecoveryPoints: () => logs.checkpoints.write(["recoveryPoint"]),
+      checkpointCleanedOffsets: () => logs.checkpoints.write(["cleanedOffset"]),
     });
     const failed = (error: unknown): "go on" | "stop" => {
       if (!isDiskError(error) || error.code !== "ENOSPC") {
         options.onFailure(error);
         return "stop";
       }
-      logger.warn(`${error.message} It is tried again when it is due next.`);
+      this.#diskFull(logger, error);
       return "go on";
     };
     const every = (
@@ -66,6 +72,7 @@ export class Housekeeping {
       async () => {
         const removed = await logs.retain();
         if (removed > 0) logger.info(`Retention removed ${removed} segments.`);
+        await logs.saved.expire(options.catchingUp());
       },
       Math.min(config().logInitialTaskDelayMs, config().logRetentionCheckIntervalMs),
     );
@@ -79,12 +86,20 @@ export class Housekeeping {
     );
     every(
       () => config().logFlushStartOffsetCheckpointIntervalMs,
-      () => logs.checkpointLogStarts(),
+      () => logs.checkpoints.write(["logStart"]),
     );
     every(
       () => config().replicaHighWatermarkCheckpointIntervalMs,
-      () => logs.checkpointHighWatermarks(),
+      () => logs.checkpoints.write(["highWatermark"]),
     );
+  }
+
+  /** Every task fails at every interval while the disk is full, so the warning is limited. */
+  #diskFull(logger: Logger, error: Error): void {
+    const nowMs = this.#clock.monotonicMs();
+    if (nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
+    this.#warnedMs = nowMs;
+    logger.warn(`${error.message} Checkpoints and compaction are postponed. Free disk space.`);
   }
 
   /** Stops all periodic work. Resolves when no log is being cleaned. */

@@ -1,27 +1,24 @@
-import { DiskError, isDiskError } from "@naru/runtime";
-import type { Disk, Logger, Runtime, Timer, Workers } from "@naru/runtime";
-import { readOffsetCheckpoint, writeOffsetCheckpoint } from "../log/checkpoint-file.ts";
-import type { PartitionOffset } from "../log/checkpoint-file.ts";
+import { isDiskError } from "@naru/runtime";
+import type { Disk, DiskError, Logger, Runtime, Timer, Workers } from "@naru/runtime";
+import { LOG_SUFFIX, offsetFileName, parseOffsetFileName } from "../log/file-names.ts";
 import type { HotTail } from "../log/hot-tail.ts";
+import { JOURNAL_BYTES_MIN, Journal } from "../log/journal/journal.ts";
+import { JOURNAL_FILE } from "../log/journal/journal-format.ts";
+import { replayJournal } from "../log/journal/replay-journal.ts";
 import type { LogConfig } from "../log/log-config.ts";
-import { Log } from "../log/log.ts";
+import { CorruptLogError, Log, type LogOptions } from "../log/log.ts";
 import { OpenSegments } from "../log/open-segments.ts";
 import { SyncQueue } from "../log/sync-queue.ts";
 import { describeRecoveries } from "../log/recovery-report.ts";
+import type { SavedRecords } from "../log/saved-records.ts";
 import type { WriteTurn } from "../log/write-turn.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
+import type { ReplicaId } from "../replication/assign-directory.ts";
 import type { DataFolder } from "./data-folder/data-folder.ts";
 import { strayReason } from "./data-folder/partition-folders.ts";
-
-const RECOVERY_POINTS = "recovery-point-offset-checkpoint";
-const LOG_STARTS = "log-start-offset-checkpoint";
-const HIGH_WATERMARKS = "replication-offset-checkpoint";
-const CLEANED_OFFSETS = "cleaner-offset-checkpoint";
-type CheckpointName =
-  | typeof RECOVERY_POINTS
-  | typeof LOG_STARTS
-  | typeof HIGH_WATERMARKS
-  | typeof CLEANED_OFFSETS;
+import { RebuildRequests } from "./data-folder/rebuild-requests.ts";
+import { forEachConcurrently } from "../log/for-each-concurrently.ts";
+import { OffsetCheckpoints } from "./offset-checkpoints.ts";
 
 export interface LogsOptions {
   readonly runtime: Runtime;
@@ -32,13 +29,14 @@ export interface LogsOptions {
   readonly decompressedBatchBytesMax: number;
   /** `num.recovery.threads.per.data.dir` */
   readonly recoveryThreads: number;
+  /** `naru.acks.all.flush` is `disk`. */
+  readonly countsSynced: boolean;
+  /** `naru.journal.bytes`, or 0 for no journal. An existing one is replayed in any case. */
+  readonly journalBytes: number;
+  readonly saved: SavedRecords;
   onDiskFailure(error: DiskError): void;
-}
-
-export interface LogIdentity {
-  readonly topic: string;
-  readonly partition: number;
-  readonly topicId: string;
+  /** The disk is full or hangs. */
+  onUnwritable(replica: ReplicaId, reason: string): void;
 }
 
 /**
@@ -51,20 +49,19 @@ const OPENS_AT_ONCE = 8;
 /** A log that closes cleanly waits for six syncs. A file system takes those of many together. */
 const CLOSES_AT_ONCE = 16;
 
-/** The logs of a data folder, and the four checkpoint files with their offsets. */
+/** The logs of a data directory, and their checkpoints. */
 export class Logs {
+  readonly checkpoints: OffsetCheckpoints;
+  readonly rebuilds: RebuildRequests;
   readonly #options: LogsOptions;
   readonly #open = new Map<string, OpenLog>();
   readonly #openSegments = new OpenSegments(OPEN_SEGMENTS_MAX);
   readonly #syncQueue = new SyncQueue();
-  #writing: Promise<void> = Promise.resolve();
-  /** The offsets of each checkpoint file, by partition. */
-  readonly #checkpoints: Readonly<Record<CheckpointName, Map<string, PartitionOffset>>>;
-  /** Deleted logs that may still be in a checkpoint file. */
-  readonly #deleted = new Set<string>();
+  readonly #journal: Journal | undefined;
   /** Of deleted logs: the files go a while later. */
   readonly #removals = new Set<Timer>();
-  readonly #written = new Map<CheckpointName, string>();
+  /** Damage checks that a full disk has postponed. */
+  readonly #checks = new Map<string, (log: Log) => string | undefined>();
   /** Only while logs are recovered after an unclean stop. */
   #recoveryWorkers: Workers | undefined;
 
@@ -73,43 +70,72 @@ export class Logs {
     const { runtime, folder, recoveryThreads } = options;
     const recovers = !folder.isNew && folder.cleanShutdown === undefined;
     if (recovers) this.#recoveryWorkers = runtime.workers.threads(recoveryThreads);
-    this.#checkpoints = {
-      [RECOVERY_POINTS]: this.#readCheckpoint(RECOVERY_POINTS),
-      [LOG_STARTS]: this.#readCheckpoint(LOG_STARTS),
-      [HIGH_WATERMARKS]: this.#readCheckpoint(HIGH_WATERMARKS),
-      [CLEANED_OFFSETS]: this.#readCheckpoint(CLEANED_OFFSETS),
-    };
+    const { disk } = runtime;
+    const { path } = folder;
+    this.checkpoints = new OffsetCheckpoints({ ...options, disk, path, logs: this.#open });
+    this.rebuilds = new RebuildRequests(disk, path);
+    const { journalBytes: bytesMax } = options;
+    if (bytesMax >= JOURNAL_BYTES_MIN)
+      this.#journal = new Journal({ ...options, folder: path, bytesMax });
+  }
+
+  get saved(): SavedRecords {
+    return this.#options.saved;
+  }
+
+  /** Restores what only the journal had when the power failed. Call it before any log is opened. */
+  async replayJournal(): Promise<void> {
+    const { runtime, logger, folder } = this.#options;
+    const isClean = folder.isNew || folder.cleanShutdown !== undefined;
+    if (isClean && runtime.disk.stat(`${folder.path}/${JOURNAL_FILE}`) === undefined) return;
+    await replayJournal({
+      runtime,
+      logger,
+      folder: folder.path,
+      logs: folder.partitions().filter(({ kind }) => kind === "log"),
+      raiseRecoveryPoints: (endOffsets) => this.checkpoints.raiseRecoveryPoints(endOffsets),
+    });
+  }
+
+  /** Syncs the segments whose records are in the journal, and writes the recovery points. */
+  async checkpointRecoveryPoints(): Promise<void> {
+    await this.#journal?.checkpoint();
+    await this.checkpoints.write(["recoveryPoint"]);
   }
 
   /**
-   * Tidies the folder before the first log is opened: completes interrupted deletions, and, like
+   * Tidies the directory before the first log is served: completes interrupted deletions, and, like
    * Kafka, renames logs that the metadata does not have to `-stray`.
    */
   async tidy(topics: TopicsImage): Promise<void> {
     const { runtime, logger, folder } = this.#options;
     const { disk } = runtime;
-    const kept = new Set<string>();
-    for (const found of folder.partitions()) {
+    const all = folder
+      .partitions()
+      .map((found) => ({ ...found, reason: strayReason(found, topics, folder.nodeId) }));
+    const kept = new Set(all.filter(({ reason }) => reason === undefined).map(({ name }) => name));
+    // A topic may have been deleted since its log was checked.
+    for (const name of this.#open.keys()) if (!kept.has(name)) await this.#close(name);
+    await this.checkpoints.forget((name) => !kept.has(name));
+    for (const { reason, ...found } of all) {
       if (found.kind === "delete") {
         await disk.removeFolder(found.path);
-        logger.info(`${found.path}: a deletion that was interrupted is complete now.`);
+        logger.info(`${found.path}: completed an interrupted deletion.`);
       }
-      if (found.kind !== "log") continue;
-      const reason = strayReason(found, topics, folder.nodeId);
-      if (reason === undefined) {
-        kept.add(keyOf(found.topic, found.partition));
-      } else if (found.topicId === undefined && holdsNoRecords(disk, found.path)) {
+      if (found.kind !== "log" || reason === undefined) continue;
+      if (found.topicId === undefined && holdsNoRecords(disk, found.path)) {
         // A crash while the log was being made: set aside, such folders would only pile up.
         await disk.removeFolder(found.path);
-        logger.info(`${found.path}: ${reason} and no records, and is removed.`);
+        logger.info(`${found.path}: ${reason} and no records. The directory was removed.`);
       } else {
         const path = folder.strayPath(found);
         disk.rename(found.path, path);
-        logger.warn(`${found.path}: ${reason}. It is kept as ${path} and not served.`);
+        logger.warn(
+          `${found.path}: ${reason}. The directory was renamed to ${path} and will not be loaded.`,
+        );
       }
     }
     await disk.syncFolder(folder.path);
-    await this.#forget((key) => !kept.has(key));
   }
 
   /** How many calls of `open` should be under way at a time. */
@@ -132,78 +158,79 @@ export class Logs {
     return describeRecoveries(reports);
   }
 
-  async open(identity: LogIdentity, config: LogConfig): Promise<Log> {
-    const { runtime, logger, folder, tail, turn, decompressedBatchBytesMax } = this.#options;
-    const key = keyOf(identity.topic, identity.partition);
-    const log = await Log.open({
-      runtime,
-      logger,
-      folder: `${folder.path}/${identity.topic}-${identity.partition}`,
-      topic: identity.topic,
-      partition: identity.partition,
-      topicId: identity.topicId,
+  /** Opens or creates a log, unless it is open. */
+  async open(replica: ReplicaId, config: LogConfig, { isReplicated = false } = {}): Promise<Log> {
+    const name = nameOf(replica);
+    const recoveryPoint = this.checkpoints.offsetOf("recoveryPoint", name);
+    const how = {
       config,
-      recoveryPoint: this.#checkpoints[RECOVERY_POINTS].get(key)?.offset ?? 0,
-      logStartOffset: this.#checkpoints[LOG_STARTS].get(key)?.offset ?? 0,
-      cleanedOffset: this.#checkpoints[CLEANED_OFFSETS].get(key)?.offset,
-      cleanShutdown: folder.cleanShutdown !== undefined,
-      // A thread cannot read a disk in memory.
-      recoveryWorkers: runtime.disk.outlivesProcess === true ? this.#recoveryWorkers : undefined,
-      tail,
-      openSegments: this.#openSegments,
-      syncQueue: this.#syncQueue,
-      turn,
-      decompressedBatchBytesMax,
-      onDiskFailure: (error) => this.#options.onDiskFailure(error),
+      recoveryPoint: recoveryPoint ?? 0,
+      cleanShutdown: this.#options.folder.cleanShutdown !== undefined,
+      cutsCompactedAtGap: isReplicated && recoveryPoint !== undefined,
+    };
+    return this.#open.get(name)?.log ?? (await this.#load(replica, how));
+  }
+
+  /**
+   * Opens a log up to the first damaged batch of the segment with `offset`. That segment and all
+   * later ones are saved first.
+   */
+  async openCut(replica: ReplicaId, config: LogConfig, offset: number): Promise<Log> {
+    const { runtime, folder, saved } = this.#options;
+    const name = nameOf(replica);
+    await this.#close(name);
+    const segments = segmentsIn(runtime.disk, `${folder.path}/${name}`);
+    const damaged = segments.findLast(({ baseOffset }) => baseOffset <= offset)!;
+    for (const later of segments.slice(segments.indexOf(damaged) + 1).toReversed()) {
+      await saved.moveSegment(name, later);
+    }
+    await saved.copySegment(name, damaged).catch((error: unknown) => {
+      if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
+      return saved.moveSegment(name, damaged);
     });
-    const highWatermark = this.#checkpoints[HIGH_WATERMARKS].get(key)?.offset ?? 0;
-    log.updateHighWatermark(Math.min(highWatermark, log.logEndOffset));
-    this.#open.set(key, { ...identity, log });
-    return log;
+    return this.#load(replica, { config, recoveryPoint: damaged.baseOffset, cleanShutdown: false });
   }
 
-  async delete(identity: LogIdentity): Promise<void> {
-    const key = keyOf(identity.topic, identity.partition);
-    const open = this.#open.get(key);
-    this.#open.delete(key);
-    this.#deleted.add(key);
-    await open?.log.delete(this.#removals);
+  /** Postpones a damage check. If it then finds damage, `open` fails, which stops the broker. */
+  checkWhenOpened(replica: ReplicaId, check: (log: Log) => string | undefined): void {
+    this.#checks.set(`${replica.topicId} ${replica.partition}`, check);
   }
 
-  /**
-   * Writes the checkpoints without deleted logs. The log start offset of a deleted log would empty
-   * a later one of the same name.
-   */
-  async forgetDeleted(): Promise<void> {
-    if (this.#deleted.size > 0) await this.#forget((key) => this.#deleted.has(key));
+  /** Saves the segments of an open log and empties it, so that all of it is fetched again. */
+  async rebuild(replica: ReplicaId, log: Log): Promise<void> {
+    const { logger, saved } = this.#options;
+    const name = nameOf(replica);
+    await log.truncateFullyAndStartAt(0, (segment) => saved.moveSegment(name, segment));
+    // A crash before this line looks like damage, and the rebuild is repeated.
+    await this.checkpoints.writeIfSpace();
+    logger.warn(
+      `${name}: copying the entire log from the leader again. The old segments are saved as ` +
+        "*.damaged.log in the data directory.",
+    );
   }
 
-  /**
-   * Writes the checkpoints: recovery points, log start offsets, high watermarks and cleaned
-   * offsets.
-   */
-  async checkpoint(): Promise<void> {
-    await this.checkpointRecoveryPoints();
-    await this.checkpointLogStarts();
-    await this.checkpointHighWatermarks();
-    await this.checkpointCleanedOffsets();
-    this.#deleted.clear();
+  /** Lists open logs in the checkpoint, so that the next start notices if one is missing. */
+  async list(replicas: readonly ReplicaId[]): Promise<void> {
+    const isListed = (name: string): boolean =>
+      !this.#open.has(name) || this.checkpoints.offsetOf("recoveryPoint", name) !== undefined;
+    if (!replicas.map(nameOf).every(isListed))
+      await this.checkpoints.writeIfSpace(["recoveryPoint"]);
   }
 
-  checkpointRecoveryPoints(): Promise<void> {
-    return this.#writeCheckpoint(RECOVERY_POINTS, (log) => log.recoveryPoint);
-  }
-
-  checkpointLogStarts(): Promise<void> {
-    return this.#writeCheckpoint(LOG_STARTS, (log) => log.logStartOffset);
-  }
-
-  checkpointHighWatermarks(): Promise<void> {
-    return this.#writeCheckpoint(HIGH_WATERMARKS, (log) => log.highWatermark);
-  }
-
-  checkpointCleanedOffsets(): Promise<void> {
-    return this.#writeCheckpoint(CLEANED_OFFSETS, (log) => log.cleanedOffset);
+  /** Deletes logs. Their checkpoints go first, or after a crash the logs would count as lost. */
+  async delete(replicas: readonly ReplicaId[]): Promise<void> {
+    const names = new Set(replicas.map(nameOf));
+    const logs = [...names].flatMap((name) => this.#open.get(name)?.log ?? []);
+    for (const name of names) this.#open.delete(name);
+    try {
+      await this.checkpoints.forget((name) => names.has(name));
+      for (const log of logs) await log.close({ clean: false });
+      // Entries without a log would look stale to the next start.
+      if (logs.some((log) => log.isInJournal)) await this.#journal?.checkpoint();
+      for (const log of logs) await log.delete(this.#removals);
+    } finally {
+      for (const log of logs) await log.close({ clean: false });
+    }
   }
 
   /** The logs that are open, for the cleaner. */
@@ -235,69 +262,76 @@ export class Logs {
    * not verify them.
    */
   async close(options: { clean: boolean }): Promise<void> {
+    if (options.clean) await this.#journal?.drain();
+    else this.#journal?.stop();
     await this.endRecovery();
-    const open = this.#open.values();
-    const lanes = Array.from({ length: CLOSES_AT_ONCE }, async () => {
-      for (const { log } of open) await log.close(options);
-    });
-    await Promise.allSettled(lanes);
-    await Promise.all(lanes);
+    await forEachConcurrently(this.#open.values(), CLOSES_AT_ONCE, ({ log }) => log.close(options));
+    await this.#journal?.close();
     for (const timer of this.#removals) timer.cancel();
     this.#removals.clear();
-    if (options.clean) await this.checkpoint();
+    if (options.clean) await this.checkpoints.write();
     this.#open.clear();
   }
 
-  async #forget(isGone: (key: string) => boolean): Promise<void> {
-    const { logger } = this.#options;
-    const files = Object.values(this.#checkpoints);
-    if (!files.some((offsets) => [...offsets.keys()].some(isGone))) return;
-    for (const offsets of files) {
-      for (const key of offsets.keys()) if (isGone(key)) offsets.delete(key);
-    }
-    try {
-      await this.checkpoint();
-    } catch (error) {
-      if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-      logger.warn(`${error.message} The checkpoints name deleted logs until there is room.`);
-    }
+  async #close(name: string): Promise<void> {
+    await this.#open.get(name)?.log.close({ clean: false });
+    this.#open.delete(name);
   }
 
-  #readCheckpoint(name: CheckpointName): Map<string, PartitionOffset> {
-    const { runtime, logger, folder } = this.#options;
+  async #load(
+    { topic, partition, topicId }: ReplicaId,
+    how: Pick<LogOptions, "config" | "recoveryPoint" | "cleanShutdown" | "cutsCompactedAtGap">,
+  ): Promise<Log> {
+    const { runtime, logger, folder, tail, turn, decompressedBatchBytesMax } = this.#options;
+    const replica = { topic, partition, topicId };
+    const name = nameOf(replica);
     const path = `${folder.path}/${name}`;
-    const { offsets, damage } = readOffsetCheckpoint(runtime.disk, path);
-    if (damage !== undefined) {
-      logger.warn(`${path}: it ${damage}. It is passed over: offsets are found from the logs.`);
-    }
-    return new Map(offsets.map((entry) => [keyOf(entry.topic, entry.partition), entry]));
-  }
-
-  /** Writes one checkpoint after the other, and skips those that have not changed. */
-  #writeCheckpoint(
-    name: CheckpointName,
-    offsetOf: (log: Log) => number | undefined,
-  ): Promise<void> {
-    const { runtime, folder } = this.#options;
-    const writing = this.#writing.then(async () => {
-      // Entries of logs that are not open yet stay in the file.
-      const offsets = this.#checkpoints[name];
-      for (const [key, { topic, partition, log }] of this.#open) {
-        const offset = offsetOf(log);
-        if (offset === undefined) offsets.delete(key);
-        else offsets.set(key, { topic, partition, offset });
-      }
-      // Like Kafka, there is no file of cleaned offsets until a log was cleaned.
-      if (offsets.size === 0 && !this.#written.has(name) && name === CLEANED_OFFSETS) return;
-      const text = JSON.stringify([...offsets.values()]);
-      if (this.#written.get(name) === text) return;
-      await writeOffsetCheckpoint(runtime.disk, `${folder.path}/${name}`, offsets.values());
-      this.#written.set(name, text);
+    const log = await Log.open({
+      ...replica,
+      ...how,
+      runtime,
+      logger,
+      folder: path,
+      logStartOffset: this.checkpoints.offsetOf("logStart", name) ?? 0,
+      cleanedOffset: this.checkpoints.offsetOf("cleanedOffset", name),
+      // A thread cannot read a disk in memory.
+      recoveryWorkers: runtime.disk.outlivesProcess === true ? this.#recoveryWorkers : undefined,
+      tail,
+      openSegments: this.#openSegments,
+      syncQueue: this.#syncQueue,
+      journal: this.#journal,
+      turn,
+      decompressedBatchBytesMax,
+      onDiskFailure: (error) => {
+        // The journal may have the only durable copy of this log's last records.
+        this.#journal?.stop();
+        this.#options.onDiskFailure(error);
+      },
+      onUnwritable: (reason) => this.#options.onUnwritable(replica, reason),
+      checkpointLogStart: () => this.checkpoints.writeIfSpace(["logStart"]),
     });
-    // The next write waits for the end of this one, and does not need its error.
-    this.#writing = writing.catch(() => {});
-    return writing;
+    const damage = this.#checks.get(`${topicId} ${partition}`)?.(log);
+    this.#checks.delete(`${topicId} ${partition}`);
+    if (damage !== undefined) {
+      await log.close({ clean: false });
+      const hint =
+        "Restart the broker so that it registers an unclean shutdown and repairs the log.";
+      throw new CorruptLogError(`${name}: ${damage}`, { path, hint });
+    }
+    const highWatermark = this.checkpoints.offsetOf("highWatermark", name) ?? 0;
+    log.updateHighWatermark(Math.min(highWatermark, log.logEndOffset));
+    this.#open.set(name, { ...replica, log });
+    return log;
   }
+}
+
+/** The segment files in the directory of a log, oldest first. */
+function segmentsIn(disk: Disk, path: string): { path: string; baseOffset: number }[] {
+  return disk.list(path).flatMap(({ name }) => {
+    const baseOffset = parseOffsetFileName(name)?.offset ?? -1;
+    const isSegment = name === offsetFileName(baseOffset, LOG_SUFFIX);
+    return isSegment ? [{ path: `${path}/${name}`, baseOffset }] : [];
+  });
 }
 
 /** Whether all segments in a folder are empty. */
@@ -305,10 +339,11 @@ function holdsNoRecords(disk: Disk, path: string): boolean {
   return disk.list(path).every(({ name, bytes }) => !name.endsWith(".log") || bytes === 0);
 }
 
-interface OpenLog extends LogIdentity {
+interface OpenLog extends ReplicaId {
   readonly log: Log;
 }
 
-function keyOf(topic: string, partition: number): string {
+/** Returns `<topic>-<partition>`, the name of a log's directory. */
+export function nameOf({ topic, partition }: Omit<ReplicaId, "topicId">): string {
   return `${topic}-${partition}`;
 }

@@ -6,6 +6,7 @@ import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated
 import { controllerCalls } from "../controller/controller-calls.ts";
 import { HotTail } from "../log/hot-tail.ts";
 import { batch } from "../log/log-rig.test.ts";
+import { SavedRecords } from "../log/saved-records.ts";
 import { WriteTurn } from "../log/write-turn.ts";
 import { parseBrokerConfig } from "../config/parse-broker-config.ts";
 import { changedPartitions } from "../metadata/metadata-delta.ts";
@@ -60,7 +61,11 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
     turn: new WriteTurn(sim.clock),
     recoveryThreads: 2,
     decompressedBatchBytesMax: 1_048_576,
+    countsSynced: true,
+    journalBytes: 0,
+    saved: new SavedRecords({ runtime: sim, path: folder.path, bytesMax: 0, retentionMs: 0 }),
     onDiskFailure: onFailure,
+    onUnwritable: () => {},
   });
   const replicas = new Replicas();
   const publisher = new MetadataPublisher({
@@ -72,6 +77,7 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
     acksAllFlush: "disk",
     fetchers: { resize: async () => {}, follow: () => {}, release: async () => {} },
     onCaughtUp: () => {},
+    onUnwritable: () => {},
     logger: silentLogger,
     onFailure,
   });

@@ -6,13 +6,16 @@ import {
   type PartitionDelta,
 } from "../metadata/metadata-delta.ts";
 import { emptyImage, type MetadataImage } from "../metadata/metadata-image.ts";
+import { NO_LEADER } from "../metadata/partition-image.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
 import { Partition, type AcksAllFlush } from "../partition/partition.ts";
 import type { Replicas } from "../partition/replicas.ts";
+import type { ReplicaId } from "../replication/assign-directory.ts";
 import type { ReplicaFetchers } from "../replication/replica-fetchers.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
+import { forEachConcurrently } from "../log/for-each-concurrently.ts";
 import { logConfigOf } from "./log-settings.ts";
-import type { Logs } from "./logs.ts";
+import { nameOf, type Logs } from "./logs.ts";
 
 export interface PublisherOptions {
   readonly clock: Clock;
@@ -26,6 +29,8 @@ export interface PublisherOptions {
   /** A follower that is not in sync has fetched from this broker. */
   readonly onCaughtUp: (partition: Partition) => void;
   readonly logger: Logger;
+  /** A log could not be created. */
+  onUnwritable(replica: ReplicaId, reason: string): void;
   /** Called when a commit cannot be applied. The broker must then stop. */
   onFailure(error: unknown): void;
 }
@@ -42,7 +47,7 @@ export class MetadataPublisher {
   readonly #listeners = new Set<(delta: MetadataDelta) => void>();
   #working: Promise<void> | undefined;
   /** Replicas without a log, because the disk was full when it was to be created. */
-  #withoutRoom: PartitionDelta[] = [];
+  readonly #withoutRoom = new Map<string, ReplicaId>();
   #isClosed = false;
   image: MetadataImage = emptyImage;
 
@@ -66,7 +71,7 @@ export class MetadataPublisher {
 
   /** Tries again to create the logs for which the disk was full. */
   makeMissingLogs(): void {
-    if (this.#withoutRoom.length === 0 || this.#isClosed) return;
+    if (this.#withoutRoom.size === 0 || this.#isClosed) return;
     this.#working ??= this.#work();
   }
 
@@ -92,7 +97,7 @@ export class MetadataPublisher {
 
   async #work(): Promise<void> {
     try {
-      if (this.#withoutRoom.length > 0) await this.#takeOver(this.#deltaOfMissingLogs());
+      if (this.#withoutRoom.size > 0) await this.#takeOver(this.#deltaOfMissingLogs());
       for (let delta = this.#queue.shift(); delta !== undefined; delta = this.#queue.shift()) {
         await this.#takeOver(delta);
       }
@@ -106,50 +111,94 @@ export class MetadataPublisher {
 
   async #takeOver(delta: MetadataDelta): Promise<void> {
     this.#options.configs.take(delta.image.configs);
-    await this.#deleteLogs(delta);
-    await this.#takePartitions(delta);
-    await this.#options.fetchers.resize();
-    await this.#options.logs.forgetDeleted();
+    const { fetchers, logs, nodeId } = this.#options;
+    const changes = [...changedPartitions(delta)];
+    const own = changes.filter(({ after }) => after.replicas.includes(nodeId));
+    await this.#deleteLogs(delta.topics.deleted, changes);
+    await this.#openLogs(own);
+    await forEachConcurrently(own, logs.opensAtOnce, (change) => this.#takePartition(change));
+    await fetchers.resize();
     this.#applyConfigs(delta);
     this.#show(delta);
   }
 
-  /** Several logs are created or recovered at a time. */
-  async #takePartitions(delta: MetadataDelta): Promise<void> {
-    const changes = [...changedPartitions(delta)].values();
-    const lanes = Array.from({ length: this.#options.logs.opensAtOnce }, async () => {
-      for (const change of changes) if (!this.#isClosed) await this.#takePartition(change);
-    });
-    // No log is still being opened when a failure closes them all.
-    await Promise.allSettled(lanes);
-    await Promise.all(lanes);
+  /** Deletes the logs of deleted topics, and of partitions that have moved to other brokers. */
+  async #deleteLogs(
+    topics: readonly TopicImage[],
+    changes: readonly PartitionDelta[],
+  ): Promise<void> {
+    const { replicas, fetchers, logs, nodeId } = this.#options;
+    const gone = [
+      ...topics.flatMap((topic) =>
+        Array.from(topic.partitions.keys(), (partition) => idOf({ topic, partition })),
+      ),
+      ...changes
+        .filter(
+          ({ before, after }) =>
+            before?.replicas.includes(nodeId) && !after.replicas.includes(nodeId),
+        )
+        .map(idOf),
+    ];
+    for (const id of gone) {
+      this.#withoutRoom.delete(nameOf(id));
+      const partition = replicas.byId(id.topicId, id.partition);
+      if (partition === undefined) continue;
+      await fetchers.release(partition);
+      partition.retire();
+      replicas.remove(partition);
+    }
+    if (gone.length > 0) await logs.delete(gone);
   }
 
-  async #deleteLogs(delta: MetadataDelta): Promise<void> {
-    for (const topic of delta.topics.deleted) {
-      for (const index of topic.partitions.keys()) await this.#remove(topic, index);
+  /** A replicated log is in the checkpoint before it takes a record. */
+  async #openLogs(changes: readonly PartitionDelta[]): Promise<void> {
+    const { replicas, logs } = this.#options;
+    const missing = changes.filter(({ topic, partition }) => !replicas.byId(topic.id, partition));
+    await forEachConcurrently(missing, logs.opensAtOnce, async (change) => {
+      if (this.#isClosed) return;
+      try {
+        await this.#open(change);
+      } catch (error) {
+        if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
+        this.#postpone(change, error);
+      }
+    });
+    await logs.list(changes.filter(({ after }) => after.replicas.length > 1).map(idOf));
+  }
+
+  #postpone(change: PartitionDelta, error: Error): void {
+    const name = nameOf(idOf(change));
+    if (!this.#withoutRoom.has(name)) {
+      this.#options.logger.error(
+        `${name}: its log could not be created, because the disk is full: ${error.message} ` +
+          "Free disk space; no restart is needed.",
+      );
     }
+    this.#withoutRoom.set(name, idOf(change));
   }
 
   async #takePartition(change: PartitionDelta): Promise<void> {
     const { topic, partition, after } = change;
-    const { replicas, nodeId, configs, fetchers, logger } = this.#options;
-    if (!after.replicas.includes(nodeId)) return this.#remove(topic, partition);
-    try {
-      const replica = replicas.byId(topic.id, partition) ?? (await this.#open(topic, partition));
+    const { replicas, configs, fetchers } = this.#options;
+    const replica = replicas.byId(topic.id, partition);
+    if (replica === undefined || this.#isClosed) return;
+    if (after.leaderEpoch > replica.leaderEpoch) {
       // What is being copied belongs to the epoch before.
-      if (after.leaderEpoch > replica.leaderEpoch) await fetchers.release(replica);
-      replica.become(after, configs.topic(topic.name).minInsyncReplicas);
-      if (replica.isFollower) fetchers.follow(replica);
-    } catch (error) {
-      if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-      logger.error(
-        `${topic.name}-${partition}: its log could not be made, the disk is full: ` +
-          `${error.message} ` +
-          `Clients are told NOT_LEADER_OR_FOLLOWER until there is room.`,
-      );
-      this.#withoutRoom.push(change);
+      await fetchers.release(replica);
+      if (after.leader !== NO_LEADER) await this.#rebuildIfRequested(change, replica);
     }
+    replica.become(after, configs.topic(topic.name).minInsyncReplicas);
+    if (replica.isFollower) fetchers.follow(replica);
+  }
+
+  /** A replica that the partition relies on is never emptied. */
+  async #rebuildIfRequested(change: PartitionDelta, { log }: Partition): Promise<void> {
+    const { logs, nodeId } = this.#options;
+    const { isr, elr } = change.after;
+    const id = idOf(change);
+    if (!logs.rebuilds.has(id)) return;
+    if (![...isr, ...elr].includes(nodeId)) await logs.rebuild(id, log);
+    await logs.rebuilds.remove(id);
   }
 
   /**
@@ -158,18 +207,22 @@ export class MetadataPublisher {
    */
   #deltaOfMissingLogs(): MetadataDelta {
     const changes = new MetadataChanges();
-    for (const { topic, partition } of this.#withoutRoom.splice(0)) {
-      changes.partition(topic.id, partition);
+    for (const { topicId, partition } of this.#withoutRoom.values()) {
+      changes.partition(topicId, partition);
     }
     return changes.between(this.image, this.image);
   }
 
-  async #open(topic: TopicImage, index: number): Promise<Partition> {
+  async #open(change: PartitionDelta): Promise<void> {
     const { clock, logs, configs, replicas, nodeId, acksAllFlush } = this.#options;
-    const log = await logs.open(
-      { topic: topic.name, partition: index, topicId: topic.id },
-      logConfigOf(configs.topic(topic.name)),
-    );
+    const { topic, partition: index } = change;
+    const config = logConfigOf(configs.topic(topic.name));
+    const log = await logs.open(idOf(change), config, {
+      isReplicated: change.after.replicas.length > 1,
+    });
+    // The log may have been opened with an older configuration, before the registration.
+    log.updateConfig(config);
+    this.#withoutRoom.delete(nameOf(idOf(change)));
     const identity = { topic: topic.name, index, topicId: topic.id };
     const onDiskFailure = (error: unknown): void => this.#options.onFailure(error);
     const partition = new Partition({
@@ -182,17 +235,6 @@ export class MetadataPublisher {
       onCaughtUp: (caughtUp) => this.#options.onCaughtUp(caughtUp),
     });
     replicas.add(partition);
-    return partition;
-  }
-
-  async #remove(topic: TopicImage, index: number): Promise<void> {
-    const { replicas, fetchers, logs } = this.#options;
-    const partition = replicas.byId(topic.id, index);
-    if (partition === undefined) return;
-    await fetchers.release(partition);
-    partition.retire();
-    replicas.remove(partition);
-    await logs.delete({ topic: topic.name, partition: index, topicId: topic.id });
   }
 
   /** A topic's own change reaches its logs; a broker's may reach all of them. */
@@ -210,10 +252,15 @@ export class MetadataPublisher {
 
   #show(delta: MetadataDelta): void {
     this.image = delta.image;
+    for (const id of this.#withoutRoom.values()) this.#options.onUnwritable(id, "the disk is full");
     for (const listener of this.#listeners) listener(delta);
     const isDue = ({ offset }: { offset: number }): boolean => offset <= delta.image.offset;
     const due = this.#waiting.filter(isDue);
     this.#waiting = this.#waiting.filter((waiter) => !isDue(waiter));
     for (const { resolve } of due) resolve();
   }
+}
+
+function idOf({ topic, partition }: Pick<PartitionDelta, "topic" | "partition">): ReplicaId {
+  return { topic: topic.name, topicId: topic.id, partition };
 }

@@ -4,16 +4,19 @@ import { EmbeddedController } from "../controller/embedded-controller.ts";
 import type { ElectionIntervals } from "../controller/periodic-elections.ts";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
+import { UncleanElections } from "../metadata/elections.ts";
 import { featuresOfNewControllers } from "../metadata/feature-levels.ts";
 import { openControllerListener, type ControllerListener } from "./controller-listener.ts";
 import { readBootstrapRecords } from "./data-folder/bootstrap-checkpoint.ts";
 import { DataFolder } from "./data-folder/data-folder.ts";
 import type { VoterEndpoint } from "./data-folder/format-folder.ts";
+import { logPartitionChanges } from "./log-partition-changes.ts";
 import { MetadataLog } from "./metadata-log/metadata-log.ts";
 import { metadataLogConfigOf } from "./metadata-log/metadata-snapshots.ts";
-import { nameUnserved } from "./name-unserved.ts";
+import { logUnsupportedMetadata } from "./log-unsupported-metadata.ts";
 import { listenerAddressOf } from "./network-settings.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
+import { warnOfListeners } from "./warn-of-listeners.ts";
 import { checkOwnsMetadata } from "./data-folder/known-controllers.ts";
 
 /** A data folder that this process holds, and the way from it to the cluster's metadata. */
@@ -21,6 +24,7 @@ export interface OpenedData {
   readonly folder: DataFolder;
   readonly controller: ControllerChannel;
   readonly kraftVersion: () => number;
+  readonly uncleanElections: UncleanElections;
   /** Where other brokers reach the controller in this process, if they can. */
   readonly controllerEndpoint?: VoterEndpoint | undefined;
   /** Waits for requests to the controller that are under way. */
@@ -98,11 +102,14 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
   }
   const { kraftVersion } = metadataLog.quorum;
   const controllerEndpoint = listener?.endpoint;
+  const uncleanElections = new UncleanElections();
+  controller.subscribe((delta) => uncleanElections.take(delta));
   return {
     folder,
     controller,
     controllerEndpoint,
     kraftVersion: () => kraftVersion,
+    uncleanElections,
     close,
     abandon,
   };
@@ -139,12 +146,15 @@ async function startEmbedded(
       deleteTopicEnable: config.deleteTopicEnable,
       defaultPartitions: config.numPartitions,
       defaultReplicationFactor: config.defaultReplicationFactor,
+      isCaseInsensitive: runtime.disk.stat(`${folder.path}/META.PROPERTIES`) !== undefined,
       fixedConfigs: layers.fixed,
     },
     elections: electionIntervals(config),
     guard: options.security,
   });
-  controller.subscribe((delta) => nameUnserved(delta, logger));
+  controller.subscribe((delta) => logUnsupportedMetadata(delta, logger));
+  controller.subscribe((delta) => logPartitionChanges(delta, logger));
+  controller.subscribe((delta) => warnOfListeners(delta, logger));
   return controller;
 }
 

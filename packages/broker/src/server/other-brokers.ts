@@ -6,22 +6,22 @@ import {
 } from "@naru/connection";
 import type { BrokerAddress } from "@naru/connection";
 import type { Runtime } from "@naru/runtime";
-import { KeptConnection } from "./kept-connection.ts";
+import { SharedConnection } from "./shared-connection.ts";
 
 export interface OtherBrokersOptions {
   readonly runtime: Runtime;
   /** TLS and login of the next connection. */
   readonly security?: (() => SecurityOptions) | undefined;
   readonly nodeId: number;
-  /** Where another broker is reached by brokers; undefined when it is not registered. */
-  readonly addressOf: (nodeId: number) => BrokerAddress | undefined;
+  /** Where another broker is reached by brokers; throws when there is no such address. */
+  readonly addressOf: (nodeId: number) => BrokerAddress;
   readonly timeoutMs: () => number;
 }
 
 /** What this broker asks other brokers for its coordinators: one connection to each. */
 export class OtherBrokers {
   readonly #options: OtherBrokersOptions;
-  readonly #connections = new Map<number, KeptConnection>();
+  readonly #connections = new Map<number, SharedConnection>();
   #isClosed = false;
 
   constructor(options: OtherBrokersOptions) {
@@ -35,7 +35,7 @@ export class OtherBrokers {
   ): Promise<Response> {
     const kept =
       this.#connections.get(nodeId) ??
-      new KeptConnection((signal) => this.#connect(nodeId, signal));
+      new SharedConnection((signal) => this.#connect(nodeId, signal));
     this.#connections.set(nodeId, kept);
     const connection = await kept.get();
     return connection.request(call, draft);
@@ -53,8 +53,8 @@ export class OtherBrokers {
   }
 
   async #connect(nodeId: number, signal: AbortSignal): Promise<BrokerConnection> {
+    if (this.#isClosed) throw new Error("This broker is stopping.");
     const address = this.#options.addressOf(nodeId);
-    if (address === undefined || this.#isClosed) throw new Error(`broker ${nodeId} is away.`);
     const { runtime, nodeId: own, timeoutMs } = this.#options;
     const options = {
       runtime,

@@ -7,6 +7,8 @@ import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import { OtherBrokers } from "./other-brokers.ts";
 import { IsrChanges } from "../replication/isr-changes.ts";
+import type { FollowerTruncation } from "../replication/follower-truncation.ts";
+import { OfflineReplicas, type OfflineReplicasOptions } from "../replication/offline-replicas.ts";
 import { ReplicaFetchers } from "../replication/replica-fetchers.ts";
 import type { ReplicationThrottle } from "../partition/replication-throttle.ts";
 import { ThrottledFetches } from "../replication/throttled-fetches.ts";
@@ -24,7 +26,11 @@ export interface ReplicationOptions {
   readonly identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
   readonly image: () => MetadataImage;
   readonly config: () => BrokerConfig;
-  readonly onTruncated: () => Promise<void>;
+  readonly truncation: FollowerTruncation;
+  readonly offline: Pick<
+    OfflineReplicasOptions,
+    "directoryId" | "image" | "topicConfig" | "probeDisk"
+  >;
 }
 
 /** What keeps replicas equal: this broker's followers, and its word on who follows it. */
@@ -32,12 +38,13 @@ export interface Replication {
   readonly fetchers: ReplicaFetchers;
   readonly isrChanges: IsrChanges;
   readonly others: OtherBrokers;
+  readonly offline: OfflineReplicas;
 }
 
 export function replicationOf(options: ReplicationOptions): Replication {
   const { runtime, logger, image, identity, listenerName } = options;
   const nodeId = identity().brokerId;
-  const reach = (id: number): BrokerAddress | undefined => addressOf(image(), id, listenerName);
+  const reach = (id: number): BrokerAddress => addressOf(image(), id, listenerName);
   const fetchers = new ReplicaFetchers({
     ...options,
     nodeId,
@@ -59,15 +66,29 @@ export function replicationOf(options: ReplicationOptions): Replication {
     brokers: () => image().brokers,
     partitions: () => options.replicas.all(),
   });
-  return { fetchers, isrChanges, others };
+  const offline = new OfflineReplicas({
+    ...options,
+    ...options.offline,
+    clock: runtime.clock,
+    others,
+  });
+  return { fetchers, isrChanges, others, offline };
 }
 
+/** Returns the address at which brokers reach another broker. Throws when there is none. */
 function addressOf(
   { brokers }: MetadataImage,
   nodeId: number,
   listenerName: string,
-): BrokerAddress | undefined {
-  return brokers.get(nodeId)?.endpoints.find(({ name }) => name === listenerName);
+): BrokerAddress {
+  const endpoints = brokers.get(nodeId)?.endpoints;
+  if (endpoints === undefined) throw new Error(`Broker ${nodeId} is not registered.`);
+  const endpoint = endpoints.find(({ name }) => name === listenerName);
+  if (endpoint !== undefined) return endpoint;
+  throw new Error(
+    `Broker ${nodeId} has no listener ${listenerName}, only ${endpoints.map(({ name }) => name).join(", ")}. ` +
+      "Set the same inter.broker.listener.name on all brokers, and add it to their listeners.",
+  );
 }
 
 /** Ends what runs between brokers. */
@@ -75,7 +96,9 @@ export async function closeReplication({
   fetchers,
   isrChanges,
   others,
+  offline,
 }: Replication): Promise<void> {
+  offline.close();
   isrChanges.close();
   others.close();
   await fetchers.close();

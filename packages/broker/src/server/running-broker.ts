@@ -1,4 +1,4 @@
-import { messageOf, type Logger, type Runtime } from "@naru/runtime";
+import { deferred, isDiskError, messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { ListenerAddress, SocketServer } from "../network/socket-server.ts";
 import type { BrokerLifecycle } from "./broker-lifecycle.ts";
 import type { Replicas } from "../partition/replicas.ts";
@@ -55,7 +55,7 @@ export class RunningBroker implements Broker {
 
   constructor(parts: BrokerParts) {
     this.#parts = parts;
-    const { promise, ...settle } = Promise.withResolvers<void>();
+    const { promise, ...settle } = deferred<void>();
     this.closed = promise;
     this.#settle = settle;
     // Without this, a program that ignores `stopped` would end with an unhandled rejection.
@@ -120,9 +120,13 @@ export class RunningBroker implements Broker {
     if (this.#failure !== undefined || this.#isOver) return;
     this.#failure = { error };
     const { logger, lifecycle } = this.#parts;
+    const isMissing = isDiskError(error) && error.code === "ENOENT";
     logger.error(
-      `The broker stops: ${messageOf(error)} ` +
-        `Acknowledged records are kept, and the next start verifies the last writes.`,
+      `Stopping the broker: ${messageOf(error)} ` +
+        (isMissing
+          ? "Files were removed from the data directory, or its volume is gone. Check the volume and " +
+            "start the broker again: it copies missing logs from the other replicas, if there are any."
+          : "Acknowledged records are kept, and the next start verifies the last writes."),
     );
     // A clean stop that is under way no longer waits for its controlled shutdown.
     lifecycle.stop();

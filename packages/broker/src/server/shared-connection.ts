@@ -1,7 +1,7 @@
 import type { BrokerConnection } from "@naru/connection";
 
-/** One connection for many callers. It is opened when needed, and again after it has ended. */
-export class KeptConnection {
+/** One connection for many callers. It is opened on demand, and reopened after it closes. */
+export class SharedConnection {
   readonly #connect: (signal: AbortSignal) => Promise<BrokerConnection>;
   readonly #stop = new AbortController();
   #connection: BrokerConnection | undefined;

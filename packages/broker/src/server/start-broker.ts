@@ -1,52 +1,57 @@
 import { randomUuid } from "@naru/protocol";
 import { silentLogger, type Runtime } from "@naru/runtime";
 // Loaded with this module, not at the first start: by then a test may have faked the timers.
-import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
+import { completeRuntime, nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { FetchSessionCache } from "../apis/fetch-session-cache.ts";
 import { RootLogger } from "../apis/root-logger.ts";
 import { apiTable, requestTable } from "../apis/table.ts";
-import { HotTail } from "../log/hot-tail.ts";
-import { WriteTurn } from "../log/write-turn.ts";
+import type { LogConfig } from "../log/log-config.ts";
 import { isBrokerAlone } from "../config/config-checks.ts";
+import { forgetJournalLoss, isJournalLost } from "../log/journal/replay-journal.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { servedFeatures } from "../metadata/feature-levels.ts";
 import { elrEnabled } from "../metadata/features-image.ts";
+import type { MetadataDelta } from "../metadata/metadata-delta.ts";
+import { LOST_DIRECTORY } from "../metadata/partition-image.ts";
 import type { NetworkLimits } from "../network/network-limits.ts";
-import { SocketServer, type ListenerAddress } from "../network/socket-server.ts";
-import { Replicas } from "../partition/replicas.ts";
+import { SocketServer } from "../network/socket-server.ts";
 import { advertisedListeners } from "./advertised-listeners.ts";
 import { BrokerLifecycle } from "./broker-lifecycle.ts";
 import { namesFolder, readBrokerOptions, type BrokerOptions } from "./broker-options.ts";
 import { BrokerServices } from "./broker-services.ts";
 import type { Broker } from "./broker.ts";
-import { ClusterConfigs } from "./cluster-configs.ts";
 import { closeCoordinators, coordinatorsOf } from "./coordinators.ts";
-import { beginIncarnation } from "./data-folder/synced-incarnations.ts";
+import { readLastIncarnation, writeIncarnation } from "./data-folder/synced-incarnations.ts";
+import { findDamage, isReplicated, outdatedReplicas } from "./find-damage.ts";
 import { Housekeeping } from "./housekeeping.ts";
-import { Logs } from "./logs.ts";
-import { MetadataPublisher } from "./metadata-publisher.ts";
+import { localStateOf, type LocalState } from "./local-state.ts";
+import { logConfigOf } from "./log-settings.ts";
+import { nameOf } from "./logs.ts";
+import { misplacedReplicas } from "./misplaced-replicas.ts";
 import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
 import { joinCluster } from "./remote-controller/join-cluster.ts";
 import { openData, type OpenedData } from "./opened-data.ts";
 import { ProducerIds } from "./producer-ids.ts";
 import { publishedController } from "./published-controller.ts";
-import { closeReplication, followBrokers, replicationOf, type Replication } from "./replication.ts";
+import { closeReplication } from "./replication.ts";
 import { RunningBroker, type BrokerParts } from "./running-broker.ts";
 import { createFirstUsers } from "./security/first-users.ts";
 import { NodeSecurity } from "./security/node-security.ts";
 import { withSuperuser } from "./security/test-security.ts";
-import { throttleOf } from "./throttles.ts";
+
+type AdvertisedListeners = Awaited<ReturnType<typeof advertisedListeners>>;
 
 const MEMORY_FOLDER = "/naru-in-memory";
 
 /**
- * Starts a broker in this process and resolves once clients may produce to it. Without `dataDir` it
- * keeps everything in memory; several run side by side, each on a free port of its own.
+ * Starts a broker in this process and resolves when it is ready for clients. Without `dataDir`, the
+ * broker keeps all data in memory. Several brokers can run side by side, each on its own free port.
  *
- * Rejects with a ConfigError that lists all wrong settings, or with the error of the data folder.
+ * Rejects with a ConfigError that lists all invalid settings, or with an error from opening the
+ * data directory.
  */
 export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
-  const given = asked.runtime ?? nodeRuntime();
+  const given = completeRuntime(asked.runtime ?? nodeRuntime());
   const options = { ...asked, security: withSuperuser(asked.security, given.random) };
   const isInMemory = options.memory ?? (options.dataDir === undefined && !namesFolder(options));
   const settings = readBrokerOptions(isInMemory ? inMemory(options) : options);
@@ -123,12 +128,10 @@ class BrokerStart {
     const logger = this.#logger;
     const security = this.#security;
     const data = await this.#openData();
-    const { configs, logs, replicas, publisher, replication } = this.#localState(data);
-    this.#undo.push(() => logs.close({ clean: false }));
-    this.#undo.push(() => closeReplication(replication));
-    this.#undo.push(() => publisher.close());
-    this.#stopWaiting.push(() => void publisher.close());
-    const lifecycle = await this.#lifecycle(data, { publisher, configs });
+    const state = this.#localState(data, how);
+    const { configs, logs, replicas, publisher, replication } = state;
+    const incarnationId = randomUuid(runtime.random);
+    const lifecycle = this.#lifecycle(data, state, incarnationId);
     this.#identity = () => lifecycle.identity;
     const producerIds = new ProducerIds(data.controller, () => lifecycle.identity);
     const { others } = replication;
@@ -157,9 +160,10 @@ class BrokerStart {
     const server = await this.#listen(services);
     this.#undo.push(() => server.close(0));
     publisher.onPublished(() => server.updateLimits(this.#limits(services)));
-    const advertised = await this.#takePlace(lifecycle, server);
-    await this.#openLogs(data, { logs, publisher, configs });
-    await lifecycle.assignReplicas(data.folder.directoryId);
+    const { listeners } = this.#settings;
+    const advertised = await advertisedListeners(listeners, server.endpoints, runtime.network);
+    await this.#takePlace(data, state, { lifecycle, advertised, incarnationId });
+    await this.#serveLogs(data, state);
     await Promise.all([
       lifecycle.unfence(),
       // So that new producers can write while the controller is away.
@@ -178,11 +182,31 @@ class BrokerStart {
       folder: data.folder,
       publisher,
       config: () => configs.broker,
+      catchingUp: () => replicas.outOfSync(nodeId),
       onFailure: (error) => this.#fail(error),
     });
     const parts = { ...local, ...how, data, logs, replication, lifecycle, coordinators, security };
     this.#running = new RunningBroker({ ...parts, housekeeping, server, advertised });
     return this.#running;
+  }
+
+  #localState(data: OpenedData, { isInMemory }: { isInMemory: boolean }): LocalState {
+    const state = localStateOf({
+      runtime: this.#runtime,
+      logger: this.#logger,
+      settings: this.#settings,
+      security: this.#security,
+      data,
+      isInMemory,
+      identity: () => this.#identity(),
+      onFailure: (error) => this.#fail(error),
+    });
+    const { logs, publisher, replication } = state;
+    this.#undo.push(() => logs.close({ clean: false }));
+    this.#undo.push(() => closeReplication(replication));
+    this.#undo.push(() => publisher.close());
+    this.#stopWaiting.push(() => void publisher.close());
+    return state;
   }
 
   /** With its controller in this process, or in another. */
@@ -200,35 +224,75 @@ class BrokerStart {
     return data;
   }
 
-  /** Registers the broker, and resolves to how clients reach it. */
+  /**
+   * Checks the logs, registers the broker, and takes its damaged replicas offline. The evidence of
+   * damage stays on disk until the controller has committed that.
+   */
   async #takePlace(
-    lifecycle: BrokerLifecycle,
-    server: SocketServer,
-  ): Promise<readonly ListenerAddress[]> {
-    const { listeners } = this.#settings;
-    const { network } = this.#runtime;
-    const advertised = await advertisedListeners(listeners, server.endpoints, network);
-    await lifecycle.register(advertised);
+    { folder, controller }: OpenedData,
+    { logs, configs }: LocalState,
+    next: { lifecycle: BrokerLifecycle; advertised: AdvertisedListeners; incarnationId: string },
+  ): Promise<void> {
+    const { lifecycle, advertised, incarnationId } = next;
+    const { config } = this.#settings;
+    const { disk } = this.#runtime;
+    const { brokers, features, topics } = controller.image;
+    const read = readLastIncarnation(disk, folder, brokers.get(folder.nodeId));
+    // A directory that holds the controller's own log cannot be older than the metadata.
+    const last = { ...read, isUnknown: read.isUnknown && isBrokerAlone(config) };
+    const configOf = (topic: string): LogConfig => logConfigOf(configs.topic(topic));
+    await logs.replayJournal();
+    const { damaged, unchecked } = await findDamage({
+      logger: this.#logger,
+      isJournalLost: isJournalLost(disk, folder.path),
+      folder,
+      logs,
+      topics,
+      last,
+      configOf,
+    });
+    // A single node without ELR saves the syncs: its controller does not ask how it has stopped.
+    const isInCluster = isBrokerAlone(config) || brokers.size > 1 || elrEnabled(features);
+    const own = { incarnationId, isSynced: config.naruAcksAllFlush === "disk" };
+    if (isInCluster && !last.isUnknown) await writeIncarnation(disk, folder, own, last);
+    const isClean = last.isSynced && damaged.length === 0;
+    await lifecycle.register(advertised, isClean ? last.registered?.epoch : -1);
     this.#undo.push(() => lifecycle.stop());
     await lifecycle.untilInMetadata();
+    const offline = [...new Set([...damaged, ...unchecked])].filter(isReplicated);
+    const names = new Set(offline.map(nameOf));
+    const moved = misplacedReplicas(controller.image, folder.nodeId);
+    await lifecycle.assignReplicas(LOST_DIRECTORY, offline);
+    await lifecycle.assignReplicas(
+      folder.directoryId,
+      moved.filter((each) => !names.has(nameOf(each))),
+    );
     this.#throwIfFailed();
-    return advertised;
+    if (last.isUnknown) await writeIncarnation(disk, folder, own, last);
+    await forgetJournalLoss(disk, folder.path);
   }
 
   /**
    * Comes after the registration. Before it the metadata may name this broker as a leader, and it
    * would append in the epoch of its earlier life, at offsets that its followers have already.
    */
-  async #openLogs(
-    { controller }: OpenedData,
-    {
-      logs,
-      publisher,
-      configs,
-    }: { logs: Logs; publisher: MetadataPublisher; configs: ClusterConfigs },
+  async #serveLogs(
+    { controller, folder }: OpenedData,
+    { logs, publisher, configs }: LocalState,
   ): Promise<void> {
-    await logs.tidy(controller.image.topics);
-    this.#undo.push(controller.subscribe((delta) => publisher.take(delta)));
+    // The commits that arrive while the directory is tidied wait for it.
+    const waiting: MetadataDelta[] = [];
+    let take = (delta: MetadataDelta): void => void waiting.push(delta);
+    this.#undo.push(controller.subscribe((delta) => take(delta)));
+    const { topics, brokers } = waiting[0]!.image;
+    await logs.tidy(topics);
+    const configOf = (topic: string): LogConfig => logConfigOf(configs.topic(topic));
+    await logs.delete(outdatedReplicas({ folder, topics, configOf }));
+    if (isBrokerAlone(configs.broker) || brokers.size > 1) {
+      await logs.checkpoints.writeIfSpace(["highWatermark", "recoveryPoint"]);
+    }
+    take = (delta) => publisher.take(delta);
+    for (const delta of waiting.splice(0)) take(delta);
     await publisher.whenPublished(controller.image.offset);
     await logs.endRecovery();
     this.#throwIfFailed();
@@ -242,82 +306,18 @@ class BrokerStart {
       try {
         await step();
       } catch (error) {
-        this.#logger.warn(`After a failed start: ${String(error)}`);
+        this.#logger.warn(`Cleanup after a failed startup also failed: ${String(error)}`);
       }
     }
   }
 
-  #localState(data: OpenedData): {
-    configs: ClusterConfigs;
-    logs: Logs;
-    replicas: Replicas;
-    publisher: MetadataPublisher;
-    replication: Replication;
-  } {
-    const { config, layers } = this.#settings;
-    const { nodeId } = data.folder;
-    const configs = new ClusterConfigs({
-      fixed: layers.fixed,
-      nodeId,
-      image: data.controller.image.configs,
-    });
-    const onFailure = (error: unknown): void => this.#fail(error);
-    const logs = new Logs({
-      runtime: this.#runtime,
-      logger: this.#logger,
-      folder: data.folder,
-      tail: new HotTail(config.naruHotTailBytes),
-      turn: new WriteTurn(this.#runtime.clock),
-      decompressedBatchBytesMax: config.naruDecompressedBatchMaxBytes,
-      recoveryThreads: configs.broker.numRecoveryThreadsPerDataDir,
-      onDiskFailure: onFailure,
-    });
-    const replicas = new Replicas();
-    const acksAllFlush = config.naruAcksAllFlush === "page-cache" ? "page-cache" : "disk";
-    const replication = replicationOf({
-      runtime: this.#runtime,
-      logger: this.#logger,
-      controller: data.controller,
-      replicas,
-      listenerName: this.#settings.listeners.interBrokerListenerName,
-      security: this.#security.listeners.toBrokers,
-      identity: () => this.#identity(),
-      image: () => data.controller.image,
-      config: () => configs.broker,
-      followerThrottle: throttleOf("follower", { clock: this.#runtime.clock, configs }),
-      onTruncated: () => logs.checkpointRecoveryPoints(),
-    });
-    const publisher = new MetadataPublisher({
-      clock: this.#runtime.clock,
-      nodeId,
-      replicas,
-      logs,
-      configs,
-      acksAllFlush,
-      fetchers: replication.fetchers,
-      onCaughtUp: (partition) => replication.isrChanges.mayGrow(partition),
-      logger: this.#logger,
-      onFailure,
-    });
-    publisher.onPublished((delta) => followBrokers(replication, delta));
-    return { configs, logs, replicas, publisher, replication };
-  }
-
-  async #lifecycle(
+  #lifecycle(
     data: OpenedData,
-    { publisher, configs }: { publisher: MetadataPublisher; configs: ClusterConfigs },
-  ): Promise<BrokerLifecycle> {
+    { publisher, configs }: LocalState,
+    incarnationId: string,
+  ): BrokerLifecycle {
     const { config } = this.#settings;
     const { folder } = data;
-    const { brokers, features } = data.controller.image;
-    const incarnationId = randomUuid(this.#runtime.random);
-    // A lone node without ELR saves the syncs: its controller does not ask how it has stopped.
-    const mayBeAsked = isBrokerAlone(config) || elrEnabled(features);
-    const previousBrokerEpoch = await beginIncarnation(this.#runtime.disk, folder, {
-      incarnationId,
-      isSynced: mayBeAsked && config.naruAcksAllFlush === "disk",
-      registered: brokers.get(folder.nodeId),
-    });
     return new BrokerLifecycle({
       clock: this.#runtime.clock,
       logger: this.#logger,
@@ -333,7 +333,6 @@ class BrokerStart {
         })),
         rack: config.brokerRack,
         logDirs: [folder.directoryId],
-        previousBrokerEpoch,
       },
       heartbeatIntervalMs: config.brokerHeartbeatIntervalMs,
       registrationTimeoutMs: config.initialBrokerRegistrationTimeoutMs,

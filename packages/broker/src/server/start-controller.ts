@@ -6,29 +6,32 @@ import { dataPathOf, openData } from "./opened-data.ts";
 import { NodeSecurity } from "./security/node-security.ts";
 import { withSuperuser } from "./security/test-security.ts";
 
-/** How to start a controller inside this process. Its port is 9093 unless another is given. */
+/** Options for starting a controller in this process. The default port is 9093. */
 export interface ControllerOptions extends BrokerOptions {
   /**
-   * Data folders of the cluster's brokers, after the controller's own was lost. `dataDir` must be
-   * empty, and is made from their copy of the metadata log that reaches furthest.
+   * Data directories of the cluster's brokers, for restoring a controller whose own directory was
+   * lost. `dataDir` must be empty. It is rebuilt from the most complete copy of the metadata log.
    */
   readonly restoreFrom?: readonly string[];
 }
 
-/** A controller that runs in a process of its own, for brokers elsewhere. */
+/** A running standalone controller for brokers in other processes. */
 export interface Controller extends AsyncDisposable {
   readonly nodeId: number;
   readonly clusterId: string;
   readonly host: string;
   readonly port: number;
-  /** Rejects when its disk has failed. */
+  /** Rejects if the controller's disk fails. */
   readonly closed: Promise<void>;
   close(): Promise<void>;
 }
 
 const MEMORY_FOLDER = "/naru-controller";
 
-/** Kafka's `process.roles=controller`: it decides for the cluster, and holds no partitions. */
+/**
+ * Starts a standalone controller (`process.roles=controller`), which manages the cluster metadata
+ * and hosts no partitions.
+ */
 export async function startController(asked: ControllerOptions): Promise<Controller> {
   const given = asked.runtime ?? nodeRuntime();
   const options = { ...asked, security: withSuperuser(asked.security, given.random) };

@@ -7,7 +7,7 @@ import type { BrokerConfig } from "../config/broker-config.ts";
 import { transactionVersionOf } from "../metadata/features-image.ts";
 import { TRANSACTION_TOPIC } from "../metadata/internal-topics.ts";
 import type { Replicas } from "../partition/replicas.ts";
-import { followLeadership } from "./led-partitions.ts";
+import { followLeadership } from "./shard-leadership.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 import type { OtherBrokers } from "./other-brokers.ts";
 import { askCoordinator } from "./written-partitions.ts";

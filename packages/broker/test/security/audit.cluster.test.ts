@@ -5,8 +5,8 @@ import { after, test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { startCluster } from "@naru/testing";
-import { newFolder, removeAllFolders } from "../runner/folders.ts";
-import { inSecuredWorld, passwords } from "./secured-world.ts";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { inSecuredWorld, passwords } from "./simulated-secure-broker.ts";
 
 after(removeAllFolders);
 

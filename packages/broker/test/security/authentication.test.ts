@@ -4,8 +4,8 @@ import { startBroker, type BrokerOptions } from "@naru/broker";
 import { apis, ZERO_UUID, type Writer } from "@naru/protocol";
 import { messageOf, type Connection } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { inSecuredWorld, passwords, type SecuredWorld } from "./secured-world.ts";
-import { Talk } from "./talk.ts";
+import { RawSession } from "@naru/harness/security/raw-session";
+import { inSecuredWorld, passwords, type SecuredWorld } from "./simulated-secure-broker.ts";
 
 const WRONG =
   /^SASL_AUTHENTICATION_FAILED: .* invalid credentials with SASL mechanism SCRAM-SHA-256$/;
@@ -72,7 +72,7 @@ test("an unknown user sees what a wrong password sees, also after a restart", as
     const salts = [];
     for (const name of ["alice", "mallory", "trudy"]) {
       const { challenge, outcome } = await (
-        await Talk.open(sim.network, broker.bootstrapServers)
+        await RawSession.open(sim.network, broker.bootstrapServers)
       ).scram(name, "guess");
       assert.match(outcome, WRONG);
       assert.match(challenge, /^r=client\w{48},s=.{32},i=4096$/);
@@ -221,7 +221,7 @@ test("counts that a frame cannot hold are refused, and telemetry is not served",
       "closed",
     );
     assert.equal(isOpen(), false);
-    assert.equal(world.lines.filter((line) => line.includes("that is not one")).length, 2);
+    assert.equal(world.lines.filter((line) => line.includes("sent a malformed")).length, 2);
   }));
 
 // CVE-2021-38153
@@ -257,12 +257,12 @@ const refusedStarts: readonly (readonly [string, NonNullable<BrokerOptions["conf
     [
       "a key set over plain HTTP",
       { ...oauth, "sasl.oauthbearer.jwks.endpoint.url": "http://example.com/" },
-      /http: on loopback/,
+      /loopback http: URL/,
     ],
     [
       "a password in the address of the key set",
       { ...oauth, "sasl.oauthbearer.jwks.endpoint.url": "https://:hunter2@example.com/" },
-      /without a login/,
+      /without credentials/,
     ],
     [
       "delegation tokens",

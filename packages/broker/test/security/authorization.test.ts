@@ -2,17 +2,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TestAcl } from "@naru/broker";
 import { Kafka } from "@naru/client";
-
 import { errorByCode } from "@naru/protocol";
 import type { FetchResponse } from "@naru/protocol/messages/fetch";
 import type { ConsumerGroupHeartbeatResponse } from "@naru/protocol/messages/consumer-group-heartbeat";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
-import { controllerTable } from "../../../packages/broker/src/apis/controller/controller-table.ts";
-import { apiTable } from "../../../packages/broker/src/apis/table.ts";
+import { RawSession, type ApiName } from "@naru/harness/security/raw-session";
+import { controllerTable } from "../../src/apis/controller/controller-table.ts";
+import { apiTable } from "../../src/apis/table.ts";
 import { GROUP, sampleRequests, TRANSACTIONAL_ID } from "./sample-requests.ts";
-import { inSecuredWorld, passwords } from "./secured-world.ts";
-import { Talk, type ApiName } from "./talk.ts";
+import { inSecuredWorld, passwords } from "./simulated-secure-broker.ts";
 
 /** The only APIs that need no permission. */
 const FREE = /^(ApiVersions|Sasl\w+|\w+DelegationToken)$/;
@@ -135,7 +134,7 @@ test("a flood of refusals names its source, and does not hide those of another u
     const groups = Array.from({ length: 2_000 }, (_, index) => `g${index}`);
     await (await talk("bob")).ask("DescribeGroups", { groups });
     await (await talk("alice")).ask("DescribeGroups", { groups: ["g"] });
-    assert.match(lines.slice(-2).join(), /one by one, from User:bob .*User:alice is Denied/);
+    assert.match(lines.slice(-2).join(), /individually, from User:bob .*User:alice is Denied/);
   }));
 
 test("a user without rights cannot grow a fetch session by names that he makes up", () =>
@@ -172,7 +171,7 @@ test("a cluster replicates behind logins, and its controller checks forwarded re
     await assert.rejects(kafka.admin().createTopic({ name: "secret" }), {
       code: "TOPIC_AUTHORIZATION_FAILED",
     });
-    const direct = await Talk.open(runtime.network, `controller:${cluster.controller.port}`);
+    const direct = await RawSession.open(runtime.network, `controller:${cluster.controller.port}`);
     await direct.plain("alice", passwords.alice);
     const bytes = new Uint8Array(8);
     const envelope = { requestData: bytes, requestPrincipal: bytes, clientHostAddress: bytes };
@@ -182,7 +181,7 @@ test("a cluster replicates behind logins, and its controller checks forwarded re
       "CLUSTER_AUTHORIZATION_FAILED",
     );
     // CVE-2026-83525
-    const node = await Talk.open(runtime.network, `controller:${cluster.controller.port}`);
+    const node = await RawSession.open(runtime.network, `controller:${cluster.controller.port}`);
     const { username, password } = cluster.clientOptions().sasl!;
     await node.plain(username, password);
     assert.equal(await node.errorsOf("FetchSnapshot", { topics: [] }), "INVALID_REQUEST");

@@ -3,17 +3,17 @@ import { createHmac } from "node:crypto";
 import { once } from "node:events";
 import http from "node:http";
 import type { AddressInfo } from "node:net";
-
 import { after, test } from "node:test";
 import { startBroker, type Broker, type TestAcl } from "@naru/broker";
 import { Kafka } from "@naru/client";
+import { fromProperties } from "@naru/client/config";
 import type { MetadataResponse } from "@naru/protocol/messages/metadata";
 import { download, nodeRuntime } from "@naru/runtime/node";
 import { startCluster } from "@naru/testing";
-import { newFolder, removeAllFolders } from "../runner/folders.ts";
-import { loggerInto } from "./secured-world.ts";
-import { Talk } from "./talk.ts";
-import { TestKeys } from "./test-keys.ts";
+import { RawSession } from "@naru/harness/security/raw-session";
+import { TestKeys } from "@naru/harness/security/test-keys";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { loggerInto } from "./simulated-secure-broker.ts";
 
 const { network } = nodeRuntime();
 const keys = await TestKeys.make(newFolder("tokens"));
@@ -47,7 +47,7 @@ function configOf(route: string): Record<string, string> {
 }
 
 async function isLetIn(broker: Broker, token: string): Promise<boolean> {
-  using talk = await Talk.open(network, broker.bootstrapServers);
+  using talk = await RawSession.open(network, broker.bootstrapServers);
   await talk.handshake("OAUTHBEARER");
   await talk.say(`n,,\u0001auth=Bearer ${token}\u0001\u0001`);
   return (await talk.probe()) === "NONE";
@@ -141,9 +141,22 @@ test("a client that takes more than its request_percentage is throttled, a secon
   await kafka
     .admin()
     .alterClientQuotas([{ entity: { "client-id": "test" }, quotas: { request_percentage: 1e-9 } }]);
-  using talk = await Talk.open(network, broker.bootstrapServers);
+  using talk = await RawSession.open(network, broker.bootstrapServers);
   assert.equal(
     (await talk.ask<MetadataResponse>("Metadata", { topics: [] })).throttleTimeMs,
     1_000,
   );
+});
+
+test("a client authenticates with the token endpoint in its properties file", async () => {
+  await using broker = await startBroker({ security: {}, config: configOf("/keys") });
+  const file = `
+bootstrap.servers=${broker.bootstrapServers}
+security.protocol=SASL_PLAINTEXT
+sasl.mechanism=OAUTHBEARER
+sasl.oauthbearer.token.endpoint.url=${address}/token
+sasl.oauthbearer.client.credentials.client.id=node
+sasl.oauthbearer.client.credentials.client.secret=hunter2`;
+  await using kafka = new Kafka(fromProperties(file));
+  assert.deepEqual(await kafka.admin().listTopics(), []);
 });

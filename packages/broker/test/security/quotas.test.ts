@@ -3,13 +3,13 @@ import { test } from "node:test";
 import type { TestAcl } from "@naru/broker";
 import type { ProduceResponse } from "@naru/protocol/messages/produce";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
-import { batchOf, textRecord } from "../wire/topic.ts";
-import { inSecuredWorld } from "./secured-world.ts";
-import type { Talk } from "./talk.ts";
+import type { RawSession } from "@naru/harness/security/raw-session";
+import { batchOf, textRecord } from "@naru/harness/wire/topic";
+import { inSecuredWorld } from "./simulated-secure-broker.ts";
 
 const acls: TestAcl[] = [{ user: "*", allow: ["ALL"], topic: "*" }];
 
-async function produceBytes(talk: Talk, bytes: number): Promise<number> {
+async function produceBytes(talk: RawSession, bytes: number): Promise<number> {
   const partitionData = [{ index: 0, records: batchOf([textRecord(null, "x".repeat(bytes))]) }];
   const request = { acks: 1, timeoutMs: 1_000, topicData: [{ name: "orders-a", partitionData }] };
   return (await talk.ask<ProduceResponse>("Produce", request, 12)).throttleTimeMs;
@@ -96,11 +96,11 @@ test("limits on connections may name a host, and a name without an address is re
     const quotas = { connection_creation_rate: 1 };
     await admin.alterClientQuotas([{ entity: { ip: "shop.example" }, quotas }]);
     await Promise.all(Array.from({ length: 15 }, () => talk("alice")));
-    assert.match(lines.join(), /quota of 1 a second/);
+    assert.match(lines.join(), /quota of 1 connections per second/);
     const set = { "max.connections.per.ip.overrides": "gone.example:9,shop.example:2" };
     await admin.incrementalAlterConfigs([{ type: "broker", name: "", set }]);
     await talk("alice");
-    assert.match(lines.join(), /gone\.example has no address.*the limit is 2/);
+    assert.match(lines.join(), /gone\.example could not be resolved.*the limit is 2/);
   }));
 
 for (const key of [

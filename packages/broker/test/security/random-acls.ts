@@ -1,14 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
-import { AclsImage, type Acl } from "../../../packages/broker/src/metadata/acls-image.ts";
-import type { Action, Requestor } from "../../../packages/broker/src/security/acl-decision.ts";
-import {
-  aclOperations,
-  namedAcl,
-  type AclOperation,
-} from "../../../packages/broker/src/security/acl-codes.ts";
-import { javaAddress } from "../../../packages/broker/src/security/addresses.ts";
-import { Authorizer } from "../../../packages/broker/src/security/authorizer.ts";
-import type { Dice } from "../differential/dice.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { AclsImage, type Acl } from "../../src/metadata/acls-image.ts";
+import type { Action, Requestor } from "../../src/security/acl-decision.ts";
+import { aclOperations, namedAcl, type AclOperation } from "../../src/security/acl-codes.ts";
+import { javaAddress } from "../../src/security/addresses.ts";
+import { Authorizer } from "../../src/security/authorizer.ts";
 
 /** One line for Decisions.java, with our answer and, for a question, that of a plain filter. */
 export interface Step {
@@ -24,7 +20,7 @@ const addresses = ["10.0.0.1", "::1"];
 const verdict = (isAllowed: boolean): string => (isAllowed ? "ALLOWED" : "DENIED");
 
 /** The life of one authorizer: 50 additions and removals, and 20 questions after each. */
-export function* aclSteps(dice: Dice): Generator<Step> {
+export function* aclSteps(dice: SeededRandom): Generator<Step> {
   const allowsWithoutAcl = dice.chance(0.3);
   const authorizer = new Authorizer({
     superUsers: new Set(["User:root"]),
@@ -109,7 +105,7 @@ function plainFilter(acls: readonly Acl[], asked: Requestor & Action): boolean |
     : !has("DENY") && has("ALLOW", ...(implying[asked.operation] ?? []));
 }
 
-function randomAcl(dice: Dice): Acl {
+function randomAcl(dice: SeededRandom): Acl {
   return {
     resourceType: dice.pick([2, 2, 3]),
     resourceName: randomName(dice),
@@ -121,11 +117,11 @@ function randomAcl(dice: Dice): Acl {
   };
 }
 
-function randomOperation(dice: Dice): AclOperation {
+function randomOperation(dice: SeededRandom): AclOperation {
   return dice.pick(dice.chance(0.5) ? (["WRITE", "DESCRIBE"] as const) : operations);
 }
 
 /** Few letters, so that names are often prefixes of each other. */
-function randomName(dice: Dice): string {
+function randomName(dice: SeededRandom): string {
   return Array.from({ length: dice.between(1, 3) }, () => dice.pick(["a", "a", "h", "*"])).join("");
 }

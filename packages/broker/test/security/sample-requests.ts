@@ -1,8 +1,8 @@
-// Requests of every API. Where they are allowed they change little, so that many users can send
-// them one after the other.
+// A sample request for every API. The requests change little state, so that many users can send
+// them in sequence.
 import { ONE_UUID, ZERO_UUID, type BatchOptions } from "@naru/protocol";
-import { batchOf, textRecord } from "../wire/topic.ts";
-import type { ApiName } from "./talk.ts";
+import type { ApiName } from "@naru/harness/security/raw-session";
+import { batchOf, textRecord } from "@naru/harness/wire/topic";
 
 export interface SampleTopic {
   readonly name: string;

@@ -2,7 +2,7 @@ import { startBroker, type Broker, type BrokerOptions, type TestSecurity } from 
 import { Kafka, type Admin } from "@naru/client";
 import { silentLogger, type Logger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
-import { Talk } from "./talk.ts";
+import { RawSession } from "@naru/harness/security/raw-session";
 
 /** A broker with logins in a simulated world. Its topics `orders-a` and `secret` exist. */
 export interface SecuredWorld {
@@ -13,7 +13,7 @@ export interface SecuredWorld {
   /** Warnings and errors of the broker. */
   readonly lines: string[];
   /** A connection that is logged in as this user by PLAIN; without a name not at all. */
-  readonly talk: (user?: string) => Promise<Talk>;
+  readonly talk: (user?: string) => Promise<RawSession>;
   /** A whole client; without a name of a superuser. */
   readonly client: (user?: string) => Kafka;
 }
@@ -48,8 +48,8 @@ export function inSecuredWorld(
     });
     const client = (user?: string): Kafka =>
       new Kafka({ ...broker.clientOptions(user), runtime: sim, logger: silentLogger });
-    const talk = async (user?: string): Promise<Talk> => {
-      const opened = await Talk.open(sim.network, broker.bootstrapServers);
+    const talk = async (user?: string): Promise<RawSession> => {
+      const opened = await RawSession.open(sim.network, broker.bootstrapServers);
       if (user !== undefined) await opened.plain(user, broker.clientOptions(user).sasl!.password);
       return opened;
     };

@@ -2,24 +2,21 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
-
 import { after, test } from "node:test";
 import tls from "node:tls";
 import { startBroker, type Broker, type BrokerOptions } from "@naru/broker";
 import { Kafka } from "@naru/client";
-
 import { openConnection } from "@naru/connection";
 import { deferred } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
-import { makeCertificate } from "../../../packages/cli/src/secure/certificates.ts";
-import { newFolder, removeAllFolders } from "../runner/folders.ts";
-import { until } from "../runner/waiting.ts";
-import { adminCalls } from "../wire/admin-calls.ts";
-import { calls } from "../wire/calls.ts";
-import { requestFrame, WireConnection } from "../wire/connection.ts";
-import { batchOf, textRecord } from "../wire/topic.ts";
-import { loggerInto } from "./secured-world.ts";
-import { TestKeys } from "./test-keys.ts";
+import { makeCertificate, TestKeys } from "@naru/harness/security/test-keys";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
+import { adminCalls } from "@naru/harness/wire/admin-calls";
+import { calls } from "@naru/harness/wire/calls";
+import { requestFrame, WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, textRecord } from "@naru/harness/wire/topic";
+import { loggerInto } from "./simulated-secure-broker.ts";
 
 after(removeAllFolders);
 const runtime = nodeRuntime();
@@ -110,7 +107,7 @@ test("requests that wait for their turn are served though their client has close
 test("of a client without TLS, both sides say what is wrong", async () => {
   await using broker = await start({});
   const options = { runtime, clientId: "test", connectTimeoutMs: 30_000, requestTimeoutMs: 30_000 };
-  await assert.rejects(openConnection(broker.endpoints[0]!, options), /may ask for .*TLS/);
+  await assert.rejects(openConnection(broker.endpoints[0]!, options), /may require .*TLS/);
   assert.match(lines.join(), /the client does not speak TLS/);
 });
 
@@ -208,7 +205,7 @@ test("stores that cannot serve end the start", async () => {
   await assert.rejects(start({ "ssl.keystore.location": "/dev/zero" }), /cannot be read/);
   await assert.rejects(
     start({ ...required, "ssl.truststore.certificates": "none" }),
-    /has no certificate/,
+    /no complete PEM block/,
   );
   await assert.rejects(
     start({ "ssl.keystore.key": keys.authority.key, "ssl.keystore.certificate.chain": alice }),
@@ -220,7 +217,7 @@ test("stores that cannot serve end the start", async () => {
     "inter.broker.listener.name": "SSL",
     "ssl.keystore.location": keys.fileOf("server.pem"),
   };
-  await assert.rejects(startBroker({ config }), /there is no trust store/);
+  await assert.rejects(startBroker({ config }), /there is no truststore/);
 });
 
 test("a listener's own trust store is never passed over for the general certificates", async () => {
@@ -268,7 +265,7 @@ test("a changed certificate is taken, by the clock and by a request; a faulty on
     [{ nowMs: 1e12 }, /valid only from/],
     [
       { issuer: await makeCertificate({ subject: "CN=Unknown", nowMs: Date.now() }) },
-      /nodes would refuse/,
+      /nodes would reject/,
     ],
   ] as const;
   for (const [fault, reason] of faults) {

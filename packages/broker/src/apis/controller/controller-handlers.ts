@@ -30,7 +30,7 @@ import { encodeQuorum } from "../describe-quorum.ts";
 import { encodeElections } from "../elect-leaders.ts";
 import type { ApiController } from "./api-controller.ts";
 
-/** The side of the controller in the codecs of an API. */
+/** The request decoder and response encoder of an API. */
 interface ServedCodecs<Request, Response> {
   readonly decode: (reader: Reader, version: number) => Request;
   readonly encode: (writer: Writer, response: Response, version: number) => void;
@@ -38,7 +38,7 @@ interface ServedCodecs<Request, Response> {
 
 type Controller = Pick<ApiController, "controller">;
 
-/** What brokers ask for themselves. */
+/** Returns the APIs that brokers call on their own behalf. */
 export function brokersOwnApis(
   controller: Pick<ApiController, "controller" | "heardOf">,
 ): readonly AnyApi[] {
@@ -73,7 +73,7 @@ export function brokersOwnApis(
   ];
 }
 
-/** What brokers forward for their clients, and tools with --bootstrap-controller ask directly. */
+/** Returns the APIs that brokers forward, and that tools call with --bootstrap-controller. */
 export function forwardedApis(controller: Controller): readonly AnyApi[] {
   return [
     serve(controller, calls.createTopics, {
@@ -128,7 +128,7 @@ export function forwardedApis(controller: Controller): readonly AnyApi[] {
   ];
 }
 
-/** The calls about the cluster itself: its features, its voters and its brokers. */
+/** Returns the APIs that manage the cluster's features, voters and brokers. */
 function membershipApis(controller: Controller): AnyApi[] {
   return [
     serve(controller, calls.updateFeatures, {
@@ -154,7 +154,7 @@ function membershipApis(controller: Controller): AnyApi[] {
   ];
 }
 
-/** A row of the controller's own table, as an API of its listener. */
+/** Exposes an entry of the controller's API table on its listener. */
 function serve<Request, Response>(
   { controller }: Controller,
   call: ApiCall<Request, Response>,

@@ -9,7 +9,7 @@ import { describeControllersApi } from "./describe-controllers.ts";
 import { envelopeApi } from "./envelope.ts";
 import { fetchMetadataApi } from "./fetch-metadata.ts";
 import { fetchSnapshotApi } from "./fetch-snapshot.ts";
-import { brokersOwnApis, forwardedApis } from "./served-calls.ts";
+import { brokersOwnApis, forwardedApis } from "./controller-handlers.ts";
 
 /** Every API of a controller's listener: for brokers, and tools with --bootstrap-controller. */
 export function controllerTable(controller: ApiController): readonly AnyApi[] {

@@ -7,7 +7,7 @@ import {
   type EnvelopeRequest,
   type EnvelopeResponseDraft,
 } from "@naru/protocol/messages/envelope";
-import { LaterResponse } from "../../network/later-response.ts";
+import { DeferredResponse } from "../../network/deferred-response.ts";
 import { RequestDispatch, type RequestTable } from "../../network/request-dispatch.ts";
 import { addressText } from "../../security/addresses.ts";
 import { onCluster } from "../../security/needs.ts";
@@ -23,7 +23,7 @@ export function envelopeApi(
     clock,
     logger,
     table,
-    onBug: (error) => logger.error(`A forwarded request has failed: ${error.message}`),
+    onBug: (error) => logger.error(`A forwarded request failed: ${error.message}`),
   });
   return {
     key: 58,
@@ -49,7 +49,7 @@ function handleEnvelope(
 ): EventualResponse<EnvelopeResponseDraft> {
   const principal = principalOf(request.requestPrincipal);
   if (principal === undefined) return refused("PRINCIPAL_DESERIALIZATION_FAILURE");
-  const later = new LaterResponse<EnvelopeResponseDraft>();
+  const later = new DeferredResponse<EnvelopeResponseDraft>();
   const { listenerName, connectionId, clientSoftware, guard } = context;
   const clientHost = addressText(request.clientHostAddress);
   // The frame around it is used again once this returns.

@@ -11,7 +11,7 @@ import {
   type FetchResponsePartitionDataDraft as PartitionResponse,
 } from "@naru/protocol/messages/fetch";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
-import { LaterResponse } from "../../network/later-response.ts";
+import { DeferredResponse } from "../../network/deferred-response.ts";
 import { onCluster } from "../../security/needs.ts";
 import type { Api, EventualResponse, RequestContext } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
@@ -21,6 +21,17 @@ const WAIT_MS_MAX = 500;
 const MAX_BYTES = 8_388_608;
 
 export function fetchMetadataApi(controller: ApiController): Api<FetchRequest, FetchResponseDraft> {
+  let hasWarned = false;
+  const otherCluster = (): FetchResponseDraft => {
+    if (!hasWarned) {
+      controller.logger.warn(
+        `A broker of another cluster was rejected; this is cluster ${controller.clusterId}. If this controller has ` +
+          "lost its directory, stop it and restore it into an empty one with --restore-from.",
+      );
+    }
+    hasWarned = true;
+    return refused("INCONSISTENT_CLUSTER_ID");
+  };
   return {
     key: 1,
     name: "Fetch",
@@ -28,7 +39,10 @@ export function fetchMetadataApi(controller: ApiController): Api<FetchRequest, F
     maxVersion: 18,
     needs: [onCluster("CLUSTER_ACTION")],
     decode: decodeFetchRequest,
-    handle: (request, context) => handleFetch(request, context, controller),
+    handle: (request, context) =>
+      (request.clusterId ?? controller.clusterId) === controller.clusterId
+        ? handleFetch(request, context, controller)
+        : otherCluster(),
     encode: encodeFetchResponse,
     failed: (_request, error) => refused(error),
   };
@@ -43,10 +57,7 @@ function handleFetch(
   context: RequestContext,
   controller: ApiController,
 ): EventualResponse<FetchResponseDraft> {
-  const { clusterId, metadataLog, clock } = controller;
-  if (request.clusterId !== null && request.clusterId !== clusterId) {
-    return refused("INCONSISTENT_CLUSTER_ID");
-  }
+  const { metadataLog, clock } = controller;
   const asked = request.topics[0]?.partitions[0];
   if (asked === undefined) return refused("INVALID_REQUEST");
   const answer = (): FetchResponseDraft => responseOf(controller, context, asked);
@@ -54,7 +65,7 @@ function handleFetch(
   const waits =
     asked.fetchOffset === metadataLog.endOffset && asked.currentLeaderEpoch === metadataLog.epoch;
   if (!waits || request.maxWaitMs <= 0) return answer();
-  const later = new LaterResponse<FetchResponseDraft>();
+  const later = new DeferredResponse<FetchResponseDraft>();
   const end = (): void => {
     timer.cancel();
     stop();

@@ -7,7 +7,7 @@ export const cleanerConfigs = {
     default: "true",
     importance: "medium",
     state: "has-effect",
-    doc: "Whether logs whose cleanup.policy has `compact` are compacted. Without it they only grow.",
+    doc: "Enables compaction of logs whose cleanup.policy includes `compact`. If disabled, those logs grow without limit.",
   },
   "log.cleaner.threads": {
     type: "int",
@@ -17,8 +17,8 @@ export const cleanerConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "How many logs may be compacted at once. " +
-      "Records are looked at off the event loop, on the worker threads that all share.",
+      "Maximum number of logs compacted concurrently. Records are processed off the event " +
+      "loop, on the shared worker threads.",
   },
   "log.cleaner.backoff.ms": {
     type: "long",
@@ -27,7 +27,7 @@ export const cleanerConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "How long the cleaner rests when no log is dirty enough.",
+    doc: "Time the cleaner sleeps when no log needs compaction.",
   },
   "log.cleaner.dedupe.buffer.size": {
     type: "long",
@@ -36,8 +36,9 @@ export const cleanerConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "Most memory for the tables of keys of all passes, 24 bytes a key. A table begins small " +
-      "and grows up to its share; keys beyond it wait for the next pass.",
+      "Maximum total memory for the key maps of all cleaner passes, at 24 bytes per key. " +
+      "Each map grows on demand up to its share. Keys that do not fit are compacted in the " +
+      "next pass.",
   },
   "log.cleaner.io.buffer.size": {
     type: "int",
@@ -46,7 +47,7 @@ export const cleanerConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Memory for what is read and written at once, shared by all passes.",
+    doc: "Total memory for the read and write buffers of all cleaner passes.",
   },
   "log.cleaner.io.buffer.load.factor": {
     type: "double",
@@ -54,7 +55,7 @@ export const cleanerConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "How full the table of keys may get.",
+    doc: "Maximum load factor of the cleaner's key map.",
   },
   "log.cleaner.io.max.bytes.per.second": {
     type: "double",
@@ -62,7 +63,7 @@ export const cleanerConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Bytes a second that the cleaner may read and write together.",
+    doc: "Limit on the cleaner's combined read and write rate, in bytes per second.",
   },
   "log.cleaner.min.cleanable.ratio": {
     type: "double",
@@ -71,7 +72,7 @@ export const cleanerConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Share of uncleaned bytes above which a log is compacted.",
+    doc: "Fraction of uncompacted bytes above which a log is compacted.",
   },
   "log.cleaner.min.compaction.lag.ms": {
     type: "long",
@@ -80,7 +81,7 @@ export const cleanerConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "How long a record stays uncompacted at least.",
+    doc: "Minimum time before a record can be compacted.",
   },
   "log.cleaner.max.compaction.lag.ms": {
     type: "long",
@@ -90,8 +91,8 @@ export const cleanerConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "How long a record stays uncompacted at most, once its segment is closed; " +
-      "compacted topics close segments in this time, too.",
+      "Maximum time a record in a closed segment remains uncompacted. Compacted topics also " +
+      "roll their segments within this time.",
   },
   "log.cleaner.delete.retention.ms": {
     type: "long",
@@ -101,7 +102,7 @@ export const cleanerConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "How long tombstones and transaction markers are kept in compacted topics " +
-      "after the first pass that saw them.",
+      "Retention time of tombstones and transaction markers in compacted topics, measured " +
+      "from the first cleaner pass over them.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

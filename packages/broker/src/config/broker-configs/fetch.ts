@@ -9,8 +9,8 @@ export const fetchConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "Most bytes in one Fetch response, whatever the client asks for; " +
-      "a first batch that is larger is still sent whole.",
+      "Maximum bytes in one Fetch response, regardless of the client's limit. If the first " +
+      "batch is larger, it is still returned in full.",
   },
   "max.incremental.fetch.session.cache.slots": {
     type: "int",
@@ -18,7 +18,7 @@ export const fetchConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "How many fetch sessions are remembered. When full, clients fetch without a session.",
+    doc: "Maximum number of cached fetch sessions. When the cache is full, clients fetch without a session.",
   },
   "fetch.purgatory.purge.interval.requests": {
     type: "int",
@@ -26,8 +26,8 @@ export const fetchConfigs = {
     importance: "medium",
     state: "does-not-apply",
     doc:
-      "How often Kafka sweeps its list of waiting fetches. " +
-      "Here a finished wait leaves the list by itself.",
+      "Purge interval of Kafka's purgatory for Fetch requests. Naru removes delayed requests " +
+      "as they complete.",
   },
   "producer.purgatory.purge.interval.requests": {
     type: "int",
@@ -35,8 +35,8 @@ export const fetchConfigs = {
     importance: "medium",
     state: "does-not-apply",
     doc:
-      "How often Kafka sweeps its list of waiting produces. " +
-      "Here a finished wait leaves the list by itself.",
+      "Purge interval of Kafka's purgatory for Produce requests. Naru removes delayed " +
+      "requests as they complete.",
   },
   "delete.records.purgatory.purge.interval.requests": {
     type: "int",
@@ -44,7 +44,7 @@ export const fetchConfigs = {
     importance: "medium",
     state: "does-not-apply",
     doc:
-      "How often Kafka sweeps its list of waiting DeleteRecords. " +
-      "Here a finished wait leaves the list by itself.",
+      "Purge interval of Kafka's purgatory for DeleteRecords requests. Naru removes delayed " +
+      "requests as they complete.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -9,7 +9,7 @@ export const groupConfigs = {
     notYetValues: ["share", "streams"],
     importance: "medium",
     state: "has-effect",
-    doc: "Which protocols groups may speak. A member of another one is refused.",
+    doc: "Rebalance protocols that groups can use. Members that use any other protocol are rejected.",
   },
   "group.coordinator.threads": {
     type: "int",
@@ -17,7 +17,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "does-not-apply",
-    doc: "Threads of the group coordinator. It needs none.",
+    doc: "Number of group coordinator threads. Naru's coordinator needs no threads.",
   },
   "group.coordinator.background.threads": {
     type: "int",
@@ -25,7 +25,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "does-not-apply",
-    doc: "Threads for the coordinator's slow work. It needs none.",
+    doc: "Number of threads for the group coordinator's background tasks. Naru's coordinator needs no threads.",
   },
   "group.coordinator.append.linger.ms": {
     type: "int",
@@ -33,7 +33,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: -1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "How long the coordinator gathers writes. All of one turn of the event loop are written together.",
+    doc: "Time the group coordinator waits to batch writes. Naru batches all writes from one event-loop iteration.",
   },
   "group.coordinator.cached.buffer.max.bytes": {
     type: "int",
@@ -42,28 +42,28 @@ export const groupConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Largest write buffer that the coordinator keeps for reuse. It keeps none.",
+    doc: "Maximum size of a write buffer that the group coordinator caches for reuse. Naru does not cache these buffers.",
   },
   "group.initial.rebalance.delay.ms": {
     type: "int",
     default: "3000",
     importance: "medium",
     state: "has-effect",
-    doc: "How long an empty classic group waits for more members. In memory mode it is set to 0.",
+    doc: "Time an empty classic group waits for more members before its first rebalance. Set to 0 in memory mode.",
   },
   "group.max.session.timeout.ms": {
     type: "int",
     default: "1800000",
     importance: "medium",
     state: "has-effect",
-    doc: "Longest session timeout a classic member may ask for.",
+    doc: "Maximum session timeout that a member of a classic group can request.",
   },
   "group.min.session.timeout.ms": {
     type: "int",
     default: "6000",
     importance: "medium",
     state: "has-effect",
-    doc: "Shortest session timeout a classic member may ask for.",
+    doc: "Minimum session timeout that a member of a classic group can request.",
   },
   "group.max.size": {
     type: "int",
@@ -71,7 +71,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "Most members of a classic group.",
+    doc: "Maximum number of members of a classic group.",
   },
   "group.consumer.assignors": {
     type: "list",
@@ -79,7 +79,7 @@ export const groupConfigs = {
     valid: { kind: "list-of", values: ["uniform", "range"], nonEmpty: true },
     importance: "medium",
     state: "has-effect",
-    doc: "Assignors that a member of a consumer group may ask for; the first is for those that do not.",
+    doc: "Server-side assignors available to consumer groups. The first is the default.",
   },
   "group.consumer.migration.policy": {
     type: "string",
@@ -92,8 +92,8 @@ export const groupConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "Whether a group with members may change from the classic to the consumer protocol (upgrade), " +
-      "back (downgrade), both or neither.",
+      "Allowed protocol migrations for a group that has members: classic to consumer " +
+      "(upgrade), consumer to classic (downgrade), both or neither.",
   },
   "group.consumer.assignment.interval.ms": {
     type: "int",
@@ -103,8 +103,8 @@ export const groupConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "Shortest time between two assignments of a consumer group (KIP-1263). " +
-      "In memory mode it is set to 0.",
+      "Minimum interval between assignments of a consumer group (KIP-1263). Set to 0 in " +
+      "memory mode.",
   },
   "group.consumer.max.assignment.interval.ms": {
     type: "int",
@@ -112,7 +112,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Largest assignment interval that a consumer group may have.",
+    doc: "Maximum assignment interval allowed for a consumer group.",
   },
   "group.consumer.min.assignment.interval.ms": {
     type: "int",
@@ -120,7 +120,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Smallest assignment interval that a consumer group may have.",
+    doc: "Minimum assignment interval allowed for a consumer group.",
   },
   "group.consumer.heartbeat.interval.ms": {
     type: "int",
@@ -128,7 +128,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "How often members of a consumer group send heartbeats. In memory mode it is set to 100.",
+    doc: "Heartbeat interval for members of a consumer group. Set to 100 in memory mode.",
   },
   "group.consumer.max.heartbeat.interval.ms": {
     type: "int",
@@ -136,7 +136,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "Largest heartbeat interval that a consumer group may have.",
+    doc: "Maximum heartbeat interval allowed for a consumer group.",
   },
   "group.consumer.min.heartbeat.interval.ms": {
     type: "int",
@@ -144,7 +144,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "Smallest heartbeat interval that a consumer group may have. In memory mode it is set to 100.",
+    doc: "Minimum heartbeat interval allowed for a consumer group. Set to 100 in memory mode.",
   },
   "group.consumer.session.timeout.ms": {
     type: "int",
@@ -152,7 +152,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "Silence after which a member of a consumer group is removed.",
+    doc: "Time without a heartbeat after which a member is removed from a consumer group.",
   },
   "group.consumer.max.session.timeout.ms": {
     type: "int",
@@ -160,7 +160,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "Largest session timeout that a consumer group may have.",
+    doc: "Maximum session timeout allowed for a consumer group.",
   },
   "group.consumer.min.session.timeout.ms": {
     type: "int",
@@ -168,7 +168,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "Smallest session timeout that a consumer group may have.",
+    doc: "Minimum session timeout allowed for a consumer group.",
   },
   "group.consumer.max.size": {
     type: "int",
@@ -176,14 +176,14 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "Most members of a consumer group.",
+    doc: "Maximum number of members of a consumer group.",
   },
   "offset.metadata.max.bytes": {
     type: "int",
     default: "4096",
     importance: "high",
     state: "has-effect",
-    doc: "Longest note that may be stored with a committed offset.",
+    doc: "Maximum size of the metadata stored with a committed offset.",
   },
   "offsets.commit.timeout.ms": {
     type: "int",
@@ -191,7 +191,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "How long a request of a group waits for the replicas. Its records are not taken back then.",
+    doc: "Time a group request waits for its records to be replicated. The records are not rolled back after a timeout.",
   },
   "offsets.load.buffer.size": {
     type: "int",
@@ -199,7 +199,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Bytes read at a time when the groups of a partition are loaded.",
+    doc: "Bytes per read when loading groups from a partition of the offsets topic.",
   },
   "offsets.retention.check.interval.ms": {
     type: "long",
@@ -207,7 +207,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "How often expired offsets are looked for.",
+    doc: "Interval between checks for expired offsets.",
   },
   "offsets.retention.minutes": {
     type: "int",
@@ -215,14 +215,14 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "How long the offsets of a group without members are kept.",
+    doc: "Retention time of committed offsets for a group that has no members.",
   },
   "offsets.topic.compression.codec": {
     type: "int",
     default: "0",
     importance: "high",
     state: "does-not-apply",
-    doc: "Compression of what the coordinator writes. It writes uncompressed.",
+    doc: "Compression codec of the offsets topic. Naru writes this topic uncompressed.",
   },
   "offsets.topic.num.partitions": {
     type: "int",
@@ -230,7 +230,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Partitions of the offsets topic, when it is made for the first group.",
+    doc: "Number of partitions of the offsets topic. Applied when the topic is created for the first group.",
   },
   "offsets.topic.replication.factor": {
     type: "short",
@@ -238,7 +238,7 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Replicas of the offsets topic, when it is made. With `process.roles=broker` the default is Kafka's, 3.",
+    doc: "Replication factor of the offsets topic, applied at creation. With `process.roles=broker`, the default is 3, as in Kafka.",
   },
   "offsets.topic.segment.bytes": {
     type: "int",
@@ -246,6 +246,6 @@ export const groupConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Segment size of the offsets topic, when it is made.",
+    doc: "Segment size of the offsets topic, applied at creation.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -9,8 +9,8 @@ export const identityConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "What this process is: a broker, a controller, or both in one. " +
-      "Kafka has no default and asks for it.",
+      "Roles of this process: broker, controller or both. Required in Kafka, optional in " +
+      "Naru.",
   },
   "node.id": {
     type: "int",
@@ -19,8 +19,8 @@ export const identityConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "The number of this node in the cluster, written into the data folder. " +
-      "Kafka has no default and asks for it; here it is 1.",
+      "ID of this node in the cluster, stored in the data directory. Required in Kafka. Naru " +
+      "defaults to 1.",
   },
   "broker.id": {
     type: "int",
@@ -28,15 +28,15 @@ export const identityConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "The old name of node.id. " +
-      "When both are set they must be equal; when only this one is set it counts.",
+      "Legacy name of node.id, used if node.id is not set. If both are set, they must be " +
+      "equal.",
   },
   "broker.rack": {
     type: "string",
     default: null,
     importance: "medium",
     state: "has-effect",
-    doc: "The rack name that clients see for this broker in Metadata responses.",
+    doc: "Rack of this broker, reported to clients in Metadata responses.",
   },
   "controller.listener.names": {
     type: "list",
@@ -45,8 +45,8 @@ export const identityConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "The listeners that belong to the controller. Brokers reach it there; " +
-      "a single node grows into a cluster by naming one in `listeners`.",
+      "Names of the listeners on which brokers connect to the controller. To expand a single " +
+      "node into a cluster, add one of them to `listeners`.",
   },
   "controller.quorum.voters": {
     type: "list",
@@ -54,8 +54,8 @@ export const identityConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "The static voters, as `id@host:port`: where a broker finds its controllers. " +
-      "A node that is a controller itself must be the only one.",
+      "Static list of controllers that brokers connect to, as `id@host:port`. If this node " +
+      "is a controller, it must be the only voter.",
   },
   "controller.quorum.bootstrap.servers": {
     type: "list",
@@ -63,8 +63,8 @@ export const identityConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Where a broker finds its controllers. " +
-      "With broker and controller in one process, that node's own address.",
+      "Addresses that a broker uses to discover the controllers. On a combined broker and " +
+      "controller, use the node's own address.",
   },
   "controller.quorum.auto.join.enable": {
     type: "boolean",
@@ -72,8 +72,8 @@ export const identityConfigs = {
     importance: "low",
     state: "not-yet",
     doc:
-      "Whether a controller joins the voters by itself. " +
-      "A quorum of several controllers is not served yet.",
+      "Whether a controller joins the quorum automatically. Naru does not yet support a " +
+      "quorum of multiple controllers.",
   },
   "controller.quorum.election.timeout.ms": {
     type: "int",
@@ -81,7 +81,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "does-not-apply",
-    doc: "Time without a leader before an election. The one embedded controller needs no election.",
+    doc: "Time without a leader before an election starts. Naru's single controller holds no elections.",
   },
   "controller.quorum.election.backoff.max.ms": {
     type: "int",
@@ -89,7 +89,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "does-not-apply",
-    doc: "Longest pause between failed elections. The one embedded controller needs no election.",
+    doc: "Maximum backoff between failed elections. Naru's single controller holds no elections.",
   },
   "controller.quorum.fetch.timeout.ms": {
     type: "int",
@@ -98,8 +98,8 @@ export const identityConfigs = {
     importance: "high",
     state: "does-not-apply",
     doc:
-      "Time without a successful fetch before an election. " +
-      "The one embedded controller needs no election.",
+      "Time without a successful fetch before an election starts. Naru's single controller " +
+      "holds no elections.",
   },
   "controller.quorum.fetch.max.bytes": {
     type: "int",
@@ -107,7 +107,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "Most bytes in one fetch between controllers. There are no other controllers.",
+    doc: "Maximum bytes per fetch between controllers. Naru runs a single controller.",
   },
   "controller.quorum.fetch.snapshot.max.bytes": {
     type: "int",
@@ -115,7 +115,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "Most bytes in one snapshot fetch between controllers. There are no other controllers.",
+    doc: "Maximum bytes per snapshot fetch between controllers. Naru runs a single controller.",
   },
   "controller.quorum.append.linger.ms": {
     type: "int",
@@ -124,8 +124,8 @@ export const identityConfigs = {
     importance: "medium",
     state: "does-not-apply",
     doc:
-      "How long the quorum leader gathers writes. " +
-      "Metadata records are written at the end of the turn that made them.",
+      "Time the quorum leader waits to batch writes. Naru writes metadata records at the end " +
+      "of each event-loop iteration.",
   },
   "controller.quorum.request.timeout.ms": {
     type: "int",
@@ -133,7 +133,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long a broker waits for one of several controllers before it asks the next.",
+    doc: "Time a broker waits for a response from one controller before it tries the next.",
   },
   "controller.quorum.retry.backoff.ms": {
     type: "int",
@@ -142,42 +142,42 @@ export const identityConfigs = {
     importance: "low",
     state: "does-not-apply",
     doc:
-      "Pause before a request to another controller is repeated. " +
-      "There are no other controllers.",
+      "Backoff before a request to another controller is retried. Naru runs a single " +
+      "controller.",
   },
   "controller.socket.timeout.ms": {
     type: "int",
     default: "30000",
     importance: "medium",
     state: "has-effect",
-    doc: "Time for a request from a broker to a controller in another process.",
+    doc: "Timeout of requests from a broker to a controller in another process.",
   },
   "controlled.shutdown.enable": {
     type: "boolean",
     default: "true",
     importance: "medium",
     state: "has-effect",
-    doc: "Whether other brokers take over the leaderships of this one before it stops.",
+    doc: "Whether the broker transfers partition leadership to other brokers before it shuts down.",
   },
   "initial.broker.registration.timeout.ms": {
     type: "int",
     default: "60000",
     importance: "medium",
     state: "has-effect",
-    doc: "How long a starting broker tries to register with the controller before the start fails.",
+    doc: "Time allowed for registering with the controller before startup fails.",
   },
   "broker.heartbeat.interval.ms": {
     type: "int",
     default: "2000",
     importance: "medium",
     state: "has-effect",
-    doc: "How often the broker tells the controller that it is alive.",
+    doc: "Interval between the broker's heartbeats to the controller.",
   },
   "broker.session.timeout.ms": {
     type: "int",
     default: "9000",
     importance: "medium",
     state: "has-effect",
-    doc: "How long the controller waits for a heartbeat before it fences the broker.",
+    doc: "Time without a heartbeat after which the controller fences a broker.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

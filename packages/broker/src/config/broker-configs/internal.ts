@@ -9,7 +9,7 @@ export const internalConfigs = {
     importance: "low",
     state: "has-effect",
     internal: true,
-    doc: "How often silent idempotent producers are looked for.",
+    doc: "Interval between checks for expired producer IDs.",
   },
   "internal.metadata.log.segment.bytes": {
     type: "int",
@@ -17,7 +17,7 @@ export const internalConfigs = {
     importance: "low",
     state: "not-yet",
     internal: true,
-    doc: "Segment size of the metadata log below Kafka's smallest; a key for Kafka's own tests.",
+    doc: "Segment size of the metadata log, allowed to be below Kafka's minimum. Intended for Kafka's own tests.",
   },
   "internal.metadata.max.batch.size.in.bytes": {
     type: "int",
@@ -25,7 +25,7 @@ export const internalConfigs = {
     importance: "low",
     state: "does-not-apply",
     internal: true,
-    doc: "Largest batch of the metadata log. Batches here hold what one turn made.",
+    doc: "Maximum batch size in the metadata log. In Naru, a batch holds the records from one event-loop iteration.",
   },
   "internal.metadata.delete.delay.millis": {
     type: "long",
@@ -33,7 +33,7 @@ export const internalConfigs = {
     importance: "low",
     state: "does-not-apply",
     internal: true,
-    doc: "How long removed metadata files stay on disk. A key for Kafka's own tests.",
+    doc: "Delay before deleted metadata files are removed from disk. Intended for Kafka's own tests.",
   },
   "server.max.startup.time.ms": {
     type: "long",
@@ -42,7 +42,7 @@ export const internalConfigs = {
     importance: "medium",
     state: "does-not-apply",
     internal: true,
-    doc: "How long a start may take before it is given up. A start here ends or fails by itself.",
+    doc: "Timeout for broker startup. Naru's startup completes or fails without an overall timeout.",
   },
   "controller.performance.sample.period.ms": {
     type: "long",
@@ -51,7 +51,7 @@ export const internalConfigs = {
     importance: "medium",
     state: "does-not-apply",
     internal: true,
-    doc: "How often the controller logs slow events. There is no such log.",
+    doc: "Interval at which the controller logs slow events. Naru does not log them.",
   },
   "controller.performance.always.log.threshold.ms": {
     type: "long",
@@ -60,7 +60,7 @@ export const internalConfigs = {
     importance: "medium",
     state: "does-not-apply",
     internal: true,
-    doc: "Time above which the controller logs an event. There is no such log.",
+    doc: "Duration above which the controller logs an event as slow. Naru does not log slow events.",
   },
   "log.initial.task.delay.ms": {
     type: "long",
@@ -70,8 +70,8 @@ export const internalConfigs = {
     state: "has-effect",
     internal: true,
     doc:
-      "How long after a start retention looks for the first time, " +
-      "when log.retention.check.interval.ms is not shorter.",
+      "Delay between startup and the first retention check, unless " +
+      "log.retention.check.interval.ms is shorter.",
   },
   "unclean.leader.election.interval.ms": {
     type: "long",
@@ -81,8 +81,8 @@ export const internalConfigs = {
     state: "has-effect",
     internal: true,
     doc:
-      "How often the controller serves partitions without a leader whose topic allows unclean " +
-      "elections.",
+      "Interval at which the controller attempts unclean elections for leaderless partitions " +
+      "of topics that allow them.",
   },
   "unstable.api.versions.enable": {
     type: "boolean",
@@ -90,7 +90,7 @@ export const internalConfigs = {
     importance: "high",
     state: "not-yet",
     internal: true,
-    doc: "Whether unfinished API versions are offered. None are.",
+    doc: "Whether unstable API versions are advertised. Naru advertises none.",
   },
   "unstable.feature.versions.enable": {
     type: "boolean",
@@ -98,7 +98,7 @@ export const internalConfigs = {
     importance: "high",
     state: "not-yet",
     internal: true,
-    doc: "Whether unfinished feature levels are offered. None are.",
+    doc: "Whether unstable feature levels are advertised. Naru advertises none.",
   },
   "group.consumer.regex.refresh.interval.ms": {
     type: "int",
@@ -107,7 +107,7 @@ export const internalConfigs = {
     importance: "medium",
     state: "has-effect",
     internal: true,
-    doc: "How often the topics are looked through again for the patterns of a consumer group.",
+    doc: "Interval at which the regular expression subscriptions of a consumer group are matched against the topics again.",
   },
   "group.share.initialize.retry.interval.ms": {
     type: "int",
@@ -116,7 +116,7 @@ export const internalConfigs = {
     importance: "low",
     state: "does-not-apply",
     internal: true,
-    doc: "Pause before share state is initialized again. Share groups are not served.",
+    doc: "Backoff before share state initialization is retried. Share groups are not supported.",
   },
   "group.share.persister.class.name": {
     type: "string",
@@ -124,7 +124,7 @@ export const internalConfigs = {
     importance: "medium",
     state: "does-not-apply",
     internal: true,
-    doc: "Java class that stores share state. Share groups are not served.",
+    doc: "Java class that stores share state. Share groups are not supported.",
   },
   "share.coordinator.state.topic.prune.interval.ms": {
     type: "int",
@@ -133,7 +133,7 @@ export const internalConfigs = {
     importance: "low",
     state: "does-not-apply",
     internal: true,
-    doc: "How often old share state is removed. Share groups are not served.",
+    doc: "Interval at which old share state is pruned. Share groups are not supported.",
   },
   "share.coordinator.cold.partition.snapshot.interval.ms": {
     type: "int",
@@ -142,7 +142,7 @@ export const internalConfigs = {
     importance: "low",
     state: "does-not-apply",
     internal: true,
-    doc: "How often unchanged share state is written again. Share groups are not served.",
+    doc: "Interval at which unchanged share state is rewritten. Share groups are not supported.",
   },
   "remote.log.index.file.cache.ttl.ms": {
     type: "long",
@@ -151,7 +151,7 @@ export const internalConfigs = {
     importance: "low",
     state: "does-not-apply",
     internal: true,
-    doc: "How long indexes of remote segments are kept. Remote storage is not served.",
+    doc: "Time that indexes of remote segments stay cached. Remote storage is not supported.",
   },
   "remote.log.manager.task.retry.backoff.ms": {
     type: "long",
@@ -160,7 +160,7 @@ export const internalConfigs = {
     importance: "low",
     state: "does-not-apply",
     internal: true,
-    doc: "First pause before a remote log task is repeated. Remote storage is not served.",
+    doc: "Initial backoff before a remote log task is retried. Remote storage is not supported.",
   },
   "remote.log.manager.task.retry.backoff.max.ms": {
     type: "long",
@@ -169,7 +169,7 @@ export const internalConfigs = {
     importance: "low",
     state: "does-not-apply",
     internal: true,
-    doc: "Longest pause before a remote log task is repeated. Remote storage is not served.",
+    doc: "Maximum backoff before a remote log task is retried. Remote storage is not supported.",
   },
   "remote.log.manager.task.retry.jitter": {
     type: "double",
@@ -178,6 +178,6 @@ export const internalConfigs = {
     importance: "low",
     state: "does-not-apply",
     internal: true,
-    doc: "Random part of that pause. Remote storage is not served.",
+    doc: "Jitter applied to the retry backoff of remote log tasks. Remote storage is not supported.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

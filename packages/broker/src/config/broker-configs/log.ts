@@ -8,7 +8,7 @@ export const logConfigs = {
     valid: { kind: "non-empty" },
     importance: "high",
     state: "has-effect",
-    doc: "The data folder, when log.dirs is not set. One folder only.",
+    doc: "Path of the data directory, used if log.dirs is not set. Only one directory is supported.",
   },
   "log.dirs": {
     type: "list",
@@ -17,8 +17,8 @@ export const logConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "The data folder; goes before log.dir. " +
-      "Several folders are not served yet and are refused.",
+      "Path of the data directory. Overrides log.dir. Multiple directories are not yet " +
+      "supported and are rejected.",
   },
   "cordoned.log.dirs": {
     type: "list",
@@ -27,8 +27,8 @@ export const logConfigs = {
     state: "has-effect",
     dynamic: "per-broker",
     doc:
-      "With * or the data folder, this broker gets no new replicas (KIP-1066). " +
-      "It takes metadata.version 30.",
+      "Set to * or the data directory to stop new replicas from being assigned to this " +
+      "broker (KIP-1066). Requires metadata.version 30.",
   },
   "log.dir.failure.timeout.ms": {
     type: "long",
@@ -37,8 +37,8 @@ export const logConfigs = {
     importance: "low",
     state: "does-not-apply",
     doc:
-      "How long a broker may fail to report a broken data folder. " +
-      "Here a disk error stops the broker at once.",
+      "Time allowed for reporting a failed data directory. Naru stops the broker immediately " +
+      "after a disk error.",
   },
   "log.segment.bytes": {
     type: "int",
@@ -47,7 +47,7 @@ export const logConfigs = {
     importance: "high",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Size at which a segment is closed and a new one begun.",
+    doc: "Size at which the active segment is closed and a new segment is created.",
   },
   "log.roll.ms": {
     type: "long",
@@ -55,7 +55,7 @@ export const logConfigs = {
     importance: "high",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Age of its first record at which a segment is closed. Goes before log.roll.hours.",
+    doc: "Age at which a segment is rolled, measured from its first record. Overrides log.roll.hours.",
   },
   "log.roll.hours": {
     type: "int",
@@ -63,7 +63,7 @@ export const logConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Age of its first record, in hours, at which a segment is closed, when log.roll.ms is not set.",
+    doc: "Age in hours at which a segment is rolled, measured from its first record. Used if log.roll.ms is not set.",
   },
   "log.roll.jitter.ms": {
     type: "long",
@@ -72,8 +72,8 @@ export const logConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "Most time taken off log.roll.ms by chance, so that segments do not all roll together. " +
-      "Goes before log.roll.jitter.hours.",
+      "Maximum random time subtracted from log.roll.ms so that segments do not all roll at " +
+      "once. Overrides log.roll.jitter.hours.",
   },
   "log.roll.jitter.hours": {
     type: "int",
@@ -81,7 +81,7 @@ export const logConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "has-effect",
-    doc: "The same in hours, when log.roll.jitter.ms is not set.",
+    doc: "Maximum segment roll jitter in hours. Used if log.roll.jitter.ms is not set.",
   },
   "log.index.size.max.bytes": {
     type: "int",
@@ -90,7 +90,7 @@ export const logConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Most bytes of an offset or time index; a full index rolls the segment.",
+    doc: "Maximum size of an offset index or time index. The segment rolls when an index is full.",
   },
   "log.index.interval.bytes": {
     type: "int",
@@ -99,7 +99,7 @@ export const logConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Bytes of batches between two entries of the offset index.",
+    doc: "Bytes of record batches between consecutive entries in the offset index.",
   },
   "log.preallocate": {
     type: "boolean",
@@ -108,8 +108,8 @@ export const logConfigs = {
     state: "does-not-apply",
     dynamic: "cluster-wide",
     doc:
-      "Whether segment files are given their full size when created. " +
-      "Here they grow as they are written.",
+      "Whether segment files are preallocated at their full size. In Naru, segment files " +
+      "grow as they are written.",
   },
   "log.segment.delete.delay.ms": {
     type: "long",
@@ -118,7 +118,7 @@ export const logConfigs = {
     importance: "high",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "How long a removed segment waits as a `.deleted` file before it leaves the disk.",
+    doc: "Time a deleted segment is kept as a `.deleted` file before it is removed from disk.",
   },
   "log.message.timestamp.type": {
     type: "string",
@@ -127,7 +127,7 @@ export const logConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Whether records keep the producer's time (CreateTime) or get the time of the append (LogAppendTime).",
+    doc: "Source of record timestamps: the producer's timestamp (CreateTime) or the broker's time at append (LogAppendTime).",
   },
   "log.message.timestamp.before.max.ms": {
     type: "long",
@@ -136,7 +136,7 @@ export const logConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "How far a producer's timestamp may lie in the past before the batch is refused.",
+    doc: "Maximum time by which a producer's timestamp can be in the past. Batches that exceed it are rejected.",
   },
   "log.message.timestamp.after.max.ms": {
     type: "long",
@@ -145,7 +145,7 @@ export const logConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "How far a producer's timestamp may lie in the future before the batch is refused.",
+    doc: "Maximum time by which a producer's timestamp can be in the future. Batches that exceed it are rejected.",
   },
   "producer.id.expiration.ms": {
     type: "int",
@@ -154,6 +154,6 @@ export const logConfigs = {
     importance: "low",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "An idempotent producer that was silent for this long is forgotten by its partitions.",
+    doc: "Idle time after which a partition discards the state of an idempotent producer.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -6,10 +6,8 @@ export const metadataConfigs = {
     type: "string",
     default: null,
     importance: "high",
-    state: "not-yet",
-    doc:
-      "A folder of its own for the cluster metadata log. " +
-      "Here the log always lies in the one data folder.",
+    state: "has-effect",
+    doc: "Directory of the cluster metadata log. It must be the data directory (`log.dirs`).",
   },
   "metadata.log.max.record.bytes.between.snapshots": {
     type: "long",
@@ -26,8 +24,8 @@ export const metadataConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Longest time between two snapshots while there are new records; " +
-      "0 leaves only the rule by bytes.",
+      "Maximum interval between snapshots while there are new metadata records. Set to 0 to " +
+      "trigger snapshots by size only.",
   },
   "metadata.log.segment.bytes": {
     type: "int",
@@ -35,14 +33,14 @@ export const metadataConfigs = {
     valid: { kind: "range", min: 8_388_608 },
     importance: "high",
     state: "has-effect",
-    doc: "Size at which a segment of the metadata log is closed and a new one begun.",
+    doc: "Size at which a segment of the metadata log is rolled.",
   },
   "metadata.log.segment.ms": {
     type: "long",
     default: "604800000",
     importance: "high",
     state: "has-effect",
-    doc: "Age at which a segment of the metadata log is closed and a new one begun.",
+    doc: "Age at which a segment of the metadata log is rolled.",
   },
   "metadata.max.idle.interval.ms": {
     type: "int",
@@ -51,8 +49,8 @@ export const metadataConfigs = {
     importance: "low",
     state: "does-not-apply",
     doc:
-      "How often an idle controller writes a no-op record, so that followers see it alive. " +
-      "The only voter has nobody to show it to.",
+      "Interval at which an idle controller writes a no-op record for its followers. Naru's " +
+      "controller is the only voter and does not need to.",
   },
   "metadata.max.retention.bytes": {
     type: "long",
@@ -60,8 +58,8 @@ export const metadataConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Size of metadata log and snapshots together above which old ones are removed, " +
-      "never the newest snapshot; -1 sets no limit.",
+      "Combined size of the metadata log and snapshots above which old files are deleted. " +
+      "The latest snapshot is always kept. Set to -1 for no limit.",
   },
   "metadata.max.retention.ms": {
     type: "long",
@@ -69,7 +67,7 @@ export const metadataConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Age above which a metadata snapshot is removed, with the segments before the next one, " +
-      "never the newest snapshot; -1 sets no limit.",
+      "Age at which a metadata snapshot is deleted, along with the segments before the next " +
+      "snapshot. The latest snapshot is always kept. Set to -1 for no limit.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -8,7 +8,7 @@ export const metricConfigs = {
     importance: "low",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Java classes that publish metrics. Java classes cannot be loaded here.",
+    doc: "Java classes that publish metrics. Naru cannot load Java classes.",
   },
   "metrics.num.samples": {
     type: "int",
@@ -16,14 +16,14 @@ export const metricConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "Samples that a Java metric keeps. There are no Java metrics.",
+    doc: "Number of samples kept per Java metric. Naru has no Java metrics.",
   },
   "metrics.recording.level": {
     type: "string",
     default: "INFO",
     importance: "low",
     state: "does-not-apply",
-    doc: "Which Java metrics are recorded. There are no Java metrics.",
+    doc: "Recording level of Java metrics. Naru has no Java metrics.",
   },
   "metrics.sample.window.ms": {
     type: "long",
@@ -31,14 +31,14 @@ export const metricConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "Length of one sample of a Java metric. There are no Java metrics.",
+    doc: "Length of one sample of a Java metric. Naru has no Java metrics.",
   },
   "kafka.metrics.reporters": {
     type: "list",
     default: "",
     importance: "low",
     state: "does-not-apply",
-    doc: "Java classes that publish the older metrics. Java classes cannot be loaded here.",
+    doc: "Java classes that publish Kafka's legacy metrics. Naru cannot load Java classes.",
   },
   "kafka.metrics.polling.interval.secs": {
     type: "int",
@@ -46,7 +46,7 @@ export const metricConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "How often the older metrics are published. Java classes cannot be loaded here.",
+    doc: "Interval at which Kafka's legacy metrics are published. Naru cannot load Java classes.",
   },
   "telemetry.max.bytes": {
     type: "int",
@@ -54,7 +54,7 @@ export const metricConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "Largest push of client metrics that is taken. The broker does not offer to take any.",
+    doc: "Maximum size of a client telemetry push. Naru does not accept client telemetry.",
   },
   "config.providers": {
     type: "list",
@@ -62,6 +62,6 @@ export const metricConfigs = {
     importance: "low",
     state: "not-yet",
     dynamic: "cluster-wide",
-    doc: "Java classes that fetch configuration values from elsewhere. They are not served.",
+    doc: "Java classes that load configuration values from external sources. Configuration providers are not supported.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

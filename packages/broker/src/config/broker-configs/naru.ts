@@ -8,7 +8,9 @@ export const naruConfigs = {
     valid: { kind: "one-of", values: ["disk", "page-cache"] },
     importance: "high",
     state: "has-effect",
-    doc: "What acks=all waits for: `disk` is the sync that covers its bytes, `page-cache` is Kafka's way, the write alone.",
+    doc:
+      "Durability of acks=all writes. `disk` responds after the records are synced to disk. " +
+      "`page-cache` responds after the write, without a sync, as Kafka does.",
   },
   "naru.frame.timeout.ms": {
     type: "int",
@@ -16,7 +18,7 @@ export const naruConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long a request that has begun to arrive may take for each 64 KiB of it, before its connection is closed.",
+    doc: "Time allowed for each 64 KiB of a partially received request. The connection is closed when it expires.",
   },
   "naru.login.timeout.ms": {
     type: "int",
@@ -24,14 +26,28 @@ export const naruConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long a connection has for its TLS handshake and its login together.",
+    doc: "Total time allowed for a connection's TLS handshake and authentication.",
   },
   "naru.audit.file": {
     type: "string",
     default: null,
     importance: "medium",
     state: "has-effect",
-    doc: "A file that gets a line of JSON for each login, refusal and change by an admin request. When it is moved away it begins anew.",
+    doc:
+      "Path of the audit log. The broker appends one line of JSON for each authentication, " +
+      "denied request and administrative change. If the file is moved, the broker creates a " +
+      "new one.",
+  },
+  "naru.background.write.min.bytes": {
+    type: "int",
+    default: "131072",
+    valid: { kind: "range", min: 0 },
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "Minimum size of a write to a segment that runs on the thread pool, where a busy file system " +
+      "cannot block other requests. Smaller writes cost less CPU on the event loop. They move to " +
+      "the thread pool for a minute after they have blocked it for 100 ms.",
   },
   "naru.decompressed.batch.max.bytes": {
     type: "int",
@@ -39,7 +55,7 @@ export const naruConfigs = {
     valid: { kind: "range", min: 1024 },
     importance: "medium",
     state: "has-effect",
-    doc: "Most bytes that one compressed batch may become where the broker has to open it.",
+    doc: "Maximum decompressed size of a batch that the broker needs to decompress.",
   },
   "naru.hot.tail.bytes": {
     type: "long",
@@ -47,7 +63,35 @@ export const naruConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Memory for the newest bytes of all partitions together, from which consumers at the end of a log are served.",
+    doc: "Total memory for caching the most recent data of all partitions. Consumers at the end of a log read from this cache.",
+  },
+  "naru.journal.bytes": {
+    type: "int",
+    default: "67108864",
+    valid: { kind: "range", min: 0, max: 1_073_741_824 },
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "Maximum size of the write-ahead journal, which makes the writes to many partitions durable " +
+      "with one sync. Below 65536 there is no journal, and each partition is synced separately.",
+  },
+  "naru.saved.records.max.bytes": {
+    type: "long",
+    default: "1073741824",
+    valid: { kind: "range", min: 0 },
+    importance: "medium",
+    state: "has-effect",
+    doc:
+      "Maximum total size of the files in which a follower saves truncated records. A follower stops " +
+      "replicating a partition instead of discarding committed records that do not fit.",
+  },
+  "naru.saved.records.retention.ms": {
+    type: "long",
+    default: "604800000",
+    valid: { kind: "range", min: 0 },
+    importance: "low",
+    state: "has-effect",
+    doc: "Age at which files with truncated records or damaged segments are deleted, once the replica is in sync.",
   },
   "naru.fence.on.lost.connection": {
     type: "boolean",
@@ -55,7 +99,8 @@ export const naruConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "Whether a controller fences a broker as soon as it is evident that its process has ended, and " +
-      "does not wait for broker.session.timeout.ms: its connection is gone, and its port refuses new ones.",
+      "Whether the controller fences a broker as soon as its process has evidently exited, " +
+      "without waiting for broker.session.timeout.ms. This applies when the broker's " +
+      "connection has closed and its port refuses new connections.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

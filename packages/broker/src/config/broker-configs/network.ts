@@ -10,8 +10,8 @@ export const networkConfigs = {
     state: "has-effect",
     dynamic: "per-broker",
     doc:
-      "The addresses to listen on, as `NAME://host:port`. An empty host is every interface. " +
-      "Kafka's default listens everywhere; ours listens on loopback.",
+      "Addresses to listen on, as `NAME://host:port`. An empty host binds all interfaces. By " +
+      "default, Naru binds only the loopback interface, whereas Kafka binds all interfaces.",
   },
   "advertised.listeners": {
     type: "list",
@@ -19,9 +19,7 @@ export const networkConfigs = {
     valid: { kind: "non-empty" },
     importance: "high",
     state: "has-effect",
-    doc:
-      "The addresses that clients are told to connect to. " +
-      "Without it they are those of `listeners`.",
+    doc: "Addresses advertised to clients. Defaults to the addresses in `listeners`.",
   },
   "listener.security.protocol.map": {
     type: "string",
@@ -36,7 +34,7 @@ export const networkConfigs = {
     default: null,
     importance: "medium",
     state: "has-effect",
-    doc: "The listener that brokers use among themselves. It must be one of the advertised ones.",
+    doc: "Name of the listener for inter-broker traffic. It must be an advertised listener.",
   },
   "security.inter.broker.protocol": {
     type: "string",
@@ -44,14 +42,16 @@ export const networkConfigs = {
     valid: { kind: "one-of", values: ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] },
     importance: "medium",
     state: "has-effect",
-    doc: "Chooses the inter-broker listener by its protocol when inter.broker.listener.name is not set.",
+    doc: "Selects the inter-broker listener by security protocol if inter.broker.listener.name is not set.",
   },
   "early.start.listeners": {
     type: "list",
     default: null,
     importance: "high",
     state: "does-not-apply",
-    doc: "Listeners opened before the authorizer is ready. No listener serves before the ACLs are read, and none needs to.",
+    doc:
+      "Listeners that start before the authorizer is ready. Naru loads the ACLs before any " +
+      "listener handles requests, so none needs to start early.",
   },
   "socket.request.max.bytes": {
     type: "int",
@@ -59,7 +59,7 @@ export const networkConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Largest request that is read. A frame that announces more closes its connection.",
+    doc: "Maximum request size. The broker closes a connection that announces a larger request.",
   },
   "socket.send.buffer.bytes": {
     type: "int",
@@ -67,8 +67,8 @@ export const networkConfigs = {
     importance: "high",
     state: "does-not-apply",
     doc:
-      "Size of the operating system's send buffer of a connection. " +
-      "Node.js offers no way to set it: the operating system decides.",
+      "Size of each socket's send buffer. Node.js cannot set it, so the operating system " +
+      "default applies.",
   },
   "socket.receive.buffer.bytes": {
     type: "int",
@@ -76,8 +76,8 @@ export const networkConfigs = {
     importance: "high",
     state: "does-not-apply",
     doc:
-      "Size of the operating system's receive buffer of a connection. " +
-      "Node.js offers no way to set it: the operating system decides.",
+      "Size of each socket's receive buffer. Node.js cannot set it, so the operating system " +
+      "default applies.",
   },
   "socket.listen.backlog.size": {
     type: "int",
@@ -85,21 +85,21 @@ export const networkConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "How many connections may wait to be accepted.",
+    doc: "Maximum number of connections waiting to be accepted.",
   },
   "socket.connection.setup.timeout.ms": {
     type: "long",
     default: "10000",
     importance: "medium",
     state: "does-not-apply",
-    doc: "Time to open a connection to another node. This broker opens none.",
+    doc: "Initial timeout for connecting to another node. Naru does not use this setting.",
   },
   "socket.connection.setup.timeout.max.ms": {
     type: "long",
     default: "30000",
     importance: "medium",
     state: "does-not-apply",
-    doc: "Longest time to open a connection to another node. This broker opens none.",
+    doc: "Maximum timeout for connecting to another node. Naru does not use this setting.",
   },
   "max.connections": {
     type: "int",
@@ -108,7 +108,7 @@ export const networkConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Most connections open at one time, over all listeners.",
+    doc: "Maximum number of open connections across all listeners.",
   },
   "max.connections.per.ip": {
     type: "int",
@@ -117,7 +117,7 @@ export const networkConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Most connections open at one time from one address.",
+    doc: "Maximum number of open connections from one IP address.",
   },
   "max.connections.per.ip.overrides": {
     type: "string",
@@ -126,8 +126,8 @@ export const networkConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "Limits for single addresses, as `address:count,address:count`; " +
-      "they go before max.connections.per.ip.",
+      "Connection limits for specific addresses, as `address:count,address:count`. Overrides " +
+      "max.connections.per.ip.",
   },
   "max.connection.creation.rate": {
     type: "int",
@@ -136,7 +136,7 @@ export const networkConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "New connections a second. Others wait for their turn. One listener may have a rate of its own.",
+    doc: "Maximum new connections per second. Additional connections are delayed. Can also be set per listener.",
   },
   "connections.max.idle.ms": {
     type: "long",
@@ -144,15 +144,15 @@ export const networkConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "A connection without a request for this long is closed; " +
-      "a negative value keeps it for ever.",
+      "Time without a request after which a connection is closed. A negative value disables " +
+      "the timeout.",
   },
   "connections.max.reauth.ms": {
     type: "long",
     default: "0",
     importance: "medium",
     state: "has-effect",
-    doc: "How long an authenticated session lasts before the client must authenticate again.",
+    doc: "Lifetime of an authenticated session, after which the client must reauthenticate.",
   },
   "connection.failed.authentication.delay.ms": {
     type: "int",
@@ -160,7 +160,7 @@ export const networkConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a failed authentication is held back before the connection closes.",
+    doc: "Delay before a connection is closed after failed authentication.",
   },
   "queued.max.request.bytes": {
     type: "long",
@@ -168,9 +168,9 @@ export const networkConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "Bytes of requests held in memory over all connections. " +
-      "At the limit no more is read from sockets until responses have gone out; " +
-      "0 or less sets no limit.",
+      "Maximum bytes of requests held in memory across all connections. At the limit, the " +
+      "broker stops reading from sockets until responses have been sent (backpressure). Set " +
+      "to 0 or less for no limit.",
   },
   "queued.max.requests": {
     type: "int",
@@ -179,14 +179,14 @@ export const networkConfigs = {
     importance: "high",
     state: "does-not-apply",
     doc:
-      "Length of Kafka's queue between network and worker threads. " +
-      "There is no such queue; queued.max.request.bytes bounds the memory.",
+      "Capacity of Kafka's queue between network and I/O threads. Naru has no such queue. " +
+      "Use queued.max.request.bytes to limit memory.",
   },
   "request.timeout.ms": {
     type: "int",
     default: "30000",
     importance: "high",
     state: "has-effect",
-    doc: "How long a client's request that is forwarded waits for the quorum to have a leader.",
+    doc: "Time a forwarded client request waits for the controller quorum to have a leader.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -8,7 +8,7 @@ export const quotaConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "has-effect",
-    doc: "Samples that a client quota keeps.",
+    doc: "Number of samples kept for client quotas.",
   },
   "quota.window.size.seconds": {
     type: "int",
@@ -24,7 +24,7 @@ export const quotaConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "has-effect",
-    doc: "Samples that the quota on topic changes keeps.",
+    doc: "Number of samples kept for the controller mutation quota, which limits topic changes.",
   },
   "controller.quota.window.size.seconds": {
     type: "int",
@@ -32,7 +32,7 @@ export const quotaConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "has-effect",
-    doc: "Length of one sample of the quota on topic changes.",
+    doc: "Length of one sample of the controller mutation quota, which limits topic changes.",
   },
   "replication.quota.window.num": {
     type: "int",
@@ -40,7 +40,7 @@ export const quotaConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "has-effect",
-    doc: "Samples for which a replication throttle remembers the bytes of replicas in sync.",
+    doc: "Number of samples over which a replication throttle counts the traffic of in-sync replicas.",
   },
   "replication.quota.window.size.seconds": {
     type: "int",
@@ -48,7 +48,7 @@ export const quotaConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "has-effect",
-    doc: "Length of one sample. A replication throttle lets the bytes of one sample pass at once.",
+    doc: "Length of one sample of a replication throttle. The throttle allows a burst of one sample's bytes.",
   },
   "alter.log.dirs.replication.quota.window.num": {
     type: "int",
@@ -56,7 +56,7 @@ export const quotaConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "Samples of the throttle for moves between data folders. There is one folder.",
+    doc: "Number of samples kept for throttling moves between data directories. Naru uses one data directory.",
   },
   "alter.log.dirs.replication.quota.window.size.seconds": {
     type: "int",
@@ -65,14 +65,14 @@ export const quotaConfigs = {
     importance: "low",
     state: "does-not-apply",
     doc:
-      "Length of one sample of the throttle for moves between data folders. " +
-      "There is one folder.",
+      "Length of one sample for throttling moves between data directories. Naru uses one " +
+      "data directory.",
   },
   "client.quota.callback.class": {
     type: "class",
     default: null,
     importance: "low",
     state: "not-yet",
-    doc: "A Java class that computes client quotas. Java classes cannot be loaded here.",
+    doc: "Java class that computes client quotas. Naru cannot load Java classes.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

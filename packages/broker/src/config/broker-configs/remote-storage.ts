@@ -8,8 +8,8 @@ export const remoteStorageConfigs = {
     importance: "medium",
     state: "does-not-apply",
     doc:
-      "Whether segments are also kept in remote storage. " +
-      "Remote storage is not served; everything stays in the data folder.",
+      "Whether segments are also stored in remote (tiered) storage. Remote storage is not " +
+      "supported, so all data stays in the data directory.",
   },
   "remote.log.storage.manager.class.name": {
     type: "string",
@@ -17,14 +17,14 @@ export const remoteStorageConfigs = {
     valid: { kind: "non-empty" },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Java class that reaches the remote storage. Remote storage is not served.",
+    doc: "Java class that accesses remote storage. Remote storage is not supported.",
   },
   "remote.log.storage.manager.class.path": {
     type: "string",
     default: null,
     importance: "medium",
     state: "does-not-apply",
-    doc: "Class path of the storage class. Remote storage is not served.",
+    doc: "Class path of the remote storage manager. Remote storage is not supported.",
   },
   "remote.log.storage.manager.impl.prefix": {
     type: "string",
@@ -32,7 +32,7 @@ export const remoteStorageConfigs = {
     valid: { kind: "non-empty" },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Prefix of the storage class's own keys. Remote storage is not served.",
+    doc: "Prefix of the settings passed to the remote storage manager. Remote storage is not supported.",
   },
   "remote.log.metadata.manager.class.name": {
     type: "string",
@@ -41,14 +41,14 @@ export const remoteStorageConfigs = {
     valid: { kind: "non-empty" },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Java class that keeps track of remote segments. Remote storage is not served.",
+    doc: "Java class that keeps track of remote segments. Remote storage is not supported.",
   },
   "remote.log.metadata.manager.class.path": {
     type: "string",
     default: null,
     importance: "medium",
     state: "does-not-apply",
-    doc: "Class path of the tracking class. Remote storage is not served.",
+    doc: "Class path of the remote log metadata manager. Remote storage is not supported.",
   },
   "remote.log.metadata.manager.impl.prefix": {
     type: "string",
@@ -56,7 +56,7 @@ export const remoteStorageConfigs = {
     valid: { kind: "non-empty" },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Prefix of the tracking class's own keys. Remote storage is not served.",
+    doc: "Prefix of the settings passed to the remote log metadata manager. Remote storage is not supported.",
   },
   "remote.log.metadata.manager.listener.name": {
     type: "string",
@@ -64,7 +64,7 @@ export const remoteStorageConfigs = {
     valid: { kind: "non-empty" },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Listener that the tracking class connects to. Remote storage is not served.",
+    doc: "Listener that the remote log metadata manager connects to. Remote storage is not supported.",
   },
   "remote.log.metadata.custom.metadata.max.bytes": {
     type: "int",
@@ -73,8 +73,8 @@ export const remoteStorageConfigs = {
     importance: "low",
     state: "does-not-apply",
     doc:
-      "Most bytes that a storage class may add to a segment's entry. " +
-      "Remote storage is not served.",
+      "Maximum size of the custom metadata of a remote segment. Remote storage is not " +
+      "supported.",
   },
   "remote.log.index.file.cache.total.size.bytes": {
     type: "long",
@@ -83,7 +83,7 @@ export const remoteStorageConfigs = {
     importance: "low",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Disk space for indexes of remote segments. Remote storage is not served.",
+    doc: "Disk space for indexes of remote segments. Remote storage is not supported.",
   },
   "remote.log.manager.thread.pool.size": {
     type: "int",
@@ -91,7 +91,7 @@ export const remoteStorageConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Threads for remote log tasks. Remote storage is not served.",
+    doc: "Number of threads for remote log tasks. Remote storage is not supported.",
   },
   "remote.log.manager.copier.thread.pool.size": {
     type: "int",
@@ -100,7 +100,7 @@ export const remoteStorageConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Threads that copy segments to remote storage. Remote storage is not served.",
+    doc: "Number of threads that copy segments to remote storage. Remote storage is not supported.",
   },
   "remote.log.manager.expiration.thread.pool.size": {
     type: "int",
@@ -109,7 +109,7 @@ export const remoteStorageConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Threads that remove expired remote segments. Remote storage is not served.",
+    doc: "Number of threads that remove expired remote segments. Remote storage is not supported.",
   },
   "remote.log.manager.follower.thread.pool.size": {
     type: "int",
@@ -118,7 +118,7 @@ export const remoteStorageConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Threads that keep followers' remote state. Remote storage is not served.",
+    doc: "Number of threads that keep followers' remote state. Remote storage is not supported.",
   },
   "remote.log.manager.task.interval.ms": {
     type: "long",
@@ -126,7 +126,7 @@ export const remoteStorageConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "How often remote log tasks run. Remote storage is not served.",
+    doc: "Interval at which remote log tasks run. Remote storage is not supported.",
   },
   "remote.log.manager.copy.max.bytes.per.second": {
     type: "long",
@@ -135,7 +135,7 @@ export const remoteStorageConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Bytes a second that may be copied to remote storage. Remote storage is not served.",
+    doc: "Maximum bytes per second copied to remote storage. Remote storage is not supported.",
   },
   "remote.log.manager.copy.quota.window.num": {
     type: "int",
@@ -143,7 +143,7 @@ export const remoteStorageConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Samples of the limit on copying. Remote storage is not served.",
+    doc: "Number of samples kept for the remote copy quota. Remote storage is not supported.",
   },
   "remote.log.manager.copy.quota.window.size.seconds": {
     type: "int",
@@ -151,7 +151,7 @@ export const remoteStorageConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Length of one sample of the limit on copying. Remote storage is not served.",
+    doc: "Length of one sample of the remote copy quota. Remote storage is not supported.",
   },
   "remote.log.manager.fetch.max.bytes.per.second": {
     type: "long",
@@ -160,7 +160,7 @@ export const remoteStorageConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Bytes a second that may be read from remote storage. Remote storage is not served.",
+    doc: "Maximum bytes per second read from remote storage. Remote storage is not supported.",
   },
   "remote.log.manager.fetch.quota.window.num": {
     type: "int",
@@ -168,7 +168,7 @@ export const remoteStorageConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Samples of the limit on reading. Remote storage is not served.",
+    doc: "Number of samples kept for the remote fetch quota. Remote storage is not supported.",
   },
   "remote.log.manager.fetch.quota.window.size.seconds": {
     type: "int",
@@ -176,7 +176,7 @@ export const remoteStorageConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Length of one sample of the limit on reading. Remote storage is not served.",
+    doc: "Length of one sample of the remote fetch quota. Remote storage is not supported.",
   },
   "remote.log.reader.threads": {
     type: "int",
@@ -185,7 +185,7 @@ export const remoteStorageConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Threads that read from remote storage. Remote storage is not served.",
+    doc: "Number of threads that read from remote storage. Remote storage is not supported.",
   },
   "remote.log.reader.max.pending.tasks": {
     type: "int",
@@ -193,7 +193,7 @@ export const remoteStorageConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Remote reads that may wait. Remote storage is not served.",
+    doc: "Maximum number of queued remote reads. Remote storage is not supported.",
   },
   "remote.fetch.max.wait.ms": {
     type: "int",
@@ -202,7 +202,7 @@ export const remoteStorageConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "How long a fetch waits for remote storage. Remote storage is not served.",
+    doc: "Time a fetch waits for remote storage. Remote storage is not supported.",
   },
   "remote.list.offsets.request.timeout.ms": {
     type: "long",
@@ -211,7 +211,7 @@ export const remoteStorageConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "How long ListOffsets waits for remote storage. Remote storage is not served.",
+    doc: "Time ListOffsets waits for remote storage. Remote storage is not supported.",
   },
   "follower.fetch.last.tiered.offset.enable": {
     type: "boolean",
@@ -220,8 +220,8 @@ export const remoteStorageConfigs = {
     state: "does-not-apply",
     dynamic: "cluster-wide",
     doc:
-      "Whether an empty follower starts after what remote storage holds. " +
-      "Remote storage is not served.",
+      "Whether an empty follower starts after the last offset in remote storage. Remote " +
+      "storage is not supported.",
   },
   "log.local.retention.bytes": {
     type: "long",
@@ -230,7 +230,7 @@ export const remoteStorageConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Bytes kept locally once they are in remote storage. Remote storage is not served.",
+    doc: "Bytes kept locally once they are in remote storage. Remote storage is not supported.",
   },
   "log.local.retention.ms": {
     type: "long",
@@ -240,7 +240,7 @@ export const remoteStorageConfigs = {
     state: "does-not-apply",
     dynamic: "cluster-wide",
     doc:
-      "How long segments stay locally once they are in remote storage. " +
-      "Remote storage is not served.",
+      "Time segments stay locally once they are in remote storage. Remote storage is not " +
+      "supported.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -10,8 +10,8 @@ export const replicationConfigs = {
     dynamic: "cluster-wide",
     state: "has-effect",
     doc:
-      "Connections from each follower to each other broker; its partitions are divided among " +
-      "them.",
+      "Number of fetcher connections from a follower to each other broker. Partitions are " +
+      "distributed across these connections.",
   },
   "replica.fetch.max.bytes": {
     type: "int",
@@ -19,14 +19,14 @@ export const replicationConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Bytes that a follower asks for in each partition.",
+    doc: "Maximum bytes that a follower requests per partition.",
   },
   "replica.fetch.min.bytes": {
     type: "int",
     default: "1",
     importance: "high",
     state: "has-effect",
-    doc: "Bytes that a follower waits for.",
+    doc: "Minimum bytes that a follower's fetch request waits for.",
   },
   "replica.fetch.response.max.bytes": {
     type: "int",
@@ -34,14 +34,14 @@ export const replicationConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Bytes in one response to a follower.",
+    doc: "Maximum bytes in one fetch response to a follower.",
   },
   "replica.fetch.wait.max.ms": {
     type: "int",
     default: "500",
     importance: "high",
     state: "has-effect",
-    doc: "How long a follower's fetch waits for new records.",
+    doc: "Maximum time a follower's fetch request waits for new records.",
   },
   "replica.fetch.backoff.ms": {
     type: "int",
@@ -49,35 +49,35 @@ export const replicationConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long a follower rests after an error. While it waits for metadata it begins with less.",
+    doc: "Backoff after a follower's fetch fails. The backoff starts lower while the follower is waiting for metadata.",
   },
   "replica.lag.time.max.ms": {
     type: "long",
     default: "30000",
     importance: "high",
     state: "has-effect",
-    doc: "How long a follower may lag before it leaves the in-sync replicas.",
+    doc: "Maximum time a follower can lag before it is removed from the in-sync replicas (ISR).",
   },
   "replica.high.watermark.checkpoint.interval.ms": {
     type: "long",
     default: "5000",
     importance: "high",
     state: "has-effect",
-    doc: "How often the high watermarks are written to the data folder.",
+    doc: "Interval at which high watermarks are checkpointed to the data directory.",
   },
   "replica.socket.timeout.ms": {
     type: "int",
     default: "30000",
     importance: "high",
     state: "has-effect",
-    doc: "How long a follower waits for an answer before it connects anew.",
+    doc: "Time a follower waits for a response before it reconnects.",
   },
   "replica.socket.receive.buffer.bytes": {
     type: "int",
     default: "65536",
     importance: "high",
     state: "does-not-apply",
-    doc: "Receive buffer of a follower's connection. Node leaves its size to the system.",
+    doc: "Size of the receive buffer of a follower's socket. Node.js uses the operating system default.",
   },
   "replica.selector.class": {
     type: "string",
@@ -86,15 +86,16 @@ export const replicationConfigs = {
     valid: { kind: "one-of", values: ["org.apache.kafka.common.replica.RackAwareReplicaSelector"] },
     state: "has-effect",
     doc:
-      "Sends consumers with client.rack to a replica in sync in their rack (KIP-392). " +
-      "Kafka's class is understood by its name; without it leaders serve all consumers.",
+      "Directs consumers that set client.rack to an in-sync replica in their rack (KIP-392). " +
+      "Naru recognizes the name of Kafka's rack-aware selector class. If not set, consumers " +
+      "fetch from the leader.",
   },
   "auto.leader.rebalance.enable": {
     type: "boolean",
     default: "true",
     importance: "high",
     state: "has-effect",
-    doc: "Whether the first replica of a partition leads again once it is back and in sync.",
+    doc: "Whether leadership returns to a partition's preferred (first) replica once that replica is online and in sync.",
   },
   "leader.imbalance.check.interval.seconds": {
     type: "long",
@@ -102,7 +103,7 @@ export const replicationConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "How often the controller brings leaders home.",
+    doc: "Interval at which the controller moves leadership back to preferred replicas.",
   },
   "leader.replication.throttled.rate": {
     type: "long",
@@ -113,8 +114,9 @@ export const replicationConfigs = {
     dynamic: "cluster-wide",
     dynamicOnly: true,
     doc:
-      "Bytes a second that a broker sends of its leader.replication.throttled.replicas. " +
-      "Followers in sync count, and are never held back. Set dynamically only.",
+      "Maximum bytes per second that a broker sends for " +
+      "leader.replication.throttled.replicas. Traffic to in-sync followers counts toward the " +
+      "limit but is never throttled. Can only be set dynamically.",
   },
   "follower.replication.throttled.rate": {
     type: "long",
@@ -125,8 +127,9 @@ export const replicationConfigs = {
     dynamic: "cluster-wide",
     dynamicOnly: true,
     doc:
-      "Bytes a second that a broker fetches for its follower.replication.throttled.replicas. " +
-      "Those in sync count, and are never held back. Set dynamically only.",
+      "Maximum bytes per second that a broker fetches for " +
+      "follower.replication.throttled.replicas. Traffic of in-sync replicas counts toward " +
+      "the limit but is never throttled. Can only be set dynamically.",
   },
   "replica.alter.log.dirs.io.max.bytes.per.second": {
     type: "long",
@@ -137,7 +140,7 @@ export const replicationConfigs = {
     dynamic: "cluster-wide",
     dynamicOnly: true,
     doc:
-      "Bytes a second when replicas move between data folders. There is one folder. " +
-      "Set dynamically only.",
+      "Maximum bytes per second for moving replicas between data directories. Naru uses one " +
+      "data directory. Can only be set dynamically.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

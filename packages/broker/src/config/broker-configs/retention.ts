@@ -10,8 +10,8 @@ export const retentionConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "What happens to old segments. `delete` removes them by retention; " +
-      "`compact` keeps the latest record of each key; with both, both happen.",
+      "Cleanup policy for old segments. `delete` removes segments that exceed the retention " +
+      "limits. `compact` keeps the latest record for each key. The two can be combined.",
   },
   "log.retention.bytes": {
     type: "long",
@@ -20,8 +20,8 @@ export const retentionConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "Bytes that a partition keeps; older segments are deleted. " +
-      "A negative value sets no limit.",
+      "Bytes retained per partition. Older segments are deleted. A negative value means no " +
+      "limit.",
   },
   "log.retention.ms": {
     type: "long",
@@ -30,22 +30,22 @@ export const retentionConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "How long a segment is kept after its newest record. -1 keeps it for ever. " +
-      "Goes before minutes and hours.",
+      "Retention time of a segment, measured from its newest record. Set to -1 for no limit. " +
+      "Overrides log.retention.minutes and log.retention.hours.",
   },
   "log.retention.minutes": {
     type: "int",
     default: null,
     importance: "high",
     state: "has-effect",
-    doc: "The same in minutes, when log.retention.ms is not set. Goes before hours.",
+    doc: "Retention time in minutes, used if log.retention.ms is not set. Overrides log.retention.hours.",
   },
   "log.retention.hours": {
     type: "int",
     default: "168",
     importance: "high",
     state: "has-effect",
-    doc: "The same in hours, when neither log.retention.ms nor log.retention.minutes is set.",
+    doc: "Retention time in hours, used if neither log.retention.ms nor log.retention.minutes is set.",
   },
   "log.retention.check.interval.ms": {
     type: "long",
@@ -53,7 +53,7 @@ export const retentionConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "How often retention looks for segments to delete.",
+    doc: "Interval between checks for segments that exceed the retention limits.",
   },
   "log.flush.interval.messages": {
     type: "long",
@@ -62,7 +62,7 @@ export const retentionConfigs = {
     importance: "high",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "When so many records are not synced yet, responses wait for a sync, whatever their acks.",
+    doc: "Number of unsynced records at which produce responses wait for a sync to disk, regardless of acks.",
   },
   "log.flush.interval.ms": {
     type: "long",
@@ -71,15 +71,15 @@ export const retentionConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "Longest time that a record stays unsynced. " +
-      "Without it log.flush.scheduler.interval.ms counts.",
+      "Maximum time before a record is synced to disk. Defaults to " +
+      "log.flush.scheduler.interval.ms.",
   },
   "log.flush.scheduler.interval.ms": {
     type: "long",
     default: "9223372036854775807",
     importance: "high",
     state: "has-effect",
-    doc: "How often the flusher looks for partitions whose log.flush.interval.ms has passed.",
+    doc: "Interval between checks for partitions whose log.flush.interval.ms has elapsed.",
   },
   "log.flush.offset.checkpoint.interval.ms": {
     type: "int",
@@ -87,7 +87,7 @@ export const retentionConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "has-effect",
-    doc: "How often the recovery points are written to the data folder.",
+    doc: "Interval at which recovery points are checkpointed to the data directory.",
   },
   "log.flush.start.offset.checkpoint.interval.ms": {
     type: "int",
@@ -95,6 +95,6 @@ export const retentionConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "has-effect",
-    doc: "How often the log start offsets are written to the data folder.",
+    doc: "Interval at which log start offsets are checkpointed to the data directory.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

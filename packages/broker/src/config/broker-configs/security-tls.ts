@@ -8,7 +8,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "Format of the key store. The first bytes of the file decide: PEM and PKCS#12 are read.",
+    doc: "Format of the keystore. Naru detects the format from the file's contents and supports PEM and PKCS#12.",
   },
   "ssl.keystore.location": {
     type: "string",
@@ -16,7 +16,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "File of the key store. It is read again every 10 s.",
+    doc: "Path of the keystore. The file is reloaded every 10 seconds.",
   },
   "ssl.keystore.password": {
     type: "password",
@@ -24,7 +24,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "Password of the key store.",
+    doc: "Password of the keystore.",
   },
   "ssl.keystore.key": {
     type: "password",
@@ -32,7 +32,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "Private key in PEM, in place of a file.",
+    doc: "Private key in PEM format, as an alternative to a keystore file.",
   },
   "ssl.keystore.certificate.chain": {
     type: "password",
@@ -40,7 +40,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "Certificate chain in PEM.",
+    doc: "Certificate chain in PEM format.",
   },
   "ssl.key.password": {
     type: "password",
@@ -56,7 +56,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "Format of the trust store. The first bytes of the file decide: PEM is read.",
+    doc: "Format of the truststore. Naru detects the format from the file's contents and supports PEM.",
   },
   "ssl.truststore.location": {
     type: "string",
@@ -64,7 +64,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "File of the trust store. It is read again every 10 s.",
+    doc: "Path of the truststore. The file is reloaded every 10 seconds.",
   },
   "ssl.truststore.password": {
     type: "password",
@@ -72,7 +72,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "per-broker",
-    doc: "Password of the trust store. A trust store is PEM here, which has none.",
+    doc: "Password of the truststore. Naru uses PEM truststores, which have no password.",
   },
   "ssl.truststore.certificates": {
     type: "password",
@@ -80,7 +80,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "Trusted certificates in PEM.",
+    doc: "Trusted certificates in PEM format.",
   },
   "ssl.client.auth": {
     type: "string",
@@ -89,7 +89,9 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "Whether clients must show a certificate. It needs a trust store, and on a SASL_SSL listener the listener's prefix.",
+    doc:
+      "Whether clients must present a certificate (mutual TLS). Requires a truststore. For a " +
+      "SASL_SSL listener, set it with the listener prefix.",
   },
   "ssl.enabled.protocols": {
     type: "list",
@@ -97,7 +99,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "TLS versions that may be used.",
+    doc: "TLS versions that connections can use.",
   },
   "ssl.protocol": {
     type: "string",
@@ -105,7 +107,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "per-broker",
-    doc: "TLS version of the Java context. ssl.enabled.protocols decides.",
+    doc: "TLS version of Java's SSL context. Use ssl.enabled.protocols instead.",
   },
   "ssl.cipher.suites": {
     type: "list",
@@ -113,7 +115,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "Cipher suites that may be used. They have Java's names.",
+    doc: "Enabled cipher suites, by their Java names.",
   },
   "ssl.endpoint.identification.algorithm": {
     type: "string",
@@ -121,28 +123,28 @@ export const tlsConfigs = {
     importance: "low",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "How a peer's host name is checked against its certificate.",
+    doc: "Algorithm for verifying a peer's host name against its certificate.",
   },
   "ssl.principal.mapping.rules": {
     type: "string",
     default: "DEFAULT",
     importance: "low",
     state: "has-effect",
-    doc: "How a certificate's name becomes a principal. Patterns have RE2's syntax.",
+    doc: "Rules that map a certificate's distinguished name to a principal. Patterns use RE2 syntax.",
   },
   "ssl.allow.dn.changes": {
     type: "boolean",
     default: "false",
     importance: "low",
     state: "has-effect",
-    doc: "Whether a replaced certificate may carry another name.",
+    doc: "Whether a replacement certificate can have a different distinguished name.",
   },
   "ssl.allow.san.changes": {
     type: "boolean",
     default: "false",
     importance: "low",
     state: "has-effect",
-    doc: "Whether a replaced certificate may carry other alternative names.",
+    doc: "Whether a replacement certificate can have different subject alternative names.",
   },
   "ssl.provider": {
     type: "string",
@@ -150,7 +152,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "not-yet",
     dynamic: "per-broker",
-    doc: "Java provider of TLS. Java classes cannot be loaded here.",
+    doc: "Java provider of TLS. Naru cannot load Java classes.",
   },
   "ssl.engine.factory.class": {
     type: "class",
@@ -158,7 +160,7 @@ export const tlsConfigs = {
     importance: "low",
     state: "not-yet",
     dynamic: "per-broker",
-    doc: "Java class that makes TLS engines. Java classes cannot be loaded here.",
+    doc: "Java class that creates TLS engines. Naru cannot load Java classes.",
   },
   "ssl.keymanager.algorithm": {
     type: "string",
@@ -166,7 +168,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "per-broker",
-    doc: "Java algorithm of the key manager. TLS is OpenSSL's here.",
+    doc: "Java algorithm of the key manager. Naru uses OpenSSL.",
   },
   "ssl.trustmanager.algorithm": {
     type: "string",
@@ -174,7 +176,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "per-broker",
-    doc: "Java algorithm of the trust manager. TLS is OpenSSL's here.",
+    doc: "Java algorithm of the trust manager. Naru uses OpenSSL.",
   },
   "ssl.secure.random.implementation": {
     type: "string",
@@ -182,6 +184,6 @@ export const tlsConfigs = {
     importance: "low",
     state: "does-not-apply",
     dynamic: "per-broker",
-    doc: "Java source of random numbers for TLS. TLS is OpenSSL's here.",
+    doc: "Java source of random numbers for TLS. Naru uses OpenSSL.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

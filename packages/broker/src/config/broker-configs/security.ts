@@ -7,7 +7,7 @@ export const securityConfigs = {
     default: "",
     importance: "low",
     state: "has-effect",
-    doc: "`org.apache.kafka.metadata.authorizer.StandardAuthorizer` switches ACLs on; others are refused.",
+    doc: "Set to `org.apache.kafka.metadata.authorizer.StandardAuthorizer` to enforce ACLs. Other classes are rejected.",
   },
   "super.users": {
     type: "string",
@@ -15,7 +15,7 @@ export const securityConfigs = {
     importance: "high",
     state: "has-effect",
     internal: true,
-    doc: "Principals that may do everything, separated by semicolons: `User:admin;User:CN=naru`.",
+    doc: "Semicolon-separated principals that are allowed all operations, for example `User:admin;User:CN=naru`.",
   },
   "allow.everyone.if.no.acl.found": {
     type: "boolean",
@@ -23,7 +23,7 @@ export const securityConfigs = {
     importance: "high",
     state: "has-effect",
     internal: true,
-    doc: "Whether everybody may use a resource that no ACL names. That includes the cluster itself, and internal topics.",
+    doc: "Whether all users can access a resource that has no ACLs. This includes the cluster resource and internal topics.",
   },
   "principal.builder.class": {
     type: "class",
@@ -31,21 +31,21 @@ export const securityConfigs = {
     importance: "medium",
     state: "not-yet",
     dynamic: "per-broker",
-    doc: "Java class that names the principal of a connection. Java classes cannot be loaded here.",
+    doc: "Java class that determines the principal of a connection. Naru cannot load Java classes.",
   },
   "security.providers": {
     type: "string",
     default: null,
     importance: "low",
     state: "not-yet",
-    doc: "Java security providers. Java classes cannot be loaded here.",
+    doc: "Java security providers. Naru cannot load Java classes.",
   },
   "delegation.token.secret.key": {
     type: "password",
     default: null,
     importance: "medium",
     state: "not-yet",
-    doc: "Secret that signs delegation tokens. Delegation tokens are left out: OAUTHBEARER does the same.",
+    doc: "Secret that signs delegation tokens. Delegation tokens are not supported. Use OAUTHBEARER instead.",
   },
   "delegation.token.max.lifetime.ms": {
     type: "long",
@@ -53,7 +53,7 @@ export const securityConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "not-yet",
-    doc: "Longest life of a delegation token. Delegation tokens are left out: OAUTHBEARER does the same.",
+    doc: "Maximum lifetime of a delegation token. Delegation tokens are not supported. Use OAUTHBEARER instead.",
   },
   "delegation.token.expiry.time.ms": {
     type: "long",
@@ -61,7 +61,7 @@ export const securityConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "not-yet",
-    doc: "How long a delegation token lasts before it must be renewed. Delegation tokens are left out: OAUTHBEARER does the same.",
+    doc: "Time after which a delegation token must be renewed. Delegation tokens are not supported. Use OAUTHBEARER instead.",
   },
   "delegation.token.expiry.check.interval.ms": {
     type: "long",
@@ -69,6 +69,6 @@ export const securityConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "not-yet",
-    doc: "How often expired delegation tokens are removed. Delegation tokens are left out: OAUTHBEARER does the same.",
+    doc: "Interval at which expired delegation tokens are removed. Delegation tokens are not supported. Use OAUTHBEARER instead.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -8,7 +8,7 @@ export const shareConfigs = {
     valid: { kind: "non-empty" },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Assignors of share groups. Share groups are not served.",
+    doc: "Assignors of share groups. Share groups are not supported.",
   },
   "group.share.assignment.interval.ms": {
     type: "int",
@@ -17,7 +17,7 @@ export const shareConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Shortest time between two assignments of a share group. Share groups are not served.",
+    doc: "Minimum interval between assignments of a share group. Share groups are not supported.",
   },
   "group.share.max.assignment.interval.ms": {
     type: "int",
@@ -25,7 +25,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Largest assignment interval a share group may be given. Share groups are not served.",
+    doc: "Maximum assignment interval allowed for a share group. Share groups are not supported.",
   },
   "group.share.min.assignment.interval.ms": {
     type: "int",
@@ -33,7 +33,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Smallest assignment interval a share group may be given. Share groups are not served.",
+    doc: "Minimum assignment interval allowed for a share group. Share groups are not supported.",
   },
   "group.share.heartbeat.interval.ms": {
     type: "int",
@@ -41,7 +41,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "How often members of a share group send heartbeats. Share groups are not served.",
+    doc: "Heartbeat interval for members of a share group. Share groups are not supported.",
   },
   "group.share.max.heartbeat.interval.ms": {
     type: "int",
@@ -49,7 +49,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Largest heartbeat interval a share group may be given. Share groups are not served.",
+    doc: "Maximum heartbeat interval allowed for a share group. Share groups are not supported.",
   },
   "group.share.min.heartbeat.interval.ms": {
     type: "int",
@@ -57,7 +57,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Smallest heartbeat interval a share group may be given. Share groups are not served.",
+    doc: "Minimum heartbeat interval allowed for a share group. Share groups are not supported.",
   },
   "group.share.session.timeout.ms": {
     type: "int",
@@ -65,7 +65,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Silence after which a member of a share group is removed. Share groups are not served.",
+    doc: "Time without a heartbeat after which a member is removed from a share group. Share groups are not supported.",
   },
   "group.share.max.session.timeout.ms": {
     type: "int",
@@ -73,7 +73,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Largest session timeout a share group may be given. Share groups are not served.",
+    doc: "Maximum session timeout allowed for a share group. Share groups are not supported.",
   },
   "group.share.min.session.timeout.ms": {
     type: "int",
@@ -81,7 +81,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Smallest session timeout a share group may be given. Share groups are not served.",
+    doc: "Minimum session timeout allowed for a share group. Share groups are not supported.",
   },
   "group.share.delivery.count.limit": {
     type: "int",
@@ -89,7 +89,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 2, max: 10 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "How often one record is delivered before it is given up. Share groups are not served.",
+    doc: "Maximum delivery attempts per record. Share groups are not supported.",
   },
   "group.share.max.delivery.count.limit": {
     type: "int",
@@ -97,7 +97,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 5, max: 25 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Largest delivery count a share group may be given. Share groups are not served.",
+    doc: "Maximum delivery count allowed for a share group. Share groups are not supported.",
   },
   "group.share.min.delivery.count.limit": {
     type: "int",
@@ -105,7 +105,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 2, max: 5 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Smallest delivery count a share group may be given. Share groups are not served.",
+    doc: "Minimum delivery count allowed for a share group. Share groups are not supported.",
   },
   "group.share.record.lock.duration.ms": {
     type: "int",
@@ -113,7 +113,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1000, max: 3_600_000 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "How long a delivered record stays locked for its consumer. Share groups are not served.",
+    doc: "Time a delivered record stays locked for its consumer. Share groups are not supported.",
   },
   "group.share.max.record.lock.duration.ms": {
     type: "int",
@@ -121,7 +121,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 30_000, max: 3_600_000 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Longest lock a share group may be given. Share groups are not served.",
+    doc: "Maximum record lock duration allowed for a share group. Share groups are not supported.",
   },
   "group.share.min.record.lock.duration.ms": {
     type: "int",
@@ -129,7 +129,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1000, max: 30_000 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Shortest lock a share group may be given. Share groups are not served.",
+    doc: "Minimum record lock duration allowed for a share group. Share groups are not supported.",
   },
   "group.share.partition.max.record.locks": {
     type: "int",
@@ -137,7 +137,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 100, max: 10_000 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Most locked records of one share partition. Share groups are not served.",
+    doc: "Maximum number of locked records of one share partition. Share groups are not supported.",
   },
   "group.share.max.partition.max.record.locks": {
     type: "int",
@@ -145,7 +145,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 2000, max: 10_000 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Largest number of locks a share group may be given. Share groups are not served.",
+    doc: "Highest record lock limit allowed for a share group. Share groups are not supported.",
   },
   "group.share.min.partition.max.record.locks": {
     type: "int",
@@ -153,7 +153,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 100, max: 2000 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Smallest number of locks a share group may be given. Share groups are not served.",
+    doc: "Lowest record lock limit allowed for a share group. Share groups are not supported.",
   },
   "group.share.max.share.sessions": {
     type: "int",
@@ -161,7 +161,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Most share sessions of the broker. Share groups are not served.",
+    doc: "Maximum number of share sessions of the broker. Share groups are not supported.",
   },
   "group.share.max.size": {
     type: "int",
@@ -169,7 +169,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1, max: 1000 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Most members of a share group. Share groups are not served.",
+    doc: "Maximum number of members of a share group. Share groups are not supported.",
   },
   "share.coordinator.append.linger.ms": {
     type: "int",
@@ -177,7 +177,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: -1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "How long the share coordinator gathers writes. Share groups are not served.",
+    doc: "Time the share coordinator waits to batch writes. Share groups are not supported.",
   },
   "share.coordinator.cached.buffer.max.bytes": {
     type: "int",
@@ -187,8 +187,8 @@ export const shareConfigs = {
     state: "does-not-apply",
     dynamic: "cluster-wide",
     doc:
-      "Largest write buffer that the share coordinator keeps for reuse. " +
-      "Share groups are not served.",
+      "Maximum write buffer that the share coordinator keeps for reuse. Share groups are not " +
+      "supported.",
   },
   "share.coordinator.load.buffer.size": {
     type: "int",
@@ -196,7 +196,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "does-not-apply",
-    doc: "Bytes read at a time when share state is loaded. Share groups are not served.",
+    doc: "Bytes per read when loading share state. Share groups are not supported.",
   },
   "share.coordinator.snapshot.update.records.per.snapshot": {
     type: "int",
@@ -204,14 +204,14 @@ export const shareConfigs = {
     valid: { kind: "range", min: 0, max: 500 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Updates between two snapshots of share state. Share groups are not served.",
+    doc: "Number of updates between snapshots of share state. Share groups are not supported.",
   },
   "share.coordinator.state.topic.compression.codec": {
     type: "int",
     default: "0",
     importance: "high",
     state: "does-not-apply",
-    doc: "Compression of the share state topic. Share groups are not served.",
+    doc: "Compression codec of the share state topic. Share groups are not supported.",
   },
   "share.coordinator.state.topic.min.isr": {
     type: "short",
@@ -219,7 +219,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "does-not-apply",
-    doc: "In-sync replicas that the share state topic asks for. Share groups are not served.",
+    doc: "Minimum in-sync replicas of the share state topic. Share groups are not supported.",
   },
   "share.coordinator.state.topic.num.partitions": {
     type: "int",
@@ -227,7 +227,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "does-not-apply",
-    doc: "Partitions of the share state topic. Share groups are not served.",
+    doc: "Number of partitions of the share state topic. Share groups are not supported.",
   },
   "share.coordinator.state.topic.replication.factor": {
     type: "short",
@@ -235,7 +235,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "does-not-apply",
-    doc: "Replicas of the share state topic. Share groups are not served.",
+    doc: "Replication factor of the share state topic. Share groups are not supported.",
   },
   "share.coordinator.state.topic.segment.bytes": {
     type: "int",
@@ -243,7 +243,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "does-not-apply",
-    doc: "Segment size of the share state topic. Share groups are not served.",
+    doc: "Segment size of the share state topic. Share groups are not supported.",
   },
   "share.coordinator.threads": {
     type: "int",
@@ -251,7 +251,7 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Threads of the share coordinator. Share groups are not served.",
+    doc: "Number of threads of the share coordinator. Share groups are not supported.",
   },
   "share.coordinator.write.timeout.ms": {
     type: "int",
@@ -259,13 +259,13 @@ export const shareConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "does-not-apply",
-    doc: "How long a write of share state waits for its replicas. Share groups are not served.",
+    doc: "Time a write of share state waits for its replicas. Share groups are not supported.",
   },
   "share.fetch.purgatory.purge.interval.requests": {
     type: "int",
     default: "1000",
     importance: "medium",
     state: "does-not-apply",
-    doc: "How often Kafka sweeps its list of waiting share fetches. Share groups are not served.",
+    doc: "Purge interval of Kafka's purgatory for ShareFetch requests. Share groups are not supported.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

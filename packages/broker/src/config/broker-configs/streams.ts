@@ -9,7 +9,7 @@ export const streamsConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Shortest time between two assignments of a streams group. Streams groups are not served.",
+    doc: "Minimum interval between assignments of a streams group. Streams groups are not supported.",
   },
   "group.streams.max.assignment.interval.ms": {
     type: "int",
@@ -17,7 +17,7 @@ export const streamsConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Largest assignment interval a streams group may be given. Streams groups are not served.",
+    doc: "Maximum assignment interval allowed for a streams group. Streams groups are not supported.",
   },
   "group.streams.min.assignment.interval.ms": {
     type: "int",
@@ -26,8 +26,8 @@ export const streamsConfigs = {
     importance: "medium",
     state: "does-not-apply",
     doc:
-      "Smallest assignment interval a streams group may be given. " +
-      "Streams groups are not served.",
+      "Minimum assignment interval allowed for a streams group. Streams groups are not " +
+      "supported.",
   },
   "group.streams.heartbeat.interval.ms": {
     type: "int",
@@ -35,7 +35,7 @@ export const streamsConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "How often members of a streams group send heartbeats. Streams groups are not served.",
+    doc: "Heartbeat interval for members of a streams group. Streams groups are not supported.",
   },
   "group.streams.max.heartbeat.interval.ms": {
     type: "int",
@@ -43,7 +43,7 @@ export const streamsConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Largest heartbeat interval a streams group may be given. Streams groups are not served.",
+    doc: "Maximum heartbeat interval allowed for a streams group. Streams groups are not supported.",
   },
   "group.streams.min.heartbeat.interval.ms": {
     type: "int",
@@ -51,7 +51,7 @@ export const streamsConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Smallest heartbeat interval a streams group may be given. Streams groups are not served.",
+    doc: "Minimum heartbeat interval allowed for a streams group. Streams groups are not supported.",
   },
   "group.streams.session.timeout.ms": {
     type: "int",
@@ -60,8 +60,8 @@ export const streamsConfigs = {
     importance: "medium",
     state: "does-not-apply",
     doc:
-      "Silence after which a member of a streams group is removed. " +
-      "Streams groups are not served.",
+      "Time without a heartbeat after which a member is removed from a streams group. " +
+      "Streams groups are not supported.",
   },
   "group.streams.max.session.timeout.ms": {
     type: "int",
@@ -69,7 +69,7 @@ export const streamsConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Largest session timeout a streams group may be given. Streams groups are not served.",
+    doc: "Maximum session timeout allowed for a streams group. Streams groups are not supported.",
   },
   "group.streams.min.session.timeout.ms": {
     type: "int",
@@ -77,7 +77,7 @@ export const streamsConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Smallest session timeout a streams group may be given. Streams groups are not served.",
+    doc: "Minimum session timeout allowed for a streams group. Streams groups are not supported.",
   },
   "group.streams.initial.rebalance.delay.ms": {
     type: "int",
@@ -85,7 +85,7 @@ export const streamsConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "How long a new streams group waits for more members. Streams groups are not served.",
+    doc: "Time a new streams group waits for more members. Streams groups are not supported.",
   },
   "group.streams.num.standby.replicas": {
     type: "int",
@@ -93,7 +93,7 @@ export const streamsConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Standby copies of each task. Streams groups are not served.",
+    doc: "Number of standby replicas of each task. Streams groups are not supported.",
   },
   "group.streams.max.standby.replicas": {
     type: "int",
@@ -101,7 +101,7 @@ export const streamsConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Most standby copies a streams group may be given. Streams groups are not served.",
+    doc: "Maximum number of standby replicas allowed for a streams group. Streams groups are not supported.",
   },
   "group.streams.max.size": {
     type: "int",
@@ -109,6 +109,6 @@ export const streamsConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Most members of a streams group. Streams groups are not served.",
+    doc: "Maximum number of members of a streams group. Streams groups are not supported.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -10,8 +10,8 @@ export const threadConfigs = {
     state: "does-not-apply",
     dynamic: "cluster-wide",
     doc:
-      "Threads that read and write sockets. " +
-      "One event loop does it here; more cores are used by more brokers.",
+      "Number of threads for socket I/O. Naru uses one event loop. To use more cores, run " +
+      "more brokers.",
   },
   "num.io.threads": {
     type: "int",
@@ -21,8 +21,8 @@ export const threadConfigs = {
     state: "does-not-apply",
     dynamic: "cluster-wide",
     doc:
-      "Threads that handle requests. " +
-      "One event loop does it here; more cores are used by more brokers.",
+      "Number of threads that handle requests. Naru uses one event loop. To use more cores, " +
+      "run more brokers.",
   },
   "background.threads": {
     type: "int",
@@ -31,7 +31,7 @@ export const threadConfigs = {
     importance: "high",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Threads for housekeeping. Timers of the one event loop do it here.",
+    doc: "Number of threads for background tasks. Naru runs these tasks on event-loop timers.",
   },
   "num.recovery.threads.per.data.dir": {
     type: "int",
@@ -40,13 +40,13 @@ export const threadConfigs = {
     importance: "high",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Threads that verify logs at the start after an unclean stop, a log each.",
+    doc: "Number of threads that verify logs at startup after an unclean shutdown. Each thread verifies one log at a time.",
   },
   "num.replica.alter.log.dirs.threads": {
     type: "int",
     default: null,
     importance: "high",
     state: "does-not-apply",
-    doc: "Threads that move replicas between data folders. There is one data folder.",
+    doc: "Number of threads that move replicas between data directories. Naru uses one data directory.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -14,14 +14,14 @@ export const topicCreationConfigs = {
     default: "true",
     importance: "high",
     state: "has-effect",
-    doc: "Whether a Metadata request may create the topic that it asks for.",
+    doc: "Whether a Metadata request can create a topic that does not exist.",
   },
   "delete.topic.enable": {
     type: "boolean",
     default: "true",
     importance: "high",
     state: "has-effect",
-    doc: "Whether topics can be deleted. When false, DeleteTopics answers TOPIC_DELETION_DISABLED.",
+    doc: "Whether topics can be deleted. If false, DeleteTopics fails with TOPIC_DELETION_DISABLED.",
   },
   "num.partitions": {
     type: "int",
@@ -29,7 +29,7 @@ export const topicCreationConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "Partitions of a new topic when the request names no count.",
+    doc: "Number of partitions of a new topic if the request does not specify one.",
   },
   "default.replication.factor": {
     type: "int",
@@ -37,22 +37,22 @@ export const topicCreationConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "Replicas of a new topic when the request names no count. " +
-      "More than there are brokers makes creation fail.",
+      "Replication factor of a new topic if the request does not specify one. Creation fails " +
+      "if it exceeds the number of brokers.",
   },
   "create.topic.policy.class.name": {
     type: "class",
     default: null,
     importance: "low",
     state: "not-yet",
-    doc: "A Java class that may refuse a new topic. Such policies are not served.",
+    doc: "Java class that validates topic creation. Policy classes are not supported.",
   },
   "alter.config.policy.class.name": {
     type: "class",
     default: null,
     importance: "low",
     state: "not-yet",
-    doc: "A Java class that may refuse a change of configuration. Such policies are not served.",
+    doc: "Java class that validates configuration changes. Policy classes are not supported.",
   },
   "max.request.partition.size.limit": {
     type: "int",
@@ -60,7 +60,7 @@ export const topicCreationConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "Most partitions that one DescribeTopicPartitions response holds.",
+    doc: "Maximum number of partitions in one DescribeTopicPartitions response.",
   },
   "message.max.bytes": {
     type: "int",
@@ -70,8 +70,8 @@ export const topicCreationConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "Largest record batch that is accepted, after compression. " +
-      "Topics override it with max.message.bytes.",
+      "Maximum size of a record batch after compression. Topics can override it with " +
+      "max.message.bytes.",
   },
   "compression.type": {
     type: "string",
@@ -84,8 +84,8 @@ export const topicCreationConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "How batches are stored. `producer` keeps them as they were sent; " +
-      "a batch that comes in another codec than the one named here is stored in that one.",
+      "Compression codec of stored batches. `producer` stores batches as they were sent. " +
+      "With any other value, the broker recompresses batches that use a different codec.",
   },
   "compression.gzip.level": {
     type: "int",
@@ -94,7 +94,7 @@ export const topicCreationConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Level of gzip where the broker compresses a batch. -1 is gzip's own default, 6.",
+    doc: "Compression level when the broker compresses a batch with gzip. -1 selects the gzip default, 6.",
   },
   "compression.lz4.level": {
     type: "int",
@@ -104,7 +104,7 @@ export const topicCreationConfigs = {
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",
-    doc: "Level of lz4 where the broker compresses a batch. Naru's lz4 has one level, so others are refused.",
+    doc: "Compression level when the broker compresses a batch with lz4. Naru supports only the default level and rejects others.",
   },
   "compression.zstd.level": {
     type: "int",
@@ -113,7 +113,7 @@ export const topicCreationConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Level of zstd where the broker compresses a batch.",
+    doc: "Compression level when the broker compresses a batch with zstd.",
   },
   "min.insync.replicas": {
     type: "int",
@@ -122,7 +122,7 @@ export const topicCreationConfigs = {
     importance: "high",
     state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "How many replicas must be in sync for an acks=all produce to be accepted.",
+    doc: "Minimum number of in-sync replicas required to accept a write with acks=all.",
   },
   "unclean.leader.election.enable": {
     type: "boolean",
@@ -131,7 +131,7 @@ export const topicCreationConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "Whether a replica that is not in sync may lead when none is left that is. " +
-      "It may be switched on after the failure, too.",
+      "Whether an out-of-sync replica can become leader when no in-sync replica is " +
+      "available. Can also be enabled after the failure.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

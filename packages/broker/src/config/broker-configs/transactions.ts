@@ -8,7 +8,7 @@ export const transactionConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Longest time-out that a transactional producer may ask for.",
+    doc: "Maximum transaction timeout that a producer can request.",
   },
   "transactional.id.expiration.ms": {
     type: "int",
@@ -17,8 +17,8 @@ export const transactionConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "How long a transactional id is remembered after its last transaction. " +
-      "Ids with an open transaction do not expire.",
+      "Time after its last transaction at which a transactional ID expires. IDs with an open " +
+      "transaction do not expire.",
   },
   "transaction.partition.verification.enable": {
     type: "boolean",
@@ -27,8 +27,9 @@ export const transactionConfigs = {
     state: "has-effect",
     dynamic: "cluster-wide",
     doc:
-      "Whether a partition asks the coordinator before it takes the first transactional records " +
-      "of a client that adds partitions to its transaction itself (KIP-890).",
+      "Whether the leader verifies with the coordinator that a partition is part of a " +
+      "transaction before it accepts the first records. Applies to clients that add " +
+      "partitions to transactions explicitly (KIP-890).",
   },
   "transaction.two.phase.commit.enable": {
     type: "boolean",
@@ -36,8 +37,8 @@ export const transactionConfigs = {
     importance: "low",
     state: "does-not-apply",
     doc:
-      "Whether an outside coordinator may end transactions (KIP-939). " +
-      "No stable version of a request asks for it yet, in Kafka neither.",
+      "Whether an external coordinator can complete transactions (KIP-939). No stable " +
+      "request version uses this yet, in Naru or in Kafka.",
   },
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": {
     type: "int",
@@ -45,7 +46,7 @@ export const transactionConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "has-effect",
-    doc: "How often transactions past their time-out are looked for and aborted.",
+    doc: "Interval at which timed-out transactions are aborted.",
   },
   "transaction.remove.expired.transaction.cleanup.interval.ms": {
     type: "int",
@@ -53,7 +54,7 @@ export const transactionConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "has-effect",
-    doc: "How often transactional ids that have expired are looked for and removed.",
+    doc: "Interval at which expired transactional IDs are removed.",
   },
   "transaction.state.log.load.buffer.size": {
     type: "int",
@@ -61,7 +62,7 @@ export const transactionConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Bytes read at a time when the state of transactions is loaded.",
+    doc: "Bytes per read when loading transaction state.",
   },
   "transaction.state.log.min.isr": {
     type: "int",
@@ -70,8 +71,8 @@ export const transactionConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "In-sync replicas that the transaction topic asks for, when it is made. " +
-      "With `process.roles=broker` the default is Kafka's, 2.",
+      "Minimum in-sync replicas of the transaction state topic, applied at creation. With " +
+      "`process.roles=broker`, the default is 2, as in Kafka.",
   },
   "transaction.state.log.num.partitions": {
     type: "int",
@@ -79,7 +80,7 @@ export const transactionConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Partitions of the transaction topic, when it is made for the first transactional id.",
+    doc: "Number of partitions of the transaction state topic. Applied when the topic is created for the first transactional ID.",
   },
   "transaction.state.log.replication.factor": {
     type: "short",
@@ -88,8 +89,8 @@ export const transactionConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Replicas of the transaction topic, when it is made. " +
-      "With `process.roles=broker` the default is Kafka's, 3.",
+      "Replication factor of the transaction state topic, applied at creation. With " +
+      "`process.roles=broker`, the default is 3, as in Kafka.",
   },
   "transaction.state.log.segment.bytes": {
     type: "int",
@@ -97,7 +98,7 @@ export const transactionConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "Segment size of the transaction topic, when it is made.",
+    doc: "Segment size of the transaction state topic, applied at creation.",
   },
   "add.partitions.to.txn.retry.backoff.ms": {
     type: "int",
@@ -106,8 +107,8 @@ export const transactionConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Pause before a partition is added to a transaction again, " +
-      "while the transaction before it is still being ended.",
+      "Backoff before the broker retries adding a partition to a transaction while the " +
+      "previous transaction is still completing.",
   },
   "add.partitions.to.txn.retry.backoff.max.ms": {
     type: "int",
@@ -116,7 +117,7 @@ export const transactionConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "For how long a broker goes on adding a partition to a transaction " +
-      "before the producer must do so.",
+      "Maximum time the broker retries adding a partition to a transaction before the " +
+      "producer must retry.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

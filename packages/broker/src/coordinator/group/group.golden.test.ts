@@ -6,6 +6,7 @@ import {
   errorByCode,
   readRecords,
   type ErrorName,
+  ZERO_UUID,
 } from "@naru/protocol";
 import type { OffsetCommitResponseDraft } from "@naru/protocol/messages/offset-commit";
 import type { TxnOffsetCommitResponseDraft } from "@naru/protocol/messages/txn-offset-commit";
@@ -290,7 +291,6 @@ interface CodedResponse {
   readonly members?: readonly { readonly errorCode: number }[] | undefined;
 }
 
-const ID = "AAAAAAAAAAAAAAAAAAAAAg";
 const nobody = { memberId: "", generationId: -1, groupInstanceId: null };
 
 function string(bytes: Uint8Array): string {
@@ -311,7 +311,7 @@ function topicsToCommit(options: Options) {
         committedMetadata,
         ...untagged,
       };
-      return { name: key.slice(0, at), topicId: ID, partitions: [partition], ...untagged };
+      return { name: key.slice(0, at), topicId: ZERO_UUID, partitions: [partition], ...untagged };
     });
 }
 

@@ -4,7 +4,14 @@ import {
   type BatchOptions,
   type ErrorName,
 } from "@naru/protocol";
-import { assert, isError, type Clock, type Logger, type Timer as ClockTimer } from "@naru/runtime";
+import {
+  assert,
+  exponentialBackoffMs,
+  isError,
+  type Clock,
+  type Logger,
+  type Timer as ClockTimer,
+} from "@naru/runtime";
 import type {
   EndMarker,
   BatchTransaction,
@@ -28,8 +35,7 @@ export type ShardState = keyof typeof shardStatesEnteredFrom;
 /**
  * How long a failed shard waits before it reads its log again. The delay doubles with each failure.
  */
-const RELOAD_DELAY_MS = 100;
-const RELOAD_DELAY_MS_MAX = 60_000;
+const RELOAD_BACKOFF = { initialMs: 100, maxMs: 60_000 };
 
 /** What an operation works with: the state, which it reads, and the step that takes its effects. */
 export interface ShardContext<State, Step> {
@@ -97,6 +103,8 @@ export class Shard<State, Rec, Timer, Effect = never> {
   #endLoad: (() => void) | undefined;
   /** Loads that have failed in a row. */
   #failedLoads = 0;
+  /** The error of the last append. It is logged once while it lasts. */
+  #lastOutcome: ErrorName = "NONE";
 
   constructor(options: ShardOptions<State, Rec, Timer, Effect>) {
     this.#options = options;
@@ -127,7 +135,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
         const { recordCount, skippedCount } = replay;
         if (recordCount + skippedCount > 0) {
           const ms = Math.round(clock.monotonicMs() - startMs);
-          const skipped = skippedCount > 0 ? `, ${skippedCount} of kinds not served skipped` : "";
+          const skipped = skippedCount > 0 ? `, skipped ${skippedCount} of unsupported types` : "";
           logger.info(`${name}: loaded ${recordCount} records in ${ms} ms${skipped}.`);
         }
         // A load counts as failed until its first operation has succeeded.
@@ -136,7 +144,8 @@ export class Shard<State, Rec, Timer, Effect = never> {
         if (this.#state === "active") this.#failedLoads = 0;
       },
       failed: (error) => {
-        logger.error(`${name}: it could not be loaded: ${String(error)} It is tried again.`);
+        if (this.#failedLoads === 0)
+          logger.error(`${name}: loading failed and will be retried: ${String(error)}`);
         this.#failedLoads += 1;
         this.#fail("COORDINATOR_LOAD_IN_PROGRESS");
       },
@@ -250,7 +259,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
   #broken(error: unknown): void {
     const { name, logger } = this.#options;
     const what = isError(error) ? (error.stack ?? error.message) : String(error);
-    logger.error(`${name}: an operation failed: ${what} The log is read again.`);
+    logger.error(`${name}: an operation failed: ${what} Reloading the state from the log.`);
     this.#fail("UNKNOWN_SERVER_ERROR");
   }
 
@@ -337,9 +346,11 @@ export class Shard<State, Rec, Timer, Effect = never> {
     append.outcome = outcome;
     if (outcome !== "NONE" && this.#state === "active") {
       const { name, logger } = this.#options;
-      logger.warn(`${name}: an append failed with ${outcome}. The log is read again.`);
+      if (outcome !== this.#lastOutcome)
+        logger.warn(`${name}: an append failed with ${outcome}. Reloading the state from the log.`);
       this.#fail(coordinatorError(outcome));
     }
+    this.#lastOutcome = outcome;
     while (this.#appends[0]?.outcome !== undefined) {
       this.#deliver(this.#appends.shift()!);
     }
@@ -363,7 +374,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
   #reloadSoon(): void {
     // A load must not read batches that may still fail: it waits for the open appends.
     if (this.#appends.length > 0) return;
-    const delayMs = Math.min(RELOAD_DELAY_MS * 2 ** this.#failedLoads, RELOAD_DELAY_MS_MAX);
+    const delayMs = exponentialBackoffMs(this.#failedLoads, RELOAD_BACKOFF);
     this.#options.clock.schedule(delayMs, () => {
       if (this.#state === "failed") this.load();
     });

@@ -44,8 +44,8 @@ export function handleMarkerResult(
     case "TRANSACTION_COORDINATOR_FENCED":
       // The transaction stays prepared, as in Kafka: the new coordinator completes it.
       step.note(
-        `transaction of ${transactionalId}: ${partition.topic}-${partition.partition} refuses ` +
-          `its marker with ${outcome}. It is not sent again by this coordinator.`,
+        `transaction of ${transactionalId}: ${partition.topic}-${partition.partition} rejected ` +
+          `its marker with ${outcome}. This coordinator will not retry it.`,
       );
       break;
     default:

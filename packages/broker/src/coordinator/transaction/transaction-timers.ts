@@ -73,7 +73,7 @@ function abortTimedOut(
   step.note(
     error === "NONE"
       ? `transaction of ${transactionalId}: aborted, open for more than ${metadata.timeoutMs} ms.`
-      : `transaction of ${transactionalId}: it has timed out, and its abort failed with ${error}.`,
+      : `transaction of ${transactionalId}: timed out, and the abort failed with ${error}.`,
   );
 }
 

@@ -14,7 +14,7 @@ export function validateOwnBatches(records: Uint8Array): AppendError | ValidAppe
     if (frame !== "whole") {
       return {
         error: "CORRUPT_MESSAGE",
-        message: `the bytes at ${position} are no batch (${frame})`,
+        message: `the bytes at ${position} are not a record batch (${frame})`,
       };
     }
     const batch = RecordBatch.at(records, position);

@@ -150,7 +150,7 @@ function checkSequence(
   if (verification !== undefined) {
     const isFirst = entry === undefined || entry.recentBatches.length === 0;
     if (verification.bumpsEpoch && next !== 0 && isFirst) {
-      return outOfOrder(batch, "expected 0, for nothing of this epoch is there");
+      return outOfOrder(batch, "expected 0, because the log has no batch of this epoch");
     }
     if (next > verification.lowestSequence) {
       return outOfOrder(batch, `${verification.lowestSequence} has not been appended yet`);

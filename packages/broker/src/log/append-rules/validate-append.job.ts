@@ -1,4 +1,4 @@
-import type { Job } from "@naru/runtime";
+import { jobUrl, type Job } from "@naru/runtime";
 
 import type { AppendError, ValidAppend } from "../append-result.ts";
 import type { LogConfig } from "../log-config.ts";
@@ -18,7 +18,7 @@ export function runValidateAppend(input: ValidateAppendInput): ValidAppend | App
 
 /** `validateAppend` off the event loop, for batches that take long to open or to compress. */
 export const validateAppendJob: Job<ValidateAppendInput, ValidAppend | AppendError> = {
-  moduleUrl: new URL("./validate-append.job.ts", import.meta.url).href,
+  moduleUrl: jobUrl("./validate-append.job.ts", import.meta.url),
   exportName: "runValidateAppend",
   run: runValidateAppend,
 };

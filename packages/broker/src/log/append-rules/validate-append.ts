@@ -11,16 +11,15 @@
  * The first four are here; `LogWriter` asks for the fifth, which depends on all batches before.
  */
 import { RecordBatch, batchFrameAt, compressionCodecs, decompress } from "@naru/protocol";
-import { DECOMPRESS_OFF_LOOP_BYTES } from "@naru/protocol";
+import { DECOMPRESS_OFF_LOOP_BYTES, validateBatch, validateRecords } from "@naru/protocol";
+import type { BatchVerdict } from "@naru/protocol";
 
 import type { AppendError, ValidAppend } from "../append-result.ts";
 import type { LogConfig } from "../log-config.ts";
 import { isRecompressed, isSlowToRecompress, recompress } from "../recompress.ts";
 import { checkProducedSize, checkStoredSize } from "./batch-sizes.ts";
+import { checkRecords } from "./check-records.ts";
 import { validateOwnBatches } from "./own-batches.ts";
-import { checkRecords } from "./record-errors.ts";
-import { validateBatch, validateRecords } from "./validate-batch.ts";
-import type { BatchVerdict } from "./validate-batch.ts";
 
 /** The Produce version that applies when the caller gives none: the newest. */
 const NEWEST_PRODUCE_VERSION = 13;

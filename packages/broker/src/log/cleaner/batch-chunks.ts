@@ -31,7 +31,7 @@ export async function* readChunks(
     // A batch that is larger than the piece is read whole.
     const needed = frame === "truncated" && read >= 12 ? batchLengthBytes(buffer, 0) : 0;
     if (needed <= wanted || at + needed > sizeBytes) {
-      const fault = `${segment.path}: byte ${at} begins no whole batch (${frame}).`;
+      const fault = `${segment.path}: no complete batch starts at byte ${at} (${frame}).`;
       yield { bytes: new Uint8Array(0), fault };
       return;
     }

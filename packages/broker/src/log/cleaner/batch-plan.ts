@@ -27,6 +27,8 @@ export interface BatchPlan {
 
 export interface PlanContext {
   readonly nowMs: number;
+  /** No marker expires, because another replica may still need it. */
+  readonly keepsTombstones?: boolean;
   /** The first offset that this pass does not clean. */
   readonly roundEndOffset: number;
   readonly lastOfProducer: (producerId: number) => LastOfProducer | undefined;
@@ -39,7 +41,7 @@ export function planBatch(
   context: PlanContext,
 ): BatchPlan {
   const { deleteHorizonMs, isControl } = batch;
-  const isDue = deleteHorizonMs !== undefined && deleteHorizonMs <= context.nowMs;
+  const isDue = context.keepsTombstones !== true && (deleteHorizonMs ?? Infinity) <= context.nowMs;
   const discardsRecords = isControl ? isDiscarded && isDue : isDiscarded;
   return {
     whenEmpty: whenEmpty(batch, discardsRecords, context),

@@ -229,6 +229,7 @@ class CleaningPass {
   #plan(bytes: Uint8Array, lastOfProducers: ReadonlyMap<number, LastOfProducer>): BatchPlan[] {
     const context = {
       nowMs: this.#nowMs,
+      keepsTombstones: this.#core.keepsTombstones,
       roundEndOffset: this.#options.cleanable.endOffset,
       lastOfProducer: (producerId: number) => lastOfProducers.get(producerId),
     };
@@ -244,12 +245,14 @@ class CleaningPass {
     plans: readonly BatchPlan[],
     { state: map, latestOffset }: KeyMap,
   ) {
-    const { parts, config } = this.#core;
+    const { parts, config, keepsTombstones } = this.#core;
     const { deleteRetentionMs } = config;
     const { decompressedBatchBytesMax, runtime } = parts;
     const nowMs = this.#nowMs;
     const rules = { map, latestOffset, nowMs, deleteRetentionMs, decompressedBatchBytesMax };
-    return runtime.workers.run(filterBatchesJob, { bytes, plans, ...rules }, [bytes.buffer]);
+    return runtime.workers.run(filterBatchesJob, { bytes, plans, keepsTombstones, ...rules }, [
+      bytes.buffer,
+    ]);
   }
 
   #abortedIn(segment: Segment): ReturnType<typeof abortedTransactions> {
@@ -271,7 +274,7 @@ class CleaningPass {
 
   /** Called after every await, because the log may have changed meanwhile. */
   #goOn(fault?: string): void {
-    if (this.isInterrupted) throw new Interruption("The log is not as it was.");
+    if (this.isInterrupted) throw new Interruption("The log changed during compaction.");
     if (fault !== undefined) throw new UncleanableError(fault);
   }
 

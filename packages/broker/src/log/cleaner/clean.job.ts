@@ -2,7 +2,7 @@
  * The work of the cleaner that looks at every record, on a thread. The map of offsets is memory
  * that both sides share: only one job at a time has it.
  */
-import type { Job } from "@naru/runtime";
+import { jobUrl, type Job } from "@naru/runtime";
 
 import { filterBatches } from "./filter-batches.ts";
 import type { FilterInput, FilteredBatches } from "./filter-batches.ts";
@@ -11,7 +11,7 @@ import type { IndexInput, IndexedKeys } from "./index-keys.ts";
 import { OffsetMap } from "./offset-map.ts";
 import type { OffsetMapState } from "./offset-map.ts";
 
-const moduleUrl = new URL("./clean.job.ts", import.meta.url).href;
+const moduleUrl = jobUrl("./clean.job.ts", import.meta.url);
 
 export function runIndexKeys(input: IndexInput): IndexedKeys {
   return indexKeys(input);

@@ -18,9 +18,9 @@ export interface CleaningReport {
 export function describeCleaning(name: string, report: CleaningReport): string {
   const { recordsBefore, recordsAfter, keys, startOffset, endOffset, elapsedMs } = report;
   return (
-    `${name}: cleaned from offset ${startOffset} to ${endOffset} in ${Math.round(elapsedMs)} ms; ` +
-    `${recordsAfter} of ${recordsBefore} records stay (${keys} keys were dirty), ` +
-    `${report.bytesAfter} of ${report.bytesBefore} bytes, ` +
-    `${report.segmentsAfter} of ${report.segmentsBefore} segments.`
+    `${name}: compacted offsets ${startOffset} to ${endOffset} in ${Math.round(elapsedMs)} ` +
+    `ms; kept ${recordsAfter} of ${recordsBefore} records (${keys} dirty keys), ` +
+    `${report.bytesAfter} of ${report.bytesBefore} bytes, ${report.segmentsAfter} of ` +
+    `${report.segmentsBefore} segments.`
   );
 }

@@ -26,6 +26,8 @@ export interface FilterInput {
   readonly latestOffset: number;
   readonly nowMs: number;
   readonly deleteRetentionMs: number;
+  /** No tombstone expires, because another replica may still need it. */
+  readonly keepsTombstones?: boolean;
   /** How large a batch may become that has to be opened. */
   readonly decompressedBatchBytesMax: number;
 }
@@ -111,7 +113,7 @@ function staysInLog(
   batch: RecordBatch,
   record: RecordCursor,
   plan: BatchPlan,
-  { offsets, latestOffset, nowMs }: Filter,
+  { offsets, latestOffset, nowMs, keepsTombstones }: Filter,
 ): boolean {
   if (plan.discardsRecords) return false;
   if (batch.isControl) return true;
@@ -120,8 +122,8 @@ function staysInLog(
   if (record.keyLength < 0) return false;
   const key = { at: record.keyAt, length: record.keyLength };
   if (offset < offsets.get(record.bytes, key)) return false;
-  const { deleteHorizonMs } = batch;
-  return record.valueLength >= 0 || deleteHorizonMs === undefined || nowMs < deleteHorizonMs;
+  if (record.valueLength >= 0 || keepsTombstones === true) return true;
+  return nowMs < (batch.deleteHorizonMs ?? Infinity);
 }
 
 /** The decompressed records of a batch, or why they cannot be read. */
@@ -130,7 +132,7 @@ export function opened(batch: RecordBatch, bytesMax: number): Uint8Array | strin
   if (type === undefined)
     return `${nameOf(batch)} has compression codec ${batch.compressionCodec}.`;
   const result = decompress(type, batch.recordsBytes, bytesMax);
-  return result.ok ? result.bytes : `${nameOf(batch)} cannot be opened: it ${result.reason}.`;
+  return result.ok ? result.bytes : `${nameOf(batch)} cannot be decompressed: it ${result.reason}.`;
 }
 
 function nameOf(batch: RecordBatch): string {

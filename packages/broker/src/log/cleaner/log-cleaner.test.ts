@@ -126,8 +126,8 @@ test("the dirtiest log comes first, and each pass is logged and checkpointed", a
   const { lines, order, run } = cleanerOf({ half, whole });
   await run();
   assert.deepEqual(order, ["checkpoint", "checkpoint"]);
-  assert.match(lines[0]!, /^whole: cleaned from offset 0 to 5 .* 1 of 5 records stay/);
-  assert.match(lines[1]!, /^half: cleaned from offset 3 to 4/);
+  assert.match(lines[0]!, /^whole: compacted offsets 0 to 5 .* kept 1 of 5 records/);
+  assert.match(lines[1]!, /^half: compacted offsets 3 to 4/);
   await run();
   assert.equal(lines.length, 2, "nothing is due any more");
 });
@@ -154,7 +154,7 @@ test("a log with a damaged batch is not cleaned, and reported once", async () =>
   await run();
   await run();
   assert.equal(lines.length, 1);
-  assert.match(lines[0]!, /rig: The record batch at offset 1 is damaged.* not cleaned until/);
+  assert.match(lines[0]!, /rig: The record batch at offset 1 is damaged.* not be compacted until/);
   assert.equal(rig.log.cleanedOffset, undefined);
   assert.ok(!rig.disk.list("/data/orders-0").some(({ name }) => name.endsWith(".cleaned")));
   assert.deepEqual(rig.failures, []);

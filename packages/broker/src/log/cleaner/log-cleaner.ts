@@ -96,7 +96,7 @@ export class LogCleaner {
     const { logger } = this.#options;
     const { threads, dedupeBufferBytes, loadFactor, ioBufferBytes } = this.#options.config();
     try {
-      if (log.recoveryPoint < cleanable.endOffset) await log.sync();
+      if (log.recoveryPoint < cleanable.endOffset) await log.syncSegments();
       await this.#options.checkpointRecoveryPoints();
       const report = await log.clean({
         memoryBytes: Math.floor(dedupeBufferBytes / Math.max(1, threads)),
@@ -115,7 +115,7 @@ export class LogCleaner {
       if (!(error instanceof UncleanableError)) throw error;
       this.#uncleanable.add(log);
       logger.error(
-        `${name}: ${error.message} The log is served as it is and not cleaned until the next start.`,
+        `${name}: ${error.message} The log remains available, but will not be compacted until the broker restarts.`,
       );
       return false;
     }

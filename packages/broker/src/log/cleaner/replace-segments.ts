@@ -29,6 +29,7 @@ export async function replaceSegments(
   { old, cleaned, isStillTrue }: Replacement,
 ): Promise<boolean> {
   return await core.exclusively(async () => {
+    await core.journaled.leave();
     if (!isStillTrue() || !areClosedSegments(core, old)) return false;
     cleaned.renameIndexes(SWAP_SUFFIX);
     cleaned.renameLog(SWAP_SUFFIX);

@@ -46,6 +46,6 @@ test("without the file a new cluster begins at the levels that every Kafka 4 ope
 test("a level beyond ours is refused before it reaches the log", () => {
   assert.throws(() => written([level(METADATA_VERSION, 31)]), {
     code: "TOO_NEW",
-    message: /bootstrap\.checkpoint: found metadata\.version 31, expected .* 25 to 30/,
+    message: /bootstrap\.checkpoint: found metadata\.version 31, but Naru supports .* 25 to 30/,
   });
 });

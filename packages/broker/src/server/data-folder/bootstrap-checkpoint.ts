@@ -47,9 +47,9 @@ function decode(value: Uint8Array, file: string): MetadataRecord {
 function tooNew(file: string, finding: string, cause?: unknown): DataFolderError {
   return new DataFolderError(
     "TOO_NEW",
-    `${file}: found ${finding}, expected what Naru reads: metadata.version ` +
-      `${METADATA_VERSION_MIN} to ${METADATA_VERSION_MAX}. Format the folder with an Apache Kafka ` +
-      "4.0 to 4.3, or leave it to Naru.",
+    `${file}: found ${finding}, but Naru supports metadata.version ${METADATA_VERSION_MIN} ` +
+      `to ${METADATA_VERSION_MAX}. Format the directory with Apache Kafka 4.0 to 4.3, or let ` +
+      "Naru format it.",
     { cause },
   );
 }

@@ -18,3 +18,12 @@ export type DataFolderErrorCode =
   /** Written by a Kafka that is newer than this broker. */
   | "TOO_NEW"
   | "DAMAGED";
+
+/** The repair for a controller without its metadata. A backup would repeat leader epochs. */
+export const RESTORE_CONTROLLER =
+  "If the controller's directory was lost or damaged, keep the brokers' directories as they are, stop the " +
+  "controller, and restore it into an empty directory: naru start --role controller --data-dir NEW " +
+  "--restore-from DIR (once for each broker's directory).";
+
+/** The repair for a damaged metadata log. */
+export const RESTORE_METADATA = `${RESTORE_CONTROLLER} Only a single node may be restored from a backup.`;

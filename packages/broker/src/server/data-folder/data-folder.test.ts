@@ -74,8 +74,8 @@ suite("a new folder", () => {
       await assert.rejects(sim.run(open(sim)), {
         code: "NOT_A_DATA_FOLDER",
         message:
-          `/data/kafka: found ${found} and no meta.properties, expected a Kafka data folder or a ` +
-          "new one. Choose another data folder.",
+          `/data/kafka: found ${found} and no meta.properties, expected a Kafka data directory or ` +
+          "an empty directory. Choose another data directory.",
       });
       assert.equal(sim.disk.stat(`${PATH}/meta.properties`), undefined);
     });
@@ -187,7 +187,7 @@ suite("the folders inside", () => {
     sim.disk.makeFolder(`${PATH}/backup`);
     assert.throws(() => folder.partitions(), {
       code: "NOT_A_DATA_FOLDER",
-      message: /\/data\/kafka\/backup: found a folder that is no partition/,
+      message: /\/data\/kafka\/backup: this directory is not a partition/,
     });
   });
 });

@@ -3,9 +3,10 @@ import { randomUuid } from "@naru/protocol";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { CLEAN_SHUTDOWN, formatCleanShutdown, parseCleanShutdown } from "./clean-shutdown.ts";
 import type { CleanShutdown } from "./clean-shutdown.ts";
-import { DataFolderError } from "./data-folder-error.ts";
+import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
 import { formatFolder, stockVoterEndpoint } from "./format-folder.ts";
 import type { NewFolder, VoterEndpoint } from "./format-folder.ts";
+import { readKnownControllers } from "./known-controllers.ts";
 import type { MetaProperties } from "./meta-properties.ts";
 import { META_PROPERTIES, formatMetaProperties, parseMetaProperties } from "./meta-properties.ts";
 import type { PartitionFolder } from "./partition-folders.ts";
@@ -44,6 +45,9 @@ export interface FoundPartition extends PartitionFolder {
 }
 
 const LOCK = ".lock";
+const PROBE = "naru-probe.tmp";
+/** About the largest batch that a topic accepts by default. */
+const PROBE_BYTES = 1_048_576;
 /** meta.properties and its like: a few short lines. */
 const SMALL_FILE_BYTES_MAX = 65_536;
 
@@ -128,14 +132,35 @@ export class DataFolder {
     return `${this.path}/${partition.topic.slice(0, 255 - suffix.length)}${suffix}`;
   }
 
-  /** Replaces a small file. On a full disk it is left to `writePostponed`. */
-  async writeWhenRoom(name: string, text: string): Promise<void> {
+  /** Replaces a small file. On a full disk it returns false, and leaves it to `writePostponed`. */
+  async writeWhenRoom(name: string, text: string): Promise<boolean> {
     try {
       await replaceFile(this.#runtime.disk, `${this.path}/${name}`, Buffer.from(text));
       this.#postponed.delete(name);
+      return true;
     } catch (error) {
       if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
       this.#postponed.set(name, text);
+      return false;
+    }
+  }
+
+  /** Resolves to whether a test file can be written and synced. */
+  async isWritable(): Promise<boolean> {
+    const { disk } = this.#runtime;
+    const path = `${this.path}/${PROBE}`;
+    try {
+      const file = disk.open(path, { mode: "any" });
+      try {
+        file.append([new Uint8Array(PROBE_BYTES)]);
+        await file.sync();
+      } finally {
+        file.close();
+        await disk.unlink(path);
+      }
+      return true;
+    } catch {
+      return false;
     }
   }
 
@@ -175,14 +200,15 @@ function readMeta(options: DataFolderOptions): MetaProperties | undefined {
     throw new DataFolderError(
       "WRONG_OWNER",
       `${metaPath}: found node.id=${meta.nodeId}, expected node.id=${nodeId} as configured. ` +
-        `Set node.id=${meta.nodeId}, or choose another data folder.`,
+        `Set node.id=${meta.nodeId}, or choose another data directory.`,
     );
   }
   if (clusterId !== undefined && meta.clusterId !== clusterId) {
     throw new DataFolderError(
       "WRONG_OWNER",
-      `${metaPath}: found cluster.id=${meta.clusterId}, expected ${clusterId}. ` +
-        "The folder belongs to another cluster: choose another data folder.",
+      `${metaPath}: found cluster.id=${meta.clusterId}, expected ${clusterId}. The directory ` +
+        "and the controller belong to different clusters. Check --controllers and --data-dir. " +
+        RESTORE_CONTROLLER,
     );
   }
   return meta;
@@ -216,7 +242,10 @@ function checkNothingElse({ runtime, path }: DataFolderOptions): void {
   throw new DataFolderError(
     "NOT_A_DATA_FOLDER",
     `${path}: found ${some}${strange.length > 3 ? ", ..." : ""} and no ${META_PROPERTIES}, ` +
-      "expected a Kafka data folder or a new one. Choose another data folder.",
+      "expected a Kafka data directory or an empty directory. Choose another data directory." +
+      (readKnownControllers(disk, path).length === 0
+        ? ""
+        : " This directory belonged to a broker in a cluster. That broker can start with an empty directory and copy its replicas again."),
   );
 }
 

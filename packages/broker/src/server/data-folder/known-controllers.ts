@@ -5,7 +5,7 @@
  */
 import { isDiskError, type Disk } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import { DataFolderError } from "./data-folder-error.ts";
+import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
 import { BOOTSTRAP_CHECKPOINT } from "./format-folder.ts";
 import { METADATA_FOLDER, partitionFoldersIn } from "./partition-folders.ts";
 
@@ -46,14 +46,15 @@ export function checkOwnsMetadata(
   if (known === "" && (has(METADATA_FOLDER) || isUnused())) return;
   const found =
     known === ""
-      ? `a folder that was used and has no ${METADATA_FOLDER}`
-      : "the folder of a broker";
+      ? `a previously used directory without ${METADATA_FOLDER}`
+      : "a broker's data directory";
   const controllers = `--controllers ${known === "" ? "HOST:PORT" : known}`;
   const advice = isBroker
-    ? `Start the broker with them: naru start ${controllers} --node-id ${nodeId} --data-dir ${path}`
-    : `'naru quorum start' runs them, and brokers start with ${controllers}, also by --brokers.`;
+    ? `Start the broker with its controllers: naru start ${controllers} --node-id ${nodeId} --data-dir ${path}`
+    : `Run the controllers with 'naru quorum start', and start the brokers with ${controllers} (this also works with --brokers).`;
   throw new DataFolderError(
     "WRONG_OWNER",
-    `${path}: found ${found}, so its controllers are elsewhere, and it cannot be a cluster of its own. ${advice}`,
+    `${path}: found ${found}, so its controllers run elsewhere and it cannot start as a standalone cluster. ${advice}` +
+      (known === "" ? ` ${RESTORE_CONTROLLER}` : ""),
   );
 }

@@ -39,7 +39,7 @@ export function parseMetaProperties(text: string, path: string): MetaProperties 
   const version = properties.get("version");
   if (version !== "1") {
     throw damaged(
-      `found version=${version ?? "(none)"}, expected version=1, which every KRaft folder has.`,
+      `found version=${version ?? "(none)"}, expected version=1, as in every KRaft data directory.`,
     );
   }
   const clusterId = properties.get("cluster.id");

@@ -71,8 +71,8 @@ export function partitionFoldersIn(disk: Disk, path: string): PartitionFolder[] 
     if (folder === undefined) {
       throw new DataFolderError(
         "NOT_A_DATA_FOLDER",
-        `${path}/${name}: found a folder that is no partition, expected <topic>-<number>. ` +
-          "Apache Kafka refuses such a data folder, too: move it elsewhere.",
+        `${path}/${name}: this directory is not a partition, expected <topic>-<number>. Apache ` +
+          "Kafka also rejects it. Move it out of the data directory.",
       );
     }
     folders.push(folder);

@@ -20,9 +20,10 @@ export function checkOnlyDirectory(
       if (directory === node.directoryId) continue;
       throw new DataFolderError(
         "WRONG_OWNER",
-        `${node.path}: found partition ${topic.name}-${number} of node ${node.id} in directory ` +
-          `${directory}, expected ${node.directoryId}, which is this one. The folder is one of ` +
-          "several log.dirs of an Apache Kafka broker, which Naru does not serve yet.",
+        `${node.path}: partition ${topic.name}-${number} of node ${node.id} is assigned to ` +
+          `directory ${directory}, but this directory is ${node.directoryId}. It is one of ` +
+          "several log.dirs of an Apache Kafka broker, and Naru does not support multiple log " +
+          "directories yet.",
       );
     }
   }

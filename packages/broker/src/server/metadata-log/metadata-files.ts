@@ -19,6 +19,7 @@ export class MetadataFiles {
   #end: LogEnd;
   #active: DiskFile | undefined;
   #isWriting = false;
+  #isDiskFull = false;
   #isRolled = false;
 
   constructor(options: SnapshotsOptions, stored: StoredMetadata) {
@@ -49,7 +50,8 @@ export class MetadataFiles {
     this.#isWriting = true;
     try {
       const file = await this.#activeFor(bytes.length, end.timestampMs);
-      if (!appendWhole(file, bytes)) return "disk-full";
+      this.#noteSpace({ isFull: !appendWhole(file, bytes) });
+      if (this.#isDiskFull) return "disk-full";
       await file.sync();
       this.snapshots.wrote(bytes.length);
       this.#end = end;
@@ -57,6 +59,17 @@ export class MetadataFiles {
     } finally {
       this.#isWriting = false;
     }
+  }
+
+  #noteSpace({ isFull }: { isFull: boolean }): void {
+    const { logger, folder } = this.#options;
+    if (isFull === this.#isDiskFull) return;
+    this.#isDiskFull = isFull;
+    if (!isFull) return logger.info(`${folder}: disk space is available again; writing metadata.`);
+    logger.error(
+      `${folder}: the disk is full, so metadata cannot be written. On a controller this stops leader ` +
+        "elections, ISR changes, broker registrations and topic changes. Free disk space; no restart is needed.",
+    );
   }
 
   /** Writes a snapshot of a committed image when one is due; old segments and snapshots then go. */

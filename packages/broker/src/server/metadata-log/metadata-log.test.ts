@@ -145,7 +145,7 @@ suite("the metadata log", () => {
       return bytes;
     });
     const before = here.sim.disk.stat(SEGMENT)!.bytes;
-    await assert.rejects(here.open(), { code: "DAMAGED", message: /Good metadata follows it/ });
+    await assert.rejects(here.open(), { code: "DAMAGED", message: /Valid metadata follows it/ });
     assert.equal(here.sim.disk.stat(SEGMENT)!.bytes, before);
   });
 
@@ -200,13 +200,16 @@ suite("what Naru does not know", () => {
   test("stops the start: a record type, by its number", async () => {
     const here = await world(6);
     await withRecord(here, 29, 0);
-    await assert.rejects(here.open(), { code: "TOO_NEW", message: /found record type 29, which/ });
+    await assert.rejects(here.open(), {
+      code: "TOO_NEW",
+      message: /found record type 29, written by/,
+    });
   });
 
   test("stops the start: a version of a record, by its name", async () => {
     const here = await world(7);
     await withRecord(here, 0, 5);
-    const message = /found RegisterBrokerRecord version 5, which/;
+    const message = /found RegisterBrokerRecord version 5, written by/;
     await assert.rejects(here.open(), { code: "TOO_NEW", message });
   });
 
@@ -288,7 +291,7 @@ suite("a snapshot", () => {
       await here.sim.run(here.sim.disk.unlink(SEGMENT));
     await assert.rejects(here.open(), {
       code: "DAMAGED",
-      message: /the log begins at offset 9, and there is no good snapshot/,
+      message: /the log begins at offset 9, and no valid snapshot/,
     });
   });
 });
@@ -303,7 +306,7 @@ test("a folder of a quorum with other voters is refused", async () => {
   file.close();
   await assert.rejects(here.open(), {
     code: "WRONG_OWNER",
-    message: /found a metadata quorum of the voters 2, expected node 1 alone/,
+    message: /found a metadata quorum with voters 2, expected only node 1/,
   });
 });
 
@@ -330,6 +333,6 @@ test("a folder that was one of several log.dirs is refused", async () => {
   log.close();
   await assert.rejects(here.open(), {
     code: "WRONG_OWNER",
-    message: /found partition orders-0 of node 1 in directory Am-XCiRAStKSHutMdHHJZg, expected/,
+    message: /partition orders-0 of node 1 is assigned to directory Am-XCiRAStKSHutMdHHJZg, but/,
   });
 });

@@ -117,10 +117,13 @@ export class MetadataLog implements MetadataSource {
     }
     const outcome = await this.#write(records.length, (at) => encodeControlBatch(records, at));
     if (outcome === "disk-full") {
-      throw new DiskError(`${this.#folder}: the disk is full: no epoch can begin.`, {
-        code: "ENOSPC",
-        path: this.#folder,
-      });
+      throw new DiskError(
+        `${this.#folder}: the controller cannot start, because the disk is full. Free disk space.`,
+        {
+          code: "ENOSPC",
+          path: this.#folder,
+        },
+      );
     }
     this.#quorum = { ...this.#quorum, isInLog: true };
   }

@@ -1,4 +1,4 @@
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import { DataFolderError, RESTORE_METADATA } from "../data-folder/data-folder-error.ts";
 import type { Disk, DiskFile, Logger } from "@naru/runtime";
 import { offsetFileName, parseOffsetFileName } from "../../log/file-names.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
@@ -72,12 +72,12 @@ export function readSegment(
       if (later !== undefined) {
         throw new DataFolderError(
           "DAMAGED",
-          `${finding} Good metadata follows it, so this is damage, not the end of an interrupted ` +
-            "write, and its records (topics, configurations) are lost. Restore the folder from a copy.",
+          `${finding} Valid metadata follows it, so this is corruption and not an interrupted ` +
+            `write. Its records (topics, configurations) are lost. ${RESTORE_METADATA}`,
         );
       }
       logger.warn(
-        `${finding} It is what an interrupted write left: the log is intact up to offset ` +
+        `${finding} This is the result of an interrupted write. The log is intact up to offset ` +
           `${end.offset} and is truncated there (${bytes.length - at} bytes).`,
       );
       file.truncate(at);

@@ -130,7 +130,7 @@ export class MetadataSnapshots {
     await runtime.disk.syncFolder(folder);
     this.#bytesSince -= bytesBefore;
     this.#snapshots.push(id);
-    logger.info(`${path}: the metadata up to offset ${image.offset} is in this snapshot.`);
+    logger.info(`${path}: wrote a metadata snapshot up to offset ${image.offset}.`);
     await this.#clean();
     return true;
   }

@@ -63,10 +63,10 @@ export function checkOnlyVoter(
   if (ids.length !== 1 || ids[0] !== node.id) {
     throw new DataFolderError(
       "WRONG_OWNER",
-      `${node.path}: found a metadata quorum of the voters ${ids.join(", ")}, expected node ` +
-        `${node.id} alone. A broker of those controllers starts with --controllers HOST:PORT.` +
+      `${node.path}: found a metadata quorum with voters ${ids.join(", ")}, expected only ` +
+        `node ${node.id}. To start a broker for those controllers, use --controllers HOST:PORT.` +
         (ids.includes(node.id)
-          ? ` This node must first leave their quorum: naru quorum remove ${node.id}`
+          ? ` First remove this node from their quorum: naru quorum remove ${node.id}`
           : ""),
     );
   }
@@ -75,8 +75,8 @@ export function checkOnlyVoter(
     throw new DataFolderError(
       "WRONG_OWNER",
       `${node.path}/meta.properties: found directory.id=${node.directoryId}, expected ` +
-        `${directoryId}, by which the metadata quorum knows its voter ${node.id}. ` +
-        "Put the old meta.properties back.",
+        `${directoryId}, which identifies voter ${node.id} in the metadata quorum. Restore the ` +
+        "original meta.properties.",
     );
   }
 }

@@ -36,10 +36,11 @@ interface Candidate extends StoredMetadata {
 export async function restoreController(options: RestoreOptions): Promise<void> {
   const { disk, logger, path, from } = options;
   if (disk.stat(path) !== undefined && disk.list(path).some(({ name }) => name !== "lost+found")) {
-    const advice = "Choose a new one, or leave out --restore-from if it is restored already.";
+    const advice =
+      "Choose a new directory, or omit --restore-from if the controller is already restored.";
     throw new DataFolderError(
       "WRONG_OWNER",
-      `${path}: found files, expected an empty folder. ${advice}`,
+      `${path}: found files, expected an empty directory. ${advice}`,
     );
   }
   const scratch = `${path}/restoring`;
@@ -75,7 +76,7 @@ async function candidateOf(
   if (disk.stat(metaPath) === undefined || disk.stat(copy) === undefined) {
     throw new DataFolderError(
       "NOT_A_DATA_FOLDER",
-      `${source}: expected a broker's folder, with ${META_PROPERTIES} and ${METADATA_FOLDER}.`,
+      `${source}: expected a broker's data directory, with ${META_PROPERTIES} and ${METADATA_FOLDER}.`,
     );
   }
   const meta = parseMetaProperties(
@@ -94,12 +95,18 @@ function identityOf(best: Candidate, candidates: readonly Candidate[]): MetaProp
   const foreign = candidates.find(({ meta }) => meta.clusterId !== clusterId);
   if (foreign !== undefined) {
     const found = `${foreign.source} and ${best.source} belong to different clusters`;
-    throw new DataFolderError("WRONG_OWNER", `${found}. Name the folders of one.`);
+    throw new DataFolderError(
+      "WRONG_OWNER",
+      `${found}. Specify directories from a single cluster.`,
+    );
   }
   const [voter, ...more] = best.quorum.voters ?? [];
   if (voter === undefined || more.length > 0) {
     const found = `${best.source}: found a quorum of Apache Kafka's controllers, expected one voter`;
-    throw new DataFolderError("WRONG_OWNER", `${found}. There a new controller joins the others.`);
+    throw new DataFolderError(
+      "WRONG_OWNER",
+      `${found}. To replace one of those controllers, add a new controller to the quorum.`,
+    );
   }
   return { clusterId, nodeId: voter.voterId, directoryId: voter.voterDirectoryId };
 }
@@ -110,5 +117,5 @@ function describe({ source, end, image }: Candidate, candidates: readonly Candid
     candidates.every(({ meta }) => meta.nodeId !== id),
   );
   if (unseen.length === 0) return done;
-  return `${done} Not compared: broker ${unseen.join(", ")}. One that has more will not follow it.`;
+  return `${done} Not compared: broker ${unseen.join(", ")}. A broker that has newer metadata will not follow this controller.`;
 }

@@ -13,7 +13,7 @@ import {
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import { emptyImage } from "../../metadata/metadata-image.ts";
 import { MetadataReplay } from "../../metadata/metadata-replay.ts";
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import { DataFolderError, RESTORE_METADATA } from "../data-folder/data-folder-error.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import type { LogEnd, MetadataSegment } from "./metadata-segments.ts";
 import { readSegment, removeSegment, segmentsIn } from "./metadata-segments.ts";
@@ -101,7 +101,9 @@ function newestGoodSnapshot(
     const path = `${folder}/${snapshotName(id)}`;
     const batches = readSnapshot(disk.readWhole(path, SNAPSHOT_BYTES_MAX));
     if (typeof batches !== "string") return { id, batches };
-    logger.warn(`${path}: ${batches}. It is not used; the log and older snapshots are.`);
+    logger.warn(
+      `${path}: ${batches}. Ignoring this snapshot and using the log and older snapshots.`,
+    );
   }
   return undefined;
 }
@@ -115,8 +117,8 @@ function checkNoGap(
   if (first !== undefined && first.baseOffset > snapshotEnd) {
     throw new DataFolderError(
       "DAMAGED",
-      `${folder}: the log begins at offset ${first.baseOffset}, and there is no good snapshot up ` +
-        "to there: the earlier metadata is lost. Restore the folder from a copy.",
+      `${folder}: the log begins at offset ${first.baseOffset}, and no valid snapshot covers ` +
+        `the earlier offsets, so the earlier metadata is lost. ${RESTORE_METADATA}`,
     );
   }
 }
@@ -169,25 +171,27 @@ class StoredMetadataReader {
     if (this.#unknown.size > 0) {
       throw new DataFolderError(
         "TOO_NEW",
-        `${this.#folder}: found ${[...this.#unknown].join(", ")}, which a newer Apache Kafka wrote ` +
-          `and Naru does not know (it reads metadata.version ${METADATA_VERSION_MIN} to ` +
-          `${METADATA_VERSION_MAX}, ${metadataVersionName(METADATA_VERSION_MAX)}). ` +
-          "Start that Kafka on the folder instead.",
+        `${this.#folder}: found ${[...this.#unknown].join(", ")}, written by a newer Apache ` +
+          `Kafka. Naru supports metadata.version ${METADATA_VERSION_MIN} to ` +
+          `${METADATA_VERSION_MAX} (${metadataVersionName(METADATA_VERSION_MAX)}). Use that ` +
+          "Kafka version with this directory instead.",
       );
     }
     if (level > 0 && level < METADATA_VERSION_MIN) {
       throw new DataFolderError(
         "WRONG_OWNER",
         `${this.#folder}: found metadata.version ${level}, expected ${METADATA_VERSION_MIN} to ` +
-          `${METADATA_VERSION_MAX}. Raise it with the Apache Kafka that wrote the folder: ` +
-          "kafka-features.sh upgrade --release-version 4.0.",
+          `${METADATA_VERSION_MAX}. Upgrade it with the Apache Kafka version that wrote the ` +
+          "directory: kafka-features.sh upgrade --release-version 4.0.",
       );
     }
   }
 
   result(): Omit<StoredMetadata, "segments" | "snapshots"> {
     if (this.#replay.inTransaction) {
-      this.#logger.info(`${this.#folder}: the log ends inside a transaction, which is left out.`);
+      this.#logger.info(
+        `${this.#folder}: ignoring an incomplete transaction at the end of the log.`,
+      );
     }
     return {
       image: this.#replay.image,

@@ -32,23 +32,22 @@ export function checkFeatures(
     });
   if (lacking.length === 0) return;
   const found = lacking.map(({ name, level }) => `${name}=${level}`).join(", ");
-  const sentences = [`The cluster has finalized ${found}, which Naru does not serve.`];
+  const sentences = [`The cluster has finalized ${found}, which Naru does not support.`];
   const isOld = lacking.every(({ level, served }) => served > level);
   if (lacking.some(({ name }) => name === METADATA_VERSION)) {
     sentences.push(
-      `It serves ${METADATA_VERSION} ${METADATA_VERSION_MIN} to ${METADATA_VERSION_MAX} (Apache Kafka 4.0 to 4.3).`,
-      isOld
-        ? "All nodes must run 4.0 or newer."
-        : "If Kafka refuses to lower it, take a newer Naru.",
+      `Naru supports ${METADATA_VERSION} ${METADATA_VERSION_MIN} to ${METADATA_VERSION_MAX} (Apache Kafka 4.0 to 4.3).`,
+      isOld ? "All nodes must run 4.0 or newer." : "If Kafka cannot downgrade it, upgrade Naru.",
     );
   }
   const lost = lacking.flatMap(({ name }) => losses[name] ?? []).join(" and ");
-  if (lost !== "") sentences.push(`Switched off, ${lost} stop working; consumer groups go on.`);
+  if (lost !== "")
+    sentences.push(`Disabling this stops ${lost}. Consumer groups are not affected.`);
   const at =
     controller === undefined ? "--bootstrap-server BROKER" : `--bootstrap-controller ${controller}`;
   const flags = lacking.map(({ name, served }) => `--feature ${name}=${served}`).join(" ");
   sentences.push(
-    `Change that first: kafka-features.sh ${at} ${isOld ? "upgrade" : "downgrade"} ${flags}`,
+    `Change the feature level first: kafka-features.sh ${at} ${isOld ? "upgrade" : "downgrade"} ${flags}`,
   );
   throw new DataFolderError("TOO_NEW", sentences.join(" "));
 }
@@ -70,8 +69,8 @@ export async function checkNotOwnController(
   if (voterIds.some((id) => id !== nodeId)) return;
   throw new DataFolderError(
     "WRONG_OWNER",
-    `${folder}: found the log of a controller, expected a broker's copy. Start this folder without ` +
-      `--controllers, or first move its cluster into a quorum: naru quorum start --from ${path}`,
+    `${folder}: found a controller's metadata log, expected a broker's copy. Start without ` +
+      `--controllers, or first move the cluster to a quorum: naru quorum start --from ${path}`,
   );
 }
 
@@ -79,7 +78,7 @@ export async function checkNotOwnController(
 export function checkNoVoter(voterIds: readonly number[], nodeId: number): void {
   if (!voterIds.includes(nodeId)) return;
   const leave =
-    voterIds.length > 1 ? `, or let the controller leave first: naru quorum remove ${nodeId}` : ".";
+    voterIds.length > 1 ? `, or remove the controller first: naru quorum remove ${nodeId}` : ".";
   throw new DataFolderError(
     "WRONG_OWNER",
     `Node ${nodeId} is a controller of this cluster. Give the broker another id with --node-id${leave}`,
@@ -103,7 +102,7 @@ export async function checkNodeId(
   if ((await probePort(own.network, endpoint)) !== "accepted") return;
   throw new DataFolderError(
     "WRONG_OWNER",
-    `Broker ${own.nodeId} is running at ${endpoint.host}:${endpoint.port} with another folder. ` +
-      "Give this one another id with --node-id, or stop that one.",
+    `Broker ${own.nodeId} is already running at ${endpoint.host}:${endpoint.port} with a ` +
+      "different data directory. Stop that broker, or choose another id with --node-id.",
   );
 }

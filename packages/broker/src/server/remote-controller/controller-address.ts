@@ -114,7 +114,7 @@ export class ControllerAddress {
     this.found(address);
     for (const each of this.#connections) if (serverOf(each.address) !== this.#leader) each.close();
     if (this.#failures >= this.#count)
-      this.#options.logger.info("The controller can be reached again.");
+      this.#options.logger.info("The controller is reachable again.");
     this.#failures = 0;
   }
 
@@ -125,8 +125,9 @@ export class ControllerAddress {
     if (!isRedirect && ++this.#failures === this.#count) {
       const places = (this.#voters.length > 1 ? this.#voters : this.#configured).join(", ");
       logger.warn(
-        `No controller ${this.hasSeveral ? "leads" : "answers"} at ${places}. This broker waits for one. ` +
-          `Until then nothing is elected, created or changed. ${messageOf(error)}`,
+        `No controller ${this.hasSeveral ? "leads" : "answers"} at ${places}. Waiting for a ` +
+          "controller. Leader elections and metadata changes are unavailable until then. " +
+          messageOf(error),
       );
     }
     await runtime.clock.after(REST_MS);

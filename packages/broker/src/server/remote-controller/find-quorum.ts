@@ -39,7 +39,7 @@ export async function findQuorum(
       SOFTWARE,
     );
     // Until then Kafka's controller claims the oldest metadata.version.
-    if (finalizedFeaturesEpoch < 0) throw new Error(`${server} has not read the metadata yet.`);
+    if (finalizedFeaturesEpoch < 0) throw new Error(`${server} has not loaded the metadata yet.`);
     const levels = new Map(
       finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]),
     );
@@ -50,6 +50,12 @@ export async function findQuorum(
         endpointType: CONTROLLERS,
       },
     );
+    if (errorByCode(errorCode) === "MISMATCHED_ENDPOINT_TYPE") {
+      throw new Error(
+        `${server} is a broker's listener. Specify the controller's listener in --controllers ` +
+          "(controller.quorum.bootstrap.servers). Its default port is 9093.",
+      );
+    }
     if (errorCode !== 0) {
       // Below metadata.version 15 controllers do not describe themselves.
       checkFeatures(levels, undefined);

@@ -17,6 +17,7 @@ import {
 import { deferred, isDiskError, type Deferred, type Logger } from "@naru/runtime";
 import type { SnapshotId } from "../../apis/controller/api-controller.ts";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
+import { UncleanElections } from "../../metadata/elections.ts";
 import {
   deltaBetween,
   deltaFromNothing,
@@ -24,6 +25,7 @@ import {
 } from "../../metadata/metadata-delta.ts";
 import { emptyImage, type MetadataImage } from "../../metadata/metadata-image.ts";
 import { MetadataReplay } from "../../metadata/metadata-replay.ts";
+import { RESTORE_CONTROLLER } from "../data-folder/data-folder-error.ts";
 import { readMetadataBatch, type MetadataBatch } from "../metadata-log/metadata-batch.ts";
 import type { LogEnd } from "../metadata-log/metadata-segments.ts";
 import { noQuorum, quorumAfter, type FoundQuorum } from "../metadata-log/quorum-of-folder.ts";
@@ -70,6 +72,8 @@ export interface FollowedMetadataOptions {
  * a second time, and then an offset could get two values.
  */
 export class FollowedMetadata {
+  /** Includes the elections that took place while this broker was down. */
+  readonly uncleanElections = new UncleanElections();
   readonly #options: FollowedMetadataOptions;
   readonly #listeners = new Set<(delta: MetadataDelta) => void>();
   readonly #recordWatchers = new Set<RecordWatcher>();
@@ -219,6 +223,11 @@ export class FollowedMetadata {
     const response = await connection.request(fetchCall, request, {
       timeoutMs: WAIT_MS + address.timeoutMs,
     });
+    if (errorByCode(response.errorCode) === "INCONSISTENT_CLUSTER_ID") {
+      throw this.#notFollowed(
+        `The controller belongs to a different cluster than this broker (${clusterId}).`,
+      );
+    }
     if (response.errorCode !== 0) throw refused(response.errorCode);
     const before = this.#quorum.voters;
     await this.#take(response, connection);
@@ -324,10 +333,14 @@ export class FollowedMetadata {
 
   #outdated(): Error {
     const { offset, epoch } = this.#applied;
-    const message =
-      `The controller lacks metadata that this broker has applied (offset ${offset - 1}, epoch ` +
-      `${epoch}), and is not followed: its folder is an old one. Make a new one from the brokers' ` +
-      "folders: naru start --role controller --restore-from DIR.";
+    return this.#notFollowed(
+      `The controller lacks metadata that this broker has applied (offset ${offset - 1}, ` +
+        `epoch ${epoch}), so its data directory is outdated. This broker will not follow it.`,
+    );
+  }
+
+  #notFollowed(reason: string): Error {
+    const message = `${reason} ${RESTORE_CONTROLLER}`;
     if (!this.#hasToldOutdated) this.#options.logger.error(message);
     this.#hasToldOutdated = true;
     return new Error(message);
@@ -373,6 +386,7 @@ export class FollowedMetadata {
   }
 
   #tell(delta: MetadataDelta): void {
+    this.uncleanElections.take(delta);
     for (const listener of this.#listeners) listener(delta);
   }
 
@@ -398,5 +412,5 @@ class CorruptLog extends Error {
 
 function refused(errorCode: number): ProtocolError {
   const error = errorByCode(errorCode);
-  return new ProtocolError(error, `The controller answered a fetch of the metadata with ${error}.`);
+  return new ProtocolError(error, `The controller rejected a metadata fetch with ${error}.`);
 }

@@ -47,7 +47,7 @@ export async function forward<RequestDraft, Response>(
   });
   if (errorCode !== 0 || responseData === null) {
     const error = errorByCode(errorCode);
-    throw new ProtocolError(error, `The controller answered ${call.api.name} with ${error}.`);
+    throw new ProtocolError(error, `The controller rejected ${call.api.name} with ${error}.`);
   }
   const reader = new Reader(responseData);
   decodeResponseHeader(reader, responseHeaderVersion(call.api, version));

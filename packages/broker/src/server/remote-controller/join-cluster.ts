@@ -20,18 +20,20 @@ import { FollowedMetadata } from "./followed-metadata.ts";
 import { MetadataCopy } from "./metadata-copy.ts";
 import { RemoteController } from "./remote-controller.ts";
 
-/**
- * Opens the folder of a broker whose controllers are elsewhere, and reads the cluster's metadata. A
- * new folder gets the cluster id from the controllers. They are waited for, since after a power cut
- * all start together. A folder that cannot join is refused before anything is written to it.
- */
-export async function joinCluster(options: {
+interface JoinOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
   readonly security: NodeSecurity;
   onFailure(error: unknown): void;
-}): Promise<OpenedData> {
+}
+
+/**
+ * Opens the folder of a broker whose controllers are elsewhere, and reads the cluster's metadata. A
+ * new folder gets the cluster id from the controllers. They are waited for, since after a power cut
+ * all start together. A folder that cannot join is refused before anything is written to it.
+ */
+export async function joinCluster(options: JoinOptions): Promise<OpenedData> {
   const { runtime, logger, settings, security } = options;
   const { config } = settings;
   const { nodeId } = config;
@@ -78,6 +80,17 @@ export async function joinCluster(options: {
     folder?.release();
     throw error;
   }
+  return openedData(options, { folder, address, metadata });
+}
+
+function openedData(
+  { runtime, settings: { config }, security }: JoinOptions,
+  {
+    folder,
+    address,
+    metadata,
+  }: { folder: DataFolder; address: ControllerAddress; metadata: FollowedMetadata },
+): OpenedData {
   const remote = new RemoteController({ address, metadata, clock: runtime.clock, config });
   const controller = security.hasAuditFile
     ? auditedController(remote, metadata, security.audit)
@@ -87,7 +100,15 @@ export async function joinCluster(options: {
     remote.close();
     return metadata.close();
   };
-  return { folder, controller, kraftVersion: () => metadata.kraftVersion, close, abandon: close };
+  const { uncleanElections } = metadata;
+  return {
+    folder,
+    controller,
+    uncleanElections,
+    kraftVersion: () => metadata.kraftVersion,
+    close,
+    abandon: close,
+  };
 }
 
 /** Returns a function that repeats attempts at the controller until `timeoutMs` from now. */
@@ -106,7 +127,7 @@ function patience(
         if (isErrorNamed(cause, "DataFolderError")) throw cause;
         if (clock.monotonicMs() >= deadlineMs) {
           throw new TimeoutError(
-            `No controller could be joined within ${timeoutMs} ms ` +
+            `Could not register with a controller within ${timeoutMs} ms ` +
               `(initial.broker.registration.timeout.ms). ${messageOf(cause)}`,
             { cause },
           );

@@ -104,7 +104,7 @@ export class MetadataCopy {
       isErrorNamed(error, "DataFolderError") && (error as DataFolderError).code === "DAMAGED";
     if (!isDamage) throw error;
     const { logger, folder } = this.#options;
-    logger.warn(`${folder} is damaged. It is copied from the controller again.`);
+    logger.warn(`${folder} is damaged. Copying it from the controller again.`);
     logger.info(messageOf(error));
     this.#restart = "empty";
     return noStoredMetadata();

@@ -6,7 +6,7 @@ import { controllerApiOf } from "../../controller/controller-apis.ts";
 import type { ControllerChannel, RequestOrigin } from "../../controller/controller-channel.ts";
 import type { MetadataDelta } from "../../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import { KeptConnection } from "../kept-connection.ts";
+import { SharedConnection } from "../shared-connection.ts";
 import type { ControllerAddress } from "./controller-address.ts";
 import { describeQuorum } from "./find-quorum.ts";
 import type { FollowedMetadata } from "./followed-metadata.ts";
@@ -28,8 +28,8 @@ export interface RemoteControllerOptions {
 export class RemoteController implements ControllerChannel {
   readonly #options: RemoteControllerOptions;
   /** Two, because a connection serves one request at a time, and heartbeats must not wait. */
-  readonly #own: KeptConnection;
-  readonly #forwarding: KeptConnection;
+  readonly #own: SharedConnection;
+  readonly #forwarding: SharedConnection;
   #isClosed = false;
 
   constructor(options: RemoteControllerOptions) {
@@ -39,8 +39,8 @@ export class RemoteController implements ControllerChannel {
       await options.metadata.checked();
       return options.address.connect(signal);
     };
-    this.#own = new KeptConnection(connect);
-    this.#forwarding = new KeptConnection(connect);
+    this.#own = new SharedConnection(connect);
+    this.#forwarding = new SharedConnection(connect);
   }
 
   get image(): MetadataImage {
@@ -79,7 +79,7 @@ export class RemoteController implements ControllerChannel {
     const { errorCode } = response as { readonly errorCode?: number };
     if (errorCode !== codeOf("NOT_CONTROLLER")) return response;
     // A leader that resigns may still have written the change, as when its response is lost.
-    throw new ProtocolError("NOT_CONTROLLER", "The quorum is changing its leader.");
+    throw new ProtocolError("NOT_CONTROLLER", "The quorum is electing a new leader.");
   }
 
   /** Repeats a request through an election, as a Java broker does. */

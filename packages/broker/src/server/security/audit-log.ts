@@ -24,7 +24,7 @@ const SENTENCES_MAX = 1_000;
 /** The items of each list in a forwarded request's response that are written. */
 const ITEMS_MAX = 100;
 const NAME_LENGTH_MAX = 256;
-const TOO_MANY = "More refusals and failed logins came than are written one by one";
+const TOO_MANY = "Too many denied requests and failed authentications to log individually";
 
 /**
  * Who did what: refusals and failed logins for the log, and those with logins and changes for the
@@ -186,7 +186,7 @@ export class AuditLog {
     } catch (error) {
       if (!this.#isFailing)
         this.#options.logger.error(
-          `naru.audit.file cannot be written, and lines are lost: ${messageOf(error)}`,
+          `naru.audit.file cannot be written, so audit events are being lost: ${messageOf(error)}`,
         );
       this.#isFailing = true;
     }

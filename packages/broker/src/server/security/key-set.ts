@@ -1,4 +1,4 @@
-import { messageOf, type Clock, type Logger } from "@naru/runtime";
+import { exponentialBackoffMs, messageOf, type Clock, type Logger } from "@naru/runtime";
 
 export interface KeySetOptions<Keys> {
   readonly clock: Clock;
@@ -72,15 +72,15 @@ export class KeySet<Keys> {
     } catch (error) {
       const then =
         this.#usable() === undefined
-          ? "No token is accepted"
-          : "The last keys serve for a day at most";
+          ? "All tokens are rejected"
+          : "The cached keys remain in use for up to one day";
       if (this.#failureCount === 0)
         logger.error(
-          `sasl.oauthbearer.jwks.endpoint.url gave no keys: ${messageOf(error)}. ${then}.`,
+          `Could not load keys from sasl.oauthbearer.jwks.endpoint.url: ${messageOf(error)}. ${then}.`,
         );
       this.#dueMs =
         clock.monotonicMs() +
-        Math.min(backoffMaxMs, backoffMs * 2 ** Math.min(this.#failureCount, 30));
+        exponentialBackoffMs(this.#failureCount, { initialMs: backoffMs, maxMs: backoffMaxMs });
       this.#failureCount += 1;
     }
   }

@@ -46,7 +46,7 @@ export class ListenerCertificates implements ListenerTls {
     this.#loaded = this.#load(config);
     const invalid = this.#invalidity(this.server);
     if (invalid !== undefined)
-      options.logger.error(`Listener ${options.listenerName}: ${invalid} Clients will refuse it.`);
+      options.logger.error(`Listener ${options.listenerName}: ${invalid} Clients will reject it.`);
   }
 
   get server(): TlsServer {
@@ -72,13 +72,13 @@ export class ListenerCertificates implements ListenerTls {
     try {
       const next = this.successor(config);
       if (next.server !== this.server)
-        logger.info(`Listener ${listenerName} has new certificates.`);
+        logger.info(`Listener ${listenerName} loaded new certificates.`);
       this.#loaded = next;
       this.#lastFault = undefined;
     } catch (error) {
       const fault = messageOf(error);
       if (fault !== this.#lastFault)
-        logger.error(`Listener ${listenerName} keeps its certificates: ${fault}`);
+        logger.error(`Listener ${listenerName} is keeping its current certificates: ${fault}`);
       this.#lastFault = fault;
     }
   }
@@ -107,8 +107,8 @@ export class ListenerCertificates implements ListenerTls {
       after.trustsItself() === false
     ) {
       throw new Error(
-        "found a certificate whose authority is not in the trust store, so nodes would refuse each " +
-          "other. Add a new authority first, and remove the old one last.",
+        "the certificate's CA is not in the truststore, so nodes would reject each other. Add " +
+          "the new CA to the truststore first, and remove the old CA last.",
       );
     }
     return next;
@@ -129,8 +129,8 @@ export class ListenerCertificates implements ListenerTls {
     }
     if (clientAuth !== "none" && settings.ca === undefined) {
       throw new Error(
-        `ssl.client.auth is ${clientAuth} and there is no trust store, so any web site's certificate ` +
-          "would be let in. Set ssl.truststore.location.",
+        `ssl.client.auth is ${clientAuth} but there is no truststore, so any publicly trusted ` +
+          "certificate would be accepted. Set ssl.truststore.location.",
       );
     }
     const options = { ...settings, clientAuth };
@@ -145,9 +145,12 @@ export class ListenerCertificates implements ListenerTls {
       const expected = isOld
         ? `a newer cipher (keytool -importkeystore -srckeystore ${config.sslKeystoreLocation} -destkeystore new.p12)`
         : "a certificate with its key, and the right password";
-      throw new Error(`the stores cannot be used, expected ${expected}: ${messageOf(cause)}.`, {
-        cause,
-      });
+      throw new Error(
+        `the keystore or truststore cannot be used, expected ${expected}: ${messageOf(cause)}.`,
+        {
+          cause,
+        },
+      );
     }
   }
 }

@@ -111,7 +111,7 @@ export class NodeSecurity implements ServerSecurity {
     const names = [...this.#layers.broker.keys(), ...this.#layers.clusterDefault.keys()];
     for (const name of names.filter((key) => isLoginKey(listenerConfigBase(key) ?? key))) {
       this.#options.logger.warn(
-        `${name} has a dynamic value, which Naru does not use. Set it in the file.`,
+        `${name} has a dynamic value, which Naru ignores. Set it in the configuration file.`,
       );
     }
   }
@@ -198,7 +198,9 @@ function authorizerOf(
     .filter((user) => user !== "");
   if (name === "") {
     if (superUsers.length > 0)
-      logger.warn("super.users is set without authorizer.class.name: everybody may do everything.");
+      logger.warn(
+        "super.users is set without authorizer.class.name, so ACLs are not enforced and all users have full access.",
+      );
     return undefined;
   }
   const problems = superUsers

@@ -1,4 +1,4 @@
-import { parseJaasConfig } from "@naru/connection";
+import { readJaasConfig } from "@naru/connection";
 import type { Clock, Logger } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 import type { SaslMechanism } from "../../network/listener-security.ts";
@@ -54,10 +54,12 @@ export function jaasOptions(config: BrokerConfig): ReadonlyMap<string, string> {
     saslServerCallbackHandlerClass,
     saslLoginCallbackHandlerClass,
   } = config;
-  const module = text === null ? null : parseJaasConfig(text);
-  // The error does not show the value, which has passwords in it.
-  if (module === undefined)
-    throw new Error('sasl.jaas.config: expected one module, as in CLASS required name="value";');
+  const module = text === null ? null : readJaasConfig(text);
+  if (module !== null && "problem" in module) {
+    throw new Error(
+      `sasl.jaas.config: expected one module, as in CLASS required name="value"; but ${module.problem}.`,
+    );
+  }
   const known = [...Object.values(loginModules), ...ownHandlers];
   for (const name of [
     module?.className,
@@ -67,7 +69,7 @@ export function jaasOptions(config: BrokerConfig): ReadonlyMap<string, string> {
   ]) {
     if (typeof name !== "string" || known.includes(name)) continue;
     throw new Error(
-      `found the Java class ${name}, which cannot be loaded here, expected one of Kafka's own.`,
+      `Naru cannot load the Java class ${name}. Use one of Kafka's built-in classes.`,
     );
   }
   return module?.options ?? new Map();

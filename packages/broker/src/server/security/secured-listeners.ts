@@ -114,7 +114,7 @@ export class SecuredListeners {
       if (clientAuth !== config.sslClientAuth) {
         const key = `listener.name.${listenerName.toLowerCase()}.ssl.client.auth`;
         logger.warn(
-          `ssl.client.auth does not count for a SASL_SSL listener, as in Kafka. ${key} does.`,
+          `As in Kafka, ssl.client.auth does not apply to a SASL_SSL listener. Set ${key} instead.`,
         );
       }
       const { interBrokerListenerName, controllerListeners } = settings.listeners;
@@ -143,16 +143,18 @@ export class SecuredListeners {
   #towards(name: string, mechanism: string): () => SecurityOptions {
     const { runtime, settings, parts } = this.#options;
     const protocol = settings.listeners.protocols.get(name);
-    if (protocol === undefined) throw new Error("listener.security.protocol.map does not name it.");
+    if (protocol === undefined)
+      throw new Error("it is missing from listener.security.protocol.map.");
     if (protocol === "PLAINTEXT") return () => unsecured;
     const config = this.#configOf(settings.layers, name, mechanism);
     const sasl = protocol === "SSL" ? undefined : nodeLogin(mechanism, config);
     if (protocol !== "SSL" && sasl === undefined) {
       const problem =
-        `this node has no credentials to log in to others by ${mechanism}. See sasl.mechanism.inter.broker.protocol, ` +
-        "sasl.mechanism.controller.protocol, and username and password in sasl.jaas.config.";
+        `this node has no credentials to authenticate to other nodes with ${mechanism}. Check ` +
+        "sasl.mechanism.inter.broker.protocol, sasl.mechanism.controller.protocol, and the " +
+        "username and password in sasl.jaas.config.";
       if (isBrokerAlone(config)) throw new Error(problem);
-      parts.logger.warn(`Listener ${name}: ${problem} A lone node needs none.`);
+      parts.logger.warn(`Listener ${name}: ${problem} A single-node cluster does not need them.`);
     }
     if (protocol === "SASL_PLAINTEXT") return () => ({ tls: undefined, sasl });
     const checksServerName = config.sslEndpointIdentificationAlgorithm !== "";

@@ -14,19 +14,22 @@ import { javaAddress } from "../../security/addresses.ts";
 import { STANDARD_AUTHORIZER } from "./node-security.ts";
 import { loginModules } from "./sasl-mechanisms.ts";
 
-/** Users and permissions for a test. Clients log in without TLS, by PLAIN or either SCRAM. */
+/**
+ * Users and ACLs for a test. Clients authenticate without TLS, using PLAIN, SCRAM-SHA-256 or
+ * SCRAM-SHA-512.
+ */
 export interface TestSecurity {
   /** Passwords by user name. */
   readonly users?: Readonly<Record<string, string>> | undefined;
-  /** Whatever these do not allow is refused. */
+  /** ACL rules. Operations that no rule allows are denied. */
   readonly acls?: readonly TestAcl[] | undefined;
-  /** The nodes of one cluster need the same. Default: a random one. */
+  /** Password of the superuser. Must be the same on all nodes of a cluster. Default: random. */
   readonly superuserPassword?: string | undefined;
 }
 
-/** Operations on one or more resources. `"orders-*"` is a prefix, and `"*"` stands for all. */
+/** An ACL rule for one or more resources. `"orders-*"` matches a prefix and `"*"` matches all. */
 export interface TestAcl {
-  /** A user's name, or `"*"`. */
+  /** User name, or `"*"` for all users. */
   readonly user: string;
   readonly allow?: readonly AclOperation[];
   readonly deny?: readonly AclOperation[];
@@ -34,18 +37,20 @@ export interface TestAcl {
   readonly group?: string;
   readonly transactionalId?: string;
   readonly cluster?: boolean;
-  /** One IP address. Default: all. */
+  /** IP address that the rule applies to. Default: all addresses. */
   readonly host?: string;
 }
 
-/** What `new Kafka()` of KafkaJS takes. `sasl` is there when the broker has `security`. */
+/**
+ * Settings for KafkaJS's `new Kafka()`. `sasl` is set if the broker was started with `security`.
+ */
 export interface ClientSettings {
   readonly brokers: string[];
   readonly sasl?: ({ readonly mechanism: "plain" } | { readonly mechanism: "scram-sha-256" }) &
     Credentials;
 }
 
-/** What `new Kafka()` of Naru's client takes. */
+/** Options for `new Kafka()` in Naru's client. */
 export interface ClientOptions {
   readonly bootstrapServers: string;
   readonly sasl?: { readonly mechanism: "PLAIN" | "SCRAM-SHA-256" } & Credentials;
@@ -58,7 +63,7 @@ interface Credentials {
 
 const SUPERUSER = "naru-superuser";
 
-/** Makes up the superuser's password, unless there is one. */
+/** Returns the settings with a random superuser password, unless one is already set. */
 export function withSuperuser(
   security: TestSecurity | undefined,
   random: Random,
@@ -68,7 +73,10 @@ export function withSuperuser(
   );
 }
 
-/** The keys that switch logins and permissions on. Nodes log in to each other as the superuser. */
+/**
+ * Returns the configuration entries that enable authentication and ACLs. Nodes authenticate to each
+ * other as the superuser.
+ */
 export function testSecurityEntries({
   users,
   superuserPassword = "",
@@ -90,7 +98,7 @@ export function testSecurityEntries({
   }).map(([key, value]) => ({ key, value, source: "security" }));
 }
 
-/** The options of Naru's client for a user; without a name for the superuser. */
+/** Returns Naru client options for a user, or for the superuser if no user is given. */
 export function clientOptionsOf(
   bootstrapServers: string,
   security: TestSecurity | undefined,
@@ -111,7 +119,7 @@ export function clientOptionsOf(
   return { bootstrapServers, sasl: { mechanism: "SCRAM-SHA-256", username: user, password } };
 }
 
-/** The same in the form of KafkaJS. */
+/** Converts Naru client options to KafkaJS client settings. */
 export function clientSettingsOf({ bootstrapServers, sasl }: ClientOptions): ClientSettings {
   const brokers = bootstrapServers.split(",");
   if (sasl === undefined) return { brokers };
@@ -124,7 +132,7 @@ export function clientSettingsOf({ bootstrapServers, sasl }: ClientOptions): Cli
   };
 }
 
-/** The ACLs that one rule of a test stands for. Throws a TypeError for a rule that makes none. */
+/** Expands a test rule into ACLs. Throws a TypeError if the rule produces none. */
 export function aclsOf(rule: TestAcl): Acl[] {
   const { user, allow = [], deny = [], host = "*" } = rule;
   const named = [

@@ -16,22 +16,23 @@ export type TlsSettings = Omit<TlsServerOptions, "clientAuth">;
 export function readTlsSettings(config: BrokerConfig, disk: Disk): TlsSettings {
   checkOneSource(config);
   const problems: ConfigProblem[] = [];
-  const stores = new StoreReader((path) => readStore(disk, path), problems);
-  const [key, chain] = [config.sslKeystoreKey, config.sslKeystoreCertificateChain];
-  const keyPassword = config.sslKeyPassword;
-  const identity =
-    key === null
-      ? stores.keyStore(config.sslKeystoreLocation, {
-          storePassword: config.sslKeystorePassword,
-          keyPassword,
-        })
-      : { key: pemOf(key), cert: pemOf(chain ?? ""), passphrase: keyPassword ?? undefined };
-  const trusted =
-    config.sslTruststoreCertificates ?? stores.trustStore(config.sslTruststoreLocation);
-  stores.checkTypes({ keystore: config.sslKeystoreType, truststore: config.sslTruststoreType });
+  const stores = new StoreReader((path) => readStore(disk, path), problems).read(
+    {
+      type: config.sslKeystoreType,
+      location: config.sslKeystoreLocation,
+      password: config.sslKeystorePassword,
+      key: config.sslKeystoreKey,
+      keyPassword: config.sslKeyPassword,
+      chain: config.sslKeystoreCertificateChain,
+    },
+    {
+      type: config.sslTruststoreType,
+      location: config.sslTruststoreLocation,
+      certificates: config.sslTruststoreCertificates,
+    },
+  );
   if (problems.length > 0) throw new Error(problems.map(({ problem }) => problem).join(" "));
-  const ca = trusted === undefined ? undefined : pemOf(Buffer.from(trusted).toString());
-  return { ...identity, ca, ...protocolOf(config) };
+  return { ...stores, ...protocolOf(config) };
 }
 
 /** As in Kafka. A general value would else win over the stricter file of one listener. */
@@ -50,17 +51,8 @@ function checkOneSource(config: BrokerConfig): void {
 function readStore(disk: Disk, path: string): Uint8Array {
   const entry = disk.stat(path);
   if (entry === undefined || entry.bytes === 0)
-    throw new Error("there is no such file, or it is empty.");
+    throw new Error("the file does not exist or is empty.");
   return disk.readWhole(path, STORE_BYTES_MAX);
-}
-
-/** A value in a properties file loses its line ends, which Java forgives and OpenSSL does not. */
-function pemOf(text: string): string {
-  return text.replaceAll(
-    /(-----BEGIN [A-Z ]+-----)([^-]+)(-----END [A-Z ]+-----)\s*/g,
-    (_, begin: string, body: string, end: string) =>
-      `${begin}\n${body.replaceAll(/\s/g, "").replaceAll(/.{1,64}/g, "$&\n")}${end}\n`,
-  );
 }
 
 function protocolOf(
@@ -80,7 +72,7 @@ function protocolOf(
     .filter(([, pattern]) => suites.length === 0 || suites.some((suite) => pattern.test(suite)))
     .map(([version]) => version);
   if (versions.length === 0)
-    throw new Error("ssl.cipher.suites: found none for a version in ssl.enabled.protocols.");
+    throw new Error("ssl.cipher.suites: no suite matches a TLS version in ssl.enabled.protocols.");
   return { minVersion: versions[0], maxVersion: versions.at(-1), ciphers };
 }
 
@@ -90,7 +82,7 @@ function openSslName(suite: string): string {
   const [whole, exchange, bits, mode, digest] = TLS_12_SUITE.exec(suite) ?? [];
   if (whole === undefined)
     throw new Error(
-      `ssl.cipher.suites: found ${suite}, expected Java's name of a suite with AES or ChaCha20.`,
+      `ssl.cipher.suites: found ${suite}, expected the Java name of an AES or ChaCha20 cipher suite.`,
     );
   const cipher = bits === undefined ? "CHACHA20-POLY1305" : `AES${bits}`;
   return [exchange?.replace("_", "-"), cipher, mode, digest]

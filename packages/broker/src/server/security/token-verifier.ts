@@ -38,8 +38,9 @@ export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger
   const audience = [...config.saslOauthbearerExpectedAudience];
   if (issuer === "" || audience.length === 0) {
     throw new Error(
-      "OAUTHBEARER needs sasl.oauthbearer.expected.issuer and sasl.oauthbearer.expected.audience: " +
-        "without them a token for any other service would be let in.",
+      "OAUTHBEARER needs sasl.oauthbearer.expected.issuer and " +
+        "sasl.oauthbearer.expected.audience. Without them, tokens issued for other services " +
+        "would be accepted.",
     );
   }
   const keySet = new KeySet<JWTVerifyGetKey>({
@@ -87,7 +88,7 @@ export function issuerAddress(key: string, text: string | null): string {
   if (isSafe && url?.username === "" && url.password === "") return url.href;
   const found = url === null ? "no address" : `${url.protocol}//${url.host}`;
   throw new Error(
-    `${key}: found ${found}, expected https:, file:, or http: on loopback, without a login in it.`,
+    `${key}: found ${found}, expected an https:, file: or loopback http: URL without credentials.`,
   );
 }
 
@@ -96,7 +97,7 @@ export function jsonOf(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new Error("found no JSON");
+    throw new Error("the response is not JSON");
   }
 }
 

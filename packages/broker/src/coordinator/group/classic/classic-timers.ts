@@ -53,7 +53,7 @@ function sessionExpired(context: GroupContext, group: ClassicGroup, memberId: st
   removeMember(step, group, memberId);
   if (group.state === "PreparingRebalance") completeIfAllJoined(step, group);
   else if (member !== undefined && group.state !== "Empty") {
-    prepareRebalance(context, group, `${memberId} was silent for its session`);
+    prepareRebalance(context, group, `the session of ${memberId} expired`);
   }
 }
 

@@ -29,7 +29,7 @@ export function prepareRebalance(context: GroupContext, group: ClassicGroup, rea
   if (state === "CompletingRebalance") failSyncs(step, group, "REBALANCE_IN_PROGRESS");
   cancelSyncTimer(step, group);
   group.enter("PreparingRebalance", step.nowMs);
-  step.note(`group ${groupId} rebalances after generation ${group.generationId}: ${reason}.`);
+  step.note(`group ${groupId} is rebalancing after generation ${group.generationId}: ${reason}.`);
   if (state === "Empty") {
     group.isInitialRebalance = true;
     group.newMemberAdded = false;
@@ -71,8 +71,8 @@ export function completeIfAllJoined(step: GroupStep, group: ClassicGroup): void 
 }
 
 /**
- * Begins the next generation with the members that have joined, and with static members even if
- * they have not.
+ * Begins the next generation, when all members have joined or the rebalance timeout has expired.
+ * Members that have not joined are removed, except for static members.
  */
 export function completeJoin(step: GroupStep, group: ClassicGroup): void {
   const { groupId } = group;
@@ -82,7 +82,9 @@ export function completeJoin(step: GroupStep, group: ClassicGroup): void {
     if (member.awaitingJoin !== undefined || member.groupInstanceId !== null) continue;
     group.remove(member.memberId);
     endSession(step, group, member.memberId);
-    step.note(`group ${groupId}: ${member.memberId} did not join in time and is removed.`);
+    step.note(
+      `group ${groupId}: removing ${member.memberId}, which did not rejoin within the rebalance timeout.`,
+    );
   }
   if (group.members.size > 0 && !electJoinedLeader(group)) {
     // Only static members remain, and none has joined: the group waits until one joins or their

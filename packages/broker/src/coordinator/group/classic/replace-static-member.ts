@@ -42,13 +42,13 @@ export function replaceStaticMember(
       if (chooseProtocol(group) === group.protocolName) {
         takeOver(context, group, { member, call, leaderBefore });
       } else {
-        const reason = `static member ${memberId} changes the protocol`;
+        const reason = `static member ${memberId} changed the protocol`;
         prepareRebalance(context, group, reason);
       }
       break;
     case "CompletingRebalance":
       // The leader is computing assignments for the old member ids, so the members must join again.
-      prepareRebalance(context, group, `static member ${memberId} is back`);
+      prepareRebalance(context, group, `static member ${memberId} rejoined`);
       break;
     default:
       completeIfAllJoined(step, group);
@@ -91,7 +91,7 @@ function takeOver(
   );
   const record = groupRecord(group, step.nowMs, assignments);
   if (!step.fits(record)) {
-    const reason = `static member ${member.memberId} is back, too large for a batch`;
+    const reason = `static member ${member.memberId} rejoined, and the group's metadata is too large for a batch`;
     return prepareRebalance(context, group, reason);
   }
   step.write(record);

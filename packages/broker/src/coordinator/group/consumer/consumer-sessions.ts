@@ -15,10 +15,7 @@ export function armConsumerSession(
   step.arm(timerKeys.session(groupId, memberId), sessionTimeoutMs, event);
 }
 
-/**
- * Limits the time in which a member must revoke partitions; cancels the timer when it has none to
- * revoke.
- */
+/** Starts the rebalance timeout of a member that must revoke partitions, or else cancels it. */
 export function armRevocation(
   step: GroupStep,
   groupId: string,
@@ -30,10 +27,7 @@ export function armRevocation(
   step.arm(key, rebalanceTimeoutMs, { kind: "revocation", groupId, memberId, memberEpoch });
 }
 
-/**
- * Limits the time in which a classic member must join again. Telling it again does not prolong that
- * time.
- */
+/** Starts the rebalance timeout for a classic member to rejoin, unless it is already running. */
 export function armRejoin(
   step: GroupStep,
   { groupId, askedToJoin }: ConsumerGroup,

@@ -32,14 +32,14 @@ export function consumerTimerExpired(
     case "revocation": {
       const member = group.members.get(timer.memberId);
       if (member?.memberEpoch !== timer.memberEpoch) return;
-      return expel(context, group, member, "gave up no partitions in time");
+      return expel(context, group, member, "did not revoke its partitions in time");
     }
     case "member-join":
     case "member-sync": {
       const member = group.members.get(timer.memberId);
       // The member may use the consumer protocol now.
       if (member === undefined || member.classic === null) return;
-      const what = timer.kind === "member-join" ? "join again" : "ask for its assignment";
+      const what = timer.kind === "member-join" ? "join again" : "request its assignment";
       return expel(context, group, member, `did not ${what} in time`);
     }
     default:

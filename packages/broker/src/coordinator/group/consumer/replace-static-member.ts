@@ -80,5 +80,5 @@ export function replaceStaticMember(
   step.write(memberRecord(groupId, member));
   step.write(targetRecord(groupId, member.memberId, target));
   step.write(currentRecord(groupId, member));
-  step.note(`group ${groupId}: static member ${member.instanceId} is back as ${member.memberId}.`);
+  step.note(`group ${groupId}: static member ${member.instanceId} rejoined as ${member.memberId}.`);
 }

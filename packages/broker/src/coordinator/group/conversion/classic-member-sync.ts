@@ -19,12 +19,12 @@ export function syncInConsumerGroup(
   if ("error" in member) return member;
   const { memberId } = member;
   if (isOtherProtocol(member, request)) {
-    const message = `Member ${memberId} asks with another protocol than it was told.`;
+    const message = `Member ${memberId} requested a protocol other than the one selected for it.`;
     return { error: "INCONSISTENT_GROUP_PROTOCOL", message };
   }
   if (group.assignmentEpoch > member.memberEpoch && member.state !== "UNREVOKED_PARTITIONS") {
     armRejoin(step, group, member);
-    const message = `Member ${memberId} is to join again: there is a newer assignment.`;
+    const message = `Member ${memberId} must rejoin because there is a newer assignment.`;
     return { error: "REBALANCE_IN_PROGRESS", message };
   }
   cancelSync(step, group, memberId);

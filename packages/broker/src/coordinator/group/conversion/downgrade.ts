@@ -71,7 +71,7 @@ export function convertToClassicGroup(
     member.protocols = converted.members.get(member.memberId)!.protocols;
     armSession(step, classic, member);
   }
-  step.note(`group ${groupId} is a classic group now.`);
+  step.note(`group ${groupId} was converted to a classic group.`);
   if (reason !== undefined) prepareRebalance(context, classic, reason);
 }
 

@@ -74,7 +74,7 @@ export function convertToConsumerGroup(
   for (const member of upgrade.group.members.values()) {
     armConsumerSession(context, groupId, member);
   }
-  step.note(`group ${groupId} is a consumer group now.`);
+  step.note(`group ${groupId} was converted to a consumer group.`);
 }
 
 /** Returns why the group cannot be converted, in Kafka's words. */

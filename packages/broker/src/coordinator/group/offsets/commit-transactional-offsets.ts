@@ -41,7 +41,9 @@ export function commitTransactionalOffsets(
           return { partitionIndex, errorCode: codeOf("OFFSET_METADATA_TOO_LARGE") };
         }
         const { nowMs } = step;
-        step.write(offsetRecord(request.groupId, { topic: name, partition, nowMs }));
+        // Kafka 4.3 writes no id here, and then cannot tell a recreated topic from the deleted one.
+        const topicId = state.topics.byName(name)?.id ?? ZERO_UUID;
+        step.write(offsetRecord(request.groupId, { topic: name, topicId, partition, nowMs }));
         return { partitionIndex, errorCode: codeOf("NONE") };
       }),
     })),
@@ -86,9 +88,14 @@ function transactionalCommitError(
 
 function offsetRecord(
   group: string,
-  commit: { readonly topic: string; readonly partition: PartitionToCommit; readonly nowMs: number },
+  commit: {
+    readonly topic: string;
+    readonly topicId: string;
+    readonly partition: PartitionToCommit;
+    readonly nowMs: number;
+  },
 ): GroupRecord {
-  const { topic, partition, nowMs } = commit;
+  const { topic, topicId, partition, nowMs } = commit;
   return {
     type: "OffsetCommit",
     key: { group, topic, partition: partition.partitionIndex },
@@ -98,7 +105,7 @@ function offsetRecord(
       leaderEpoch: partition.committedLeaderEpoch,
       metadata: partition.committedMetadata ?? "",
       commitTimestamp: nowMs,
-      topicId: ZERO_UUID,
+      topicId,
     },
   };
 }

@@ -1,3 +1,4 @@
+import { ZERO_UUID } from "@naru/protocol";
 import type { LegacyOffsetCommitValueDraft } from "@naru/protocol/messages/legacy-offset-commit-record";
 import type { OffsetCommitValueDraft } from "@naru/protocol/messages/offset-commit-record";
 
@@ -13,6 +14,8 @@ export interface CommittedOffset {
   readonly commitTimestampMs: number;
   /** Set only when the client asked for a retention of its own; else -1. */
   readonly expireTimestampMs: number;
+  /** Zero in records that do not name their topic's id. */
+  readonly topicId: string;
   /** Grows with the position in the log: of two commits the one with the higher order counts. */
   readonly order: number;
 }
@@ -24,6 +27,7 @@ export function committedOffset(value: OffsetValue, order: number): CommittedOff
     metadata: value.metadata,
     commitTimestampMs: value.commitTimestamp,
     expireTimestampMs: ("expireTimestamp" in value ? value.expireTimestamp : undefined) ?? -1,
+    topicId: ("topicId" in value ? value.topicId : undefined) ?? ZERO_UUID,
     order,
   };
 }

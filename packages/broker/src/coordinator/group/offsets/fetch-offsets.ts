@@ -1,4 +1,4 @@
-import { codeOf, type ErrorName } from "@naru/protocol";
+import { codeOf, ZERO_UUID, type ErrorName } from "@naru/protocol";
 import { consumerFetchError } from "../consumer/check-commit.ts";
 import type { GroupShardState } from "../group-shard-state.ts";
 import type { CommittedOffset } from "./committed-offset.ts";
@@ -47,21 +47,28 @@ export function fetchError(
 
 /** The committed offsets of a group; -1 where there is none. */
 export function fetchOffsets(
-  { offsets }: GroupShardState,
+  state: GroupShardState,
   { groupId, topics, requireStable }: OffsetsQuery,
 ): FetchedTopic[] {
+  const { offsets } = state;
+  // A coordinator that was down during the deletion of a topic has not removed its offsets.
+  const find = (name: string, index: number): CommittedOffset | undefined => {
+    const found = offsets.find(groupId, name, index);
+    if (found === undefined || found.topicId === ZERO_UUID) return found;
+    return found.topicId === state.topics.byName(name)?.id ? found : undefined;
+  };
   const asked =
     topics ??
     Array.from(offsets.topicsOf(groupId), ([name, partitions]) => ({
       name,
-      partitionIndexes: partitions.keys(),
-    }));
+      partitionIndexes: [...partitions.keys()].filter((index) => find(name, index) !== undefined),
+    })).filter(({ partitionIndexes }) => partitionIndexes.length > 0);
   return asked.map(({ name, partitionIndexes }) => ({
     name,
     partitions: Array.from(partitionIndexes, (index) =>
       requireStable && offsets.isPending(groupId, name, index)
         ? { ...noOffset(index), errorCode: codeOf("UNSTABLE_OFFSET_COMMIT") }
-        : fetched(index, offsets.find(groupId, name, index)),
+        : fetched(index, find(name, index)),
     ),
   }));
 }

@@ -1,0 +1,56 @@
+import { assert } from "@naru/runtime";
+import type { LogTail } from "../log-tail.ts";
+import type { Segment } from "../segment.ts";
+import {
+  ENTRY_HEAD_BYTES,
+  HEAD_BYTES,
+  paddedBytes,
+  putEntryHead,
+  type EntryHead,
+} from "./journal-format.ts";
+
+const FRAME_BYTES_MAX = 2_097_152;
+/** A frame takes at most this share of the journal, so that frames fit beside a checkpoint. */
+const FRAMES_PER_JOURNAL_MIN = 4;
+
+/** The last bytes of a log, which are to be copied into the journal. */
+export interface SegmentRange extends EntryHead {
+  readonly segment: Pick<Segment, "file">;
+  readonly tail: Pick<LogTail, "copyLast">;
+}
+
+/** Collects the entries of one frame in a buffer that is reused. */
+export class FrameBuilder {
+  /** Large enough for `lengthBytes` and the padding that follows. */
+  buffer = new Uint8Array(0);
+  lengthBytes = 0;
+  readonly #bytesMax: number;
+
+  constructor(journalBytes: number) {
+    this.#bytesMax = Math.min(FRAME_BYTES_MAX, Math.floor(journalBytes / FRAMES_PER_JOURNAL_MIN));
+  }
+
+  begin(): void {
+    this.lengthBytes = HEAD_BYTES;
+  }
+
+  /** Copies a range. Returns false if the frame has no room for it. */
+  add(range: SegmentRange): boolean {
+    const start = this.lengthBytes + ENTRY_HEAD_BYTES;
+    const end = start + range.lengthBytes;
+    if (end > this.#bytesMax) return false;
+    if (end > this.buffer.length) {
+      const larger = new Uint8Array(paddedBytes(Math.min(end * 2, this.#bytesMax)));
+      larger.set(this.buffer);
+      this.buffer = larger;
+    }
+    putEntryHead(this.buffer, this.lengthBytes, range);
+    const target = this.buffer.subarray(start, end);
+    if (!range.tail.copyLast(target)) {
+      const readBytes = range.segment.file.readAt(target, range.position);
+      assert(readBytes === target.length, "a segment file holds all that was written to it");
+    }
+    this.lengthBytes = end;
+    return true;
+  }
+}

@@ -1,0 +1,130 @@
+import { isDiskError, type Disk, type DiskFile } from "@naru/runtime";
+import { parentOf } from "../file-names.ts";
+import {
+  BLOCK_BYTES,
+  JOURNAL_VERSION,
+  encodeHeader,
+  paddedBytes,
+  sealFrame,
+} from "./journal-format.ts";
+
+/** Syncing a file that does not grow is cheaper, so the file is extended with zeros in advance. */
+const GROWTH_BYTES = 1_048_576;
+
+/** The place and the sequence number of a frame. */
+export interface JournalPosition {
+  readonly position: number;
+  readonly sequence: number;
+}
+
+/** The journal's file: a ring of frames between `first` and `end`. */
+export class JournalFile {
+  readonly journalId: number;
+  readonly #file: DiskFile;
+  readonly #bytesMax: number;
+  #first: JournalPosition = { position: BLOCK_BYTES, sequence: 1 };
+  #end = this.#first;
+
+  private constructor(file: DiskFile, options: { journalId: number; bytesMax: number }) {
+    this.#file = file;
+    this.journalId = options.journalId;
+    this.#bytesMax = options.bytesMax - (options.bytesMax % BLOCK_BYTES);
+  }
+
+  /** Creates an empty journal, durably. Resolves to undefined if the disk is full. */
+  static async create(
+    disk: Disk,
+    options: { path: string; journalId: number; bytesMax: number },
+  ): Promise<JournalFile | undefined> {
+    let file: DiskFile | undefined;
+    try {
+      file = disk.open(options.path, { mode: "any" });
+      const journal = new JournalFile(file, options);
+      journal.#grow(BLOCK_BYTES);
+      await journal.free(journal.end);
+      await disk.syncFolder(parentOf(options.path));
+      return journal;
+    } catch (error) {
+      file?.close();
+      if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
+      if (file !== undefined) await disk.unlink(options.path);
+      return undefined;
+    }
+  }
+
+  /** Where the next frame goes. */
+  get end(): JournalPosition {
+    return this.#end;
+  }
+
+  get isEmpty(): boolean {
+    return this.#first.sequence === this.#end.sequence;
+  }
+
+  /** The size of the frames that are not freed yet. */
+  get usedBytes(): number {
+    const bytes = this.#end.position - this.#first.position;
+    return bytes < 0 ? bytes + this.#bytesMax : bytes;
+  }
+
+  /**
+   * Writes the first `lengthBytes` of `buffer` as a frame, padded to whole blocks. Returns false if
+   * the journal or the disk is full.
+   */
+  write(buffer: Uint8Array, lengthBytes: number): boolean {
+    const bytes = paddedBytes(lengthBytes);
+    const position = this.#placeFor(bytes);
+    if (position === undefined) return false;
+    try {
+      this.#grow(position + bytes);
+    } catch (error) {
+      if (isDiskError(error) && error.code === "ENOSPC") return false;
+      throw error;
+    }
+    const { sequence } = this.#end;
+    sealFrame(buffer.subarray(0, lengthBytes), { journalId: this.journalId, sequence });
+    this.#file.writeAt(buffer.fill(0, lengthBytes, bytes).subarray(0, bytes), position);
+    this.#end = { position: position + bytes, sequence: sequence + 1 };
+    return true;
+  }
+
+  /** Records durably that the frames before `first` are obsolete, and makes their space free. */
+  async free(first: JournalPosition): Promise<void> {
+    const { journalId } = this;
+    const header = { version: JOURNAL_VERSION, journalId, firstSequence: first.sequence };
+    this.#file.writeAt(encodeHeader(header), 0);
+    await this.#file.sync();
+    this.#first = first;
+    // Starting over keeps the file small while the load is light.
+    if (this.isEmpty) this.#first = this.#end = { ...first, position: BLOCK_BYTES };
+  }
+
+  sync(): Promise<void> {
+    return this.#file.sync();
+  }
+
+  close(): void {
+    this.#file.close();
+  }
+
+  /** The end never catches up with the first frame, so equal positions mean an empty ring. */
+  #placeFor(bytes: number): number | undefined {
+    const [first, end] = [this.#first.position, this.#end.position];
+    if (end < first) return end + bytes < first ? end : undefined;
+    if (end + bytes <= this.#bytesMax) return end;
+    return BLOCK_BYTES + bytes < first ? BLOCK_BYTES : undefined;
+  }
+
+  #grow(bytesMin: number): void {
+    const { bytes } = this.#file;
+    if (bytes >= bytesMin) return;
+    const wanted = Math.min(Math.ceil(bytesMin / GROWTH_BYTES) * GROWTH_BYTES, this.#bytesMax);
+    try {
+      this.#file.append([new Uint8Array(wanted - bytes)]);
+    } catch (error) {
+      // The last free space is left to the logs.
+      this.#file.truncate(bytes);
+      throw error;
+    }
+  }
+}

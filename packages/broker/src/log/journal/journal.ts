@@ -1,0 +1,266 @@
+/**
+ * The write-ahead journal: group commit across partitions.
+ *
+ * Logs that wait for a sync copy their unsynced bytes into one frame, and one sync of the journal
+ * makes all of them durable. A checkpoint later syncs their segments and frees the frames.
+ *
+ *   request -> waiting -> frame written -> journal synced -> committed
+ *                     \-> the log syncs its own segment, if it is alone or the journal is full
+ *
+ * Invariants:
+ *   one sync of the journal is in flight at a time, so only the last frame can be torn
+ *   a frame is freed only after the segments of all its entries are synced
+ *   after any failure, nothing is committed or freed, and the file stays for the next start
+ */
+import { DiskError, isDiskError, type Runtime } from "@naru/runtime";
+import { forEachConcurrently } from "../for-each-concurrently.ts";
+import type { WriteTurn } from "../write-turn.ts";
+import { FrameBuilder, type SegmentRange } from "./frame-builder.ts";
+import { JournalFile, type JournalPosition } from "./journal-file.ts";
+import { JOURNAL_FILE } from "./journal-format.ts";
+import type { JournalMarker } from "./journal-marker.ts";
+
+/** A smaller journal would hold too few frames to save any sync. */
+export const JOURNAL_BYTES_MIN = 65_536;
+/** The journal is used for this many rounds after the syncs of two logs have overlapped. */
+const SHARED_ROUND_COUNT = 32;
+/** Node has four threads for files, and the journal's own sync must find one free. */
+const CHECKPOINT_CONCURRENCY = 2;
+/** A segment sync of several megabytes would delay the journal's syncs, which share the disk. */
+const CHECKPOINT_BYTES_PER_LOG = 262_144;
+const CHECKPOINT_BYTES_MIN = 2_097_152;
+const CREATE_RETRY_MS = 60_000;
+
+/** A log, as the journal sees it. */
+export interface JournalClient {
+  /** Returns the bytes that are not durable yet, or undefined if the log must sync them itself. */
+  unsyncedRange(): SegmentRange | undefined;
+  /** Starts to create the log's marker, unless it has one. */
+  join(): void;
+  /** Called when a range is in a frame. The log's waiters now wait for that frame. */
+  written(): void;
+  /** Called when that frame is durable. */
+  committed(range: SegmentRange): void;
+  /** Serves the waiters with a sync of the segment, and calls `done` when that has ended. */
+  syncWithoutJournal(done: () => void): void;
+  /** Resolves when the segments hold all committed ranges durably, or the log is deleted. */
+  checkpoint(): Promise<void>;
+  failed(error: DiskError): void;
+}
+
+export interface JournalOptions {
+  readonly runtime: Pick<Runtime, "clock" | "disk" | "random">;
+  /** The data directory. */
+  readonly folder: string;
+  /** `naru.journal.bytes` */
+  readonly bytesMax: number;
+  readonly turn: WriteTurn;
+  onDiskFailure(error: DiskError): void;
+}
+
+/** The journal of one data directory. Its file is created when two logs first sync at once. */
+export class Journal {
+  readonly #options: JournalOptions;
+  readonly #path: string;
+  readonly #frame: FrameBuilder;
+  #file: JournalFile | undefined;
+  #creation: Promise<void> | undefined;
+  #createAfterMs = 0;
+  #waiting: JournalClient[] = [];
+  /** The logs with entries since the last checkpoint began, and those of a running checkpoint. */
+  #dirty = new Set<JournalClient>();
+  #checkpointing = new Set<JournalClient>();
+  #checkpoint: Promise<void> | undefined;
+  /** The last operation on the file. Each one waits for the one before. */
+  #operation: Promise<unknown> = Promise.resolve();
+  #isScheduled = false;
+  #directSyncCount = 0;
+  #sharedRoundCount = 0;
+  #keyCount = 0;
+  #state: "open" | "draining" | "stopped" = "open";
+
+  constructor(options: JournalOptions) {
+    this.#options = options;
+    this.#path = `${options.folder}/${JOURNAL_FILE}`;
+    this.#frame = new FrameBuilder(options.bytesMax);
+  }
+
+  /** Adds a log to the next round. The log is called back through one of its methods. */
+  request(log: JournalClient): void {
+    this.#waiting.push(log);
+    this.#schedule();
+  }
+
+  /** Returns a marker for a log that was told to join. */
+  newMarker(): JournalMarker {
+    this.#keyCount += 1;
+    return { journalId: this.#file!.journalId, key: this.#keyCount, generation: 0 };
+  }
+
+  /** Returns whether a replay would find entries of this log. */
+  holds(log: JournalClient): boolean {
+    return this.#dirty.has(log) || this.#checkpointing.has(log);
+  }
+
+  /** Syncs the segments of all present entries, and frees them. Failures go to `onDiskFailure`. */
+  async checkpoint(): Promise<void> {
+    // A running checkpoint may not cover the latest frames.
+    await this.#checkpoint;
+    await this.#startCheckpoint();
+  }
+
+  /** Empties the journal for a clean stop. Logs sync their own segments from now on. */
+  async drain(): Promise<void> {
+    if (this.#state === "open") this.#state = "draining";
+    await this.#creation;
+    await this.checkpoint();
+  }
+
+  /** Stops all use of the journal, and leaves its file to the next start. */
+  stop(): void {
+    this.#state = "stopped";
+    this.#file?.close();
+  }
+
+  /** Removes the file if the journal was drained. Call it when the logs are closed. */
+  async close(): Promise<void> {
+    const isDrained = this.#state === "draining" && this.#file !== undefined;
+    this.stop();
+    await this.#creation;
+    await this.#operation;
+    if (isDrained) await this.#options.runtime.disk.unlink(this.#path);
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled || this.#waiting.length === 0) return;
+    this.#isScheduled = true;
+    this.#options.turn.afterWrites(() => void this.#exclusively(() => this.#round()));
+  }
+
+  async #round(): Promise<void> {
+    const logs = this.#waiting;
+    this.#waiting = [];
+    try {
+      await this.#commit(logs);
+    } catch (error) {
+      const failure = this.#failed(error);
+      for (const log of logs) log.failed(failure);
+    }
+    this.#isScheduled = false;
+    this.#schedule();
+  }
+
+  async #commit(logs: readonly JournalClient[]): Promise<void> {
+    const file = this.#fileFor(logs.length);
+    if (file === undefined) return this.#decline(logs);
+    const entries = this.#buildFrame(logs);
+    if (entries.length === 0) return;
+    if (!file.write(this.#frame.buffer, this.#frame.lengthBytes)) {
+      void this.#startCheckpoint();
+      return this.#decline(entries.map(({ log }) => log));
+    }
+    for (const { log } of entries) {
+      this.#dirty.add(log);
+      log.written();
+    }
+    if (file.usedBytes >= this.#checkpointBytes()) void this.#startCheckpoint();
+    await file.sync();
+    for (const { log, range } of entries) log.committed(range);
+  }
+
+  #checkpointBytes(): number {
+    const bytes = Math.max(CHECKPOINT_BYTES_MIN, this.#dirty.size * CHECKPOINT_BYTES_PER_LOG);
+    return Math.min(bytes, this.#options.bytesMax / 2);
+  }
+
+  /** Returns the file if a round of this many logs should use it. */
+  #fileFor(logCount: number): JournalFile | undefined {
+    const isShared = logCount + this.#directSyncCount > 1;
+    this.#sharedRoundCount = isShared ? SHARED_ROUND_COUNT : this.#sharedRoundCount - 1;
+    if (this.#state !== "open" || this.#sharedRoundCount <= 0) return undefined;
+    const isDue = this.#options.runtime.clock.monotonicMs() >= this.#createAfterMs;
+    if (isDue) this.#creation = this.#create();
+    return this.#file;
+  }
+
+  #buildFrame(logs: readonly JournalClient[]): { log: JournalClient; range: SegmentRange }[] {
+    const entries: { log: JournalClient; range: SegmentRange }[] = [];
+    this.#frame.begin();
+    for (const log of logs) {
+      const range = log.unsyncedRange();
+      if (range === undefined) {
+        log.join();
+        this.#decline([log]);
+      } else if (this.#frame.add(range)) entries.push({ log, range });
+      else if (entries.length > 0) this.#waiting.push(log);
+      else this.#decline([log]);
+    }
+    return entries;
+  }
+
+  #decline(logs: readonly JournalClient[]): void {
+    this.#directSyncCount += logs.length;
+    for (const log of logs) log.syncWithoutJournal(this.#directSyncEnded);
+  }
+
+  readonly #directSyncEnded = (): void => {
+    this.#directSyncCount -= 1;
+  };
+
+  async #create(): Promise<void> {
+    const { runtime, bytesMax } = this.#options;
+    const { clock, disk, random } = runtime;
+    const journalId = Buffer.from(random.bytes(new Uint8Array(6))).readUIntBE(0, 6) + 1;
+    this.#createAfterMs = Infinity;
+    try {
+      this.#file = await JournalFile.create(disk, { path: this.#path, journalId, bytesMax });
+      if (this.#file === undefined) this.#createAfterMs = clock.monotonicMs() + CREATE_RETRY_MS;
+      if (this.#state === "stopped") this.#file?.close();
+    } catch (error) {
+      this.#failed(error);
+    }
+  }
+
+  #startCheckpoint(): Promise<void> {
+    this.#checkpoint ??= this.#runCheckpoint()
+      .catch((error: unknown) => void this.#failed(error))
+      .finally(() => (this.#checkpoint = undefined));
+    return this.#checkpoint;
+  }
+
+  async #runCheckpoint(): Promise<void> {
+    const file = this.#file;
+    if (file === undefined || this.#state === "stopped") return;
+    // Between two rounds, every entry in the file is committed.
+    const end = await this.#exclusively((): JournalPosition => {
+      this.#checkpointing = this.#dirty;
+      this.#dirty = new Set();
+      return file.end;
+    });
+    if (this.#checkpointing.size === 0) return;
+    await forEachConcurrently(this.#checkpointing, CHECKPOINT_CONCURRENCY, (log) =>
+      log.checkpoint(),
+    );
+    // This fails if the journal was stopped meanwhile, because its file is closed then.
+    await this.#exclusively(() => file.free(end));
+    this.#checkpointing = new Set();
+  }
+
+  #exclusively<Result>(work: () => Result | Promise<Result>): Promise<Result> {
+    const result = this.#operation.then(work);
+    this.#operation = result.catch((error: unknown) => this.#failed(error));
+    return result;
+  }
+
+  #failed(cause: unknown): DiskError {
+    const path = this.#path;
+    const message = `${path}: the journal failed: ${String(cause)}.`;
+    const error = isDiskError(cause)
+      ? cause
+      : new DiskError(message, { code: "OTHER", path, cause });
+    const wasStopped = this.#state === "stopped";
+    this.stop();
+    if (!wasStopped) this.#options.onDiskFailure(error);
+    return error;
+  }
+}

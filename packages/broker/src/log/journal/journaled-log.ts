@@ -1,0 +1,225 @@
+/**
+ * Makes one log durable, through the journal where possible and through its flusher otherwise.
+ *
+ * Invariants:
+ *   an entry starts where the durable part of the active segment ends, so the log has no gap
+ *   entries exist only for a segment that was synced once, with its name and all earlier segments
+ *   entries exist only while the log's marker is durable
+ *   `leave` has resolved before any segment is truncated, replaced or deleted
+ */
+import { isDiskError, type Disk } from "@naru/runtime";
+import type { Flusher, FlushedLog } from "../flusher.ts";
+import type { LogTail } from "../log-tail.ts";
+import type { SegmentRange } from "./frame-builder.ts";
+import { markerName, type JournalMarker } from "./journal-marker.ts";
+import type { Journal, JournalClient } from "./journal.ts";
+
+/** A larger range is synced in its segment, because writing it twice costs more than one sync. */
+const RANGE_BYTES_MAX = 131_072;
+
+interface Waiter {
+  readonly callback: (syncedEndOffset: number) => void;
+  readonly failed: ((error: unknown) => void) | undefined;
+}
+
+export interface JournaledLogOptions {
+  readonly log: FlushedLog & { readonly isTruncating: boolean; readonly tail: LogTail };
+  readonly flusher: Flusher;
+  /** Without a journal, every sync goes to the flusher. */
+  readonly journal: Journal | undefined;
+  readonly disk: Disk;
+  readonly folder: string;
+}
+
+export class JournaledLog implements JournalClient {
+  readonly #options: JournaledLogOptions;
+  readonly #log: JournaledLogOptions["log"];
+  readonly #flusher: Flusher;
+  /** Waiters for the journal's next round, and for the frame that is being synced. */
+  #waiters: Waiter[] = [];
+  #inFrame: Waiter[] = [];
+  #marker: JournalMarker | undefined;
+  #isMarkerDurable = false;
+  /** The last range that the journal has committed. */
+  #committed: SegmentRange | undefined;
+  #isRequested = false;
+  #isLeaving = false;
+  #isStopped = false;
+  /** When `stalledMs` first saw the present waiters. */
+  #seenMs: number | undefined;
+
+  constructor(options: JournaledLogOptions) {
+    this.#options = options;
+    this.#log = options.log;
+    this.#flusher = options.flusher;
+  }
+
+  /** One past the last record that survives a power loss, in a segment or in the journal. */
+  get syncedEndOffset(): number {
+    return Math.max(this.#flusher.syncedEndOffset, this.#committed?.endOffset ?? 0);
+  }
+
+  get isInJournal(): boolean {
+    return this.#options.journal?.holds(this) === true;
+  }
+
+  /** Returns how long one and the same sync has been in flight. Call it periodically. */
+  stalledMs(nowMs: number): number {
+    const isWaiting = this.#waiters.length + this.#inFrame.length > 0;
+    this.#seenMs = isWaiting ? (this.#seenMs ?? nowMs) : undefined;
+    return Math.max(nowMs - (this.#seenMs ?? nowMs), this.#flusher.stalledMs(nowMs));
+  }
+
+  /** Calls back once everything that is written now is durable, or `failed` when the sync fails. */
+  syncSoon(callback: (syncedEndOffset: number) => void, failed?: (error: unknown) => void): void {
+    const { journal } = this.#options;
+    if (journal === undefined || this.#mustSyncSegments() || this.#isLarge()) {
+      this.#flusher.syncSoon(callback, failed);
+      return;
+    }
+    this.#waiters.push({ callback, failed });
+    if (this.#isRequested) return;
+    this.#isRequested = true;
+    journal.request(this);
+  }
+
+  /** Syncs the segments, and makes sure that no present entry of this log is ever replayed. */
+  async leave(): Promise<void> {
+    if (this.isInJournal || this.#waiters.length > 0) {
+      this.#isLeaving = true;
+      this.#handOver();
+      await this.#flusher.sync();
+      await this.#renewMarker();
+      this.#isLeaving = false;
+    }
+    this.#committed = undefined;
+  }
+
+  /** Removes the marker at a clean stop, unless the journal has failed before it was drained. */
+  async removeMarker(): Promise<void> {
+    if (this.#marker === undefined || this.isInJournal) return;
+    await this.#options.disk.unlink(this.#pathOf(this.#marker));
+  }
+
+  /** Called when the log closes. Its waiters get `failed`. */
+  stop(reason: unknown): void {
+    this.#isStopped = true;
+    this.#flusher.stop(reason);
+    for (const { failed } of [...this.#inFrame.splice(0), ...this.#waiters.splice(0)]) {
+      failed?.(reason);
+    }
+  }
+
+  unsyncedRange(): SegmentRange | undefined {
+    const marker = this.#marker;
+    if (marker === undefined || !this.#isMarkerDurable || this.#waiters.length === 0) return;
+    if (this.#mustSyncSegments() || this.#isLarge()) return;
+    const position = this.#durablePosition();
+    if (position === undefined) return;
+    const { activeSegment: segment, writtenEndOffset: endOffset, tail } = this.#log;
+    const { key, generation } = marker;
+    const { baseOffset, sizeBytes } = segment;
+    const lengthBytes = sizeBytes - position;
+    return { key, generation, baseOffset, endOffset, position, lengthBytes, segment, tail };
+  }
+
+  join(): void {
+    if (this.#marker === undefined && !this.#isStopped) void this.#createMarker();
+  }
+
+  written(): void {
+    this.#isRequested = false;
+    this.#inFrame = this.#waiters;
+    this.#waiters = [];
+  }
+
+  committed(range: SegmentRange): void {
+    // After `leave`, the segment has the range, and may have been truncated since.
+    if (range.generation === this.#marker?.generation) this.#committed = range;
+    this.#seenMs = undefined;
+    for (const { callback } of this.#inFrame.splice(0)) {
+      try {
+        callback(this.syncedEndOffset);
+      } catch (error) {
+        this.#log.failed(error);
+      }
+    }
+  }
+
+  syncWithoutJournal(done: () => void): void {
+    this.#isRequested = false;
+    if (this.#waiters.length === 0) return done();
+    this.#waiters.push({ callback: done, failed: done });
+    this.#seenMs = undefined;
+    this.#handOver();
+  }
+
+  async checkpoint(): Promise<void> {
+    if (this.#flusher.syncedEndOffset >= this.syncedEndOffset) return;
+    try {
+      await this.#flusher.sync();
+    } catch (error) {
+      // The journal is stopped before any log is closed for another reason than its deletion.
+      if (!this.#isStopped) throw error;
+    }
+  }
+
+  failed(error: unknown): void {
+    this.#log.failed(error);
+    this.stop(error);
+  }
+
+  #mustSyncSegments(): boolean {
+    const { isTruncating, epochsAreWritten } = this.#log;
+    const isChanging = this.#isLeaving || this.#isStopped || isTruncating;
+    return isChanging || !epochsAreWritten || this.#flusher.hasFailed;
+  }
+
+  #isLarge(): boolean {
+    const { sizeBytes } = this.#log.activeSegment;
+    return sizeBytes - (this.#durablePosition() ?? sizeBytes) > RANGE_BYTES_MAX;
+  }
+
+  /** Returns the durable size of the active segment, or undefined if it was not synced yet. */
+  #durablePosition(): number | undefined {
+    const segment = this.#log.activeSegment;
+    const synced = this.#flusher.syncedSegment;
+    if (synced?.segment !== segment) return undefined;
+    const last = this.#committed;
+    const journaled = last?.segment === segment ? last.position + last.lengthBytes : 0;
+    return Math.max(synced.sizeBytes, journaled);
+  }
+
+  /** Passes the waiters to the flusher, so that one sync of the segment serves all of them. */
+  #handOver(): void {
+    for (const { callback, failed } of this.#waiters.splice(0)) {
+      this.#flusher.syncSoon(callback, failed);
+    }
+  }
+
+  async #createMarker(): Promise<void> {
+    const { journal, disk } = this.#options;
+    const marker = journal!.newMarker();
+    try {
+      disk.open(this.#pathOf(marker), { mode: "any" }).close();
+      this.#marker = marker;
+      await this.#log.syncFolder();
+      this.#isMarkerDurable = true;
+    } catch (error) {
+      // On a full disk, the log keeps syncing its own segment.
+      if (!isDiskError(error) || error.code !== "ENOSPC") this.#log.failed(error);
+    }
+  }
+
+  async #renewMarker(): Promise<void> {
+    const old = this.#marker;
+    if (old === undefined || !this.#isMarkerDurable) return;
+    this.#marker = { ...old, generation: old.generation + 1 };
+    this.#options.disk.rename(this.#pathOf(old), this.#pathOf(this.#marker));
+    await this.#log.syncFolder();
+  }
+
+  #pathOf(marker: JournalMarker): string {
+    return `${this.#options.folder}/${markerName(marker)}`;
+  }
+}

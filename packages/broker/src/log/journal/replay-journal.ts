@@ -1,0 +1,182 @@
+/**
+ * Replays the journal into the segments before any log is loaded, and then removes it:
+ *
+ *   1. Entries whose log has the matching marker are written to their segments and synced.
+ *   2. The recovery points are raised, so that a log that ends earlier counts as damaged.
+ *   3. The journal is emptied, then the markers are removed, then the journal.
+ *
+ * A power loss at any point leaves a state from which the replay can be repeated. A journal with
+ * entries that could not be replayed is renamed instead of removed.
+ */
+import { groupBy, type Disk, type DiskFile, type Logger, type Runtime } from "@naru/runtime";
+import { CorruptLogError } from "../corrupt-log-error.ts";
+import { LOG_SUFFIX, offsetFileName } from "../file-names.ts";
+import { forEachConcurrently } from "../for-each-concurrently.ts";
+import {
+  JOURNAL_FILE,
+  JOURNAL_VERSION,
+  decodeHeader,
+  encodeHeader,
+  readEntries,
+  type Entry,
+  type JournalContent,
+  type JournalHeader,
+} from "./journal-format.ts";
+import { markerName, parseMarkerName, type JournalMarker } from "./journal-marker.ts";
+
+/** An empty file that records the loss of a journal until the controller knows of it. */
+const LOST_FILE = `${JOURNAL_FILE}.lost`;
+/** A file system commits the syncs of many files together. */
+const CONCURRENCY = 16;
+
+export interface ReplayOptions<Log extends { readonly path: string }> {
+  readonly runtime: Pick<Runtime, "clock" | "disk">;
+  readonly logger: Logger;
+  /** The data directory. */
+  readonly folder: string;
+  /** The directories of its logs. */
+  readonly logs: readonly Log[];
+  /** Records that these logs were durable up to these offsets. */
+  raiseRecoveryPoints(endOffsets: ReadonlyMap<Log, number>): Promise<void>;
+}
+
+type FoundJournal = JournalContent & { readonly header: JournalHeader | undefined };
+
+export async function replayJournal<Log extends { readonly path: string }>(
+  options: ReplayOptions<Log>,
+): Promise<void> {
+  const { runtime, logger, folder, logs } = options;
+  const { disk } = runtime;
+  const path = `${folder}/${JOURNAL_FILE}`;
+  const { header, entries, hasGap } = await readJournal(disk, path);
+  const marked = logs.flatMap((log) => markersIn(disk, log.path).map((each) => ({ log, ...each })));
+  const own = marked.filter(({ journalId }) => journalId === header?.journalId);
+  const isLost = hasGap || own.length < marked.length;
+  if (isLost) await recordLoss(disk, folder);
+
+  const byKey = groupBy(entries, ({ key }) => key);
+  const endOffsets = new Map<Log, number>();
+  let restoredBytes = 0;
+  let isIncomplete = isLost;
+  await forEachConcurrently(own, CONCURRENCY, async ({ log, key, generation }) => {
+    const current = byKey.get(key)?.filter((entry) => entry.generation === generation) ?? [];
+    if (current.length === 0) return;
+    endOffsets.set(log, current.at(-1)!.endOffset);
+    const result = await replayLog(disk, log.path, current);
+    restoredBytes += result.restoredBytes;
+    isIncomplete ||= !result.isComplete;
+  });
+  if (endOffsets.size > 0) await options.raiseRecoveryPoints(endOffsets);
+  if (restoredBytes > 0) logger.info(`${path}: restored ${restoredBytes} bytes to the logs.`);
+
+  for (const { key } of own) byKey.delete(key);
+  const isKept = isIncomplete || byKey.size > 0;
+  if (!isKept && header !== undefined && entries.length > 0) await empty(disk, path, header);
+  await forEachConcurrently(marked, CONCURRENCY, async ({ log, ...marker }) => {
+    await disk.unlink(`${log.path}/${markerName(marker)}`);
+    await disk.syncFolder(log.path);
+  });
+  if (disk.stat(path) === undefined) return;
+  if (isKept) keep(options, { isStale: !isIncomplete, staleCount: byKey.size });
+  else await disk.unlink(path);
+  await disk.syncFolder(folder);
+}
+
+/** Returns whether a replay found the journal missing or damaged. */
+export function isJournalLost(disk: Disk, folder: string): boolean {
+  return disk.stat(`${folder}/${LOST_FILE}`) !== undefined;
+}
+
+/** Call this when the controller has committed that the replicas may have lost records. */
+export async function forgetJournalLoss(disk: Disk, folder: string): Promise<void> {
+  if (!isJournalLost(disk, folder)) return;
+  await disk.unlink(`${folder}/${LOST_FILE}`);
+  await disk.syncFolder(folder);
+}
+
+async function recordLoss(disk: Disk, folder: string): Promise<void> {
+  disk.open(`${folder}/${LOST_FILE}`, { mode: "any" }).close();
+  await disk.syncFolder(folder);
+}
+
+/** A journal that is missing, or whose creation was interrupted, has no header and no entries. */
+async function readJournal(disk: Disk, path: string): Promise<FoundJournal> {
+  const bytes = Buffer.allocUnsafeSlow(disk.stat(path)?.bytes ?? 0);
+  if (bytes.length > 0) await withFile(disk, path, (file) => file.readCold(bytes, 0));
+  const header = decodeHeader(bytes);
+  if (header === undefined) return { header, entries: [], hasGap: false };
+  if (header.version === JOURNAL_VERSION) return { header, ...readEntries(bytes, header) };
+  throw new CorruptLogError(
+    `${path}: the journal has format version ${header.version}, and this version of Naru reads only version ${JOURNAL_VERSION}.`,
+    { path, hint: "Start the newer version of Naru on this directory, and stop it cleanly." },
+  );
+}
+
+function markersIn(disk: Disk, path: string): JournalMarker[] {
+  return disk.list(path).flatMap(({ name }) => parseMarkerName(name) ?? []);
+}
+
+/** Stops at an entry whose segment lacks bytes that were synced before it. */
+async function replayLog(
+  disk: Disk,
+  folder: string,
+  entries: readonly Entry[],
+): Promise<{ restoredBytes: number; isComplete: boolean }> {
+  const result = { restoredBytes: 0, isComplete: true };
+  for (const [baseOffset, ofSegment] of groupBy(entries, (entry) => entry.baseOffset)) {
+    const path = `${folder}/${offsetFileName(baseOffset, LOG_SUFFIX)}`;
+    if (disk.stat(path) === undefined) return { ...result, isComplete: false };
+    await withFile(disk, path, async (file) => {
+      for (const entry of ofSegment) {
+        result.isComplete &&= entry.position <= file.bytes;
+        if (result.isComplete) result.restoredBytes += restore(file, entry);
+      }
+      // After a kill the file has all the bytes, but only in the page cache.
+      await file.sync();
+    });
+  }
+  return result;
+}
+
+/** Returns the number of bytes written, which is 0 if the file already has them. */
+function restore(file: DiskFile, { bytes, position }: Entry): number {
+  const found = Buffer.allocUnsafe(bytes.length);
+  if (file.readAt(found, position) === bytes.length && found.equals(bytes)) return 0;
+  if (file.bytes < position + bytes.length) file.truncate(position + bytes.length);
+  file.writeAt(bytes, position);
+  return bytes.length;
+}
+
+async function empty(disk: Disk, path: string, header: JournalHeader): Promise<void> {
+  await withFile(disk, path, (file) => {
+    file.writeAt(encodeHeader({ ...header, firstSequence: Number.MAX_SAFE_INTEGER }), 0);
+    return file.sync();
+  });
+}
+
+function keep(
+  { runtime, logger, folder }: Pick<ReplayOptions<never>, "runtime" | "logger" | "folder">,
+  { isStale, staleCount }: { isStale: boolean; staleCount: number },
+): void {
+  const path = `${folder}/${JOURNAL_FILE}`;
+  const kept = `${path}.${runtime.clock.nowMs()}.${isStale ? "stale" : "damaged"}`;
+  runtime.disk.rename(path, kept);
+  const cause = isStale
+    ? `the entries for ${staleCount} log(s) are stale, and were not replayed. Apache Kafka or an ` +
+      "older version of Naru has opened these logs since, or their directories were removed."
+    : "some entries could not be replayed, because the journal or a segment is damaged.";
+  logger.warn(`${path}: ${cause} The journal was renamed to ${kept}, and can be deleted.`);
+}
+
+async function withFile(
+  disk: Disk,
+  path: string,
+  work: (file: DiskFile) => Promise<unknown>,
+): Promise<void> {
+  const file = disk.open(path, { mode: "existing" });
+  try {
+    await work(file);
+  } finally {
+    file.close();
+  }
+}

@@ -1,0 +1,75 @@
+import type { DiskError } from "@naru/runtime";
+
+import { EpochCheckpoint } from "./epoch-checkpoint.ts";
+import { parentOf } from "./file-names.ts";
+import { LeaderEpochCache } from "./leader-epoch-cache.ts";
+import type { LogConfig } from "./log-config.ts";
+import { LogCore } from "./log-core.ts";
+import { loadLog } from "./log-loader.ts";
+import type { LogOptions } from "./log-options.ts";
+import { LogTail } from "./log-tail.ts";
+import { claimFolder } from "./partition-metadata.ts";
+import { ProducerSnapshots } from "./producer-snapshots.ts";
+import { ProducerState } from "./producer-state.ts";
+import { describeRecovery, type RecoveryReport } from "./recovery-report.ts";
+
+/** Creates or recovers the directory of a log, and builds the log's state from it. */
+export async function openCore(
+  options: LogOptions,
+): Promise<{ core: LogCore; recovery: RecoveryReport }> {
+  const { runtime, folder, logger, tail } = options;
+  const { disk, clock } = runtime;
+  const name = `${options.topic}-${options.partition}`;
+  await makeFolder(options);
+  const warn = (message: string): void => logger.warn(message);
+  const epochs = new LeaderEpochCache();
+  let config = (): LogConfig => options.config;
+  const random = runtime.random.fork(`log ${name}`);
+  const context = {
+    disk,
+    clock,
+    random,
+    folder,
+    pool: tail.pool,
+    openSegments: options.openSegments,
+    config: () => config(),
+    warn,
+  };
+  const parts = {
+    runtime,
+    logger,
+    name,
+    folder,
+    context,
+    pool: tail.pool,
+    decompressedBatchBytesMax: options.decompressedBatchBytesMax,
+    syncQueue: options.syncQueue,
+    journal: options.journal,
+    tail: new LogTail(tail),
+    producers: new ProducerState(),
+    snapshots: new ProducerSnapshots({ disk, folder, warn }),
+    epochs,
+    epochCheckpoint: new EpochCheckpoint({ disk, folder, cache: epochs, warn }),
+    onDiskFailure: (error: DiskError) => options.onDiskFailure(error),
+    onUnwritable: (reason: string) => options.onUnwritable?.(reason),
+    checkpointLogStart: async () => await options.checkpointLogStart?.(),
+  };
+  const loaded = await loadLog({ ...options, ...parts });
+  const recoveryPoint = loaded.logEndOffset;
+  const core = new LogCore(parts, loaded, { config: options.config, recoveryPoint });
+  core.cleanedOffset = options.cleanedOffset;
+  config = () => core.config;
+  const said = describeRecovery(name, loaded.recovery);
+  if (said !== undefined) logger.info(said);
+  await core.writeEpochs();
+  return { core, recovery: loaded.recovery };
+}
+
+async function makeFolder({ runtime, folder, topicId }: LogOptions): Promise<void> {
+  const { disk } = runtime;
+  if (disk.stat(folder) === undefined) {
+    disk.makeFolder(folder);
+    await disk.syncFolder(parentOf(folder));
+  }
+  await claimFolder(disk, folder, topicId);
+}

@@ -1,0 +1,45 @@
+/** Maximum bytes held by all unauthenticated connections together. */
+const LOGIN_BYTES_MAX = 16 * 1_048_576;
+/** Maximum unauthenticated connections. Each TLS handshake holds buffers besides its frames. */
+const CONNECTIONS_MAX = 4_096;
+
+/** A connection that has not authenticated yet. */
+export interface UnauthenticatedConnection {
+  /** Closes the connection, which releases its memory. */
+  refused(reason: string): void;
+}
+
+/**
+ * Limits the number and memory of unauthenticated connections. Above a limit it closes the oldest
+ * or the largest connection, because rejecting new ones would let a flood lock out all clients.
+ */
+export class UnauthenticatedMemory {
+  /** Bytes held by each connection, oldest first. */
+  readonly #held = new Map<UnauthenticatedConnection, number>();
+  #totalBytes = 0;
+
+  /** Records how many bytes a connection currently holds. */
+  holds(stranger: UnauthenticatedConnection, bytes: number): void {
+    this.#totalBytes += bytes - (this.#held.get(stranger) ?? 0);
+    this.#held.set(stranger, bytes);
+    if (this.#held.size > CONNECTIONS_MAX) {
+      const oldest = this.#held.keys().next().value!;
+      this.release(oldest);
+      oldest.refused(`is the oldest of more than ${CONNECTIONS_MAX} unauthenticated connections`);
+    }
+    while (this.#totalBytes > LOGIN_BYTES_MAX) {
+      const [largest, held] = [...this.#held].reduce((a, b) => (b[1] > a[1] ? b : a));
+      this.release(largest);
+      largest.refused(
+        `is using ${held} bytes, the most of any unauthenticated connection, and their ` +
+          `combined limit is ${LOGIN_BYTES_MAX}`,
+      );
+    }
+  }
+
+  /** Called when a connection has authenticated or closed. */
+  release(stranger: UnauthenticatedConnection): void {
+    this.#totalBytes -= this.#held.get(stranger) ?? 0;
+    this.#held.delete(stranger);
+  }
+}

@@ -1,0 +1,99 @@
+import { isDiskError, type Logger } from "@naru/runtime";
+import type { SavedRecords } from "../log/saved-records.ts";
+import type { Partition } from "../partition/partition.ts";
+
+export interface FollowerTruncationOptions {
+  readonly logger: Logger;
+  readonly saved: SavedRecords;
+  /** Lowers the partition's checkpoints to `offset` while `work` shortens its log. */
+  shorten(partition: Partition, offset: number, work: () => Promise<void>): Promise<void>;
+  /** Whether the operator has allowed the unclean election that made the leader's log shorter. */
+  isLossAllowed(partition: Partition): boolean;
+}
+
+/**
+ * Removes records from a follower's log. This is the last defence against a leader that has lost
+ * records without noticing: committed records are saved to a file, or not removed at all.
+ *
+ * Each method resolves to the reason why the log was not changed, or to undefined.
+ */
+export class FollowerTruncation {
+  readonly #options: FollowerTruncationOptions;
+
+  constructor(options: FollowerTruncationOptions) {
+    this.#options = options;
+  }
+
+  async truncate(partition: Partition, offset: number): Promise<string | undefined> {
+    const { log } = partition;
+    const { saved } = this.#options;
+    if (offset >= log.logEndOffset) {
+      await log.truncateTo(offset);
+      return undefined;
+    }
+    const refusal = this.#refusal(partition, offset);
+    if (refusal !== undefined) return refusal;
+    let problem: string | undefined;
+    const diskProblem = await this.#shorten(
+      partition,
+      log.layout.endAfterTruncation(offset),
+      async () => {
+        problem = await saved.exclusively(
+          async () => this.#refusal(partition, offset) ?? (await this.#save(partition, offset)),
+        );
+        if (problem === undefined) await log.truncateTo(offset);
+      },
+    );
+    return diskProblem ?? problem;
+  }
+
+  /** Empties a log whose records the leader has deleted, and begins again at `offset`. */
+  restart(partition: Partition, offset: number): Promise<string | undefined> {
+    return this.#shorten(partition, 0, () => partition.log.truncateFullyAndStartAt(offset));
+  }
+
+  #refusal(partition: Partition, offset: number): string | undefined {
+    const { log, highWatermark, leaderId } = partition;
+    const bytes = log.layout.bytesBetween(Math.max(offset, log.logStartOffset), highWatermark);
+    if (bytes === 0 || bytes <= this.#options.saved.availableBytes) return undefined;
+    if (this.#options.isLossAllowed(partition)) return undefined;
+    return (
+      `replication is stopped. The leader, broker ${leaderId}, lacks the committed offsets ${offset} to ` +
+      `${highWatermark - 1}, and their ${bytes} bytes do not fit in naru.saved.records.max.bytes. ` +
+      "To save them to a file, raise that limit and restart this broker. " +
+      "To discard them, set unclean.leader.election.enable=true on the topic"
+    );
+  }
+
+  async #save(partition: Partition, offset: number): Promise<undefined> {
+    const { logger, saved } = this.#options;
+    const { log, highWatermark, leaderId } = partition;
+    const name = `${partition.topic}-${partition.index}`;
+    const startOffset = Math.max(offset, log.logStartOffset);
+    const file = await saved.saveTail(name, log, startOffset);
+    const truncating = `${name}: truncating from offset ${log.logEndOffset} to ${offset} to match the leader, broker ${leaderId}.`;
+    const where =
+      file === undefined
+        ? "No records were saved (naru.saved.records.max.bytes)."
+        : `Offsets ${startOffset} to ${file.endOffset - 1} are saved in ${file.path}.`;
+    if (startOffset >= highWatermark) logger.info(`${truncating} ${where}`);
+    else {
+      const loss = `Offsets ${startOffset} to ${highWatermark - 1} were committed, and the leader has lost them.`;
+      logger.error(`${truncating} ${loss} ${where}`);
+    }
+  }
+
+  async #shorten(
+    partition: Partition,
+    offset: number,
+    work: () => Promise<void>,
+  ): Promise<string | undefined> {
+    try {
+      await this.#options.shorten(partition, offset, work);
+      return undefined;
+    } catch (error) {
+      if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
+      return "the log cannot be truncated to match the leader, because the disk is full. Free disk space";
+    }
+  }
+}

@@ -1,0 +1,53 @@
+import { apiCall, type ApiCall } from "@naru/connection";
+import { apis, errorByCode, ProtocolError } from "@naru/protocol";
+import {
+  decodeListOffsetsResponse,
+  encodeListOffsetsRequest,
+} from "@naru/protocol/messages/list-offsets";
+import type { Partition } from "../partition/partition.ts";
+import type { LogEnd } from "./offline-rules.ts";
+
+export const listOffsetsCall = apiCall(
+  apis.ListOffsets,
+  encodeListOffsetsRequest,
+  decodeListOffsetsResponse,
+);
+export const LATEST = -1;
+export const EARLIEST = -2;
+/** The replica id with which a replica that does not lead answers, too. */
+const DEBUGGING_REPLICA_ID = -2;
+
+/** Sends requests to other brokers. */
+export interface BrokerRequests {
+  request<Draft, Response>(
+    nodeId: number,
+    call: ApiCall<Draft, Response>,
+    draft: Draft,
+  ): Promise<Response>;
+}
+
+/** Returns the end of another broker's replica of a partition that has no leader. */
+export async function askLogEnd(
+  others: BrokerRequests,
+  brokerId: number,
+  { topic, index, leaderEpoch }: Partition,
+): Promise<LogEnd> {
+  // With the current epoch, a replica answers only when it has stopped appending.
+  const asked = { partitionIndex: index, currentLeaderEpoch: leaderEpoch, timestamp: LATEST };
+  const { topics } = await others.request(brokerId, listOffsetsCall, {
+    replicaId: DEBUGGING_REPLICA_ID,
+    topics: [{ name: topic, partitions: [asked] }],
+  });
+  const answer = topics[0]!.partitions[0]!;
+  const error = errorByCode(answer.errorCode);
+  if (error !== "NONE") {
+    throw new ProtocolError(error, `ListOffsets on broker ${brokerId} failed with ${error}.`);
+  }
+  // Apache Kafka reports the current epoch, in which no record was written.
+  if (answer.leaderEpoch >= leaderEpoch) {
+    throw new Error(
+      `Broker ${brokerId} ends at offset ${answer.offset}, but does not report the epoch of its last record.`,
+    );
+  }
+  return { brokerId, epoch: answer.leaderEpoch, offset: answer.offset };
+}

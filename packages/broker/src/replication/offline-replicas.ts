@@ -1,0 +1,236 @@
+import { codeOf, errorByCode } from "@naru/protocol";
+import { isErrorNamed, messageOf, type Clock, type Logger, type Timer } from "@naru/runtime";
+import { controllerCalls } from "../controller/controller-calls.ts";
+import type { ControllerChannel } from "../controller/controller-channel.ts";
+import { isActive } from "../metadata/brokers-image.ts";
+import { changedPartitions, type MetadataDelta } from "../metadata/metadata-delta.ts";
+import type { MetadataImage } from "../metadata/metadata-image.ts";
+import { LOST_DIRECTORY, lostReplicas, type PartitionImage } from "../metadata/partition-image.ts";
+import type { Partition } from "../partition/partition.ts";
+import type { Replicas } from "../partition/replicas.ts";
+import { assignDirectory, type ReplicaId } from "./assign-directory.ts";
+import { askLogEnd, type BrokerRequests } from "./log-ends.ts";
+import { afterComparison, offlineStep, type OfflineStep } from "./offline-rules.ts";
+
+const REVIEW_MS = 1_000;
+const UNCLEAN = 1;
+
+export interface OfflineReplicasOptions {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly controller: Pick<ControllerChannel, "request">;
+  readonly others: BrokerRequests;
+  readonly replicas: Replicas;
+  readonly directoryId: string;
+  readonly identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
+  /** The metadata that the replicas have applied. */
+  readonly image: () => MetadataImage;
+  readonly topicConfig: (name: string) => {
+    readonly minInsyncReplicas: number;
+    readonly uncleanLeaderElectionEnable: boolean;
+  };
+  /** Resolves to whether a test write to the data directory succeeds. */
+  readonly probeDisk: () => Promise<boolean>;
+}
+
+/** A partition with an offline replica, this broker's or another's. */
+interface Watched extends ReplicaId {
+  /** The partition epoch in which this broker's replica resigned. */
+  resignedEpoch?: number | undefined;
+  /** The last warning, which is not repeated. */
+  problem?: string;
+}
+
+/** Takes this broker's replicas offline and online again: the shell around offline-rules.ts. */
+export class OfflineReplicas {
+  readonly #options: OfflineReplicasOptions;
+  readonly #watched = new Map<string, Watched>();
+  #timer: Timer | undefined;
+  #isReviewing = false;
+  #isStale = false;
+  #isDiskWritable = true;
+  #isProbing = false;
+  #isClosed = false;
+
+  constructor(options: OfflineReplicasOptions) {
+    this.#options = options;
+  }
+
+  /** Call it after each change of the metadata. */
+  published(delta: MetadataDelta): void {
+    const { brokerId } = this.#options.identity();
+    for (const { topic, partition, after } of changedPartitions(delta)) {
+      if (!after.replicas.includes(brokerId) || !after.directories.includes(LOST_DIRECTORY))
+        continue;
+      this.#watch({ topic: topic.name, topicId: topic.id, partition });
+    }
+    void this.#review();
+  }
+
+  /** Leaves the ISR, and with it the leadership, if the other replicas can do without this one. */
+  resign(replica: ReplicaId, reason: string): void {
+    const partition = this.#imageOf(replica);
+    if (partition === undefined || !this.#isDispensable(replica, partition)) return;
+    const watched = this.#watch(replica);
+    if (watched.resignedEpoch === partition.partitionEpoch) return;
+    watched.resignedEpoch = partition.partitionEpoch;
+    this.#isDiskWritable = false;
+    this.#warn(
+      watched,
+      `${reason}. This replica leaves the ISR so that the other replicas can continue. ` +
+        "It catches up when the disk accepts writes again.",
+    );
+    // The next failed write asks again.
+    this.#assign(LOST_DIRECTORY, [replica]).catch(() => (watched.resignedEpoch = -1));
+    this.#reviewLater();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+  }
+
+  #isDispensable({ topic }: ReplicaId, { leader, isr }: PartitionImage): boolean {
+    const { identity, topicConfig } = this.#options;
+    const { brokerId } = identity();
+    if (this.#isClosed || !isr.includes(brokerId)) return false;
+    return isr.length > (leader === brokerId ? 1 : topicConfig(topic).minInsyncReplicas);
+  }
+
+  #watch(replica: ReplicaId): Watched {
+    const key = `${replica.topicId} ${replica.partition}`;
+    const watched = this.#watched.get(key) ?? { ...replica };
+    this.#watched.set(key, watched);
+    return watched;
+  }
+
+  #imageOf({ topicId, partition }: ReplicaId): PartitionImage | undefined {
+    const { image, identity } = this.#options;
+    const found = image().topics.byId(topicId)?.partitions.get(partition);
+    return found?.replicas.includes(identity().brokerId) === true ? found : undefined;
+  }
+
+  async #review(): Promise<void> {
+    this.#isStale = true;
+    if (this.#isReviewing) return;
+    this.#isReviewing = true;
+    while (this.#isStale && !this.#isClosed) {
+      this.#isStale = false;
+      for (const [key, each] of this.#watched) if (this.#isSettled(each)) this.#watched.delete(key);
+      if (this.#watched.size === 0) break;
+      // The next review repeats a request that failed.
+      await this.#takeSteps([...this.#watched.values()]).catch((error: unknown) =>
+        this.#options.logger.debug(`Offline replicas could not be updated. ${messageOf(error)}`),
+      );
+    }
+    this.#isReviewing = false;
+    this.#reviewLater();
+  }
+
+  #isSettled(watched: Watched): boolean {
+    const partition = this.#imageOf(watched);
+    if (partition === undefined) return true;
+    const isResigning = watched.resignedEpoch !== undefined && !this.#isDiskWritable;
+    return !isResigning && !partition.directories.includes(LOST_DIRECTORY);
+  }
+
+  #reviewLater(): void {
+    if (this.#timer !== undefined || this.#watched.size === 0 || this.#isClosed) return;
+    this.#timer = this.#options.clock.schedule(REVIEW_MS, () => {
+      this.#timer = undefined;
+      void this.#probeDisk();
+      void this.#review();
+    });
+  }
+
+  async #probeDisk(): Promise<void> {
+    if (this.#isDiskWritable || this.#isProbing) return;
+    this.#isProbing = true;
+    this.#isDiskWritable = await this.#options.probeDisk();
+    this.#isProbing = false;
+    if (this.#isDiskWritable) await this.#review();
+  }
+
+  async #takeSteps(watched: readonly Watched[]): Promise<void> {
+    const steps = await Promise.all(watched.map((each) => this.#stepOf(each)));
+    if (this.#isClosed) return;
+    const taking = (step: OfflineStep): Watched[] => watched.filter((_, at) => steps[at] === step);
+    const online = taking("go-online");
+    const leaderless = online.filter((each) => this.#imageOf(each)?.leader === -1);
+    await this.#assign(this.#options.directoryId, online);
+    // Kafka's controller elects by the directories that a partition had before the request.
+    await this.#assign(this.#options.directoryId, leaderless);
+    await this.#assign(LOST_DIRECTORY, taking("go-offline"));
+    await this.#elect(taking("elect"));
+  }
+
+  async #stepOf(watched: Watched): Promise<OfflineStep> {
+    const partition = this.#imageOf(watched)!;
+    const own = this.#options.replicas.byId(watched.topicId, watched.partition);
+    // Its log could not be opened yet, or has not applied this metadata.
+    if (own?.leaderEpoch !== partition.leaderEpoch) return "wait";
+    const step = offlineStep(partition, {
+      brokerId: this.#options.identity().brokerId,
+      hasResigned: watched.resignedEpoch !== undefined,
+      isDiskWritable: this.#isDiskWritable,
+    });
+    if (step !== "compare") return step;
+    try {
+      return await this.#compare(own, partition);
+    } catch (error) {
+      const isLagging =
+        isErrorNamed(error, "ProtocolError") && /LEADER_EPOCH/.test(messageOf(error));
+      if (!isLagging) this.#warnLeaderless(watched, partition, messageOf(error));
+      return "wait";
+    }
+  }
+
+  async #compare(own: Partition, partition: PartitionImage): Promise<OfflineStep> {
+    const { identity, image, others, topicConfig } = this.#options;
+    const { brokerId } = identity();
+    const { brokers } = image();
+    if (!isActive(brokers, brokerId)) return "wait";
+    const absent = partition.replicas.filter((id) => brokers.has(id) && !isActive(brokers, id));
+    if (absent.length > 0 && !topicConfig(own.topic).uncleanLeaderElectionEnable) {
+      throw new Error(`Start broker ${absent.join(" and ")}, which may have more records.`);
+    }
+    const offset = own.log.logEndOffset;
+    const ownEnd = { brokerId, offset, epoch: own.log.epochAt(offset - 1) };
+    const ends = partition.replicas
+      .filter((id) => isActive(brokers, id))
+      .map(async (id) => (id === brokerId ? ownEnd : await askLogEnd(others, id, own)));
+    return afterComparison(partition, brokerId, await Promise.all(ends));
+  }
+
+  async #elect(watched: readonly Watched[]): Promise<void> {
+    if (watched.length === 0) return;
+    const response = await this.#options.controller.request(controllerCalls.electLeaders, {
+      electionType: UNCLEAN,
+      topicPartitions: watched.map(({ topic, partition }) => ({ topic, partitions: [partition] })),
+    });
+    if (response.errorCode !== codeOf("CLUSTER_AUTHORIZATION_FAILED")) return;
+    const problem =
+      `this replica is the most complete one, but its election failed with ${errorByCode(response.errorCode)}. ` +
+      "Grant the brokers ALTER on the cluster.";
+    for (const each of watched) this.#warn(each, problem);
+  }
+
+  #assign(id: string, replicas: readonly ReplicaId[]): Promise<void> {
+    return assignDirectory(this.#options.controller, this.#options.identity(), { id, replicas });
+  }
+
+  #warnLeaderless(watched: Watched, partition: PartitionImage, reason: string): void {
+    this.#warn(
+      watched,
+      `no leader, because the replica on broker ${lostReplicas(partition).join(" and ")} is offline ` +
+        `and no other is known to be complete. The logs cannot be compared yet. ${reason} ` +
+        "To elect an available replica and accept the loss of records, set unclean.leader.election.enable=true on the topic.",
+    );
+  }
+
+  #warn(watched: Watched, problem: string): void {
+    if (problem === watched.problem || this.#isClosed) return;
+    watched.problem = problem;
+    this.#options.logger.warn(`${watched.topic}-${watched.partition}: ${problem}`);
+  }
+}

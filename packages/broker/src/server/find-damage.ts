@@ -1,0 +1,247 @@
+/**
+ * Opens the logs of a broker before it registers, and compares each with what it should hold:
+ *
+ *   it exists          if the recovery point checkpoint lists it; without that file, if the
+ *                      metadata says that the replica may be elected
+ *   it begins          at the checkpointed log start offset
+ *   it has no gap      between its segments, and no corrupt batch where recovery reads it
+ *   it ends            at or above the checkpointed recovery point and high watermark, and at or
+ *                      above its last entry in the journal, whose replay raises the recovery point
+ *
+ * A power loss violates none of these. No checkpoint is written here, so a crash during the check
+ * leaves the evidence for the next start.
+ *
+ * Not detected: loss above the last checkpoint, corruption in segments that are not read, and a
+ * middle segment of a compacted log that is missing together with its indexes.
+ */
+import { isDiskError, isErrorNamed, type Logger } from "@naru/runtime";
+import {
+  DELETED_SUFFIX,
+  INDEX_SUFFIX,
+  LOG_SUFFIX,
+  offsetFileName,
+  parseOffsetFileName,
+  SWAP_SUFFIX,
+} from "../log/file-names.ts";
+import type { CorruptLogError, Log, LogConfig } from "../log/log.ts";
+import type { PartitionImage } from "../metadata/partition-image.ts";
+import type { TopicsImage } from "../metadata/topics-image.ts";
+import type { ReplicaId } from "../replication/assign-directory.ts";
+import type { DataFolder, FoundPartition } from "./data-folder/data-folder.ts";
+import type { LastIncarnation } from "./data-folder/synced-incarnations.ts";
+import { forEachConcurrently } from "../log/for-each-concurrently.ts";
+import { nameOf, type Logs } from "./logs.ts";
+
+export interface DamageCheck {
+  readonly logger: Logger;
+  readonly folder: DataFolder;
+  readonly logs: Logs;
+  readonly topics: TopicsImage;
+  readonly last: Pick<LastIncarnation, "isSynced" | "isUnknown">;
+  /** The journal was missing or damaged, so any log may lack its last records. */
+  readonly isJournalLost: boolean;
+  readonly configOf: (topic: string) => LogConfig;
+}
+
+/** A replica that this broker should have. */
+export interface AssignedReplica extends ReplicaId {
+  readonly image: PartitionImage;
+}
+
+export interface DamageReport {
+  /** Replicas that have lost records, or may have. */
+  readonly damaged: readonly AssignedReplica[];
+  /** Replicas whose recovery a full disk has prevented. They are checked when there is space. */
+  readonly unchecked: readonly AssignedReplica[];
+}
+
+/** Checks all replicas of this broker, and logs an error for each damaged one. */
+export async function findDamage(check: DamageCheck): Promise<DamageReport> {
+  const { logger, folder, logs, topics, last } = check;
+  const directories = folder.partitions().filter(({ kind }) => kind === "log");
+  const found = new Map(directories.map((each) => [each.name, each]));
+  const damaged: AssignedReplica[] = [];
+  const unchecked: AssignedReplica[] = [];
+  const postpone = (replica: AssignedReplica, error: unknown): undefined => {
+    if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
+    logs.checkWhenOpened(replica, (log) => checkLater(check, replica, log));
+    unchecked.push(replica);
+  };
+  await forEachConcurrently(
+    assignedReplicas(topics, folder.nodeId),
+    logs.opensAtOnce,
+    async (replica) => {
+      const directory = found.get(nameOf(replica));
+      const damage =
+        directory?.topicId === replica.topicId
+          ? await checkLog(check, replica).catch((error: unknown) => postpone(replica, error))
+          : checkMissing(check, replica, directory);
+      if (damage === undefined && !last.isUnknown && !check.isJournalLost) return;
+      damaged.push(replica);
+      if (damage === undefined) return;
+      const consequence = isReplicated(replica)
+        ? "This replica will copy the records from the leader, and cannot become leader while another replica may have more records."
+        : "This is the only replica, so the missing records are lost.";
+      logger.error(`${nameOf(replica)}: ${damage} ${consequence}`);
+    },
+  );
+  if (last.isUnknown) {
+    logger.error(
+      `${folder.path} was not used by the last process that ran as broker ${folder.nodeId}, ` +
+        "so it may be an older copy. Its replicas will catch up from their leaders, and cannot " +
+        "become leaders while other replicas may have more records.",
+    );
+  }
+  if (check.isJournalLost) {
+    logger.error(
+      `${folder.path}: the journal is missing or damaged. If the machine lost power, the last ` +
+        "acknowledged records may be missing. Replicated partitions will catch up from their " +
+        "leaders, and cannot be led by this broker while other replicas may have more records.",
+    );
+  }
+  return { damaged, unchecked };
+}
+
+export function* assignedReplicas(
+  topics: TopicsImage,
+  brokerId: number,
+): Generator<AssignedReplica> {
+  for (const { name, id, partitions } of topics.all()) {
+    for (const [partition, image] of partitions) {
+      if (image.replicas.includes(brokerId)) yield { topic: name, topicId: id, partition, image };
+    }
+  }
+}
+
+/**
+ * Returns the compacted replicas that are being added to this broker and are not in sync yet. Such
+ * a log may be left from before the replica was moved away, and lack tombstones that have expired
+ * since. Call this only after the registration, when no earlier process can still join an ISR.
+ */
+export function outdatedReplicas(
+  check: Pick<DamageCheck, "folder" | "topics" | "configOf">,
+): AssignedReplica[] {
+  const { folder, topics, configOf } = check;
+  return [...assignedReplicas(topics, folder.nodeId)].filter((replica) => {
+    const { adding, leader } = replica.image;
+    if (!adding.includes(folder.nodeId) || leader < 0 || isElectable(check, replica)) return false;
+    return configOf(replica.topic).cleanupCompact;
+  });
+}
+
+export function isReplicated({ image }: AssignedReplica): boolean {
+  return image.replicas.length > 1;
+}
+
+function checkMissing(
+  check: DamageCheck,
+  replica: AssignedReplica,
+  directory: FoundPartition | undefined,
+): string | undefined {
+  const { folder, logs, last } = check;
+  if (directory?.topicId !== undefined) return checkForeign(check, replica, directory);
+  const name = nameOf(replica);
+  const isListed = logs.checkpoints.offsetOf("recoveryPoint", name) !== undefined;
+  // Only a replicated log is listed as soon as it is created.
+  const isListLost = !logs.checkpoints.listsLogs && isReplicated(replica);
+  const isExpected = isElectable(check, replica) && (isListLost || folder.isNew || last.isUnknown);
+  if (!isListed && !isExpected) return undefined;
+  return `${folder.path}/${name}${directory === undefined ? "" : "/partition.metadata"} is missing.`;
+}
+
+/** Checks a replica whose directory belongs to another topic with the same name. */
+function checkForeign(
+  check: DamageCheck,
+  replica: AssignedReplica,
+  directory: FoundPartition,
+): string | undefined {
+  // A topic that is recreated just after a crash may have this broker in its ISR. Nothing is lost.
+  const mayBeRecreated = check.folder.cleanShutdown === undefined && !check.last.isUnknown;
+  if (mayBeRecreated || !isElectable(check, replica)) return undefined;
+  return `${directory.path} belongs to topic id ${directory.topicId}, expected ${replica.topicId}.`;
+}
+
+function isElectable({ folder }: Pick<DamageCheck, "folder">, { image }: AssignedReplica): boolean {
+  return [...image.isr, ...image.elr, ...image.lastKnownElr].includes(folder.nodeId);
+}
+
+async function checkLog(check: DamageCheck, replica: AssignedReplica): Promise<string | undefined> {
+  const { logs, last } = check;
+  const config = check.configOf(replica.topic);
+  if (!isReplicated(replica)) return checkEnd(check, replica, await logs.open(replica, config));
+  const wasDamaged = logs.rebuilds.has(replica) ? "the log is still damaged." : undefined;
+  // Fetching from the end restores neither tombstones that have expired since, nor old segments.
+  if (config.cleanupCompact && last.isUnknown) await logs.rebuilds.request(replica);
+  const { log, corruption } = await openIntactPart(logs, replica, config);
+  const missing = checkStart(check, replica, log) ?? checkOrphans(log);
+  const damage = corruption ?? missing ?? checkEnd(check, replica, log);
+  if (damage !== undefined && (config.cleanupCompact || missing !== undefined)) {
+    await logs.rebuilds.request(replica);
+  }
+  return damage ?? wasDamaged;
+}
+
+/** The same checks without a repair, for a broker that has registered already. */
+function checkLater(check: DamageCheck, replica: AssignedReplica, log: Log): string | undefined {
+  if (!isReplicated(replica)) return undefined;
+  if (log.layout.findIncompleteSegment() !== undefined) return "a segment is incomplete.";
+  return checkStart(check, replica, log) ?? checkEnd(check, replica, log);
+}
+
+/** Other replicas have the records from a damaged batch on, so the log is cut there. */
+async function openIntactPart(
+  logs: Logs,
+  replica: ReplicaId,
+  config: LogConfig,
+): Promise<{ log: Log; corruption?: string }> {
+  let offset: number | undefined;
+  try {
+    const log = await logs.open(replica, config, { isReplicated: true });
+    offset = log.layout.findIncompleteSegment();
+    if (offset === undefined) return { log };
+  } catch (error) {
+    if (isErrorNamed(error, "CorruptLogError")) offset = (error as CorruptLogError).segmentOffset;
+    if (offset === undefined) throw error;
+  }
+  const log = await logs.openCut(replica, config, offset);
+  const corruption =
+    `records from offset ${log.logEndOffset} onward are corrupt or missing. The log was ` +
+    "truncated there, and the removed segments are saved as *.damaged.log in the data " +
+    "directory.";
+  return { log, corruption };
+}
+
+function checkStart({ logs }: DamageCheck, replica: ReplicaId, log: Log): string | undefined {
+  const name = nameOf(replica);
+  const expected = logs.checkpoints.offsetOf("logStart", name) ?? Infinity;
+  const durableEnd = logs.checkpoints.offsetOf("recoveryPoint", name) ?? 0;
+  const { firstOffset } = log.layout;
+  if (expected >= Math.min(firstOffset, durableEnd)) return undefined;
+  return `the segments from offset ${expected} to ${firstOffset - 1} are missing.`;
+}
+
+/** A compacted log has gaps anyway. There, only its leftover index shows that a segment is gone. */
+function checkOrphans({ recovery: { leftovers }, layout, logEndOffset }: Log): string | undefined {
+  if (leftovers.some((name) => name.endsWith(SWAP_SUFFIX))) return undefined;
+  const offset = leftovers
+    .filter((name) => name.endsWith(INDEX_SUFFIX))
+    .map((name) => parseOffsetFileName(name)?.offset ?? -1)
+    .filter((each) => layout.firstOffset < each && each < logEndOffset)
+    .find((each) => !leftovers.includes(offsetFileName(each, LOG_SUFFIX + DELETED_SUFFIX)));
+  return offset === undefined ? undefined : `the segment at offset ${offset} is missing.`;
+}
+
+function checkEnd(
+  { logs, last }: DamageCheck,
+  replica: AssignedReplica,
+  log: Log,
+): string | undefined {
+  const name = nameOf(replica);
+  const recoveryPoint = logs.checkpoints.offsetOf("recoveryPoint", name) ?? 0;
+  // The high watermark is checkpointed more often, and may pass what is synced in other cases.
+  const isSynced = last.isSynced && isReplicated(replica);
+  const highWatermark = isSynced ? (logs.checkpoints.offsetOf("highWatermark", name) ?? 0) : 0;
+  const expected = Math.max(recoveryPoint, highWatermark);
+  if (log.logEndOffset >= expected) return undefined;
+  return `the log ends at offset ${log.logEndOffset}, but was durable up to offset ${expected}.`;
+}

@@ -1,0 +1,135 @@
+import type { Logger, Runtime } from "@naru/runtime";
+import { isBrokerAlone } from "../config/config-checks.ts";
+import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
+import { HotTail } from "../log/hot-tail.ts";
+import { SavedRecords } from "../log/saved-records.ts";
+import { WriteTurn } from "../log/write-turn.ts";
+import { Replicas } from "../partition/replicas.ts";
+import type { ReplicaId } from "../replication/assign-directory.ts";
+import { FollowerTruncation } from "../replication/follower-truncation.ts";
+import { ClusterConfigs } from "./cluster-configs.ts";
+import { logPartitionChanges } from "./log-partition-changes.ts";
+import { Logs, nameOf } from "./logs.ts";
+import { MetadataPublisher } from "./metadata-publisher.ts";
+import type { OpenedData } from "./opened-data.ts";
+import { followBrokers, replicationOf, type Replication } from "./replication.ts";
+import type { NodeSecurity } from "./security/node-security.ts";
+import { throttleOf } from "./throttles.ts";
+
+export interface LocalStateOptions {
+  readonly runtime: Runtime;
+  readonly logger: Logger;
+  readonly settings: ParsedBrokerConfig;
+  readonly security: NodeSecurity;
+  readonly data: OpenedData;
+  readonly isInMemory: boolean;
+  readonly identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
+  readonly onFailure: (error: unknown) => void;
+}
+
+/** A broker's logs and replicas, and what applies the metadata to them. */
+export interface LocalState {
+  readonly configs: ClusterConfigs;
+  readonly logs: Logs;
+  readonly replicas: Replicas;
+  readonly publisher: MetadataPublisher;
+  readonly replication: Replication;
+}
+
+/** Connects the parts. No log is opened yet. */
+export function localStateOf(options: LocalStateOptions): LocalState {
+  const { runtime, logger, settings, data, identity, onFailure } = options;
+  const { folder, controller } = data;
+  const { nodeId } = folder;
+  const { clock } = runtime;
+  const { fixed } = settings.layers;
+  const configs = new ClusterConfigs({ fixed, nodeId, image: controller.image.configs });
+  const onUnwritable = (replica: ReplicaId, reason: string): void =>
+    replication.offline.resign(replica, reason);
+  const logs = logsOf(options, configs, onUnwritable);
+  const replicas = new Replicas();
+  const replication: Replication = replicationOf({
+    runtime,
+    logger,
+    controller,
+    replicas,
+    identity,
+    listenerName: settings.listeners.interBrokerListenerName,
+    security: options.security.listeners.toBrokers,
+    image: () => controller.image,
+    config: () => configs.broker,
+    followerThrottle: throttleOf("follower", { clock, configs }),
+    truncation: truncationOf(options, configs, logs),
+    offline: {
+      directoryId: folder.directoryId,
+      image: () => publisher.image,
+      topicConfig: (name) => configs.topic(name),
+      probeDisk: () => folder.isWritable(),
+    },
+  });
+  const publisher: MetadataPublisher = new MetadataPublisher({
+    clock,
+    logger,
+    nodeId,
+    replicas,
+    logs,
+    configs,
+    acksAllFlush: settings.config.naruAcksAllFlush === "page-cache" ? "page-cache" : "disk",
+    fetchers: replication.fetchers,
+    onCaughtUp: (partition) => replication.isrChanges.mayGrow(partition),
+    onUnwritable,
+    onFailure,
+  });
+  publisher.onPublished((delta) => {
+    followBrokers(replication, delta);
+    replication.offline.published(delta);
+    // A controller in this process logs them already.
+    if (isBrokerAlone(settings.config)) logPartitionChanges(delta, logger, nodeId);
+  });
+  return { configs, logs, replicas, publisher, replication };
+}
+
+function logsOf(
+  { runtime, logger, settings: { config }, data, isInMemory, onFailure }: LocalStateOptions,
+  configs: ClusterConfigs,
+  onUnwritable: (replica: ReplicaId, reason: string) => void,
+): Logs {
+  const { folder } = data;
+  const countsSynced = config.naruAcksAllFlush === "disk";
+  const backgroundBytesMin = isInMemory ? Infinity : config.naruBackgroundWriteMinBytes;
+  return new Logs({
+    runtime,
+    logger,
+    folder,
+    tail: new HotTail(config.naruHotTailBytes),
+    turn: new WriteTurn(runtime.clock, { backgroundBytesMin }),
+    decompressedBatchBytesMax: config.naruDecompressedBatchMaxBytes,
+    recoveryThreads: configs.broker.numRecoveryThreadsPerDataDir,
+    countsSynced,
+    journalBytes: countsSynced && !isInMemory ? config.naruJournalBytes : 0,
+    saved: new SavedRecords({
+      runtime,
+      path: folder.path,
+      bytesMax: config.naruSavedRecordsMaxBytes,
+      retentionMs: config.naruSavedRecordsRetentionMs,
+    }),
+    onDiskFailure: onFailure,
+    onUnwritable,
+  });
+}
+
+function truncationOf(
+  { logger, data }: LocalStateOptions,
+  configs: ClusterConfigs,
+  logs: Logs,
+): FollowerTruncation {
+  return new FollowerTruncation({
+    logger,
+    saved: logs.saved,
+    shorten: ({ topic, index }, offset, work) =>
+      logs.checkpoints.shorten(nameOf({ topic, partition: index }), offset, work),
+    isLossAllowed: ({ topic, topicId, index, log }) =>
+      configs.topic(topic).uncleanLeaderElectionEnable ||
+      data.uncleanElections.epochOf(topicId, index) > log.latestEpoch,
+  });
+}

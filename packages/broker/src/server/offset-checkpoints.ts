@@ -1,0 +1,166 @@
+import { isDiskError, type Disk, type Logger } from "@naru/runtime";
+import { readOffsetCheckpoint, writeOffsetCheckpoint } from "../log/checkpoint-file.ts";
+import type { PartitionOffset } from "../log/checkpoint-file.ts";
+import type { Log } from "../log/log.ts";
+
+/** Kafka's checkpoint files, in the order in which they are written. */
+const fileNames = {
+  logStart: "log-start-offset-checkpoint",
+  recoveryPoint: "recovery-point-offset-checkpoint",
+  highWatermark: "replication-offset-checkpoint",
+  cleanedOffset: "cleaner-offset-checkpoint",
+} as const;
+
+export type Checkpoint = keyof typeof fileNames;
+const checkpoints = Object.keys(fileNames) as Checkpoint[];
+
+interface CheckpointedLog {
+  readonly topic: string;
+  readonly partition: number;
+  readonly log: Log;
+}
+
+export interface OffsetCheckpointsOptions {
+  readonly disk: Disk;
+  readonly logger: Logger;
+  /** The data directory. */
+  readonly path: string;
+  /** The open logs by `<topic>-<partition>`. */
+  readonly logs: ReadonlyMap<string, CheckpointedLog>;
+  /** Whether a checkpointed high watermark may cover only synced records. */
+  readonly countsSynced: boolean;
+}
+
+/**
+ * The offset checkpoints of a data directory. The next start takes them as proof of what the logs
+ * had, so an entry is lowered or removed before its log is shortened or deleted.
+ */
+export class OffsetCheckpoints {
+  /** Whether the recovery points could be read at the start. They list the logs that must exist. */
+  readonly listsLogs: boolean;
+  readonly #options: OffsetCheckpointsOptions;
+  readonly #offsets = new Map<Checkpoint, Map<string, PartitionOffset>>();
+  readonly #written = new Map<Checkpoint, string>();
+  /** Upper limits for the logs that are being shortened. */
+  readonly #ceilings = new Map<string, number>();
+  #writing: Promise<void> = Promise.resolve();
+
+  constructor(options: OffsetCheckpointsOptions) {
+    this.#options = options;
+    const readable = checkpoints.filter((checkpoint) => this.#read(checkpoint));
+    this.listsLogs = readable.includes("recoveryPoint");
+  }
+
+  offsetOf(checkpoint: Checkpoint, name: string): number | undefined {
+    return this.#offsets.get(checkpoint)!.get(name)?.offset;
+  }
+
+  /** Writes one checkpoint after the other, and skips those that have not changed. */
+  async write(which: readonly Checkpoint[] = checkpoints): Promise<void> {
+    for (const checkpoint of which) {
+      const writing = this.#writing.then(() => this.#writeNow(checkpoint));
+      // The next write waits for the end of this one, and does not need its error.
+      this.#writing = writing.catch(() => {});
+      await writing;
+    }
+  }
+
+  /** Like `write`, but a full disk leaves the files to the next periodic write. */
+  async writeIfSpace(which?: readonly Checkpoint[]): Promise<void> {
+    try {
+      await this.write(which);
+    } catch (error) {
+      if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
+    }
+  }
+
+  /** Removes the entries of logs that are not open. */
+  async forget(isGone: (name: string) => boolean): Promise<void> {
+    const changed = checkpoints.filter((checkpoint) => {
+      const offsets = this.#offsets.get(checkpoint)!;
+      const gone = [...offsets.keys()].filter(isGone);
+      for (const name of gone) offsets.delete(name);
+      return gone.length > 0;
+    });
+    await this.writeIfSpace(changed);
+  }
+
+  /** Records that logs which are not open yet were durable up to these offsets. */
+  async raiseRecoveryPoints(
+    endOffsets: ReadonlyMap<Omit<PartitionOffset, "offset">, number>,
+  ): Promise<void> {
+    const offsets = this.#offsets.get("recoveryPoint")!;
+    for (const [{ topic, partition }, endOffset] of endOffsets) {
+      const name = `${topic}-${partition}`;
+      const offset = Math.max(endOffset, offsets.get(name)?.offset ?? 0);
+      offsets.set(name, { topic, partition, offset });
+    }
+    await this.writeIfSpace(["recoveryPoint"]);
+  }
+
+  /** Lowers a log's entries to `offset`, and keeps them there while `work` shortens the log. */
+  async shorten(name: string, offset: number, work: () => Promise<void>): Promise<void> {
+    this.#ceilings.set(name, offset);
+    try {
+      await this.write(["highWatermark", "recoveryPoint"]);
+      await work();
+      await this.writeIfSpace(["logStart", "cleanedOffset"]);
+    } finally {
+      this.#ceilings.delete(name);
+    }
+  }
+
+  /** Returns whether the file exists and is readable. */
+  #read(checkpoint: Checkpoint): boolean {
+    const { disk, logger } = this.#options;
+    const path = this.#pathOf(checkpoint);
+    const { offsets, damage } = readOffsetCheckpoint(disk, path);
+    if (damage !== undefined) {
+      logger.warn(
+        `${path}: the file ${damage}. Ignoring it and recovering the offsets from the logs.`,
+      );
+    }
+    const entries = offsets.map((entry) => [`${entry.topic}-${entry.partition}`, entry] as const);
+    this.#offsets.set(checkpoint, new Map(entries));
+    return damage === undefined && (disk.stat(path)?.bytes ?? 0) > 0;
+  }
+
+  async #writeNow(checkpoint: Checkpoint): Promise<void> {
+    const { disk, logs } = this.#options;
+    // Entries of logs that are not open yet stay in the file.
+    const offsets = this.#offsets.get(checkpoint)!;
+    for (const [name, { topic, partition, log }] of logs) {
+      const offset = this.#currentOffset(checkpoint, name, log);
+      if (offset === undefined) offsets.delete(name);
+      else offsets.set(name, { topic, partition, offset });
+    }
+    const path = this.#pathOf(checkpoint);
+    // Like Kafka, there is no file of cleaned offsets until a log was cleaned.
+    if (checkpoint === "cleanedOffset" && offsets.size === 0 && disk.stat(path) === undefined)
+      return;
+    const text = JSON.stringify([...offsets.values()]);
+    if (this.#written.get(checkpoint) === text) return;
+    await writeOffsetCheckpoint(disk, path, offsets.values());
+    this.#written.set(checkpoint, text);
+  }
+
+  #currentOffset(checkpoint: Checkpoint, name: string, log: Log): number | undefined {
+    const ceiling = this.#ceilings.get(name) ?? Infinity;
+    switch (checkpoint) {
+      case "logStart":
+        return log.logStartOffset;
+      case "recoveryPoint":
+        return Math.min(log.recoveryPoint, ceiling);
+      case "highWatermark": {
+        const synced = this.#options.countsSynced ? log.syncedEndOffset : Infinity;
+        return Math.min(log.highWatermark, synced, ceiling);
+      }
+      case "cleanedOffset":
+        return log.cleanedOffset;
+    }
+  }
+
+  #pathOf(checkpoint: Checkpoint): string {
+    return `${this.#options.path}/${fileNames[checkpoint]}`;
+  }
+}

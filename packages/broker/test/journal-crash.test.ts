@@ -1,0 +1,157 @@
+// Goal: with the journal, no power loss takes an acknowledged record or brings back a removed one.
+// Method: the power fails before each disk call of a script in turn.
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+import { JOURNAL, TOPIC_IDS, crashAtEveryCall } from "./journal-rig.test.ts";
+
+describe("a power loss at any disk call keeps the promises", () => {
+  test("while the journal and the markers are created", async () => {
+    await crashAtEveryCall((rig) => rig.untilJournaling(), { prepare: (rig) => rig.start() });
+  });
+
+  test("when acks=1 records precede an acks=all record", async () => {
+    await crashAtEveryCall(async (rig) => {
+      for (const partition of [0, 0, 1]) await rig.write(partition, { valueBytes: 700 });
+      await rig.rounds(2);
+    });
+  });
+
+  test("when frames span several blocks and are torn", async () => {
+    await crashAtEveryCall((rig) => rig.rounds(2, { valueBytes: 3_000 }));
+  });
+
+  test("when a large range bypasses the journal between two entries", async () => {
+    await crashAtEveryCall(async (rig) => {
+      await rig.produce(0, { valueBytes: 140_000 });
+      assert.equal(rig.log(0).recoveryPoint, rig.log(0).logEndOffset);
+      await rig.round();
+    });
+  });
+
+  test("when a follower truncates and appends other records at the same offsets", async () => {
+    await crashAtEveryCall(async (rig) => {
+      await rig.round();
+      await rig.truncate(0, rig.log(0).logEndOffset - 2);
+      await rig.rounds(2, { valueBytes: 9 });
+      assert.ok(rig.log(0).syncedEndOffset > rig.log(0).recoveryPoint);
+      await rig.truncate(1, 0);
+      await rig.round();
+    });
+  });
+
+  test("when a truncation starts while its log's frame is being synced", async () => {
+    await crashAtEveryCall(async (rig) => {
+      const offset = rig.log(0).logEndOffset - 1;
+      await rig.write(0, { valueBytes: 500 });
+      const restore = rig.disk.slowBy(50);
+      const truncated = rig.sim.clock.after(1).then(() => {
+        restore();
+        return rig.truncate(0, offset);
+      });
+      await Promise.all([rig.log(0).sync(), truncated]);
+      assert.equal(rig.log(0).syncedEndOffset, offset);
+      await rig.rounds(2);
+    });
+  });
+
+  for (const [what, topicId] of [
+    ["a replica moves away and back", TOPIC_IDS[0]],
+    ["a topic is deleted and recreated", TOPIC_IDS[1]],
+  ] as const) {
+    test(`when ${what}`, async () => {
+      await crashAtEveryCall(async (rig) => {
+        await rig.recreate(0, topicId);
+        await rig.untilJournaling();
+      });
+    });
+  }
+
+  for (const cleanupCompact of [false, true]) {
+    test(`when segments roll, ${cleanupCompact ? "with" : "without"} compaction`, async () => {
+      await crashAtEveryCall(
+        async (rig) => {
+          await rig.rounds(3, { valueBytes: 300 });
+          assert.ok(rig.log(0).segmentCount > 1);
+          assert.ok(rig.log(0).syncedEndOffset > rig.log(0).recoveryPoint);
+        },
+        { config: { segmentBytes: 900, cleanupCompact } },
+      );
+    });
+  }
+
+  for (const [what, config, isByOffset] of [
+    ["retention", { retentionBytes: 0 }, false],
+    ["DeleteRecords", {}, true],
+  ] as const) {
+    test(`when ${what} removes journaled records`, async () => {
+      await crashAtEveryCall(
+        async (rig) => {
+          const log = rig.log(0);
+          const end = log.logEndOffset;
+          log.roll();
+          log.updateHighWatermark(end);
+          if (isByOffset) log.raiseLogStartOffset(end);
+          await rig.removing(
+            0,
+            () => true,
+            () => log.retain(0),
+          );
+          await rig.rounds(2);
+        },
+        { config },
+      );
+    });
+  }
+
+  test("when compaction removes journaled records", async () => {
+    await crashAtEveryCall(
+      async (rig) => {
+        const offset = rig.log(0).logEndOffset;
+        await rig.rounds(3, { key: "same" });
+        rig.log(0).roll();
+        const isOld = (each: number): boolean => each === offset || each === offset + 1;
+        await rig.removing(0, isOld, (log) => rig.compact(log));
+        await rig.round();
+      },
+      { config: { cleanupCompact: true, cleanupDelete: false } },
+    );
+  });
+
+  test("when the journal wraps around over frames of an earlier lap", async () => {
+    await crashAtEveryCall(
+      async (rig) => {
+        await rig.rounds(5, { valueBytes: 2_000 });
+        assert.equal(rig.disk.stat(JOURNAL)?.bytes, 65_536);
+      },
+      { prepare: (rig) => rig.startJournaling().then(() => rig.rounds(9)) },
+    );
+  });
+
+  test("during a periodic checkpoint beside writes", async () => {
+    await crashAtEveryCall(async (rig) => {
+      const end = rig.log(0).logEndOffset;
+      await Promise.all([rig.logs.checkpointRecoveryPoints(), rig.rounds(3)]);
+      assert.ok(rig.logs.checkpoints.offsetOf("recoveryPoint", "t-0")! >= end);
+    });
+  });
+
+  test("during a clean stop, which leaves no file of the journal", async () => {
+    await crashAtEveryCall(async (rig) => {
+      await rig.stop();
+      assert.deepEqual(rig.journalFiles(), []);
+    });
+  });
+
+  for (const end of ["power loss", "kill"]) {
+    test(`during the replay after a ${end}`, async () => {
+      await crashAtEveryCall((rig) => rig.start(), {
+        prepare: async (rig) => {
+          await rig.startJournaling();
+          await rig.rounds(2, { valueBytes: 600 });
+          if (end === "kill") rig.disk = rig.disk.kill();
+          else rig.losePower();
+        },
+      });
+    });
+  }
+});

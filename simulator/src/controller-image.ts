@@ -1,0 +1,27 @@
+import { decodeMetadataRecord } from "@naru/protocol/messages/metadata-records";
+import {
+  emptyImage,
+  type MetadataImage,
+} from "../../packages/broker/src/metadata/metadata-image.ts";
+import { MetadataReplay } from "../../packages/broker/src/metadata/metadata-replay.ts";
+import { readMetadataBatch } from "../../packages/broker/src/server/metadata-log/metadata-batch.ts";
+import type { SimulatedDisk } from "@naru/runtime/simulated";
+
+/** Reads the cluster's metadata from the synced files of the controller. */
+export class ControllerImage {
+  readonly #replay = new MetadataReplay(emptyImage);
+  #replayedBytes = 0;
+
+  read(disk: SimulatedDisk): MetadataImage {
+    // No run is long enough for a second segment.
+    const [bytes] = disk.syncedFiles("/data/__cluster_metadata-0", /\.log$/);
+    for (;;) {
+      const batch = readMetadataBatch(bytes!, this.#replayedBytes);
+      if (typeof batch === "string") return this.#replay.image;
+      this.#replayedBytes += batch.bytes;
+      if (batch.controlTypes !== undefined) continue;
+      const records = batch.values.map((value) => decodeMetadataRecord(value));
+      this.#replay.batch(records, { lastOffset: batch.nextOffset - 1, epoch: batch.epoch });
+    }
+  }
+}

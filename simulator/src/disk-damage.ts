@@ -1,0 +1,94 @@
+// Damage to the data directory of a broker that is down. Each change is synced, so that a later
+// power loss does not undo it.
+import { batchesIn, BATCH_HEADER_BYTES } from "@naru/protocol";
+import type { Disk, Random } from "@naru/runtime";
+import {
+  readOffsetCheckpoint,
+  replaceFile,
+} from "../../packages/broker/src/log/checkpoint-file.ts";
+
+const DATA = "/data";
+
+/** The files of a directory by path. A directory has no bytes. */
+export type DirectoryCopy = ReadonlyMap<string, Uint8Array | undefined>;
+
+export function copyDirectory(disk: Disk, path = DATA): DirectoryCopy {
+  const entries = disk.list(path).flatMap(({ name, kind }): [string, Uint8Array | undefined][] => {
+    const inner = `${path}/${name}`;
+    return kind === "file" ? [[inner, readFile(disk, inner)]] : [...copyDirectory(disk, inner)];
+  });
+  return new Map([[path, undefined], ...entries]);
+}
+
+export async function restoreDirectory(disk: Disk, copy: DirectoryCopy): Promise<void> {
+  await disk.removeFolder(DATA);
+  for (const [path, bytes] of copy) if (bytes === undefined) disk.makeFolder(path);
+  await Promise.all(
+    Array.from(copy, ([path, bytes]) =>
+      bytes === undefined ? disk.syncFolder(path) : replaceFile(disk, path, bytes),
+    ),
+  );
+  await disk.syncFolder("/");
+}
+
+export async function removeDirectory(disk: Disk, log: string): Promise<void> {
+  if (disk.stat(`${DATA}/${log}`) !== undefined) await disk.removeFolder(`${DATA}/${log}`);
+  await disk.syncFolder(DATA);
+}
+
+export async function removeJournal(disk: Disk): Promise<void> {
+  if (disk.stat(`${DATA}/naru-journal`) !== undefined) await disk.unlink(`${DATA}/naru-journal`);
+  await disk.syncFolder(DATA);
+}
+
+/** Cuts a segment at or inside a batch that the checkpoints cover. */
+export async function shortenSegment(disk: Disk, log: string, random: Random): Promise<void> {
+  const batches = checkpointedBatches(disk, log);
+  if (batches.length === 0) return;
+  const { path, position } = batches[random.integer(batches.length)]!;
+  const length = position + random.integer(2) * random.integer(BATCH_HEADER_BYTES);
+  await replaceFile(disk, path, readFile(disk, path).subarray(0, length));
+}
+
+/** Flips a byte in a batch that the checkpoints cover, and that recovery reads. */
+export async function corruptSegment(disk: Disk, log: string, random: Random): Promise<void> {
+  if (disk.stat(`${DATA}/.kafka_cleanshutdown`) !== undefined) return;
+  const last = segmentsOf(disk, log).at(-1);
+  const batches = checkpointedBatches(disk, log).filter(({ path }) => path === last);
+  if (batches.length === 0) return;
+  const { path, position } = batches[random.integer(batches.length)]!;
+  const bytes = readFile(disk, path);
+  bytes[position + BATCH_HEADER_BYTES - 1]! ^= 0xff;
+  await replaceFile(disk, path, bytes);
+}
+
+/** The paths of a log's segments, oldest first. */
+export function segmentsOf(disk: Disk, log: string): string[] {
+  if (disk.stat(`${DATA}/${log}`) === undefined) return [];
+  const names = disk.list(`${DATA}/${log}`).map(({ name }) => name);
+  return names.filter((name) => name.endsWith(".log")).map((name) => `${DATA}/${log}/${name}`);
+}
+
+/** The content of the files in which a broker has saved removed records. */
+export function savedRecords(disk: Disk): string {
+  const names = disk.list(DATA).filter(({ name }) => name.endsWith(".log"));
+  return Buffer.concat(names.map(({ name }) => readFile(disk, `${DATA}/${name}`))).toString(
+    "latin1",
+  );
+}
+
+function checkpointedBatches(disk: Disk, log: string): { path: string; position: number }[] {
+  const offsets = ["recovery-point", "replication"]
+    .flatMap((name) => readOffsetCheckpoint(disk, `${DATA}/${name}-offset-checkpoint`).offsets)
+    .filter(({ topic, partition }) => `${topic}-${partition}` === log);
+  const endOffset = Math.max(0, ...offsets.map(({ offset }) => offset));
+  return segmentsOf(disk, log).flatMap((path) =>
+    Array.from(batchesIn(readFile(disk, path)), ({ position, nextOffset }) =>
+      nextOffset <= endOffset ? [{ path, position }] : [],
+    ).flat(),
+  );
+}
+
+function readFile(disk: Disk, path: string): Uint8Array {
+  return disk.readWhole(path, Number.MAX_SAFE_INTEGER);
+}
