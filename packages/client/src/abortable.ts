@@ -1,8 +1,8 @@
 import { deferred } from "@naru/runtime";
 
-/** What every call takes that waits. */
+/** Options accepted by every asynchronous call. */
 export interface CallOptions {
-  /** Ends the waiting: the call rejects with the signal's reason. What was sent stays sent. */
+  /** Aborts the wait. The call rejects with the signal's reason. Sent requests are not undone. */
   readonly signal?: AbortSignal | undefined;
 }
 

@@ -4,39 +4,39 @@ import type { Payload } from "./records/payload.ts";
 import type { ProducerRecord } from "./records/producer-record.ts";
 import type { Topic } from "./serdes/topic.ts";
 
-/** What became of a record that was sent. */
+/** The result of sending a record. */
 export interface SendOutcome {
-  /** -1 when it is in no partition. */
+  /** -1 if no partition was chosen. */
   readonly partition: number;
-  /** -1 when no broker told. */
+  /** -1 if the broker returned no offset. */
   readonly offset: number;
-  /** From `send` to this moment. */
+  /** Time since the `send` call. */
   readonly durationMs: number;
   readonly error: Error | undefined;
 }
 
-/** A record is about to be sent. What a tracer pushes into `headers` travels with it. */
+/** Published before a record is sent. Headers that a tracer adds to `headers` are sent with it. */
 export interface SendMessage {
   readonly record: ProducerRecord<string | Topic>;
   readonly headers: [name: string, value: Payload | null][];
-  /** A tracer may set it, and is told what became of the record. */
+  /** A tracer can set this callback to receive the result of the send. */
   onSettled: ((outcome: SendOutcome) => void) | undefined;
 }
 
-/** A batch was delivered, or has failed for good. */
+/** Published when a batch was delivered or has failed permanently. */
 export interface BatchMessage extends TopicPartition {
   readonly records: number;
-  /** As sent, after compression. */
+  /** Bytes sent, after compression. */
   readonly bytes: number;
-  /** The offset of its first record; -1 when no broker told. */
+  /** The offset of the first record, or -1 if the broker returned no offset. */
   readonly baseOffset: number;
-  /** From its first record to this moment. */
+  /** Time since the first record was added to the batch. */
   readonly durationMs: number;
   readonly attempts: number;
   readonly error: Error | undefined;
 }
 
-/** Offsets were committed for a group, or could not be. */
+/** Published when an offset commit succeeds or fails. */
 export interface CommitMessage {
   readonly groupId: string | null;
   readonly offsets: readonly (TopicPartition & { readonly offset: number })[];
@@ -44,7 +44,7 @@ export interface CommitMessage {
   readonly error: Error | undefined;
 }
 
-/** A member of a group got partitions, gave them back, or lost them. */
+/** Published when a member's partitions are assigned, revoked or lost. */
 export interface RebalanceMessage {
   readonly groupId: string | null;
   readonly kind: "assigned" | "revoked" | "lost";
@@ -52,7 +52,7 @@ export interface RebalanceMessage {
 }
 
 /**
- * What the client tells on `node:diagnostics_channel`, by the channels' names. Requests are on
+ * The client's `node:diagnostics_channel` channels. Requests are published on
  * `naru:connection:request`.
  */
 export const diagnostics = {

@@ -1,8 +1,8 @@
 import { messageOf } from "@naru/runtime";
 import type { Logger } from "@naru/runtime";
 
-/** Tells an operator when something begins to fail that is tried again, and when it works again. */
-export class Trouble {
+/** Logs the first of consecutive retriable failures, and logs the recovery. */
+export class ErrorReporter {
   readonly #logger: Logger;
   readonly #what: string;
   #hasBegun = false;
@@ -12,17 +12,17 @@ export class Trouble {
     this.#what = what;
   }
 
-  /** One line for the first failure in a row. */
+  /** Logs a warning, unless the previous attempt also failed. */
   failed(error: unknown): void {
     if (this.#hasBegun) return;
     this.#hasBegun = true;
     const reason = messageOf(error);
-    this.#logger.warn(`${this.#what}: ${reason} It is tried again.`);
+    this.#logger.warn(`${this.#what}: ${reason} Retrying.`);
   }
 
-  worked(): void {
+  recovered(): void {
     if (!this.#hasBegun) return;
     this.#hasBegun = false;
-    this.#logger.warn(`${this.#what}: it works again.`);
+    this.#logger.warn(`${this.#what}: recovered.`);
   }
 }

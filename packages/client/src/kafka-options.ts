@@ -7,21 +7,21 @@ import type { ClientKeyOptions, ConsumerKeyOptions } from "./generated/options.t
 import { clientConfigs } from "./options/client-configs.ts";
 import type { ProducerOptions } from "./producer/producer-options.ts";
 
-/** How to reach a cluster, and defaults for what is made with it. */
+/** Connection options, and defaults for the producers and consumers of a `Kafka`. */
 export interface KafkaOptions extends ClientKeyOptions {
-  /** true: TLS with the well-known authorities; or `ca`, `cert`, `key` ... as in `node:tls`. */
+  /** Enables TLS. Pass true for the default CAs, or `ca`, `cert` and `key` as in `node:tls`. */
   readonly ssl?: boolean | TlsOptions | undefined;
-  /** Who this client is. */
+  /** SASL mechanism and credentials. */
   readonly sasl?: SaslOptions | undefined;
-  /** `console`, pino, or any other with these four. Without it warnings go to stderr. */
+  /** A logger such as `console` or pino. By default, warnings are written to stderr. */
   readonly logger?: Logger | undefined;
-  /** Clock, network and chance: the simulated ones give a test virtual time. */
+  /** Clock, network and randomness. Tests can pass a simulated runtime to use virtual time. */
   readonly runtime?: Runtime | undefined;
   /** Defaults for producers. */
   readonly producer?: ProducerOptions | undefined;
   /** Defaults for consumers. */
   readonly consumer?: ConsumerKeyOptions | undefined;
-  /** What `fromSpring` found for listeners and templates, by Spring's names: not for clients. */
+  /** Listener and template settings from `fromSpring`, by Spring's names. Clients ignore them. */
   readonly spring?: Readonly<Record<string, string>> | undefined;
 }
 

@@ -1,20 +1,21 @@
 import type { Logger, Runtime } from "@naru/runtime";
-import { Admin } from "./admin/admin.ts";
+import { Admin as KafkaAdmin } from "./admin/admin.ts";
 import type { Closable, Cluster } from "./cluster/cluster.ts";
 import { Consumer } from "./consumer/consumer.ts";
 import type { ConsumerOptions } from "./consumer/consumer-options.ts";
+import type { Admin, Producer } from "./deprecated/index.ts";
 import { clusterOf, type KafkaOptions } from "./kafka-options.ts";
-import { Producer } from "./producer/producer.ts";
+import { Producer as KafkaProducer } from "./producer/producer.ts";
 import type { ProducerOptions } from "./producer/producer-options.ts";
 import type { RecordOf } from "./records/consumer-record.ts";
 import type { Topic } from "./serdes/topic.ts";
 
-/** The options of a `Kafka` that hold for what is made with it. */
+/** The options of a `Kafka` that apply to the clients that it creates. */
 export type KafkaDefaults = Pick<KafkaOptions, "producer" | "consumer" | "spring">;
 
 /**
- * A Kafka cluster, and all that a program does with it. Nothing connects before it is needed; what
- * was made here is closed with it:
+ * The entry point for a Kafka cluster. Creates producers, consumers and admin clients, and connects
+ * on first use. Closing it closes every client that it created.
  *
  *     await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
  */
@@ -27,17 +28,19 @@ export class Kafka {
     const { producer, consumer, spring } = options;
     this.#defaults = { producer, consumer, spring };
     this.#cluster = clusterOf(options);
-    clusters.set(this, this.#cluster);
+    Object.defineProperty(this, CLUSTER, { value: this.#cluster });
   }
 
-  /** A producer of its own, with connections of its own. */
+  /** Creates a producer with its own connections. */
   producer(options: ProducerOptions = {}): Producer {
-    return this.#keep(new Producer(this.#cluster, withDefaults(options, this.#defaults.producer)));
+    return this.#keep(
+      new KafkaProducer(this.#cluster, withDefaults(options, this.#defaults.producer)),
+    );
   }
 
   /**
-   * A consumer of topics: as a member of `groupId`, or by itself without one. The types of its
-   * records follow from the topics.
+   * Creates a consumer, which joins `groupId` if one is set. Record types are inferred from the
+   * topics.
    */
   consumer<const T extends string | Topic = string>(
     options: ConsumerOptions<T>,
@@ -46,12 +49,12 @@ export class Kafka {
     return this.#keep(new Consumer<RecordOf<T>>(this.#cluster, all as ConsumerOptions));
   }
 
-  /** What was said here for producers, consumers, and libraries that stand on them. */
+  /** The defaults for producers, consumers and libraries built on them. */
   get defaults(): KafkaDefaults {
     return this.#defaults;
   }
 
-  /** Clock, network and chance, for libraries that stand on this one. */
+  /** The clock, network and randomness, for libraries built on this client. */
   get runtime(): Runtime {
     return this.#cluster.runtime;
   }
@@ -60,12 +63,12 @@ export class Kafka {
     return this.#cluster.logger;
   }
 
-  /** Topics, configurations, groups, offsets and the cluster itself. */
+  /** Returns an admin client for topics, configurations, groups, offsets and the cluster. */
   admin(): Admin {
-    return new Admin(this.#cluster);
+    return new KafkaAdmin(this.#cluster);
   }
 
-  /** Closes all that was made here, and then the connections. Ends within `timeoutMs` (30,000). */
+  /** Closes all clients and then the connections, within `timeoutMs` (default 30,000). */
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     this.#isClosed = true;
     await Promise.allSettled(Array.from(this.#cluster.clients, (each) => each.close(options)));
@@ -83,14 +86,15 @@ export class Kafka {
   }
 }
 
-const clusters = new WeakMap<Kafka, Cluster>();
+/** The same symbol in every copy of the client, such as `naru/client` and `@naru/client`. */
+const CLUSTER = Symbol.for("naru.client.cluster");
 
 /** The connections of a `Kafka`, for tools that send requests of their own. */
 export function clusterBehind(kafka: Kafka): Cluster {
-  const cluster = clusters.get(kafka);
+  const cluster = Reflect.get(kafka, CLUSTER) as Cluster | undefined;
   if (cluster !== undefined) return cluster;
   throw new TypeError(
-    "this Kafka comes from another copy of @naru/client. Pass its options instead.",
+    "Expected a Kafka instance from Naru's client, or the options to create one.",
   );
 }
 

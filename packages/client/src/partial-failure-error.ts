@@ -2,9 +2,9 @@ import { NaruError } from "@naru/protocol";
 import { isRetriable } from "./retry.ts";
 
 /**
- * Some of many things have failed, and the others stand. `failures` has the error of each by its
- * index; `code` is that of the first one. In a transaction, `abortable` and `fatal` are as in a
- * TransactionError.
+ * Thrown when some items of a call fail. The other items are not rolled back. `failures` has each
+ * error by index, and `code` is the code of the first. In a transaction, `abortable` and `fatal`
+ * have the same meaning as in a TransactionError.
  */
 export class PartialFailureError extends NaruError {
   override readonly name = "PartialFailureError";
@@ -12,7 +12,7 @@ export class PartialFailureError extends NaruError {
   override readonly abortable: boolean;
   override readonly fatal: boolean;
 
-  /** `what` says what did not happen, as in "records were not sent". */
+  /** `what` describes the failure, such as "records were not sent". */
   constructor(what: string, count: number, failures: ReadonlyMap<number, Error>) {
     const errors = [...failures.values()];
     const first = errors[0]!;

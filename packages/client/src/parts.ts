@@ -20,7 +20,7 @@ export {
   assignmentBytes,
   readSubscription,
   subscriptionBytes,
-} from "./consumer/group/classic/membership-bytes.ts";
+} from "./consumer/group/classic/membership-codec.ts";
 export { fetchCommitted } from "./consumer/group/committed-offsets.ts";
 export type {
   GroupMember,
@@ -28,9 +28,11 @@ export type {
   OffsetToCommit,
   PartitionOwner,
 } from "./consumer/group/group-member.ts";
-export { memberFor } from "./consumer/group/member-for.ts";
+export { memberFor } from "./consumer/group/create-member.ts";
 export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";
-export { Reading } from "./consumer/reading.ts";
+export { Reading } from "./consumer/assignment-reader.ts";
+export { consumerConfigs } from "./options/consumer-configs.ts";
+export { producerConfigs } from "./options/producer-configs.ts";
 export { keyHash } from "./producer/key-hash.ts";
 export { PartitionProducer } from "./producer/partition-producer.ts";
 export type {

@@ -60,7 +60,7 @@ test("a process that waits for records outlives its brokers", async () => {
   assert.equal(stdout, "closed\n");
   assert.match(
     stderr,
-    /^\S+ WARN metadata: none of 127\.0\.0\.1:1 answered, .* It is tried again\.\n$/,
+    /^\S+ WARN metadata: no bootstrap server responded \(127\.0\.0\.1:1\)\. .* Retrying\.\n$/,
   );
 });
 

@@ -30,7 +30,7 @@ test("when the time is over, the last error is told and kept as the cause", asyn
     (error: Error & { code?: string }) =>
       error.code === "TIMED_OUT" &&
       error.cause === busy &&
-      /^the work: not done within 20000 ms, in \d+ attempts\. The last one: busy$/.test(
+      /^the work: timed out after 20000 ms and \d+ attempts\. Last error: busy$/.test(
         error.message,
       ),
   );

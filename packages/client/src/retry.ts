@@ -1,4 +1,4 @@
-import { isError } from "@naru/runtime";
+import { exponentialBackoffMs, isError, isMarkedRetriable } from "@naru/runtime";
 import type { Clock, Random } from "@naru/runtime";
 import { TimeoutError } from "@naru/protocol";
 
@@ -38,6 +38,7 @@ export async function withRetries<T>(
   { clock, random, policy, mayRetry, signal }: RetryOptions,
   attempt: () => Promise<T>,
 ): Promise<T> {
+  const backoff = { initialMs: policy.backoffMs, maxMs: policy.backoffMaxMs };
   const deadlineMs = clock.monotonicMs() + policy.timeoutMs;
   for (let attempts = 1; ; attempts += 1) {
     signal?.throwIfAborted();
@@ -46,12 +47,12 @@ export async function withRetries<T>(
     } catch (error) {
       if (!isRetriable(error) || mayRetry?.(error, attempts) === false) throw error;
       // Full jitter: clients that failed together must not come back together.
-      const ceilingMs = Math.min(policy.backoffMaxMs, policy.backoffMs * 2 ** (attempts - 1));
-      const waitMs = random.next() * ceilingMs;
+      const waitMs = random.next() * exponentialBackoffMs(attempts - 1, backoff);
       if (clock.monotonicMs() + waitMs >= deadlineMs) {
         const last = isError(error) ? error.message : error.code;
         throw new TimeoutError(
-          `${what}: not done within ${policy.timeoutMs} ms, in ${attempts} attempts. The last one: ${last}`,
+          `${what}: timed out after ${policy.timeoutMs} ms and ${attempts} attempts. Last ` +
+            `error: ${last}`,
           { cause: error },
         );
       }
@@ -62,7 +63,5 @@ export async function withRetries<T>(
 
 /** Whether the same call may succeed later, as an error of Naru says. */
 export function isRetriable(error: unknown): error is RetriableError {
-  return (
-    typeof error === "object" && error !== null && "retriable" in error && error.retriable === true
-  );
+  return isMarkedRetriable(error);
 }

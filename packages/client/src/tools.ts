@@ -44,3 +44,8 @@ export type { ListedTransaction } from "./admin/transactions/list-transactions.t
 export type { ResourceConfigs } from "./admin/configs.ts";
 export { scramMechanisms } from "./admin/security/scram-credentials.ts";
 export { abortable } from "./abortable.ts";
+export { comparePartitions } from "./admin/calls/by-topic.ts";
+export * from "./admin/groups/offset-reset-plan.ts";
+export * from "./admin/reassignment/cluster-layout.ts";
+export * from "./admin/reassignment/reassignment-plan.ts";
+export * from "./admin/reassignment/throttles.ts";

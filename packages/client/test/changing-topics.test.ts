@@ -1,11 +1,11 @@
-// Goal: clients follow a topic whose leader dies, that grows, or that is deleted and made anew.
-// Method: brokers and clients in one simulated world; another client makes the change.
+// Goal: clients handle a topic that loses its leader, gains partitions or is recreated.
+// Method: brokers and clients run in one simulation. A second client makes the change.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka, type Consumer } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
-import { besideBroker, BROKER, clientOn } from "./simulated-cluster.ts";
+import { besideBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
 
 const first = { topic: "t", partition: 0 };
 const readers = {

@@ -1,10 +1,10 @@
-// Goal: a consumer reads what it was told to, in order, and ends when it was told to.
-// Method: Naru's broker and a client in one simulated world, in virtual time.
+// Goal: a consumer reads the requested records in order, and stops at the requested end.
+// Method: Naru's broker and a client run in virtual time.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { topic, type Kafka, type Payload, type Serde } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { besideBroker, BROKER, clientOn } from "./simulated-cluster.ts";
+import { besideBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
 
 const earliest = { topics: ["t"], autoOffsetReset: "earliest" } as const;
 const kinds = {
@@ -141,7 +141,7 @@ for (const [kind, options] of Object.entries(kinds)) {
       // Fetches, metadata and the coordinator each have a line for the beginning, and one for the
       // end. The loop may be over before metadata is asked for again.
       const sources = kind === "without a group" ? 2 : 3;
-      const [begun, ended] = ["It is tried again.", "it works again."].map(
+      const [begun, ended] = ["Retrying.", "recovered."].map(
         (end) => told.filter((line) => line.endsWith(end)).length,
       ) as [number, number];
       assert.equal(begun, sources, told.join("\n"));
@@ -190,7 +190,10 @@ test("a loop that awaits the end of its own consumer goes on in time, and is tol
       await consumer.close({ timeoutMs: 1_000 });
     }
     assert.deepEqual(read, [0]);
-    assert.match(told.join("\n"), /^consumer: closed after 1000 ms, .* by break or stop\(\)\.$/);
+    assert.match(
+      told.join("\n"),
+      /^consumer: closed after 1000 ms .* Use break or stop\(\) there\.$/,
+    );
   });
 });
 
@@ -234,7 +237,9 @@ test("a topic that does not exist is told once, and read when it does", async ()
     const options = { ...earliest, topics: ["u"], allowAutoCreateTopics: false };
     const consumer = clientOn(sim.node("reader"), logger).consumer(options);
     assert.deepEqual(await consumer.poll({ timeoutMs: 60_000 }), []);
-    assert.deepEqual(told, ["consumer: topic u does not exist. It is read as soon as it does."]);
+    assert.deepEqual(told, [
+      "consumer: topic u does not exist. It will be consumed once it is created.",
+    ]);
     await kafka.admin().createTopic({ name: "u", numPartitions: 1 });
     await kafka.producer().send({ topic: "u", value: "x" });
     assert.equal((await consumer.poll({ timeoutMs: 10_000 })).length, 1);

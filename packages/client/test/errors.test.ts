@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker, BROKER } from "./simulated-cluster.ts";
+import { besideBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
 
 const where = { topic: "t", partition: 0, broker: `${BROKER}:9092` };
 
@@ -35,11 +35,14 @@ test("calls that cannot work are refused with what to do instead", async () => {
     assert.deepEqual(consumer.subscription(), ["t"]);
     await assert.rejects(consumer.poll(), { topic: "t", partition: 0 });
     for (const offset of [-1, 0.5, "7" as never]) {
-      assert.throws(() => consumer.seek({ ...where, offset }), /expected a whole number/);
+      assert.throws(() => consumer.seek({ ...where, offset }), /expected a non-negative integer/);
     }
     await consumer.unsubscribe();
     assert.deepEqual(consumer.subscription(), []);
     const producer = kafka.producer({ transactionalId: "x" });
-    await assert.rejects(producer.sendAll([{ topic: "t", value: "a" }]), /`send` of a transaction/);
+    await assert.rejects(
+      producer.sendAll([{ topic: "t", value: "a" }]),
+      /Begin a transaction and call its `send`/,
+    );
   });
 });

@@ -1,9 +1,9 @@
-// Goal: no partition, record or broker keeps a client from what it could do meanwhile.
-// Method: Naru's broker and a client in one simulated world, in virtual time.
+// Goal: a slow partition, record or broker does not block a client's other work.
+// Method: Naru's broker and a client run in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
-import { besideBroker, BROKER } from "./simulated-cluster.ts";
+import { besideBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
 
 const earliest = { topics: ["t"], autoOffsetReset: "earliest" } as const;
 const value = Buffer.alloc(1_000);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { seedsOfTest } from "../runner/seed.ts";
+import { seedsOfTest } from "@naru/harness/seed";
 import { GroupUnderFaults } from "./group-faults.ts";
 
 // Goal: a group loses no record, and commits none that was not done, whatever fails.

@@ -1,5 +1,5 @@
-// A world in which the members of a group meet every fault: processes end at any moment, members
-// come and go, connections are cut, and the broker loses its power.
+// Simulates a consumer group under faults: process kills, membership changes, dropped connections
+// and broker power loss.
 import assert from "node:assert/strict";
 import type { ConsumerOptions, Kafka } from "@naru/client";
 import {
@@ -8,7 +8,7 @@ import {
   type SimulatedNode,
   type SimulatedRuntime,
 } from "@naru/runtime/simulated";
-import { BROKER, clientOn, startBrokerOn } from "./simulated-cluster.ts";
+import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 
 const PARTITIONS = 4;
 const RECORDS = 300;

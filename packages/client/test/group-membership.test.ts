@@ -1,10 +1,10 @@
-// Goal: what a member of a group may rely on while others come and its own work is slow.
-// Method: Naru's broker and the members' processes in one simulated world, in virtual time.
+// Goal: a member keeps its guarantees while other members join and its own processing is slow.
+// Method: Naru's broker and the members run in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Consumer, ConsumerOptions, Kafka, TopicPartition } from "@naru/client";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
-import { besideBroker, clientOn } from "./simulated-cluster.ts";
+import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 
 const kinds = {
   range: { options: {}, keepsReading: false },
@@ -118,4 +118,43 @@ async function write(sim: SimulatedRuntime, kafka: Kafka): Promise<void> {
     await producer.send({ topic: "t", partition: number % PARTITIONS, value: "x" });
     await sim.clock.after(15);
   }
+}
+
+// confluentinc/librdkafka 1802 and 5111
+for (const [kind, { options }] of Object.entries(kinds)) {
+  test(`a pause outlasts rebalances only in the partitions that stay, with ${kind}`, async () => {
+    await besideBroker(PARTITIONS, async (sim, kafka) => {
+      const read: number[] = [];
+      const loop = async (consumer: Consumer): Promise<void> => {
+        for await (const { partition } of consumer) read.push(partition);
+      };
+      const [first, second] = [member(sim, "first", options), member(sim, "second", options)];
+      const loops = [loop(first)];
+      await sim.clock.after(20_000);
+      first.pause(...first.assignment());
+      const send = () =>
+        kafka
+          .producer()
+          .send([0, 1, 2, 3].map((partition) => ({ topic: "t", partition, value: "v" })));
+      await send();
+      loops.push(loop(second));
+      await sim.clock.after(30_000);
+      const moved = second.assignment().map(({ partition }) => partition);
+      assert.deepEqual(
+        read.splice(0).toSorted((a, b) => a - b),
+        moved.toSorted((a, b) => a - b),
+      );
+      await second.close();
+      await send();
+      await sim.clock.after(30_000);
+      assert.deepEqual(
+        read.splice(0).toSorted((a, b) => a - b),
+        moved.toSorted((a, b) => a - b),
+      );
+      first.resume(...first.paused());
+      await sim.clock.after(5_000);
+      assert.equal(read.length, 4);
+      await Promise.all([first.close(), ...loops]);
+    });
+  });
 }

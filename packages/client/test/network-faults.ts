@@ -1,5 +1,5 @@
-// A broker and its clients in a simulated world that a seed makes difficult: connections are cut
-// and held back, the broker's machine loses power, members come and go, handlers throw.
+// Simulates a broker and its clients under seeded faults: dropped and delayed connections, broker
+// power loss, membership changes and failing handlers.
 import assert from "node:assert/strict";
 import { startBroker, type Broker } from "@naru/broker";
 import { Kafka, type Consumer, type ConsumerRecord } from "@naru/client";
@@ -17,7 +17,7 @@ const BOOTSTRAP = "broker:9092";
 const LIMIT_MS = 600_000;
 
 /** Runs one seed. Throws when a record is lost, doubled, out of order, or never comes to an end. */
-export async function simulatedLife(seed: number): Promise<void> {
+export async function runUnderNetworkFaults(seed: number): Promise<void> {
   const sim = simulatedRuntime({ seed });
   const life = new Life(sim);
   await sim.run(life.run());

@@ -1,5 +1,5 @@
 import { test } from "node:test";
-import { seedsOfTest } from "../runner/seed.ts";
+import { seedsOfTest } from "@naru/harness/seed";
 import { copyUnderFaults, writeUnderFaults } from "./transaction-faults.ts";
 
 const seeds = seedsOfTest({ first: 1, count: 25 });

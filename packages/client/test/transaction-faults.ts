@@ -1,9 +1,8 @@
-// Transactions of a client in a world where connections are cut, the broker loses its power, and
-// the client's own process ends at any moment.
+// Simulates a transactional client under dropped connections, broker power loss and process kills.
 import assert from "node:assert/strict";
 import { Kafka, type Producer, type TransactionError } from "@naru/client";
 import type { Random } from "@naru/runtime";
-import { FaultyWorld } from "./faulty-world.ts";
+import { FaultyWorld } from "@naru/harness/simulation/fault-injection";
 
 const PARTITIONS = 2;
 const RECORDS = 100;

@@ -13,6 +13,9 @@ export interface Codec {
   decompress(bytes: Buffer): Promise<Buffer>;
 }
 
+/** KafkaJS has no limit on a decompressed batch. This is the largest size that a batch can have. */
+export const DECOMPRESSED_BYTES_MAX = 2 ** 31 - 1;
+
 const builtIn: Readonly<Record<number, () => Codec>> = Object.fromEntries(
   (["gzip", "snappy", "lz4", "zstd"] as const).map((type) => [
     compressionCodecs[type],
@@ -42,7 +45,7 @@ function codecOf(type: CompressionType): Codec {
   return {
     compress: async ({ buffer }) => Buffer.from(compress(type, buffer)),
     decompress: async (bytes) => {
-      const opened = decompress(type, bytes);
+      const opened = decompress(type, bytes, DECOMPRESSED_BYTES_MAX);
       if (opened.ok) return asBuffer(opened.bytes);
       throw new KafkaJSNonRetriableError(`Failed to decompress ${type}: ${opened.reason}`);
     },

@@ -1,4 +1,4 @@
-import type { Runtime } from "@naru/runtime";
+import { exponentialBackoffMs, type Runtime } from "@naru/runtime";
 import type { RetryOptions } from "../types/index.js";
 import { KafkaJSNumberOfRetriesExceeded } from "./errors/error-classes.ts";
 import { translate } from "./errors/translate.ts";
@@ -51,7 +51,9 @@ export class RetryPolicy {
   readonly backoffMsAfter = (attempt: number): number => {
     const { initialRetryTime, multiplier, maxRetryTime, factor } = this.options;
     const jitter = 1 + factor * (2 * this.#runtime.random.next() - 1);
-    return Math.min(maxRetryTime, Math.ceil(initialRetryTime * multiplier ** attempt * jitter));
+    // KafkaJS applies the maximum after the jitter.
+    const backoff = { initialMs: initialRetryTime, maxMs: Infinity, multiplier };
+    return Math.min(maxRetryTime, Math.ceil(exponentialBackoffMs(attempt, backoff) * jitter));
   };
 
   /** The error after the last attempt. */

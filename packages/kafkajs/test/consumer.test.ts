@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PartitionAssigners, type EachBatchPayload } from "@naru/kafkajs";
-import { payloads } from "./stage.ts";
-import { groupId, into, inWorld, topic } from "./world.ts";
+import { payloads } from "./observations.ts";
+import { groupId, into, inWorld, topic } from "./test-cluster.ts";
 
 test("a handler that takes longer than session and rebalanceTimeout stays in its group", () =>
   inWorld(async (world) => {

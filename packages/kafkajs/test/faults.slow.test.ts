@@ -11,8 +11,8 @@ import {
   type ConsumerRunConfig,
   type KafkaMessage,
 } from "@naru/kafkajs";
-import { seedsOfTest } from "../runner/seed.ts";
-import { inWorld, topic, type World } from "./world.ts";
+import { seedsOfTest } from "@naru/harness/seed";
+import { inWorld, topic, type World } from "./test-cluster.ts";
 
 const ROUNDS = 150;
 const partitions = [0, 1, 2, 3];

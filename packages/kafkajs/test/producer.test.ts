@@ -6,7 +6,7 @@ import {
   type Producer,
   type ProducerConfig,
 } from "@naru/kafkajs";
-import { into, inWorld, topic, type World } from "./world.ts";
+import { into, inWorld, topic, type World } from "./test-cluster.ts";
 
 const one = (value: string) => ({ topic, messages: [{ value, partition: 0 }] });
 
@@ -147,4 +147,29 @@ test("sends to a partition that was just added arrive, in their order", () =>
       ["0", "1"],
     );
     await assert.rejects(send(5), /Invalid partition 5/);
+  }));
+
+for (const allowAutoTopicCreation of [true, false]) {
+  test(`an idempotent send to a deleted topic rejects, with allowAutoTopicCreation ${allowAutoTopicCreation}`, () =>
+    inWorld(
+      async (world) => {
+        const producer = await producerOf(world, { idempotent: true, allowAutoTopicCreation });
+        await world.kafka.admin().deleteTopics({ topics: [topic] });
+        const send = () => assert.rejects(producer.send(one("lost")), /does not host this topic/);
+        assert.ok((await world.timeOf(send)) < 12_000);
+        await world.cluster.createTopic(topic);
+        await producer.send(one("again"));
+        assert.deepEqual(await world.cluster.values(topic), ["again"]);
+      },
+      { config: { "auto.create.topics.enable": false } },
+    ));
+}
+
+test("an idempotent send rejects when its topic was recreated without its partition", () =>
+  inWorld(async (world) => {
+    const producer = await producerOf(world, { idempotent: true });
+    await world.kafka.admin().deleteTopics({ topics: [topic] });
+    await world.cluster.createTopic(topic, { numPartitions: 1 });
+    const messages = [{ partition: 3, value: "lost" }];
+    await assert.rejects(producer.send({ topic, messages }), /does not host this topic/);
   }));

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Consumer } from "@naru/kafkajs";
 import { deferred } from "@naru/runtime";
-import { outcome } from "./stage.ts";
-import { inWorld, topic, type World } from "./world.ts";
+import { outcome } from "./observations.ts";
+import { inWorld, topic, type World } from "./test-cluster.ts";
 
 const config = { rebalanceTimeout: 10_000 };
 const at = (offset: string) => ({ topic, partition: 0, offset });

@@ -39,6 +39,8 @@ export interface ConsumerConfig {
   maxBytes?: number;
   /** The size of one batch. Default: 1 MiB. */
   maxBytesPerPartition?: number;
+  /** Not in KafkaJS. Maximum size of a record batch after a built-in codec. Default: 2 GiB. */
+  maxDecompressedBatchBytes?: number;
   /** Whether records of open and aborted transactions are read. Default: false. */
   readUncommitted?: boolean;
   /** Lets brokers send this consumer to a replica in its rack (KIP-392). */

@@ -1,6 +1,6 @@
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
-import { askEach, askOne } from "./calls/ask-each.ts";
+import { callForEach, callForOne } from "./calls/batched-call.ts";
 import { withOptions, type AdminCallOptions } from "./calls/call-options.ts";
 import { alterConfigsOf, type ConfigAlteration } from "./configs/alter-configs.ts";
 import type { ConfigResource } from "./configs/config-resources.ts";
@@ -93,11 +93,12 @@ import {
 import { ClusterAdmin } from "./cluster-admin.ts";
 
 /**
- * What Java's `Admin` does, by its names. Made by `kafka.admin()`, whose connections it uses.
+ * The admin client, with the method names of Java's `Admin`. Create it with `kafka.admin()`. It
+ * shares the connections of that `Kafka`.
  *
- * Every call takes `{ signal, timeoutMs }`. A list is answered in its order; when some of it has
- * failed, the call rejects with a PartialFailureError, which has the errors by index in `failures`,
- * and the others stand.
+ * Every call accepts `{ signal, timeoutMs }`. Results are in the order of the input list. If some
+ * items fail, the call rejects with a PartialFailureError whose `failures` has the errors by index.
+ * The other items are not rolled back.
  */
 export class Admin extends ClusterAdmin {
   readonly #cluster: Cluster;
@@ -110,22 +111,22 @@ export class Admin extends ClusterAdmin {
   // Topics
 
   async createTopic(topic: NewTopic, options: CreateTopicsOptions = {}): Promise<CreatedTopic> {
-    return askOne(this.#cluster, topic, createTopicsOf(this.#cluster, options), options);
+    return callForOne(this.#cluster, topic, createTopicsOf(this.#cluster, options), options);
   }
 
   createTopics(
     topics: readonly NewTopic[],
     options: CreateTopicsOptions = {},
   ): Promise<CreatedTopic[]> {
-    return askEach(this.#cluster, topics, createTopicsOf(this.#cluster, options), options);
+    return callForEach(this.#cluster, topics, createTopicsOf(this.#cluster, options), options);
   }
 
   async deleteTopic(topic: TopicRef, options: AdminCallOptions = {}): Promise<void> {
-    await askOne(this.#cluster, topic, deleteTopicsOf(this.#cluster, options), options);
+    await callForOne(this.#cluster, topic, deleteTopicsOf(this.#cluster, options), options);
   }
 
   async deleteTopics(topics: readonly TopicRef[], options: AdminCallOptions = {}): Promise<void> {
-    await askEach(this.#cluster, topics, deleteTopicsOf(this.#cluster, options), options);
+    await callForEach(this.#cluster, topics, deleteTopicsOf(this.#cluster, options), options);
   }
 
   listTopics(options: ListTopicsOptions = {}): Promise<TopicListing[]> {
@@ -133,32 +134,32 @@ export class Admin extends ClusterAdmin {
   }
 
   describeTopic(topic: TopicRef, options: DescribeOptions = {}): Promise<TopicDescription> {
-    return askOne(this.#cluster, topic, describeTopicsOf(this.#cluster, options), options);
+    return callForOne(this.#cluster, topic, describeTopicsOf(this.#cluster, options), options);
   }
 
   describeTopics(
     topics: readonly TopicRef[],
     options: DescribeOptions = {},
   ): Promise<TopicDescription[]> {
-    return askEach(this.#cluster, topics, describeTopicsOf(this.#cluster, options), options);
+    return callForEach(this.#cluster, topics, describeTopicsOf(this.#cluster, options), options);
   }
 
-  /** Gives topics more partitions. There is no way to fewer. */
+  /** Increases the partition count of topics. The count cannot be decreased. */
   async createPartitions(
     topics: readonly NewPartitions[],
     options: CreateTopicsOptions = {},
   ): Promise<void> {
-    await askEach(this.#cluster, topics, createPartitionsOf(this.#cluster, options), options);
+    await callForEach(this.#cluster, topics, createPartitionsOf(this.#cluster, options), options);
   }
 
   // Partitions
 
-  /** Where partitions begin and end, or have the first record at or after a time. */
+  /** Returns the earliest or latest offsets of partitions, or the offsets for timestamps. */
   listOffsets(
     partitions: readonly OffsetQuery[],
     options: ListOffsetsOptions = {},
   ): Promise<ListedOffset[]> {
-    return askEach(this.#cluster, partitions, listOffsetsOf(this.#cluster, options), options);
+    return callForEach(this.#cluster, partitions, listOffsetsOf(this.#cluster, options), options);
   }
 
   /** Deletes the records before an offset. */
@@ -166,10 +167,10 @@ export class Admin extends ClusterAdmin {
     partitions: readonly RecordsToDelete[],
     options: AdminCallOptions = {},
   ): Promise<DeletedRecords[]> {
-    return askEach(this.#cluster, partitions, deleteRecordsOf(this.#cluster, options), options);
+    return callForEach(this.#cluster, partitions, deleteRecordsOf(this.#cluster, options), options);
   }
 
-  /** Of these partitions, or of all that need it. */
+  /** Elects leaders for the given partitions, or for all partitions that need an election. */
   electLeaders(
     type: ElectionType,
     partitions?: readonly TopicPartition[],
@@ -178,15 +179,20 @@ export class Admin extends ClusterAdmin {
     return electLeaders(this.#cluster, { type, partitions }, options);
   }
 
-  /** Begins to move partitions to other brokers; `listPartitionReassignments` shows how it goes. */
+  /** Starts partition reassignments. Track their progress with `listPartitionReassignments`. */
   async alterPartitionReassignments(
     partitions: readonly NewPartitionReassignment[],
     options: ReassignmentOptions = {},
   ): Promise<void> {
-    await askEach(this.#cluster, partitions, alterReassignmentsOf(this.#cluster, options), options);
+    await callForEach(
+      this.#cluster,
+      partitions,
+      alterReassignmentsOf(this.#cluster, options),
+      options,
+    );
   }
 
-  /** Those that go on: of these partitions, or of all. */
+  /** Lists the reassignments in progress for the given partitions, or for all partitions. */
   listPartitionReassignments(
     partitions?: readonly TopicPartition[],
     options: AdminCallOptions = {},
@@ -200,18 +206,23 @@ export class Admin extends ClusterAdmin {
     resources: readonly ConfigResource[],
     options: DescribeConfigsOptions = {},
   ): Promise<Config[]> {
-    return askEach(this.#cluster, resources, describeConfigsOf(this.#cluster, options), options);
+    return callForEach(
+      this.#cluster,
+      resources,
+      describeConfigsOf(this.#cluster, options),
+      options,
+    );
   }
 
-  /** Changes single keys, and leaves the others as they are. */
+  /** Changes individual configuration keys. Other keys keep their values. */
   async incrementalAlterConfigs(
     alterations: readonly ConfigAlteration[],
     options: CreateTopicsOptions = {},
   ): Promise<void> {
-    await askEach(this.#cluster, alterations, alterConfigsOf(this.#cluster, options), options);
+    await callForEach(this.#cluster, alterations, alterConfigsOf(this.#cluster, options), options);
   }
 
-  /** What has a configuration: of these types, or of all. */
+  /** Lists the resources that have a configuration, optionally filtered by type. */
   listConfigResources(
     types: readonly ConfigResource["type"][] = [],
     options: AdminCallOptions = {},
@@ -227,13 +238,13 @@ export class Admin extends ClusterAdmin {
     return listGroupsBy(this.#cluster, options);
   }
 
-  /** Groups of consumers, of both protocols. */
+  /** Describes consumer groups of either protocol. */
   describeConsumerGroups(
     groupIds: readonly string[],
     options: DescribeOptions = {},
   ): Promise<ConsumerGroupDescription[]> {
     const call = describeConsumerGroupsOf(this.#cluster, options);
-    return askEach(this.#cluster, groupIds, call, options);
+    return callForEach(this.#cluster, groupIds, call, options);
   }
 
   describeClassicGroups(
@@ -241,18 +252,18 @@ export class Admin extends ClusterAdmin {
     options: DescribeOptions = {},
   ): Promise<ClassicGroupDescription[]> {
     const call = describeClassicGroupsOf(this.#cluster, options);
-    return askEach(this.#cluster, groupIds, call, options);
+    return callForEach(this.#cluster, groupIds, call, options);
   }
 
-  /** Deletes groups without members, with their offsets. */
+  /** Deletes empty groups and their committed offsets. */
   async deleteConsumerGroups(
     groupIds: readonly string[],
     options: AdminCallOptions = {},
   ): Promise<void> {
-    await askEach(this.#cluster, groupIds, deleteConsumerGroupsOf(this.#cluster), options);
+    await callForEach(this.#cluster, groupIds, deleteConsumerGroupsOf(this.#cluster), options);
   }
 
-  /** What a group has committed, or each of several. */
+  /** Returns the committed offsets of one or more groups. */
   listConsumerGroupOffsets(
     group: string | GroupOffsetsSpec,
     options?: ListGroupOffsetsOptions,
@@ -267,30 +278,30 @@ export class Admin extends ClusterAdmin {
   ): Promise<GroupOffset[] | GroupOffset[][]> {
     const call = listConsumerGroupOffsetsOf(this.#cluster, options);
     if (typeof asked === "string") {
-      return askOne(this.#cluster, { groupId: asked }, call, options);
+      return callForOne(this.#cluster, { groupId: asked }, call, options);
     }
-    if ("groupId" in asked) return askOne(this.#cluster, asked, call, options);
-    return askEach(this.#cluster, asked, call, options);
+    if ("groupId" in asked) return callForOne(this.#cluster, asked, call, options);
+    return callForEach(this.#cluster, asked, call, options);
   }
 
-  /** Commits in the name of a group that has no members, or of one of its members. */
+  /** Commits offsets for an empty group, or on behalf of one of its members. */
   async alterConsumerGroupOffsets(
     groupId: string,
     offsets: readonly OffsetToAlter[],
     options: AlterGroupOffsetsOptions = {},
   ): Promise<void> {
     const call = alterConsumerGroupOffsetsOf(this.#cluster, groupId, options);
-    await askEach(this.#cluster, offsets, call, options);
+    await callForEach(this.#cluster, offsets, call, options);
   }
 
-  /** Forgets offsets of topics that no member of the group reads. */
+  /** Deletes a group's offsets for topics that none of its members subscribes to. */
   async deleteConsumerGroupOffsets(
     groupId: string,
     partitions: readonly TopicPartition[],
     options: AdminCallOptions = {},
   ): Promise<void> {
     const call = deleteConsumerGroupOffsetsOf(this.#cluster, groupId);
-    await askEach(this.#cluster, partitions, call, options);
+    await callForEach(this.#cluster, partitions, call, options);
   }
 
   removeMembersFromConsumerGroup(
@@ -311,26 +322,31 @@ export class Admin extends ClusterAdmin {
     options: AdminCallOptions = {},
   ): Promise<TransactionDescription[]> {
     const call = describeTransactionsOf(this.#cluster);
-    return askEach(this.#cluster, transactionalIds, call, options);
+    return callForEach(this.#cluster, transactionalIds, call, options);
   }
 
-  /** The producers that partitions remember, with the transactions that are open there. */
+  /** Returns the active producers of partitions, with their open transactions. */
   describeProducers(
     partitions: readonly TopicPartition[],
     options: DescribeProducersOptions = {},
   ): Promise<PartitionProducers[]> {
-    return askEach(this.#cluster, partitions, describeProducersOf(this.#cluster, options), options);
+    return callForEach(
+      this.#cluster,
+      partitions,
+      describeProducersOf(this.#cluster, options),
+      options,
+    );
   }
 
-  /** Shuts out the producers of transactional ids, and aborts what they have open. */
+  /** Fences the producers of transactional ids and aborts their open transactions. */
   fenceProducers(
     transactionalIds: readonly string[],
     options: AdminCallOptions = {},
   ): Promise<FencedProducer[]> {
-    return askEach(this.#cluster, transactionalIds, fenceProducersOf(this.#cluster), options);
+    return callForEach(this.#cluster, transactionalIds, fenceProducersOf(this.#cluster), options);
   }
 
-  /** Ends the transaction that an id has open, by fencing its producer (KIP-939). */
+  /** Terminates the open transaction of a transactional id by fencing its producer (KIP-939). */
   forceTerminateTransaction(
     transactionalId: string,
     options: AdminCallOptions = {},
@@ -338,7 +354,7 @@ export class Admin extends ClusterAdmin {
     return fenceProducer(this.#cluster, transactionalId, options);
   }
 
-  /** Ends a transaction that hangs in one partition, past its coordinator. */
+  /** Aborts a hanging transaction in one partition, bypassing its coordinator. */
   abortTransaction(spec: AbortTransactionSpec, options: AdminCallOptions = {}): Promise<void> {
     return abortTransaction(this.#cluster, spec, options);
   }

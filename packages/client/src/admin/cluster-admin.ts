@@ -22,7 +22,7 @@ import {
   type TopicPartitionReplica,
 } from "./brokers/replica-log-dirs.ts";
 import { unregisterBroker } from "./brokers/unregister-broker.ts";
-import { askEach } from "./calls/ask-each.ts";
+import { callForEach } from "./calls/batched-call.ts";
 import { withOptions, type AdminCallOptions } from "./calls/call-options.ts";
 import {
   describeFeatures,
@@ -52,7 +52,7 @@ import {
 } from "./security/scram-credentials.ts";
 import type { CreateTopicsOptions } from "./topics/create-topics.ts";
 
-/** The part of `Admin` that is about brokers, and about who may do what with them. */
+/** The `Admin` operations for brokers, security and quotas. */
 export class ClusterAdmin {
   readonly #cluster: Cluster;
 
@@ -62,7 +62,7 @@ export class ClusterAdmin {
 
   // Security
 
-  /** The bindings that pass a filter, or all. */
+  /** Returns the ACL bindings that match a filter, or all bindings. */
   describeAcls(
     filter: AclBindingFilter = {},
     options: AdminCallOptions = {},
@@ -71,18 +71,18 @@ export class ClusterAdmin {
   }
 
   async createAcls(acls: readonly AclBinding[], options: AdminCallOptions = {}): Promise<void> {
-    await askEach(this.#cluster, acls, createAclsOf(this.#cluster), options);
+    await callForEach(this.#cluster, acls, createAclsOf(this.#cluster), options);
   }
 
-  /** Deletes what passes any of the filters; resolves to what each of them has deleted. */
+  /** Deletes the ACLs that match any filter. Resolves to the deleted bindings for each filter. */
   deleteAcls(
     filters: readonly AclBindingFilter[],
     options: AdminCallOptions = {},
   ): Promise<AclBinding[][]> {
-    return askEach(this.#cluster, filters, deleteAclsOf(this.#cluster), options);
+    return callForEach(this.#cluster, filters, deleteAclsOf(this.#cluster), options);
   }
 
-  /** The quotas of entities that pass a filter, or all. */
+  /** Returns the quotas of the entities that match a filter, or all quotas. */
   describeClientQuotas(
     filter: ClientQuotaFilter = { components: [] },
     options: AdminCallOptions = {},
@@ -96,10 +96,15 @@ export class ClusterAdmin {
     alterations: readonly ClientQuotaAlteration[],
     options: CreateTopicsOptions = {},
   ): Promise<void> {
-    await askEach(this.#cluster, alterations, alterClientQuotasOf(this.#cluster, options), options);
+    await callForEach(
+      this.#cluster,
+      alterations,
+      alterClientQuotasOf(this.#cluster, options),
+      options,
+    );
   }
 
-  /** Of these users, or of all that have any. */
+  /** Describes the SCRAM credentials of the given users, or of all users. */
   describeUserScramCredentials(
     users?: readonly string[],
     options: AdminCallOptions = {},
@@ -112,7 +117,7 @@ export class ClusterAdmin {
     options: AdminCallOptions = {},
   ): Promise<void> {
     const call = alterUserScramCredentialsOf(this.#cluster);
-    await askEach(this.#cluster, alterations, call, options);
+    await callForEach(this.#cluster, alterations, call, options);
   }
 
   // The cluster and its brokers
@@ -121,7 +126,7 @@ export class ClusterAdmin {
     return describeCluster(this.#cluster, options);
   }
 
-  /** As one broker knows them: any, or the one that is named. */
+  /** Describes the cluster's features as reported by the given broker, or by any broker. */
   describeFeatures(
     options: AdminCallOptions & { readonly nodeId?: number | undefined } = {},
   ): Promise<ClusterFeatures> {
@@ -131,7 +136,7 @@ export class ClusterAdmin {
     );
   }
 
-  /** Changes all these levels, or none. */
+  /** Updates feature levels atomically. */
   updateFeatures(
     updates: readonly FeatureUpdate[],
     { validateOnly = false, ...options }: CreateTopicsOptions = {},
@@ -146,25 +151,25 @@ export class ClusterAdmin {
     options: AdminCallOptions = {},
   ): Promise<BrokerLogDirs[]> {
     const asked = brokerIds.map((brokerId) => ({ brokerId }));
-    return askEach(this.#cluster, asked, describeLogDirsOf(this.#cluster), options);
+    return callForEach(this.#cluster, asked, describeLogDirsOf(this.#cluster), options);
   }
 
   describeReplicaLogDirs(
     replicas: readonly TopicPartitionReplica[],
     options: AdminCallOptions = {},
   ): Promise<ReplicaLogDirInfo[]> {
-    return askEach(this.#cluster, replicas, describeReplicaLogDirsOf(this.#cluster), options);
+    return callForEach(this.#cluster, replicas, describeReplicaLogDirsOf(this.#cluster), options);
   }
 
-  /** Begins to move replicas to other folders of their brokers. */
+  /** Starts moving replicas to other log directories on their brokers. */
   async alterReplicaLogDirs(
     replicas: readonly ReplicaLogDir[],
     options: AdminCallOptions = {},
   ): Promise<void> {
-    await askEach(this.#cluster, replicas, alterReplicaLogDirsOf(this.#cluster), options);
+    await callForEach(this.#cluster, replicas, alterReplicaLogDirsOf(this.#cluster), options);
   }
 
-  /** Forgets a broker that was stopped for good. */
+  /** Unregisters a broker that was permanently shut down. */
   unregisterBroker(brokerId: number, options: AdminCallOptions = {}): Promise<void> {
     return unregisterBroker(this.#cluster, brokerId, options);
   }

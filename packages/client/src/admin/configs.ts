@@ -1,6 +1,6 @@
 import type { DescribeConfigsResponseDescribeConfigsResourceResult as DescribedConfig } from "@naru/protocol/messages/describe-configs";
 import type { Cluster } from "../cluster/cluster.ts";
-import { ANY_BROKER, requestAt } from "./calls/places.ts";
+import { ANY_BROKER, requestAt } from "./calls/routing.ts";
 import { configOwner, resourceTypes, type ConfigResource } from "./configs/config-resources.ts";
 import { describeConfigsCall } from "./configs/describe-configs.ts";
 import { outcomeOf, type Outcome } from "./outcome.ts";

@@ -15,11 +15,11 @@ const describeTopicPartitionsCall = apiCall(
 
 export interface PartitionDescription {
   readonly index: number;
-  /** -1 when there is none. */
+  /** The leader's broker id, or -1 if there is no leader. */
   readonly leaderId: number;
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
-  /** Replicas that may lead though they left the in-sync set (KIP-966); null: none are known. */
+  /** Eligible leader replicas outside the ISR (KIP-966), or null if none are known. */
   readonly eligibleLeaders: readonly number[] | null;
   readonly lastKnownEligibleLeaders: readonly number[] | null;
 }

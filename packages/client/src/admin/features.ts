@@ -13,19 +13,19 @@ const updateFeaturesCall = apiCall(
   decodeUpdateFeaturesResponse,
 );
 
-/** A feature of the cluster: the levels that the broker can run at, and the one it runs at. */
+/** A cluster feature, with the levels that the broker supports and the finalized level. */
 export interface FeatureDescription {
   readonly name: string;
   readonly supportedMin: number;
   readonly supportedMax: number;
-  /** 0 when it is off. */
+  /** 0 if the feature is disabled. */
   readonly finalizedLevel: number;
 }
 
 export interface ClusterFeatures {
-  /** By name. */
+  /** The features, sorted by name. */
   readonly features: readonly FeatureDescription[];
-  /** Grows with what the cluster decides; -1 when the broker does not know it. */
+  /** Increases as the cluster's metadata changes. -1 if the broker does not know it. */
   readonly epoch: number;
 }
 

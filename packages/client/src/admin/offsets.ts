@@ -13,11 +13,14 @@ export const listOffsetsCall = apiCall(
   decodeListOffsetsResponse,
 );
 
-/** A point in a partition: an end, the newest timestamp, or the first record at or after a time. */
+/**
+ * The offset to look up: earliest, latest, the highest timestamp, or the first record at or after a
+ * time.
+ */
 export type OffsetSpec = "latest" | "earliest" | "max-timestamp" | { readonly timestampMs: number };
 
 export interface ListOffsetsOptions {
-  /** With `read_committed` the latest offset is where the first open transaction begins. */
+  /** With `read_committed`, the latest offset is the last stable offset. */
   readonly isolationLevel?: "read_uncommitted" | "read_committed";
 }
 
@@ -55,7 +58,7 @@ export async function listOffsets(
         if (error !== "NONE") {
           throw new ProtocolError(
             error,
-            `${topicName}-${answer.partitionIndex}: the broker answered ListOffsets with ${error}.`,
+            `${topicName}-${answer.partitionIndex}: ListOffsets failed with ${error}.`,
           );
         }
         offsets.set(answer.partitionIndex, answer.offset);

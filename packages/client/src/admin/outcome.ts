@@ -1,13 +1,13 @@
 import { isError } from "@naru/runtime";
 import { ProtocolError, errorByCode, type ErrorName } from "@naru/protocol";
 
-import type { AnsweredError } from "./calls/answers.ts";
+import type { ItemError } from "./calls/item-results.ts";
 
-/** What became of one resource in a request for many. */
+/** The result for one resource in a multi-resource request. */
 export interface Outcome {
   readonly name: string;
   readonly error: ErrorName;
-  /** The broker's own words; null when it had none. */
+  /** The broker's error message, or null if it sent none. */
   readonly message: string | null;
 }
 
@@ -18,7 +18,7 @@ export function outcomeOf(name: string, errorCode: number, message: string | nul
 /** Throws when something failed, in the broker's words where it gave some. */
 export function throwIfFailed(what: string, { error, message }: Outcome): void {
   if (error === "NONE") return;
-  throw new ProtocolError(error, message ?? `${what}: the broker answered ${error}.`);
+  throw new ProtocolError(error, message ?? `${what}: the broker returned ${error}.`);
 }
 
 /** What became of each of these things, from their values and errors. */
@@ -26,7 +26,7 @@ export function outcomesOf(names: readonly string[], answers: readonly unknown[]
   return answers.map((answer, index) => {
     const name = names[index] ?? "";
     if (!isError(answer)) return { name, error: "NONE", message: null };
-    const { code, brokerMessage } = answer as Error & Partial<AnsweredError>;
+    const { code, brokerMessage } = answer as Error & Partial<ItemError>;
     if (code === undefined || brokerMessage === undefined) throw answer;
     return { name, error: code, message: brokerMessage };
   });

@@ -1,5 +1,5 @@
 import { isError } from "@naru/runtime";
-import { ANY_BROKER } from "./calls/places.ts";
+import { ANY_BROKER } from "./calls/routing.ts";
 import { alterConfigsOf, type ConfigAlteration } from "./configs/alter-configs.ts";
 import { configOwner, type ConfigResource } from "./configs/config-resources.ts";
 import { listConfigResources } from "./configs/list-config-resources.ts";
@@ -66,8 +66,8 @@ import {
 } from "./transactions/list-transactions.ts";
 
 /**
- * Topics, configurations, features, offsets, groups. What is asked of a single one throws when it
- * fails.
+ * Admin operations for topics, configurations, features, offsets and groups. A call for a single
+ * resource throws on failure.
  */
 export class ToolAdmin {
   readonly #cluster: Cluster;
@@ -76,19 +76,19 @@ export class ToolAdmin {
     this.#cluster = cluster;
   }
 
-  /** All topics by name; Kafka's own are marked internal. */
+  /** Lists all topics by name. Kafka's internal topics are marked as internal. */
   async listTopics(): Promise<TopicView[]> {
     const view = await this.#cluster.refresh(null);
     return [...view.topics.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
   }
 
-  /** Topics as they are now; one that does not exist has the error UNKNOWN_TOPIC_OR_PARTITION. */
+  /** Describes topics. A topic that does not exist has the error UNKNOWN_TOPIC_OR_PARTITION. */
   async describeTopics(names: readonly string[]): Promise<TopicView[]> {
     const view = await this.#cluster.refresh(names);
     return names.flatMap((name) => view.topics.get(name) ?? []);
   }
 
-  /** The same with eligible leaders, in pages of so many partitions. */
+  /** Describes topics, including eligible leaders, in pages of the given number of partitions. */
   describeTopicPartitions(
     names: readonly string[],
     options: { partitionCountMax?: number } = {},
@@ -100,7 +100,7 @@ export class ToolAdmin {
     return askForReassignments(this.#cluster, ANY_BROKER);
   }
 
-  /** By names such as `orders-0`; ELECTION_NOT_NEEDED where the leader is the right one. */
+  /** Returns outcomes named like `orders-0`, with ELECTION_NOT_NEEDED if the leader is correct. */
   async electLeaders(asked: ElectionRequest): Promise<Outcome[]> {
     const answers = await askForElections(this.#cluster, ANY_BROKER, asked, {});
     return outcomesOf([...answers.keys()], [...answers.values()]).map((outcome) => {
@@ -152,7 +152,7 @@ export class ToolAdmin {
     throwIfFailed("quotas", outcomesOf(["quotas"], answers)[0]!);
   }
 
-  /** Who has none is named with RESOURCE_NOT_FOUND. */
+  /** Describes SCRAM credentials. A user without any is reported with RESOURCE_NOT_FOUND. */
   async describeScramCredentials(users?: readonly string[]): Promise<ScramDescription[]> {
     const answers = await askForCredentials(this.#cluster, ANY_BROKER, users);
     const names = users ?? answers.map((answer) => (isError(answer) ? "" : answer.user));
@@ -176,7 +176,7 @@ export class ToolAdmin {
     return describeFeatures(this.#cluster);
   }
 
-  /** All of them or none; throws in the controller's words. */
+  /** Updates features atomically. Throws with the controller's error message. */
   updateFeatures(
     updates: readonly FeatureUpdate[],
     options: { validateOnly?: boolean; timeoutMs?: number } = {},
@@ -184,7 +184,7 @@ export class ToolAdmin {
     return updateFeatures(this.#cluster, updates, options);
   }
 
-  /** By partition. */
+  /** Returns offsets by partition. */
   listOffsets(
     topic: string,
     spec: OffsetSpec,
@@ -201,7 +201,7 @@ export class ToolAdmin {
     return listGroups(this.#cluster, options);
   }
 
-  /** Classic groups; throws GROUP_ID_NOT_FOUND for one that is none or does not exist. */
+  /** Describes classic groups. Throws GROUP_ID_NOT_FOUND if a group is missing or not classic. */
   describeGroups(groupIds: readonly string[]): Promise<GroupDescription[]> {
     return describeGroups(this.#cluster, groupIds);
   }
@@ -237,7 +237,7 @@ export class ToolAdmin {
     return describeTransaction(this.#cluster, transactionalId);
   }
 
-  /** As their leaders know them, or the replicas of one broker. */
+  /** Describes producers as reported by the partition leaders, or by one broker's replicas. */
   describeProducers(
     partitions: readonly TopicPartition[],
     options: { readonly brokerId?: number | undefined } = {},
@@ -245,23 +245,23 @@ export class ToolAdmin {
     return describeProducers(this.#cluster, partitions, options.brokerId);
   }
 
-  /** Open transactions that no coordinator will end. */
+  /** Finds open transactions that no coordinator will complete. */
   findHangingTransactions(search: HangingSearch): Promise<OpenTransaction[]> {
     return findHangingTransactions(this.#cluster, search);
   }
 
-  /** Ends a transaction that hangs in one partition, past its coordinator. */
+  /** Aborts a hanging transaction in one partition, bypassing its coordinator. */
   abortTransaction(spec: AbortTransactionSpec): Promise<void> {
     return abortTransaction(this.#cluster, spec);
   }
 
-  /** Shuts out the producer of a transactional id, and aborts what it has open. */
+  /** Fences the producer of a transactional id and aborts its open transaction. */
   fenceProducer(transactionalId: string): Promise<void> {
     return fenceProducer(this.#cluster, transactionalId);
   }
 }
 
-/** One user's credentials, without what is secret. */
+/** A user's SCRAM credentials, without the secrets. */
 export interface ScramDescription extends Outcome {
   readonly credentials: readonly ScramCredentialInfo[];
 }

@@ -20,3 +20,13 @@ for (const wrong of ["", "localhost", "localhost:0", "localhost:65536", "localho
     });
   });
 }
+
+test("a listener prefix is dropped, and quotes or other separators are rejected", () => {
+  assert.deepEqual(parseBootstrapServers("PLAINTEXT://a:1, SASL_SSL://[::1]:2"), [
+    { host: "a", port: 1 },
+    { host: "::1", port: 2 },
+  ]);
+  for (const text of ["a:1;b:2", "a:1 b:2", '"a:1,b:2"', "PLAINTEXT://a"]) {
+    assert.throws(() => parseBootstrapServers(text), /expected host:port/, text);
+  }
+});

@@ -1,6 +1,9 @@
 import type { BrokerAddress } from "@naru/connection";
 import { ConfigError, wrongValue } from "@naru/config";
 
+/** Quotes, and separators other than the comma. */
+const NOT_IN_HOST = /[\s"';/，]/;
+
 /** Reads `host:port` addresses, by comma or as a list; an IPv6 host stands in brackets. */
 export function parseBootstrapServers(servers: string | readonly string[]): BrokerAddress[] {
   const words = (typeof servers === "string" ? servers.split(",") : servers)
@@ -8,11 +11,19 @@ export function parseBootstrapServers(servers: string | readonly string[]): Brok
     .filter((word) => word !== "");
   if (words.length === 0) throw wrong("");
   return words.map((word) => {
-    const colon = word.lastIndexOf(":");
+    // As in Java, a listener prefix such as PLAINTEXT:// is dropped and selects no protocol.
+    const address = word.replace(/^[\w%.-]*:\/\//, "");
+    const colon = address.lastIndexOf(":");
     // As in Java, ":9092" is this machine.
-    const host = word.slice(0, colon).replace(/^\[(.*)\]$/, "$1") || "localhost";
-    const port = Number(word.slice(colon + 1));
-    if (colon < 0 || !Number.isInteger(port) || port < 1 || port > 65_535) {
+    const host = address.slice(0, colon).replace(/^\[(.*)\]$/, "$1") || "localhost";
+    const port = Number(address.slice(colon + 1));
+    if (
+      colon < 0 ||
+      NOT_IN_HOST.test(host) ||
+      !Number.isInteger(port) ||
+      port < 1 ||
+      port > 65_535
+    ) {
       throw wrong(word);
     }
     return { host, port };

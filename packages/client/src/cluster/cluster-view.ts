@@ -11,7 +11,7 @@ export interface BrokerView {
 export interface PartitionView {
   readonly index: number;
   readonly error: ErrorName;
-  /** -1 when there is none at the moment. */
+  /** The leader's broker id, or -1 if there is currently no leader. */
   readonly leaderId: number;
   readonly leaderEpoch: number;
   readonly replicas: readonly number[];
@@ -23,7 +23,7 @@ export interface TopicView {
   readonly topicId: string;
   readonly isInternal: boolean;
   readonly error: ErrorName;
-  /** By index, without gaps. */
+  /** The partitions in index order, without gaps. */
   readonly partitions: readonly PartitionView[];
   /** The indexes of the partitions in the order in which the cluster lists them. */
   readonly order: readonly number[];

@@ -25,7 +25,7 @@ test("an API that the broker does not serve is refused here, with both ranges", 
   await assert.rejects(cluster.run(cluster.client().refresh(null)), {
     code: "UNSUPPORTED_VERSION",
     message:
-      /Metadata is spoken here in versions 0-13, and the broker serves 90-95\. Nothing was sent/,
+      /supports Metadata versions 0-13, but the broker supports 90-95\. The request was not sent/,
   });
 });
 
@@ -47,7 +47,7 @@ test("when no broker is there the error names all that were tried", async () => 
   const client = cluster.client({ bootstrapServers: "nobody:1,broker1:9093" });
   await assert.rejects(cluster.run(client.refresh(null)), {
     code: "CONNECTION_FAILED",
-    message: /none of nobody:1, broker1:9093 answered.*Is it running\?/,
+    message: /no bootstrap server responded \(nobody:1, broker1:9093\)\. Check that/,
   });
 });
 

@@ -33,9 +33,9 @@ export interface ClusterOptions extends Pick<
   "sasl" | "loginTimeoutMs" | "renewLoginBeforeMs" | "maxInFlightRequests" | "watch"
 > {
   readonly runtime: Runtime;
-  /** `host:port` of one broker or several, by comma or as a list: any of them will do. */
+  /** `host:port` of one or more brokers, as a comma-separated string or a list. */
   readonly bootstrapServers: string | readonly string[];
-  /** Who they are. Controllers answer some of what an `Admin` asks, and nothing of topics. */
+  /** The kind of bootstrap server. Controllers support some `Admin` calls, but no topic calls. */
   readonly endpoints?: "brokers" | "controllers";
   readonly clientId?: string;
   readonly logger?: Logger;
@@ -48,7 +48,7 @@ export interface ClusterOptions extends Pick<
   readonly retry?: RetryPolicy;
   /** Encrypts every connection. */
   readonly tls?: TlsOptions | undefined;
-  /** Asked for new bootstrap servers whenever no broker has answered. */
+  /** Called to get new bootstrap servers whenever no broker responds. */
   readonly rebootstrap?: (() => Promise<readonly string[]>) | undefined;
 }
 
@@ -80,7 +80,7 @@ export interface Closable {
 
 const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
-/** A Kafka cluster as its clients share it: the connections, and one copy of its metadata. */
+/** The connections and cached metadata that the clients of one cluster share. */
 export class Cluster {
   readonly runtime: Runtime;
   readonly logger: Logger;
@@ -89,7 +89,7 @@ export class Cluster {
   readonly metadata = new Metadata();
   readonly updates: MetadataUpdates;
   readonly coordinators: Coordinators = new Coordinators(this);
-  /** Producers and consumers that are closed with their `Kafka`, unless they were before. */
+  /** Producers and consumers that are still open. They are closed with their `Kafka`. */
   readonly clients = new Set<Closable>();
   #bootstrap: readonly BrokerAddress[];
   readonly #rebootstrap: ClusterOptions["rebootstrap"];
@@ -118,12 +118,12 @@ export class Cluster {
     });
   }
 
-  /** `host:port` of each, by comma. */
+  /** The bootstrap servers as a comma-separated list of `host:port`. */
   get bootstrapServers(): string {
     return this.#bootstrap.map(nameOf).join(", ");
   }
 
-  /** Tries again what fails for a while, as the cluster's retry policy says. */
+  /** Retries transient failures according to the cluster's retry policy. */
   withRetries<T>(
     what: string,
     attempt: () => Promise<T>,
@@ -134,7 +134,7 @@ export class Cluster {
     return withRetries(what, { ...options, clock, random, policy }, attempt);
   }
 
-  /** Sends to any broker: to those that are known first, and among them to those that answered. */
+  /** Sends a request to any broker, preferring known brokers that have responded before. */
   async requestAny<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
@@ -155,12 +155,13 @@ export class Cluster {
     if (this.#rebootstrap !== undefined) {
       this.#bootstrap = parseBootstrapServers(await this.#rebootstrap());
     }
-    // It says more: somebody is there.
-    const hasHungUp = isErrorNamed(last, "ConnectionError") && last.cause === undefined;
-    if (hasHungUp || isErrorNamed(last, "TimeoutError")) throw last;
+    // The broker was reached, so the last error says more than the general one below.
+    const wasReached =
+      isErrorNamed(last, "ConnectionError") && !isErrorNamed(last.cause, "NetworkError");
+    if (wasReached || isErrorNamed(last, "TimeoutError")) throw last;
     throw new ConnectionError(
-      `none of ${this.bootstrapServers} answered, ` +
-        `expected a Kafka broker at one of them. Is it running?`,
+      `no bootstrap server responded (${this.bootstrapServers}). Check that a Kafka broker ` +
+        "is running at one of these addresses.",
       { cause: last },
     );
   }
@@ -175,7 +176,7 @@ export class Cluster {
     return (await this.connection(nodeId, options.lane)).request(call, request, options);
   }
 
-  /** The open connection to a broker, at once when there is one. */
+  /** Returns the open connection to a broker, synchronously if one exists. */
   connection(nodeId: number, lane?: string): BrokerConnection | Promise<BrokerConnection> {
     const broker = this.metadata.brokers.get(nodeId);
     return broker === undefined
@@ -183,14 +184,14 @@ export class Cluster {
       : this.#connections.to(broker, lane);
   }
 
-  /** Ends the connections of one lane; what still waits there for an answer fails. */
+  /** Closes the connections of one lane. Their in-flight requests fail. */
   closeLane(lane: string): void {
     this.#connections.closeLane(lane);
   }
 
   /**
-   * Asks now, and returns what this one response says; null asks for all topics, a list for these
-   * (which the broker may create).
+   * Fetches metadata now and returns that response. Null requests all topics. A list requests those
+   * topics, which the broker may auto-create.
    */
   async refresh(
     topics: readonly string[] | null,
@@ -201,7 +202,7 @@ export class Cluster {
     return view;
   }
 
-  /** The topic once all its partitions have leaders, or UNKNOWN_TOPIC_OR_PARTITION in the end. */
+  /** Waits until all partitions have leaders, or eventually throws UNKNOWN_TOPIC_OR_PARTITION. */
   async topic(
     name: string,
     options: { readonly allowAutoTopicCreation?: boolean } = {},
@@ -212,7 +213,7 @@ export class Cluster {
       const error = topic?.error ?? "NONE";
       throw new ProtocolError(
         error === "NONE" ? "LEADER_NOT_AVAILABLE" : error,
-        `topic ${name}: it is not ready, the broker answered ${error}.`,
+        `topic ${name}: not ready, the broker returned ${error}.`,
         { topic: name },
       );
     };
@@ -224,7 +225,7 @@ export class Cluster {
     return this.withRetries(`topic ${name}`, attempt, { mayRetry });
   }
 
-  /** Ends all connections; what still waits for an answer fails. */
+  /** Closes all connections. In-flight requests fail. */
   close(): void {
     this.updates.close();
     this.#connections.close();
@@ -265,7 +266,8 @@ export class Cluster {
     const broker = brokers.get(nodeId);
     if (broker !== undefined) return this.#connections.to(broker, lane);
     throw new ConnectionError(
-      `broker ${nodeId}: it is not in the cluster's metadata, which names ${[...brokers.keys()].join(", ")}.`,
+      `broker ${nodeId}: not found in the cluster metadata. Known brokers: ` +
+        `${[...brokers.keys()].join(", ")}.`,
     );
   }
 }

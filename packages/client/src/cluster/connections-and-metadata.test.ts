@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { apiCall } from "@naru/connection";
 import { apis, codeOf } from "@naru/protocol";
 import {
   decodeFindCoordinatorRequest,
@@ -7,6 +8,8 @@ import {
 } from "@naru/protocol/messages/find-coordinator";
 import {
   decodeMetadataRequest,
+  decodeMetadataResponse,
+  encodeMetadataRequest,
   encodeMetadataResponse,
   type MetadataRequest,
   type MetadataResponseDraft,
@@ -105,8 +108,8 @@ describe("metadata updates", () => {
     brokers.on(apis.Metadata, answer);
     await brokers.run(client.updates.update());
     assert.equal(warnings.length, 2);
-    assert.match(warnings[0]!, /^metadata: .*broker1:9092.* It is tried again\.$/);
-    assert.equal(warnings[1], "metadata: it works again.");
+    assert.match(warnings[0]!, /^metadata: .*broker1:9092.* Retrying\.$/);
+    assert.equal(warnings[1], "metadata: recovered.");
     client.close();
   });
 
@@ -253,5 +256,25 @@ test("a coordinator is reached where FindCoordinator says, not where it was befo
     Promise.resolve(client.connection(nodeId)),
   );
   assert.equal((await brokers.run(reached)).address.host, "broker2");
+  client.close();
+});
+
+test("a request timeout closes the idle connections to that broker, and no others", async () => {
+  const brokers = await ScriptedCluster.start({ brokerCount: 2 });
+  const client = brokers.client({ requestTimeoutMs: 1_000 });
+  await brokers.run(client.refresh([]));
+  const open = (nodeId: number, lane: string) =>
+    brokers.run(Promise.resolve(client.connection(nodeId, lane)));
+  const others = [await open(1, "idle"), await open(1, "busy"), await open(2, "idle")];
+  brokers.on(apis.Metadata, async () => "silent");
+  const call = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
+  others[1]!.request(call, { topics: [] }, { timeoutMs: 60_000 }).catch(() => {});
+  await assert.rejects(brokers.run(client.requestNode(1, call, { topics: [] })), {
+    name: "TimeoutError",
+  });
+  assert.deepEqual(
+    others.map(({ isOpen }) => isOpen),
+    [false, true, true],
+  );
   client.close();
 });

@@ -4,7 +4,7 @@ import {
   type BrokerConnection,
   type ConnectionOptions,
 } from "@naru/connection";
-import type { Timer } from "@naru/runtime";
+import { exponentialBackoffMs, type Timer } from "@naru/runtime";
 import { ClosedError } from "@naru/protocol";
 
 export interface ConnectionsOptions extends ConnectionOptions {
@@ -46,7 +46,7 @@ export class Connections {
   #isClosed = false;
 
   constructor(options: ConnectionsOptions) {
-    this.#options = options;
+    this.#options = { ...options, onRequestTimeout: (address) => this.#closeIdle(address) };
   }
 
   /** Whether the last attempts to reach this address failed, and it is left alone for now. */
@@ -67,7 +67,7 @@ export class Connections {
     lane: string = SHARED_LANE,
   ): BrokerConnection | Promise<BrokerConnection> {
     if (this.#isClosed) {
-      return Promise.reject(new ClosedError("the client is closed: nothing can be sent any more."));
+      return Promise.reject(new ClosedError("the client is closed and cannot send requests."));
     }
     const key = `${address.host}:${address.port} ${lane}`;
     const slot = this.#slots.get(key) ?? this.#add(key, address, lane);
@@ -124,10 +124,21 @@ export class Connections {
     }
   }
 
+  /**
+   * A NAT or load balancer that drops one connection silently has usually dropped the others too.
+   * Reconnecting is cheaper than waiting for a request timeout on each of them.
+   */
+  #closeIdle({ host, port }: BrokerAddress): void {
+    for (const { address, connection } of this.#slots.values()) {
+      if (address.host === host && address.port === port && connection?.isIdle) connection.close();
+    }
+  }
+
   #failed(name: string): void {
     const { runtime, reconnectBackoffMs, reconnectBackoffMaxMs } = this.#options;
     const count = (this.#failures.get(name)?.count ?? 0) + 1;
-    const ceilingMs = Math.min(reconnectBackoffMaxMs, reconnectBackoffMs * 2 ** (count - 1));
+    const backoff = { initialMs: reconnectBackoffMs, maxMs: reconnectBackoffMaxMs };
+    const ceilingMs = exponentialBackoffMs(count - 1, backoff);
     // Within a fifth: clients that lost a broker together must not come back together.
     const restMs = ceilingMs * (0.8 + 0.4 * runtime.random.next());
     this.#failures.set(name, { count, notBeforeMs: runtime.clock.monotonicMs() + restMs });
@@ -136,7 +147,7 @@ export class Connections {
   #remove(key: string, slot: Slot): void {
     this.#slots.delete(key);
     const { host, port } = slot.address;
-    slot.ending.abort(new ClosedError(`${host}:${port}: the connection was closed by its owner.`));
+    slot.ending.abort(new ClosedError(`${host}:${port}: the connection was closed by the client.`));
     slot.connection?.close();
   }
 

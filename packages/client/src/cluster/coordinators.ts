@@ -4,7 +4,7 @@ import { isRetriable } from "../retry.ts";
 import { findCoordinatorCall } from "./find-coordinator-call.ts";
 import type { Metadata } from "./metadata.ts";
 
-/** The broker that looks after a group, or after a transactional id. */
+/** The broker that coordinates a group or a transactional id. */
 export interface Coordinator {
   readonly nodeId: number;
   readonly host: string;
@@ -95,7 +95,7 @@ export class Coordinators {
     const words = errorMessage === null || errorMessage === "" ? undefined : errorMessage;
     throw new ProtocolError(
       error,
-      words ?? `${type} ${id}: its coordinator is not known, ${error}.`,
+      words ?? `${type} ${id}: the coordinator was not found, ${error}.`,
     );
   }
 }
@@ -110,5 +110,5 @@ const ABSENT = {
   host: "",
   port: -1,
   errorCode: codeOf("UNKNOWN_SERVER_ERROR"),
-  errorMessage: "the broker's response leaves it out.",
+  errorMessage: "it is missing from the broker's response.",
 };

@@ -1,5 +1,5 @@
 import { isError, type Clock, type Logger, type Timer } from "@naru/runtime";
-import { Trouble } from "../trouble.ts";
+import { ErrorReporter } from "../error-reporter.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import type { Metadata } from "./metadata.ts";
 
@@ -47,7 +47,7 @@ class Round {
 export class MetadataUpdates {
   readonly #options: MetadataUpdatesOptions;
   readonly #followers = new Set<MetadataFollower>();
-  readonly #trouble: Trouble;
+  readonly #errorReporter: ErrorReporter;
   /** Why the cluster let nobody in the last time: a wrong password, an unknown authority. */
   refusal: Error | undefined;
   #next: Round | undefined;
@@ -59,7 +59,7 @@ export class MetadataUpdates {
 
   constructor(options: MetadataUpdatesOptions) {
     this.#options = options;
-    this.#trouble = new Trouble(options.logger, "metadata");
+    this.#errorReporter = new ErrorReporter(options.logger, "metadata");
   }
 
   follow(follower: MetadataFollower): void {
@@ -133,11 +133,11 @@ export class MetadataUpdates {
       else metadata.merge(view);
       this.refusal = undefined;
       this.#hasFailed = false;
-      this.#trouble.worked();
+      this.#errorReporter.recovered();
     } catch (error) {
       if (isRefusal(error)) this.refusal = error;
       this.#hasFailed = true;
-      if (!this.#isClosed) this.#trouble.failed(error);
+      if (!this.#isClosed) this.#errorReporter.failed(error);
     }
     this.#isAsking = false;
     round.resolve();

@@ -1,17 +1,27 @@
 import type { SaslOptions } from "@naru/connection";
 import type { Logger, TlsOptions } from "@naru/runtime";
 
-/** What stands in for parts of a file that only Java understands, and where its notes go. */
+/** Options for reading a configuration file. */
 export interface FileOptions {
-  /** In place of the file's `sasl.*`: for logins by token, and by Java code such as Amazon's. */
+  /**
+   * Path of the file, for error messages. `fromSpring` also uses it to find profile-specific files
+   * and relative imports.
+   */
+  readonly path?: string | undefined;
+  /** Replaces the file's `sasl.*`, for example a custom Java callback handler. */
   readonly sasl?: SaslOptions | undefined;
-  /** In place of the file's `ssl.*`: for key and trust stores of Java's. */
+  /** Replaces the file's `ssl.*`, for example a JKS store. */
   readonly ssl?: boolean | TlsOptions | undefined;
   /**
-   * Reads the settings of this side alone: for a file whose producer and consumer are on different
-   * clusters, which takes two `Kafka` objects.
+   * Reads the settings of one client only. A file whose clients use different clusters needs one
+   * `Kafka` object for each.
    */
   readonly side?: "producer" | "consumer" | undefined;
-  /** Told of settings that change nothing here, and handed on. Without it they go to stderr. */
+  /** Receives warnings about settings without effect, and is passed on to `Kafka`. */
   readonly logger?: Logger | undefined;
 }
+
+/** The same options, where `side` can also select the connection of Kafka Streams. */
+export type WithStreamsSide<Options extends FileOptions> = Omit<Options, "side"> & {
+  readonly side?: FileOptions["side"] | "streams";
+};

@@ -35,9 +35,9 @@ describe("the properties file of a Java client", () => {
 security.protocol=SASL_SSL
 sasl.mechanism=AWS_MSK_IAM
 sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;
-sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbackHandler
+sasl.client.callback.handler.class=com.example.Handler
 `;
-    assert.throws(() => fromProperties(msk), /AWS_MSK_IAM|Java code cannot run here/);
+    assert.throws(() => fromProperties(msk), /line 5: .*com\.example\.Handler cannot run/);
     const token = (): Promise<{ value: string }> => Promise.resolve({ value: "t" });
     const sasl = { mechanism: "OAUTHBEARER", token } as const;
     const options = fromProperties(msk, { logger, sasl });
@@ -60,4 +60,15 @@ sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbac
       },
     );
   });
+});
+
+test("a properties file may be given as bytes, and errors name its path", () => {
+  const bytes = Buffer.from("\uFEFFclient.id=é\r\n", "utf16le");
+  assert.equal(fromProperties(bytes).clientId, "é");
+  assert.throws(() => fromProperties(bytes.toString(), { path: "a" }), /a contains NUL/);
+  assert.throws(() => fromProperties("\nb=C:\\users", { path: "a" }), /a line 2: found '\\u'/);
+});
+
+test("an invalid sasl.mechanism is the only problem reported", () => {
+  assert.throws(() => fromProperties(login.replace("=PLAIN", "=plain")), /one problem/);
 });

@@ -1,10 +1,14 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import fc from "fast-check";
 import type { KafkaOptions } from "../kafka-options.ts";
 import { fromSpring, type SpringOptions } from "./from-spring.ts";
 
 /** What a file comes to, and what its reader has to say. */
-function read(text: string, options: SpringOptions = {}): [KafkaOptions, notes: string[]] {
+function read(
+  text: string | Uint8Array,
+  options: SpringOptions = {},
+): [KafkaOptions, notes: string[]] {
   const notes: string[] = [];
   const silent = (): void => {};
   const warn = (note: string): void => void notes.push(note);
@@ -160,10 +164,11 @@ spring:
     properties.schema.registry.url: http://registry
 `);
     assert.deepEqual(notes, [
-      "spring.kafka.admin.fail-fast: an admin has no settings of its own here, and this one is ignored.",
-      "spring.kafka.properties.schema.registry.url: schema.registry.url is not known here and is ignored.",
-      "spring.kafka.consumer.value-deserializer: value.deserializer does not apply here. " +
-        "Java code cannot run here: `topic(name, { value })` has the serde of values.",
+      "line 4 (spring.kafka.admin.fail-fast): admin clients use the common settings, so it is ignored.",
+      "line 6 (spring.kafka.properties.schema.registry.url): schema.registry.url is not known here and is ignored.",
+      "line 5 (spring.kafka.consumer.value-deserializer): value.deserializer does not " +
+        "apply here. Java classes cannot run in Node.js. Set the value serde with " +
+        "`topic(name, { value })`.",
     ]);
   });
 });
@@ -173,20 +178,21 @@ describe("an application.yml is refused", () => {
     const text = `
 spring:
   kafka:
-    bootstrap-server: \${NOWHERE}
+    client-id: \${NOWHERE}
+    bootstrap-server: a:1
     ssl.bundle: b
     producer: { batch-size: many, properties.lingr.ms: 1 }
 `;
     assert.throws(() => read(text), {
       message: [
         "configuration: found 5 problems.",
-        "  spring.kafka.bootstrap-server: found no value for ${NOWHERE}. " +
+        "  line 4 (spring.kafka.client-id): found no value for ${NOWHERE}. " +
           "Pass { env: process.env } and set it, or write a default: ${NOWHERE:...}.",
-        "  spring.kafka.bootstrap-server: bootstrap-server is not a key of Spring Boot. Did you mean bootstrap-servers?",
-        "  spring.kafka.ssl.bundle: it cannot be served. Bundles are Spring's own. " +
-          "Name files in PEM by ssl.trust-store-location and ssl.key-store-location.",
-        "  spring.kafka.producer.batch-size: Invalid value many for configuration batch.size: Not a number of type INT",
-        "  spring.kafka.producer.properties.lingr.ms: lingr.ms is not a configuration of Kafka. Did you mean linger.ms?",
+        "  line 5 (spring.kafka.bootstrap-server): bootstrap-server is not a key of Spring Boot. Did you mean bootstrap-servers?",
+        "  line 6 (spring.kafka.ssl.bundle): it is not supported. " +
+          "Set ssl.trust-store-location and ssl.key-store-location to PEM files.",
+        "  line 7 (spring.kafka.producer.batch-size): Invalid value many for configuration batch.size: Not a number of type INT",
+        "  line 7 (spring.kafka.producer.properties.lingr.ms): lingr.ms is not a configuration of Kafka. Did you mean linger.ms?",
       ].join("\n"),
     });
   });
@@ -195,7 +201,7 @@ spring:
     assert.throws(
       () => read("a: 1\nb: {password: hunter2"),
       (error: Error) => {
-        assert.match(error.message, /line 2: no YAML that can be read/);
+        assert.match(error.message, /line 2: invalid YAML/);
         assert.doesNotMatch(error.message, /hunter2/);
         return true;
       },
@@ -203,7 +209,7 @@ spring:
   });
 
   test("when its placeholders go round in a circle", () => {
-    assert.throws(() => read("a: ${b}\nb: ${a}\nspring.kafka.client-id: ${a}"), /in a circle/);
+    assert.throws(() => read("a: ${b}\nb: ${a}\nspring.kafka.client-id: ${a}"), /circular/);
   });
 });
 
@@ -215,14 +221,172 @@ spring.kafka:
 `;
 
   test("are refused together, and read one by one", () => {
-    assert.throws(() => read(text), /differ in bootstrapServers.*Make two/);
+    assert.throws(() => read(text), /differ in bootstrapServers.*Create two/);
     assert.deepEqual(read(text, { side: "consumer" })[0].bootstrapServers, ["b:1"]);
     assert.deepEqual(read(text, { side: "producer" })[0].clientId, "p");
+  });
+
+  test("may differ from the cluster of Kafka Streams", () => {
+    const streams = `${text}  streams.bootstrap-servers: c:1`;
+    assert.deepEqual(fromSpring(streams, { side: "streams" }).bootstrapServers, ["c:1"]);
   });
 
   test("may differ in client.id, which is noted", () => {
     const [{ clientId }, notes] = read(text.replace("b:1", "a:1"));
     assert.equal(clientId, "p");
     assert.match(notes.join(), /differ in clientId/);
+  });
+});
+
+// The conformance suite spring-boot compares many more files with Spring Boot itself.
+describe("Spring Boot's rules", () => {
+  const idOf = (text: string, options?: SpringOptions): unknown => read(text, options)[0].clientId;
+  const when = (condition: string): string =>
+    `spring.kafka.client-id: a\n---\nspring.config.activate.${condition}\nspring.kafka.client-id: b`;
+
+  test("apply a document only on its profile and platform", () => {
+    const env = { KUBERNETES_SERVICE_HOST: "h", KUBERNETES_SERVICE_PORT: "1" };
+    assert.equal(idOf(when("onProfile: prod")), "a");
+    assert.equal(idOf(when("on-cloud-platform: kubernetes")), "a");
+    assert.equal(idOf(when("on-cloud-platform: kubernetes"), { env }), "b");
+    assert.equal(idOf(when("on-profile: x & (y | z)"), { profiles: ["x", "z"] }), "b");
+  });
+
+  test("give a new random value each time", () => {
+    const text = "spring.kafka.client-id: ${random.uuid}";
+    assert.match(String(idOf(text)), /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/);
+    assert.notEqual(idOf(text), idOf(text));
+  });
+
+  test("read application.properties, and bytes in UTF-16", () => {
+    const bytes = Buffer.from("\uFEFF# note\r\nspring.kafka.clientId = é\r\n", "utf16le");
+    assert.equal(read(bytes)[0].clientId, "é");
+    assert.equal(idOf("spring.kafka.client-id:a"), "a");
+    assert.throws(() => read(bytes.toString()), { name: "ConfigError", message: /NUL.*UTF-16/ });
+  });
+
+  test("accept settings that are switched off", () => {
+    const text = "spring.kafka: { jaas.enabled: off, properties.sasl.mechanism: '${MECHANISM:}' }";
+    assert.deepEqual(read(text), [{ producer: {}, consumer: {} }, []]);
+  });
+
+  test("hand on each key once, under its canonical name", () => {
+    const text = `
+spring.application.name: app
+spring.kafka:
+  producer.transactionIdPrefix: a
+  properties.processing.guarantee: exactly_once_v2
+  streams.stateStoreCacheMaxSize: 1KB`;
+    assert.deepEqual(
+      read(text, { env: { SPRING_KAFKA_PRODUCER_TRANSACTIONIDPREFIX: "b" } })[0].spring,
+      {
+        "producer.transaction-id-prefix": "b",
+        "properties.processing.guarantee": "exactly_once_v2",
+        "streams.state-store-cache-max-size": "1024",
+        "streams.application-id": "app",
+      },
+    );
+  });
+
+  test("warn of a file without Kafka settings, and of unread profile files", () => {
+    assert.match(read("server.port: 80")[1].join(), /no spring\.kafka settings/);
+    assert.match(
+      read("spring.profiles.active: dev")[1].join(),
+      /application-dev\.yml were not read/,
+    );
+  });
+
+  for (const [text, cause] of [
+    [`${when("on-profile: a")}\nspring.profiles.active: b`, /line 5 .*not allowed/],
+    ["spring.config.import: configserver:http://u:secret@h", /^(?![^]*secret)[^]*configserver:/],
+    ["spring.cloud.stream.kafka.binder.brokers: a", /Spring Cloud Stream/],
+    ["spring.kafka.ssl.key-password: ENC(abc)", /encrypted/],
+    ["spring.kafka.jaas.enabled: true", /sasl\.jaas\.config/],
+    ["spring:a", /space after the colon/],
+    ["spring:\u00a0\n  kafka: {}", /line 1: .*no-break space/],
+    ["word\n# note\npassword secret", /^(?![^]*secret)[^]*invalid YAML/],
+    ["a: &a { b: *a }", /refers to itself/],
+    ["a=1\n# prod\n#---\nspring.config.activate.on-profile=prod", /line 3: ambiguous/],
+    [
+      "spring.kafka: { bootstrap-servers: 'a:1', streams.bootstrap-servers: 'b:1' }",
+      /side: "streams"/,
+    ],
+  ] as const) {
+    test(`reject ${JSON.stringify(text.split("\n").at(-1))}`, () => {
+      assert.throws(() => read(text), { name: "ConfigError", message: cause });
+    });
+  }
+
+  for (const [line, warning] of [
+    ["spring.config.import: kafka.yml", /line 2 .*kafka\.yml was not imported.*path option/],
+    ["spring.config.import: optional:classpath:db.yml", /db\.yml was not imported/],
+    [
+      "spring.config.import: optional:configserver:http://u:secret@h",
+      /^(?!.*secret).*configserver:/,
+    ],
+    ["spring.config.import: optional:file:/none/*/", /wildcard/],
+    ["spring.config.import: optional:file:.env", /unknown file extension/],
+    ["spring.config.activate.on-profiles: prod", /line 2 .*unknown condition/],
+    ["spring.kafka.consumr.group-id: g", /Did you mean consumer\.group-id/],
+    ["spring.kafka.producer.transaction-id-prefx: t", /Did you mean transaction-id-prefix/],
+  ] as const) {
+    test(`load ${line} with a warning`, () => {
+      const [{ clientId }, notes] = read(`spring.kafka.client-id: a\n${line}`);
+      assert.equal(clientId, "a");
+      assert.equal(notes.length, 1);
+      assert.match(notes.join(), warning);
+    });
+  }
+
+  test("reject SPRING_CONFIG_LOCATION only if it names another file than path", () => {
+    const [text, env] = ["spring.kafka.client-id: a", { SPRING_CONFIG_LOCATION: "/etc/a.yml" }];
+    assert.match(read(text, { env })[1].join(), /read other files/);
+    assert.throws(() => read(text, { env, path: "/none/b.yml" }), /read other files/);
+  });
+
+  test("warn of brokers under another key, and of a mistyped separator", () => {
+    assert.match(
+      read("kafka.bootstrap-servers=a:1\nspring.kafka.client-id=a")[1].join(),
+      /line 1 .* is not read/,
+    );
+    assert.match(read("a=1\nspring.kafka.client-id：billing")[1].join(), /line 2 .* is ignored/);
+  });
+
+  test("skip the imports that the caller lists", () => {
+    const text = "spring.config.import: optional:vault://\nspring.kafka.client-id: a";
+    assert.equal(idOf(text, { skipImports: ["vault:"] }), "a");
+  });
+
+  test("fail only with a ConfigError, whatever the text", () => {
+    const keys = [
+      "spring.kafka.",
+      "spring.config.activate.on-profile",
+      "client-id",
+      "streams.",
+      "properties.",
+    ];
+    const pieces = [
+      ...keys,
+      "constructor",
+      "0x_",
+      "0_",
+      "<<",
+      "*a",
+      "&a ",
+      "\\u",
+      "${",
+      ": ",
+      "---",
+      ..."\n ={}[]()!&|:0?".split(""),
+    ];
+    const texts = fc.array(fc.constantFrom(...pieces), { maxLength: 12 });
+    const property = fc.property(texts, (parts) => {
+      try {
+        read(parts.join(""));
+      } catch (error) {
+        assert.equal((error as Error).name, "ConfigError", String(error));
+      }
+    });
+    fc.assert(property, { numRuns: 500 });
   });
 });

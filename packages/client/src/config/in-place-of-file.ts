@@ -4,7 +4,7 @@ import type { FileOptions } from "./file-options.ts";
 /** Takes out what the options replace, so that it need not be something that can be served. */
 export function inPlaceOfFile(
   entries: readonly ConfigEntry[],
-  { sasl, ssl }: FileOptions,
+  { sasl, ssl }: Pick<FileOptions, "sasl" | "ssl">,
 ): ConfigEntry[] {
   const isReplaced = ({ key }: ConfigEntry): boolean =>
     (sasl !== undefined && key.startsWith("sasl.")) ||

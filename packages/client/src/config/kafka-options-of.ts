@@ -13,16 +13,18 @@ import { clientConfigs } from "../options/client-configs.ts";
 import { commonConfigs } from "../options/common-configs.ts";
 import { consumerConfigs } from "../options/consumer-configs.ts";
 import { producerConfigs } from "../options/producer-configs.ts";
-import type { FileOptions } from "./file-options.ts";
+import type { FileOptions, WithStreamsSide } from "./file-options.ts";
 import { inPlaceOfFile } from "./in-place-of-file.ts";
 
-/** Settings under Kafka's names, by whom they are for. */
+/** Settings under Kafka's names, grouped by client type. */
 export interface FileSettings {
   readonly common: readonly ConfigEntry[];
-  /** These win over the common ones. */
+  /** Producer settings, which override the common settings. */
   readonly producer: readonly ConfigEntry[];
   readonly consumer: readonly ConfigEntry[];
-  /** What its reader has found wrong, and what is ignored. */
+  /** The connection settings of Kafka Streams. */
+  readonly streams?: readonly ConfigEntry[];
+  /** Errors and ignored settings found while reading the file. */
   readonly problems?: readonly ConfigProblem[];
   readonly notes?: readonly string[];
 }
@@ -36,11 +38,14 @@ const allConfigs: ConfigTable = { ...commonConfigs, ...producerConfigs, ...consu
 const sideConfigs = { producer: producerConfigs, consumer: consumerConfigs };
 
 /** The options of `Kafka` that say the same. Throws a ConfigError that names all that is wrong. */
-export function kafkaOptionsOf(settings: FileSettings, options: FileOptions): KafkaOptions {
+export function kafkaOptionsOf(
+  settings: FileSettings,
+  options: WithStreamsSide<FileOptions>,
+): KafkaOptions {
   const problems = [...(settings.problems ?? [])];
   const notes = new Set(settings.notes);
   const read = (table: ConfigTable, entries: readonly ConfigEntry[]): Options => {
-    const judged = judgeProperties(table, inPlaceOfFile(entries.filter(isNoPlainSerde), options));
+    const judged = judgeProperties(table, inPlaceOfFile(inEffect(entries), options));
     problems.push(...judged.problems);
     for (const note of judged.notes) notes.add(note);
     return judged.options;
@@ -58,9 +63,15 @@ export function kafkaOptionsOf(settings: FileSettings, options: FileOptions): Ka
     };
   };
   const [producer, consumer] = [sideOf("producer"), sideOf("consumer")];
-  const shared = agreed(producer.shared, consumer.shared, { problems, notes });
-  const { tls, sasl } = securityOf(shared, problems);
-  if (problems.length > 0) throw new ConfigError(problems);
+  const found = { problems, notes };
+  let shared = agreed({ producer: producer.shared, consumer: consumer.shared }, found);
+  const { streams = [] } = settings;
+  if (side === "streams") shared = { ...common, ...read(commonConfigs, streams) };
+  else if (side === undefined) {
+    shared = agreed({ producer: shared, streams: read(commonConfigs, streams) }, found);
+  }
+  const { tls, sasl } = securityOf(shared, found);
+  if (problems.length > 0) throw new ConfigError(problems.map((each) => located(each, settings)));
   for (const note of notes) logger.warn(note);
   return {
     ...within(clientConfigs, shared),
@@ -79,6 +90,14 @@ interface Side {
   readonly shared: Options;
 }
 
+/** An empty security setting counts as unset, as in `sasl.mechanism=${MECHANISM:}`. */
+function inEffect(entries: readonly ConfigEntry[]): ConfigEntry[] {
+  const last = new Map(entries.map((entry) => [entry.key, entry]));
+  return [...last.values()]
+    .filter(({ key, value }) => value.trim() !== "" || !/^(?:sasl|ssl)\.(?!endpoint)/.test(key))
+    .filter(isNoPlainSerde);
+}
+
 function isNoPlainSerde({ key, value }: ConfigEntry): boolean {
   return !/^(key|value)\.(de)?serializer$/.test(key) || !PLAIN_SERDE.test(value.trim());
 }
@@ -95,32 +114,46 @@ function without(table: ConfigTable, options: Options): Options {
   return Object.fromEntries(Object.entries(options).filter(([name]) => !names.has(name)));
 }
 
-/** The settings of the cluster, which a producer and a consumer must have in common. */
-function agreed(
-  producer: Options,
-  consumer: Options,
-  found: { readonly problems: ConfigProblem[]; readonly notes: Set<string> },
-): Options {
-  const differing = Object.keys(producer).filter(
-    (name) => name in consumer && String(producer[name]) !== String(consumer[name]),
+/** Adds the file and line to a problem that names only its key. */
+function located(problem: ConfigProblem, settings: FileSettings): ConfigProblem {
+  const { common, producer, consumer, streams = [] } = settings;
+  const entry = [...common, ...streams, ...consumer, ...producer].findLast(
+    ({ key }) => key === problem.key,
+  );
+  return entry === undefined ? problem : { source: entry.source, ...problem };
+}
+
+interface Findings {
+  readonly problems: ConfigProblem[];
+  readonly notes: Set<string>;
+}
+
+/** Merges the connection settings of two clients, which one `Kafka` object must share. */
+function agreed(clients: Readonly<Record<string, Options>>, found: Findings): Options {
+  const [a, b] = Object.keys(clients);
+  const [first = {}, second = {}] = Object.values(clients);
+  const differing = Object.keys(first).filter(
+    (name) => name in second && String(first[name]) !== String(second[name]),
   );
   for (const name of differing) {
-    const fact = `producer and consumer differ in ${name}, and a Kafka object has one for both.`;
-    if (name === "clientId") found.notes.add(`${fact} The producer's is used.`);
+    const fact = `${a} and ${b} differ in ${name}, but a Kafka instance uses one value for both.`;
+    if (name === "clientId") found.notes.add(`${fact} The ${a}'s value is used.`);
     else {
-      const wayOut = 'Make two, one with { side: "producer" } and one with { side: "consumer" }.';
+      const wayOut = `Create two instances, one with { side: "${a}" } and one with { side: "${b}" }.`;
       found.problems.push({ key: name, problem: `${fact} ${wayOut}` });
     }
   }
-  return { ...consumer, ...producer };
+  return { ...second, ...first };
 }
 
 function securityOf(
   options: Options,
-  problems: ConfigProblem[],
+  { problems, notes }: Findings,
 ): Partial<ReturnType<typeof securityOptions>> {
+  // An invalid setting is missing from `options`, and its default would cause a misleading error.
+  if (problems.some(({ key }) => /(?:^|\.)(?:sasl\.|security\.protocol)/.test(key))) return {};
   try {
-    return securityOptions(options, readWholeFile);
+    return securityOptions(options, readWholeFile, (note) => notes.add(note));
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     problems.push(...error.problems);

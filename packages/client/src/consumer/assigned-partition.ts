@@ -43,7 +43,7 @@ export class AssignedPartition implements TopicPartition {
   isGone = false;
   isInFlight = false;
   /** A reader of whole fetches is working on `firstChunk`. */
-  isChunkInHand = false;
+  isChunkInProcess = false;
   /** When a fetch of it was answered last, in monotonic milliseconds. */
   fetchedMs = 0;
   /** Not fetched again before this, after an error; Infinity: until somebody asks for records. */

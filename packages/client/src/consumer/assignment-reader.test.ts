@@ -2,100 +2,12 @@
 // Method: a broker that answers fetches by script, in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { apis, codeOf, RecordBatchBuilder, type ErrorName } from "@naru/protocol";
-import {
-  decodeFetchRequest,
-  encodeFetchResponse,
-  type FetchResponsePartitionDataDraft as PartitionDraft,
-} from "@naru/protocol/messages/fetch";
-import {
-  decodeListOffsetsRequest,
-  encodeListOffsetsResponse,
-} from "@naru/protocol/messages/list-offsets";
-import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.test.ts";
+import { apis, codeOf } from "@naru/protocol";
 import { topic } from "../serdes/topic.ts";
 import type { Serde } from "../serdes/serde.ts";
 import { Consumer } from "./consumer.ts";
-import type { ConsumerOptions } from "./consumer-options.ts";
 import { ScriptedCoordinator } from "./group/scripted-coordinator.test.ts";
-
-type Answer = (fetchOffset: number, partition: number) => Partial<PartitionDraft> | undefined;
-
-/** A broker of topic "t", whose log begins at 0. */
-class Broker {
-  readonly cluster: ScriptedCluster;
-  /** What a fetch brings; undefined where there is no news. */
-  answer: Answer = () => undefined;
-  end = 10;
-  lookup: ErrorName = "NONE";
-
-  private constructor(cluster: ScriptedCluster) {
-    this.cluster = cluster;
-    cluster.on(
-      apis.Fetch,
-      script(decodeFetchRequest, encodeFetchResponse, async ({ topics, maxWaitMs }) => {
-        const partitions = (topics[0]?.partitions ?? []).flatMap(({ partition, fetchOffset }) => {
-          const found = this.answer(fetchOffset, partition);
-          if (found === undefined) return [];
-          const plain = { errorCode: 0, abortedTransactions: null, records: null };
-          return { partitionIndex: partition, highWatermark: this.end, ...plain, ...found };
-        });
-        const hasNews = partitions.some(
-          ({ records, errorCode }) => errorCode !== 0 || (records?.length ?? 0) > 0,
-        );
-        await cluster.sim.clock.after(hasNews ? 0 : maxWaitMs);
-        return {
-          throttleTimeMs: 0,
-          errorCode: 0,
-          sessionId: 0,
-          responses: [{ topic: "t", topicId: TOPIC_ID, partitions }],
-        };
-      }),
-    );
-    cluster.on(
-      apis.ListOffsets,
-      script(decodeListOffsetsRequest, encodeListOffsetsResponse, ({ topics }) => ({
-        topics: topics.map(({ name, partitions }) => ({
-          name,
-          partitions: partitions.map(({ partitionIndex, timestamp }) => ({
-            partitionIndex,
-            errorCode: codeOf(this.lookup),
-            offset: timestamp === -1 ? this.end : 0,
-          })),
-        })),
-      })),
-    );
-  }
-
-  static async start(partitionCount = 1): Promise<Broker> {
-    const cluster = await ScriptedCluster.start();
-    cluster.topics.set("t", { leaders: Array.from({ length: partitionCount }, () => 1) });
-    return new Broker(cluster);
-  }
-
-  consumer(options: ConsumerOptions = {}): Consumer {
-    return new Consumer(this.cluster.client(), {
-      topics: ["t"],
-      autoOffsetReset: "earliest",
-      ...options,
-    });
-  }
-
-  get fetchCount(): number {
-    return this.cluster.asked.filter((each) => each.startsWith("Fetch")).length;
-  }
-
-  pass(ms: number): Promise<void> {
-    return this.cluster.run(this.cluster.sim.clock.after(ms));
-  }
-}
-
-function batch(baseOffset: number, count: number, partitionLeaderEpoch = -1): Uint8Array {
-  const builder = new RecordBatchBuilder().begin({ baseOffset, partitionLeaderEpoch });
-  for (let at = 0; at < count; at += 1)
-    builder.append({ key: null, value: Buffer.from(String(at)), timestamp: 0 });
-  return Uint8Array.from(builder.build());
-}
+import { batch, Broker } from "./scripted-log.test.ts";
 
 function damaged(bytes: Uint8Array): Uint8Array {
   return bytes.with(bytes.length - 1, bytes.at(-1)! ^ 1);
@@ -278,8 +190,8 @@ test("whoever asks again after an error for want of an offset gets it again", as
   await assert.rejects(poll(), /has no committed offset/);
   broker.answer = () => ({ errorCode: codeOf("OFFSET_OUT_OF_RANGE") });
   consumer.seek({ topic: "t", partition: 0, offset: 20 });
-  await assert.rejects(poll(), /offset 20 is not in its log/);
-  await assert.rejects(poll(), /offset 20 is not in its log/);
+  await assert.rejects(poll(), /offset 20 is out of range/);
+  await assert.rejects(poll(), /offset 20 is out of range/);
   await broker.cluster.run(consumer.close());
 });
 
@@ -394,6 +306,7 @@ test("a loop up to the end waits for a topic that a cooperative member subscribe
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   const partitionAssignmentStrategy = "cooperative-sticky";
+  broker.cluster.topics.set("u", { leaders: [] });
   const consumer = broker.consumer({ topics: ["u"], groupId: "g", partitionAssignmentStrategy });
   assert.equal(await broker.cluster.run(countUpToEnd(consumer)), 0);
   broker.end = 3;

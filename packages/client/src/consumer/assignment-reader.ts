@@ -12,7 +12,7 @@ import type { RecordView } from "./fetch/record-view.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import { Positions, type PositionsOptions } from "./positions.ts";
 
-/** Gives each consumer connections of its own. */
+/** A counter that gives each consumer its own connections. */
 let readingCount = 0;
 
 export interface ReadingOptions {
@@ -23,7 +23,7 @@ export interface ReadingOptions {
   readonly serdesOf: (topic: string) => Topic | undefined;
 }
 
-/** Reads the assigned partitions: positions, fetches, and records as they are asked for. */
+/** Reads the assigned partitions: resolves positions, fetches, and returns records on demand. */
 export class Reading implements MetadataFollower {
   readonly assignment = new Assignment();
   readonly #options: ReadingOptions;
@@ -50,36 +50,43 @@ export class Reading implements MetadataFollower {
     options.cluster.updates.follow(this);
   }
 
-  /** The topics that are read, also those of `assign`, which no subscription names. */
+  /** The topics being read, including those passed to `assign`. */
   get followedTopics(): Iterable<string> {
     return Array.from(this.assignment.partitions, ({ topic }) => topic);
   }
 
-  /** Begins anew where a topic has another id: the old offset would skip its first records. */
+  /** Restarts a partition whose topic id changed. The old offset would skip its first records. */
   metadataChanged(): void {
     const { metadata, logger } = this.#options.cluster;
     for (const partition of this.assignment.partitions) {
       const topicId = metadata.topic(partition.topic)?.topicId;
       if (topicId === undefined || topicId === (partition.topicId ?? topicId)) continue;
       logger.warn(
-        `${partition.name}: its topic was deleted and made anew. It is read from offset 0.`,
+        `${partition.name}: the topic was deleted and recreated. Consuming from offset 0.`,
       );
       partition.beginAnew(topicId);
       this.changed();
     }
   }
 
-  /** Reads these from now on, from where the group or `auto.offset.reset` says. */
+  /** Starts reading partitions from their committed offsets, or per `auto.offset.reset`. */
   add(partitions: readonly TopicPartition[]): AssignedPartition[] {
     const added = this.assignment.add(partitions);
     if (added.length > 0) void this.#positions.find(added);
     return added;
   }
 
-  /** Resolves when it is known where these begin; those that go meanwhile are left out. */
-  async positioned(partitions: readonly TopicPartition[]): Promise<AssignedPartition[]> {
+  /**
+   * Resolves when these partitions have positions, omitting any that were revoked meanwhile. With
+   * `throwsErrors`, a failed lookup is thrown here instead of to the caller that reads records.
+   */
+  async positioned(
+    partitions: readonly TopicPartition[],
+    { throwsErrors = false } = {},
+  ): Promise<AssignedPartition[]> {
     const found = partitions.flatMap((each) => this.assignment.find(each) ?? []);
     while (!this.isClosed && found.some(({ hasPosition, isGone }) => !hasPosition && !isGone)) {
+      if (throwsErrors) this.check();
       await this.wait({});
     }
     return found.filter(({ hasPosition, isGone }) => hasPosition && !isGone);
@@ -103,7 +110,7 @@ export class Reading implements MetadataFollower {
     });
   }
 
-  /** Something happened that may have brought records, an error or an end. */
+  /** Wakes waiters, because records, an error or the end of the loop may have arrived. */
   changed(): void {
     const waiting = this.#news;
     this.#news = [];
@@ -111,7 +118,7 @@ export class Reading implements MetadataFollower {
     this.#fetcher.wake();
   }
 
-  /** Throws this at whoever asks for records next. */
+  /** Stores an error that the next read throws. */
   fail(error: unknown): void {
     const failure = toError(error);
     // What is tried again fails in the same way: one error of a kind waits.
@@ -121,14 +128,13 @@ export class Reading implements MetadataFollower {
     this.changed();
   }
 
-  /** Whether somebody waits for records. */
+  /** Whether a caller is waiting for records. */
   get isAwaited(): boolean {
     return this.#news.length > 0;
   }
 
   /**
-   * Waits until something has changed, or the time is over. The process stays alive meanwhile, also
-   * while no broker can be reached.
+   * Waits for a change or the timeout. Keeps the process alive, even while no broker is reachable.
    */
   async wait({
     timeoutMs,
@@ -155,9 +161,9 @@ export class Reading implements MetadataFollower {
     signal?.removeEventListener("abort", resolve);
   }
 
-  /** Throws what stands in the way of reading on. */
+  /** Throws the error that blocks reading, if there is one. */
   check(): void {
-    if (this.isClosed) throw new ClosedError("the consumer is closed: nothing can be read.");
+    if (this.isClosed) throw new ClosedError("the consumer is closed and cannot read records.");
     const error = this.#errors.shift();
     if (error !== undefined) throw error;
     this.#askAgain();
@@ -170,7 +176,9 @@ export class Reading implements MetadataFollower {
     this.changed();
   }
 
-  /** Whoever goes on after an error wants to know whether it still stands. */
+  /**
+   * Retries the failed operation, so that a caller that continues sees whether the error persists.
+   */
   #askAgain(): void {
     const refused = [...this.assignment.partitions].filter(
       ({ retryAtMs, isPaused }) => retryAtMs === Number.POSITIVE_INFINITY && !isPaused,
@@ -179,7 +187,7 @@ export class Reading implements MetadataFollower {
     if (refused.length > 0) void this.#positions.find(refused);
   }
 
-  /** A buffer that has run dry is filled while the user works on what came of it. */
+  /** Refills an empty buffer while the application processes its last records. */
   #taken<Taken>(taken: Taken | undefined): Taken | undefined {
     this.#fetcher.wake();
     return taken;

@@ -2,7 +2,7 @@ import type { AssignedPartition } from "./assigned-partition.ts";
 import { AssignedPartition as Partition } from "./assigned-partition.ts";
 import type { RecordView } from "./fetch/record-view.ts";
 import type { TopicPartition } from "./topic-partition.ts";
-import { InHand } from "./in-hand.ts";
+import { UnprocessedRecords } from "./unprocessed-records.ts";
 
 /** Records of one partition that are handed out together. */
 export interface PartitionRecords {
@@ -10,14 +10,18 @@ export interface PartitionRecords {
   readonly records: readonly RecordView[];
 }
 
+type PauseState = Pick<AssignedPartition, "topic" | "partition" | "isPaused">;
+
 /** The partitions that a consumer reads now, and whose turn it is. */
 export class Assignment {
-  readonly inHand = new InHand();
+  readonly unprocessed = new UnprocessedRecords();
   /** Records that were handed out. */
   takenCount = 0;
   readonly #partitions = new Map<string, AssignedPartition>();
   /** Names of partitions that were here and are gone. */
   readonly #moved = new Set<string>();
+  /** Partitions that were removed since the last assignment, which may return them. */
+  readonly #revoked = new Map<string, PauseState>();
   /** The partition that records came from last: it is read on to the end of one fetch. */
   #current: AssignedPartition | undefined;
 
@@ -33,12 +37,26 @@ export class Assignment {
     return this.#partitions.get(`${topic}-${partition}`);
   }
 
+  /** The paused partitions, including those that a rebalance in progress has revoked. */
+  get paused(): TopicPartition[] {
+    return [...this.partitions, ...this.#revoked.values()].filter(({ isPaused }) => isPaused);
+  }
+
+  findRevoked({ topic, partition }: TopicPartition): PauseState | undefined {
+    return this.#revoked.get(`${topic}-${partition}`);
+  }
+
+  /** Ends the pauses of partitions that are no longer assigned. */
+  forgetRevoked(): void {
+    this.#revoked.clear();
+  }
+
   /** Whether it was read here, and is not any more. */
   hasMoved({ topic, partition }: TopicPartition): boolean {
     return this.#moved.has(`${topic}-${partition}`);
   }
 
-  /** Adds partitions that are not there yet, and returns them. */
+  /** Adds the partitions that are new, and returns them. One that was revoked keeps its pause. */
   add(partitions: readonly TopicPartition[]): AssignedPartition[] {
     const added = partitions
       .filter((each) => this.find(each) === undefined)
@@ -46,7 +64,9 @@ export class Assignment {
     for (const partition of added) {
       this.#partitions.set(partition.name, partition);
       this.#moved.delete(partition.name);
+      partition.isPaused = this.findRevoked(partition)?.isPaused ?? false;
     }
+    this.forgetRevoked();
     return added;
   }
 
@@ -60,6 +80,7 @@ export class Assignment {
       found.isGone = true;
       this.#partitions.delete(name);
       this.#moved.add(name);
+      this.#revoked.set(name, { topic, partition, isPaused: found.isPaused });
     }
   }
 
@@ -79,7 +100,7 @@ export class Assignment {
   #next(): RecordView | undefined {
     const record = this.#current?.next("this fetch");
     if (record !== undefined) {
-      this.inHand.add(this.#current!);
+      this.unprocessed.add(this.#current!);
       return record;
     }
     return this.#nextOfOthers();
@@ -113,7 +134,7 @@ export class Assignment {
       if (record === undefined) continue;
       this.#current = partition;
       this.served(partition);
-      this.inHand.add(partition);
+      this.unprocessed.add(partition);
       return record;
     }
     this.#current = undefined;

@@ -1,29 +1,29 @@
 import { toError } from "@naru/runtime";
 import type { Assignment } from "./assignment.ts";
 
-/** What a loop needs of the consumer that it reads from. */
+/** The operations that a loop needs from its consumer. */
 export interface LoopSource<Taken> {
   readonly assignment: Assignment;
-  /** What comes next, if it is here. */
+  /** Returns the next buffered item, if there is one. */
   take(): Taken | undefined;
-  /** Finishes what was taken before it is handed out, where a serde needs that. */
+  /** Completes an item before delivery, if a serde requires that. */
   readonly prepare: ((taken: Taken) => Promise<void>) | undefined;
-  /** Throws what no retry mends. */
+  /** Throws a pending fatal error. */
   check(): void;
   wait(signal: AbortSignal | undefined): Promise<void>;
-  /** Whether the loop ends here: the consumer was stopped, or all was read. */
+  /** Returns whether the loop ends, because the consumer stopped or all records were read. */
   isOver(): Promise<boolean> | boolean;
-  /** The user asked for more. */
+  /** Called when the application requests the next item. */
   asked(): void;
-  /** The loop was left. */
+  /** Called when the application leaves the loop. */
   ended(): void;
 }
 
 /**
- * A loop over records or batches. What it gave out is done when the next is asked for; after a
- * `break` or a `throw` in the user's code it comes again, to the next loop or to another member.
+ * An iterator over records or batches. An item counts as processed when the next is requested.
+ * After a `break` or `throw` in the loop, it is redelivered to the next loop or to another member.
  */
-export class ReadingLoop<Taken> implements AsyncIterableIterator<Taken> {
+export class ConsumeLoop<Taken> implements AsyncIterableIterator<Taken> {
   readonly #source: LoopSource<Taken>;
   readonly #signal: AbortSignal | undefined;
   #isEnded = false;
@@ -41,7 +41,7 @@ export class ReadingLoop<Taken> implements AsyncIterableIterator<Taken> {
     if (this.#isEnded) return Promise.resolve(this.#end());
     const source = this.#source;
     source.asked();
-    source.assignment.inHand.finish();
+    source.assignment.unprocessed.finish();
     const isOver = source.isOver();
     // What is here already costs no waiting, and no more than one promise.
     if (source.prepare === undefined && isOver === false && !this.#isAborted) {
@@ -57,7 +57,7 @@ export class ReadingLoop<Taken> implements AsyncIterableIterator<Taken> {
   }
 
   return(): Promise<IteratorResult<Taken, undefined>> {
-    this.#source.assignment.inHand.giveBack();
+    this.#source.assignment.unprocessed.giveBack();
     return Promise.resolve(this.#end());
   }
 

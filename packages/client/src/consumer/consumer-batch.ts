@@ -1,14 +1,14 @@
 import type { ConsumerRecord } from "../records/consumer-record.ts";
 import type { GroupMetadata } from "./group/group-member.ts";
 
-/** The consumer of a batch, as a transaction sees it that commits the batch's offsets. */
+/** The consumer of a batch, as used by a transaction that commits the batch's offsets. */
 export interface BatchOrigin {
   readonly groupId: string | null;
   readonly enableAutoCommit: boolean;
-  /** Whether the partition has been this consumer's all the time since. */
+  /** Whether this consumer has owned the partition continuously since it delivered the batch. */
   isOwned(): boolean;
   groupMetadata(): GroupMetadata;
-  /** The records come again: here, or to the member that has the partition now. */
+  /** Has the records redelivered, to this consumer or to the partition's new owner. */
   giveBack(): void;
 }
 
@@ -18,7 +18,7 @@ export interface ConsumerOrigin extends BatchOrigin {
   committed(): void;
 }
 
-/** Records of one partition that are handed out together, in their order. */
+/** Records of one partition that are delivered together, in offset order. */
 export interface ConsumerBatch<
   R extends ConsumerRecord<string, unknown, unknown>,
 > extends Iterable<R> {
@@ -26,7 +26,7 @@ export interface ConsumerBatch<
   readonly partition: number;
   /** At least one, at most `maxPollRecords`. */
   readonly records: readonly R[];
-  /** The end of what can be read of the partition, as the last fetch told. */
+  /** The end of the partition's readable records, as of the last fetch. */
   readonly highWatermark: number;
   /** For `transaction(batch, ...)` of a producer. */
   readonly origin: BatchOrigin;

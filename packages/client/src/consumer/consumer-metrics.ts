@@ -1,14 +1,14 @@
-/** What a consumer counts, under the names of Java's consumer metrics. */
+/** Consumer metrics, with the names used by the Java consumer. */
 export interface ConsumerMetrics {
   readonly "records-consumed-total": number;
-  /** As fetched, before decompression. */
+  /** Bytes fetched, before decompression. */
   readonly "bytes-consumed-total": number;
   readonly "fetch-total": number;
-  /** Milliseconds, the waiting at the broker included. */
+  /** Average fetch latency in ms, including the wait at the broker. */
   readonly "fetch-latency-avg": number;
   readonly "fetch-latency-max": number;
   readonly "assigned-partitions": number;
-  /** Records between the position and the end, of the partition that is furthest behind. */
+  /** The highest lag of any partition, in records. */
   readonly "records-lag-max": number;
 }
 

@@ -3,26 +3,28 @@ import type { ConsumerKeys } from "./consumer-settings.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import type { Subscription } from "./group/group-member.ts";
 
-/** What a consumer reads: topics, a pattern matched here, or one that the broker matches. */
+/** A subscription: a list of topics, a client-side RegExp, or a broker-side pattern. */
 export type Topics<T extends string | Topic> =
   | readonly T[]
   | RegExp
-  /** In the syntax of RE2; with `groupProtocol: "consumer"` alone. */
+  /** A pattern in RE2 syntax. Requires `groupProtocol: "consumer"`. */
   | { readonly pattern: string };
 
 type RebalanceCallback = (partitions: readonly TopicPartition[]) => void | Promise<void>;
 
-/** Kafka's keys in camel case, and what is read. */
+/** Kafka's consumer configuration keys in camel case, plus the topics to consume. */
 export interface ConsumerOptions<T extends string | Topic = string> extends ConsumerKeys {
   readonly topics?: Topics<T> | undefined;
   /**
-   * Awaited before records of these partitions are handed out. There are none where the group has
-   * more members than partitions.
+   * Awaited before records of the assigned partitions are delivered. The list is empty if the group
+   * has more members than partitions.
    */
   readonly onPartitionsAssigned?: RebalanceCallback | undefined;
-  /** Awaited before these go to other members. Nothing of them is in hand any more. */
+  /**
+   * Awaited before the partitions are reassigned. None of their records is still being processed.
+   */
   readonly onPartitionsRevoked?: RebalanceCallback | undefined;
-  /** These went to other members already: their offsets cannot be committed. */
+  /** Called when the partitions were already reassigned, so their offsets cannot be committed. */
   readonly onPartitionsLost?: RebalanceCallback | undefined;
 }
 

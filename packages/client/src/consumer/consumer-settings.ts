@@ -1,4 +1,5 @@
-import { readOptions, type ConfigCheck, type ConfigValues } from "@naru/config";
+import { ConfigError, readOptions, type ConfigCheck, type ConfigValues } from "@naru/config";
+import { DECOMPRESSION_BUDGET_BYTES } from "@naru/protocol";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
 import { consumerConfigs } from "../options/consumer-configs.ts";
 import { assignorNamed, assignorNames } from "./group/assignors/assignors.ts";
@@ -7,27 +8,32 @@ import { parseOffsetReset, type OffsetReset } from "./offset-reset.ts";
 
 type Values = ConfigValues<typeof consumerConfigs>;
 
-/** Kafka's keys in camel case; an assignor may be one of the user's own, too. */
+/** Kafka's consumer configuration keys in camel case, with support for custom assignors. */
 export interface ConsumerKeys extends Omit<
   ConsumerKeyOptions,
   "groupId" | "partitionAssignmentStrategy"
 > {
   /**
-   * The group that this consumer is a member of. Without one it reads every partition by itself;
-   * null says so where the defaults of its `Kafka` name a group.
+   * The consumer group to join. Without a group, the consumer reads every partition. Pass null to
+   * override a group in the defaults of the `Kafka`.
    *
    * Kafka: `group.id`. No default.
    */
   readonly groupId?: string | null | undefined;
   /**
-   * Where reading goes on when the log does not have its offset any more: as `autoOffsetReset` says
-   * (`reset`, Kafka's way, the default), or at the nearest offset that the log has, so that nothing
-   * is passed over that could be read, and nothing comes twice.
+   * Where to resume when the offset is out of range. `reset`, the default and Kafka's behavior,
+   * follows `autoOffsetReset`. `nearest` resumes at the closest valid offset, so that no available
+   * record is skipped or delivered twice.
    */
   readonly outOfRange?: "reset" | "nearest" | undefined;
   /**
-   * How members of the classic protocol divide the partitions, best first: `range`, `roundrobin`,
-   * `sticky`, `cooperative-sticky`, Java's class names, or an assignor of your own.
+   * Maximum size of one record batch after decompression. Reading a larger batch throws
+   * MESSAGE_TOO_LARGE. Default: 67,108,864 (64 MiB).
+   */
+  readonly maxDecompressedBatchBytes?: number | undefined;
+  /**
+   * Assignors for the classic protocol, in order of preference: `range`, `roundrobin`, `sticky`,
+   * `cooperative-sticky`, the Java class names, or a custom assignor.
    */
   readonly partitionAssignmentStrategy?:
     | string
@@ -43,6 +49,7 @@ export interface ConsumerSettings extends Omit<
 > {
   readonly autoOffsetReset: OffsetReset;
   readonly outOfRange: "reset" | "nearest";
+  readonly maxDecompressedBatchBytes: number;
   /** Those of the classic protocol, best first. */
   readonly assignors: readonly (PartitionAssignor | OpaqueAssignor)[];
   /** Topics that are reset to their earliest offset, whatever `autoOffsetReset` says. */
@@ -55,7 +62,13 @@ export interface ConsumerSettings extends Omit<
 
 /** Fills in the defaults; throws a ConfigError that names every wrong option. */
 export function consumerSettings(options: ConsumerKeys): ConsumerSettings {
-  const { partitionAssignmentStrategy: strategy, outOfRange = "reset", groupId, ...keys } = options;
+  const {
+    partitionAssignmentStrategy: strategy,
+    outOfRange = "reset",
+    maxDecompressedBatchBytes,
+    groupId,
+    ...keys
+  } = options;
   const given = strategy === undefined || typeof strategy === "string" ? [] : [strategy].flat();
   const own = given.filter((each) => typeof each !== "string");
   const byName = (name: string): PartitionAssignor | undefined =>
@@ -80,6 +93,7 @@ export function consumerSettings(options: ConsumerKeys): ConsumerSettings {
     ...values,
     autoOffsetReset: parseOffsetReset(values.autoOffsetReset) ?? "latest",
     outOfRange,
+    maxDecompressedBatchBytes: checkedBatchLimit(maxDecompressedBatchBytes),
     assignors: values.partitionAssignmentStrategy.flatMap((name) => byName(name) ?? []),
   };
 }
@@ -91,6 +105,15 @@ const resetCheck: ConfigCheck<Values> = {
       ? `autoOffsetReset is ${autoOffsetReset}, expected earliest, latest, none or by_duration:PT1H.`
       : undefined,
 };
+
+const INT32_MAX = 2 ** 31 - 1;
+
+function checkedBatchLimit(bytes = DECOMPRESSION_BUDGET_BYTES): number {
+  if (Number.isInteger(bytes) && bytes >= 1 && bytes <= INT32_MAX) return bytes;
+  const key = "maxDecompressedBatchBytes";
+  const problem = `${key} is ${bytes}, expected an integer from 1 to ${INT32_MAX}.`;
+  throw new ConfigError([{ key, source: "consumer options", problem }]);
+}
 
 const sessionCheck: ConfigCheck<Values> = {
   options: ["heartbeatIntervalMs", "sessionTimeoutMs"],
@@ -116,7 +139,10 @@ function assignorCheck(
     broken: ({ partitionAssignmentStrategy: names }) => {
       const unknown = names.find((name) => byName(name) === undefined);
       if (unknown === undefined) return undefined;
-      return `partitionAssignmentStrategy has ${unknown}, expected ${assignorNames.join(", ")} or an assignor of your own.`;
+      return (
+        `partitionAssignmentStrategy has ${unknown}, expected ${assignorNames.join(", ")} or ` +
+        "a custom assignor."
+      );
     },
   };
 }
@@ -131,6 +157,7 @@ function ofCoordinator(options: ConsumerKeys): ConfigCheck<Values>[] {
       broken: () =>
         name === "partitionAssignmentStrategy"
           ? `${name} cannot be set when groupProtocol is consumer. Set groupRemoteAssignor.`
-          : `${name} cannot be set when groupProtocol is consumer: it is a configuration of the group.`,
+          : `${name} cannot be set when groupProtocol is consumer. Set it in the group ` +
+            "configuration on the broker.",
     }));
 }

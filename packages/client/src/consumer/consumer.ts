@@ -2,6 +2,7 @@ import { abortable, type CallOptions } from "../abortable.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicView } from "../cluster/cluster-view.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
+import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { PartitionRecords } from "./assignment.ts";
@@ -10,36 +11,39 @@ import { serdesOf, subscriptionOf, type ConsumerOptions, type Topics } from "./c
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
 import { consumerSettings, type ConsumerSettings } from "./consumer-settings.ts";
 import type { RecordView } from "./fetch/record-view.ts";
-import { firstOffsetOf, lastOffsetOf, type Place } from "./place.ts";
+import { firstOffsetOf, lastOffsetOf, type Place } from "./seek-target.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import type { GroupMetadata, OffsetToCommit } from "./group/group-member.ts";
-import { LoopEnds } from "./loop-ends.ts";
+import { StopOffsets } from "./stop-offsets.ts";
 import { Membership } from "./membership.ts";
 import { movedBeforeCommit } from "./offset-commits.ts";
 import { OffsetQueries, type PartitionOffset } from "./offset-queries.ts";
-import { ReadingLoop } from "./reading-loop.ts";
+import { ConsumeLoop } from "./consume-loop.ts";
 
 type AnyRecord = ConsumerRecord<string, unknown, unknown>;
 
-/** Until when a loop goes on, and what ends it before. */
+/** Options that control when a consume loop ends. */
 export interface LoopOptions {
-  /** "end": the loop is over when it has reached the ends that stood at its start. */
+  /**
+   * With "end", the loop finishes at the end offsets as of its start. It then throws
+   * UNKNOWN_TOPIC_OR_PARTITION if a topic that was subscribed to by name does not exist.
+   */
   readonly until?: "end" | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Where reading of a partition begins. */
+/** The offset at which consumption of a partition starts. */
 export interface StartingPosition extends PartitionOffset {
-  /** What was committed beside the group's offset; undefined when it has committed none. */
+  /** The metadata of the committed offset, or undefined if the group has no committed offset. */
   readonly metadata: string | null | undefined;
 }
 
 /**
- * Reads topics, as a member of a group or by itself.
+ * Consumes topics, as a member of a consumer group or standalone.
  *
- * What is in hand (a record, a batch, a poll) is done when the next is asked for. Offsets are
- * committed up to what is done and never past it: what a `throw` or `break` leaves behind comes
- * again, to the next loop or to another member.
+ * Delivery is at-least-once. A record, batch or poll result counts as processed when the
+ * application requests the next one, and only offsets of processed records are committed. After a
+ * `throw` or `break`, unprocessed records are redelivered to the next loop or to another member.
  */
 export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIterable<R> {
   readonly #settings: ConsumerSettings;
@@ -51,7 +55,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   #isStopped = false;
   #isLooping = false;
 
-  /** The cluster stays its owner's: `close` does not close it. */
+  /** The caller keeps ownership of `cluster`. `close` does not close it. */
   constructor(cluster: Cluster, options: ConsumerOptions<string | Topic>) {
     const { topics, onPartitionsAssigned, onPartitionsRevoked, onPartitionsLost, ...keys } =
       options;
@@ -68,26 +72,26 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     if (topics !== undefined) this.subscribe(topics);
   }
 
-  /** Reads other topics from now on, in place of those before. */
+  /** Subscribes to topics, replacing the previous subscription. */
   subscribe(topics: Topics<string | Topic>): void {
     this.#serdes = serdesOf(topics);
     this.#membership.subscribe(subscriptionOf(topics));
     this.#topics = topics;
   }
 
-  /** The topics or the pattern that were subscribed to last; without any, an empty list. */
+  /** Returns the subscribed topics or pattern, or an empty list if there is no subscription. */
   subscription(): Topics<string | Topic> {
     return this.#topics;
   }
 
-  /** Reads these partitions, whatever a group says; offsets are still committed for `groupId`. */
+  /** Assigns partitions manually, without joining a group. Offsets are committed for `groupId`. */
   assign(partitions: readonly TopicPartition[], options: CallOptions = {}): Promise<void> {
     return abortable(options, () => this.#membership.assign(partitions));
   }
 
   /**
-   * Reads nothing any more, and leaves the group once a loop's record in hand is done, or 30 s are
-   * over. A loop that awaits this waits for itself: end it by `break` first.
+   * Stops consuming, and leaves the group once the current record is processed or after 30 s.
+   * Awaiting this inside the consume loop blocks until that timeout, so `break` first.
    */
   unsubscribe(): Promise<void> {
     this.#topics = [];
@@ -99,16 +103,16 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return this.records();
   }
 
-  /** One record after another. A consumer has one loop at a time. */
+  /** Iterates over records one at a time. A consumer supports one loop at a time. */
   records(options: LoopOptions = {}): AsyncIterableIterator<R> {
     const { reading } = this.#membership;
     return this.#loop(options, {
       take: () => reading.next() as (RecordView & R) | undefined,
-      decode: (record) => (record as unknown as RecordView).decode(),
+      decode: (record) => (record as unknown as RecordView).decode(this.#serdeRetries(options)),
     });
   }
 
-  /** Records of one partition at a time, at most `maxPollRecords`: faster than one by one. */
+  /** Iterates over single-partition batches of up to `maxPollRecords`. Faster than `records`. */
   batches(options: LoopOptions = {}): AsyncIterableIterator<ConsumerBatch<R>> {
     const { reading } = this.#membership;
     return this.#loop(options, {
@@ -119,23 +123,27 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
           : (batchOf(taken, this.#originOf(taken)) as ConsumerBatch<R>);
       },
       decode: async ({ records }) => {
-        for (const record of records) await (record as unknown as RecordView).decode();
+        const retries = this.#serdeRetries(options);
+        for (const record of records) await (record as unknown as RecordView).decode(retries);
       },
     });
   }
 
-  /** The next records of one partition, or none when `timeoutMs` (5,000) pass without any. */
+  /** Returns the next records of one partition, or none after `timeoutMs` (default 5,000). */
   async poll(options: CallOptions & { readonly timeoutMs?: number } = {}): Promise<readonly R[]> {
     const { reading } = this.#membership;
     const timeoutMs = options.timeoutMs ?? POLL_TIMEOUT_MS;
     const deadlineMs = this.#queries.monotonicMs() + timeoutMs;
     this.#membership.polled();
-    reading.assignment.inHand.finish();
+    reading.assignment.unprocessed.finish();
     for (;;) {
       options.signal?.throwIfAborted();
       const taken = reading.nextBatch();
       if (taken !== undefined) {
-        if (this.#isAsync) for (const record of taken.records) await record.decode();
+        if (this.#isAsync) {
+          const retries = this.#serdeRetries(options);
+          for (const record of taken.records) await record.decode(retries);
+        }
         return taken.records as unknown as readonly R[];
       }
       reading.check();
@@ -145,15 +153,19 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     }
   }
 
-  /** Ends the loop after what is in hand. A new loop may begin after that. */
+  /**
+   * Ends the running loop after its current record or batch. If no loop is running, the next one
+   * ends immediately, as after Java's `wakeup`. A new loop can be started afterwards.
+   */
   stop(): void {
     this.#isStopped = true;
     this.#membership.reading.changed();
   }
 
   /**
-   * Commits. Alone: all that was handed out is done, as in Java. With a record or a batch:
-   * its partition up to there. With offsets: just these, each that of the next record to read.
+   * Commits offsets. Without arguments, commits all delivered records, as in Java. With a record or
+   * batch, commits its partition through that point. With offsets, commits exactly those. Each
+   * offset is that of the next record to read.
    */
   async commit(
     what?: R | ConsumerBatch<R> | readonly OffsetToCommit[],
@@ -179,8 +191,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   }
 
   /**
-   * Goes on at a record, a batch or an offset: that one comes next. Like `pause` and `resume`, it
-   * does nothing when the partition has moved to another member meanwhile.
+   * Seeks to a record, batch or offset, which is delivered next. Like `pause` and `resume`, it does
+   * nothing if the partition has been reassigned to another member.
    */
   seek(place: Place): void {
     const offset = firstOffsetOf(place);
@@ -188,7 +200,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     this.#membership.reading.changed();
   }
 
-  /** Goes on at the first record that is there; of all partitions unless some are named. */
+  /** Seeks to the earliest offset of the given partitions, or of all assigned partitions. */
   async seekToBeginning(
     partitions?: readonly TopicPartition[],
     options?: CallOptions,
@@ -196,12 +208,15 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     this.#seekAll(await this.#queries.beginningOffsets(partitions ?? this.assignment(), options));
   }
 
-  /** Goes on at the end; of all partitions unless some are named. */
+  /** Seeks to the end of the given partitions, or of all assigned partitions. */
   async seekToEnd(partitions?: readonly TopicPartition[], options?: CallOptions): Promise<void> {
     this.#seekAll(await this.#queries.endOffsets(partitions ?? this.assignment(), options));
   }
 
-  /** Hands out nothing of these until `resume`. They stay this member's. */
+  /**
+   * Delivers no records of these partitions until `resume`. A partition stays paused through a
+   * rebalance that assigns it to this member again. The pause ends if another member gets it.
+   */
   pause(...places: readonly TopicPartition[]): void {
     this.#setPaused(places, true);
   }
@@ -212,17 +227,17 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   }
 
   paused(): TopicPartition[] {
-    return [...this.#partitions].filter(({ isPaused }) => isPaused).map(nameOf);
+    return this.#membership.reading.assignment.paused.map(nameOf);
   }
 
-  /** The partitions that this consumer reads now. */
+  /** Returns the currently assigned partitions. */
   assignment(): TopicPartition[] {
     return Array.from(this.#partitions, nameOf);
   }
 
   /**
-   * The offset of the next record that is handed out; undefined while it is looked for, and when
-   * the partition has moved to another member.
+   * Returns the offset of the next record to deliver. Returns undefined while the offset is being
+   * looked up, or if the partition has been reassigned to another member.
    */
   position(place: TopicPartition): number | undefined {
     const partition = this.#unlessMoved(place);
@@ -230,17 +245,19 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   }
 
   /**
-   * Where reading of these begins, once a commit, `autoOffsetReset` or a seek has said it. Those
-   * that go to other members meanwhile are left out.
+   * Resolves to the starting offsets of partitions once a committed offset, `autoOffsetReset` or a
+   * seek has determined them. Partitions that are reassigned in the meantime are omitted.
    */
   async startingPositions(partitions: readonly TopicPartition[]): Promise<StartingPosition[]> {
-    const found = await this.#membership.reading.positioned(partitions);
+    // Outside a loop and a rebalance callback, no other call would report a failed lookup.
+    const throwsErrors = !this.#isLooping && this.#membership.isAssignedManually;
+    const found = await this.#membership.reading.positioned(partitions, { throwsErrors });
     return found.map(({ topic, partition, position: offset, metadata }) => {
       return { topic, partition, offset, metadata };
     });
   }
 
-  /** Records between `position` and the end, as the last fetch told; undefined before it. */
+  /** Returns the lag in records as of the last fetch, or undefined before the first fetch. */
   currentLag(place: TopicPartition): number | undefined {
     const partition = this.#unlessMoved(place);
     if (partition?.hasPosition !== true) return undefined;
@@ -250,7 +267,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return end >= 0 ? Math.max(0, end - position) : undefined;
   }
 
-  /** What the group has committed of these partitions. */
+  /** Returns the group's committed offsets for the given partitions. */
   committed(
     partitions: readonly TopicPartition[],
     options: CallOptions = {},
@@ -265,7 +282,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return this.#queries.beginningOffsets(partitions, options);
   }
 
-  /** With `read_committed`, where the first open transaction begins. */
+  /** Returns the end offsets. With `read_committed`, these are the last stable offsets. */
   endOffsets(
     partitions: readonly TopicPartition[],
     options?: CallOptions,
@@ -273,7 +290,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return this.#queries.endOffsets(partitions, options);
   }
 
-  /** The first record at or after a time, in milliseconds since 1970; none where there is none. */
+  /** Finds the first record at or after each timestamp (ms since the epoch), if there is one. */
   offsetsForTimes(
     times: readonly (TopicPartition & { readonly timestamp: number })[],
     options?: CallOptions,
@@ -289,44 +306,44 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return abortable(options, () => this.#queries.listTopics());
   }
 
-  /** What this consumer has done so far, under the names of Java's consumer metrics. */
+  /** Returns this consumer's metrics, with the names used by the Java consumer. */
   metrics(): ConsumerMetrics {
     return this.#membership.reading.metrics();
   }
 
-  /** For `sendOffsets` of a transaction: what proves that this member still owns its partitions. */
+  /** Returns the group metadata for a transaction's `sendOffsets`, which fences stale members. */
   groupMetadata(): GroupMetadata {
     return this.#membership.metadata;
   }
 
   /**
-   * Whether it is a member of its group, and has sent a heartbeat within `sessionTimeoutMs` that
-   * the coordinator accepted. Otherwise its partitions may be another member's, although
-   * `onPartitionsLost` has not been called yet. With `groupProtocol: "consumer"` the timeout is the
-   * broker's, and is taken to be its default of 45 s.
+   * Returns whether this consumer is a group member with a successful heartbeat within
+   * `sessionTimeoutMs`. If not, its partitions may have been reassigned even though
+   * `onPartitionsLost` has not been called yet. With `groupProtocol: "consumer"`, the broker sets
+   * the timeout, and the client assumes the default of 45 s.
    */
   hasSession(): boolean {
     return this.#membership.hasSession;
   }
 
-  /** Asks the group for a new assignment. */
+  /** Requests a rebalance. */
   enforceRebalance(reason?: string): void {
     this.#membership.enforceRebalance(reason);
   }
 
   /**
-   * Ends the loop after what is in hand, commits what is done, and leaves the group. Ends within
-   * `timeoutMs` (30,000), whatever brokers and the user's code do. Inside a loop, `break` or
-   * `stop()` ends it: a loop that awaits `close` waits for its own record in hand.
+   * Shuts down gracefully: ends the loop after the current record or batch, commits processed
+   * offsets and leaves the group. Always finishes within `timeoutMs` (default 30,000). Inside the
+   * consume loop, use `break` or `stop()`, because awaiting `close` there blocks until the timeout.
    *
-   * A static member keeps its place until its session is over, unless `leaveGroup` is set
+   * A static member stays in the group until its session expires, unless `leaveGroup` is set
    * (KIP-1092).
    */
   async close(
     options: { readonly timeoutMs?: number; readonly leaveGroup?: true } = {},
   ): Promise<void> {
     const { timeoutMs = CLOSE_TIMEOUT_MS, leaveGroup: isForGood = false } = options;
-    this.stop();
+    if (this.#isLooping) this.stop();
     this.#giveBackPoll();
     await this.#membership.close({ timeoutMs, isForGood });
     this.#cluster.clients.delete(this);
@@ -344,21 +361,36 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return [...this.#serdes.values()].some(({ key, value }) => key.async || value.async);
   }
 
+  /** Half the poll interval at most, so that an outage does not cost the group membership. */
+  #serdeRetries({ signal }: CallOptions): SerdeRetries {
+    const { runtime, logger } = this.#cluster;
+    const wasStopped = this.#isStopped;
+    return new SerdeRetries({
+      clock: runtime.clock,
+      logger,
+      timeoutMs: this.#settings.maxPollIntervalMs / 2,
+      isCancelled: () => (this.#isStopped && !wasStopped) || signal?.aborted === true,
+    });
+  }
+
   #loop<Taken>(
     options: LoopOptions,
     how: { take: () => Taken | undefined; decode: (taken: Taken) => Promise<void> },
-  ): ReadingLoop<Taken> {
+  ): ConsumeLoop<Taken> {
     if (this.#isLooping) {
       throw new TypeError(
-        "this consumer has a loop already: end it first, or use another consumer.",
+        "this consumer is already being iterated. End that loop first, or use another consumer.",
       );
     }
     this.#isLooping = true;
-    this.#isStopped = false;
     const { reading } = this.#membership;
+    // A loop that ends at once must not join the group.
+    const isStoppedAtStart = this.#isStopped;
     const ends =
-      options.until === "end" ? new LoopEnds(this.#membership, this.#queries) : undefined;
-    return new ReadingLoop<Taken>(
+      options.until === "end"
+        ? new StopOffsets(this.#cluster, this.#membership, this.#queries)
+        : undefined;
+    return new ConsumeLoop<Taken>(
       {
         assignment: reading.assignment,
         take: how.take,
@@ -366,9 +398,12 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
         check: () => reading.check(),
         wait: (signal) => reading.wait({ signal }),
         isOver: () => this.#isStopped || (ends?.areReached() ?? false),
-        asked: () => this.#membership.polled(),
+        asked: () => {
+          if (!isStoppedAtStart) this.#membership.polled();
+        },
         ended: () => {
           this.#isLooping = false;
+          this.#isStopped = false;
           ends?.forget();
         },
       },
@@ -378,7 +413,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** Nobody will say that a poll is done: what was not committed by hand comes again. */
   #giveBackPoll(): void {
-    if (!this.#isLooping) this.#membership.reading.assignment.inHand.giveBack();
+    if (!this.#isLooping) this.#membership.reading.assignment.unprocessed.giveBack();
   }
 
   #originOf({ partition, records }: PartitionRecords): ConsumerOrigin {
@@ -389,7 +424,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       enableAutoCommit,
       isOwned: () => assignment.find(partition) === partition,
       groupMetadata: () => this.groupMetadata(),
-      giveBack: () => assignment.inHand.giveBack(),
+      giveBack: () => assignment.unprocessed.giveBack(),
       committed: () => {
         partition.doneUpTo(records.at(-1)!.offset + 1);
       },
@@ -401,8 +436,9 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   }
 
   #setPaused(places: readonly TopicPartition[], isPaused: boolean): void {
+    const { assignment } = this.#membership.reading;
     for (const place of places) {
-      const partition = this.#unlessMoved(place);
+      const partition = this.#unlessMoved(place) ?? assignment.findRevoked(place);
       if (partition !== undefined) partition.isPaused = isPaused;
     }
   }

@@ -18,7 +18,7 @@ const listOffsetsCall = apiCall(
 export const EARLIEST = -2;
 export const LATEST = -1;
 
-/** A partition and a time: the first record at or after it is looked for. */
+/** A partition and a timestamp, to look up the first record at or after that time. */
 export interface OffsetQuery extends TopicPartition {
   readonly timestamp: number;
 }
@@ -133,7 +133,7 @@ async function askLeader(
     open.push(query);
     failure ??= new ProtocolError(
       error,
-      `${query.topic}-${query.partition}: the broker answered ListOffsets with ${error}.`,
+      `${query.topic}-${query.partition}: ListOffsets failed with ${error}.`,
       cluster.metadata.placeOf(query, leaderId),
     );
   }
@@ -142,9 +142,8 @@ async function askLeader(
 
 function noLeader(cluster: Cluster, { topic, partition }: OffsetQuery): ProtocolError {
   const error = cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
-  return new ProtocolError(
-    error,
-    `${topic}-${partition}: no broker is known to lead it, ${error}.`,
-    { topic, partition },
-  );
+  return new ProtocolError(error, `${topic}-${partition}: no leader is known, ${error}.`, {
+    topic,
+    partition,
+  });
 }

@@ -48,7 +48,7 @@ test("a member that nobody asks for records leaves its group, and joins again wh
   await brokers.run(consumer.poll({ timeoutMs: 1_000 }));
   assert.equal(consumer.assignment().length, 1);
   await brokers.run(brokers.sim.clock.after(301_000));
-  assert.match(coordinator.left[0] ?? "", /maxPollIntervalMs is over/);
+  assert.match(coordinator.left[0] ?? "", /maxPollIntervalMs was exceeded/);
   assert.equal(consumer.assignment().length, 0);
   await brokers.run(consumer.poll({ timeoutMs: 1_000 }));
   assert.equal(consumer.assignment().length, 1);

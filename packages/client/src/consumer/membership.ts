@@ -14,9 +14,9 @@ import type {
   PartitionOwner,
   Subscription,
 } from "./group/group-member.ts";
-import { memberFor } from "./group/member-for.ts";
+import { memberFor } from "./group/create-member.ts";
 import { OffsetCommits } from "./offset-commits.ts";
-import { Reading } from "./reading.ts";
+import { Reading } from "./assignment-reader.ts";
 
 type Callbacks = Pick<
   ConsumerOptions,
@@ -48,6 +48,7 @@ export class Membership implements PartitionOwner {
   readonly #member: GroupMember;
   #isAssigned = false;
   #isStarted = false;
+  #topicNames: readonly string[] = [];
   /** What decides what is read: the group by a subscription, or `assign`. */
   #choice: "subscribe" | "assign" | undefined;
   /** When the last request left that the coordinator took as this member's. */
@@ -86,6 +87,15 @@ export class Membership implements PartitionOwner {
     return this.#isAssigned;
   }
 
+  get isAssignedManually(): boolean {
+    return this.#choice === "assign";
+  }
+
+  /** The topics that were subscribed to by name. */
+  get topicNames(): readonly string[] {
+    return this.#topicNames;
+  }
+
   get hasSession(): boolean {
     const endMs = this.#confirmedMs + this.#options.settings.sessionTimeoutMs;
     return this.metadata.generationId >= 0 && this.#clock.monotonicMs() < endMs;
@@ -95,11 +105,12 @@ export class Membership implements PartitionOwner {
     const { groupId, groupProtocol } = this.#options.settings;
     if (subscription.kind === "pattern" && (groupId === null || groupProtocol === "classic")) {
       throw new TypeError(
-        "{ pattern } is matched by the broker: it needs a groupId, and groupProtocol consumer. " +
-          "With others, use a RegExp.",
+        "{ pattern } is matched by the broker, so it requires a groupId and groupProtocol " +
+          "consumer. Otherwise, use a RegExp.",
       );
     }
     this.#choose("subscribe");
+    this.#topicNames = subscription.kind === "topics" ? subscription.topics : [];
     if (this.#member.subscribe(subscription)) this.#isAssigned = false;
   }
 
@@ -126,6 +137,8 @@ export class Membership implements PartitionOwner {
     // Those of a group were committed when they were given back.
     if (this.#choice === "assign") await this.commits.beforeLeaving(partitions);
     this.reading.assignment.remove(partitions);
+    this.reading.assignment.forgetRevoked();
+    this.#topicNames = [];
     this.#pollTimer?.cancel();
     this.#isStarted = false;
     this.#isAssigned = false;
@@ -141,7 +154,11 @@ export class Membership implements PartitionOwner {
     if (updates.refusal !== undefined) void updates.update();
     if (this.#isStarted || this.#isLeavingLate) return;
     if (this.#choice === undefined) {
-      this.reading.fail(new TypeError("this consumer reads nothing: subscribe or assign first."));
+      this.reading.fail(
+        new TypeError(
+          "this consumer has no subscription or assignment. Call subscribe or assign first.",
+        ),
+      );
       return;
     }
     this.#isStarted = true;
@@ -173,7 +190,7 @@ export class Membership implements PartitionOwner {
     const { assignment } = this.reading;
     const revoked = partitions.flatMap((each) => assignment.find(each) ?? []);
     for (const partition of revoked) partition.isRevoked = true;
-    await assignment.inHand.released(revoked);
+    await assignment.unprocessed.released(revoked);
     // The member was away for so long that the group went on without it.
     if (revoked.every((partition) => assignment.find(partition) === undefined)) return;
     await this.#call("onPartitionsRevoked", partitions);
@@ -213,10 +230,11 @@ export class Membership implements PartitionOwner {
     this.#left ??= this.#leave(options);
     await Promise.race([this.#left, isLate]);
     timer.cancel();
-    if (!this.reading.assignment.inHand.isEmpty) {
+    if (!this.reading.assignment.unprocessed.isEmpty) {
       this.#options.cluster.logger.warn(
-        `consumer: closed after ${timeoutMs} ms, while a record was still in hand. It comes again. ` +
-          `A loop that awaits close() waits for itself: end it by break or stop().`,
+        `consumer: closed after ${timeoutMs} ms while a record was still being processed. ` +
+          "The record will be redelivered. Awaiting close() inside the consume loop blocks " +
+          "until this timeout. Use break or stop() there.",
       );
     }
     this.#pollTimer?.cancel();
@@ -227,7 +245,7 @@ export class Membership implements PartitionOwner {
   #choose(choice: "subscribe" | "assign"): void {
     if (this.#choice !== undefined && this.#choice !== choice) {
       throw new TypeError(
-        `${choice}: this consumer has chosen by ${this.#choice} already. Call unsubscribe first.`,
+        `${choice}: this consumer already uses ${this.#choice}. Call unsubscribe first.`,
       );
     }
     this.#choice = choice;
@@ -256,16 +274,17 @@ export class Membership implements PartitionOwner {
   async #pollIsLate(): Promise<void> {
     const { cluster, settings } = this.#options;
     cluster.logger.warn(
-      `consumer: nobody has asked for records for ${settings.maxPollIntervalMs} ms (maxPollIntervalMs). ` +
-        `The member leaves group ${settings.groupId}, and joins again when somebody does.`,
+      `consumer: the application has not polled for ${settings.maxPollIntervalMs} ms ` +
+        `(maxPollIntervalMs). The member leaves group ${settings.groupId} and rejoins on the ` +
+        "next poll. Process records faster, or increase maxPollIntervalMs.",
     );
     const partitions = [...this.reading.assignment.partitions];
     this.#isAssigned = false;
     this.reading.assignment.remove(partitions);
-    this.reading.assignment.inHand.giveBack();
+    this.reading.assignment.unprocessed.giveBack();
     this.#isStarted = false;
     this.#isLeavingLate = true;
-    await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "maxPollIntervalMs is over" });
+    await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "maxPollIntervalMs was exceeded" });
     await this.#call("onPartitionsLost", partitions);
     this.#isLeavingLate = false;
     if (this.reading.isAwaited) this.polled();
@@ -275,7 +294,7 @@ export class Membership implements PartitionOwner {
     await this.#member.leave({ ...options, reason: "the consumer is being closed" });
     // These were not the group's to give: `assign` chose them.
     const partitions = [...this.reading.assignment.partitions];
-    await this.reading.assignment.inHand.released(partitions);
+    await this.reading.assignment.unprocessed.released(partitions);
     await this.commits.beforeLeaving(partitions);
   }
 

@@ -110,8 +110,8 @@ export class OffsetCommits {
       await this.commitDone(this.#ofTopics(partitions));
     } catch (error) {
       this.#options.cluster.logger.warn(
-        `consumer: offsets were not committed before partitions were given back. ` +
-          `Their last records come again. ${toError(error).message}`,
+        "consumer: offsets were not committed before partitions were revoked. Uncommitted " +
+          `records will be redelivered. ${toError(error).message}`,
       );
     }
   }
@@ -160,7 +160,7 @@ export class OffsetCommits {
 function deletedBeforeCommit({ topic, partition }: TopicPartition): ProtocolError {
   return new ProtocolError(
     "UNKNOWN_TOPIC_OR_PARTITION",
-    `${topic}-${partition}: the topic was deleted, and nothing was committed.`,
+    `${topic}-${partition}: the offset was not committed because the topic was deleted.`,
     { topic, partition },
   );
 }
@@ -169,8 +169,8 @@ function deletedBeforeCommit({ topic, partition }: TopicPartition): ProtocolErro
 export function movedBeforeCommit({ topic, partition }: TopicPartition): ProtocolError {
   return new ProtocolError(
     "ILLEGAL_GENERATION",
-    `${topic}-${partition}: it has moved to another member, and nothing was committed. ` +
-      `Its records come again there, from the last commit.`,
+    `${topic}-${partition}: the offset was not committed because the partition was ` +
+      "reassigned to another member. That member resumes from the last committed offset.",
     { topic, partition },
   );
 }

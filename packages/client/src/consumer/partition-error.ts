@@ -1,6 +1,6 @@
 import type { TopicPartition } from "./topic-partition.ts";
 
-/** An error of one partition alone: once that is paused, or was sought past it, others go on. */
+/** An error that affects one partition. Pause the partition or seek past the error to continue. */
 export interface PartitionError extends Error, TopicPartition {
   readonly topicPartition: TopicPartition;
 }

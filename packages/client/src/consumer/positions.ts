@@ -58,10 +58,11 @@ export class Positions {
     void this.#run([partition], async () => {
       const isMoved = isNearest
         ? await this.#moveToNearest(partition)
-        : await this.#reset([partition], `offset ${position} is not in its log`);
+        : await this.#reset([partition], `offset ${position} is out of range`);
       if (isMoved) {
         this.#options.cluster.logger.warn(
-          `${partition.name}: offset ${position} is not in its log. It goes on at ${partition.position}.`,
+          `${partition.name}: offset ${position} is out of range. Resetting to offset ` +
+            `${partition.position}.`,
         );
       }
     });
@@ -125,7 +126,9 @@ export class Positions {
     if (first === undefined) return false;
     if (reset === "none") {
       for (const partition of partitions) partition.retryAtMs = Number.POSITIVE_INFINITY;
-      const text = `${first.name}: ${why}, and autoOffsetReset is none. Seek, or set it to earliest or latest.`;
+      const text =
+        `${first.name}: ${why}, and autoOffsetReset is none. Seek to an offset, or set ` +
+        "autoOffsetReset to earliest or latest.";
       onError(ofPartition(new ProtocolError("OFFSET_OUT_OF_RANGE", text), first));
       return false;
     }

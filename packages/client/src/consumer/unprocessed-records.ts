@@ -1,11 +1,11 @@
 import type { AssignedPartition } from "./assigned-partition.ts";
 
 /**
- * What was handed out and is not done yet: a record, a batch or a poll. It is done when the next is
- * asked for. Partitions that are being given back wait for that.
+ * Tracks the record, batch or poll that was delivered but is not yet processed. It counts as
+ * processed when the application requests the next one. Revocation waits until then.
  */
-export class InHand {
-  /** A record, a batch and a poll are each of one partition. */
+export class UnprocessedRecords {
+  /** A record, a batch or a poll always belongs to a single partition. */
   #partition: AssignedPartition | undefined;
   #waiting: (() => void)[] = [];
 
@@ -17,20 +17,22 @@ export class InHand {
     this.#partition = partition;
   }
 
-  /** The user asked for more: all that was handed out is done. */
+  /** Marks all delivered records as processed, because the application requested more. */
   finish(): void {
     if (this.#partition === undefined) return;
     this.#partition.done = this.#partition.position;
     this.#clear();
   }
 
-  /** The user left the loop: what was in hand comes again, but for what was committed by hand. */
+  /**
+   * Rewinds after the application left the loop. Records not committed manually are redelivered.
+   */
   giveBack(): void {
     this.#partition?.rewind();
     this.#clear();
   }
 
-  /** Resolves when nothing of these partitions is in hand any more. */
+  /** Resolves when these partitions have no unprocessed records. */
   async released(partitions: readonly AssignedPartition[]): Promise<void> {
     while (partitions.some((partition) => partition === this.#partition)) {
       await new Promise<void>((resolve) => {

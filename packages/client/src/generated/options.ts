@@ -1,377 +1,380 @@
-// Generated from the tables in src/options by `npm run gen`: change those files, not this one.
+// Generated from the tables in src/options by `npm run gen`. Edit those files, not this one.
 
-/** How a cluster is reached. */
+/** Options for connecting to a cluster. */
 export interface ClientKeyOptions {
   /**
-   * host:port of one broker or several. Any of them tells of all the others.
+   * host:port of one or more brokers. The client discovers the rest of the cluster from them.
    *
    * Kafka: `bootstrap.servers`. Default: `localhost:9092`.
    */
   readonly bootstrapServers?: string | readonly string[] | undefined;
   /**
-   * Names this program in the brokers' logs, metrics and quotas.
+   * Identifies this application in broker logs, metrics and quotas.
    *
    * Kafka: `client.id`. Default: `naru`.
    */
   readonly clientId?: string | undefined;
   /**
-   * How long a request may go without a response. Then its connection is given up.
+   * Maximum time to wait for a response. On timeout, the connection is closed.
    *
    * Kafka: `request.timeout.ms`. Default: `30000`.
    */
   readonly requestTimeoutMs?: number | undefined;
   /**
-   * How long a call tries again before it fails.
+   * Maximum time to retry a call before it fails.
    *
    * Kafka: `default.api.timeout.ms`. Default: `60000`.
    */
   readonly defaultApiTimeoutMs?: number | undefined;
   /**
-   * How long a failed request waits before it is sent again; the time doubles with each try.
+   * Initial delay before retrying a failed request. Doubles after each attempt.
    *
    * Kafka: `retry.backoff.ms`. Default: `100`.
    */
   readonly retryBackoffMs?: number | undefined;
   /**
-   * How long a failed request waits at most.
+   * Maximum delay before retrying a failed request.
    *
    * Kafka: `retry.backoff.max.ms`. Default: `1000`.
    */
   readonly retryBackoffMaxMs?: number | undefined;
   /**
-   * How long it may take to connect, the beginning of TLS included.
+   * Maximum time to establish a connection, including the TLS handshake.
    *
    * Kafka: `socket.connection.setup.timeout.ms`. Default: `10000`.
    */
   readonly socketConnectionSetupTimeoutMs?: number | undefined;
   /**
-   * How long a broker that cannot be reached is left alone; the time doubles with each try.
+   * Initial delay before reconnecting to a broker. Doubles after each failed attempt.
    *
    * Kafka: `reconnect.backoff.ms`. Default: `50`.
    */
   readonly reconnectBackoffMs?: number | undefined;
   /**
-   * How long a broker that cannot be reached is left alone at most.
+   * Maximum delay before reconnecting to a broker.
    *
    * Kafka: `reconnect.backoff.max.ms`. Default: `1000`.
    */
   readonly reconnectBackoffMaxMs?: number | undefined;
   /**
-   * A connection without requests is closed after this; -1 keeps it.
+   * Idle connections are closed after this time. -1 keeps them open.
    *
    * Kafka: `connections.max.idle.ms`. Default: `540000`.
    */
   readonly connectionsMaxIdleMs?: number | undefined;
   /**
-   * Leaders and partitions are asked for anew after this, also when nothing has failed.
+   * Maximum age of cluster metadata before it is refreshed, even if no request has failed.
    *
    * Kafka: `metadata.max.age.ms`. Default: `300000`.
    */
   readonly metadataMaxAgeMs?: number | undefined;
 }
 
-/** How a producer gathers, sends and repeats. */
+/** Producer options for batching, delivery and retries. */
 export interface ProducerOptions {
   /**
-   * How many replicas must have a batch before it counts as sent: all that are in sync, the
-   * leader alone (1), or none (0), which gives no offsets either.
+   * Acknowledgments required for a batch: all in-sync replicas (all), only the leader (1), or
+   * none (0). With 0, no offsets are returned.
    *
    * Kafka: `acks`. Default: `all`.
    */
   readonly acks?: "all" | "-1" | "0" | "1" | -1 | 0 | 1 | undefined;
   /**
-   * Whether a batch that is sent again is written once, and in its order. Off by itself when
-   * acks or retries are set to what it cannot work with.
+   * Whether retried batches are written exactly once and in order. If unset, it is disabled when
+   * acks or retries has a conflicting value.
    *
    * Kafka: `enable.idempotence`. Default: `true`.
    */
   readonly enableIdempotence?: boolean | undefined;
   /**
-   * How long a batch waits for company. Unless it is set, a batch leaves at once when no request
-   * is on its way to its broker, so that awaiting each send costs no waiting.
+   * Time to wait for more records before sending a batch. If unset, a batch is sent immediately
+   * when its broker has no request in flight, so awaiting each send adds no delay.
    *
    * Kafka: `linger.ms`. Default: `5`.
    */
   readonly lingerMs?: number | undefined;
   /**
-   * Bytes at which a batch is full. 0 sends each record by itself.
+   * Batch size limit in bytes. 0 disables batching.
    *
    * Kafka: `batch.size`. Default: `16384`.
    */
   readonly batchSize?: number | undefined;
   /**
-   * The codec of batches. More records a batch compress better.
+   * Compression codec for record batches. Larger batches compress better.
    *
    * Kafka: `compression.type`. Default: `none`.
    */
   readonly compressionType?: "none" | "gzip" | "snappy" | "lz4" | "zstd" | undefined;
   /**
-   * The level of gzip; -1 is the codec's own default.
+   * Compression level for gzip. -1 uses the codec's default.
    *
    * Kafka: `compression.gzip.level`. Default: `-1`.
    */
   readonly compressionGzipLevel?: number | undefined;
   /**
-   * The level of zstd.
+   * Compression level for zstd.
    *
    * Kafka: `compression.zstd.level`. Default: `3`.
    */
   readonly compressionZstdLevel?: number | undefined;
   /**
-   * Bytes that one request may have, and one record before compression.
+   * Maximum size in bytes of a request, and of one uncompressed record.
    *
    * Kafka: `max.request.size`. Default: `1048576`.
    */
   readonly maxRequestSize?: number | undefined;
   /**
-   * Bytes that all batches that wait or travel may take. A send waits for room.
+   * Maximum total bytes of queued and in-flight batches. When the buffer is full, a send waits
+   * for free space (backpressure).
    *
    * Kafka: `buffer.memory`. Default: `33554432`.
    */
   readonly bufferMemory?: number | undefined;
   /**
-   * How long a send waits for its topic's metadata and for room in buffer.memory.
+   * Maximum time that a send waits for topic metadata and for free space in buffer.memory.
    *
    * Kafka: `max.block.ms`. Default: `60000`.
    */
   readonly maxBlockMs?: number | undefined;
   /**
-   * How long a batch may take from its beginning to its success or failure, all attempts
-   * included. At least linger.ms + request.timeout.ms.
+   * Maximum time from the creation of a batch to its success or failure, including retries. Must
+   * be at least linger.ms + request.timeout.ms.
    *
    * Kafka: `delivery.timeout.ms`. Default: `120000`.
    */
   readonly deliveryTimeoutMs?: number | undefined;
   /**
-   * Attempts beside the first one; delivery.timeout.ms ends them, too.
+   * Maximum number of retries after the first attempt. delivery.timeout.ms also limits retries.
    *
    * Kafka: `retries`. Default: `2147483647`.
    */
   readonly retries?: number | undefined;
   /**
-   * Requests on their way to one broker. At most 5 with idempotence, which keeps their order;
-   * without it, a retry may overtake when this is above 1.
+   * Maximum in-flight requests per broker. With idempotence, the limit is 5 and order is
+   * preserved. Without it, a value above 1 lets retries reorder records.
    *
    * Kafka: `max.in.flight.requests.per.connection`. Default: `5`.
    */
   readonly maxInFlightRequestsPerConnection?: number | undefined;
   /**
-   * How long a request may go without a response. Then its connection is given up.
+   * Maximum time to wait for a response. On timeout, the connection is closed.
    *
    * Kafka: `request.timeout.ms`. Default: `30000`.
    */
   readonly requestTimeoutMs?: number | undefined;
   /**
-   * How long a batch waits before its second attempt; the time doubles with each one.
+   * Initial delay before retrying a batch. Doubles after each attempt.
    *
    * Kafka: `retry.backoff.ms`. Default: `100`.
    */
   readonly retryBackoffMs?: number | undefined;
   /**
-   * How long a batch waits between two attempts at most.
+   * Maximum delay before retrying a batch.
    *
    * Kafka: `retry.backoff.max.ms`. Default: `1000`.
    */
   readonly retryBackoffMaxMs?: number | undefined;
   /**
-   * Makes a producer of transactions. Each process has an id of its own, the same after a
-   * restart: whoever begins with it shuts out the producer that had it before.
+   * Enables transactions. Must be unique for each process and stable across restarts. A new
+   * producer with the same id fences the previous one.
    *
    * Kafka: `transactional.id`. No default.
    */
   readonly transactionalId?: string | undefined;
   /**
-   * How long a transaction may be open before the cluster aborts it. At most the brokers'
-   * transaction.max.timeout.ms.
+   * Maximum time that a transaction can stay open before the coordinator aborts it. Must not
+   * exceed the brokers' transaction.max.timeout.ms.
    *
    * Kafka: `transaction.timeout.ms`. Default: `60000`.
    */
   readonly transactionTimeoutMs?: number | undefined;
   /**
-   * Where records go: default, sticky, uniformSticky, roundRobin, random, consistent, murmur2,
-   * fnv1a (also consistentRandom and so on), or the name of one of Java's classes.
+   * Partitioner: default, sticky, uniformSticky, roundRobin, random, consistent, murmur2, fnv1a
+   * (also consistentRandom and similar variants), or the name of a Java partitioner class.
    *
    * Kafka: `partitioner.class`. Default: `default`.
    */
   readonly partitionerClass?: string | undefined;
   /**
-   * Whether the default partitioner treats records with a key as those without one.
+   * Whether the default partitioner ignores record keys.
    *
    * Kafka: `partitioner.ignore.keys`. Default: `false`.
    */
   readonly partitionerIgnoreKeys?: boolean | undefined;
   /**
-   * Whether the default partitioner gives less to partitions where much waits.
+   * Whether the default partitioner sends fewer records to partitions with longer queues.
    *
    * Kafka: `partitioner.adaptive.partitioning.enable`. Default: `true`.
    */
   readonly partitionerAdaptivePartitioningEnable?: boolean | undefined;
   /**
-   * The default partitioner passes over partitions whose leader has taken nothing for so long. 0
-   * passes over none.
+   * The default partitioner skips partitions whose leader has accepted no batch for this long. 0
+   * disables the check.
    *
    * Kafka: `partitioner.availability.timeout.ms`. Default: `0`.
    */
   readonly partitionerAvailabilityTimeoutMs?: number | undefined;
 }
 
-/** How a consumer fetches, commits and keeps its place in a group. */
+/** Consumer options for fetching, offset commits and group membership. */
 export interface ConsumerKeyOptions {
   /**
-   * The group that shares the partitions of its topics. Without it the consumer reads every
-   * partition, and commits nothing.
+   * Consumer group to join. Members of a group share the partitions of its topics. Without a
+   * group, the consumer reads every partition and does not commit offsets.
    *
    * Kafka: `group.id`. No default.
    */
   readonly groupId?: string | undefined;
   /**
-   * Makes a static member: its partitions stay its own while it is away for less than a session.
-   * Each member needs an id of its own.
+   * Enables static membership: the member keeps its partitions if it returns within the session
+   * timeout. Must be unique for each member.
    *
    * Kafka: `group.instance.id`. No default.
    */
   readonly groupInstanceId?: string | undefined;
   /**
-   * How the group agrees on who reads what: by its members, or by its coordinator (KIP-848).
+   * Rebalance protocol. With classic, the members assign partitions. With consumer, the group
+   * coordinator does (KIP-848).
    *
    * Kafka: `group.protocol`. Default: `classic`.
    */
   readonly groupProtocol?: "classic" | "consumer" | undefined;
   /**
-   * How members divide the partitions, best first: range, roundrobin, sticky,
-   * cooperative-sticky, or Java's class names. The group takes one that all its members offer.
-   * Classic protocol.
+   * Partition assignors in order of preference: range, roundrobin, sticky, cooperative-sticky,
+   * or the Java class names. The group uses one that all members support. Classic protocol only.
    *
    * Kafka: `partition.assignment.strategy`. Default: `range,cooperative-sticky`.
    */
   readonly partitionAssignmentStrategy?: string | readonly string[] | undefined;
   /**
-   * How the coordinator divides the partitions, of those that the broker has: uniform, range.
-   * Consumer protocol.
+   * Server-side assignor, which the broker must support: uniform or range. Consumer protocol
+   * only.
    *
    * Kafka: `group.remote.assignor`. No default.
    */
   readonly groupRemoteAssignor?: string | undefined;
   /**
-   * Where to begin without a committed offset, and where its offset is not in the log any more:
-   * earliest, latest, by_duration:PT1H (so long ago), or none, which throws.
+   * Where to start when there is no committed offset or the offset is out of range: earliest,
+   * latest, by_duration:PT1H (that long ago), or none, which throws an error.
    *
    * Kafka: `auto.offset.reset`. Default: `latest`.
    */
   readonly autoOffsetReset?: string | undefined;
   /**
-   * Whether offsets of records that are done are committed by themselves.
+   * Whether the offsets of processed records are committed automatically.
    *
    * Kafka: `enable.auto.commit`. Default: `true`.
    */
   readonly enableAutoCommit?: boolean | undefined;
   /**
-   * How often offsets are committed with enable.auto.commit.
+   * Interval between automatic offset commits when enable.auto.commit is true.
    *
    * Kafka: `auto.commit.interval.ms`. Default: `5000`.
    */
   readonly autoCommitIntervalMs?: number | undefined;
   /**
-   * Whether records of transactions are read before they are committed. read_committed passes
-   * over what was aborted, and waits for transactions that are open.
+   * Whether records of uncommitted transactions are returned. read_committed skips aborted
+   * records and waits for open transactions to finish.
    *
    * Kafka: `isolation.level`. Default: `read_uncommitted`.
    */
   readonly isolationLevel?: "read_uncommitted" | "read_committed" | undefined;
   /**
-   * Records that one poll or batch has at most.
+   * Maximum number of records in one poll or batch.
    *
    * Kafka: `max.poll.records`. Default: `500`.
    */
   readonly maxPollRecords?: number | undefined;
   /**
-   * How long records may be in hand. After that the member leaves its group, so that others can
-   * go on, and joins again when the next records are asked for.
+   * Maximum time to process delivered records. After this time the member leaves the group so
+   * that its partitions are reassigned. It rejoins on the next poll.
    *
    * Kafka: `max.poll.interval.ms`. Default: `300000`.
    */
   readonly maxPollIntervalMs?: number | undefined;
   /**
-   * How long a member may be silent before the group goes on without it. Classic protocol.
+   * Maximum time without a heartbeat before the group removes the member. Classic protocol only.
    *
    * Kafka: `session.timeout.ms`. Default: `45000`.
    */
   readonly sessionTimeoutMs?: number | undefined;
   /**
-   * How often a member says that it is alive. Classic protocol.
+   * Interval between heartbeats to the group coordinator. Classic protocol only.
    *
    * Kafka: `heartbeat.interval.ms`. Default: `3000`.
    */
   readonly heartbeatIntervalMs?: number | undefined;
   /**
-   * A broker answers a fetch when it has as much, or when fetch.max.wait.ms are over.
+   * Minimum bytes for a fetch response. The broker waits up to fetch.max.wait.ms for this much
+   * data.
    *
    * Kafka: `fetch.min.bytes`. Default: `1`.
    */
   readonly fetchMinBytes?: number | undefined;
   /**
-   * Bytes that one fetch brings, and that wait to be read, at most.
+   * Maximum bytes returned by one fetch request, and maximum bytes buffered.
    *
    * Kafka: `fetch.max.bytes`. Default: `52428800`.
    */
   readonly fetchMaxBytes?: number | undefined;
   /**
-   * How long a broker waits for fetch.min.bytes.
+   * Maximum time that the broker waits for fetch.min.bytes.
    *
    * Kafka: `fetch.max.wait.ms`. Default: `500`.
    */
   readonly fetchMaxWaitMs?: number | undefined;
   /**
-   * Bytes that one fetch brings of one partition at most; one larger batch comes whole.
+   * Maximum bytes per partition in one fetch response. A single larger batch is still returned
+   * whole.
    *
    * Kafka: `max.partition.fetch.bytes`. Default: `1048576`.
    */
   readonly maxPartitionFetchBytes?: number | undefined;
   /**
-   * Whether the checksum of each batch is compared.
+   * Whether to verify the CRC of each record batch.
    *
    * Kafka: `check.crcs`. Default: `true`.
    */
   readonly checkCrcs?: boolean | undefined;
   /**
-   * Where this client stands, in the words of the brokers' broker.rack. Brokers with a replica
-   * selector send it to the replica nearby (KIP-392).
+   * Rack of this client, matching the brokers' broker.rack. Brokers with a replica selector
+   * direct it to the closest replica (KIP-392).
    *
    * Kafka: `client.rack`. Default: empty.
    */
   readonly clientRack?: string | undefined;
   /**
-   * Whether a subscription by regular expression passes over Kafka's own topics.
+   * Whether a pattern subscription excludes Kafka's internal topics.
    *
    * Kafka: `exclude.internal.topics`. Default: `true`.
    */
   readonly excludeInternalTopics?: boolean | undefined;
   /**
-   * Whether a subscription may create its topics, where the broker allows it, too.
+   * Whether subscribing creates missing topics, if the broker also allows it.
    *
    * Kafka: `allow.auto.create.topics`. Default: `true`.
    */
   readonly allowAutoCreateTopics?: boolean | undefined;
   /**
-   * How long a replica nearby is asked before the leader is asked for one again.
+   * How long to fetch from a preferred read replica before requesting a new one from the leader.
    *
    * Kafka: `metadata.max.age.ms`. Default: `300000`.
    */
   readonly metadataMaxAgeMs?: number | undefined;
   /**
-   * How long calls such as endOffsets or commit try again before they fail.
+   * Maximum time to retry calls such as endOffsets or commit before they fail.
    *
    * Kafka: `default.api.timeout.ms`. Default: `60000`.
    */
   readonly defaultApiTimeoutMs?: number | undefined;
   /**
-   * How long a failed request waits before it is sent again; the time doubles with each try.
+   * Initial delay before retrying a failed request. Doubles after each attempt.
    *
    * Kafka: `retry.backoff.ms`. Default: `100`.
    */
   readonly retryBackoffMs?: number | undefined;
   /**
-   * How long a failed request waits at most.
+   * Maximum delay before retrying a failed request.
    *
    * Kafka: `retry.backoff.max.ms`. Default: `1000`.
    */

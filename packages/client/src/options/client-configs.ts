@@ -8,14 +8,14 @@ export const clientConfigs = {
     valid: { kind: "non-empty" },
     importance: "high",
     state: "has-effect",
-    doc: "host:port of one broker or several. Any of them tells of all the others.",
+    doc: "host:port of one or more brokers. The client discovers the rest of the cluster from them.",
   },
   "client.id": {
     type: "string",
     default: "naru",
     importance: "medium",
     state: "has-effect",
-    doc: "Names this program in the brokers' logs, metrics and quotas.",
+    doc: "Identifies this application in broker logs, metrics and quotas.",
   },
   "request.timeout.ms": {
     type: "int",
@@ -23,7 +23,7 @@ export const clientConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long a request may go without a response. Then its connection is given up.",
+    doc: "Maximum time to wait for a response. On timeout, the connection is closed.",
   },
   "default.api.timeout.ms": {
     type: "int",
@@ -31,7 +31,7 @@ export const clientConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long a call tries again before it fails.",
+    doc: "Maximum time to retry a call before it fails.",
   },
   "retry.backoff.ms": {
     type: "long",
@@ -39,7 +39,7 @@ export const clientConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a failed request waits before it is sent again; the time doubles with each try.",
+    doc: "Initial delay before retrying a failed request. Doubles after each attempt.",
   },
   "retry.backoff.max.ms": {
     type: "long",
@@ -47,7 +47,7 @@ export const clientConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a failed request waits at most.",
+    doc: "Maximum delay before retrying a failed request.",
   },
   "socket.connection.setup.timeout.ms": {
     type: "long",
@@ -55,7 +55,7 @@ export const clientConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long it may take to connect, the beginning of TLS included.",
+    doc: "Maximum time to establish a connection, including the TLS handshake.",
   },
   "reconnect.backoff.ms": {
     type: "long",
@@ -63,7 +63,7 @@ export const clientConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a broker that cannot be reached is left alone; the time doubles with each try.",
+    doc: "Initial delay before reconnecting to a broker. Doubles after each failed attempt.",
   },
   "reconnect.backoff.max.ms": {
     type: "long",
@@ -71,14 +71,14 @@ export const clientConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a broker that cannot be reached is left alone at most.",
+    doc: "Maximum delay before reconnecting to a broker.",
   },
   "connections.max.idle.ms": {
     type: "long",
     default: "540000",
     importance: "medium",
     state: "has-effect",
-    doc: "A connection without requests is closed after this; -1 keeps it.",
+    doc: "Idle connections are closed after this time. -1 keeps them open.",
   },
   "metadata.max.age.ms": {
     type: "long",
@@ -86,6 +86,6 @@ export const clientConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "has-effect",
-    doc: "Leaders and partitions are asked for anew after this, also when nothing has failed.",
+    doc: "Maximum age of cluster metadata before it is refreshed, even if no request has failed.",
   },
 } as const satisfies ConfigTable;

@@ -10,14 +10,14 @@ export const connectionConfigs = {
     default: "",
     importance: "high",
     state: "not-yet",
-    doc: "Clients begin with brokers: name these in bootstrap.servers.",
+    doc: "Clients bootstrap from brokers. List them in bootstrap.servers.",
   },
   "socket.connection.setup.timeout.max.ms": {
     type: "long",
     default: "30000",
     importance: "medium",
     state: "does-not-apply",
-    doc: "The time for a connection does not grow with its failures.",
+    doc: "The connection timeout does not increase after failed attempts.",
   },
   "metadata.recovery.strategy": {
     type: "string",
@@ -25,7 +25,7 @@ export const connectionConfigs = {
     valid: { kind: "one-of", values: ["REBOOTSTRAP", "NONE"], ignoreCase: true },
     importance: "low",
     state: "does-not-apply",
-    doc: "The brokers to begin with are always asked again when no other answers.",
+    doc: "The client always returns to the bootstrap servers when no known broker responds.",
   },
   "metadata.recovery.rebootstrap.trigger.ms": {
     type: "long",
@@ -33,7 +33,7 @@ export const connectionConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "does-not-apply",
-    doc: "The brokers to begin with are always asked again when no other answers.",
+    doc: "The client always returns to the bootstrap servers when no known broker responds.",
   },
   "client.dns.lookup": {
     type: "string",
@@ -44,7 +44,7 @@ export const connectionConfigs = {
     },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Every address of a name is tried.",
+    doc: "The client tries every IP address that a host name resolves to.",
   },
   "send.buffer.bytes": {
     type: "int",
@@ -52,7 +52,7 @@ export const connectionConfigs = {
     valid: { kind: "range", min: -1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "The operating system decides.",
+    doc: "The operating system sets the socket buffer size.",
   },
   "receive.buffer.bytes": {
     type: "int",
@@ -60,21 +60,21 @@ export const connectionConfigs = {
     valid: { kind: "range", min: -1 },
     importance: "medium",
     state: "does-not-apply",
-    doc: "The operating system decides.",
+    doc: "The operating system sets the socket buffer size.",
   },
   "enable.metrics.push": {
     type: "boolean",
     default: "true",
     importance: "low",
     state: "does-not-apply",
-    doc: "No metrics are sent to brokers.",
+    doc: "The client does not push metrics to brokers.",
   },
   "metric.reporters": {
     type: "list",
     default: "org.apache.kafka.common.metrics.JmxReporter",
     importance: "low",
     state: "does-not-apply",
-    doc: "A matter of Java: it changes nothing here.",
+    doc: "Specific to the Java client. Has no effect.",
   },
   "metrics.num.samples": {
     type: "int",
@@ -82,7 +82,7 @@ export const connectionConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "A matter of Java: it changes nothing here.",
+    doc: "Specific to the Java client. Has no effect.",
   },
   "metrics.recording.level": {
     type: "string",
@@ -90,7 +90,7 @@ export const connectionConfigs = {
     valid: { kind: "one-of", values: ["INFO", "DEBUG", "TRACE"] },
     importance: "low",
     state: "does-not-apply",
-    doc: "A matter of Java: it changes nothing here.",
+    doc: "Specific to the Java client. Has no effect.",
   },
   "metrics.sample.window.ms": {
     type: "long",
@@ -98,14 +98,14 @@ export const connectionConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "does-not-apply",
-    doc: "A matter of Java: it changes nothing here.",
+    doc: "Specific to the Java client. Has no effect.",
   },
   "config.providers": {
     type: "list",
     default: "",
     importance: "low",
     state: "not-yet",
-    doc: "Values are not looked up elsewhere.",
+    doc: "Configuration providers are not supported.",
   },
 } as const satisfies ConfigTable;
 

@@ -8,8 +8,8 @@ export const consumerConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "The group that shares the partitions of its topics. Without it the consumer reads every " +
-      "partition, and commits nothing.",
+      "Consumer group to join. Members of a group share the partitions of its topics. " +
+      "Without a group, the consumer reads every partition and does not commit offsets.",
   },
   "group.instance.id": {
     type: "string",
@@ -17,8 +17,8 @@ export const consumerConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "Makes a static member: its partitions stay its own while it is away for less than a session. " +
-      "Each member needs an id of its own.",
+      "Enables static membership: the member keeps its partitions if it returns within the " +
+      "session timeout. Must be unique for each member.",
   },
   "group.protocol": {
     type: "string",
@@ -26,7 +26,9 @@ export const consumerConfigs = {
     valid: { kind: "one-of", values: ["classic", "consumer"] },
     importance: "high",
     state: "has-effect",
-    doc: "How the group agrees on who reads what: by its members, or by its coordinator (KIP-848).",
+    doc:
+      "Rebalance protocol. With classic, the members assign partitions. With consumer, the " +
+      "group coordinator does (KIP-848).",
   },
   "partition.assignment.strategy": {
     type: "list",
@@ -35,8 +37,9 @@ export const consumerConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "How members divide the partitions, best first: range, roundrobin, sticky, cooperative-sticky, " +
-      "or Java's class names. The group takes one that all its members offer. Classic protocol.",
+      "Partition assignors in order of preference: range, roundrobin, sticky, " +
+      "cooperative-sticky, or the Java class names. The group uses one that all members " +
+      "support. Classic protocol only.",
   },
   "group.remote.assignor": {
     type: "string",
@@ -44,8 +47,8 @@ export const consumerConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "How the coordinator divides the partitions, of those that the broker has: uniform, range. " +
-      "Consumer protocol.",
+      "Server-side assignor, which the broker must support: uniform or range. Consumer " +
+      "protocol only.",
   },
   "auto.offset.reset": {
     type: "string",
@@ -53,15 +56,15 @@ export const consumerConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "Where to begin without a committed offset, and where its offset is not in the log any more: " +
-      "earliest, latest, by_duration:PT1H (so long ago), or none, which throws.",
+      "Where to start when there is no committed offset or the offset is out of range: " +
+      "earliest, latest, by_duration:PT1H (that long ago), or none, which throws an error.",
   },
   "enable.auto.commit": {
     type: "boolean",
     default: "true",
     importance: "medium",
     state: "has-effect",
-    doc: "Whether offsets of records that are done are committed by themselves.",
+    doc: "Whether the offsets of processed records are committed automatically.",
   },
   "auto.commit.interval.ms": {
     type: "int",
@@ -69,7 +72,7 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How often offsets are committed with enable.auto.commit.",
+    doc: "Interval between automatic offset commits when enable.auto.commit is true.",
   },
   "isolation.level": {
     type: "string",
@@ -78,8 +81,8 @@ export const consumerConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "Whether records of transactions are read before they are committed. read_committed passes " +
-      "over what was aborted, and waits for transactions that are open.",
+      "Whether records of uncommitted transactions are returned. read_committed skips " +
+      "aborted records and waits for open transactions to finish.",
   },
   "max.poll.records": {
     type: "int",
@@ -87,7 +90,7 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "medium",
     state: "has-effect",
-    doc: "Records that one poll or batch has at most.",
+    doc: "Maximum number of records in one poll or batch.",
   },
   "max.poll.interval.ms": {
     type: "int",
@@ -96,8 +99,8 @@ export const consumerConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "How long records may be in hand. After that the member leaves its group, so that others can " +
-      "go on, and joins again when the next records are asked for.",
+      "Maximum time to process delivered records. After this time the member leaves the " +
+      "group so that its partitions are reassigned. It rejoins on the next poll.",
   },
   "session.timeout.ms": {
     type: "int",
@@ -105,7 +108,9 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "How long a member may be silent before the group goes on without it. Classic protocol.",
+    doc:
+      "Maximum time without a heartbeat before the group removes the member. Classic " +
+      "protocol only.",
   },
   "heartbeat.interval.ms": {
     type: "int",
@@ -113,28 +118,28 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "high",
     state: "has-effect",
-    doc: "How often a member says that it is alive. Classic protocol.",
+    doc: "Interval between heartbeats to the group coordinator. Classic protocol only.",
   },
   "key.deserializer": {
     type: "class",
     default: null,
     importance: "high",
     state: "does-not-apply",
-    doc: "Java code cannot run here: `topic(name, { key })` has the serde of keys.",
+    doc: "Java classes cannot run in Node.js. Set the key serde with `topic(name, { key })`.",
   },
   "value.deserializer": {
     type: "class",
     default: null,
     importance: "high",
     state: "does-not-apply",
-    doc: "Java code cannot run here: `topic(name, { value })` has the serde of values.",
+    doc: "Java classes cannot run in Node.js. Set the value serde with `topic(name, { value })`.",
   },
   "interceptor.classes": {
     type: "list",
     default: "",
     importance: "low",
     state: "not-yet",
-    doc: "Java code cannot run here.",
+    doc: "Java classes cannot run in Node.js.",
   },
   "share.acknowledgement.mode": {
     type: "string",
@@ -142,7 +147,7 @@ export const consumerConfigs = {
     valid: { kind: "one-of", values: ["implicit", "explicit"] },
     importance: "medium",
     state: "does-not-apply",
-    doc: "For share groups (KIP-932), which this client does not join.",
+    doc: "Applies to share groups (KIP-932), which this client does not support.",
   },
   "share.acquire.mode": {
     type: "string",
@@ -150,7 +155,7 @@ export const consumerConfigs = {
     valid: { kind: "one-of", values: ["BATCH_OPTIMIZED", "RECORD_LIMIT"], ignoreCase: true },
     importance: "medium",
     state: "does-not-apply",
-    doc: "For share groups (KIP-932), which this client does not join.",
+    doc: "Applies to share groups (KIP-932), which this client does not support.",
   },
   "fetch.min.bytes": {
     type: "int",
@@ -158,7 +163,9 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "has-effect",
-    doc: "A broker answers a fetch when it has as much, or when fetch.max.wait.ms are over.",
+    doc:
+      "Minimum bytes for a fetch response. The broker waits up to fetch.max.wait.ms for " +
+      "this much data.",
   },
   "fetch.max.bytes": {
     type: "int",
@@ -166,7 +173,7 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Bytes that one fetch brings, and that wait to be read, at most.",
+    doc: "Maximum bytes returned by one fetch request, and maximum bytes buffered.",
   },
   "fetch.max.wait.ms": {
     type: "int",
@@ -174,7 +181,7 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a broker waits for fetch.min.bytes.",
+    doc: "Maximum time that the broker waits for fetch.min.bytes.",
   },
   "max.partition.fetch.bytes": {
     type: "int",
@@ -182,14 +189,16 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "has-effect",
-    doc: "Bytes that one fetch brings of one partition at most; one larger batch comes whole.",
+    doc:
+      "Maximum bytes per partition in one fetch response. A single larger batch is still " +
+      "returned whole.",
   },
   "check.crcs": {
     type: "boolean",
     default: "true",
     importance: "low",
     state: "has-effect",
-    doc: "Whether the checksum of each batch is compared.",
+    doc: "Whether to verify the CRC of each record batch.",
   },
   "client.rack": {
     type: "string",
@@ -197,22 +206,22 @@ export const consumerConfigs = {
     importance: "low",
     state: "has-effect",
     doc:
-      "Where this client stands, in the words of the brokers' broker.rack. Brokers with a replica " +
-      "selector send it to the replica nearby (KIP-392).",
+      "Rack of this client, matching the brokers' broker.rack. Brokers with a replica " +
+      "selector direct it to the closest replica (KIP-392).",
   },
   "exclude.internal.topics": {
     type: "boolean",
     default: "true",
     importance: "medium",
     state: "has-effect",
-    doc: "Whether a subscription by regular expression passes over Kafka's own topics.",
+    doc: "Whether a pattern subscription excludes Kafka's internal topics.",
   },
   "allow.auto.create.topics": {
     type: "boolean",
     default: "true",
     importance: "medium",
     state: "has-effect",
-    doc: "Whether a subscription may create its topics, where the broker allows it, too.",
+    doc: "Whether subscribing creates missing topics, if the broker also allows it.",
   },
   "metadata.max.age.ms": {
     type: "long",
@@ -220,7 +229,9 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a replica nearby is asked before the leader is asked for one again.",
+    doc:
+      "How long to fetch from a preferred read replica before requesting a new one from " +
+      "the leader.",
   },
   "default.api.timeout.ms": {
     type: "int",
@@ -228,7 +239,7 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long calls such as endOffsets or commit try again before they fail.",
+    doc: "Maximum time to retry calls such as endOffsets or commit before they fail.",
   },
   "retry.backoff.ms": {
     type: "long",
@@ -236,7 +247,7 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a failed request waits before it is sent again; the time doubles with each try.",
+    doc: "Initial delay before retrying a failed request. Doubles after each attempt.",
   },
   "retry.backoff.max.ms": {
     type: "long",
@@ -244,6 +255,6 @@ export const consumerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a failed request waits at most.",
+    doc: "Maximum delay before retrying a failed request.",
   },
 } as const satisfies ConfigTable;

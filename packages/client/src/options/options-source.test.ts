@@ -21,8 +21,5 @@ test("the written options are those that follow from the tables", () => {
     Same<ConsumerKeyOptions, ConfigOptions<typeof consumerConfigs>>,
   ] = [true, true, true];
   assert.equal(same.length, 3);
-  assert.match(
-    optionsSource(),
-    /How long a batch waits for company[^]*readonly lingerMs\?: number/,
-  );
+  assert.match(optionsSource(), /Time to wait for more records[^]*readonly lingerMs\?: number/);
 });

@@ -9,12 +9,13 @@ import { producerConfigs } from "./producer-configs.ts";
  */
 export function optionsSource(): string {
   return [
-    "// Generated from the tables in src/options by `npm run gen`: change those files, not this one.\n",
-    "/** How a cluster is reached. */",
+    "// Generated from the tables in src/options by `npm run gen`. Edit those files, not " +
+      "this one.\n",
+    "/** Options for connecting to a cluster. */",
     optionsInterface("ClientKeyOptions", clientConfigs),
-    "/** How a producer gathers, sends and repeats. */",
+    "/** Producer options for batching, delivery and retries. */",
     optionsInterface("ProducerOptions", producerConfigs),
-    "/** How a consumer fetches, commits and keeps its place in a group. */",
+    "/** Consumer options for fetching, offset commits and group membership. */",
     optionsInterface("ConsumerKeyOptions", consumerConfigs),
   ].join("\n");
 }

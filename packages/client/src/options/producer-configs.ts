@@ -9,8 +9,8 @@ export const producerConfigs = {
     importance: "low",
     state: "has-effect",
     doc:
-      "How many replicas must have a batch before it counts as sent: all that are in sync, the " +
-      "leader alone (1), or none (0), which gives no offsets either.",
+      "Acknowledgments required for a batch: all in-sync replicas (all), only the leader " +
+      "(1), or none (0). With 0, no offsets are returned.",
   },
   "enable.idempotence": {
     type: "boolean",
@@ -18,8 +18,8 @@ export const producerConfigs = {
     importance: "low",
     state: "has-effect",
     doc:
-      "Whether a batch that is sent again is written once, and in its order. Off by itself when " +
-      "acks or retries are set to what it cannot work with.",
+      "Whether retried batches are written exactly once and in order. If unset, it is " +
+      "disabled when acks or retries has a conflicting value.",
   },
   "linger.ms": {
     type: "long",
@@ -28,8 +28,9 @@ export const producerConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "How long a batch waits for company. Unless it is set, a batch leaves at once when no request " +
-      "is on its way to its broker, so that awaiting each send costs no waiting.",
+      "Time to wait for more records before sending a batch. If unset, a batch is sent " +
+      "immediately when its broker has no request in flight, so awaiting each send adds no " +
+      "delay.",
   },
   "batch.size": {
     type: "int",
@@ -37,7 +38,7 @@ export const producerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Bytes at which a batch is full. 0 sends each record by itself.",
+    doc: "Batch size limit in bytes. 0 disables batching.",
   },
   "compression.type": {
     type: "string",
@@ -45,7 +46,7 @@ export const producerConfigs = {
     valid: { kind: "one-of", values: ["none", "gzip", "snappy", "lz4", "zstd"] },
     importance: "high",
     state: "has-effect",
-    doc: "The codec of batches. More records a batch compress better.",
+    doc: "Compression codec for record batches. Larger batches compress better.",
   },
   "compression.gzip.level": {
     type: "int",
@@ -53,7 +54,7 @@ export const producerConfigs = {
     valid: { kind: "range", min: 1, max: 9, or: -1 },
     importance: "medium",
     state: "has-effect",
-    doc: "The level of gzip; -1 is the codec's own default.",
+    doc: "Compression level for gzip. -1 uses the codec's default.",
   },
   "compression.lz4.level": {
     type: "int",
@@ -61,7 +62,7 @@ export const producerConfigs = {
     valid: { kind: "range", min: 1, max: 17 },
     importance: "medium",
     state: "not-yet",
-    doc: "The lz4 used here has one level.",
+    doc: "Naru's lz4 codec has only one compression level.",
   },
   "compression.zstd.level": {
     type: "int",
@@ -69,28 +70,28 @@ export const producerConfigs = {
     valid: { kind: "range", min: -131_072, max: 22 },
     importance: "medium",
     state: "has-effect",
-    doc: "The level of zstd.",
+    doc: "Compression level for zstd.",
   },
   "key.serializer": {
     type: "class",
     default: null,
     importance: "high",
     state: "does-not-apply",
-    doc: "Java code cannot run here: `topic(name, { key })` has the serde of keys.",
+    doc: "Java classes cannot run in Node.js. Set the key serde with `topic(name, { key })`.",
   },
   "value.serializer": {
     type: "class",
     default: null,
     importance: "high",
     state: "does-not-apply",
-    doc: "Java code cannot run here: `topic(name, { value })` has the serde of values.",
+    doc: "Java classes cannot run in Node.js. Set the value serde with `topic(name, { value })`.",
   },
   "interceptor.classes": {
     type: "list",
     default: "",
     importance: "low",
     state: "not-yet",
-    doc: "Java code cannot run here.",
+    doc: "Java classes cannot run in Node.js.",
   },
   "metadata.max.idle.ms": {
     type: "long",
@@ -98,14 +99,14 @@ export const producerConfigs = {
     valid: { kind: "range", min: 5_000 },
     importance: "low",
     state: "does-not-apply",
-    doc: "A topic is forgotten when nothing was sent to it for five minutes.",
+    doc: "Topic metadata is dropped after five minutes without a send to the topic.",
   },
   "transaction.two.phase.commit.enable": {
     type: "boolean",
     default: "false",
     importance: "low",
     state: "not-yet",
-    doc: "Transactions that another system commits (KIP-939) are not served.",
+    doc: "Two-phase commit with an external coordinator (KIP-939) is not supported.",
   },
   "max.request.size": {
     type: "int",
@@ -113,7 +114,7 @@ export const producerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Bytes that one request may have, and one record before compression.",
+    doc: "Maximum size in bytes of a request, and of one uncompressed record.",
   },
   "buffer.memory": {
     type: "long",
@@ -121,7 +122,9 @@ export const producerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "has-effect",
-    doc: "Bytes that all batches that wait or travel may take. A send waits for room.",
+    doc:
+      "Maximum total bytes of queued and in-flight batches. When the buffer is full, a " +
+      "send waits for free space (backpressure).",
   },
   "max.block.ms": {
     type: "long",
@@ -129,7 +132,7 @@ export const producerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long a send waits for its topic's metadata and for room in buffer.memory.",
+    doc: "Maximum time that a send waits for topic metadata and for free space in buffer.memory.",
   },
   "delivery.timeout.ms": {
     type: "int",
@@ -138,8 +141,8 @@ export const producerConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "How long a batch may take from its beginning to its success or failure, all attempts " +
-      "included. At least linger.ms + request.timeout.ms.",
+      "Maximum time from the creation of a batch to its success or failure, including " +
+      "retries. Must be at least linger.ms + request.timeout.ms.",
   },
   retries: {
     type: "int",
@@ -147,7 +150,9 @@ export const producerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "has-effect",
-    doc: "Attempts beside the first one; delivery.timeout.ms ends them, too.",
+    doc:
+      "Maximum number of retries after the first attempt. delivery.timeout.ms also limits " +
+      "retries.",
   },
   "max.in.flight.requests.per.connection": {
     type: "int",
@@ -156,8 +161,8 @@ export const producerConfigs = {
     importance: "low",
     state: "has-effect",
     doc:
-      "Requests on their way to one broker. At most 5 with idempotence, which keeps their order; " +
-      "without it, a retry may overtake when this is above 1.",
+      "Maximum in-flight requests per broker. With idempotence, the limit is 5 and order " +
+      "is preserved. Without it, a value above 1 lets retries reorder records.",
   },
   "request.timeout.ms": {
     type: "int",
@@ -165,7 +170,7 @@ export const producerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "How long a request may go without a response. Then its connection is given up.",
+    doc: "Maximum time to wait for a response. On timeout, the connection is closed.",
   },
   "retry.backoff.ms": {
     type: "long",
@@ -173,7 +178,7 @@ export const producerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a batch waits before its second attempt; the time doubles with each one.",
+    doc: "Initial delay before retrying a batch. Doubles after each attempt.",
   },
   "retry.backoff.max.ms": {
     type: "long",
@@ -181,7 +186,7 @@ export const producerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "has-effect",
-    doc: "How long a batch waits between two attempts at most.",
+    doc: "Maximum delay before retrying a batch.",
   },
   "transactional.id": {
     type: "string",
@@ -190,8 +195,8 @@ export const producerConfigs = {
     importance: "low",
     state: "has-effect",
     doc:
-      "Makes a producer of transactions. Each process has an id of its own, the same after a restart: " +
-      "whoever begins with it shuts out the producer that had it before.",
+      "Enables transactions. Must be unique for each process and stable across restarts. A " +
+      "new producer with the same id fences the previous one.",
   },
   "transaction.timeout.ms": {
     type: "int",
@@ -200,8 +205,8 @@ export const producerConfigs = {
     importance: "low",
     state: "has-effect",
     doc:
-      "How long a transaction may be open before the cluster aborts it. At most the brokers' " +
-      "transaction.max.timeout.ms.",
+      "Maximum time that a transaction can stay open before the coordinator aborts it. " +
+      "Must not exceed the brokers' transaction.max.timeout.ms.",
   },
   "partitioner.class": {
     type: "class",
@@ -209,22 +214,23 @@ export const producerConfigs = {
     importance: "medium",
     state: "has-effect",
     doc:
-      "Where records go: default, sticky, uniformSticky, roundRobin, random, consistent, murmur2, " +
-      "fnv1a (also consistentRandom and so on), or the name of one of Java's classes.",
+      "Partitioner: default, sticky, uniformSticky, roundRobin, random, consistent, " +
+      "murmur2, fnv1a (also consistentRandom and similar variants), or the name of a Java " +
+      "partitioner class.",
   },
   "partitioner.ignore.keys": {
     type: "boolean",
     default: "false",
     importance: "medium",
     state: "has-effect",
-    doc: "Whether the default partitioner treats records with a key as those without one.",
+    doc: "Whether the default partitioner ignores record keys.",
   },
   "partitioner.adaptive.partitioning.enable": {
     type: "boolean",
     default: "true",
     importance: "low",
     state: "has-effect",
-    doc: "Whether the default partitioner gives less to partitions where much waits.",
+    doc: "Whether the default partitioner sends fewer records to partitions with longer queues.",
   },
   "partitioner.availability.timeout.ms": {
     type: "long",
@@ -233,7 +239,7 @@ export const producerConfigs = {
     importance: "low",
     state: "has-effect",
     doc:
-      "The default partitioner passes over partitions whose leader has taken nothing for so long. " +
-      "0 passes over none.",
+      "The default partitioner skips partitions whose leader has accepted no batch for " +
+      "this long. 0 disables the check.",
   },
 } as const satisfies ConfigTable;

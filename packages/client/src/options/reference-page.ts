@@ -5,18 +5,21 @@ import { consumerConfigs } from "./consumer-configs.ts";
 import { producerConfigs } from "./producer-configs.ts";
 
 const fromFiles =
-  "Files of Java clients are read, too: [how](../guides/coming-from-java.md#your-configuration).";
+  "Naru also [reads Java client configuration " +
+  "files](../guides/coming-from-java.md#your-configuration).";
 
 /** `docs/reference/configs-client.md`. */
 export function clientConfigsPage(): string {
   return page([
     "# Client configuration",
     "",
-    "How a cluster is reached: the keys that producers, consumers and admin clients have in common, with",
-    "Kafka's name, type and default. They are options of `new Kafka({ ... })`, and stand in the file of",
+    "Connection settings shared by producers, consumers and admin clients, with Kafka's " +
+      "names, types and",
+    "defaults. Pass them as options to `new Kafka({ ... })`, or put them in the file given to",
     `\`--command-config\`. ${fromFiles}`,
     "",
-    "[Producers](configs-producer.md) and [consumers](configs-consumer.md) have keys of their own.",
+    "[Producers](configs-producer.md) and [consumers](configs-consumer.md) have " +
+      "additional keys.",
     "",
     ...stateLegend,
     "",
@@ -26,7 +29,7 @@ export function clientConfigsPage(): string {
     "",
     "## TLS and SASL",
     "",
-    "In files alone. In code, `ssl` and `sasl` say the same.",
+    "These keys are for configuration files only. In code, use the `ssl` and `sasl` options.",
     "",
     ...referenceTable(securityConfigs, { head: "in code", cell: inCode }),
   ]);
@@ -37,8 +40,9 @@ export function producerConfigsPage(): string {
   return page([
     "# Producer configuration",
     "",
-    "The options of `kafka.producer({ ... })`, with Kafka's name, type and default. Defaults for all",
-    `producers stand in \`new Kafka({ producer: { ... } })\`. ${fromFiles}`,
+    "The options of `kafka.producer({ ... })`, with Kafka's names, types and defaults. " +
+      "Set defaults for all",
+    `producers with \`new Kafka({ producer: { ... } })\`. ${fromFiles}`,
     "",
     ...stateLegend,
     "",
@@ -51,8 +55,9 @@ export function consumerConfigsPage(): string {
   return page([
     "# Consumer configuration",
     "",
-    "The options of `kafka.consumer({ ... })`, with Kafka's name, type and default. Defaults for all",
-    `consumers stand in \`new Kafka({ consumer: { ... } })\`. ${fromFiles}`,
+    "The options of `kafka.consumer({ ... })`, with Kafka's names, types and defaults. " +
+      "Set defaults for all",
+    `consumers with \`new Kafka({ consumer: { ... } })\`. ${fromFiles}`,
     "",
     ...stateLegend,
     "",

@@ -1,4 +1,4 @@
-import { messageOf, toError } from "@naru/runtime";
+import { exponentialBackoffMs, messageOf, toError } from "@naru/runtime";
 import { apis, codeOf, errorByCode, TimeoutError, type ErrorPlace } from "@naru/protocol";
 import type {
   ProduceRequestDraft,
@@ -8,10 +8,10 @@ import type {
 import type { Cluster } from "../cluster/cluster.ts";
 import { diagnostics } from "../diagnostics.ts";
 import { isRetriable } from "../retry.ts";
-import type { Trouble } from "../trouble.ts";
+import type { ErrorReporter } from "../error-reporter.ts";
 import type { ProducerIdentity } from "./partition-sequences.ts";
 import { outcomeOf } from "./produce-outcome.ts";
-import { produceError, recordErrorOf, responseFor } from "./produce-request.ts";
+import { partitionResponses, produceError, recordErrorOf } from "./produce-request.ts";
 import type { PartitionQueue, ProducerBatch } from "./producer-batch.ts";
 import type { IdentitySource } from "./producer-identity.ts";
 import type { ProducerCounts } from "./producer-metrics.ts";
@@ -25,7 +25,7 @@ export interface BatchOutcomesOptions {
   readonly settings: ProducerSettings;
   readonly accumulator: RecordAccumulator;
   readonly identity: IdentitySource;
-  readonly trouble: Trouble;
+  readonly trouble: ErrorReporter;
   readonly counts: ProducerCounts;
   readonly onRoom: () => void;
 }
@@ -33,7 +33,8 @@ export interface BatchOutcomesOptions {
 /** What becomes of batches that were sent: written, sent again, split, given up. */
 export class BatchOutcomes {
   readonly #options: BatchOutcomesOptions;
-  readonly #inFlight = new Set<ProducerBatch>();
+  /** The batches of each request in flight. */
+  readonly #inFlight: (readonly ProducerBatch[])[] = [];
   /** Partitions whose numbering begins anew under the next identity. */
   readonly #renumbered = new Set<PartitionQueue>();
   /** Partitions with batches that were given up while they may be written. */
@@ -66,17 +67,15 @@ export class BatchOutcomes {
   }
 
   sent(batches: readonly ProducerBatch[], leaderId: number): void {
-    for (const batch of batches) {
-      batch.sentTo = leaderId;
-      this.#inFlight.add(batch);
-    }
+    for (const batch of batches) batch.sentTo = leaderId;
+    this.#inFlight.push(batches);
   }
 
   /** With acks=0 nobody says what became of a batch: it is done when it is sent. */
   unanswered(batches: readonly ProducerBatch[]): void {
+    this.#landed(batches);
     for (const batch of batches) {
       batch.isUnanswered = true;
-      this.#landed(batch);
       this.#options.counts.delivered(batch);
       this.#done(batch, () => batch.complete(-1, -1));
     }
@@ -89,12 +88,13 @@ export class BatchOutcomes {
   ): void {
     const { metadata, updates } = this.#options.cluster;
     metadata.learnBrokers(response.nodeEndpoints);
+    const responses = partitionResponses(request, response);
+    this.#landed(batches);
     let isMetadataOld = false;
     for (const batch of batches) {
-      const said = responseFor(batch, request, response) ?? leftOut(batch);
+      const said = responses.get(batch.queue.topic)?.get(batch.queue.partition) ?? leftOut(batch);
       const hasNewLeader = metadata.learnLeader(batch.queue, said.currentLeader);
       isMetadataOld ||= !hasNewLeader && MOVED.has(said.errorCode);
-      this.#landed(batch);
       this.#judge(batch, said);
     }
     if (isMetadataOld) void updates.update();
@@ -104,9 +104,9 @@ export class BatchOutcomes {
   failed(batches: readonly ProducerBatch[], error: unknown): void {
     const isPassing = isRetriable(error);
     if (isPassing) this.unreachable(error);
+    this.#landed(batches);
     for (const batch of batches) {
       batch.isUnanswered = true;
-      this.#landed(batch);
       if (batch.isSettled) this.#done(batch, () => {});
       else if (isPassing && this.#mayRetry(batch)) this.#retry(batch);
       else this.#giveUp(batch, toError(error));
@@ -153,13 +153,15 @@ export class BatchOutcomes {
       this.#giveUp(batch, this.#tooLate(batch));
     }
     let oldestMs = Number.POSITIVE_INFINITY;
-    for (const batch of this.#inFlight) {
-      if (batch.isSettled) continue;
-      // Its memory stays taken until the request has ended.
-      if (isOver(batch)) this.#abandon(batch, this.#tooLate(batch));
-      else oldestMs = Math.min(oldestMs, batch.createdMs);
+    for (const batches of this.#inFlight) {
+      for (const batch of batches) {
+        if (batch.isSettled) continue;
+        // Its memory stays taken until the request has ended.
+        if (isOver(batch)) this.#abandon(batch, this.#tooLate(batch));
+        else oldestMs = Math.min(oldestMs, batch.createdMs);
+      }
     }
-    for (const { batches } of accumulator.waiting) {
+    for (const { batches } of accumulator.waiting.toArray()) {
       oldestMs = Math.min(oldestMs, batches[0]?.createdMs ?? oldestMs);
     }
     return oldestMs + settings.deliveryTimeoutMs;
@@ -174,6 +176,7 @@ export class BatchOutcomes {
       logStartOffset: said.logStartOffset,
       mayRetry,
       isTransactional: this.#options.identity.isTransactional,
+      splitRejectedBatches: this.#options.settings.splitRejectedBatches,
     });
     if (batch.isSettled) {
       if (outcome === "written") queue.sequences.acknowledged(batch);
@@ -236,7 +239,8 @@ export class BatchOutcomes {
   #backOff(batch: ProducerBatch): void {
     const { settings, cluster } = this.#options;
     const { retryBackoffMs, retryBackoffMaxMs } = settings;
-    const ceilingMs = Math.min(retryBackoffMaxMs, retryBackoffMs * 2 ** batch.attempts);
+    const backoff = { initialMs: retryBackoffMs, maxMs: retryBackoffMaxMs };
+    const ceilingMs = exponentialBackoffMs(batch.attempts, backoff);
     batch.attempts += 1;
     this.#options.counts.retried(batch);
     // Within a fifth: producers that failed together must not come back together.
@@ -287,9 +291,11 @@ export class BatchOutcomes {
     this.#options.onRoom();
   }
 
-  #landed(batch: ProducerBatch): void {
-    this.#inFlight.delete(batch);
-    batch.queue.inFlightCount -= 1;
+  #landed(batches: readonly ProducerBatch[]): void {
+    const at = this.#inFlight.indexOf(batches);
+    if (at === -1) return;
+    this.#inFlight.splice(at, 1);
+    for (const { queue } of batches) queue.inFlightCount -= 1;
   }
 
   #placeOf({ queue, sentTo }: ProducerBatch): ErrorPlace {
@@ -299,12 +305,11 @@ export class BatchOutcomes {
   #tooLate(batch: ProducerBatch): TimeoutError {
     const { topic, partition } = batch.queue;
     const { deliveryTimeoutMs } = this.#options.settings;
-    const last =
-      this.#lastError === undefined ? "" : ` The last error: ${messageOf(this.#lastError)}`;
+    const last = this.#lastError === undefined ? "" : ` Last error: ${messageOf(this.#lastError)}`;
     return new TimeoutError(
       `${topic}-${partition}: ${batch.count} records were not delivered within ` +
-        `${deliveryTimeoutMs} ms (delivery.timeout.ms), in ${batch.attempts} attempts. ` +
-        `They are given up.${last}`,
+        `${deliveryTimeoutMs} ms (delivery.timeout.ms), in ${batch.attempts} attempts. The ` +
+        `records have expired.${last}`,
       { ...this.#placeOf(batch), cause: this.#lastError },
     );
   }
@@ -328,7 +333,7 @@ function leftOut({ queue }: ProducerBatch): PartitionResponse {
   return {
     index: queue.partition,
     errorCode: codeOf("UNKNOWN_SERVER_ERROR"),
-    errorMessage: `the broker's response to ${apis.Produce.name} leaves it out.`,
+    errorMessage: `the partition is missing from the broker's ${apis.Produce.name} response.`,
     baseOffset: -1,
     logAppendTimeMs: -1,
     logStartOffset: -1,

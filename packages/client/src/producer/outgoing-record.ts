@@ -12,6 +12,8 @@ export interface PendingRecord {
   readonly record: OutgoingRecord;
   /** Resolves when key and value are there; rejects with what the serde threw. */
   readonly ready: Promise<void>;
+  /** Serializes again, after a serde has asked for a retry. */
+  readonly serializeAgain?: (() => Promise<void>) | undefined;
 }
 
 /** For one `send`: what waits, which record of it this is, and the time of the call. */
@@ -37,7 +39,8 @@ export function topicNameOf({ topic }: ProducerRecord<string | Topic>): string {
     );
   }
   throw new TypeError(
-    `a record has no topic: found ${JSON.stringify(topic)}, expected a name or what topic("name") gives.`,
+    `a record has no topic: found ${JSON.stringify(topic)}, expected a name or the ` +
+      'result of topic("name").',
   );
 }
 
@@ -51,7 +54,7 @@ export function outgoingRecord(
   const partition = whole(given, "partition") ?? -1;
   if (given.value === undefined) {
     throw new TypeError(
-      `topic ${topicNameOf(given)}: a record has no value. Give it null for a tombstone.`,
+      `topic ${topicNameOf(given)}: a record has no value. Use null for a tombstone.`,
     );
   }
   const headers = headersOf(given, added);
@@ -61,12 +64,11 @@ export function outgoingRecord(
     return { timestamp, key, value, headers, call, index, partition, isPlaced: false };
   }
   const shown = recordHeaders(headers ?? []);
-  const key = serialized(topic.key, given.key, { topic: topic.name, isKey: true, headers: shown });
-  const value = serialized(topic.value, given.value, {
-    topic: topic.name,
-    isKey: false,
-    headers: shown,
-  });
+  const { key: plainKey, value: plainValue } = given;
+  const ofKey = { topic: topic.name, isKey: true, headers: shown };
+  const ofValue = { topic: topic.name, isKey: false, headers: shown };
+  const key = serialized(topic.key, plainKey, ofKey);
+  const value = serialized(topic.value, plainValue, ofValue);
   const record = {
     timestamp,
     key: null,
@@ -78,8 +80,11 @@ export function outgoingRecord(
     isPlaced: false,
   };
   if (key instanceof Promise || value instanceof Promise) {
-    const ready = Promise.all([key, value]).then((parts) => fill(record, topic.name, ...parts));
-    return { record, ready };
+    const filled = async (...parts: [key: unknown, value: unknown]): Promise<void> =>
+      fill(record, topic.name, ...(await Promise.all(parts)));
+    const serializeAgain = (): Promise<void> =>
+      filled(serialized(topic.key, plainKey, ofKey), serialized(topic.value, plainValue, ofValue));
+    return { record, ready: filled(key, value), serializeAgain };
   }
   fill(record, topic.name, key, value);
   return record;
@@ -110,8 +115,9 @@ function fill(
 function checked(topic: string, part: string, payload: unknown): Payload | null {
   if (payload === null || isPayload(payload)) return payload;
   throw new TypeError(
-    `topic ${topic}: the ${part} is of type ${typeof payload}, expected text, bytes or null. ` +
-      `Give the topic a serde, as in topic("${topic}", { ${part}: serdes.json() }).`,
+    `topic ${topic}: the ${part} is of type ${typeof payload}, expected a string, bytes ` +
+      `or null. Give the topic a serde, as in topic("${topic}", { ${part}: serdes.json() ` +
+      "}).",
   );
 }
 
@@ -130,7 +136,8 @@ function whole(
   const number = (part === "partition" ? given.partition : given.timestamp) ?? undefined;
   if (number === undefined || Number.isSafeInteger(number)) return number;
   throw new TypeError(
-    `topic ${topicNameOf(given)}: the ${part} is ${String(number)} of type ${typeof number}, expected a whole number.`,
+    `topic ${topicNameOf(given)}: the ${part} is ${String(number)} of type ` +
+      `${typeof number}, expected an integer.`,
   );
 }
 
@@ -148,7 +155,7 @@ function headersToWrite(headers: HeadersInit): HeaderToWrite[] {
   return Array.from(pairs, ([key, value]) => {
     if (value === null || isPayload(value)) return { key, value };
     throw new TypeError(
-      `header ${key}: its value is of type ${typeof value}, expected text, bytes or null.`,
+      `header ${key}: its value is of type ${typeof value}, expected a string, bytes or null.`,
     );
   });
 }

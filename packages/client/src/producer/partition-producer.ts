@@ -1,4 +1,4 @@
-import type { RecordToWrite } from "@naru/protocol";
+import { ProtocolError, type RecordToWrite } from "@naru/protocol";
 import { deferred } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { MetadataFollower } from "../cluster/metadata-updates.ts";
@@ -16,6 +16,8 @@ import { Sender } from "./sender.ts";
 export interface PartitionProducerOptions extends Partial<ProducerSettings> {
   /** Whether a topic that was deleted may be created again for the writes that wait. */
   readonly allowAutoTopicCreation: boolean;
+  /** How long writes wait for a partition that no longer exists. Default: as `retries` allows. */
+  readonly missingPartitionTimeoutMs?: number | undefined;
 }
 
 /** The place of a write in its log. Numbers that the broker did not tell are -1. */
@@ -48,6 +50,9 @@ export class PartitionProducer implements MetadataFollower {
   readonly #sender: Sender;
   readonly #lane: string;
   readonly #mayCreateTopics: boolean;
+  readonly #missingTimeoutMs: number;
+  /** Since when the partitions with waiting writes have been absent from the metadata. */
+  #missingSinceMs = new Map<PartitionQueue, number>();
   readonly #queues = new Map<string, PartitionQueue[]>();
   readonly #identified = deferred<void>();
 
@@ -62,6 +67,7 @@ export class PartitionProducer implements MetadataFollower {
     this.#lane = `partition-producer-${producerCount}`;
     this.#cluster = cluster;
     this.#mayCreateTopics = options.allowAutoTopicCreation;
+    this.#missingTimeoutMs = options.missingPartitionTimeoutMs ?? Number.POSITIVE_INFINITY;
     if (transactionalId !== null) {
       this.transactions = new TransactionalIdentity({
         ...settings,
@@ -95,12 +101,12 @@ export class PartitionProducer implements MetadataFollower {
   }
 
   metadataChanged(): void {
-    const { metadata, updates } = this.#cluster;
-    const deleted = Array.from(this.#accumulator.waiting, ({ topic }) => topic).filter(
-      (topic) => metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION",
-    );
-    if (this.#mayCreateTopics && deleted.length > 0)
-      void updates.update(deleted, { allowAutoTopicCreation: true });
+    const missing = this.#accumulator.waiting.toArray().filter((queue) => this.#isMissing(queue));
+    this.#expire(missing);
+    if (missing.length > 0) {
+      const topics = missing.map(({ topic }) => topic);
+      void this.#cluster.updates.update(topics, { allowAutoTopicCreation: this.#mayCreateTopics });
+    }
     this.#sender.wake();
   }
 
@@ -140,6 +146,29 @@ export class PartitionProducer implements MetadataFollower {
     this.#cluster.updates.unfollow(this);
     await this.#sender.stop();
     this.#cluster.closeLane(this.#lane);
+  }
+
+  /** Whether the topic was deleted, or recreated with fewer partitions. */
+  #isMissing({ topic, partition }: TopicPartition): boolean {
+    const { metadata } = this.#cluster;
+    const count = metadata.topic(topic)?.partitions.length ?? Number.POSITIVE_INFINITY;
+    return partition >= count || metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION";
+  }
+
+  /** Fails the writes to partitions that have been missing for too long. */
+  #expire(missing: readonly PartitionQueue[]): void {
+    const { logger, runtime } = this.#cluster;
+    const nowMs = runtime.clock.monotonicMs();
+    const before = this.#missingSinceMs;
+    this.#missingSinceMs = new Map(missing.map((queue) => [queue, before.get(queue) ?? nowMs]));
+    for (const [queue, sinceMs] of this.#missingSinceMs) {
+      const { topic, partition } = queue;
+      const message = `${topic}-${partition}: the partition no longer exists.`;
+      if (!before.has(queue)) logger.warn(`producer: ${message} Retrying.`);
+      if (nowMs - sinceMs < this.#missingTimeoutMs) continue;
+      const error = new ProtocolError("UNKNOWN_TOPIC_OR_PARTITION", message, { topic, partition });
+      this.#sender.failQueue(queue, error);
+    }
   }
 }
 

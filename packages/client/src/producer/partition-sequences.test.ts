@@ -5,7 +5,7 @@ import { PartitionSequences, type NumberedBatch } from "./partition-sequences.ts
 const identity = { producerId: 1, producerEpoch: 0 };
 
 function batch(): NumberedBatch {
-  return { count: 1, identity: undefined, baseSequence: -1, isRenumbered: false };
+  return { count: 1, identity: undefined, baseSequence: -1, isRenumbered: false, ordinal: 0 };
 }
 
 // A leader knows a repeated batch among a producer's last five. Were a sixth sent, it would refuse

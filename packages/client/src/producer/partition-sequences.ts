@@ -11,11 +11,12 @@
  *   - numbers follow each other without gaps, and begin at 0 for each identity
  *   - batches on their way are in the order of their numbers
  */
+import type { ProducerId } from "@naru/protocol";
 import { addToSequence } from "@naru/protocol";
 
 /** The producer id and epoch under which batches are numbered. */
 export interface ProducerIdentity {
-  readonly producerId: number;
+  readonly producerId: ProducerId;
   readonly producerEpoch: number;
 }
 
@@ -27,6 +28,8 @@ export interface NumberedBatch {
   baseSequence: number;
   /** Its number changed after it had left: an error under the old number says nothing. */
   isRenumbered: boolean;
+  /** How many batches of its partition were numbered before it. */
+  ordinal: number;
 }
 
 /** Batches of a producer by which a leader recognizes one that is repeated. */
@@ -42,8 +45,6 @@ export class PartitionSequences {
   /** The sequence after the last batch that was given up. */
   #afterGivenUp = -1;
   readonly #onTheirWay: NumberedBatch[] = [];
-  /** Of each batch on its way, how many were numbered before it. */
-  readonly #ordinals = new Map<NumberedBatch, number>();
   #numberedCount = 0;
 
   get isUnresolved(): boolean {
@@ -68,7 +69,7 @@ export class PartitionSequences {
     // A leader takes any sequence from a producer that it does not know. If it refused the first
     // batch and took the second, the first could never be written.
     if (this.#lastAcked === -1) return false;
-    const numberedSince = this.#numberedCount - (this.#ordinals.get(oldest) ?? 0);
+    const numberedSince = this.#numberedCount - oldest.ordinal;
     return this.#identity === identity && numberedSince < REMEMBERED_COUNT;
   }
 
@@ -100,7 +101,6 @@ export class PartitionSequences {
   remove(batch: NumberedBatch): void {
     const index = this.#onTheirWay.indexOf(batch);
     if (index >= 0) this.#onTheirWay.splice(index, 1);
-    this.#ordinals.delete(batch);
   }
 
   /** Forgets a batch that was given up while it may still be written. */
@@ -144,13 +144,12 @@ export class PartitionSequences {
     }
     if (index < 0) return;
     this.#onTheirWay.splice(index, 1, ...parts);
-    for (const part of parts) this.#ordinals.set(part, this.#ordinals.get(batch) ?? 0);
-    this.#ordinals.delete(batch);
+    for (const part of parts) part.ordinal = batch.ordinal;
     this.#numberedCount += parts.length - 1;
   }
 
   #count(batch: NumberedBatch): void {
-    this.#ordinals.set(batch, this.#numberedCount);
+    batch.ordinal = this.#numberedCount;
     this.#numberedCount += 1;
   }
 

@@ -21,6 +21,7 @@ export interface ProduceVerdict {
   /** Whether `retries` and `delivery.timeout.ms` allow another attempt. */
   readonly mayRetry: boolean;
   readonly isTransactional: boolean;
+  readonly splitRejectedBatches?: boolean;
 }
 
 const FAULTS_OF_RECORDS: ReadonlySet<ErrorName> = new Set([
@@ -38,8 +39,8 @@ export function outcomeOf(
   const { error, mayRetry } = verdict;
   if (error === "NONE" || error === "DUPLICATE_SEQUENCE_NUMBER") return "written";
   // Writes that only share a batch must not share the fault of one of them.
-  const mayBeOfPart =
-    batch.terms === undefined ? error === "MESSAGE_TOO_LARGE" : FAULTS_OF_RECORDS.has(error);
+  const isolates = batch.terms !== undefined || verdict.splitRejectedBatches === true;
+  const mayBeOfPart = isolates ? FAULTS_OF_RECORDS.has(error) : error === "MESSAGE_TOO_LARGE";
   if (mayBeOfPart && batch.splitIndex > 0) return "split";
   if (!mayRetry) return "failed";
   if (error === "UNKNOWN_PRODUCER_ID") return ofForgottenProducer(batch, verdict);

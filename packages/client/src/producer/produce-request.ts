@@ -52,18 +52,21 @@ export function produceRequest(
 }
 
 /**
- * What the response says of one batch; undefined when it leaves the batch out. The request has the
- * topic's id of then: the topic may have been made anew since.
+ * Returns the partition responses by topic name and partition. Topic ids are resolved through the
+ * request, because a topic may have been recreated since.
  */
-export function responseFor(
-  { queue }: ProducerBatch,
-  request: ProduceRequestDraft,
-  response: ProduceResponse,
-): PartitionResponse | undefined {
-  const topicId = request.topicData?.find(({ name }) => name === queue.topic)?.topicId;
-  return response.responses
-    .find(({ name, topicId: id }) => (name === "" ? id === topicId : name === queue.topic))
-    ?.partitionResponses.find(({ index }) => index === queue.partition);
+export function partitionResponses(
+  { topicData }: ProduceRequestDraft,
+  { responses }: ProduceResponse,
+): Map<string | undefined, Map<number, PartitionResponse>> {
+  const names = new Map(topicData.map(({ topicId, name }) => [topicId, name]));
+  const topics = new Map<string | undefined, Map<number, PartitionResponse>>();
+  for (const topic of responses) {
+    const partitions = new Map<number, PartitionResponse>();
+    for (const partition of topic.partitionResponses) partitions.set(partition.index, partition);
+    topics.set(topic.name === "" ? names.get(topic.topicId) : topic.name, partitions);
+  }
+  return topics;
 }
 
 /** What the broker said against a batch, in its own words where it gave some. */
@@ -72,7 +75,7 @@ export function produceError(
   { errorCode, errorMessage }: PartitionResponse,
 ): ProtocolError {
   const error = errorByCode(errorCode);
-  const said = errorMessage ?? `the broker answered Produce with ${error}.`;
+  const said = errorMessage ?? `Produce failed with ${error}.`;
   return new ProtocolError(error, `${place.topic}-${place.partition}: ${said}`, place);
 }
 
@@ -86,10 +89,14 @@ export function recordErrorOf(
     recordErrors.map((record) => [record.batchIndex, record.batchIndexErrorMessage]),
   );
   const name = `${place.topic}-${place.partition}`;
-  return (index) => {
-    const message = said.has(index)
-      ? `${name}: ${said.get(index) ?? "the broker found this record at fault."}`
-      : `${name}: not written, because another record of its batch was at fault.`;
-    return new ProtocolError(errorByCode(errorCode), message, place);
+  const code = errorByCode(errorCode);
+  const ownError = (index: number): Error => {
+    const reason = said.get(index) ?? "the broker rejected this record as invalid.";
+    return new ProtocolError(code, `${name}: ${reason}`, place);
   };
+  // The cause tells a valid record from an invalid one.
+  const cause = ownError(recordErrors[0]!.batchIndex);
+  const message = `${name}: not written, because another record in its batch was invalid.`;
+  return (index) =>
+    said.has(index) ? ownError(index) : new ProtocolError(code, message, { ...place, cause });
 }

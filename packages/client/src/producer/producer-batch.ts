@@ -7,6 +7,7 @@ import {
   type RecordToWrite,
 } from "@naru/protocol";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
+import type { Linked } from "./linked-set.ts";
 import type { NumberedBatch, PartitionSequences, ProducerIdentity } from "./partition-sequences.ts";
 
 /** What waits for records: one `send`, of one record or of many. */
@@ -44,7 +45,7 @@ export interface OutgoingRecord extends RecordToWrite {
 export type ClosedBy = "full" | "linger" | "idle" | "flush" | "memory";
 
 /** The batches of one partition that wait, and the numbers of those on their way. */
-export interface PartitionQueue extends TopicPartition {
+export interface PartitionQueue extends TopicPartition, Linked<PartitionQueue> {
   /** In the order in which they are sent: those that are sent again come first. */
   readonly batches: ProducerBatch[];
   readonly sequences: PartitionSequences;
@@ -58,7 +59,7 @@ export interface PartitionQueue extends TopicPartition {
 const NO_IDENTITY: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
 
 /** Records of one partition on their way: filled, closed, then sent until they arrive or fail. */
-export class ProducerBatch implements NumberedBatch {
+export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   readonly queue: PartitionQueue;
   readonly createdMs: number;
   readonly terms: WriteTerms | undefined;
@@ -76,6 +77,9 @@ export class ProducerBatch implements NumberedBatch {
   identity: ProducerIdentity | undefined;
   baseSequence = -1;
   isRenumbered = false;
+  ordinal = 0;
+  previous: ProducerBatch | undefined;
+  next: ProducerBatch | undefined;
   /** It comes from a split, and may be split again. */
   isHalf = false;
   /** A request that carried it had no response: a socket may still read its bytes. */
@@ -83,10 +87,7 @@ export class ProducerBatch implements NumberedBatch {
   #isSettled = false;
   #settled: { readonly promise: Promise<void>; readonly resolve: () => void } | undefined;
   readonly #builder: RecordBatchBuilder;
-  /**
-   * Emptied when the batch is settled. The old tables of a Set still point to the batch, and would
-   * keep every call's promise alive until the next full garbage collection.
-   */
+  /** Emptied when the batch is settled: a promoted batch would keep every call's promise alive. */
   readonly #calls: SendCall[] = [];
   readonly #indexes: number[] = [];
   #bytes: Uint8Array | undefined;

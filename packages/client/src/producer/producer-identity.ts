@@ -1,9 +1,10 @@
 import { toError } from "@naru/runtime";
 import { apiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError } from "@naru/protocol";
+import { apis, errorByCode, producerIdOf, ProtocolError } from "@naru/protocol";
 import {
   decodeInitProducerIdResponse,
   encodeInitProducerIdRequest,
+  type InitProducerIdResponse,
 } from "@naru/protocol/messages/init-producer-id";
 import { isRetriable } from "../retry.ts";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -15,6 +16,13 @@ export const initProducerIdCall = apiCall(
   encodeInitProducerIdRequest,
   decodeInitProducerIdResponse,
 );
+
+/** Returns the producer id and epoch that a response assigns. */
+export function identityIn(
+  response: Pick<InitProducerIdResponse, "producerId" | "exactProducerId" | "producerEpoch">,
+): ProducerIdentity {
+  return { producerId: producerIdOf(response), producerEpoch: response.producerEpoch };
+}
 
 /** Epochs are 15 bits: after the last one a new producer id is asked for. */
 const EPOCH_MAX = 32_767;
@@ -90,10 +98,14 @@ export class IdempotentIdentity implements IdentitySource {
           transactionTimeoutMs: 0,
         });
         const error = errorByCode(response.errorCode);
-        if (error === "NONE") return response;
-        throw new ProtocolError(error, `the broker gave no producer id, it answered ${error}.`, {
-          fatal: true,
-        });
+        if (error === "NONE") return identityIn(response);
+        throw new ProtocolError(
+          error,
+          `could not get a producer id, the broker returned ${error}.`,
+          {
+            fatal: true,
+          },
+        );
       });
     } catch (error) {
       const failure = toError(error);

@@ -1,11 +1,11 @@
 import type { ProducerBatch } from "./producer-batch.ts";
 
-/** What a producer counts, under the names of Java's producer-metrics. */
+/** Producer metrics, with the names of Java's producer-metrics group. */
 export interface ProducerMetrics {
   readonly "record-send-total": number;
   readonly "record-error-total": number;
   readonly "record-retry-total": number;
-  /** As sent, after compression. */
+  /** Bytes sent, after compression. */
   readonly "byte-total": number;
   readonly "batch-size-avg": number;
   readonly "records-per-request-avg": number;

@@ -8,22 +8,35 @@ import { CustomPartitioner, type PartitionerFunction } from "./partitioners/simp
 
 type Values = ConfigValues<typeof producerConfigs>;
 
-/** Kafka's keys in camel case. */
+/** Kafka's producer configuration keys in camel case. */
 export interface ProducerOptions extends Omit<KeyOptions, "partitionerClass"> {
-  /** The name of a partitioner or of one of Java's classes, or a function asked once a record. */
+  /** A partitioner name, a Java partitioner class name, or a function called once per record. */
   readonly partitionerClass?: string | PartitionerFunction | undefined;
   /**
-   * Asked before requests leave, retries too. When it returns an error, all records that wait fail
-   * with it. With `consumer.hasSession()` it stops the writes of a member that has lost its
-   * partitions, where there is no transaction to fence them.
+   * Called before requests are sent, including retries. If it returns an error, all queued records
+   * fail with that error. Combine it with `consumer.hasSession()` to stop the writes of a member
+   * that has lost its partitions, when no transaction fences them.
    */
   readonly fence?: (() => Error | undefined) | undefined;
+  /**
+   * When a broker rejects a batch for an invalid record, such as one without a key in a compacted
+   * topic, resends the batch in halves so that only that record fails. Default: false, as in Java.
+   */
+  readonly splitRejectedBatches?: boolean | undefined;
+  /**
+   * @deprecated Only `new Producer(cluster)` accepts this option. Use `compressionGzipLevel` or
+   * `compressionZstdLevel`.
+   */
+  readonly compressionLevel?: number | undefined;
+  /** @deprecated Only `new Producer(cluster)` accepts this option. Set it in `new Kafka()`. */
+  readonly metadataMaxAgeMs?: number | undefined;
 }
 
 /** What the options of a producer come to. */
 export interface ProducerSettings extends Omit<Values, "acks" | "lingerMs" | "partitionerClass"> {
   readonly partitioner: PartitionerFactory;
   readonly fence: ProducerOptions["fence"];
+  readonly splitRejectedBatches: boolean;
   /** -1 is "all". */
   readonly acks: -1 | 0 | 1;
   /** undefined unless it was set: then a batch waits only while a request is on its way. */
@@ -40,7 +53,7 @@ const ORDERED_IN_FLIGHT_MAX = 5;
 
 /** Fills in the defaults; throws a ConfigError that names every wrong option. */
 export function producerSettings(options: ProducerOptions): ProducerSettings {
-  const { fence, ...allKeys } = options;
+  const { fence, splitRejectedBatches, ...allKeys } = options;
   checkFence(fence);
   const { partitionerClass, ...keys } = allKeys;
   const own = typeof partitionerClass === "function" ? partitionerClass : undefined;
@@ -55,6 +68,7 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     enableIdempotence: values.enableIdempotence && acksAll(values) && values.retries > 0,
     lingerMs,
     fence,
+    splitRejectedBatches: splitRejectedBatches === true,
     compressionLevel: levelOf(values),
     deliveryTimeoutMs: Math.max(
       values.deliveryTimeoutMs,
@@ -99,7 +113,7 @@ const zstdCheck: ConfigCheck<Values> = {
   broken: ({ compressionType }) =>
     compressionType !== "zstd" || hasZstd
       ? undefined
-      : "compressionType is zstd, which needs Node 22.15 or newer. lz4 works on every Node.",
+      : "compressionType is zstd, which needs Node 22.15 or newer. Upgrade Node, or use lz4.",
 };
 
 const deliveryCheck: ConfigCheck<Values> = {

@@ -4,36 +4,37 @@ import type { ClosedBy, ProducerBatch } from "./producer-batch.ts";
 const BATCH_COUNT_MAX = 1_000;
 /** Records whose way is followed, the first ones. */
 const FOLLOWED_COUNT_MAX = 100;
+const NO_RECORDS: readonly number[] = [];
 
 /** A batch as it was sent. */
 export interface BatchReport {
   readonly partition: number;
   readonly records: number;
-  /** Before compression. */
+  /** Size before compression. */
   readonly bytes: number;
-  /** Why nothing more was put into it. */
+  /** The reason that the batch was closed. */
   readonly closedBy: ClosedBy;
-  /** Which of the topic's first 100 records it holds, counted from 1 in the order of sending. */
+  /** Which of the topic's first 100 records are in this batch, numbered from 1 in send order. */
   readonly firstRecords: readonly number[];
 }
 
-/** What became of a topic's records in one partition. */
+/** Batching statistics for one partition of a topic. */
 export interface PartitionReport {
   readonly partition: number;
   readonly records: number;
   readonly bytes: number;
   readonly batches: number;
-  /** How full its batches were on average, as a part of `batch.size`. */
+  /** Average batch size as a fraction of `batch.size`. */
   readonly fill: number;
   readonly closedBy: Readonly<Partial<Record<ClosedBy, number>>>;
 }
 
-/** Where a producer's records of one topic went, and in which company. */
+/** How a producer partitioned and batched the records of one topic. */
 export interface TopicReport {
   readonly topic: string;
   readonly records: number;
   readonly batches: number;
-  /** By partition, those that got something. */
+  /** The partitions that received records, in partition order. */
   readonly partitions: readonly PartitionReport[];
   /** The last 1,000 batches, in the order in which they were sent. */
   readonly lastBatches: readonly BatchReport[];
@@ -85,10 +86,15 @@ export class ReportBook {
     sums.bytes += bytes;
     sums.batches += 1;
     sums.closedBy[closedBy] = (sums.closedBy[closedBy] ?? 0) + 1;
-    const firstRecords = this.#followed.get(batch) ?? [];
-    this.#followed.delete(batch);
+    const firstRecords = this.#followed.size === 0 ? NO_RECORDS : this.#unfollow(batch);
     this.#last.push({ partition, records, bytes, closedBy, firstRecords });
     if (this.#last.length > 2 * BATCH_COUNT_MAX) this.#last.splice(0, BATCH_COUNT_MAX);
+  }
+
+  #unfollow(batch: ProducerBatch): readonly number[] {
+    const numbers = this.#followed.get(batch) ?? NO_RECORDS;
+    this.#followed.delete(batch);
+    return numbers;
   }
 
   report(): TopicReport {

@@ -57,19 +57,20 @@ export class ProducerTopics {
     const error = this.#options.cluster.metadata.errorOf(name);
     const { maxBlockMs } = this.#options.settings;
     if (error !== undefined) {
-      return new ProtocolError(error, `topic ${name}: the cluster answered ${error}.`, {
+      return new ProtocolError(error, `topic ${name}: the cluster returned ${error}.`, {
         topic: name,
       });
     }
     if (!this.#known.has(name)) {
       return new TimeoutError(
-        `topic ${name}: no broker said anything of it within ${maxBlockMs} ms (max.block.ms).`,
+        `topic ${name}: no metadata was received within ${maxBlockMs} ms (max.block.ms).`,
         { topic: name },
       );
     }
     return new TimeoutError(
-      `topic ${name}: no room for the record within ${maxBlockMs} ms (max.block.ms). Records are ` +
-        `sent faster than the brokers take them: await each send, or give more buffer.memory.`,
+      `topic ${name}: the producer's buffer stayed full for ${maxBlockMs} ms ` +
+        "(max.block.ms). Records are being sent faster than the brokers accept them. Await " +
+        "each send, or increase buffer.memory.",
       { topic: name },
     );
   }

@@ -188,8 +188,8 @@ test("what a broken connection and an unanswered request held is sent again", as
   const { offset } = await cluster.run(producer.send({ topic: "t", value: "x" }));
   assert.equal(offset, 0);
   assert.equal(told.length, 2);
-  assert.match(told[0] ?? "", /^producer: broker1:9092: .* It is tried again\.$/);
-  assert.equal(told[1], "producer: it works again.");
+  assert.match(told[0] ?? "", /^producer: broker1:9092: .* Retrying\.$/);
+  assert.equal(told[1], "producer: recovered.");
   assert.deepEqual(produce.values, ["x", "x", "x"]);
 });
 

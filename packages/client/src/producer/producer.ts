@@ -30,8 +30,8 @@ const CLOSE_TIMEOUT_MS = 30_000;
 let producerCount = 0;
 
 /**
- * Sends records in batches. Those of one partition arrive in the order of their `send` calls, each
- * of them once, whatever connections and leaders do.
+ * Sends records in batches. With idempotence, the default, the records of a partition are written
+ * exactly once and in `send` order, even across reconnects and leader changes.
  */
 export class Producer implements MetadataFollower {
   readonly #cluster: Cluster;
@@ -47,7 +47,7 @@ export class Producer implements MetadataFollower {
   #closing: Promise<void> | undefined;
   readonly #isLate = deferred<void>();
 
-  /** The cluster stays its owner's: `close` does not close it. */
+  /** The caller keeps ownership of `cluster`. `close` does not close it. */
   constructor(cluster: Cluster, options: ProducerOptions = {}) {
     const settings = producerSettings(options);
     const { compressionType: compression, compressionLevel } = settings;
@@ -91,7 +91,7 @@ export class Producer implements MetadataFollower {
     return this.#cluster.runtime.clock;
   }
 
-  /** The topics that this producer has sent to lately. */
+  /** The topics that this producer has recently sent to. */
   get followedTopics(): Iterable<string> {
     return this.#topics.names;
   }
@@ -102,29 +102,29 @@ export class Producer implements MetadataFollower {
     this.#sender.wake();
   }
 
-  /** Sends a record, or an array of them with one promise for all. */
+  /** Sends a record or an array of records. Returns one promise for the whole call. */
   readonly send = ((given: AnyRecords, options?: SendOptions) => {
     if (this.#transactions === undefined) return this.#intake.send(given, options);
     return Promise.reject(outsideTransaction());
   }) as SendRecords;
 
   /**
-   * Begins a transaction: one at a time. The first one waits until the cluster has ended whatever
-   * another producer with this `transactionalId` left open, and has shut that producer out.
+   * Begins a transaction. Only one can be open at a time. The first call fences any previous
+   * producer with this `transactionalId` and waits until its open transaction has completed.
    */
   async beginTransaction(options: SendOptions = {}): Promise<Transaction> {
     return this.#transactional().begin(options.signal);
   }
 
   /**
-   * Runs `work` in a transaction. Commits when it is done and all that it sent has arrived, and
-   * resolves to what it returned; what it throws comes out after the abort.
+   * Runs `work` in a transaction. Commits after `work` has finished and its records are delivered,
+   * and resolves to its result. If `work` throws, aborts the transaction and rethrows.
    */
   async transaction<T>(work: Work<T>): Promise<T>;
   /**
-   * Commits the offsets of a batch, too: each record counts exactly once. Resolves to false when
-   * nothing was committed and the batch comes again, here or to the member that has its partition
-   * now. Its consumer has `enableAutoCommit` false.
+   * Runs `work` and commits the batch's offsets in one transaction, for exactly-once processing.
+   * Resolves to false if nothing was committed. The batch is then redelivered to this consumer or
+   * to the partition's new owner. The consumer must have `enableAutoCommit` set to false.
    */
   async transaction(batch: AnyBatch, work: Work<unknown>): Promise<boolean>;
   async transaction(first: AnyBatch | Work<unknown>, work?: Work<unknown>): Promise<unknown> {
@@ -135,8 +135,8 @@ export class Producer implements MetadataFollower {
   }
 
   /**
-   * Sends all records of an array, a generator or a stream, which is read no faster than records
-   * leave. Stops at the first failure, and rejects with it; resolves to how many were sent.
+   * Sends all records of an array, generator or stream, with backpressure. Resolves to the number
+   * of records sent. Stops and rejects at the first failure.
    */
   sendAll<T extends string | Topic>(
     source: RecordSource<T>,
@@ -146,7 +146,7 @@ export class Producer implements MetadataFollower {
     return this.#intake.sendAll(source, signal);
   }
 
-  /** The partitions of a topic with their leaders and replicas. The broker may create the topic. */
+  /** Returns a topic's partitions, leaders and replicas. The broker may auto-create the topic. */
   async partitionsFor(topic: string, options: CallOptions = {}): Promise<TopicView["partitions"]> {
     const ask = (): Promise<TopicView> =>
       this.#cluster.topic(topic, { allowAutoTopicCreation: true });
@@ -154,20 +154,22 @@ export class Producer implements MetadataFollower {
   }
 
   /**
-   * Where this producer's records of a topic went, in which batches, and why those were closed:
-   * shows what a partitioner does. undefined for a topic that it has not sent to lately.
+   * Reports how this producer partitioned and batched a topic's records, and why each batch was
+   * closed. Returns undefined if it has not sent to the topic recently.
    */
   report(topic: string): TopicReport | undefined {
     return this.#topics.known(topic)?.book.report();
   }
 
-  /** What this producer has done so far, under the names of Java's producer-metrics. */
+  /** Returns this producer's metrics, with the names of Java's producer-metrics group. */
   metrics(): ProducerMetrics {
     const { usedBytes } = this.#accumulator;
     return this.#counts.metrics({ totalBytes: this.#settings.bufferMemory, usedBytes });
   }
 
-  /** Sends what waits at once; resolves when all sent before is delivered or has failed. */
+  /**
+   * Sends buffered records immediately. Resolves when all earlier sends have succeeded or failed.
+   */
   flush(options: CallOptions = {}): Promise<void> {
     return abortable(options, () => this.#flush());
   }
@@ -184,8 +186,8 @@ export class Producer implements MetadataFollower {
   }
 
   /**
-   * Delivers what was sent, for `timeoutMs` (30,000) at most, then fails the rest. Takes nothing
-   * more. A transaction that is open is aborted. Whoever closes it again may leave it less time.
+   * Stops accepting records, waits up to `timeoutMs` (default 30,000) for pending records, then
+   * fails the rest. Aborts an open transaction. Another call to `close` can shorten the timeout.
    */
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     const isDone = new AbortController();
@@ -226,6 +228,7 @@ export class Producer implements MetadataFollower {
     const done = Promise.all([this.flush(), this.#transactions?.close()]);
     await Promise.race([done, this.#isLate.promise]);
     this.#transactions?.stop();
+    this.#intake.waiting.cancelIdleTimer();
     await Promise.race([this.#sender.stop(), this.#isLate.promise]);
     this.#cluster.updates.unfollow(this);
     this.#cluster.clients.delete(this);
@@ -248,5 +251,7 @@ export class Producer implements MetadataFollower {
 }
 
 function outsideTransaction(): TypeError {
-  return new TypeError("this producer has a transactionalId: use `send` of a transaction.");
+  return new TypeError(
+    "this producer has a transactionalId. Begin a transaction and call its `send` method.",
+  );
 }

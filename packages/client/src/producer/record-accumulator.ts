@@ -2,6 +2,7 @@ import type { BatchOptions, CompressionType, RecordBatchBuilder } from "@naru/pr
 import type { Clock } from "@naru/runtime";
 import { BatchMemory } from "./batch-memory.ts";
 import { CompressionRatio } from "./compression-ratio.ts";
+import { LinkedSet } from "./linked-set.ts";
 import { PartitionSequences } from "./partition-sequences.ts";
 import {
   ProducerBatch,
@@ -27,8 +28,8 @@ export class RecordAccumulator {
   readonly #memory: BatchMemory;
   readonly #ratio: CompressionRatio;
   /** Partitions with batches that wait, in the order in which they are served. */
-  readonly waiting = new Set<PartitionQueue>();
-  readonly #incomplete = new Set<ProducerBatch>();
+  readonly waiting = new LinkedSet<PartitionQueue>();
+  readonly #incomplete = new LinkedSet<ProducerBatch>();
   /** Kept as long as the producer: leaders take numbers that begin anew for repeated batches. */
   readonly #queues = new Map<string, PartitionQueue>();
   /** Flushes, closes and commits that are under way: all batches are ready. */
@@ -43,8 +44,8 @@ export class RecordAccumulator {
   }
 
   /** Batches whose records are neither delivered nor failed. */
-  get incomplete(): ReadonlySet<ProducerBatch> {
-    return this.#incomplete;
+  get incomplete(): readonly ProducerBatch[] {
+    return this.#incomplete.toArray();
   }
 
   /** Bytes of `buffer.memory` that are taken. */
@@ -57,7 +58,15 @@ export class RecordAccumulator {
     const known = this.#queues.get(name);
     if (known !== undefined) return known;
     const sequences = new PartitionSequences();
-    const queue = { topic, partition, batches: [], sequences, inFlightCount: 0 };
+    const queue = {
+      topic,
+      partition,
+      batches: [],
+      sequences,
+      inFlightCount: 0,
+      previous: undefined,
+      next: undefined,
+    };
     this.#queues.set(name, queue);
     return queue;
   }
@@ -127,7 +136,7 @@ export class RecordAccumulator {
 
   /** Whether nothing more will come into the partition's first batch. */
   isFull({ batches }: PartitionQueue): boolean {
-    const [first] = batches;
+    const first = batches[0];
     if (first === undefined) return false;
     return (
       first.closedBy !== undefined || batches.length > 1 || first.sizeBytes >= this.#limitBytes()
@@ -198,7 +207,7 @@ export class RecordAccumulator {
     isOver: (batch: ProducerBatch) => boolean,
   ): { queue: PartitionQueue; batch: ProducerBatch }[] {
     const expired: { queue: PartitionQueue; batch: ProducerBatch }[] = [];
-    for (const queue of this.waiting) {
+    for (const queue of this.waiting.toArray()) {
       while (queue.batches[0] !== undefined && isOver(queue.batches[0])) {
         expired.push({ queue, batch: queue.batches.shift()! });
       }

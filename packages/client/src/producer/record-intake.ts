@@ -3,6 +3,7 @@ import { ClosedError, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ProducerRecord } from "../records/producer-record.ts";
 import type { RecordMetadata, SentRecords } from "../records/record-metadata.ts";
+import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
 import { announce } from "./announce.ts";
 import {
@@ -43,16 +44,20 @@ export class RecordIntake {
   /** Nothing more is taken. */
   isClosed = false;
   readonly #options: RecordIntakeOptions;
+  /** Not a private getter: V8 calls its runtime for those, and each record reads this. */
+  readonly #clock: Clock;
 
   constructor(options: RecordIntakeOptions) {
     const { cluster, settings, topics } = options;
     this.#options = options;
+    this.#clock = cluster.runtime.clock;
     this.waiting = new WaitingRecords(cluster.runtime.clock, settings.maxBlockMs, (topic) =>
       topics.whyNot(topic),
     );
   }
 
-  send(given: AnyRecords, { signal }: SendOptions = {}): Promise<RecordMetadata | SentRecords> {
+  send(given: AnyRecords, options?: SendOptions): Promise<RecordMetadata | SentRecords> {
+    const signal = options?.signal;
     if (signal?.aborted === true) return Promise.reject(toError(signal.reason));
     // Only a signal needs to know which records wait.
     const waiting: WaitingRecord[] | undefined = signal === undefined ? undefined : [];
@@ -75,10 +80,6 @@ export class RecordIntake {
       waiting.length = 0;
       return this.waiting.drained();
     });
-  }
-
-  get #clock(): Clock {
-    return this.#options.cluster.runtime.clock;
   }
 
   #sendOne(
@@ -117,7 +118,7 @@ export class RecordIntake {
     try {
       const topic = topicNameOf(given);
       context = announce(given, plain, this.#clock);
-      if (this.isClosed) throw new ClosedError("the producer is closed: nothing can be sent.");
+      if (this.isClosed) throw new ClosedError("the producer is closed and cannot send records.");
       let outgoing = outgoingRecord(given, context);
       if (given.partition !== undefined) outgoing = this.#withPartitionKnown(topic, outgoing);
       if ("ready" in outgoing) {
@@ -144,13 +145,29 @@ export class RecordIntake {
       this.#options.topics.known(topic)?.numPartitions ?? metadata.topic(topic)?.partitions.length;
     if (count === undefined || record.partition < count) return outgoing;
     const ready = "ready" in outgoing ? outgoing.ready : Promise.resolve();
-    return { record, ready: ready.then(() => updates.update([topic])) };
+    const update = (): Promise<void> => updates.update([topic]);
+    const again = "ready" in outgoing ? outgoing.serializeAgain : undefined;
+    return {
+      record,
+      ready: ready.then(update),
+      serializeAgain: again && (() => again().then(update)),
+    };
   }
 
-  #waitUntilReady(topic: string, { record, ready }: PendingRecord): WaitingRecord {
+  #waitUntilReady(topic: string, { record, ready, serializeAgain }: PendingRecord): WaitingRecord {
     const waiting = this.waiting.add(topic, record);
     waiting.isReady = false;
-    ready.then(
+    const retried = (error: unknown): Promise<void> => {
+      if (serializeAgain === undefined) throw error;
+      const clock = this.#clock;
+      return new SerdeRetries({
+        clock,
+        logger: this.#options.cluster.logger,
+        timeoutMs: waiting.deadlineMs - clock.monotonicMs(),
+        isCancelled: () => waiting.isOver,
+      }).after(error, serializeAgain);
+    };
+    ready.catch(retried).then(
       () => {
         waiting.isReady = true;
         this.retryWaiting();
@@ -205,7 +222,8 @@ export class RecordIntake {
         : [bufferMemory, "buffer.memory"];
     throw new ProtocolError(
       "MESSAGE_TOO_LARGE",
-      `topic ${topic}: a record may take ${bytes} bytes, expected at most ${most} (${key}).`,
+      `topic ${topic}: a record of up to ${bytes} bytes is too large, expected at most ` +
+        `${most} (${key}).`,
       { topic },
     );
   }

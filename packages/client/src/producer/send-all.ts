@@ -6,7 +6,7 @@ import type { SendCall } from "./producer-batch.ts";
 /** Records on their way at most: a source is read no faster than they leave. */
 const OUTSTANDING_COUNT_MAX = 10_000;
 
-/** Records to send, one after the other, in memory or as they come. */
+/** A synchronous or asynchronous iterable of records to send. */
 export type RecordSource<T extends string | Topic> =
   | Iterable<ProducerRecord<T>>
   | AsyncIterable<ProducerRecord<T>>;

@@ -3,7 +3,7 @@ import type { RecordMetadata, SentRecords } from "../records/record-metadata.ts"
 import type { Topic } from "../serdes/topic.ts";
 
 export interface SendOptions {
-  /** Takes back what is in no batch yet, and changes nothing after that. */
+  /** Cancels records that are not in a batch yet. Has no effect on the others. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -11,9 +11,9 @@ export interface SendOptions {
 export type AnyRecords = ProducerRecord<string | Topic> | readonly ProducerRecord<string | Topic>[];
 
 /**
- * Sends a record, or an array of them with one promise for all. Resolves when they are delivered as
- * `acks` asks. An array settles when all its records have: if some failed, it rejects with a
- * PartialFailureError, whose `failures` are by index, and the others stand.
+ * Sends a record or an array of records, and resolves when they are acknowledged according to
+ * `acks`. An array settles after all its records have. If some fail, it rejects with a
+ * PartialFailureError whose `failures` are by index. The other records remain written.
  */
 export interface SendRecords {
   <T extends string | Topic>(

@@ -3,7 +3,7 @@ import { apis, ProtocolError } from "@naru/protocol";
 import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
 import { toError, type Clock, type Timer } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
-import { Trouble } from "../trouble.ts";
+import { ErrorReporter } from "../error-reporter.ts";
 import { BatchOutcomes } from "./batch-outcomes.ts";
 import type { LeaderAvailability } from "./leader-availability.ts";
 import type { ProducerIdentity } from "./partition-sequences.ts";
@@ -43,7 +43,7 @@ const BUSY_LINGER_MS = 5;
 export class Sender {
   readonly #options: SenderOptions;
   readonly #outcomes: BatchOutcomes;
-  readonly #trouble: Trouble;
+  readonly #trouble: ErrorReporter;
   readonly #inFlight = new Map<number, number>();
   readonly #connecting = new Set<number>();
   #isWoken = false;
@@ -56,7 +56,7 @@ export class Sender {
 
   constructor(options: SenderOptions) {
     this.#options = options;
-    this.#trouble = new Trouble(options.cluster.logger, "producer");
+    this.#trouble = new ErrorReporter(options.cluster.logger, "producer");
     this.#outcomes = new BatchOutcomes({ ...options, trouble: this.#trouble });
   }
 
@@ -93,6 +93,11 @@ export class Sender {
     this.#outcomes.failWaiting(error);
   }
 
+  /** Fails the waiting batches of one partition. */
+  failQueue(queue: PartitionQueue, error: Error): void {
+    for (const batch of queue.batches.slice()) this.#outcomes.failOne(batch, error);
+  }
+
   get #clock(): Clock {
     return this.#options.cluster.runtime.clock;
   }
@@ -100,7 +105,7 @@ export class Sender {
   #run(): void {
     if (this.#isStopped) return;
     this.#sendWhatIsDue();
-    if (this.#options.accumulator.waiting.size > 0) this.#alive ??= this.#clock.keepAlive();
+    if (!this.#options.accumulator.waiting.isEmpty) this.#alive ??= this.#clock.keepAlive();
     else {
       this.#alive?.cancel();
       this.#alive = undefined;
@@ -112,7 +117,7 @@ export class Sender {
     const nowMs = this.#clock.monotonicMs();
     this.#timerAtMs = Number.POSITIVE_INFINITY;
     this.#wakeAt(this.#outcomes.expire(nowMs));
-    if (accumulator.waiting.size === 0) return;
+    if (accumulator.waiting.isEmpty) return;
     const error = identity.error ?? settings.fence?.();
     if (error !== undefined) {
       this.#outcomes.failWaiting(error);
@@ -129,8 +134,9 @@ export class Sender {
     const { metadata } = this.#options.cluster;
     const ready = new Map<number, PartitionQueue[]>();
     let isLeaderMissing = false;
-    for (const queue of this.#options.accumulator.waiting) {
-      if (!this.#options.identity.mayWrite(queue)) continue;
+    for (const queue of this.#options.accumulator.waiting.toArray()) {
+      // The callback of a failed write may have emptied a later queue.
+      if (queue.batches.length === 0 || !this.#options.identity.mayWrite(queue)) continue;
       const leaderId = metadata.leaderOf(queue.topic, queue.partition) ?? -1;
       const readyAtMs = this.#readyAtMs(queue, leaderId);
       if (readyAtMs > nowMs) {
@@ -296,7 +302,7 @@ export class Sender {
       this.#hasSentUnanswered ||= isUnanswered;
       const call = identity.addsPartitions ? olderProduceCall : produceCall;
       const response = await connection.request(call, request, { timeoutMs, isUnanswered });
-      this.#trouble.worked();
+      this.#trouble.recovered();
       if (isUnanswered) this.#outcomes.unanswered(batches);
       else this.#outcomes.answered(batches, request, response);
     } catch (error) {

@@ -42,3 +42,15 @@ test("flush waits for records before one that is taken back meanwhile", async ()
   assert.deepEqual(produce.written.get(0), ["a"]);
   await cluster.run(Promise.all([sent, rejected]));
 });
+
+test("a closed producer leaves no timer that would keep it in memory", async (context) => {
+  const [cluster] = await startLeaders();
+  const maxBlockMs = 54_321;
+  const schedule = context.mock.method(cluster.sim.clock, "schedule");
+  const producer = new Producer(cluster.client(), { maxBlockMs });
+  await cluster.run(producer.send({ topic: "t", value: "a" }));
+  const timer = schedule.mock.calls.find((call) => call.arguments[0] === maxBlockMs)!.result!;
+  const cancel = context.mock.method(timer, "cancel");
+  await cluster.run(producer.close());
+  assert.equal(cancel.mock.callCount(), 1);
+});

@@ -96,7 +96,12 @@ export class WaitingRecords {
         waiting.onEnd?.();
       }
     }
-    if (this.#topics.size > 0) return;
+    this.cancelIdleTimer();
+  }
+
+  /** The timer outlives the records that armed it, and would keep a closed producer in memory. */
+  cancelIdleTimer(): void {
+    if (!this.isEmpty) return;
     this.#timer?.cancel();
     this.#timer = undefined;
   }

@@ -3,16 +3,16 @@ import type { OutOf, Topic } from "../serdes/topic.ts";
 import type { RecordHeaders } from "./headers.ts";
 
 /**
- * A record as a consumer hands it out. Key, value and headers are decoded when they are first read:
- * what a serde throws is thrown there, and the loop can go on with the next record.
+ * A consumed record. The key, value and headers are deserialized on first access. A serde error is
+ * thrown at that access, so the loop can catch it and continue with the next record.
  */
 export interface ConsumerRecord<Name extends string = string, Key = Buffer, Value = Buffer> {
   readonly topic: Name;
   readonly partition: number;
   readonly offset: number;
-  /** Milliseconds since 1970. */
+  /** Milliseconds since the epoch. */
   readonly timestamp: number;
-  /** Whose time it is: the producer's, or that of the append. */
+  /** Whether the timestamp is the producer's create time or the broker's log append time. */
   readonly timestampType: TimestampType;
   /** The epoch of the leader that appended it. */
   readonly leaderEpoch: number;
@@ -20,15 +20,15 @@ export interface ConsumerRecord<Name extends string = string, Key = Buffer, Valu
   /** null is a tombstone. */
   readonly value: Value | null;
   readonly headers: RecordHeaders;
-  /** Bytes of the key as it came; -1 when there is none. */
+  /** Size of the serialized key in bytes, or -1 if there is no key. */
   readonly serializedKeySize: number;
-  /** Bytes of the value as it came; -1 for a tombstone. */
+  /** Size of the serialized value in bytes, or -1 for a tombstone. */
   readonly serializedValueSize: number;
-  /** The bytes as they came, also where a serde refuses them. */
+  /** The serialized key and value. Available even if deserialization fails. */
   readonly raw: { readonly key: Buffer | null; readonly value: Buffer | null };
 }
 
-/** The records of a topic; of several topics, a union that `record.topic` narrows. */
+/** The record type of a topic. For several topics, a union that `record.topic` narrows. */
 export type RecordOf<T> =
   T extends Topic<infer Name, infer Key, infer Value>
     ? ConsumerRecord<Name, OutOf<Key>, OutOf<Value>>

@@ -1,19 +1,19 @@
 import type { Payload } from "./payload.ts";
 
 /**
- * Headers of a record to send: an object, or pairs of name and value where a name occurs twice or
- * the order matters. What a consumer received fits, too.
+ * Headers to send, as an object or as name-value pairs. Use pairs for duplicate names or when order
+ * matters. The headers of a consumed record are also accepted.
  */
 export type HeadersInit =
   | Readonly<Record<string, Payload | null>>
   | Iterable<readonly [name: string, value: Payload | null]>;
 
-/** A header as it was read. */
+/** A header of a consumed record. */
 type HeaderPair = readonly [name: string, value: Buffer | null];
 
-/** Headers of a record as it was read: pairs in their order; a name may occur more than once. */
+/** The headers of a consumed record, as ordered pairs. A name can occur more than once. */
 export interface RecordHeaders extends ReadonlyArray<HeaderPair> {
-  /** The last value of that name, as Java's `lastHeader`; undefined when there is none. */
+  /** Returns the last value for a name, like Java's `lastHeader`, or undefined if there is none. */
   get(name: string): Buffer | null | undefined;
 }
 
@@ -31,7 +31,7 @@ class HeaderPairs extends Array<HeaderPair> implements RecordHeaders {
 /** What records without headers share. */
 export const NO_HEADERS: RecordHeaders = Object.freeze(new HeaderPairs());
 
-/** Headers as a consumer hands them out, from what a batch or a producer has. */
+/** Creates consumer-style headers from the headers of a batch or a producer record. */
 export function recordHeaders(
   headers: readonly { readonly key: string; readonly value: Payload | null }[],
 ): RecordHeaders {

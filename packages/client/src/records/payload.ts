@@ -1,2 +1,2 @@
-/** Bytes, or text that goes out as UTF-8. */
+/** Bytes, or a string that is encoded as UTF-8. */
 export type Payload = string | Uint8Array;

@@ -1,14 +1,14 @@
-/** Where a record went. */
+/** The topic, partition and offset at which a record was written. */
 export interface RecordMetadata {
   readonly topic: string;
   readonly partition: number;
-  /** -1 with `acks: 0`, where no broker answers. */
+  /** -1 with `acks: 0`, because the broker sends no response. */
   readonly offset: number;
-  /** Milliseconds since 1970: the record's own, or the broker's with log append time. */
+  /** Milliseconds since the epoch: the record's timestamp, or the broker's log append time. */
   readonly timestamp: number;
 }
 
-/** Where the records of one call went, in their order. Each is made when it is asked for. */
+/** Metadata for the records of one call, in order. Each entry is created on access. */
 export interface SentRecords extends Iterable<RecordMetadata> {
   readonly length: number;
   at(index: number): RecordMetadata | undefined;

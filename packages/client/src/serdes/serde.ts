@@ -1,22 +1,25 @@
 import type { RecordHeaders } from "../records/headers.ts";
 import type { Payload } from "../records/payload.ts";
 
-/** What a value belongs to: schema registries choose by it. */
+/** Identifies the data being serialized, for example to select a schema registry subject. */
 export interface SerdeContext {
   readonly topic: string;
-  /** Whether it is a record's key; else it is its value. */
+  /** True for a record key, false for a value. */
   readonly isKey: boolean;
   readonly headers: RecordHeaders;
 }
 
 /**
- * Turns values into bytes and back. `In` is what a producer may give, `Out` what a consumer gets.
- * null never comes here: a record without a value is a tombstone on both sides.
+ * Serializes and deserializes values. `In` is the type that producers send, and `Out` is the type
+ * that consumers receive. A serde never receives null, which is always a tombstone.
+ *
+ * To report a temporary failure, such as an unreachable schema registry, throw an error with
+ * `retriable: true`. The call is then retried with backoff. Any other error rejects the record.
  */
 export interface Serde<In, Out = In> {
   serialize(value: In, to: SerdeContext): Payload | null | Promise<Payload | null>;
-  /** Called when the key or value is first read; what it throws is thrown there. */
+  /** Called on first access to the key or value. An error is thrown at that access. */
   deserialize(bytes: Buffer, from: SerdeContext): Out | Promise<Out>;
-  /** `deserialize` returns a promise, which is awaited before the record is handed out. */
+  /** Set if `deserialize` returns a promise, which is awaited before the record is delivered. */
   readonly async?: true;
 }

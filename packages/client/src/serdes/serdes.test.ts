@@ -33,6 +33,20 @@ describe("serdes", () => {
     assert.throws(deserialize, { message: /^found 4 bytes, expected 8/ });
   });
 
+  test("name the field of each schema issue", () => {
+    const issues = [
+      { message: "missing", path: ["customer", "postcode"] },
+      { message: "negative", path: [{ key: "items" }, { key: 0 }, { key: "price" }] },
+    ];
+    const serde = serdes.json({
+      "~standard": { version: 1, vendor: "test", validate: () => ({ issues }) },
+    });
+    assert.throws(
+      () => serde.serialize({}, context),
+      /customer\.postcode: missing; items\[0\]\.price: negative$/,
+    );
+  });
+
   test("hold JSON to a schema on both sides", async () => {
     const positive: StandardSchema<number> = {
       "~standard": {
@@ -44,8 +58,40 @@ describe("serdes", () => {
     };
     const serde = serdes.json(positive);
     assert.equal(await written(serde, 7, 7), Buffer.from("7").toString("hex"));
-    const expected = { message: /^topic orders: the value does not fit its schema. too small/ };
+    const expected = { message: /^topic orders: the value does not match its schema\. too small/ };
     assert.throws(() => serde.serialize(0, context), expected);
     assert.throws(() => serde.deserialize(Buffer.from("-1"), context), expected);
+  });
+});
+
+describe("JSON with integers beyond 2^53", () => {
+  const text =
+    '{"id":1234567890123456789,"all":[-9007199254740993,9007199254740991,0.12345678901234566],' +
+    '"bigint1":"\\" 1234567890123456789"}';
+  const bytes = Buffer.from(text);
+
+  test("is exact with largeIntegers: bigint", () => {
+    const serde = serdes.json({ largeIntegers: "bigint" });
+    const value = serde.deserialize(bytes, context);
+    assert.deepEqual(value, {
+      id: 1234567890123456789n,
+      all: [-9007199254740993n, 9007199254740991, 0.12345678901234566],
+      bigint1: '" 1234567890123456789',
+    });
+    assert.equal(serde.serialize(value, context), text);
+  });
+
+  test("causes one warning by default, and only if a value was rounded", (t) => {
+    // oxlint-disable-next-line no-restricted-globals -- the warning goes to the process
+    const warn = t.mock.method(process, "emitWarning", () => {});
+    serdes.json({ largeIntegers: "number" }).deserialize(bytes, context);
+    serdes
+      .json()
+      .deserialize(Buffer.from('["1234567890123456789",100000000000000000000]'), context);
+    assert.equal(warn.mock.callCount(), 0);
+    serdes.json().deserialize(bytes, context);
+    serdes.json().deserialize(bytes, context);
+    assert.equal(warn.mock.callCount(), 1);
+    assert.match(String(warn.mock.calls[0]?.arguments[0]), /topic orders.*largeIntegers/);
   });
 });

@@ -1,13 +1,13 @@
 import type { Payload } from "../records/payload.ts";
 import type { Serde } from "./serde.ts";
 
-/** What a topic without serdes holds: text or bytes go in, a Buffer comes out. */
+/** The default serde. Serializes strings or bytes, and deserializes to a Buffer. */
 export type Raw = Serde<Payload, Buffer>;
 
 // oxlint-disable-next-line typescript/no-explicit-any -- any serde fits; its types are read below
 type AnySerde = any;
 
-/** A topic with the types of its keys and values: said once, used by producers and consumers. */
+/** A topic with its key and value types, shared by producers and consumers. */
 export interface Topic<Name extends string = string, Key = AnySerde, Value = AnySerde> {
   readonly name: Name;
   readonly key: Key;
@@ -17,7 +17,7 @@ export interface Topic<Name extends string = string, Key = AnySerde, Value = Any
 /** What a serde takes. */
 type InOf<S> = S extends Serde<infer In, AnySerde> ? In : never;
 
-/** What a serde gives. */
+/** The type that a serde deserializes to. */
 export type OutOf<S> = S extends Serde<AnySerde, infer Out> ? Out : never;
 
 /** What a producer may give as the key of a topic; text or bytes when all it has is a name. */
@@ -29,8 +29,8 @@ export type ValueIn<T> = T extends Topic<string, AnySerde, infer Value> ? InOf<V
 const raw: Raw = { serialize: (value) => value, deserialize: (bytes) => bytes };
 
 /**
- * Names a topic with the serdes of its keys and values; what is left out is text or bytes on the
- * way in and a Buffer on the way out.
+ * Defines a topic with its key and value serdes. Without a serde, producers send strings or bytes
+ * and consumers receive a Buffer.
  */
 export function topic<const Name extends string, Key = Raw, Value = Raw>(
   name: Name,

@@ -11,13 +11,14 @@ export function batchOffsets({
 }: ConsumerBatch<ConsumerRecord<string, unknown, unknown>>): OffsetToCommit[] {
   if (origin.groupId === null) {
     throw new TypeError(
-      "the batch's consumer has no groupId, so its offsets cannot be committed: give it one.",
+      "the batch's offsets cannot be committed because its consumer has no groupId. Set " +
+        "groupId on the consumer.",
     );
   }
   if (origin.enableAutoCommit) {
     throw new TypeError(
-      "the batch's consumer commits offsets by itself, which would not wait for the transaction: " +
-        "set its enableAutoCommit to false.",
+      "the batch's consumer commits offsets automatically, outside the transaction. Set " +
+        "its enableAutoCommit to false.",
     );
   }
   const { offset, leaderEpoch } = records.at(-1)!;

@@ -3,15 +3,15 @@ import { isRetriable } from "../retry.ts";
 
 /** What stands still after an error, and what to do about it. */
 const situations = {
-  beginning: "No transaction can begin now.",
+  beginning: "A transaction cannot be started now.",
   open: "The transaction must be aborted.",
-  ending: "Nobody knows whether the transaction has ended: commit or abort again.",
+  ending: "The outcome of the transaction is unknown. Retry the commit or abort.",
 } as const;
 
 /**
- * A transaction cannot go on. `abortable`: once it is aborted, the producer can begin another;
- * `retriable`: another one with the same records may succeed. `fatal`: this producer can do nothing
- * more, and a new one is needed.
+ * Thrown when a transaction cannot continue. If `abortable`, abort it and begin another. If
+ * `retriable`, a new transaction with the same records may succeed. If `fatal`, create a new
+ * producer.
  */
 export class TransactionError extends NaruError {
   override readonly name = "TransactionError";
@@ -22,7 +22,9 @@ export class TransactionError extends NaruError {
     const code = "code" in cause ? String(cause.code) : "UNKNOWN";
     const fatal = fatalCodes.has(code) || ("fatal" in cause && cause.fatal === true);
     const retriable = !fatal && (isRetriable(cause) || passingCodes.has(code));
-    const consequence = fatal ? "This producer can do nothing more." : situations[situation];
+    const consequence = fatal
+      ? "This producer can no longer be used. Create a new one."
+      : situations[situation];
     super(`${cause.message} ${consequence}`, { code, retriable }, { cause });
     this.abortable = !fatal && situation === "open";
     this.fatal = fatal;

@@ -19,7 +19,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { CoordinatorKey } from "../cluster/coordinators.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
-import { initProducerIdCall } from "../producer/producer-identity.ts";
+import { identityIn, initProducerIdCall } from "../producer/producer-identity.ts";
 import type { GroupOffsets, TransactionAnswer, TransactionRequest } from "./transaction-machine.ts";
 
 /** The newest versions that mean transactions before transaction.version 2 (KIP-890). */
@@ -67,10 +67,8 @@ interface Asker {
 }
 
 /** The fields by which every request of a transaction says who asks. */
-interface Signature {
+interface Signature extends ProducerIdentity {
   readonly transactionalId: string;
-  readonly producerId: number;
-  readonly producerEpoch: number;
 }
 
 /** Asks the coordinators of the transactional id and of consumer groups, until they answer. */
@@ -110,15 +108,12 @@ export class TransactionRequests {
   async #initialize(signature: Signature): Promise<TransactionAnswer> {
     const { cluster, transactionTimeoutMs } = this.#options;
     const draft = { ...signature, transactionTimeoutMs };
-    const { producerId, producerEpoch } = await this.#ask(
-      this.#key,
-      initProducerIdCall,
-      draft,
-      ({ errorCode }) => [errorCode],
-    );
+    const response = await this.#ask(this.#key, initProducerIdCall, draft, ({ errorCode }) => [
+      errorCode,
+    ]);
     const { features } = await cluster.withRetries("features", () => describeFeatures(cluster));
     const level = features.find(({ name }) => name === "transaction.version")?.finalizedLevel ?? 0;
-    return { identity: { producerId, producerEpoch }, isVersion2: level >= 2 };
+    return { identity: identityIn(response), isVersion2: level >= 2 };
   }
 
   async #addPartitions(
@@ -192,8 +187,7 @@ export class TransactionRequests {
     const call = isVersion2 ? endCall : upTo(OLDER_END_TXN, endCall);
     const draft = { ...signature, committed };
     const response = await this.#ask(this.#key, call, draft, ({ errorCode }) => [errorCode]);
-    const { producerId, producerEpoch } = response;
-    return producerId < 0 ? {} : { identity: { producerId, producerEpoch } };
+    return response.producerId === NO_IDENTITY.producerId ? {} : { identity: identityIn(response) };
   }
 
   /** Asks a coordinator until it has done what it was asked, or says no for good. */
@@ -244,11 +238,11 @@ function refusalOf({ type, id }: CoordinatorKey, api: string, error: ErrorName):
   // out. When a group's coordinator finds an old epoch, the abort that follows asks there.
   const isFenced =
     error === "PRODUCER_FENCED" || (error === "INVALID_PRODUCER_EPOCH" && type !== "group");
-  if (!isFenced) return new ProtocolError(error, `${type} ${id}: ${api} was answered ${error}.`);
+  if (!isFenced) return new ProtocolError(error, `${type} ${id}: ${api} failed with ${error}.`);
   return new ProtocolError(
     "PRODUCER_FENCED",
-    `${type} ${id}: another producer has it now, or a transaction was open for longer than ` +
-      `transaction.timeout.ms.`,
+    `${type} ${id}: this producer was fenced. Another producer uses the same id, or a ` +
+      "transaction was open for longer than transaction.timeout.ms.",
     { fatal: true },
   );
 }

@@ -20,8 +20,8 @@ export interface TransactionOptions {
 }
 
 /**
- * Records and offsets that are seen together or not at all, by consumers with `isolationLevel`
- * "read_committed". One that is left without `commit` aborts:
+ * A set of records and offsets that become visible atomically to consumers with `isolationLevel`
+ * "read_committed". A transaction that is disposed without `commit` is aborted:
  *
  *     await using tx = await producer.beginTransaction();
  *     await tx.send({ topic: "invoices", value: "12" });
@@ -40,12 +40,12 @@ export class Transaction implements AsyncDisposable {
     this.#options = options;
   }
 
-  /** Why it can only be aborted; undefined while it can be committed. */
+  /** The error that forces an abort, or undefined while the transaction can be committed. */
   get error(): Error | undefined {
     return this.#hasEnded ? undefined : this.#options.identity.error;
   }
 
-  /** As `send` of a producer. One that fails and that nobody awaits fails the commit. */
+  /** Sends records like `Producer.send`. A failed send that is not awaited fails the commit. */
   readonly send = ((given: AnyRecords, options?: SendOptions) => {
     if (this.#isClosed) return Promise.reject(this.#closedError());
     const { identity, records } = this.#options;
@@ -56,12 +56,12 @@ export class Transaction implements AsyncDisposable {
   }) as SendRecords;
 
   /**
-   * Commits a consumer's offsets with the transaction: those of the next records to be read. Fails
-   * when the consumer's partitions have gone to others meanwhile.
+   * Commits a consumer's offsets as part of the transaction. Each offset is that of the next record
+   * to read. Fails if the consumer's partitions have been reassigned.
    *
-   * A rebalance that ends meanwhile fails the transaction with ILLEGAL_GENERATION, unless there is
-   * a `currentGroup`: the offsets are then sent again with its result. It must throw once their
-   * partitions may have had another owner.
+   * If a rebalance completes during the call, the transaction fails with ILLEGAL_GENERATION unless
+   * `currentGroup` is given. The offsets are then resent with its result. `currentGroup` must throw
+   * if the partitions may have had another owner.
    */
   sendOffsets(
     offsets: readonly OffsetToCommit[],
@@ -77,9 +77,9 @@ export class Transaction implements AsyncDisposable {
   }
 
   /**
-   * Waits for all that was sent, and commits. Throws a TransactionError: when it is `abortable`,
-   * nothing was committed. After a time-out (TIMED_OUT) nobody knows: call `commit` again. A signal
-   * ends the waiting, and the commit goes on.
+   * Waits for all sends, then commits. Throws a TransactionError on failure. If the error is
+   * `abortable`, nothing was committed. After a timeout (TIMED_OUT) the outcome is unknown, so call
+   * `commit` again. A signal aborts the wait but not the commit.
    */
   commit(options: CallOptions = {}): Promise<void> {
     return this.#end(options, async () => {
@@ -88,7 +88,7 @@ export class Transaction implements AsyncDisposable {
     });
   }
 
-  /** Takes back all that was sent. */
+  /** Aborts the transaction, discarding all its records. */
   abort(options: CallOptions = {}): Promise<void> {
     const { identity } = this.#options;
     return this.#end(options, async () => {
@@ -98,7 +98,7 @@ export class Transaction implements AsyncDisposable {
     });
   }
 
-  /** Aborts unless it has ended. An abort that fails is told to the logger alone. */
+  /** Aborts the transaction if it is still open. A failure to abort is logged, not thrown. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#ending;
     const { error } = this;
@@ -131,6 +131,6 @@ export class Transaction implements AsyncDisposable {
 
   #closedError(): TypeError {
     const found = this.#hasEnded ? "has ended" : "is being committed or aborted";
-    return new TypeError(`the transaction ${found}: begin another one.`);
+    return new TypeError(`the transaction ${found}. Begin a new transaction.`);
   }
 }

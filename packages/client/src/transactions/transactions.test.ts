@@ -112,7 +112,7 @@ test("a producer that is closed aborts its open transaction, and ends in time wi
 test("records are sent within a transaction alone, and one is open at a time", async () => {
   const [cluster] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
-  await assert.rejects(producer.send(record), /use `send` of a transaction/);
+  await assert.rejects(producer.send(record), /Begin a transaction and call its `send`/);
   const tx = await cluster.run(producer.beginTransaction());
   await assert.rejects(cluster.run(producer.beginTransaction()), /a transaction is open/);
   await cluster.run(tx.commit());
@@ -217,7 +217,7 @@ test("a batch is refused whose consumer commits by itself, or has no group", asy
   const [cluster] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
   for (const [origin, expected] of [
-    [{ enableAutoCommit: true }, /set its enableAutoCommit to false/],
+    [{ enableAutoCommit: true }, /Set its enableAutoCommit to false/],
     [{ groupId: null }, /has no groupId/],
   ] as const) {
     await assert.rejects(

@@ -1,4 +1,4 @@
-import { messageOf, toError } from "@naru/runtime";
+import { exponentialBackoffMs, messageOf, toError } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ConsumerBatch, ConsumerOrigin } from "../consumer/consumer-batch.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
@@ -9,7 +9,7 @@ import type { TransactionalIdentity } from "./transactional-identity.ts";
 
 export type AnyBatch = ConsumerBatch<ConsumerRecord<string, unknown, unknown>>;
 
-/** A transaction as its work sees it: committed when the work is done, aborted when it throws. */
+/** The transaction passed to `work`. Committed when `work` returns, and aborted if it throws. */
 export type TransactionWriter = Pick<Transaction, "send" | "sendOffsets">;
 export type Work<T> = (tx: TransactionWriter) => Promise<T> | T;
 
@@ -93,7 +93,7 @@ export class Transactions {
         return;
       } catch (error) {
         if (tx.error !== undefined) throw error;
-        this.#options.cluster.logger.warn(`producer: ${messageOf(error)} It is tried again.`);
+        this.#options.cluster.logger.warn(`producer: ${messageOf(error)} Retrying.`);
       }
     }
   }
@@ -101,8 +101,9 @@ export class Transactions {
   /** Whatever ended the transaction needs time to pass. */
   async #rest(reason: Error): Promise<void> {
     const { cluster, retryBackoffMs, retryBackoffMaxMs } = this.#options;
-    cluster.logger.warn(`producer: ${reason.message} The batch comes again.`);
-    const restMs = Math.min(retryBackoffMaxMs, retryBackoffMs * 2 ** this.#failedCount);
+    cluster.logger.warn(`producer: ${reason.message} The batch will be redelivered.`);
+    const backoff = { initialMs: retryBackoffMs, maxMs: retryBackoffMaxMs };
+    const restMs = exponentialBackoffMs(this.#failedCount, backoff);
     this.#failedCount += 1;
     await cluster.runtime.clock.after(restMs);
   }

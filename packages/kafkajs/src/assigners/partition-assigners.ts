@@ -7,40 +7,91 @@ import {
   type PartitionAssignor,
 } from "@naru/client/parts";
 import { groupBy } from "@naru/runtime";
-import type { Assigner, Assignment, PartitionAssigner, TopicPartition } from "../../types/index.js";
+import type {
+  Assigner,
+  Assignment,
+  GroupMember,
+  PartitionAssigner,
+  TopicPartition,
+} from "../../types/index.js";
 import { asBuffer } from "../as-buffer.ts";
 import { AssignerProtocol } from "./assigner-protocol.ts";
 
 /** The client's assignors, by the assigners that stand for them. */
 const assignors = new WeakMap<Assigner, PartitionAssignor>();
 
+/**
+ * The `assign` methods that give a member only topics that it subscribes to. They get the topics of
+ * all members. An assigner of the program gets the leader's topics, as in KafkaJS.
+ */
+const subscriptionAware = new WeakSet<object>();
+
+function assignOf(assigner: { readonly assign: object }): object {
+  return assigner.assign;
+}
+
 /** Its methods read `this`: programs spread it into an assigner with another name. */
-const roundRobin: PartitionAssigner = ({ cluster }) => ({
-  name: "RoundRobinAssigner",
-  version: 0,
-  protocol({ topics }) {
-    const { name, version } = this;
-    return { name, metadata: AssignerProtocol.MemberMetadata.encode({ version, topics }) };
-  },
-  async assign({ members, topics }) {
-    const all = topics.flatMap((topic) =>
-      cluster
-        .findTopicPartitionMetadata(topic)
-        .map(({ partitionId }) => ({ topic, partition: partitionId })),
-    );
-    const memberIds = members.map(({ memberId }) => memberId).toSorted();
-    return memberIds.slice(0, all.length).map((memberId, seat) => {
-      const assignment = byTopic(all.filter((_, index) => index % memberIds.length === seat));
-      return {
+const roundRobin: PartitionAssigner = ({ cluster }) => {
+  const assigner: Assigner = {
+    name: "RoundRobinAssigner",
+    version: 0,
+    protocol({ topics }) {
+      const { name, version } = this;
+      return { name, metadata: AssignerProtocol.MemberMetadata.encode({ version, topics }) };
+    },
+    async assign({ members, topics }) {
+      const all = topics.flatMap((topic) =>
+        cluster
+          .findTopicPartitionMetadata(topic)
+          .map(({ partitionId }) => ({ topic, partition: partitionId })),
+      );
+      return dealInTurn(all, members).map(({ memberId, partitions }) => ({
         memberId,
         memberAssignment: AssignerProtocol.MemberAssignment.encode({
           version: this.version,
-          assignment,
+          assignment: byTopic(partitions),
         }),
-      };
-    });
-  },
-});
+      }));
+    },
+  };
+  subscriptionAware.add(assignOf(assigner));
+  return assigner;
+};
+
+/**
+ * Gives each partition to the next member that subscribes to its topic, or to the next member if
+ * none does. Members without partitions are left out.
+ */
+function dealInTurn(
+  partitions: readonly TopicPartition[],
+  members: readonly GroupMember[],
+): { memberId: string; partitions: TopicPartition[] }[] {
+  const seats = members
+    .toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1))
+    .map(({ memberId, memberMetadata }) => ({
+      memberId,
+      topics: new Set(subscribedTopics(memberMetadata)),
+      partitions: [] as TopicPartition[],
+    }));
+  const subscribed = new Set(seats.flatMap(({ topics }) => [...topics]));
+  let turn = 0;
+  for (const partition of seats.length === 0 ? [] : partitions) {
+    const { topic } = partition;
+    while (subscribed.has(topic) && !seats[turn % seats.length]!.topics.has(topic)) turn += 1;
+    seats[turn % seats.length]!.partitions.push(partition);
+    turn += 1;
+  }
+  return seats.filter((seat) => seat.partitions.length > 0);
+}
+
+/** Empty if the member's assigner writes its subscription in a format of its own. */
+function subscribedTopics(metadata: Uint8Array): string[] {
+  try {
+    return AssignerProtocol.MemberMetadata.decode(asBuffer(metadata)).topics;
+  } catch {
+    return [];
+  }
+}
 
 export const PartitionAssigners = {
   roundRobin,
@@ -53,15 +104,20 @@ export function assignorOf(
   assigner: Assigner,
   topics: string[],
 ): PartitionAssignor | OpaqueAssignor {
+  const topicsOf = (members: readonly { readonly metadata: Uint8Array }[]): string[] =>
+    subscriptionAware.has(assignOf(assigner))
+      ? [...new Set([...topics, ...members.flatMap(({ metadata }) => subscribedTopics(metadata))])]
+      : topics;
   const opaque: OpaqueAssignor = {
     name: assigner.name,
+    topicsOf,
     protocol: () => assigner.protocol({ topics }),
     async assignBytes(joined) {
       const members = joined.map(({ metadata, ...ids }) => ({
         ...ids,
         memberMetadata: asBuffer(metadata),
       }));
-      const shares = await assigner.assign({ members, topics });
+      const shares = await assigner.assign({ members, topics: topicsOf(joined) });
       return shares.map(({ memberId, memberAssignment }) => ({
         memberId,
         assignment: memberAssignment,
@@ -113,6 +169,7 @@ function javaAssigner(name: string): PartitionAssigner {
       },
     };
     assignors.set(assigner, assignor);
+    subscriptionAware.add(assignOf(assigner));
     return assigner;
   };
 }

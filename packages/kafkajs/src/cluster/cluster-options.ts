@@ -6,7 +6,7 @@ import { check, isText } from "../errors/check.ts";
 import { KafkaJSConnectionError } from "../errors/error-classes.ts";
 import { requestFields } from "../errors/translate.ts";
 import type { Events } from "../events.ts";
-import { loginOf } from "./login.ts";
+import { loginOf } from "./sasl.ts";
 
 /** In place of no timeout: 24 days. */
 const NO_TIMEOUT_MS = 2 ** 31 - 1;

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { ConnectionError, ProtocolError } from "@naru/protocol";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { rootLogger } from "../root-logger.ts";
-import { loginOf } from "./login.ts";
+import { loginOf } from "./sasl.ts";
 
 /** The messages of a login, with a broker that accepts all. */
 async function messagesOf(sasl: object): Promise<string[]> {
@@ -59,4 +60,37 @@ test("a login without its credentials fails for good", async () => {
       retriable: false,
     });
   }
+});
+
+test("a provider that throws is retried", async () => {
+  const fail = () => Promise.reject(new Error("503"));
+  for (const sasl of [
+    { mechanism: "oauthbearer", oauthBearerProvider: fail },
+    { mechanism: "own", authenticationProvider: () => ({ authenticate: fail }) },
+  ]) {
+    await assert.rejects(messagesOf(sasl), { retriable: true, message: /503/ });
+  }
+});
+
+test("a mechanism of the program is retried only if the broker's error is retriable", async () => {
+  const runtime = simulatedRuntime({ seed: 1 });
+  const login = loginOf(
+    {
+      mechanism: "own",
+      authenticationProvider: ({ saslAuthenticate }) => ({
+        async authenticate() {
+          const request = { encode: () => Buffer.alloc(8) };
+          await saslAuthenticate({ request }).catch(() => Promise.reject(new Error("wrapped")));
+        },
+      }),
+    },
+    runtime,
+    rootLogger({}, runtime.clock),
+  );
+  const failingWith = (rejection: Error) =>
+    login.converse(() => Promise.reject(rejection), { host: "broker", port: 9092 });
+  await assert.rejects(failingWith(new ConnectionError("Too many connects")), { retriable: true });
+  await assert.rejects(failingWith(new ProtocolError("SASL_AUTHENTICATION_FAILED")), {
+    message: "wrapped",
+  });
 });

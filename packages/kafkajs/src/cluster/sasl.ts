@@ -1,4 +1,11 @@
-import { oauthBearerLogin, scramLogin, type CustomLogin, type Exchange } from "@naru/connection";
+import {
+  oauthBearerLogin,
+  scramLogin,
+  type CustomLogin,
+  type Exchange,
+  type TokenLogin,
+} from "@naru/connection";
+import { ConnectionError, isConnectionError } from "@naru/protocol";
 import { messageOf, type Runtime } from "@naru/runtime";
 import type {
   AuthenticationProviderArgs,
@@ -10,7 +17,9 @@ import type {
 import { KafkaJSSASLAuthenticationError } from "../errors/error-classes.ts";
 import { translate } from "../errors/translate.ts";
 
-/** The fields of all mechanisms. Each checks its own: often an environment variable is unset. */
+/**
+ * The fields of all mechanisms. Each validates its own, as environment variables are often unset.
+ */
 type Credentials = Partial<
   Mechanism &
     SASLMechanismOptionsMap["plain"] &
@@ -19,9 +28,15 @@ type Credentials = Partial<
 >;
 type BuiltIn = (sasl: Credentials, exchange: Exchange, runtime: Runtime) => Promise<void>;
 
+type TokenProvider = NonNullable<Credentials["oauthBearerProvider"]>;
+type SaslAuthenticate = AuthenticationProviderArgs["saslAuthenticate"];
+
 const LENGTH_BYTES = 4;
 
-/** The login that KafkaJS's `sasl` option describes. */
+/** One login for each provider, so that a restarted consumer still recognizes an expired token. */
+const tokenLogins = new WeakMap<TokenProvider, TokenLogin>();
+
+/** Converts KafkaJS's `sasl` option to the client's SASL options. */
 export function loginOf(
   sasl: NonNullable<KafkaConfig["sasl"]>,
   runtime: Runtime,
@@ -35,10 +50,14 @@ export function loginOf(
     mechanism,
     async converse(exchange, { host, port }) {
       if (credentials.authenticationProvider) {
-        const saslAuthenticate = withLengths(exchange);
-        return credentials
-          .authenticationProvider({ host, port, logger, saslAuthenticate })
-          .authenticate();
+        return customLogin(exchange, (saslAuthenticate) =>
+          credentials.authenticationProvider!({
+            host,
+            port,
+            logger,
+            saslAuthenticate,
+          }).authenticate(),
+        );
       }
       const login = builtIn[mechanism];
       need(login, `SASL ${mechanism}: Missing authenticationProvider`);
@@ -56,9 +75,8 @@ const builtIn: Readonly<Record<string, BuiltIn>> = {
   "SCRAM-SHA-512": scram(512),
   async OAUTHBEARER({ oauthBearerProvider }, exchange, runtime) {
     need(oauthBearerProvider, "SASL OAUTHBEARER: Missing OAuth bearer token provider");
-    const token = await oauthBearerProvider();
-    need(token.value, "SASL OAUTHBEARER: Invalid OAuth bearer token");
-    const login = { mechanism: "OAUTHBEARER", token: async () => token } as const;
+    const login = tokenLogins.get(oauthBearerProvider) ?? tokenLoginOf(oauthBearerProvider);
+    tokenLogins.set(oauthBearerProvider, login);
     await named("OAUTHBEARER", oauthBearerLogin(login, runtime, exchange));
   },
   async AWS(sasl, exchange) {
@@ -70,6 +88,40 @@ const builtIn: Readonly<Record<string, BuiltIn>> = {
     );
   },
 };
+
+function tokenLoginOf(provider: TokenProvider): TokenLogin {
+  return {
+    mechanism: "OAUTHBEARER",
+    async token() {
+      const token = await provider();
+      need(token.value, "SASL OAUTHBEARER: Invalid OAuth bearer token");
+      return token;
+    },
+  };
+}
+
+/**
+ * Runs a custom mechanism, which may wrap errors in any way. Its failure is retriable if the
+ * exchange failed with a retriable error, or if it failed before it sent any credentials.
+ */
+async function customLogin(
+  exchange: Exchange,
+  authenticate: (saslAuthenticate: SaslAuthenticate) => Promise<void>,
+): Promise<void> {
+  let last: Promise<Uint8Array> | undefined;
+  try {
+    await authenticate(withLengths((message) => (last = exchange(message))));
+  } catch (cause) {
+    if (last === undefined && !isMarkedPermanent(cause))
+      throw new ConnectionError(`authenticationProvider failed: ${messageOf(cause)}`, { cause });
+    const failure = await last?.catch((error: unknown) => error);
+    throw isConnectionError(failure) ? failure : cause;
+  }
+}
+
+function isMarkedPermanent(error: unknown): boolean {
+  return (error as { retriable?: unknown } | null | undefined)?.retriable === false;
+}
 
 function scram(bits: 256 | 512): BuiltIn {
   const name = `SCRAM SHA${bits}`;
@@ -84,8 +136,8 @@ function scram(bits: 256 | 512): BuiltIn {
   };
 }
 
-/** KafkaJS's mechanisms write, and expect, the length before the bytes of each message. */
-function withLengths(exchange: Exchange): AuthenticationProviderArgs["saslAuthenticate"] {
+/** KafkaJS's mechanisms write and expect a length prefix on each message. */
+function withLengths(exchange: Exchange): SaslAuthenticate {
   return async ({ request, response }) => {
     const message = (await request.encode()).subarray(LENGTH_BYTES);
     const answer = await exchange(message).catch((error: unknown) => {
@@ -102,13 +154,14 @@ async function named(mechanism: string, login: Promise<unknown>): Promise<void> 
   try {
     await login;
   } catch (error) {
+    if (isConnectionError(error)) throw isMarkedPermanent(error.cause) ? error.cause : error;
     throw new KafkaJSSASLAuthenticationError(
       `SASL ${mechanism} authentication failed: ${reasonOf(error)}`,
     );
   }
 }
 
-/** The broker's own words, without those that the connection puts before them. */
+/** Returns the broker's message without the prefix that the connection adds. */
 function reasonOf(error: unknown): string {
   return messageOf(error).replace(/^the \S+ login failed: /, "");
 }

@@ -1,17 +1,17 @@
 import type { AssignedPartition, FetchedChunk } from "@naru/client/parts";
 import type { Timer } from "@naru/runtime";
 
-/** A partition from its assignment until it is given back. One that returns is a new one. */
+/** A partition from its assignment until its revocation. A reassignment creates a new instance. */
 export class HeldPartition {
   readonly assigned: AssignedPartition;
   readonly name: string;
 
-  /** Runs while it waits for its next try. */
+  /** Set while the partition waits for its next attempt. */
   backoff: Timer | undefined;
   isSeeking = false;
-  /** The batch that a handler has, and the offset after its last resolved record. */
-  #inHand: FetchedChunk | undefined;
-  #resolvedInHand = -1;
+  /** The batch being processed, and the offset after its last resolved record. */
+  #currentBatch: FetchedChunk | undefined;
+  #resolvedInBatch = -1;
   #committed: number | undefined;
   #failedAt = -1;
   #failureCount = 0;
@@ -21,42 +21,42 @@ export class HeldPartition {
     this.name = assigned.name;
   }
 
-  /** The offset to commit, and to go on at; -1 until it is known. */
+  /** The offset to commit and to resume from, or -1 until it is known. */
   get resolved(): number {
-    return this.hasBatch ? this.#resolvedInHand : this.assigned.position;
+    return this.hasBatch ? this.#resolvedInBatch : this.assigned.position;
   }
 
-  /** Whether a handler has a batch of it. false also when the topic was made anew meanwhile. */
+  /** Whether a handler is processing a batch. false if the topic was recreated meanwhile. */
   get hasBatch(): boolean {
-    return this.#inHand !== undefined && this.#inHand === this.assigned.firstChunk;
+    return this.#currentBatch !== undefined && this.#currentBatch === this.assigned.firstChunk;
   }
 
-  /** How far `resolved` is ahead of the last commit; negative after a step back. */
+  /** How far `resolved` is ahead of the last commit. Negative after a backward seek. */
   get uncommittedCount(): number {
     return this.#committed === undefined || this.resolved < 0 ? 0 : this.resolved - this.#committed;
   }
 
-  /** Takes the fetched batch in hand. As in KafkaJS, the first position counts as committed. */
+  /** Starts processing the fetched batch. As in KafkaJS, the first position counts as committed. */
   beginBatch(): FetchedChunk {
     this.#committed ??= this.assigned.position;
-    this.#resolvedInHand = this.assigned.position;
-    this.assigned.isChunkInHand = true;
-    return (this.#inHand = this.assigned.firstChunk!);
+    this.#resolvedInBatch = this.assigned.position;
+    this.assigned.isChunkInProcess = true;
+    return (this.#currentBatch = this.assigned.firstChunk!);
   }
 
-  /** Reading goes on at this offset: after the batch in hand, or now. */
+  /** Sets the offset to resume from, after the current batch if there is one. */
   resolve(offset: number): void {
     this.#committed ??= this.assigned.position;
-    if (this.#inHand === undefined) this.assigned.seek(offset);
-    else this.#resolvedInHand = offset;
+    if (this.#currentBatch === undefined) this.assigned.seek(offset);
+    else this.#resolvedInBatch = offset;
   }
 
   /** Records before `endOffset` that were not resolved are fetched again. */
   endBatch(endOffset: number): void {
     if (this.hasBatch && this.resolved === endOffset) this.assigned.chunkDone(endOffset);
     else this.assigned.seek(this.resolved);
-    this.#inHand = undefined;
-    this.assigned.isChunkInHand = false;
+    this.#currentBatch = undefined;
+    this.assigned.isChunkInProcess = false;
   }
 
   committed(offset: number): void {
@@ -64,12 +64,12 @@ export class HeldPartition {
     this.assigned.committed = offset;
   }
 
-  /** Puts `resolved` into the next commit, also when it is still the first position. */
+  /** Includes `resolved` in the next commit, even if it is still the first position. */
   needsCommit(): void {
     this.#committed = -1;
   }
 
-  /** Counts a failure at `resolved`; returns how many came before it at the same offset. */
+  /** Counts a failure at `resolved`. Returns the number of earlier failures at the same offset. */
   failed(): number {
     this.#failureCount = this.#failedAt === this.resolved ? this.#failureCount + 1 : 0;
     this.#failedAt = this.resolved;

@@ -13,16 +13,16 @@ import { protocolError } from "../errors/translate.ts";
 import { batchEventOf, batchOf } from "./batch-of.ts";
 import type { Commits } from "./commits.ts";
 import { failureOf } from "./failures.ts";
-import type { HeldPartition } from "./held-partition.ts";
+import type { HeldPartition } from "./assigned-partition.ts";
 import type { Lease } from "./lease.ts";
 import { MessageReader } from "./message-reader.ts";
-import type { Steering } from "./steering.ts";
+import type { FlowControl } from "./flow-control.ts";
 
 /** The parts of a run that its handlers work with. */
 export interface RunParts {
   readonly link: ClusterLink;
   readonly config: ConsumerRunConfig;
-  readonly steering: Steering;
+  readonly flowControl: FlowControl;
   readonly commits: Commits;
   readonly lease: Lease;
   readonly isRunning: () => boolean;
@@ -159,9 +159,9 @@ export class BatchCall {
   }
 
   #isStale(nowMs: number): boolean {
-    const { steering, lease } = this.#parts;
+    const { flowControl, lease } = this.#parts;
     return (
-      this.held.assigned.isGone || steering.seeks.has(this.held.name) || lease.hasLapsed(nowMs)
+      this.held.assigned.isGone || flowControl.seeks.has(this.held.name) || lease.hasLapsed(nowMs)
     );
   }
 
@@ -170,7 +170,7 @@ export class BatchCall {
     return (
       this.#parts.isRunning() &&
       !assigned.isRevoked &&
-      !this.#parts.steering.isPaused(assigned) &&
+      !this.#parts.flowControl.isPaused(assigned) &&
       !this.#isStale(nowMs)
     );
   }
@@ -185,8 +185,8 @@ export class BatchCall {
   readonly #pause = (): (() => void) => {
     const { topic, partition } = this.held.assigned;
     const choice = [{ topic, partitions: [partition] }];
-    this.#parts.steering.set(choice, { isPaused: true });
-    return () => this.#parts.steering.set(choice, { isPaused: false });
+    this.#parts.flowControl.set(choice, { isPaused: true });
+    return () => this.#parts.flowControl.set(choice, { isPaused: false });
   };
 
   async #nextTurn(): Promise<void> {

@@ -4,7 +4,7 @@ import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { numberOf } from "../cluster/cluster-options.ts";
 import { protocolError, translate } from "../errors/translate.ts";
 import { meansRejoin } from "./failures.ts";
-import type { HeldPartition } from "./held-partition.ts";
+import type { HeldPartition } from "./assigned-partition.ts";
 import { flatOffsets, nameOf, offsetLists, type OffsetList } from "./offset-lists.ts";
 
 /** The commits of one run. They go one after the other, so that no older offset follows a newer. */
@@ -15,6 +15,8 @@ export class Commits {
   readonly #link: ClusterLink;
   readonly #member: GroupMember;
   readonly #held: ReadonlyMap<string, HeldPartition>;
+  /** The topics with `fromBeginning`. */
+  readonly #earliestTopics: ReadonlySet<string> | undefined;
   readonly #intervalMs: number;
   readonly #threshold: number;
   readonly #ending = new AbortController();
@@ -25,8 +27,9 @@ export class Commits {
     link: ClusterLink,
     member: GroupMember,
     held: ReadonlyMap<string, HeldPartition>,
-    config: ConsumerRunConfig,
+    config: ConsumerRunConfig & { readonly earliestTopics: ReadonlySet<string> | undefined },
   ) {
+    this.#earliestTopics = config.earliestTopics;
     this.#link = link;
     this.#member = member;
     this.#held = held;
@@ -67,21 +70,34 @@ export class Commits {
   /** Commits `topics`; without them, what is resolved when its turn comes. */
   commit(topics?: OffsetList[]): Promise<void> {
     const named = flatOffsets(topics ?? []).flatMap((place) => this.#held.get(nameOf(place)) ?? []);
-    const commit = this.#last.then(() => {
+    return this.#inTurn(() => {
       if (named.some(({ assigned }) => assigned.isGone))
         throw protocolError("REBALANCE_IN_PROGRESS");
       return this.#send(topics ?? this.uncommitted().topics);
     });
-    this.#last = commit.catch(() => {});
-    return commit;
   }
 
   /** With `autoCommit`, commits what is resolved. Rejects only when no later commit can succeed. */
-  async commitAutomatically(): Promise<void> {
-    if (!this.isAutomatic) return;
+  commitAutomatically(): Promise<void> {
     this.hasFailed = false;
+    return this.#automatically(async () => {
+      await this.#send(this.uncommitted().topics);
+      await this.#sendStartingOffsets();
+    });
+  }
+
+  /**
+   * With `autoCommit`, commits the position of partitions that started at the end of their log and
+   * have no commit. Otherwise the next owner would start at a later end, and skip records.
+   */
+  commitStartingOffsets(): Promise<void> {
+    return this.#automatically(() => this.#sendStartingOffsets());
+  }
+
+  async #automatically(send: () => Promise<void>): Promise<void> {
+    if (!this.isAutomatic) return;
     try {
-      await this.commit();
+      await this.#inTurn(send);
     } catch (error) {
       if (!meansRejoin(error) && !isRetriable(error)) throw error;
       this.hasFailed = true;
@@ -109,6 +125,32 @@ export class Commits {
     this.#ending.abort(protocolError("REQUEST_TIMED_OUT"));
   }
 
+  #inTurn(send: () => Promise<void>): Promise<void> {
+    const commit = this.#last.then(send);
+    this.#last = commit.catch(() => {});
+    return commit;
+  }
+
+  #startingOffsets(): OffsetToCommit[] {
+    return Array.from(this.#held.values(), ({ assigned }) => assigned)
+      .filter(({ committed, hasPosition }) => committed < 0 && hasPosition)
+      .filter(({ topic }) => !this.#earliestTopics?.has(topic) && !this.#isDeleted(topic))
+      .map(({ topic, partition, position }) => ({ topic, partition, offset: position }));
+  }
+
+  /** Emits no COMMIT_OFFSETS: programs take that event to mean that records were processed. */
+  async #sendStartingOffsets(): Promise<void> {
+    const offsets = this.#startingOffsets();
+    if (offsets.length > 0) await this.#request(offsets);
+  }
+
+  async #request(offsets: readonly OffsetToCommit[]): Promise<void> {
+    await this.#member
+      .commit(offsets, this.#ending)
+      .catch((error: unknown) => Promise.reject(translate(error)));
+    this.note(this.#member.metadata.groupId, offsets);
+  }
+
   /** A commit for a deleted topic would be retried until its timeout, with all others behind it. */
   #isDeleted(topic: string): boolean {
     return this.#link.cluster?.metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION";
@@ -118,10 +160,7 @@ export class Commits {
     const offsets = flatOffsets(topics);
     if (offsets.length > 0) {
       const { groupId, memberId, generationId: groupGenerationId } = this.#member.metadata;
-      await this.#member
-        .commit(offsets, this.#ending)
-        .catch((error: unknown) => Promise.reject(translate(error)));
-      this.note(groupId, offsets);
+      await this.#request(offsets);
       this.#link.events.emit("COMMIT_OFFSETS", { groupId, memberId, groupGenerationId, topics });
     }
     this.#committedMs = this.#link.clock.monotonicMs();

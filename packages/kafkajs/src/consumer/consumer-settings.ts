@@ -1,16 +1,17 @@
 import { consumerSettings, type ConsumerSettings } from "@naru/client/parts";
 import type { ConsumerConfig } from "../../types/index.js";
 import { numberOf } from "../cluster/cluster-options.ts";
+import { DECOMPRESSED_BYTES_MAX } from "../compression-codecs.ts";
 import { check } from "../errors/check.ts";
 
 /** KafkaJS takes 0 for "after each message". A timer must not spin. */
 const HEARTBEAT_MS_MIN = 10;
-/** With the consumer protocol the session is the broker's, which does not tell it: its default. */
+/** The broker's default session timeout. The consumer protocol does not report the actual value. */
 const BROKER_SESSION_MS = 45_000;
-/** How long a commit, or the lookup of an offset, is retried: as long as KafkaJS's five retries. */
+/** How long a commit or offset lookup is retried: as long as KafkaJS's five retries take. */
 const CALL_MS = 10_000;
 
-/** KafkaJS's options of a consumer, with its defaults, as the settings of our client. */
+/** Converts KafkaJS's consumer options, with its defaults, to the settings of Naru's client. */
 export function settingsOf(config: ConsumerConfig): ConsumerSettings {
   const { groupId, groupInstanceId = null, groupProtocol = "classic" } = config;
   check(groupId, "Consumer groupId must be a non-empty string.");
@@ -33,7 +34,9 @@ export function settingsOf(config: ConsumerConfig): ConsumerSettings {
       `It is recommended to set heartbeatInterval to approximately a third of the sessionTimeout.`,
   );
   return {
-    ...consumerSettings({}),
+    ...consumerSettings({
+      maxDecompressedBatchBytes: numberOf(config.maxDecompressedBatchBytes, DECOMPRESSED_BYTES_MAX),
+    }),
     groupId,
     groupInstanceId,
     groupProtocol,

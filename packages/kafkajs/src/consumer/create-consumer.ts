@@ -15,11 +15,11 @@ import { followTopics } from "../cluster/topic-metadata.ts";
 import { check, checkEach, isText, shown } from "../errors/check.ts";
 import { KafkaJSProtocolError } from "../errors/error-classes.ts";
 import { protocolError, translate } from "../errors/translate.ts";
-import { ConsumerLife, type Start } from "./consumer-life.ts";
+import { ConsumerLifecycle, type Start } from "./lifecycle.ts";
 import { nonRetriable } from "./failures.ts";
 import { nameOf, offsetLists, placeOf } from "./offset-lists.ts";
-import { settingsOf } from "./settings-of.ts";
-import type { PartitionChoice } from "./steering.ts";
+import { settingsOf } from "./consumer-settings.ts";
+import type { PartitionChoice } from "./flow-control.ts";
 
 /** KafkaJS's consumer. Its functions work without their object, as those of KafkaJS do. */
 export function createConsumer(context: KafkaContext, config: ConsumerConfig): Consumer {
@@ -33,7 +33,7 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
   const link = new ClusterLink(context, "consumer", { ...config, retry });
   const { logger, events } = link;
   const cluster = assignerCluster(link, { isCommittedOnly: !config.readUncommitted });
-  const life = new ConsumerLife(
+  const life = new ConsumerLifecycle(
     link,
     settings,
     partitionAssigners.map((create) => create({ groupId, logger, cluster })),
@@ -43,7 +43,7 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     (topicPartitions: PartitionChoice[] = []): void => {
       checkChoices(topicPartitions, verb);
       const isPaused = verb === "pause";
-      running(life).steering.set(topicPartitions, { isPaused });
+      running(life).flowControl.set(topicPartitions, { isPaused });
       logger
         .namespace("ConsumerGroup")
         .info(
@@ -60,15 +60,16 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     commitOffsets: (offsets) => commitOffsets(link, life, offsets),
     seek(given) {
       const place = placeOf(given, EARLIEST);
-      const { steering, group } = running(life);
+      const { flowControl, group } = running(life);
       const name = nameOf(place);
-      if (!group?.dispatcher.isCallerStale(name)) steering.seek(name, place.offset);
+      if (!group?.dispatcher.isCallerStale(name)) flowControl.seek(name, place.offset);
     },
     describeGroup: () => describeGroup(link, groupId),
     pause: steer("pause"),
     paused() {
       const start = life.current;
-      const paused = start?.group?.assignment.filter((each) => start.steering.isPaused(each)) ?? [];
+      const paused =
+        start?.group?.assignment.filter((each) => start.flowControl.isPaused(each)) ?? [];
       return Object.entries(byTopic(paused)).map(([topic, partitions]) => ({ topic, partitions }));
     },
     resume: steer("resume"),
@@ -78,14 +79,14 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
   };
 }
 
-function running({ current }: ConsumerLife): Start {
+function running({ current }: ConsumerLifecycle): Start {
   check(current, "Consumer group was not initialized, consumer#run must be called first");
   return current;
 }
 
 async function subscribe(
   link: ClusterLink,
-  life: ConsumerLife,
+  life: ConsumerLifecycle,
   {
     topic,
     topics,
@@ -122,7 +123,7 @@ async function subscribe(
 
 async function commitOffsets(
   link: ClusterLink,
-  life: ConsumerLife,
+  life: ConsumerLifecycle,
   given: TopicPartitionOffsetAndMetadata[] = [],
 ): Promise<void> {
   const offsets = given.map(({ metadata = null, ...rest }) => {

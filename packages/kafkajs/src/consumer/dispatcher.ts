@@ -4,13 +4,11 @@ import { offsetsAt, TOPIC_ON_ITS_WAY } from "../cluster/topic-metadata.ts";
 import { within } from "../within.ts";
 import { BatchCall, currentCall, type RunParts } from "./batch-call.ts";
 import { failureOf, meansRejoin, nonRetriable, type Failure } from "./failures.ts";
-import type { HeldPartition } from "./held-partition.ts";
+import type { HeldPartition } from "./assigned-partition.ts";
 
 export interface DispatcherOptions extends RunParts {
   readonly reading: Reading;
   readonly held: ReadonlyMap<string, HeldPartition>;
-  /** The topics with `fromBeginning`. */
-  readonly earliestTopics: ReadonlySet<string> | undefined;
   readonly isCommittedOnly: boolean;
   readonly onCrash: (error: Error) => void;
 }
@@ -79,7 +77,7 @@ export class Dispatcher {
   /** The partition is gone. A seek that waited for its handler does not outlive the assignment. */
   dropped(held: HeldPartition): void {
     held.backoff?.cancel();
-    if (this.#calls.has(held.name)) this.#options.steering.seeks.delete(held.name);
+    if (this.#calls.has(held.name)) this.#options.flowControl.seeks.delete(held.name);
   }
 
   get #caller(): BatchCall | undefined {
@@ -87,14 +85,15 @@ export class Dispatcher {
   }
 
   #steer(held: HeldPartition): void {
-    const { steering } = this.#options;
+    const { flowControl } = this.#options;
     const { assigned, name } = held;
-    const offset = steering.seeks.get(name);
+    const offset = flowControl.seeks.get(name);
     if (offset !== undefined) {
-      steering.seeks.delete(name);
+      flowControl.seeks.delete(name);
       this.#seek(held, offset).catch(this.#crash);
     }
-    assigned.isPaused = held.isSeeking || held.backoff !== undefined || steering.isPaused(assigned);
+    assigned.isPaused =
+      held.isSeeking || held.backoff !== undefined || flowControl.isPaused(assigned);
     // Pausing is how programs limit their memory.
     if (assigned.isPaused && assigned.bufferedBytes > 0) assigned.seek(assigned.position);
   }
@@ -132,10 +131,7 @@ export class Dispatcher {
   }
 
   #failed(held: HeldPartition, error: Failure): void {
-    const { link, reading, onCrash, commits, earliestTopics } = this.#options;
-    const { topic, committed } = held.assigned;
-    // Without a commit, the next join would begin at the end of the log and pass this record over.
-    if (commits.isAutomatic && committed < 0 && !earliestTopics?.has(topic)) held.needsCommit();
+    const { link, reading, onCrash } = this.#options;
     const isFailure = !meansRejoin(error);
     const attempt = isFailure ? held.failed() : 0;
     if (isFailure && error.retriable === false) onCrash(nonRetriable(error));

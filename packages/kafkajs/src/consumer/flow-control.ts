@@ -2,13 +2,13 @@ import type { TopicPartition } from "../../types/index.js";
 
 export interface PartitionChoice {
   readonly topic: string;
-  /** Default: all of the topic. */
+  /** Default: all partitions of the topic. */
   readonly partitions?: readonly number[];
 }
 
 /** The pauses and seeks of one run. They may name partitions that are assigned only later. */
-export class Steering {
-  /** Offsets by the name of their partition, until they are applied. */
+export class FlowControl {
+  /** Pending seek offsets by partition name. */
   readonly seeks = new Map<string, number>();
   /** Called after each change. */
   onChange = (): void => {};

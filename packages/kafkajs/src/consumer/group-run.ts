@@ -28,11 +28,11 @@ import { Commits } from "./commits.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { nonRetriable, type Failure } from "./failures.ts";
 import { GroupEvents } from "./group-events.ts";
-import { HeldPartition } from "./held-partition.ts";
+import { HeldPartition } from "./assigned-partition.ts";
 import { Lease } from "./lease.ts";
 import { nameOf } from "./offset-lists.ts";
 
-export interface GroupRunOptions extends Pick<RunParts, "link" | "config" | "steering"> {
+export interface GroupRunOptions extends Pick<RunParts, "link" | "config" | "flowControl"> {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly topics: string[];
@@ -73,14 +73,14 @@ export class GroupRun implements PartitionOwner {
       serdesOf: () => undefined,
       committed: (partitions) => fetchCommitted(cluster, settings, partitions),
     });
-    this.commits = new Commits(link, this.#member, this.#held, config);
+    const { earliestTopics } = settings;
+    this.commits = new Commits(link, this.#member, this.#held, { ...config, earliestTopics });
     this.dispatcher = new Dispatcher({
       ...options,
       commits: this.commits,
       lease: this.#lease,
       reading: this.#reading,
       held: this.#held,
-      earliestTopics: settings.earliestTopics,
       isCommittedOnly: settings.isolationLevel === "read_committed",
       isRunning: () => this.#isRunning,
       onCrash: (error) => this.#crash(error),
@@ -97,10 +97,10 @@ export class GroupRun implements PartitionOwner {
 
   /** Resolves after the first join, or when the run ends before it. */
   start(): Promise<void> {
-    const { link, steering, topics, settings } = this.#options;
+    const { link, flowControl, topics, settings } = this.#options;
     const isIdle = (): boolean =>
-      this.assignment.every((partition) => steering.isPaused(partition));
-    steering.onChange = () => this.#reading.changed();
+      this.assignment.every((partition) => flowControl.isPaused(partition));
+    flowControl.onChange = () => this.#reading.changed();
     link.context.offsetListeners.add(this.commits.note);
     this.#events.emitWhileIdle(Math.max(IDLE_FETCH_MS_MIN, settings.fetchMaxWaitMs), isIdle);
     this.#member.subscribe({ kind: "topics", topics });
@@ -138,6 +138,7 @@ export class GroupRun implements PartitionOwner {
     if (!this.#isRunning) return;
     for (const assigned of added) this.#held.set(assigned.name, new HeldPartition(assigned));
     this.#hasJoined = true;
+    this.commits.commitStartingOffsets().catch((error: unknown) => this.membershipFailed(error));
     this.#events.joined(this.#member.metadata, this.assignment);
     this.#started.resolve();
     this.#reading.changed();

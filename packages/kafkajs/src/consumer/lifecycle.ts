@@ -6,29 +6,32 @@ import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { translate } from "../errors/translate.ts";
 import { mayRestart } from "./failures.ts";
 import { GroupRun } from "./group-run.ts";
-import { Steering } from "./steering.ts";
+import { FlowControl } from "./flow-control.ts";
 
 /** One start of a consumer. It has a group once it is connected. */
 export interface Start {
-  readonly steering: Steering;
+  readonly flowControl: FlowControl;
   group?: GroupRun;
   /** Resolves after the first join, or when the start ends before it. */
   joined?: Promise<void>;
   stopped?: Promise<void>;
 }
 
-/** Starts and stops a consumer, and starts it anew after a crash. */
-export class ConsumerLife {
+/** Starts and stops a consumer, and restarts it after a crash. */
+export class ConsumerLifecycle {
   /** `fromBeginning` by topic. */
   readonly subscriptions = new Map<string, boolean>();
-  /** undefined while the consumer does not run. */
+  /** undefined while the consumer is not running. */
   current: Start | undefined;
   readonly #link: ClusterLink;
   readonly #settings: ConsumerSettings;
   readonly #groupId: string;
   readonly #assigners: readonly Assigner[];
-  /** Aborts when the program stops or runs the consumer itself: no restart may follow then. */
+  /** Aborts when the application stops or runs the consumer, which cancels any pending restart. */
   #restarts = new AbortController();
+  /** The restart that CRASH has announced, until the consumer starts again. */
+  #announced: { readonly delayMs: number; readonly config: ConsumerRunConfig } | undefined;
+  #stopCount = 0;
 
   constructor(link: ClusterLink, settings: ConsumerSettings, assigners: readonly Assigner[]) {
     this.#link = link;
@@ -37,8 +40,14 @@ export class ConsumerLife {
     this.#assigners = assigners;
   }
 
+  /** Applications disconnect and connect in a CRASH listener, and still expect the restart. */
   async connect(): Promise<void> {
-    await this.#link.open();
+    const stopCount = this.#stopCount;
+    try {
+      await this.#link.open();
+    } finally {
+      if (stopCount === this.#stopCount) this.#rescheduleRestart();
+    }
     this.#link.events.emit("CONNECT");
   }
 
@@ -55,6 +64,7 @@ export class ConsumerLife {
   }
 
   async stop(): Promise<void> {
+    this.#stopCount += 1;
     this.#restarts.abort();
     this.current?.group?.dispatcher.excuseCaller();
     await this.#stopCurrent();
@@ -66,7 +76,8 @@ export class ConsumerLife {
   }
 
   async #start(config: ConsumerRunConfig, restarts: AbortSignal): Promise<void> {
-    const start: Start = (this.current = { steering: new Steering() });
+    this.#announced = undefined;
+    const start: Start = (this.current = { flowControl: new FlowControl() });
     let crashed: Promise<void> | undefined;
     const onCrash = (error: Error): void => {
       if (start.stopped === undefined) crashed = this.#crash(error, config, restarts);
@@ -99,7 +110,7 @@ export class ConsumerLife {
       settings,
       topics,
       config,
-      steering: start.steering,
+      flowControl: start.flowControl,
       onCrash,
     });
     const joined = start.group.start();
@@ -136,10 +147,18 @@ export class ConsumerLife {
     await this.#stopCurrent();
     this.#close();
     const restart = mayRestart(error) && (await this.#wantsRestart(error)) && !restarts.aborted;
+    if (restart) this.#announced = { delayMs: retryTime, config };
     events.emit("CRASH", { error, groupId, restart });
     if (!restart) return;
     logger.error(`Restarting the consumer in ${retryTime}ms`, { retryCount, retryTime, groupId });
     void this.#startAfter(retryTime, config, restarts);
+  }
+
+  #rescheduleRestart(): void {
+    if (this.#announced === undefined || !this.#restarts.signal.aborted) return;
+    const { delayMs, config } = this.#announced;
+    this.#restarts = new AbortController();
+    void this.#startAfter(delayMs, config, this.#restarts.signal);
   }
 
   async #startAfter(

@@ -1,6 +1,6 @@
 import type { FetchedChunk } from "@naru/client/parts";
 import {
-  openRecords,
+  producerIdOf,
   ProtocolError,
   RecordCursor,
   VarintCursor,
@@ -61,7 +61,10 @@ export class MessageReader {
         }
         const next = this.#batches.pop();
         if (next === undefined) return undefined;
-        this.#open = new OpenBatch(next.batch, asBuffer(next.records ?? openRecords(next.batch)));
+        this.#open = new OpenBatch(
+          next.batch,
+          asBuffer(next.records ?? this.#chunk.recordsOf(next.batch)),
+        );
       }
     } catch (error) {
       throw translate(error);
@@ -163,7 +166,7 @@ function contextOf(batch: RecordBatch) {
     inTransaction: batch.isTransactional,
     isControlBatch: false,
     lastOffsetDelta: batch.lastOffsetDelta,
-    producerId: String(batch.producerId),
+    producerId: String(producerIdOf(batch)),
     producerEpoch: batch.producerEpoch,
     firstSequence: batch.baseSequence,
     maxTimestamp: String(batch.maxTimestamp),

@@ -40,6 +40,9 @@ export function translate(thrown: unknown): Error {
     const translated = protocolError(error.code);
     // Our text names the partition or the group, which KafkaJS's does not.
     translated.stack += `\n  Caused by: ${error.message}`;
+    // The client's own limit, which KafkaJS's text would blame on the server.
+    if (error.code === "MESSAGE_TOO_LARGE" && isProtocolError(error.cause))
+      translated.message = error.message;
     return translated;
   }
   switch (error.name) {

@@ -14,6 +14,8 @@ import { Transactions } from "./transactions.ts";
 const IN_FLIGHT_COUNT = 5;
 /** A batch takes further sends until it has this size. */
 const BATCH_BYTES = 65_536;
+/** How long unlimited retries wait for a deleted topic: about as long as KafkaJS's five retries. */
+const MISSING_PARTITION_MS = 10_000;
 
 /** KafkaJS's producer. Its functions work without their object, as those of KafkaJS do. */
 export function createProducer(context: KafkaContext, config: ProducerConfig): Producer {
@@ -124,6 +126,8 @@ class ProducerLife {
         : inFlight,
       batchSize: BATCH_BYTES,
       retries: this.#retries,
+      missingPartitionTimeoutMs:
+        this.#retries >= Number.MAX_SAFE_INTEGER ? MISSING_PARTITION_MS : undefined,
       backoffMsAfter: this.#link.retry.backoffMsAfter,
       countsUnreachable: true,
       allowAutoTopicCreation: this.#link.allowAutoTopicCreation,

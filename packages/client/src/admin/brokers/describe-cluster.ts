@@ -6,7 +6,7 @@ import {
 } from "@naru/protocol/messages/describe-cluster";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { BrokerView } from "../../cluster/cluster-view.ts";
-import { throwErrorOf } from "../calls/answers.ts";
+import { throwErrorOf } from "../calls/item-results.ts";
 import { withOptions } from "../calls/call-options.ts";
 import { authorizedOperationsOf, type AclOperation } from "../security/acl-operations.ts";
 import type { DescribeOptions } from "../topics/describe-topics.ts";
@@ -18,21 +18,21 @@ const describeClusterCall = apiCall(
 );
 
 export interface DescribeClusterOptions extends DescribeOptions {
-  /** Lists, too, brokers that are registered but not alive. */
+  /** Whether to include fenced brokers, which are registered but not active. */
   readonly includeFencedBrokers?: boolean | undefined;
 }
 
 export interface ClusterDescription {
   readonly clusterId: string;
-  /** The broker to ask as a controller; undefined while there is none. */
+  /** The broker that accepts controller requests, or undefined if there is none. */
   readonly controller: ClusterNode | undefined;
   readonly nodes: readonly ClusterNode[];
-  /** undefined unless they were asked for. */
+  /** Undefined unless authorized operations were requested. */
   readonly authorizedOperations: readonly (AclOperation | "unknown")[] | undefined;
 }
 
 export interface ClusterNode extends BrokerView {
-  /** true when it is not alive. */
+  /** Whether the broker is registered but not active. */
   readonly isFenced: boolean;
 }
 

@@ -7,9 +7,9 @@ import {
 } from "@naru/protocol/messages/describe-log-dirs";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { errorOf, throwErrorOf } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
-import { namedBroker } from "../calls/places.ts";
+import { errorOf, throwErrorOf } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
+import { namedBroker } from "../calls/routing.ts";
 
 export const describeLogDirsCall = apiCall(
   apis.DescribeLogDirs,
@@ -17,7 +17,7 @@ export const describeLogDirsCall = apiCall(
   decodeDescribeLogDirsResponse,
 );
 
-/** The folders of one broker. */
+/** The log directories of one broker. */
 export interface BrokerLogDirs {
   readonly brokerId: number;
   readonly logDirs: readonly LogDirDescription[];
@@ -25,27 +25,27 @@ export interface BrokerLogDirs {
 
 export interface LogDirDescription {
   readonly logDir: string;
-  /** Why the folder is offline; undefined when it works. */
+  /** The reason that the directory is offline, or undefined if it is online. */
   readonly error: ProtocolError | undefined;
-  /** Of the volume, like the usable bytes; undefined when the broker does not say. */
+  /** Size of the volume. Like the usable bytes, undefined if the broker does not report it. */
   readonly totalBytes: number | undefined;
   readonly usableBytes: number | undefined;
-  /** No new partition is put there (KIP-1066). */
+  /** Whether the directory is closed to new partitions (KIP-1066). */
   readonly isCordoned: boolean;
   readonly replicas: readonly ReplicaInfo[];
 }
 
 export interface ReplicaInfo extends TopicPartition {
   readonly sizeBytes: number;
-  /** How far it is behind the high watermark, or a future replica behind the one it replaces. */
+  /** Lag behind the high watermark or, for a future replica, behind the replica it replaces. */
   readonly offsetLag: number;
-  /** It is on its way here from another folder of the broker. */
+  /** Whether the replica is being moved here from another log directory of the broker. */
   readonly isFuture: boolean;
 }
 
 export function describeLogDirsOf(
   cluster: Cluster,
-): EachCall<{ readonly brokerId: number }, BrokerLogDirs> {
+): BatchedCall<{ readonly brokerId: number }, BrokerLogDirs> {
   return {
     failed: "brokers did not describe their log.dirs",
     place: namedBroker,

@@ -14,7 +14,7 @@ import {
   encodeRemoveRaftVoterRequest,
 } from "@naru/protocol/messages/remove-raft-voter";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { throwErrorOf } from "../calls/answers.ts";
+import { throwErrorOf } from "../calls/item-results.ts";
 import { requestTimeoutMs, withOptions, type AdminCallOptions } from "../calls/call-options.ts";
 
 const describeQuorumCall = apiCall(
@@ -33,13 +33,13 @@ const removeRaftVoterCall = apiCall(
   decodeRemoveRaftVoterResponse,
 );
 
-/** The controllers and who follows them, as their leader sees them. */
+/** The state of the controller quorum, as reported by its leader. */
 export interface QuorumInfo {
   readonly leaderId: number;
   readonly leaderEpoch: number;
   readonly highWatermark: number;
   readonly voters: readonly QuorumReplicaState[];
-  /** Brokers, and controllers that do not vote. */
+  /** Brokers and non-voting controllers. */
   readonly observers: readonly QuorumReplicaState[];
   readonly nodes: readonly QuorumNode[];
 }
@@ -48,7 +48,7 @@ export interface QuorumReplicaState {
   readonly replicaId: number;
   readonly replicaDirectoryId: string;
   readonly logEndOffset: number;
-  /** In ms since 1970; undefined when it is not known, as of the leader itself. */
+  /** Milliseconds since the epoch. Undefined if unknown, as for the leader itself. */
   readonly lastFetchTimestamp: number | undefined;
   readonly lastCaughtUpTimestamp: number | undefined;
 }
@@ -58,7 +58,7 @@ export interface QuorumNode {
   readonly endpoints: readonly RaftVoterEndpoint[];
 }
 
-/** An address of a controller, by the name of its listener. */
+/** A controller's address for one listener name. */
 export interface RaftVoterEndpoint {
   readonly name: string;
   readonly host: string;
@@ -68,12 +68,12 @@ export interface RaftVoterEndpoint {
 /** A controller that joins or leaves the quorum (KIP-853). */
 export interface RaftVoter {
   readonly voterId: number;
-  /** `directory.id` in the meta.properties of its metadata folder. */
+  /** The `directory.id` in meta.properties of the controller's metadata directory. */
   readonly voterDirectoryId: string;
 }
 
 export interface RaftVoterOptions extends AdminCallOptions {
-  /** Refused by any other cluster. */
+  /** The expected cluster id. A cluster with another id rejects the request. */
   readonly clusterId?: string | undefined;
 }
 
@@ -90,7 +90,7 @@ export function describeMetadataQuorum(
     throwErrorOf("metadata quorum", response);
     const partition = response.topics[0]?.partitions[0];
     if (partition === undefined) {
-      throw new ProtocolError("UNKNOWN_SERVER_ERROR", "The response leaves out the quorum.");
+      throw new ProtocolError("UNKNOWN_SERVER_ERROR", "The response does not include the quorum.");
     }
     throwErrorOf("metadata quorum", partition);
     return {

@@ -7,10 +7,10 @@ import {
 import { groupBy } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
-import { namedBroker } from "../calls/places.ts";
+import { namedBroker } from "../calls/routing.ts";
 import { describeLogDirsOf, type LogDirDescription } from "./log-dirs.ts";
 
 const alterReplicaLogDirsCall = apiCall(
@@ -29,7 +29,7 @@ export interface ReplicaLogDir extends TopicPartitionReplica {
   readonly logDir: string;
 }
 
-/** Where a replica lies, and where it is moving to. undefined: nowhere. */
+/** The current and future log directories of a replica. Undefined where there is none. */
 export interface ReplicaLogDirInfo extends TopicPartitionReplica {
   readonly currentReplicaLogDir: string | undefined;
   readonly currentReplicaOffsetLag: number | undefined;
@@ -37,7 +37,7 @@ export interface ReplicaLogDirInfo extends TopicPartitionReplica {
   readonly futureReplicaOffsetLag: number | undefined;
 }
 
-export function alterReplicaLogDirsOf(cluster: Cluster): EachCall<ReplicaLogDir, void> {
+export function alterReplicaLogDirsOf(cluster: Cluster): BatchedCall<ReplicaLogDir, void> {
   return {
     failed: "replicas were not moved",
     place: namedBroker,
@@ -61,7 +61,7 @@ export function alterReplicaLogDirsOf(cluster: Cluster): EachCall<ReplicaLogDir,
 
 export function describeReplicaLogDirsOf(
   cluster: Cluster,
-): EachCall<TopicPartitionReplica, ReplicaLogDirInfo> {
+): BatchedCall<TopicPartitionReplica, ReplicaLogDirInfo> {
   const { ask } = describeLogDirsOf(cluster);
   return {
     failed: "replicas were not described",

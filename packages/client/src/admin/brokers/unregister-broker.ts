@@ -5,7 +5,7 @@ import {
   encodeUnregisterBrokerRequest,
 } from "@naru/protocol/messages/unregister-broker";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { throwErrorOf } from "../calls/answers.ts";
+import { throwErrorOf } from "../calls/item-results.ts";
 import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
 
 const unregisterBrokerCall = apiCall(

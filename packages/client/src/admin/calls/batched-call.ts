@@ -2,36 +2,36 @@ import { groupBy, isError, toError } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { PartialFailureError } from "../../partial-failure-error.ts";
 import { withOptions, type AdminCallOptions } from "./call-options.ts";
-import { mayPass, type Place } from "./places.ts";
+import { isRetriableAt, type Route } from "./routing.ts";
 
-/** A request for many things, each of which succeeds or fails by itself. */
-export interface EachCall<Item, Value> {
-  /** What did not happen to those that fail, as in "topics were not created". */
+/** A request for several items, each of which succeeds or fails independently. */
+export interface BatchedCall<Item, Value> {
+  /** Describes the failure, as in "topics were not created". */
   readonly failed: string;
-  readonly place: Place<Item>;
-  /** Asks one broker; a value or an error for each item, in their order. */
+  readonly place: Route<Item>;
+  /** Sends the request to one broker. Returns a value or an error for each item, in order. */
   readonly ask: (nodeId: number, items: readonly Item[]) => Promise<readonly (Value | Error)[]>;
 }
 
 /**
- * The value of each item, in their order. Each goes to the broker that can answer for it, and to
- * the next one when that has moved. Rejects with a PartialFailureError when some have failed.
+ * Returns the value of each item, in order. Each item is routed to the responsible broker, and
+ * retried if that broker changes. Rejects with a PartialFailureError if some items fail.
  */
-export async function askEach<Item, Value>(
+export async function callForEach<Item, Value>(
   cluster: Cluster,
   items: readonly Item[],
-  call: EachCall<Item, Value>,
+  call: BatchedCall<Item, Value>,
   options: AdminCallOptions,
 ): Promise<Value[]> {
   const outcomes = await settleEach(cluster, items, call, options);
   return valuesOf(call.failed, outcomes);
 }
 
-/** The same for a single item, whose own error is thrown. */
-export async function askOne<Item, Value>(
+/** Like `callForEach` for a single item. Throws the item's own error. */
+export async function callForOne<Item, Value>(
   cluster: Cluster,
   item: Item,
-  call: EachCall<Item, Value>,
+  call: BatchedCall<Item, Value>,
   options: AdminCallOptions,
 ): Promise<Value> {
   const [outcome] = await settleEach(cluster, [item], call, options);
@@ -51,7 +51,7 @@ export function valuesOf<Value>(failed: string, outcomes: readonly (Value | Erro
 async function settleEach<Item, Value>(
   cluster: Cluster,
   items: readonly Item[],
-  call: EachCall<Item, Value>,
+  call: BatchedCall<Item, Value>,
   options: AdminCallOptions,
 ): Promise<(Value | Error)[]> {
   if (!Array.isArray(items)) {
@@ -70,7 +70,7 @@ async function settleEach<Item, Value>(
       outcomes[index] = outcome;
       const isOpen =
         isError(outcome) &&
-        mayPass(cluster, call.place, { item: asked[at]!, error: outcome, attempt: attempts });
+        isRetriableAt(cluster, call.place, { item: asked[at]!, error: outcome, attempt: attempts });
       if (!isOpen) open.delete(index);
     };
     await askBrokers(cluster, call, { items: asked, attempt: attempts, answered });
@@ -95,7 +95,7 @@ interface Round<Item, Value> {
 
 async function askBrokers<Item, Value>(
   cluster: Cluster,
-  { place, ask }: EachCall<Item, Value>,
+  { place, ask }: BatchedCall<Item, Value>,
   { items, attempt, answered }: Round<Item, Value>,
 ): Promise<void> {
   const nodes = await place.find(cluster, items, attempt);
@@ -106,7 +106,7 @@ async function askBrokers<Item, Value>(
   });
   await Promise.all(asked);
 
-  /** What fails as a whole has failed for each. */
+  /** If the whole request fails, every item gets its error. */
   async function answersOf(nodeId: number, indexes: readonly number[]) {
     try {
       return await ask(

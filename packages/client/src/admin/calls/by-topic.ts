@@ -27,3 +27,9 @@ export function partitionsIn<Found extends { readonly partitionIndex: number }>(
   }
   return (where) => found.get(nameOfPartition(where));
 }
+
+/** Orders partitions by topic name, then by number. */
+export function comparePartitions(a: TopicPartition, b: TopicPartition): number {
+  if (a.topic === b.topic) return a.partition - b.partition;
+  return a.topic < b.topic ? -1 : 1;
+}

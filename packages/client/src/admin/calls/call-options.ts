@@ -1,14 +1,14 @@
 import { TimeoutError } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 
-/** What every call of `Admin` takes. */
+/** Options accepted by every `Admin` call. */
 export interface AdminCallOptions {
   /**
-   * Ends the waiting: the call rejects with the signal's reason, and is not tried again. What was
-   * sent before may still be done.
+   * Aborts the wait. The call rejects with the signal's reason and is not retried. Requests that
+   * were already sent may still take effect.
    */
   readonly signal?: AbortSignal | undefined;
-  /** For the whole call with its retries, in ms; without it `default.api.timeout.ms` (60,000). */
+  /** Timeout in ms, including retries. Default: `default.api.timeout.ms` (60,000). */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -37,7 +37,7 @@ export async function withOptions<T>(
   const end = (): void => ended.abort(signal?.reason);
   signal?.addEventListener("abort", end, { once: true });
   const timer = cluster.runtime.clock.schedule(timeoutMs, () =>
-    ended.abort(new TimeoutError(`${what}: not done within ${timeoutMs} ms.`)),
+    ended.abort(new TimeoutError(`${what}: timed out after ${timeoutMs} ms.`)),
   );
   const isEnded = new Promise<never>((_, reject) => {
     ended.signal.addEventListener("abort", () => reject(ended.signal.reason as Error));

@@ -1,47 +1,47 @@
 import { errorByCode, ProtocolError, type ErrorName } from "@naru/protocol";
 
-/** What a broker says of one of the things that it was asked for. */
-export interface Answer {
+/** The error fields of one item in a response. */
+export interface ItemResult {
   readonly errorCode: number;
   readonly errorMessage?: string | null;
 }
 
-/** An error that a broker answered for one thing. */
-export class AnsweredError extends ProtocolError {
-  /** What the broker itself said; null when it gave only a code. */
+/** An error that a broker returned for one item. */
+export class ItemError extends ProtocolError {
+  /** The broker's own message, or null if it returned only a code. */
   readonly brokerMessage: string | null;
 
   constructor(what: string, code: ErrorName, brokerMessage: string | null) {
-    super(code, `${what}: ${brokerMessage ?? `the broker answered ${code}.`}`);
+    super(code, `${what}: ${brokerMessage ?? `the broker returned ${code}.`}`);
     this.brokerMessage = brokerMessage;
   }
 }
 
-/** The error in an answer, in the broker's words where it gave some; undefined without one. */
+/** Returns the error of an item, with the broker's message if there is one, or undefined. */
 export function errorOf(
   what: string,
-  { errorCode, errorMessage }: Answer,
-): AnsweredError | undefined {
+  { errorCode, errorMessage }: ItemResult,
+): ItemError | undefined {
   const code = errorByCode(errorCode);
   if (code === "NONE") return undefined;
-  return new AnsweredError(what, code, errorMessage === "" ? null : (errorMessage ?? null));
+  return new ItemError(what, code, errorMessage === "" ? null : (errorMessage ?? null));
 }
 
-export function throwErrorOf(what: string, answer: Answer): void {
+export function throwErrorOf(what: string, answer: ItemResult): void {
   const error = errorOf(what, answer);
   if (error !== undefined) throw error;
 }
 
-/** How things are found again in a response. */
-interface Matching<Item, Found extends Answer, Value> {
+/** How the items of a request are matched to those of its response. */
+interface Matching<Item, Found extends ItemResult, Value> {
   /** Names an item, as in "topic orders". */
   readonly what: (item: Item) => string;
   readonly answerTo: (item: Item) => Found | undefined;
   readonly valueOf: (answer: Found, item: Item) => Value;
 }
 
-/** For each item its value or its error, in the order of the items. */
-export function valuesOrErrors<Item, Found extends Answer, Value>(
+/** Returns the value or error of each item, in the order of the items. */
+export function valuesOrErrors<Item, Found extends ItemResult, Value>(
   items: readonly Item[],
   { what, answerTo, valueOf }: Matching<Item, Found, Value>,
 ): (Value | Error)[] {
@@ -50,7 +50,7 @@ export function valuesOrErrors<Item, Found extends Answer, Value>(
     if (answer !== undefined) return errorOf(what(item), answer) ?? valueOf(answer, item);
     return new ProtocolError(
       "UNKNOWN_SERVER_ERROR",
-      `${what(item)}: the broker's response leaves it out.`,
+      `${what(item)}: missing from the broker's response.`,
     );
   });
 }

@@ -6,19 +6,19 @@ import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { isRetriable } from "../../retry.ts";
 import { nameOfPartition } from "./by-topic.ts";
 
-/** The kind of broker that can answer for an item, and what says that it is another one now. */
-export interface Place<Item> {
-  /** The node id for each item, or why there is none; asks the cluster again on a later attempt. */
+/** Finds the broker that is responsible for an item, and defines which errors are retried. */
+export interface Route<Item> {
+  /** Returns the node id or an error for each item. Later attempts refresh the metadata. */
   readonly find: (
     cluster: Cluster,
     items: readonly Item[],
     attempt: number,
   ) => Promise<readonly (number | Error)[]>;
-  /** Errors that pass by themselves, or at another broker. */
-  readonly passing: ReadonlySet<ErrorName>;
-  /** It learns of a new topic a moment after the controller has acknowledged it. */
+  /** Errors that are transient, or that another broker would not return. */
+  readonly retriableErrors: ReadonlySet<ErrorName>;
+  /** Whether the broker learns of a new topic only after the controller has acknowledged it. */
   readonly isFollower?: boolean;
-  /** Whether another broker has the item in its metadata: then this one will learn of it, too. */
+  /** Whether another broker has the item in its metadata, so that this one soon will. */
   readonly isKnown?: (cluster: Cluster, item: Item) => boolean;
 }
 
@@ -29,28 +29,28 @@ export function isKnownPartition(
   return metadata.partition(topic, partition) !== undefined;
 }
 
-/** The controller, or the broker that passes requests on to it. */
-export const controller: Place<unknown> = {
+/** Routes to the controller, or to a broker that forwards to it. */
+export const controller: Route<unknown> = {
   async find(cluster, items, attempt) {
     const isKnown = attempt === 1 && cluster.metadata.controllerId >= 0;
     if (!isKnown) await cluster.refresh([]);
     const { controllerId } = cluster.metadata;
-    const none = new ProtocolError("NOT_CONTROLLER", "The cluster has no controller now.");
+    const none = new ProtocolError("NOT_CONTROLLER", "The cluster has no active controller.");
     return items.map(() => (controllerId < 0 ? none : controllerId));
   },
-  passing: new Set(["NOT_CONTROLLER", "THROTTLING_QUOTA_EXCEEDED"]),
+  retriableErrors: new Set(["NOT_CONTROLLER", "THROTTLING_QUOTA_EXCEEDED"]),
 };
 
-/** The broker that an item names. */
-export const namedBroker: Place<{ readonly brokerId: number }> = {
+/** Routes to the broker that an item names. */
+export const namedBroker: Route<{ readonly brokerId: number }> = {
   find: (_, items) => Promise.resolve(items.map(({ brokerId }) => brokerId)),
-  passing: new Set(),
+  retriableErrors: new Set(),
 };
 
-/** In place of a node id: whichever broker answers. */
+/** A node id that stands for any available broker. */
 export const ANY_BROKER = -1;
 
-/** Sends to the broker that was found. */
+/** Sends a request to a node, or to any broker for `ANY_BROKER`. */
 export function requestAt<RequestDraft, Response>(
   cluster: Cluster,
   nodeId: number,
@@ -61,14 +61,14 @@ export function requestAt<RequestDraft, Response>(
   return cluster.requestNode(nodeId, call, request);
 }
 
-export const anyBroker: Place<unknown> = {
+export const anyBroker: Route<unknown> = {
   find: (_, items) => Promise.resolve(items.map(() => ANY_BROKER)),
-  passing: new Set(["NOT_CONTROLLER", "LEADER_NOT_AVAILABLE"]),
+  retriableErrors: new Set(["NOT_CONTROLLER", "LEADER_NOT_AVAILABLE"]),
   isFollower: true,
 };
 
-/** The leaders of partitions. */
-export const leader: Place<TopicPartition> = {
+/** Routes to the leader of each partition. */
+export const leader: Route<TopicPartition> = {
   async find(cluster, items, attempt) {
     const { metadata } = cluster;
     const isKnown = items.every(
@@ -82,7 +82,7 @@ export const leader: Place<TopicPartition> = {
       return leaderId ?? leaderless(cluster, item);
     });
   },
-  passing: new Set([
+  retriableErrors: new Set([
     "NOT_LEADER_OR_FOLLOWER",
     "LEADER_NOT_AVAILABLE",
     "FENCED_LEADER_EPOCH",
@@ -98,14 +98,14 @@ function leaderless(cluster: Cluster, where: TopicPartition): ProtocolError {
   const name = nameOfPartition(where);
   const error = cluster.metadata.errorOf(where.topic);
   if (isKnownPartition(cluster, where) || error === "LEADER_NOT_AVAILABLE") {
-    return new ProtocolError("LEADER_NOT_AVAILABLE", `${name}: it has no leader now.`);
+    return new ProtocolError("LEADER_NOT_AVAILABLE", `${name}: the partition has no leader.`);
   }
   const code = error ?? "UNKNOWN_TOPIC_OR_PARTITION";
-  return new ProtocolError(code, `${name}: the cluster answered ${code}.`);
+  return new ProtocolError(code, `${name}: the cluster returned ${code}.`);
 }
 
-/** The coordinators of what the items name. */
-export function coordinatorOf<Item>(keyOf: (item: Item) => CoordinatorKey): Place<Item> {
+/** Returns a route to the coordinator of each item's key. */
+export function coordinatorOf<Item>(keyOf: (item: Item) => CoordinatorKey): Route<Item> {
   return {
     find: (cluster, items, attempt) =>
       Promise.all(
@@ -119,7 +119,7 @@ export function coordinatorOf<Item>(keyOf: (item: Item) => CoordinatorKey): Plac
           }
         }),
       ),
-    passing: new Set([
+    retriableErrors: new Set([
       "COORDINATOR_LOAD_IN_PROGRESS",
       "COORDINATOR_NOT_AVAILABLE",
       "NOT_COORDINATOR",
@@ -129,18 +129,18 @@ export function coordinatorOf<Item>(keyOf: (item: Item) => CoordinatorKey): Plac
   };
 }
 
-/** Each transactional id is looked after by its own coordinator. */
-export const transactionCoordinator: Place<string> = coordinatorOf((id) => {
+/** Routes to the coordinator of each transactional id. */
+export const transactionCoordinator: Route<string> = coordinatorOf((id) => {
   return { type: "transactional id", id };
 });
 
-/** So often a topic may be unknown before it is taken for missing. */
+/** The number of attempts after which an unknown topic is treated as missing. */
 const UNKNOWN_TOPIC_ATTEMPTS = 4;
 
-/** Whether the same may succeed at the next attempt. */
-export function mayPass<Item>(
+/** Returns whether the next attempt may succeed. */
+export function isRetriableAt<Item>(
   cluster: Cluster,
-  { passing, isFollower = false, isKnown }: Place<Item>,
+  { retriableErrors, isFollower = false, isKnown }: Route<Item>,
   {
     item,
     error,
@@ -148,6 +148,6 @@ export function mayPass<Item>(
   }: { readonly item: Item; readonly error: Error; readonly attempt: number },
 ): boolean {
   if (!isProtocolError(error)) return isRetriable(error);
-  if (error.code !== "UNKNOWN_TOPIC_OR_PARTITION") return passing.has(error.code);
+  if (error.code !== "UNKNOWN_TOPIC_OR_PARTITION") return retriableErrors.has(error.code);
   return (isFollower && attempt < UNKNOWN_TOPIC_ATTEMPTS) || isKnown?.(cluster, item) === true;
 }

@@ -5,9 +5,9 @@ import {
   encodeIncrementalAlterConfigsRequest,
 } from "@naru/protocol/messages/incremental-alter-configs";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
-import { requestAt } from "../calls/places.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
+import { requestAt } from "../calls/routing.ts";
 import type { CreateTopicsOptions } from "../topics/create-topics.ts";
 import {
   configOwner,
@@ -16,29 +16,29 @@ import {
   type ConfigResource,
 } from "./config-resources.ts";
 
-const alterConfigsCall = apiCall(
+export const alterConfigsCall = apiCall(
   apis.IncrementalAlterConfigs,
   encodeIncrementalAlterConfigsRequest,
   decodeIncrementalAlterConfigsResponse,
 );
 
-const operations = { set: 0, delete: 1, append: 2, subtract: 3 } as const;
+export const operations = { set: 0, delete: 1, append: 2, subtract: 3 } as const;
 
-/** Changes of single keys; the others stay as they are. */
+/** Changes to individual keys. Other keys keep their values. */
 export interface ConfigAlteration extends ConfigResource {
   readonly set?: Readonly<Record<string, string>> | undefined;
-  /** Keys that go back to their defaults. */
+  /** Keys to reset to their defaults. */
   readonly delete?: readonly string[] | undefined;
-  /** Adds to keys that are lists. */
+  /** Values to append to list-valued keys. */
   readonly append?: Readonly<Record<string, string>> | undefined;
-  /** Takes away from keys that are lists. */
+  /** Values to remove from list-valued keys. */
   readonly subtract?: Readonly<Record<string, string>> | undefined;
 }
 
 export function alterConfigsOf(
   cluster: Cluster,
   options: CreateTopicsOptions,
-): EachCall<ConfigAlteration, void> {
+): BatchedCall<ConfigAlteration, void> {
   return {
     failed: "configurations were not altered",
     place: configOwner,

@@ -1,5 +1,5 @@
 import type { ErrorName } from "@naru/protocol";
-import { ANY_BROKER, type Place } from "../calls/places.ts";
+import { ANY_BROKER, type Route } from "../calls/routing.ts";
 
 /** Kafka's numbers for what a configuration belongs to. */
 export const resourceTypes = {
@@ -22,7 +22,7 @@ export function nameOfResource({ type, name }: ConfigResource): string {
 }
 
 /** Only the broker itself knows, and may change, what is set on it alone; any knows the rest. */
-export const configOwner: Place<ConfigResource> = {
+export const configOwner: Route<ConfigResource> = {
   find: (_, resources) =>
     Promise.resolve(
       resources.map(({ type, name }) => {
@@ -30,6 +30,6 @@ export const configOwner: Place<ConfigResource> = {
         return isOneBroker ? Number(name) : ANY_BROKER;
       }),
     ),
-  passing: new Set<ErrorName>(["NOT_CONTROLLER"]),
+  retriableErrors: new Set<ErrorName>(["NOT_CONTROLLER"]),
   isFollower: true,
 };

@@ -6,10 +6,10 @@ import {
   type DescribeConfigsResponseDescribeConfigsResourceResult as DescribedConfig,
 } from "@naru/protocol/messages/describe-configs";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { requestAt } from "../calls/places.ts";
+import { requestAt } from "../calls/routing.ts";
 import { nameOf } from "../calls/wire-names.ts";
 import {
   configOwner,
@@ -50,26 +50,26 @@ const types = {
 export type ConfigSource = keyof typeof sources | "unknown";
 
 export interface DescribeConfigsOptions extends AdminCallOptions {
-  /** Says, too, what would hold if a value were not set. */
+  /** Whether to include synonyms: the values that would apply if a key were not set. */
   readonly includeSynonyms?: boolean | undefined;
   readonly includeDocumentation?: boolean | undefined;
 }
 
-/** What was asked for, with its configuration by key. */
+/** A resource and its configuration entries by key. */
 export interface Config extends ConfigResource {
   readonly entries: ReadonlyMap<string, ConfigEntry>;
 }
 
 export interface ConfigEntry {
   readonly name: string;
-  /** null when it is not set, or secret. */
+  /** Null if the value is unset or sensitive. */
   readonly value: string | null;
   readonly source: ConfigSource;
   readonly isDefault: boolean;
   readonly isSensitive: boolean;
   readonly isReadOnly: boolean;
   readonly type: keyof typeof types | "unknown";
-  /** In the order in which they hold; empty unless asked for. */
+  /** Synonyms in order of precedence. Empty unless requested. */
   readonly synonyms: readonly ConfigSynonym[];
   readonly documentation: string | null;
 }
@@ -83,7 +83,7 @@ export interface ConfigSynonym {
 export function describeConfigsOf(
   cluster: Cluster,
   options: DescribeConfigsOptions,
-): EachCall<ConfigResource, Config> {
+): BatchedCall<ConfigResource, Config> {
   return {
     failed: "configurations were not described",
     place: configOwner,

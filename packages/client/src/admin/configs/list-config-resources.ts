@@ -5,7 +5,7 @@ import {
   encodeListConfigResourcesRequest,
 } from "@naru/protocol/messages/list-config-resources";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { throwErrorOf } from "../calls/answers.ts";
+import { throwErrorOf } from "../calls/item-results.ts";
 import { nameOf } from "../calls/wire-names.ts";
 import { resourceTypes, type ConfigResource } from "./config-resources.ts";
 

@@ -2,11 +2,11 @@ import { codeOf } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { GroupMetadata } from "../../consumer/group/group-member.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { throwErrorOf, valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { coordinatorOf, isKnownPartition, type Place } from "../calls/places.ts";
+import { coordinatorOf, isKnownPartition, type Route } from "../calls/routing.ts";
 import { groupKey } from "./consumer-groups.ts";
 import {
   offsetCommitCall,
@@ -16,17 +16,17 @@ import {
 } from "./group-offsets.ts";
 
 export interface ListGroupOffsetsOptions extends AdminCallOptions {
-  /** Waits for transactions that still commit offsets, so that none is outdated. */
+  /** Whether to wait for pending transactional offset commits, so that no offset is stale. */
   readonly requireStable?: boolean | undefined;
 }
 
-/** A group, and the partitions to look at; without any, all for which it has committed. */
+/** A group and the partitions to query. Default: all partitions with committed offsets. */
 export interface GroupOffsetsSpec {
   readonly groupId: string;
   readonly partitions?: readonly TopicPartition[] | undefined;
 }
 
-/** What a group is to have committed. */
+/** An offset to commit for a group. */
 export interface OffsetToAlter extends TopicPartition {
   readonly offset: number;
   readonly leaderEpoch?: number | undefined;
@@ -36,12 +36,15 @@ export interface OffsetToAlter extends TopicPartition {
 export function listConsumerGroupOffsetsOf(
   cluster: Cluster,
   { requireStable = false }: ListGroupOffsetsOptions,
-): EachCall<GroupOffsetsSpec, GroupOffset[]> {
+): BatchedCall<GroupOffsetsSpec, GroupOffset[]> {
   const place = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
   return {
-    failed: "groups did not tell their offsets",
+    failed: "groups did not return their offsets",
     // An offset is unstable while a transaction that commits it still ends.
-    place: { ...place, passing: new Set([...place.passing, "UNSTABLE_OFFSET_COMMIT"]) },
+    place: {
+      ...place,
+      retriableErrors: new Set([...place.retriableErrors, "UNSTABLE_OFFSET_COMMIT"]),
+    },
     async ask(nodeId, specs) {
       const response = await cluster.requestNode(nodeId, offsetFetchCall, {
         groups: specs.map(({ groupId, partitions }) => ({ groupId, topics: topicsOf(partitions) })),
@@ -101,17 +104,17 @@ function topicsOf(
 }
 
 export interface AlterGroupOffsetsOptions extends AdminCallOptions {
-  /** Commits as this member. Nobody else may while the group has members. */
+  /** The member to commit as. Required while the group has members. */
   readonly member?: GroupMetadata | undefined;
   /**
-   * How long the offsets are kept, in ms, in place of the broker's `offsets.retention.minutes`.
-   * Rejects with UNSUPPORTED_VERSION where a broker no longer takes OffsetCommit 2 to 4.
+   * Offset retention in ms, overriding the broker's `offsets.retention.minutes`. The call rejects
+   * with UNSUPPORTED_VERSION if the broker no longer supports OffsetCommit 2 to 4.
    */
   readonly retentionMs?: number | undefined;
 }
 
 /** All partitions are in one group, so they have one coordinator. */
-function inGroup(groupId: string): Place<TopicPartition> {
+function inGroup(groupId: string): Route<TopicPartition> {
   return coordinatorOf(() => groupKey(groupId));
 }
 
@@ -125,7 +128,7 @@ export function alterConsumerGroupOffsetsOf(
   cluster: Cluster,
   groupId: string,
   { member, retentionMs }: AlterGroupOffsetsOptions,
-): EachCall<OffsetToAlter, void> {
+): BatchedCall<OffsetToAlter, void> {
   const isKept = retentionMs !== undefined;
   const commitCall = isKept ? keptCommitCall : offsetCommitCall;
   return {
@@ -164,7 +167,7 @@ export function alterConsumerGroupOffsetsOf(
 export function deleteConsumerGroupOffsetsOf(
   cluster: Cluster,
   groupId: string,
-): EachCall<TopicPartition, void> {
+): BatchedCall<TopicPartition, void> {
   return {
     failed: `offsets of group ${groupId} were not deleted`,
     place: inGroup(groupId),

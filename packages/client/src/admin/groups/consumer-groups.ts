@@ -2,8 +2,8 @@ import { ProtocolError } from "@naru/protocol";
 import { toError } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Coordinator, CoordinatorKey } from "../../cluster/coordinators.ts";
-import type { EachCall } from "../calls/ask-each.ts";
-import { coordinatorOf, type Place } from "../calls/places.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
+import { coordinatorOf, type Route } from "../calls/routing.ts";
 import type { AclOperation } from "../security/acl-operations.ts";
 import type { DescribeOptions } from "../topics/describe-topics.ts";
 import { describeClassicGroup, describeEither } from "./describe-groups.ts";
@@ -11,30 +11,30 @@ import type { GroupDescription, GroupMember, GroupQuestion } from "./group-descr
 
 interface DescribedGroup {
   readonly groupId: string;
-  /** Offsets were committed to it, and no consumer has joined. */
+  /** Whether the group has committed offsets but no consumer has joined it. */
   readonly isSimpleConsumerGroup: boolean;
   readonly coordinator: Coordinator;
   readonly members: readonly GroupMember[];
-  /** undefined unless they were asked for. */
+  /** Undefined unless authorized operations were requested. */
   readonly authorizedOperations: readonly (AclOperation | "unknown")[] | undefined;
 }
 
 export interface ConsumerGroupDescription extends DescribedGroup {
-  /** The protocol that the group speaks. */
+  /** The group's rebalance protocol. */
   readonly type: "classic" | "consumer";
-  /** As Kafka spells it: Empty, Stable, PreparingRebalance, Assigning ... */
+  /** Kafka's name for the state, such as Empty, Stable, PreparingRebalance or Assigning. */
   readonly groupState: string;
   readonly partitionAssignor: string;
-  /** undefined in a classic group, like the next one. */
+  /** Undefined for a classic group, as is the target assignment epoch. */
   readonly groupEpoch: number | undefined;
   readonly targetAssignmentEpoch: number | undefined;
 }
 
-/** A group of the classic protocol, whoever its members are: Kafka Connect has such groups, too. */
+/** A classic group with members of any kind, such as consumers or Kafka Connect workers. */
 export interface ClassicGroupDescription extends DescribedGroup {
-  /** `consumer`, `connect` ...; empty when nobody has joined. */
+  /** The protocol type, such as `consumer` or `connect`. Empty if no member has joined. */
   readonly protocol: string;
-  /** What the members agreed on: of consumers the assignor. */
+  /** The protocol that the members selected. For consumers, this is the assignor. */
   readonly protocolData: string;
   readonly state: string;
 }
@@ -44,12 +44,12 @@ export function groupKey(id: string): CoordinatorKey {
 }
 
 /** Each group is looked after by its own coordinator. */
-export const groupCoordinator: Place<string> = coordinatorOf(groupKey);
+export const groupCoordinator: Route<string> = coordinatorOf(groupKey);
 
 export function describeConsumerGroupsOf(
   cluster: Cluster,
   options: DescribeOptions,
-): EachCall<string, ConsumerGroupDescription> {
+): BatchedCall<string, ConsumerGroupDescription> {
   return describeWith(cluster, options, async (question) => {
     const group = await describeEither(cluster, question);
     const { groupId, protocolType } = group;
@@ -64,7 +64,7 @@ export function describeConsumerGroupsOf(
 export function describeClassicGroupsOf(
   cluster: Cluster,
   options: DescribeOptions,
-): EachCall<string, ClassicGroupDescription> {
+): BatchedCall<string, ClassicGroupDescription> {
   return describeWith(cluster, options, async (question) => {
     const group = await describeClassicGroup(cluster, question);
     return {
@@ -80,7 +80,7 @@ function describeWith<Description>(
   cluster: Cluster,
   { includeAuthorizedOperations }: DescribeOptions,
   describe: (question: GroupQuestion) => Promise<Description>,
-): EachCall<string, Description> {
+): BatchedCall<string, Description> {
   return {
     failed: "groups were not described",
     place: groupCoordinator,

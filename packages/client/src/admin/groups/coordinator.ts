@@ -25,13 +25,13 @@ export function throwGroupError(
   const error = errorByCode(errorCode);
   if (error === "NONE") return;
   const words = message === null || message === "" ? undefined : message;
-  throw new ProtocolError(error, words ?? `group ${groupId}: its coordinator answered ${error}.`);
+  throw new ProtocolError(error, words ?? `group ${groupId}: the coordinator returned ${error}.`);
 }
 
 /** A response that says nothing of the group that was asked for. */
 export function leftOut(groupId: string): ProtocolError {
   return new ProtocolError(
     "UNKNOWN_SERVER_ERROR",
-    `group ${groupId}: the broker's response leaves it out.`,
+    `group ${groupId}: missing from the broker's response.`,
   );
 }

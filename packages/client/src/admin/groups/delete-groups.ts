@@ -5,8 +5,8 @@ import {
   encodeDeleteGroupsRequest,
 } from "@naru/protocol/messages/delete-groups";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import type { Outcome } from "../outcome.ts";
 import { groupCoordinator } from "./consumer-groups.ts";
 import { leftOut, throwGroupError, withCoordinator } from "./coordinator.ts";
@@ -44,7 +44,7 @@ async function deleteOne(cluster: Cluster, groupId: string): Promise<Outcome> {
   }
 }
 
-export function deleteConsumerGroupsOf(cluster: Cluster): EachCall<string, void> {
+export function deleteConsumerGroupsOf(cluster: Cluster): BatchedCall<string, void> {
   return {
     failed: "groups were not deleted",
     place: groupCoordinator,

@@ -34,14 +34,14 @@ export interface GroupDescription {
   readonly state: string;
   /** `consumer` for consumers; empty when offsets were committed without joining. */
   readonly protocolType: string;
-  /** The assignor that the members agreed on, or that most of them ask for. */
+  /** The assignor that the members selected, or that most of them request. */
   readonly assignor: string;
   /** null for a classic group, like the assignment epoch. */
   readonly groupEpoch: number | null;
   /** The group epoch of the target assignment. */
   readonly assignmentEpoch: number | null;
   readonly coordinator: Coordinator;
-  /** undefined unless they were asked for. */
+  /** Undefined unless authorized operations were requested. */
   readonly authorizedOperations: readonly (AclOperation | "unknown")[] | undefined;
   readonly members: readonly GroupMember[];
 }

@@ -2,13 +2,13 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { listGroups } from "./list-groups.ts";
 
-/** Names as Kafka spells them; without any, all groups are listed. */
+/** Filters, using Kafka's names for states and types. Without filters, all groups are listed. */
 export interface GroupListingOptions extends AdminCallOptions {
   /** Empty, Stable, Dead ... */
   readonly groupStates?: readonly string[] | undefined;
   /** classic, consumer, share, streams. */
   readonly types?: readonly string[] | undefined;
-  /** consumer, connect ...; the empty one is that of groups which nobody has joined. */
+  /** Such as consumer or connect. The empty string matches groups that no member has joined. */
   readonly protocolTypes?: readonly string[] | undefined;
 }
 
@@ -17,7 +17,7 @@ export interface GroupListing {
   readonly type: string;
   readonly protocol: string;
   readonly groupState: string;
-  /** Offsets were committed to it, and no consumer has joined. */
+  /** Whether the group has committed offsets but no consumer has joined it. */
   readonly isSimpleConsumerGroup: boolean;
 }
 

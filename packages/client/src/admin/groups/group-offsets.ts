@@ -34,15 +34,15 @@ export const offsetDeleteCall = apiCall(
   decodeOffsetDeleteResponse,
 );
 
-/** How far a group has come in a partition. */
+/** A group's committed offset in a partition. */
 export interface GroupOffset extends TopicPartition {
   readonly offset: number;
-  /** -1 when it was not committed with one. */
+  /** -1 if the offset was committed without a leader epoch. */
   readonly leaderEpoch: number;
   readonly metadata: string | null;
 }
 
-/** What became of one partition in a request for many. */
+/** The result for one partition in a multi-partition request. */
 export interface PartitionOutcome extends TopicPartition {
   readonly error: ErrorName;
 }
@@ -135,7 +135,7 @@ function outcomesOf(groupId: string, topics: readonly AnsweredTopic[]): Partitio
   if (passing === undefined) return outcomes;
   throw new ProtocolError(
     passing.error,
-    `group ${groupId}: its coordinator answered ${passing.error}.`,
+    `group ${groupId}: the coordinator returned ${passing.error}.`,
   );
 }
 

@@ -14,7 +14,7 @@ export const listGroupsCall = apiCall(
   decodeListGroupsResponse,
 );
 
-/** Names of states and types as Kafka spells them; without any, all groups are listed. */
+/** Filters, using Kafka's names for states and types. Without filters, all groups are listed. */
 export interface ListGroupsOptions extends AdminCallOptions {
   readonly states?: readonly string[];
   readonly types?: readonly string[];
@@ -32,7 +32,7 @@ export function listGroups(cluster: Cluster, options: ListGroupsOptions): Promis
       const response = await cluster.requestNode(nodeId, listGroupsCall, request);
       const error = errorByCode(response.errorCode);
       if (error !== "NONE") {
-        throw new ProtocolError(error, `broker ${nodeId}: it answered ListGroups with ${error}.`);
+        throw new ProtocolError(error, `broker ${nodeId}: ListGroups failed with ${error}.`);
       }
       groups.push(...response.groups);
     }

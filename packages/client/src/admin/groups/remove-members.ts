@@ -5,10 +5,10 @@ import {
   encodeLeaveGroupRequest,
 } from "@naru/protocol/messages/leave-group";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { throwErrorOf, valuesOrErrors } from "../calls/answers.ts";
-import { askEach, askOne, type EachCall } from "../calls/ask-each.ts";
+import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
+import { callForEach, callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { coordinatorOf } from "../calls/places.ts";
+import { coordinatorOf } from "../calls/routing.ts";
 import { describeConsumerGroupsOf, groupKey } from "./consumer-groups.ts";
 
 /** Several members at once since version 3 (KIP-345). */
@@ -19,9 +19,9 @@ const leaveGroupCall = apiCall(
 );
 
 export interface RemoveMembersOptions extends AdminCallOptions {
-  /** Static members by their `group.instance.id`; without it all members are removed. */
+  /** The `group.instance.id` of each static member to remove. Default: all members. */
   readonly groupInstanceIds?: readonly string[] | undefined;
-  /** For the log of the coordinator. */
+  /** The reason to record in the coordinator's log. */
   readonly reason?: string | undefined;
 }
 
@@ -39,15 +39,15 @@ export async function removeMembersFromConsumerGroup(
   const { groupInstanceIds } = options;
   const members =
     groupInstanceIds?.map((groupInstanceId) => ({ memberId: "", groupInstanceId })) ??
-    (await askOne(cluster, groupId, describeConsumerGroupsOf(cluster, {}), options)).members;
+    (await callForOne(cluster, groupId, describeConsumerGroupsOf(cluster, {}), options)).members;
   const reason = options.reason ?? "removed by an admin client";
-  await askEach(cluster, members, leaveGroupOf(cluster, { groupId, reason }), options);
+  await callForEach(cluster, members, leaveGroupOf(cluster, { groupId, reason }), options);
 }
 
 function leaveGroupOf(
   cluster: Cluster,
   { groupId, reason }: { readonly groupId: string; readonly reason: string },
-): EachCall<MemberToRemove, void> {
+): BatchedCall<MemberToRemove, void> {
   return {
     failed: `members of group ${groupId} were not removed`,
     place: coordinatorOf(() => groupKey(groupId)),

@@ -6,11 +6,11 @@ import {
 } from "@naru/protocol/messages/delete-records";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
-import { leader } from "../calls/places.ts";
+import { leader } from "../calls/routing.ts";
 
 const deleteRecordsCall = apiCall(
   apis.DeleteRecords,
@@ -19,21 +19,21 @@ const deleteRecordsCall = apiCall(
 );
 
 export interface RecordsToDelete extends TopicPartition {
-  /** The first offset that stays; -1 deletes all that every replica has. */
+  /** The first offset to keep. -1 deletes all records up to the high watermark. */
   readonly beforeOffset: number;
 }
 
 export interface DeletedRecords extends TopicPartition {
-  /** The first offset that is left. */
+  /** The earliest remaining offset. */
   readonly lowWatermark: number;
 }
 
 export function deleteRecordsOf(
   cluster: Cluster,
   options: AdminCallOptions,
-): EachCall<RecordsToDelete, DeletedRecords> {
+): BatchedCall<RecordsToDelete, DeletedRecords> {
   return {
-    failed: "partitions kept their records",
+    failed: "partitions did not have their records deleted",
     place: leader,
     async ask(nodeId, partitions) {
       const response = await cluster.requestNode(nodeId, deleteRecordsCall, {

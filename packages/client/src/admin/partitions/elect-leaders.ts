@@ -6,11 +6,11 @@ import {
 } from "@naru/protocol/messages/elect-leaders";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { errorOf, throwErrorOf } from "../calls/answers.ts";
-import { askOne, valuesOf } from "../calls/ask-each.ts";
+import { errorOf, throwErrorOf } from "../calls/item-results.ts";
+import { callForOne, valuesOf } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
-import { controller, requestAt } from "../calls/places.ts";
+import { controller, requestAt } from "../calls/routing.ts";
 
 /** Unclean elections (version 1) came with KIP-460. */
 const electLeadersCall = apiCall(
@@ -21,13 +21,13 @@ const electLeadersCall = apiCall(
 
 const electionTypes = { preferred: 0, unclean: 1 } as const;
 /**
- * `preferred`: the first replica leads again. `unclean`: a replica that is not in sync may lead
- * when no other is left, and records that it does not have are lost.
+ * `preferred` elects the first replica in the assignment. `unclean` elects an out-of-sync replica
+ * if no in-sync replica is available, which loses the records that it does not have.
  */
 export type ElectionType = keyof typeof electionTypes;
 
 export interface ElectedLeader extends TopicPartition {
-  /** false when the partition has the leader that it should have. */
+  /** False if the partition already had the correct leader. */
   readonly isElected: boolean;
 }
 
@@ -43,11 +43,11 @@ export async function electLeaders(
   asked: ElectionRequest,
   options: AdminCallOptions,
 ): Promise<ElectedLeader[]> {
-  const failed = "partitions got no leader";
+  const failed = "partitions did not elect a leader";
   const ask = async (nodeId: number): Promise<Map<string, ElectedLeader | Error>[]> => [
     await askForElections(cluster, nodeId, asked, options),
   ];
-  const answers = await askOne(cluster, undefined, { failed, place: controller, ask }, options);
+  const answers = await callForOne(cluster, undefined, { failed, place: controller, ask }, options);
   const partitions = asked.partitions ?? [];
   const inOrder =
     asked.partitions === undefined

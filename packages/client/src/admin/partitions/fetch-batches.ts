@@ -4,7 +4,9 @@ import {
   batchesIn,
   EMPTY_BYTES,
   errorByCode,
+  producerIdOf,
   type ErrorName,
+  type ProducerId,
   type RecordBatch,
 } from "@naru/protocol";
 import { decodeFetchResponse, encodeFetchRequest } from "@naru/protocol/messages/fetch";
@@ -69,16 +71,16 @@ export const fetchBatchesCall: ApiCall<BatchesRequest, FetchedBatches[]> = {
 /** An aborted transaction goes from its first offset to its producer's next marker. */
 function abortedAmong(
   batches: readonly RecordBatch[],
-  transactions: readonly { producerId: number; firstOffset: number }[],
+  transactions: readonly { producerId: number; exactProducerId?: bigint; firstOffset: number }[],
 ): Set<RecordBatch> {
   const ahead = transactions.toSorted((a, b) => b.firstOffset - a.firstOffset);
-  const producerIds = new Set<number>();
+  const producerIds = new Set<ProducerId>();
   const aborted = new Set<RecordBatch>();
   for (const batch of batches) {
     while (ahead.length > 0 && ahead.at(-1)!.firstOffset <= batch.lastOffset)
-      producerIds.add(ahead.pop()!.producerId);
-    if (batch.isControl) producerIds.delete(batch.producerId);
-    else if (batch.isTransactional && producerIds.has(batch.producerId)) aborted.add(batch);
+      producerIds.add(producerIdOf(ahead.pop()!));
+    if (batch.isControl) producerIds.delete(producerIdOf(batch));
+    else if (batch.isTransactional && producerIds.has(producerIdOf(batch))) aborted.add(batch);
   }
   return aborted;
 }

@@ -7,11 +7,11 @@ import {
 import { groupBy } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
-import { leader } from "../calls/places.ts";
+import { leader } from "../calls/routing.ts";
 
 /** What may stand in place of a timestamp. */
 const specs = {
@@ -33,19 +33,19 @@ function specOf({ spec = "latest" }: OffsetQuery): { timestamp: number; minVersi
 }
 
 export interface OffsetQuery extends TopicPartition {
-  /** A place in the log, or the first record at or after a time in ms. Without it `latest`. */
+  /** A position in the log, or the first record at or after a time in ms. Default: `latest`. */
   readonly spec?: keyof typeof specs | { readonly timestamp: number } | undefined;
 }
 
 export interface ListOffsetsOptions extends AdminCallOptions {
-  /** With `read_committed` the latest offset is where the first open transaction begins. */
+  /** With `read_committed`, the latest offset is the last stable offset. */
   readonly isolationLevel?: "read_uncommitted" | "read_committed" | undefined;
 }
 
 export interface ListedOffset extends TopicPartition {
   /** -1 when there is no such record. */
   readonly offset: number;
-  /** Of that record; -1 at an end of the log. */
+  /** The record's timestamp, or -1 for the earliest and latest offsets. */
   readonly timestamp: number;
   /** undefined when it is not known. */
   readonly leaderEpoch: number | undefined;
@@ -54,9 +54,9 @@ export interface ListedOffset extends TopicPartition {
 export function listOffsetsOf(
   cluster: Cluster,
   options: ListOffsetsOptions,
-): EachCall<OffsetQuery, ListedOffset> {
+): BatchedCall<OffsetQuery, ListedOffset> {
   return {
-    failed: "partitions have no offsets",
+    failed: "partitions did not return offsets",
     place: leader,
     async ask(nodeId, queries) {
       const offsets: (ListedOffset | Error)[] = [];

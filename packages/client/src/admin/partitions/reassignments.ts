@@ -10,11 +10,11 @@ import {
 } from "@naru/protocol/messages/list-partition-reassignments";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { throwErrorOf, valuesOrErrors } from "../calls/answers.ts";
-import { askOne, type EachCall } from "../calls/ask-each.ts";
+import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
+import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
-import { controller, requestAt } from "../calls/places.ts";
+import { controller, requestAt } from "../calls/routing.ts";
 
 const alterCall = apiCall(
   apis.AlterPartitionReassignments,
@@ -28,27 +28,27 @@ const listCall = apiCall(
 );
 
 export interface NewPartitionReassignment extends TopicPartition {
-  /** Broker ids, the preferred leader first; null calls off a reassignment that goes on. */
+  /** Broker ids, with the preferred leader first. Null cancels a reassignment in progress. */
   readonly targetReplicas: readonly number[] | null;
 }
 
-/** A partition whose replicas are being changed. */
+/** A partition reassignment in progress. */
 export interface PartitionReassignment extends TopicPartition {
-  /** Old and new ones. */
+  /** All replicas, both old and new. */
   readonly replicas: readonly number[];
   readonly addingReplicas: readonly number[];
   readonly removingReplicas: readonly number[];
 }
 
 export interface ReassignmentOptions extends AdminCallOptions {
-  /** false refuses another number of replicas than before (Kafka 4.1 and newer). */
+  /** If false, a change of the replication factor is rejected (Kafka 4.1 and newer). */
   readonly allowReplicationFactorChange?: boolean | undefined;
 }
 
 export function alterReassignmentsOf(
   cluster: Cluster,
   options: ReassignmentOptions,
-): EachCall<NewPartitionReassignment, void> {
+): BatchedCall<NewPartitionReassignment, void> {
   return {
     failed: "partitions were not reassigned",
     place: controller,
@@ -81,7 +81,7 @@ export function listPartitionReassignments(
     await askForReassignments(cluster, nodeId, partitions),
   ];
   const call = { failed: "reassignments were not listed", place: controller, ask };
-  return askOne(cluster, undefined, call, options);
+  return callForOne(cluster, undefined, call, options);
 }
 
 export async function askForReassignments(

@@ -1,22 +1,25 @@
-import type { Admin, BrokerLogDirs, ClusterNode, TopicPartition } from "@naru/client";
-import { nameOf } from "../name-of.ts";
+import type { TopicPartition } from "../../consumer/topic-partition.ts";
+import type { Admin } from "../admin.ts";
+import type { ClusterNode } from "../brokers/describe-cluster.ts";
+import type { BrokerLogDirs } from "../brokers/log-dirs.ts";
+import { nameOfPartition } from "../calls/by-topic.ts";
 
-/** A broker that was killed a moment ago counts as running, and must not hold up the others. */
+/** A broker that was just killed still counts as running, and must not delay the others. */
 const LOG_DIRS_TIMEOUT_MS = 3_000;
 
 export interface PlacedBroker extends ClusterNode {
   readonly isCordoned: boolean;
-  /** The bytes of each replica, by names such as orders-3; undefined when it did not answer. */
+  /** The size of each replica, by names such as orders-3. undefined if it did not respond. */
   readonly sizes: ReadonlyMap<string, number> | undefined;
 }
 
 export interface PlacedPartition extends TopicPartition {
   readonly leader: number | undefined;
   readonly isr: readonly number[];
-  /** During a move the old and the new ones. */
+  /** During a reassignment, both the old and the new replicas. */
   readonly replicas: readonly number[];
   readonly adding: readonly number[];
-  /** The replicas once the move is complete. */
+  /** The replicas once the reassignment is complete. */
   readonly target: readonly number[];
   readonly isMoving: boolean;
 }
@@ -43,24 +46,24 @@ async function readBrokers(admin: Admin): Promise<PlacedBroker[]> {
       return {
         ...node,
         isCordoned: answer?.logDirs.every((dir) => dir.isCordoned) ?? false,
-        sizes: replicas && new Map(replicas.map((each) => [nameOf(each), each.sizeBytes])),
+        sizes: replicas && new Map(replicas.map((each) => [nameOfPartition(each), each.sizeBytes])),
       };
     });
   return Promise.all(described);
 }
 
-/** The partitions of these topics, or of all. */
+/** Returns the partitions of these topics, or of all topics. */
 export async function readPartitions(
   admin: Admin,
   topics?: readonly string[],
 ): Promise<PlacedPartition[]> {
   const moves = new Map(
-    (await admin.listPartitionReassignments()).map((each) => [nameOf(each), each]),
+    (await admin.listPartitionReassignments()).map((each) => [nameOfPartition(each), each]),
   );
   const names = topics ?? (await admin.listTopics({ listInternal: true })).map(({ name }) => name);
   return (await describeExisting(admin, names.toSorted())).flatMap(({ name: topic, partitions }) =>
     partitions.map(({ partition, leader, isr, ...described }) => {
-      const move = moves.get(nameOf({ topic, partition }));
+      const move = moves.get(nameOfPartition({ topic, partition }));
       const { replicas } = move ?? described;
       const target = replicas.filter((id) => move?.removingReplicas.includes(id) !== true);
       const adding = move?.addingReplicas ?? [];
@@ -78,7 +81,7 @@ export async function readPartitions(
   );
 }
 
-/** A topic may be deleted at any moment of a long move. */
+/** A topic may be deleted at any time during a long reassignment. */
 async function describeExisting(
   admin: Admin,
   names: readonly string[],

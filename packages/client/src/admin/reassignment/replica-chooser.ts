@@ -4,8 +4,8 @@ type Broker = Pick<PlacedBroker, "nodeId" | "rack" | "isFenced" | "isCordoned">;
 type Partition = Pick<PlacedPartition, "target" | "isr" | "leader">;
 
 /**
- * Chooses the brokers of partitions, one after the other. Replicas stay where they are if they can.
- * A new one goes to the rack with the fewest of its partition, and there to the emptiest broker.
+ * Places replicas, one partition at a time, and keeps existing ones where possible. A new replica
+ * goes to the rack with the fewest replicas of its partition, and there to the least loaded broker.
  */
 export class ReplicaChooser {
   readonly #brokers: ReadonlyMap<number, Broker>;
@@ -20,7 +20,7 @@ export class ReplicaChooser {
     for (const { target } of layout.partitions) this.#count(target, 1);
   }
 
-  /** So many replicas, the preferred leader first; undefined when too few brokers take them. */
+  /** Returns `count` replicas, preferred leader first, or undefined with too few brokers. */
   choose(
     partition: Partition,
     { count, without }: { readonly count: number; readonly without?: number },

@@ -1,5 +1,6 @@
-import type { Admin, TopicPartition } from "@naru/client";
 import { groupBy } from "@naru/runtime";
+import type { TopicPartition } from "../../consumer/topic-partition.ts";
+import type { Admin } from "../admin.ts";
 
 /** A partition that is copied from some brokers to others. */
 export interface Copy extends TopicPartition {
@@ -13,7 +14,7 @@ const FOLLOWER_RATE = "follower.replication.throttled.rate";
 const LEADER_REPLICAS = "leader.replication.throttled.replicas";
 const FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
 
-/** The copy that brings a partition to these replicas. */
+/** Returns the copy that gives a partition these replicas. */
 export function copyOf(
   {
     topic,
@@ -27,7 +28,7 @@ export function copyOf(
   return { topic, partition, sources, destinations: target.filter((id) => !sources.includes(id)) };
 }
 
-/** Limits what each broker sends and fetches for these copies, in bytes a second (KIP-73). */
+/** Throttles the leaders and followers of these copies, in bytes per second (KIP-73). */
 export async function setThrottles(
   admin: Admin,
   copies: readonly Copy[],
@@ -55,7 +56,7 @@ export async function setThrottles(
   });
 }
 
-/** A broker's own keys are set through it, so those that are down are left out (KAFKA-13392). */
+/** Sets broker configuration. Skips brokers that are down, which cannot be set (KAFKA-13392). */
 export async function setOnBrokers(
   admin: Admin,
   ids: ReadonlySet<number>,
@@ -85,4 +86,19 @@ export function clearTopicThrottles(admin: Admin, topics: readonly string[]): Pr
   return admin.incrementalAlterConfigs(
     topics.map((name) => ({ type: "topic", name, delete: keys })),
   );
+}
+
+/** Removes the throttles of these topics and of all brokers, unless a reassignment needs them. */
+export async function clearUnusedThrottles(
+  admin: Admin,
+  partitions: readonly TopicPartition[],
+): Promise<void> {
+  const busy = new Set((await admin.listPartitionReassignments()).map(({ topic }) => topic));
+  const topics = new Set(partitions.map(({ topic }) => topic));
+  const listed = (await admin.listTopics({ listInternal: true })).map(({ name }) => name);
+  await clearTopicThrottles(
+    admin,
+    listed.filter((name) => topics.has(name) && !busy.has(name)),
+  );
+  if (busy.size === 0) await clearBrokerThrottles(admin, await runningBrokers(admin));
 }

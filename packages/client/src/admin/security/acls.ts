@@ -14,10 +14,10 @@ import {
   encodeDescribeAclsRequest,
 } from "@naru/protocol/messages/describe-acls";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { errorOf, throwErrorOf, valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { errorOf, throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
-import { anyBroker } from "../calls/places.ts";
+import { anyBroker } from "../calls/routing.ts";
 import { nameOf } from "../calls/wire-names.ts";
 import { aclOperations, type AclOperation } from "./acl-operations.ts";
 
@@ -43,14 +43,14 @@ const permissionTypes = { any: 1, deny: 2, allow: 3 } as const;
 
 type Named<Names> = Exclude<keyof Names, "any">;
 
-/** Who may do what with what. */
+/** An ACL that allows or denies a principal an operation on a resource. */
 export interface AclBinding {
   readonly resourceType: Named<typeof resourceTypes>;
-  /** "*" for all of that type; "kafka-cluster" for the cluster. */
+  /** The resource name. Use "*" for all resources of the type, "kafka-cluster" for the cluster. */
   readonly resourceName: string;
-  /** Whether the name is whole, or how names begin. */
+  /** Whether the resource name is an exact name or a prefix. */
   readonly patternType: "literal" | "prefixed";
-  /** "User:alice", or "User:*" for everybody. */
+  /** Such as "User:alice", or "User:*" for all users. */
   readonly principal: string;
   /** An address, or "*". */
   readonly host: string;
@@ -59,8 +59,8 @@ export interface AclBinding {
 }
 
 /**
- * What bindings must have; what is left out may be anything. The pattern type `match` finds every
- * binding that holds for the resource name.
+ * Selects ACL bindings. An omitted field matches any value. The pattern type `match` selects every
+ * binding that applies to the resource name.
  */
 export interface AclBindingFilter {
   readonly resourceType?: AclBinding["resourceType"] | undefined;
@@ -72,7 +72,7 @@ export interface AclBindingFilter {
   readonly permissionType?: AclBinding["permissionType"] | undefined;
 }
 
-export function createAclsOf(cluster: Cluster): EachCall<AclBinding, void> {
+export function createAclsOf(cluster: Cluster): BatchedCall<AclBinding, void> {
   return {
     failed: "ACLs were not created",
     place: anyBroker,
@@ -99,7 +99,7 @@ export function createAclsOf(cluster: Cluster): EachCall<AclBinding, void> {
 }
 
 /** The bindings that each filter has deleted. */
-export function deleteAclsOf(cluster: Cluster): EachCall<AclBindingFilter, AclBinding[]> {
+export function deleteAclsOf(cluster: Cluster): BatchedCall<AclBindingFilter, AclBinding[]> {
   return {
     failed: "filters did not delete their ACLs",
     place: anyBroker,

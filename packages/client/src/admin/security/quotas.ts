@@ -9,9 +9,9 @@ import {
   encodeDescribeClientQuotasRequest,
 } from "@naru/protocol/messages/describe-client-quotas";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { throwErrorOf, valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
-import { anyBroker } from "../calls/places.ts";
+import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
+import { anyBroker } from "../calls/routing.ts";
 import type { CreateTopicsOptions } from "../topics/create-topics.ts";
 
 const describeCall = apiCall(
@@ -26,8 +26,8 @@ const alterCall = apiCall(
 );
 
 /**
- * Whom a quota limits: `{ user: "alice", "client-id": "web" }`, or `{ ip: "10.0.0.1" }`. null is
- * the default for all that have none of their own.
+ * The entity that a quota applies to, such as `{ user: "alice", "client-id": "web" }` or
+ * `{ ip: "10.0.0.1" }`. Null selects the default for entities without their own quota.
  */
 export type ClientQuotaEntity = Readonly<
   Partial<Record<"user" | "client-id" | "ip", string | null>>
@@ -35,26 +35,26 @@ export type ClientQuotaEntity = Readonly<
 
 export interface ClientQuota {
   readonly entity: ClientQuotaEntity;
-  /** By key, such as `producer_byte_rate` in bytes a second. */
+  /** Quota values by key, such as `producer_byte_rate` in bytes per second. */
   readonly quotas: Readonly<Record<string, number>>;
 }
 
 export interface ClientQuotaAlteration {
   readonly entity: ClientQuotaEntity;
-  /** By key; null takes the quota away. */
+  /** Quota values by key. Null removes the quota. */
   readonly quotas: Readonly<Record<string, number | null>>;
 }
 
 export interface ClientQuotaFilter {
-  /** What an entity must have: the same name or default, or any of that type with `"any"`. */
+  /** Components that an entity must match: a name, the default, or `"any"` of that type. */
   readonly components: readonly ClientQuotaFilterComponent[];
-  /** Passes over entities that have other parts, too. */
+  /** Whether to exclude entities that have additional components. */
   readonly strict?: boolean | undefined;
 }
 
 export interface ClientQuotaFilterComponent {
   readonly entityType: keyof ClientQuotaEntity;
-  /** A name, or null for the default; left out, any of that type will do. */
+  /** A name, or null for the default. If omitted, any entity of the type matches. */
   readonly match?: string | null | undefined;
 }
 
@@ -83,7 +83,7 @@ export async function describeClientQuotas(
 export function alterClientQuotasOf(
   cluster: Cluster,
   options: CreateTopicsOptions,
-): EachCall<ClientQuotaAlteration, void> {
+): BatchedCall<ClientQuotaAlteration, void> {
   return {
     failed: "quotas were not altered",
     place: anyBroker,

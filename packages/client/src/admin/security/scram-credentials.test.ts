@@ -9,6 +9,6 @@ test("a user gets no empty password, as from a variable that is not set", async 
   for (const password of ["", undefined as unknown as string]) {
     const alteration = { user: "alice", mechanism: "SCRAM-SHA-256", password } as const;
     const altered = cluster.run(admin.alterUserScramCredentials([alteration]));
-    await assert.rejects(altered, { message: /user alice: found no password/ });
+    await assert.rejects(altered, { message: /user alice: the password is missing/ });
   }
 });

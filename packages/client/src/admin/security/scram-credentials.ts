@@ -9,10 +9,10 @@ import {
   encodeDescribeUserScramCredentialsRequest,
 } from "@naru/protocol/messages/describe-user-scram-credentials";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { throwErrorOf, valuesOrErrors } from "../calls/answers.ts";
-import { askOne, valuesOf, type EachCall } from "../calls/ask-each.ts";
+import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
+import { callForOne, valuesOf, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { controller, requestAt } from "../calls/places.ts";
+import { controller, requestAt } from "../calls/routing.ts";
 import { nameOf } from "../calls/wire-names.ts";
 
 const describeCall = apiCall(
@@ -20,13 +20,13 @@ const describeCall = apiCall(
   encodeDescribeUserScramCredentialsRequest,
   decodeDescribeUserScramCredentialsResponse,
 );
-const alterCall = apiCall(
+export const alterCredentialsCall = apiCall(
   apis.AlterUserScramCredentials,
   encodeAlterUserScramCredentialsRequest,
   decodeAlterUserScramCredentialsResponse,
 );
 
-/** Kafka's numbers of the mechanisms. */
+/** Kafka's numeric ids for the SCRAM mechanisms. */
 export const scramMechanisms = { "SCRAM-SHA-256": 1, "SCRAM-SHA-512": 2 } as const;
 const digests = { "SCRAM-SHA-256": "sha256", "SCRAM-SHA-512": "sha512" } as const;
 
@@ -34,7 +34,7 @@ const digests = { "SCRAM-SHA-256": "sha256", "SCRAM-SHA-512": "sha512" } as cons
 const DEFAULT_ITERATIONS = 4_096;
 const SALT_BYTES = 24;
 
-/** A user's credentials, without what is secret. */
+/** A user's SCRAM credentials, without the secrets. */
 export interface UserScramCredentials {
   readonly user: string;
   readonly credentials: readonly ScramCredentialInfo[];
@@ -45,15 +45,15 @@ export interface ScramCredentialInfo {
   readonly iterations: number;
 }
 
-/** A new password, or none. It is salted and hashed here: the password itself is not sent. */
+/** Sets or deletes a password. The client salts and hashes it, and never sends the password. */
 export interface UserScramCredentialAlteration {
   readonly user: string;
   readonly mechanism: keyof typeof scramMechanisms;
   /** null deletes the credential. */
   readonly password: string | null;
-  /** How often it is hashed: 4,096 without it. */
+  /** Number of hash iterations. Default: 4,096. */
   readonly iterations?: number | undefined;
-  /** 24 random bytes without it. */
+  /** Default: 24 random bytes. */
   readonly salt?: Uint8Array | undefined;
 }
 
@@ -68,7 +68,7 @@ export async function describeUserScramCredentials(
     await askForCredentials(cluster, nodeId, users),
   ];
   const call = { failed, place: controller, ask };
-  return valuesOf(failed, await askOne(cluster, undefined, call, options));
+  return valuesOf(failed, await callForOne(cluster, undefined, call, options));
 }
 
 export async function askForCredentials(
@@ -93,7 +93,7 @@ export async function askForCredentials(
 
 export function alterUserScramCredentialsOf(
   cluster: Cluster,
-): EachCall<UserScramCredentialAlteration, void> {
+): BatchedCall<UserScramCredentialAlteration, void> {
   return {
     failed: "credentials were not altered",
     place: controller,
@@ -103,7 +103,10 @@ export function alterUserScramCredentialsOf(
       const deletions = alterations
         .filter(({ password }) => password === null)
         .map(({ user, mechanism }) => ({ name: user, mechanism: scramMechanisms[mechanism] }));
-      const response = await requestAt(cluster, nodeId, alterCall, { deletions, upsertions });
+      const response = await requestAt(cluster, nodeId, alterCredentialsCall, {
+        deletions,
+        upsertions,
+      });
       return valuesOrErrors(alterations, {
         what: ({ user }) => `user ${user}`,
         answerTo: ({ user }) => response.results.find((each) => each.user === user),
@@ -130,7 +133,7 @@ async function credentialOf(
   // Of undefined, as from a variable that is not set, the hash would be that of an empty password.
   if (typeof password !== "string" || password === "") {
     throw new TypeError(
-      `user ${user}: found no password, expected a text, or null to delete the credential.`,
+      `user ${user}: the password is missing. Pass a string, or null to delete the credential.`,
     );
   }
   const { iterations = DEFAULT_ITERATIONS } = given;

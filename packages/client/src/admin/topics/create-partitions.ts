@@ -5,10 +5,10 @@ import {
   encodeCreatePartitionsRequest,
 } from "@naru/protocol/messages/create-partitions";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import { requestTimeoutMs } from "../calls/call-options.ts";
-import { controller, requestAt } from "../calls/places.ts";
+import { controller, requestAt } from "../calls/routing.ts";
 import type { CreateTopicsOptions } from "./create-topics.ts";
 
 const createPartitionsCall = apiCall(
@@ -20,18 +20,18 @@ const createPartitionsCall = apiCall(
 export interface NewPartitions {
   /** The topic. */
   readonly name: string;
-  /** How many partitions it shall have in all. */
+  /** The new total number of partitions. */
   readonly totalCount: number;
-  /** Broker ids for each of the new ones. */
+  /** Replica broker ids for each new partition. */
   readonly newAssignments?: readonly (readonly number[])[] | undefined;
 }
 
 export function createPartitionsOf(
   cluster: Cluster,
   options: CreateTopicsOptions,
-): EachCall<NewPartitions, void> {
+): BatchedCall<NewPartitions, void> {
   return {
-    failed: "topics got no partitions",
+    failed: "topics did not get new partitions",
     place: controller,
     async ask(nodeId, topics) {
       const response = await requestAt(cluster, nodeId, createPartitionsCall, {

@@ -5,10 +5,10 @@ import {
   encodeCreateTopicsRequest,
 } from "@naru/protocol/messages/create-topics";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
-import { controller, requestAt } from "../calls/places.ts";
+import { controller, requestAt } from "../calls/routing.ts";
 
 const createTopicsCall = apiCall(
   apis.CreateTopics,
@@ -18,18 +18,22 @@ const createTopicsCall = apiCall(
 
 export interface NewTopic {
   readonly name: string;
-  /** Without it the broker's `num.partitions`. */
+  /** Default: the broker's `num.partitions`. */
   readonly numPartitions?: number | undefined;
-  /** Without it the broker's `default.replication.factor`. */
+  /** Default: the broker's `default.replication.factor`. */
   readonly replicationFactor?: number | undefined;
-  /** Broker ids for each partition, in place of the two counts. */
+  /** Replica broker ids for each partition. Replaces `numPartitions` and `replicationFactor`. */
   readonly replicasAssignments?: readonly (readonly number[])[] | undefined;
-  /** By Kafka's keys: `{ "retention.ms": "3600000" }`. */
+  /** Topic configuration, such as `{ "retention.ms": "3600000" }`. */
   readonly configs?: Readonly<Record<string, string>> | undefined;
+  /** @deprecated Use `numPartitions`. */
+  readonly partitionCount?: number | undefined;
+  /** @deprecated Use `replicasAssignments`. */
+  readonly assignments?: readonly (readonly number[])[] | undefined;
 }
 
 export interface CreateTopicsOptions extends AdminCallOptions {
-  /** Checks all that would be checked, and creates nothing. */
+  /** Validates the request without creating anything. */
   readonly validateOnly?: boolean | undefined;
 }
 
@@ -43,7 +47,7 @@ export interface CreatedTopic {
 export function createTopicsOf(
   cluster: Cluster,
   options: CreateTopicsOptions,
-): EachCall<NewTopic, CreatedTopic> {
+): BatchedCall<NewTopic, CreatedTopic> {
   return {
     failed: "topics were not created",
     place: controller,
@@ -51,12 +55,14 @@ export function createTopicsOf(
       const response = await requestAt(cluster, nodeId, createTopicsCall, {
         topics: topics.map((topic) => ({
           name: topic.name,
-          numPartitions: topic.numPartitions ?? -1,
+          numPartitions: topic.numPartitions ?? topic.partitionCount ?? -1,
           replicationFactor: topic.replicationFactor ?? -1,
-          assignments: (topic.replicasAssignments ?? []).map((brokerIds, partitionIndex) => ({
-            partitionIndex,
-            brokerIds,
-          })),
+          assignments: (topic.replicasAssignments ?? topic.assignments ?? []).map(
+            (brokerIds, partitionIndex) => ({
+              partitionIndex,
+              brokerIds,
+            }),
+          ),
           configs: Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value })),
         })),
         timeoutMs: requestTimeoutMs(options),

@@ -5,10 +5,10 @@ import {
   encodeDeleteTopicsRequest,
 } from "@naru/protocol/messages/delete-topics";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
-import { controller, requestAt } from "../calls/places.ts";
+import { controller, requestAt } from "../calls/routing.ts";
 import { wordsOf, type TopicRef } from "./topic-ref.ts";
 
 const deleteTopicsCall = apiCall(
@@ -20,7 +20,7 @@ const deleteTopicsCall = apiCall(
 export function deleteTopicsOf(
   cluster: Cluster,
   options: AdminCallOptions,
-): EachCall<TopicRef, void> {
+): BatchedCall<TopicRef, void> {
   return {
     failed: "topics were not deleted",
     place: controller,

@@ -6,34 +6,34 @@ import {
   type MetadataResponseMetadataResponseTopic as DescribedTopic,
 } from "@naru/protocol/messages/metadata";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import type { EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { anyBroker } from "../calls/places.ts";
+import { anyBroker } from "../calls/routing.ts";
 import { authorizedOperationsOf, type AclOperation } from "../security/acl-operations.ts";
 import { wordsOf, type TopicRef } from "./topic-ref.ts";
 
 const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
 export interface DescribeOptions extends AdminCallOptions {
-  /** Says, too, what this client may do with it. */
+  /** Whether to include the operations that this client is authorized to perform. */
   readonly includeAuthorizedOperations?: boolean | undefined;
 }
 
 export interface TopicDescription {
   readonly name: string;
   readonly topicId: string;
-  /** Kafka's own, such as `__consumer_offsets`. */
+  /** Whether this is an internal topic, such as `__consumer_offsets`. */
   readonly isInternal: boolean;
-  /** By partition, without gaps. */
+  /** The partitions in index order, without gaps. */
   readonly partitions: readonly TopicPartitionInfo[];
-  /** undefined unless they were asked for. */
+  /** Undefined unless authorized operations were requested. */
   readonly authorizedOperations: readonly (AclOperation | "unknown")[] | undefined;
 }
 
 export interface TopicPartitionInfo {
   readonly partition: number;
-  /** A broker id; undefined while there is none. */
+  /** The leader's broker id, or undefined if there is no leader. */
   readonly leader: number | undefined;
   readonly leaderEpoch: number;
   /** Broker ids; the first is the preferred leader. */
@@ -45,7 +45,7 @@ export interface TopicPartitionInfo {
 export function describeTopicsOf(
   cluster: Cluster,
   options: DescribeOptions,
-): EachCall<TopicRef, TopicDescription> {
+): BatchedCall<TopicRef, TopicDescription> {
   return {
     failed: "topics were not described",
     place: anyBroker,

@@ -2,7 +2,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
 
 export interface ListTopicsOptions extends AdminCallOptions {
-  /** Kafka's own, too, such as `__consumer_offsets`. */
+  /** Whether to include internal topics, such as `__consumer_offsets`. */
   readonly listInternal?: boolean | undefined;
 }
 

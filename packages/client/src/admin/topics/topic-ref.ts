@@ -1,4 +1,4 @@
-/** A topic by its name, or by its id, which a topic of the same name that is made later has not. */
+/** A topic name or id. A topic that is recreated with the same name has a new id. */
 export type TopicRef = string | { readonly topicId: string };
 
 /** `topic orders`, as sentences begin. */

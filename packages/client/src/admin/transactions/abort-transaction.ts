@@ -1,16 +1,16 @@
 import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
+import { apis, producerIdOf } from "@naru/protocol";
 import {
   decodeWriteTxnMarkersResponse,
   encodeWriteTxnMarkersRequest,
 } from "@naru/protocol/messages/write-txn-markers";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import { askOne, type EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import { nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { leader } from "../calls/places.ts";
+import { leader } from "../calls/routing.ts";
 
 const writeTxnMarkersCall = apiCall(
   apis.WriteTxnMarkers,
@@ -18,9 +18,11 @@ const writeTxnMarkersCall = apiCall(
   decodeWriteTxnMarkersResponse,
 );
 
-/** An open transaction in one partition, by the producer that the partition names. */
+/** Identifies an open transaction in one partition by its producer. */
 export interface AbortTransactionSpec extends TopicPartition {
   readonly producerId: number;
+  /** Use instead of `producerId` for an id beyond 2^53. */
+  readonly exactProducerId?: bigint | undefined;
   readonly producerEpoch: number;
   readonly coordinatorEpoch: number;
 }
@@ -34,13 +36,14 @@ export function abortTransaction(
   spec: AbortTransactionSpec,
   options: AdminCallOptions = {},
 ): Promise<void> {
-  const call: EachCall<AbortTransactionSpec, void> = {
+  const call: BatchedCall<AbortTransactionSpec, void> = {
     failed: "the transaction was not aborted",
     place: leader,
     async ask(nodeId, [where]) {
       const { topic, partition, ...producer } = where!;
       const marker = {
         ...producer,
+        producerId: producerIdOf(producer),
         transactionResult: false,
         topics: [{ name: topic, partitionIndexes: [partition] }],
       };
@@ -54,5 +57,5 @@ export function abortTransaction(
       });
     },
   };
-  return askOne(cluster, spec, call, options);
+  return callForOne(cluster, spec, call, options);
 }

@@ -7,11 +7,11 @@ import {
 } from "@naru/protocol/messages/describe-producers";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import { askEach, type EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import { callForEach, type BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { leader } from "../calls/places.ts";
+import { leader } from "../calls/routing.ts";
 
 const describeProducersCall = apiCall(
   apis.DescribeProducers,
@@ -19,15 +19,17 @@ const describeProducersCall = apiCall(
   decodeDescribeProducersResponse,
 );
 
-/** What a replica remembers of a producer that wrote to a partition. */
+/** A replica's state for a producer that has written to the partition. */
 export interface ProducerState {
   readonly producerId: number;
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  readonly exactProducerId?: bigint | undefined;
   readonly producerEpoch: number;
   readonly lastSequence: number;
   readonly lastTimestamp: number;
-  /** Of the last marker; -1 when there was none. */
+  /** The coordinator epoch of the last transaction marker, or -1 if there was none. */
   readonly coordinatorEpoch: number;
-  /** Where its open transaction begins; undefined when none is open. */
+  /** The first offset of the open transaction, or undefined if none is open. */
   readonly transactionStartOffset: number | undefined;
 }
 
@@ -37,18 +39,18 @@ export interface PartitionProducers extends TopicPartition {
 }
 
 export interface DescribeProducersOptions extends AdminCallOptions {
-  /** Asks this broker for its replicas, and not the leaders. */
+  /** Queries the replicas on this broker instead of the partition leaders. */
   readonly brokerId?: number | undefined;
 }
 
 export function describeProducersOf(
   cluster: Cluster,
   { brokerId }: DescribeProducersOptions,
-): EachCall<TopicPartition, PartitionProducers> {
+): BatchedCall<TopicPartition, PartitionProducers> {
   const find = (_: Cluster, items: readonly TopicPartition[]): Promise<number[]> =>
     Promise.resolve(items.map(() => brokerId!));
   return {
-    failed: "partitions did not tell their producers",
+    failed: "partitions did not return their producers",
     place: brokerId === undefined ? leader : { ...leader, find },
     async ask(nodeId, partitions) {
       const topics = byTopic(partitions, ({ partition }) => partition);
@@ -80,7 +82,7 @@ export async function describeProducers(
 ): Promise<PartitionProducers[]> {
   const call = describeProducersOf(cluster, { brokerId });
   try {
-    return await askEach(cluster, partitions, call, {});
+    return await callForEach(cluster, partitions, call, {});
   } catch (error) {
     throw isErrorNamed(error, "PartialFailureError") ? error.cause : error;
   }

@@ -1,15 +1,15 @@
 import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
+import { apis, producerIdFields, producerIdOf } from "@naru/protocol";
 import {
   decodeDescribeTransactionsResponse,
   encodeDescribeTransactionsRequest,
 } from "@naru/protocol/messages/describe-transactions";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { valuesOrErrors } from "../calls/answers.ts";
-import { askOne, type EachCall } from "../calls/ask-each.ts";
+import { valuesOrErrors } from "../calls/item-results.ts";
+import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { transactionCoordinator } from "../calls/places.ts";
+import { transactionCoordinator } from "../calls/routing.ts";
 
 const describeTransactionsCall = apiCall(
   apis.DescribeTransactions,
@@ -23,15 +23,19 @@ export interface TransactionDescription {
   readonly coordinatorId: number;
   readonly state: string;
   readonly producerId: number;
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  readonly exactProducerId?: bigint | undefined;
   readonly producerEpoch: number;
   readonly timeoutMs: number;
-  /** undefined when it has begun none yet. */
+  /** Start time of the transaction, or undefined if none has been started. */
   readonly startMs: number | undefined;
-  /** Those of the open transaction; while it ends, those that have no marker yet. */
+  /** The partitions of the open transaction. During completion, those without a marker yet. */
   readonly partitions: readonly TopicPartition[];
 }
 
-export function describeTransactionsOf(cluster: Cluster): EachCall<string, TransactionDescription> {
+export function describeTransactionsOf(
+  cluster: Cluster,
+): BatchedCall<string, TransactionDescription> {
   return {
     failed: "transactional ids were not described",
     place: transactionCoordinator,
@@ -45,7 +49,7 @@ export function describeTransactionsOf(cluster: Cluster): EachCall<string, Trans
           transactionalId,
           coordinatorId: nodeId,
           state: answer.transactionState,
-          producerId: answer.producerId,
+          ...producerIdFields(producerIdOf(answer)),
           producerEpoch: answer.producerEpoch,
           timeoutMs: answer.transactionTimeoutMs,
           startMs: answer.transactionStartTimeMs < 0 ? undefined : answer.transactionStartTimeMs,
@@ -64,5 +68,5 @@ export function describeTransaction(
   transactionalId: string,
   options: AdminCallOptions = {},
 ): Promise<TransactionDescription> {
-  return askOne(cluster, transactionalId, describeTransactionsOf(cluster), options);
+  return callForOne(cluster, transactionalId, describeTransactionsOf(cluster), options);
 }

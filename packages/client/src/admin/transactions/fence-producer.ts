@@ -1,14 +1,14 @@
 import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
+import { apis, producerIdFields, producerIdOf } from "@naru/protocol";
 import {
   decodeInitProducerIdResponse,
   encodeInitProducerIdRequest,
 } from "@naru/protocol/messages/init-producer-id";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { errorOf } from "../calls/answers.ts";
-import { askOne, type EachCall } from "../calls/ask-each.ts";
+import { errorOf } from "../calls/item-results.ts";
+import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { transactionCoordinator } from "../calls/places.ts";
+import { transactionCoordinator } from "../calls/routing.ts";
 
 const initProducerIdCall = apiCall(
   apis.InitProducerId,
@@ -19,10 +19,12 @@ const initProducerIdCall = apiCall(
 /** `request.timeout.ms` of Kafka's admin client: from now on the id's transaction time-out. */
 const TRANSACTION_TIMEOUT_MS = 30_000;
 
-/** The producer id and epoch that nobody has now. */
+/** The producer id and epoch after fencing. No producer holds them. */
 export interface FencedProducer {
   readonly transactionalId: string;
   readonly producerId: number;
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  readonly exactProducerId?: bigint | undefined;
   readonly producerEpoch: number;
 }
 
@@ -30,7 +32,7 @@ export interface FencedProducer {
  * Shuts out the producer that has a transactional id, and ends its open transaction with an abort,
  * as a new producer of that id would. An id that nobody has used exists afterwards.
  */
-export function fenceProducersOf(cluster: Cluster): EachCall<string, FencedProducer> {
+export function fenceProducersOf(cluster: Cluster): BatchedCall<string, FencedProducer> {
   return {
     failed: "producers were not fenced",
     place: transactionCoordinator,
@@ -39,9 +41,11 @@ export function fenceProducersOf(cluster: Cluster): EachCall<string, FencedProdu
         transactionalIds.map(async (transactionalId) => {
           const request = { transactionalId, transactionTimeoutMs: TRANSACTION_TIMEOUT_MS };
           const response = await cluster.requestNode(nodeId, initProducerIdCall, request);
-          const { producerId, producerEpoch } = response;
+          const { producerEpoch } = response;
           const error = errorOf(`transactional id ${transactionalId}`, response);
-          return error ?? { transactionalId, producerId, producerEpoch };
+          return (
+            error ?? { transactionalId, ...producerIdFields(producerIdOf(response)), producerEpoch }
+          );
         }),
       ),
   };
@@ -52,5 +56,5 @@ export async function fenceProducer(
   transactionalId: string,
   options: AdminCallOptions = {},
 ): Promise<void> {
-  await askOne(cluster, transactionalId, fenceProducersOf(cluster), options);
+  await callForOne(cluster, transactionalId, fenceProducersOf(cluster), options);
 }

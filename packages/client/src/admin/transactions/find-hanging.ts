@@ -1,4 +1,5 @@
-import { isProtocolError, ProtocolError } from "@naru/protocol";
+import { isProtocolError, producerIdOf, ProtocolError, type ProducerId } from "@naru/protocol";
+import { nameOfPartition } from "../calls/by-topic.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { describeProducers, type ProducerState } from "./describe-producers.ts";
@@ -16,7 +17,7 @@ export interface HangingSearch {
   readonly maxTimeoutMs: number;
 }
 
-/** A transaction that is open in a partition, by the producer that the partition remembers. */
+/** An open transaction in a partition, with the producer that started it. */
 export interface OpenTransaction extends TopicPartition {
   readonly producer: ProducerState;
 }
@@ -39,13 +40,15 @@ export async function findHangingTransactions(
     old.push(...(await openAndOld(cluster, some, search)));
   }
   if (old.length === 0) return [];
-  const producerIds = [...new Set(old.map(({ producer }) => producer.producerId))];
+  const producerIds = [...new Set(old.map(({ producer }) => producerIdOf(producer)))];
   const listed = await listTransactions(cluster, { producerIds });
-  const minded = new Map<number, ReadonlySet<string>>();
-  for (const { producerId, transactionalId } of listed) {
-    minded.set(producerId, await partitionsMinded(cluster, transactionalId));
+  const minded = new Map<ProducerId, ReadonlySet<string>>();
+  for (const each of listed) {
+    minded.set(producerIdOf(each), await partitionsMinded(cluster, each.transactionalId));
   }
-  return old.filter((each) => minded.get(each.producer.producerId)?.has(nameOf(each)) !== true);
+  return old.filter(
+    (each) => minded.get(producerIdOf(each.producer))?.has(nameOfPartition(each)) !== true,
+  );
 }
 
 async function partitionsOf(
@@ -86,15 +89,11 @@ async function partitionsMinded(
 ): Promise<ReadonlySet<string>> {
   try {
     const { partitions } = await describeTransaction(cluster, transactionalId);
-    return new Set(partitions.map(nameOf));
+    return new Set(partitions.map(nameOfPartition));
   } catch (error) {
     if (isProtocolError(error) && error.code === "TRANSACTIONAL_ID_NOT_FOUND") {
       return new Set();
     }
     throw error;
   }
-}
-
-function nameOf({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
 }

@@ -18,15 +18,17 @@ export interface ListedTransaction {
   readonly transactionalId: string;
   readonly coordinatorId: number;
   readonly producerId: number;
+  /** Set only if the id is beyond 2^53, where `producerId` is rounded. */
+  readonly exactProducerId?: bigint | undefined;
   /** Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort. */
   readonly state: string;
 }
 
 export interface ListTransactionsOptions extends AdminCallOptions {
-  /** Empty, Ongoing and so on; without it all states. */
+  /** States to list, such as Empty or Ongoing. Default: all states. */
   readonly states?: readonly string[];
-  readonly producerIds?: readonly number[];
-  /** Only transactions that have been open for longer; -1 and left out: all. */
+  readonly producerIds?: readonly (number | bigint)[];
+  /** Lists only transactions that have been open for longer than this. -1 or omitted lists all. */
   readonly durationMs?: number;
   /** A regular expression in RE2's syntax for the whole transactional id. */
   readonly transactionalIdPattern?: string;
@@ -53,11 +55,11 @@ export function listTransactions(
       if (error !== "NONE") {
         throw new ProtocolError(
           error,
-          `broker ${coordinatorId}: it answered ListTransactions with ${error}.`,
+          `broker ${coordinatorId}: ListTransactions failed with ${error}.`,
         );
       }
-      for (const { transactionalId, producerId, transactionState } of response.transactionStates) {
-        found.push({ transactionalId, coordinatorId, producerId, state: transactionState });
+      for (const { transactionState: state, ...ids } of response.transactionStates) {
+        found.push({ ...ids, coordinatorId, state });
       }
     }
     return found;

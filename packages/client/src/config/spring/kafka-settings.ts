@@ -1,89 +1,186 @@
-import { nearestKey, type ConfigEntry, type ConfigProblem } from "@naru/config";
+import {
+  ConfigError,
+  nearestKey,
+  suggestKey,
+  type ConfigEntry,
+  type ConfigProblem,
+} from "@naru/config";
+import { commonConfigs } from "../../options/common-configs.ts";
 import type { FileSettings } from "../kafka-options-of.ts";
-import { handedOn, springKeys, springOnly } from "./spring-keys.ts";
-import type { SpringSetting } from "./spring-settings.ts";
-import { kafkaValue } from "./spring-values.ts";
+import { resolveValue } from "./placeholders.ts";
+import { findFirst, relaxedName, type Sources, type SpringProperty } from "./property-source.ts";
+import { handedOn, knownPaths, springKeys, streamsPrefixes } from "./spring-keys.ts";
+import { springSettings } from "./spring-settings.ts";
+import { booleanText, kafkaValue, sizeInBytes } from "./spring-values.ts";
 
 type Part = keyof typeof springKeys;
 
-/** What Spring Boot would give to Kafka's clients, and what is for others. */
+/** The settings that Spring Boot would pass to Kafka's clients. */
 export interface KafkaSettings extends Required<FileSettings> {
-  /** For listeners and templates, under Spring's names. */
+  /** For listeners, templates and Kafka Streams, under Spring's names. */
   readonly handedOn: Readonly<Record<string, string>>;
 }
 
-/** One setting under Kafka's name, or what there is to say of it. */
+/** The result of reading one setting. */
 interface Reading {
   readonly part?: Part;
   readonly entry?: ConfigEntry;
-  /** It stands under `properties`, which wins over Spring's own keys. */
+  /** It is below `properties`, which overrides Spring's own keys. */
   readonly isRaw?: boolean;
+  readonly handedOn?: readonly [path: string, value: string];
   readonly problem?: ConfigProblem;
   readonly note?: string;
 }
 
-/** Reads settings under Spring's names; of one that is there twice the last counts. */
-export function kafkaSettings(settings: readonly SpringSetting[]): KafkaSettings {
-  const passed = settings.filter(({ path }) => handedOn.test(path));
-  const readings = settings.filter(({ path }) => !handedOn.test(path)).map(readSetting);
+interface Context {
+  readonly sources: Sources;
+  readonly settings: ReadonlyMap<string, SpringProperty>;
+  readonly mainFile: string | undefined;
+}
+
+/** Binds `spring.kafka`. As in Spring, placeholders are resolved only in values that are used. */
+export function kafkaSettings(sources: Sources, mainFile: string | undefined): KafkaSettings {
+  const settings = springSettings(sources);
+  const name = findFirst(sources, "spring.application.name");
+  const hasStreams = [...settings.keys()].some((path) => path.startsWith("streams."));
+  const hasId = ["streams.application-id", "properties.application.id"].some((id) =>
+    settings.has(id),
+  );
+  if (hasStreams && !hasId && name !== undefined) settings.set("streams.application-id", name);
+  const readings = Array.from(settings, ([path, property]): Reading => {
+    try {
+      return readSetting(path, property, { sources, settings, mainFile });
+    } catch (error) {
+      if (!(error instanceof ConfigError)) throw error;
+      return { problem: { ...error.problems[0]!, key: path } };
+    }
+  });
   const entriesOf = (wanted: Part): ConfigEntry[] => {
     const own = readings.filter(({ part }) => part === wanted);
     const [raw, named] = [true, false].map((isRaw) => own.filter((each) => each.isRaw === isRaw));
     return [...named!, ...raw!].flatMap(({ entry }) => entry ?? []);
   };
+  const binder = cloudStreamSettings(sources);
+  const isBinderOnly = !settings.has("bootstrap-servers");
+  readings.push(
+    ...binder.map((each) =>
+      isBinderOnly ? { problem: each } : { note: `${each.source}: ${each.problem}` },
+    ),
+  );
+  readings.push(misplacedServers(sources, settings));
+  const empty = `${mainFile ?? "The file"} has no spring.kafka settings in effect, so the defaults apply.`;
   return {
     common: entriesOf("common"),
     producer: entriesOf("producer"),
     consumer: entriesOf("consumer"),
-    handedOn: Object.fromEntries(passed.map(({ path, value }) => [path, value])),
+    streams: entriesOf("streams"),
+    handedOn: Object.fromEntries(
+      readings.flatMap((each) => (each.handedOn ? [each.handedOn] : [])),
+    ),
     problems: readings.flatMap(({ problem }) => problem ?? []),
-    notes: readings.flatMap(({ note }) => note ?? []),
+    notes: settings.size === 0 ? [empty] : readings.flatMap(({ note }) => note ?? []),
   };
 }
 
-function readSetting({ path, value, source }: SpringSetting): Reading {
-  const [, part = "common", key = ""] = /^(?:(producer|consumer|admin)\.)?(.+)$/.exec(path) ?? [];
-  if (!isPart(part)) {
-    return {
-      note: `${source}: an admin has no settings of its own here, and this one is ignored.`,
-    };
+function readSetting(path: string, property: SpringProperty, context: Context): Reading {
+  const { source } = property;
+  const [, part = "common", key = ""] =
+    /^(?:(producer|consumer|admin|streams)\.)?(.*)$/s.exec(path) ?? [];
+  if (!isPart(part))
+    return { note: `${source}: admin clients use the common settings, so it is ignored.` };
+  if (key.startsWith("properties.")) {
+    const value = usableValue(property, context);
+    return readRaw(part, { key: key.slice("properties.".length), value, source });
   }
-  const [, raw] = /^properties\.?(.+)$/.exec(key) ?? [];
-  if (raw !== undefined) {
-    // Spring writes a key with dots as one: [sasl.mechanism].
-    return { part, isRaw: true, entry: { key: raw.replaceAll(/[[\]]/g, ""), value, source } };
-  }
-  const known = kafkaKey(part, key);
-  if (known === undefined)
-    return readUnknown({ path, value, source }, Object.keys(springKeys[part]));
-  // Spring takes an empty value for none.
-  if (value === "") return {};
-  return { part, isRaw: false, entry: { key: known, value: kafkaValue(known, value), source } };
+  const keys: Readonly<Record<string, string>> = springKeys[part];
+  if (!Object.hasOwn(keys, key)) return readOther(path, property, context);
+  const value = kafkaValue(keys[key]!, usableValue(property, context), context.mainFile);
+  // Spring treats an empty value as unset.
+  return value === "" ? {} : { part, isRaw: false, entry: { key: keys[key]!, value, source } };
 }
 
-function readUnknown({ path, source }: SpringSetting, known: readonly string[]): Reading {
-  const key = path.replace(/^(?:producer|consumer)\./, "");
-  const wayOut = springOnly.find(([pattern]) => pattern.test(key))?.[1];
-  if (wayOut !== undefined) {
-    return { problem: { key: path, source, problem: `it cannot be served. ${wayOut}` } };
+function readRaw(part: Part, entry: ConfigEntry): Reading {
+  const { key, value } = entry;
+  if (part === "common" && streamsPrefixes.some((prefix) => key.startsWith(prefix)))
+    return { handedOn: [`properties.${key}`, value] };
+  if (part === "streams" && !Object.hasOwn(commonConfigs, key)) {
+    return { handedOn: [`streams.properties.${key}`, value] };
   }
-  const nearest = nearestKey(key, known);
-  if (nearest === undefined) return { note: `${source}: it is not known here and is ignored.` };
+  return { part, isRaw: true, entry };
+}
+
+function readOther(path: string, property: SpringProperty, context: Context): Reading {
+  const { source } = property;
+  const unsupported = (advice: string): Reading => {
+    return { problem: { key: path, source, problem: `it is not supported. ${advice}` } };
+  };
+  if (path.endsWith("ssl.bundle")) {
+    if (usableValue(property, context) === "") return {};
+    return unsupported("Set ssl.trust-store-location and ssl.key-store-location to PEM files.");
+  }
+  if (path === "jaas.enabled") {
+    if (/^(?:false)?$/.test(booleanText(usableValue(property, context)))) return {};
+    return unsupported("Set spring.kafka.properties.sasl.jaas.config instead.");
+  }
+  if (path.startsWith("jaas.")) return { note: `${source}: it is ignored without jaas.enabled.` };
+  // An empty YAML section, such as `consumer:`. A mistyped separator also leaves no value.
+  if (property.value === "" && /^[\w.-]+$/.test(path)) return {};
+  if (!handedOn.test(path)) return readUnknown(path, property, context);
+  const value = usableValue(property, context).trim();
+  if (/^streams\..*cache-max-size/.test(path)) return { handedOn: [path, sizeInBytes(value)] };
+  return { handedOn: [path, value] };
+}
+
+function readUnknown(path: string, { source }: SpringProperty, { settings }: Context): Reading {
+  const side = (["producer", "consumer"] as const).find((each) => path.startsWith(`${each}.`));
+  const part = side === undefined ? "" : `${side}.`;
+  const siblings = knownPaths
+    .filter((each) => each.startsWith(part))
+    .map((each) => each.slice(part.length));
+  const key = path.slice(part.length);
+  // Only a misspelled client setting is an error. Other keys have always loaded with a warning.
+  const nearest = nearestKey(key, Object.keys(springKeys[side ?? "common"]));
+  if (nearest === undefined || settings.has(part + nearest)) {
+    const related = suggestKey(key, siblings);
+    const advice =
+      related === undefined
+        ? `Put Kafka configuration keys under ${part}properties.`
+        : `Did you mean ${related}?`;
+    return { note: `${source}: Spring Boot has no such key, so it is ignored. ${advice}` };
+  }
   const problem = `${key} is not a key of Spring Boot. Did you mean ${nearest}?`;
   return { problem: { key: path, source, problem } };
 }
 
+function usableValue(property: SpringProperty, { sources }: Context): string {
+  const value = resolveValue(property, sources);
+  if (!/^(?:ENC\(.*\)$|\{cipher\})/s.test(value)) return value;
+  const problem = "encrypted values are not supported. Set the value in an environment variable.";
+  throw new ConfigError([{ key: property.name, source: property.source, problem }]);
+}
+
+/** Spring Cloud Stream's binder has its own cluster and credentials, which are not read. */
+function cloudStreamSettings(sources: Sources): ConfigProblem[] {
+  const binder =
+    /^spring\.cloud\.stream\.(?:.+\.)?binder\.(?:brokers|configuration\.(?:sasl|ssl|security))/;
+  return sources
+    .flatMap(({ properties }) => properties)
+    .filter(({ name }) => binder.test(relaxedName(name)))
+    .map(({ name: key, source }) => {
+      return { key, source, problem: "Spring Cloud Stream is not supported. Use spring.kafka." };
+    });
+}
+
+/** Applications often keep the brokers under a key of their own, which only their code reads. */
+function misplacedServers(sources: Sources, settings: Context["settings"]): Reading {
+  if ([...settings.keys()].some((path) => /bootstrap.servers$/.test(path))) return {};
+  const found = sources
+    .flatMap(({ properties }) => properties)
+    .find(({ name }) => /bootstrap.?servers/i.test(name) && !/^spring.kafka/i.test(name));
+  if (found === undefined) return {};
+  return { note: `${found.source} is not read. Set spring.kafka.bootstrap-servers to use it.` };
+}
+
 function isPart(part: string): part is Part {
   return part in springKeys;
-}
-
-/** Kafka's key for one of Spring's, which may be written batch-size, batchSize or batch_size. */
-function kafkaKey(part: Part, key: string): string | undefined {
-  const keys: Readonly<Record<string, string>> = springKeys[part];
-  const found = Object.keys(keys).find((each) => uniform(each) === uniform(key));
-  return found === undefined ? undefined : keys[found];
-}
-
-function uniform(key: string): string {
-  return key.toLowerCase().replaceAll(/[^a-z\d]/g, "");
 }

@@ -1,73 +1,67 @@
-import type { Properties } from "./yaml-documents.ts";
+import { invalidProperty, type Sources, type SpringProperty } from "./property-source.ts";
+import { randomValue } from "./random-values.ts";
 
-/** Environment variables, such as `process.env`. */
-export type Environment = Readonly<Record<string, string | undefined>>;
+/** Bounds the work for one value, and so detects circular references. */
+const LOOKUPS_MAX = 500;
+/** Spring matches other spellings only for a placeholder that is written in this form. */
+const CANONICAL_NAME = /^[a-z\d][a-z\d-]*(?:\.[a-z\d][a-z\d-]*|\[[^\]]+\])*$/;
 
-interface Sources {
-  readonly env: Environment;
-  readonly properties: Properties;
+/** Replaces `${NAME}` and `${NAME:default}`. Throws a ConfigError if one has no value. */
+export function resolveValue(property: SpringProperty, sources: Sources): string {
+  let lookups = 0;
+  const resolve = (text: string): string => {
+    const begin = text.indexOf("${");
+    if (begin < 0) return text;
+    const end = indexOutsideBraces(text, "}", begin + 2);
+    if (end < 0) throw invalidProperty(property, "a placeholder has no closing brace.");
+    const head =
+      text[begin - 1] === "\\"
+        ? text.slice(0, begin - 1) + text.slice(begin, end + 1)
+        : text.slice(0, begin) + valueOf(text.slice(begin + 2, end));
+    return head + resolve(text.slice(end + 1));
+  };
+  const valueOf = (inner: string): string => {
+    const colon = indexOutsideBraces(inner, ":", 0);
+    const name = resolve(colon < 0 ? inner : inner.slice(0, colon));
+    lookups += 1;
+    if (lookups > LOOKUPS_MAX) {
+      throw invalidProperty(property, `\${${name}} is a circular placeholder reference.`);
+    }
+    const found = lookUp(name, sources) ?? (colon < 0 ? undefined : inner.slice(colon + 1));
+    if (found === undefined) throw invalidProperty(property, noValue(name));
+    return resolve(found);
+  };
+  return resolve(property.value);
 }
 
-/** Placeholders within placeholders; more than this go round in a circle. */
-const DEPTH_MAX = 20;
-
-/** Puts values in for `${NAME}` and `${NAME:default}`; both sides of the colon may have more. */
-export function resolvePlaceholders(
-  text: string,
-  sources: Sources,
-  depth = 0,
-): string | { readonly problem: string } {
-  const begin = text.indexOf("${");
-  const end = begin < 0 ? -1 : endOf(text, begin + 2);
-  if (end < 0) return text;
-  const inner = text.slice(begin + 2, end);
-  if (depth > DEPTH_MAX) return { problem: `\${${inner}} goes round in a circle.` };
-  const value = valueOf(inner, sources, depth + 1);
-  if (typeof value !== "string") return value;
-  const rest = resolvePlaceholders(text.slice(end + 1), sources, depth);
-  return typeof rest === "string" ? text.slice(0, begin) + value + rest : rest;
+/** Resolves a comma-separated value to its items. An absent property has none. */
+export function resolveList(property: SpringProperty | undefined, sources: Sources): string[] {
+  const items = property === undefined ? [] : resolveValue(property, sources).split(",");
+  return items.map((item) => item.trim()).filter((item) => item !== "");
 }
 
-function valueOf(
-  inner: string,
-  sources: Sources,
-  depth: number,
-): ReturnType<typeof resolvePlaceholders> {
-  const colon = outerColon(inner);
-  const name = resolvePlaceholders(colon < 0 ? inner : inner.slice(0, colon), sources, depth);
-  if (typeof name !== "string") return name;
-  const found = variable(name, sources.env) ?? sources.properties.get(name);
-  if (found !== undefined) return resolvePlaceholders(found, sources, depth);
-  if (colon >= 0) return resolvePlaceholders(inner.slice(colon + 1), sources, depth);
-  const wayOut = `Pass { env: process.env } and set it, or write a default: \${${name}:...}.`;
-  return { problem: `found no value for \${${name}}. ${wayOut}` };
-}
-
-/** `kafka.my-servers` is KAFKA_MY_SERVERS in the environment, or KAFKA_MYSERVERS. */
-function variable(name: string, env: Environment): string | undefined {
-  const upper = name.toUpperCase().replaceAll(".", "_");
-  return env[name] ?? env[upper.replaceAll("-", "_")] ?? env[upper.replaceAll("-", "")];
-}
-
-/** The brace that closes a placeholder whose inside begins at `start`; -1 without one. */
-function endOf(text: string, start: number): number {
-  let open = 1;
-  for (let index = start; index < text.length; index += 1) {
-    if (text.startsWith("${", index)) open += 1;
-    else if (text[index] === "}") open -= 1;
-    if (open === 0) return index;
+function lookUp(name: string, sources: Sources): string | undefined {
+  const isCanonical = CANONICAL_NAME.test(name);
+  for (const source of sources) {
+    const found = isCanonical ? source.find(name) : source.findExact(name);
+    if (found !== undefined) return found.value;
   }
-  return -1;
+  return name.startsWith("random.") ? randomValue(name.slice("random.".length)) : undefined;
 }
 
-/** The colon before a default, but for those of placeholders inside. */
-function outerColon(inner: string): number {
-  for (let index = 0; index < inner.length; index += 1) {
-    if (inner.startsWith("${", index)) {
-      const end = endOf(inner, index + 2);
-      if (end < 0) return -1;
-      index = end;
-    } else if (inner[index] === ":") return index;
+function noValue(name: string): string {
+  const advice = name.startsWith("random.")
+    ? "Write the range as random.int(max) or random.int[min,max]."
+    : `Pass { env: process.env } and set it, or write a default: \${${name}:...}.`;
+  return `found no value for \${${name}}. ${advice}`;
+}
+
+function indexOutsideBraces(text: string, wanted: string, start: number): number {
+  let depth = 0;
+  for (let index = start; index < text.length; index += 1) {
+    if (depth === 0 && text[index] === wanted) return index;
+    if (text[index] === "{") depth += 1;
+    else if (text[index] === "}") depth -= 1;
   }
   return -1;
 }

@@ -1,53 +1,39 @@
-import { ConfigError } from "@naru/config";
-import type { Environment } from "./placeholders.ts";
-import type { Properties } from "./yaml-documents.ts";
+import { profileCondition } from "./activation.ts";
+import { resolveList } from "./placeholders.ts";
+import { findFirst, invalidProperty, type Sources } from "./property-source.ts";
 
-/** Where a document says for which profiles it is; the second is how Spring Boot 2.3 said it. */
-const CONDITIONS = ["spring.config.activate.on-profile", "spring.profiles"];
+const ACTIVE = "spring.profiles.active";
+const INCLUDE = "spring.profiles.include";
+const DEFAULT = "spring.profiles.default";
 
-/** What holds when these profiles are active: of a path that is set twice, the later document's. */
-export function activeProperties(
-  documents: readonly Properties[],
-  given: readonly string[],
-  env: Environment,
-): Properties {
-  const conditionOf = (document: Properties): string | undefined =>
-    CONDITIONS.map((path) => document.get(path)).find((text) => text !== undefined);
-  const always = documents.filter((document) => conditionOf(document) === undefined);
-  const last = (path: string): string[] =>
-    namesIn(always.findLast((one) => one.has(path))?.get(path));
-  const fromEnv = namesIn(env["SPRING_PROFILES_ACTIVE"]);
-  const inFile = last("spring.profiles.active");
-  const [named = ["default"]] = [given, fromEnv, inFile].filter((names) => names.length > 0);
-  // A name that a loop adds is visited by the same loop: groups may name groups.
-  const active = new Set([...named, ...last("spring.profiles.include")]);
-  for (const name of active) {
-    for (const member of last(`spring.profiles.group.${name}`)) active.add(member);
-  }
-  const holds = (document: Properties): boolean => {
-    const condition = conditionOf(document);
-    return condition === undefined || condition.split(",").some((one) => isActive(one, active));
+/** Returns the profiles that apply, with the members of their groups. Later ones win. */
+export function activeProfiles(sources: Sources, given: readonly string[]): string[] {
+  const listOf = (name: string): string[] => resolveList(findFirst(sources, name), sources);
+  const included = sources.flatMap((source) => resolveList(source.findList(INCLUDE), sources));
+  const named = [...included, ...(given.length > 0 ? given : listOf(ACTIVE))];
+  const defaults = findFirst(sources, DEFAULT) === undefined ? ["default"] : listOf(DEFAULT);
+  const profiles = new Set<string>();
+  const add = (profile: string): void => {
+    if (profiles.has(profile)) return;
+    profiles.add(profile);
+    listOf(`spring.profiles.group.${profile}`).forEach(add);
   };
-  return new Map(documents.filter(holds).flatMap((document) => [...document]));
+  (named.length > 0 ? named : defaults).forEach(add);
+  return [...profiles];
 }
 
-function namesIn(list = ""): string[] {
-  return list
-    .split(",")
-    .map((name) => name.trim())
-    .filter((name) => name !== "");
-}
-
-/** `prod`, `!test`, `prod & eu`, `prod | staging`. */
-function isActive(expression: string, active: ReadonlySet<string>): boolean {
-  if (/[()]/.test(expression)) {
-    const problem = `'${expression.trim()}' has parentheses, expected names with !, & and | alone.`;
-    throw new ConfigError([{ key: CONDITIONS[0]!, source: CONDITIONS[0]!, problem }]);
+/** Rejects a document that selects profiles although it depends on one, as Spring Boot does. */
+export function checkProfileSelection(
+  documents: Sources,
+  { isProfileSpecific }: { readonly isProfileSpecific: boolean },
+): void {
+  const dependent = documents.filter((each) => isProfileSpecific || profileCondition(each));
+  for (const name of [ACTIVE, INCLUDE, DEFAULT]) {
+    const property = findFirst(dependent, name);
+    if (property === undefined) continue;
+    throw invalidProperty(
+      property,
+      `${name} is not allowed in a profile-specific document. Move it, or use spring.profiles.group.`,
+    );
   }
-  return expression.split("|").some((all) =>
-    all.split("&").every((one) => {
-      const name = one.trim();
-      return name.startsWith("!") ? !active.has(name.slice(1).trim()) : active.has(name);
-    }),
-  );
 }

@@ -47,19 +47,43 @@ export const springKeys = {
     "max-poll-records": "max.poll.records",
     "value-deserializer": "value.deserializer",
   },
+  // Only the connection. Kafka Streams reads the other keys.
+  streams: commonKeys,
 } as const satisfies Readonly<Record<string, SpringKeys>>;
 
-/** Read by whoever makes listeners and templates. */
+/** Keys that listeners, templates and Kafka Streams read from `KafkaOptions.spring`. */
 export const handedOn = /^(?:listener|template|retry|streams)\.|^producer\.transaction-id-prefix$/;
 
-/** What only Spring can do, with the way out. */
-export const springOnly: readonly (readonly [key: RegExp, wayOut: string])[] = [
-  [
-    /(?:^|\.)ssl\.bundle$/,
-    "Bundles are Spring's own. Name files in PEM by ssl.trust-store-location and ssl.key-store-location.",
-  ],
-  [
-    /^jaas\./,
-    "It sets up a login of the whole Java process. Write properties.sasl.jaas.config instead.",
-  ],
+/** The canonical spelling of the keys below `spring.kafka` that are matched here. */
+export const knownPaths: readonly string[] = [
+  ...Object.entries(springKeys).flatMap(([part, keys]) =>
+    [...Object.keys(keys), "ssl.bundle"].map((key) => (part === "common" ? key : `${part}.${key}`)),
+  ),
+  "jaas.enabled",
+  "producer.transaction-id-prefix",
+  "streams.application-id",
+  "streams.auto-startup",
+  "streams.cache-max-size-buffering",
+  "streams.cleanup.on-shutdown",
+  "streams.cleanup.on-startup",
+  "streams.replication-factor",
+  "streams.state-dir",
+  "streams.state-store-cache-max-size",
+];
+
+/** Keys of Kafka Streams, which Spring also passes to it from `spring.kafka.properties`. */
+export const streamsPrefixes: readonly string[] = [
+  "application.",
+  "commit.interval.ms",
+  "default.deserialization.",
+  "default.production.",
+  "deserialization.",
+  "num.standby.",
+  "num.stream.",
+  "processing.",
+  "production.",
+  "replication.factor",
+  "state.",
+  "statestore.",
+  "topology.",
 ];

@@ -1,40 +1,69 @@
-import type { Environment } from "./placeholders.ts";
-import type { Properties } from "./yaml-documents.ts";
+import {
+  elementsOf,
+  invalidProperty,
+  relaxedName,
+  type PropertySource,
+  type Sources,
+  type SpringProperty,
+} from "./property-source.ts";
+import { handedOn, knownPaths } from "./spring-keys.ts";
 
-/** One setting of `spring.kafka`. */
-export interface SpringSetting {
-  /** Below `spring.kafka`: `producer.batch-size`. */
-  readonly path: string;
-  readonly value: string;
-  /** Where it stands: a path in the file, or an environment variable. */
-  readonly source: string;
+const PART = /^(?:producer|consumer|admin|streams|listener|template|retry|jaas)$/;
+
+/**
+ * Returns the settings below `spring.kafka` by canonical path, such as `producer.batch-size`.
+ * Each comes from the first source that has it.
+ */
+export function springSettings(sources: Sources): Map<string, SpringProperty> {
+  const byName = new Map<string, [string, SpringProperty]>();
+  for (const source of sources.toReversed()) {
+    for (const property of source.properties) {
+      const path = pathOf(property.name, source);
+      if (path === undefined) continue;
+      // A variable does not distinguish `retry.topic.max-delay` from `retry.topic.max.delay`.
+      const name = handedOn.test(path) ? flat(path) : path;
+      byName.set(name, [path, preferred(path, property, source)]);
+    }
+  }
+  return new Map(byName.values());
 }
 
-/** What a file says of `spring.kafka`. */
-export function settingsOfFile(properties: Properties): SpringSetting[] {
-  return [...properties].flatMap(([source, value]) => {
-    const [, path] = /^spring\.kafka\.(.+)$/i.exec(source) ?? [];
-    return path === undefined ? [] : [{ path, value, source }];
-  });
+/** Joins the items of a list, and lets the canonical spelling win within one document. */
+function preferred(path: string, property: SpringProperty, source: PropertySource): SpringProperty {
+  if (!knownPaths.includes(path)) return property;
+  const found = source.findList(`spring.kafka.${path}`);
+  const index = indexOf(property.name);
+  if (index > 0 && source.find(`spring.kafka.${path}[${index - 1}]`) === undefined) {
+    throw invalidProperty(property, `the list has no item ${index - 1}. Number its items from 0.`);
+  }
+  return found ?? property;
 }
 
-/** `SPRING_KAFKA_BOOTSTRAP_SERVERS` and the like, which win over the file. */
-export function settingsOfEnvironment(env: Environment): SpringSetting[] {
-  return Object.entries(env).flatMap(([source, value]) => {
-    const [, name] = /^SPRING_KAFKA_(.+)$/.exec(source) ?? [];
-    if (name === undefined || value === undefined) return [];
-    return [{ path: pathOfVariable(name.toLowerCase()), value, source }];
-  });
+function indexOf(name: string): number {
+  return Number(/[[_.](\d+)[\]_]?$/.exec(name)?.[1] ?? -1);
 }
 
-/** Variables have no dots: what a line stands for follows from where it is. */
-function pathOfVariable(name: string): string {
-  const [, part = "", key = ""] =
-    /^((?:producer|consumer|admin|listener|template|retry|streams)_)?(.+)$/.exec(name) ?? [];
-  const [, kafkaKey] = /^properties_(.+)$/.exec(key) ?? [];
-  const inPart =
-    kafkaKey === undefined
-      ? key.replaceAll("_", "-")
-      : `properties.${kafkaKey.replaceAll("_", ".")}`;
-  return part.replace("_", ".") + inPart;
+function pathOf(name: string, { isEnvironment }: PropertySource): string | undefined {
+  const isVariable = isEnvironment && !name.includes(".");
+  const [spring = "", kafka = "", ...elements] = isVariable
+    ? name.toLowerCase().split("_")
+    : elementsOf(name);
+  if (flat(spring) !== "spring" || flat(kafka) !== "kafka" || elements.length === 0)
+    return undefined;
+  const part = PART.test(flat(elements[0]!)) ? [flat(elements.shift()!)] : [];
+  if (elements.length > 1 && flat(elements[0]!) === "properties") {
+    return [...part, "properties", ...elements.slice(1)].join(".");
+  }
+  if (isVariable) return knownPath([...part, elements.join("-")].join("."), flat);
+  return knownPath([...part, ...elements].join("."), relaxedName);
+}
+
+/** Returns the canonical spelling of a path without its list index, if the path is known. */
+function knownPath(path: string, form: (name: string) => string): string {
+  const whole = form(path.replace(/(?<=servers)[.-]\d+-?$/i, ""));
+  return knownPaths.find((known) => form(known) === whole) ?? path;
+}
+
+function flat(name: string): string {
+  return relaxedName(name).replaceAll(".", "");
 }

@@ -1,21 +1,41 @@
 import { parseDuration } from "@naru/config";
+import { siblingPath } from "./import-location.ts";
 
-const SIZE = /^(\d+)(B|KB|MB|GB|TB)$/i;
+const SIZE = /^\+?(\d+)(B|KB|MB|GB|TB)?$/i;
 const sizeUnits = ["B", "KB", "MB", "GB", "TB"];
 
 /**
- * A value as Kafka writes it. Spring also takes durations (`5s`, `PT5S`) and sizes (`16KB`) where
- * Kafka has numbers, and places (`file:ca.pem`) where Kafka has paths. What is neither stays as it
- * is, and is judged as Kafka's.
+ * Converts the value of one of Spring's typed keys to Kafka's form: durations (`5s`), sizes
+ * (`16KB`), booleans (`off`) and resources (`file:ca.pem`). Other text is returned unchanged and is
+ * validated as Kafka's. `mainFile` is in the directory that stands for the classpath.
  */
-export function kafkaValue(kafkaKey: string, text: string): string {
-  if (kafkaKey.endsWith(".ms")) return String(parseDuration(text) ?? text);
-  if (/^(?:batch\.size|buffer\.memory|fetch\.min\.bytes)$/.test(kafkaKey)) {
-    const [, count, unit = ""] = SIZE.exec(text) ?? [];
-    if (count === undefined) return text;
-    return String(Number(count) * 1_024 ** sizeUnits.indexOf(unit.toUpperCase()));
-  }
-  if (kafkaKey.endsWith(".location")) return text.replace(/^file:(?:\/\/)?/, "");
-  if (kafkaKey === "isolation.level") return text.toLowerCase().replaceAll("-", "_");
-  return text;
+export function kafkaValue(key: string, value: string, mainFile: string | undefined): string {
+  const text = value.trim();
+  if (key.endsWith(".ms")) return String(parseDuration(text.replace(/^\+/, "")) ?? text);
+  if (/^(?:batch\.size|buffer\.memory|fetch\.min\.bytes)$/.test(key)) return sizeInBytes(text);
+  if (/^(?:retries|max\.poll\.records)$/.test(key)) return integerText(text);
+  if (key === "enable.auto.commit") return booleanText(text);
+  if (key === "isolation.level") return text.toLowerCase().replace(/^read[-_ ]?/, "read_");
+  if (!key.endsWith(".location")) return value;
+  return text.startsWith("classpath:") && mainFile !== undefined
+    ? siblingPath(mainFile, text.slice("classpath:".length))
+    : text.replace(/^file:(?:\/\/)?/, "");
+}
+
+/** Converts `16KB` or `16 KB` to a number of bytes. */
+export function sizeInBytes(text: string): string {
+  const [, count, unit = "B"] = SIZE.exec(text.replaceAll(/\s/g, "")) ?? [];
+  if (count === undefined) return text;
+  return String(Number(count) * 1_024 ** sizeUnits.indexOf(unit.toUpperCase()));
+}
+
+/** Converts Spring's other spellings of a boolean to `true` or `false`. */
+export function booleanText(text: string): string {
+  if (/^(?:true|on|yes|1)$/i.test(text.trim())) return "true";
+  return /^(?:false|off|no|0)$/i.test(text.trim()) ? "false" : text;
+}
+
+function integerText(text: string): string {
+  const digits = text.replaceAll(/\s/g, "").replace(/^#/, "0x");
+  return /^(?:0x[\da-f]+|\d+)$/i.test(digits) ? String(BigInt(digits)) : text;
 }

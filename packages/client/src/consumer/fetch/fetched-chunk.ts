@@ -1,12 +1,15 @@
 import {
+  batchFrameAt,
+  controlRecordType,
+  isProtocolError,
+  openRecords,
+  producerIdOf,
   ProtocolError,
   RecordBatch,
   RecordCursor,
   RecordReader,
-  batchFrameAt,
-  controlRecordType,
-  openRecords,
   type BatchFrame,
+  type ProducerId,
 } from "@naru/protocol";
 import type { FetchResponsePartitionData as PartitionData } from "@naru/protocol/messages/fetch";
 import type { Topic } from "../../serdes/topic.ts";
@@ -19,6 +22,7 @@ export interface ChunkOptions {
   readonly fetchOffset: number;
   readonly isCommittedOnly: boolean;
   readonly checkCrcs: boolean;
+  readonly maxDecompressedBatchBytes: number;
   readonly serdes: Topic | undefined;
 }
 
@@ -42,8 +46,8 @@ export class FetchedChunk {
   readonly #options: ChunkOptions;
   readonly #bytes: Uint8Array;
   /** By first offset, the next one last. */
-  readonly #aborted: { producerId: number; firstOffset: number }[];
-  readonly #abortedProducers = new Set<number>();
+  readonly #aborted: NonNullable<PartitionData["abortedTransactions"]>;
+  readonly #abortedProducers = new Set<ProducerId>();
   #at = 0;
   #batch: OpenBatch | undefined;
   /** The offset after all that was taken or passed over. */
@@ -102,8 +106,27 @@ export class FetchedChunk {
 
   #open(): OpenBatch | undefined {
     const batch = this.nextBatch();
-    if (batch !== undefined) this.#batch = new OpenBatch(this.#where, batch, this.#options.serdes);
+    if (batch === undefined) return undefined;
+    this.#batch = new OpenBatch(this.#where, batch, this.recordsOf(batch), this.#options.serdes);
     return this.#batch;
+  }
+
+  /** Returns the decompressed records of one of its batches. */
+  recordsOf(batch: RecordBatch): Uint8Array {
+    const { maxDecompressedBatchBytes } = this.#options;
+    try {
+      return openRecords(batch, maxDecompressedBatchBytes);
+    } catch (cause) {
+      if (!isProtocolError(cause) || cause.code !== "MESSAGE_TOO_LARGE") throw cause;
+      const { topic, partition } = this.#where;
+      throw new ProtocolError(
+        cause.code,
+        `${topic}-${partition}: the record batch at offset ${batch.baseOffset} decompresses to more than ` +
+          `${maxDecompressedBatchBytes} bytes. Increase the consumer option maxDecompressedBatchBytes, ` +
+          `or seek to offset ${batch.nextOffset} to skip the batch.`,
+        { cause },
+      );
+    }
   }
 
   /** The next batch whose records are for users, checked and unopened; in place of `next`. */
@@ -125,8 +148,9 @@ export class FetchedChunk {
   #isPassedOver(batch: RecordBatch): boolean {
     if (this.#options.isCommittedOnly && batch.hasProducerId) {
       this.#learnAborted(batch.lastOffset);
-      if (batch.isControl && isAbortMarker(batch)) this.#abortedProducers.delete(batch.producerId);
-      else if (batch.isTransactional && this.#abortedProducers.has(batch.producerId)) return true;
+      const producerId = producerIdOf(batch);
+      if (batch.isControl && isAbortMarker(batch)) this.#abortedProducers.delete(producerId);
+      else if (batch.isTransactional && this.#abortedProducers.has(producerId)) return true;
     }
     return batch.isControl;
   }
@@ -134,7 +158,7 @@ export class FetchedChunk {
   #learnAborted(lastOffset: number): void {
     for (let next = this.#aborted.at(-1); next !== undefined; next = this.#aborted.at(-1)) {
       if (next.firstOffset > lastOffset) return;
-      this.#abortedProducers.add(next.producerId);
+      this.#abortedProducers.add(producerIdOf(next));
       this.#aborted.pop();
     }
   }
@@ -144,7 +168,7 @@ export class FetchedChunk {
     return new ProtocolError(
       "CORRUPT_MESSAGE",
       `${topic}-${partition}: the record batch from offset ${this.nextOffset} ${found}. ` +
-        `Nothing of it was read. Seek past it, or look at the log with kafka-dump-log.`,
+        "None of its records were read. Seek past it, or inspect the log with kafka-dump-log.",
     );
   }
 }
@@ -161,8 +185,12 @@ class OpenBatch {
   readonly #appendTime: number | undefined;
   #left: number;
 
-  constructor({ topic, partition }: TopicPartition, batch: RecordBatch, serdes: Topic | undefined) {
-    const records = openRecords(batch);
+  constructor(
+    { topic, partition }: TopicPartition,
+    batch: RecordBatch,
+    records: Uint8Array,
+    serdes: Topic | undefined,
+  ) {
     const bytes = Buffer.from(records.buffer, records.byteOffset, records.byteLength);
     const { timestampType, partitionLeaderEpoch: leaderEpoch } = batch;
     this.#batch = batch;
@@ -183,8 +211,8 @@ class OpenBatch {
       const { topic, partition } = this.#source;
       throw new ProtocolError(
         "CORRUPT_MESSAGE",
-        `${topic}-${partition}: a record of the batch at offset ${this.#batch.baseOffset} cannot be ` +
-          `read, ${cursor.fault ?? "it is missing"}. Seek past it to go on.`,
+        `${topic}-${partition}: a record of the batch at offset ${this.#batch.baseOffset} ` +
+          `cannot be read, ${cursor.fault ?? "it is missing"}. Seek past it to continue.`,
       );
     }
     this.#left -= 1;
@@ -194,7 +222,7 @@ class OpenBatch {
 }
 
 const faults: Record<Exclude<BatchFrame, "whole" | "truncated">, string> = {
-  "bad-length": "a length that no batch has",
+  "bad-length": "an invalid batch length",
   "old-magic": "a format older than version 2, which Kafka 4 does not write",
   "bad-magic": "a format newer than version 2",
 };

@@ -11,7 +11,7 @@ import {
 import { isRetriable } from "../../retry.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Topic } from "../../serdes/topic.ts";
-import { Trouble } from "../../trouble.ts";
+import { ErrorReporter } from "../../error-reporter.ts";
 import type { AssignedPartition } from "../assigned-partition.ts";
 import { FetchCounts } from "../consumer-metrics.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
@@ -61,7 +61,7 @@ export class Fetcher {
   readonly #options: FetcherOptions;
   readonly #sources = new Map<number, Source>();
   readonly #errors: PartitionErrors;
-  readonly #trouble: Trouble;
+  readonly #errorReporter: ErrorReporter;
   readonly counts = new FetchCounts();
   #isWoken = false;
   #isClosed = false;
@@ -69,7 +69,7 @@ export class Fetcher {
 
   constructor(options: FetcherOptions) {
     this.#options = options;
-    this.#trouble = new Trouble(options.cluster.logger, "consumer");
+    this.#errorReporter = new ErrorReporter(options.cluster.logger, "consumer");
     this.#errors = new PartitionErrors(options);
   }
 
@@ -103,7 +103,7 @@ export class Fetcher {
     let readableBytes = 0;
     for (const partition of this.#options.partitions()) {
       // A partition that is paused, revoked or with a handler must not hold up the others.
-      if (partition.isReadable && !partition.isChunkInHand)
+      if (partition.isReadable && !partition.isChunkInProcess)
         readableBytes += partition.bufferedBytes;
     }
     return this.#options.settings.fetchMaxBytes - readableBytes;
@@ -244,7 +244,7 @@ export class Fetcher {
     try {
       const timeoutMs = cluster.requestTimeoutMs + request.maxWaitMs;
       response = await cluster.requestNode(nodeId, fetchCall, request, { lane, timeoutMs });
-      this.#trouble.worked();
+      this.#errorReporter.recovered();
       this.counts.fetched(this.#clock.monotonicMs() - askedMs);
     } catch (error) {
       if (!this.#isClosed) this.#failedToSend(partitions, toError(error));
@@ -309,6 +309,7 @@ export class Fetcher {
         fetchOffset: partition.fetchOffset,
         isCommittedOnly: settings.isolationLevel === "read_committed",
         checkCrcs: settings.checkCrcs,
+        maxDecompressedBatchBytes: settings.maxDecompressedBatchBytes,
         serdes: serdesOf(partition.topic),
       }),
     );
@@ -320,7 +321,7 @@ export class Fetcher {
       this.#options.onError(error);
       return;
     }
-    this.#trouble.failed(error);
+    this.#errorReporter.failed(error);
     for (const partition of partitions) this.#errors.failed(partition, "NETWORK_EXCEPTION");
   }
 

@@ -1,4 +1,5 @@
 import { isRetriable, ProtocolError, type ErrorName } from "@naru/protocol";
+import { exponentialBackoffMs } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { AssignedPartition } from "../assigned-partition.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
@@ -31,7 +32,7 @@ export class PartitionErrors {
       return;
     }
     if (!isRetriable(error) && error !== "OFFSET_OUT_OF_RANGE") {
-      const text = `${partition.name}: the broker answered Fetch with ${error}.`;
+      const text = `${partition.name}: Fetch failed with ${error}.`;
       onError(
         ofPartition(new ProtocolError(error, text, cluster.metadata.placeOf(partition)), partition),
       );
@@ -45,7 +46,8 @@ export class PartitionErrors {
   later(partition: AssignedPartition): void {
     const { cluster, settings } = this.#options;
     const { retryBackoffMs, retryBackoffMaxMs } = settings;
-    const waitMs = Math.min(retryBackoffMaxMs, retryBackoffMs * 2 ** partition.attempts);
+    const backoff = { initialMs: retryBackoffMs, maxMs: retryBackoffMaxMs };
+    const waitMs = exponentialBackoffMs(partition.attempts, backoff);
     partition.attempts += 1;
     partition.retryAtMs = cluster.runtime.clock.monotonicMs() + waitMs;
   }
@@ -66,11 +68,14 @@ export class PartitionErrors {
       `had read up to ${partition.fetchOffset}`;
     if (settings.autoOffsetReset === "none" && settings.outOfRange === "reset") {
       partition.retryAtMs = Number.POSITIVE_INFINITY;
-      const error = new ProtocolError("OFFSET_OUT_OF_RANGE", `${found}. Seek to go on.`);
+      const error = new ProtocolError(
+        "OFFSET_OUT_OF_RANGE",
+        `${found}. Seek to a valid offset to continue.`,
+      );
       onError(ofPartition(error, partition));
       return;
     }
-    cluster.logger.warn(`${found}. It goes on from there.`);
+    cluster.logger.warn(`${found}. Resuming from the truncation offset.`);
     partition.move(Math.min(endOffset, partition.position));
   }
 }

@@ -2,6 +2,7 @@ import { RecordCursor, VarintCursor, type TimestampType } from "@naru/protocol";
 import type { ConsumerRecord } from "../../records/consumer-record.ts";
 import { NO_HEADERS, recordHeaders, type RecordHeaders } from "../../records/headers.ts";
 import type { Serde } from "../../serdes/serde.ts";
+import type { SerdeRetries } from "../../serdes/serde-retries.ts";
 import type { Topic } from "../../serdes/topic.ts";
 import { copyOf, type PayloadCopies } from "./payload-copies.ts";
 
@@ -106,7 +107,7 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
   }
 
   /** Runs asynchronous serdes. Their errors are thrown when the key or value is read. */
-  async decode(): Promise<void> {
+  async decode(retries: SerdeRetries): Promise<void> {
     const { serdes } = this.#source;
     for (const part of ["key", "value"] as const) {
       const serde: Serde<unknown> | undefined = serdes?.[part];
@@ -115,7 +116,9 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
       try {
         decoded = await this.#decode(part);
       } catch (error) {
-        decoded = new Refused(error);
+        decoded = await retries
+          .after(error, () => this.#decode(part))
+          .catch((last: unknown) => new Refused(last));
       }
       if (part === "key") this.#key = decoded;
       else this.#value = decoded;

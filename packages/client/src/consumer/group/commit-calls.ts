@@ -63,7 +63,7 @@ export class CommitCalls {
       if (refusal === undefined) return;
       if (clock.monotonicMs() + settings.retryBackoffMs >= deadlineMs) {
         const text = `offsets were not committed within ${settings.defaultApiTimeoutMs} ms.`;
-        throw new TimeoutError(`${text} The last answer: ${refusal.message}`, { cause: refusal });
+        throw new TimeoutError(`${text} Last error: ${refusal.message}`, { cause: refusal });
       }
       await clock.after(settings.retryBackoffMs, options.signal);
       // A consumer that has assigned its partitions itself is no member, and cannot lose them.
@@ -110,7 +110,8 @@ export class CommitCalls {
     const error = errorByCode(failed.errorCode);
     const refusal = new ProtocolError(
       error,
-      `group ${groupId}: the offset of ${failed.topic}-${failed.partition} was not committed, the coordinator answered ${error}.`,
+      `group ${groupId}: the offset of ${failed.topic}-${failed.partition} was not ` +
+        `committed, the coordinator returned ${error}.`,
       failed,
     );
     if (error === "UNKNOWN_TOPIC_ID") {

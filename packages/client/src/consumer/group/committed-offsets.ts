@@ -1,4 +1,4 @@
-import { errorByCode, ProtocolError } from "@naru/protocol";
+import { codeOf, errorByCode, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import type { TopicPartition } from "../topic-partition.ts";
@@ -32,6 +32,8 @@ export async function fetchCommitted(
   const key = { type: "group", id: groupId } as const;
   const ask = async ({ nodeId }: { readonly nodeId: number }): Promise<CommittedOffset[]> => {
     const { group } = await cluster.requestNode(nodeId, offsetFetchCall, { groupId, topics });
+    // Kafka returns no offsets for a new group. kfake returns this error.
+    if (group?.errorCode === codeOf("GROUP_ID_NOT_FOUND")) return [];
     throwIfFailed(groupId, group?.errorCode);
     return (group?.topics ?? []).flatMap(({ name, partitions: said }) =>
       said.flatMap((each) => {
@@ -54,5 +56,5 @@ export async function fetchCommitted(
 function throwIfFailed(groupId: string, errorCode: number | undefined): void {
   const error = errorCode === undefined ? "UNKNOWN_SERVER_ERROR" : errorByCode(errorCode);
   if (error === "NONE") return;
-  throw new ProtocolError(error, `group ${groupId}: its coordinator answered ${error}.`);
+  throw new ProtocolError(error, `group ${groupId}: the coordinator returned ${error}.`);
 }

@@ -2,7 +2,7 @@ import type { ApiCall } from "@naru/connection";
 import { errorByCode, isRetriable as mayPass, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { isRetriable } from "../../retry.ts";
-import { Trouble } from "../../trouble.ts";
+import { ErrorReporter } from "../../error-reporter.ts";
 
 interface AskOptions {
   /** How long it is tried again; for ever unless it is said. */
@@ -22,13 +22,16 @@ let memberCount = 0;
 export class GroupCoordinator {
   readonly #cluster: Cluster;
   readonly #groupId: string;
-  readonly #trouble: Trouble;
+  readonly #errorReporter: ErrorReporter;
   readonly #lane: string;
 
   constructor(cluster: Cluster, groupId: string) {
     this.#cluster = cluster;
     this.#groupId = groupId;
-    this.#trouble = new Trouble(cluster.logger, `consumer: the coordinator of group ${groupId}`);
+    this.#errorReporter = new ErrorReporter(
+      cluster.logger,
+      `consumer: the coordinator of group ${groupId}`,
+    );
     memberCount += 1;
     this.#lane = `member-${memberCount}`;
   }
@@ -58,7 +61,7 @@ export class GroupCoordinator {
       const response = await this.#cluster.requestNode(nodeId, call, request, how);
       const error = errorsOf(response).map(errorByCode).find(mayPass);
       if (error !== undefined) throw new ProtocolError(error);
-      this.#trouble.worked();
+      this.#errorReporter.recovered();
       return response;
     };
     const key = { type: "group", id: this.#groupId } as const;
@@ -83,7 +86,7 @@ export class GroupCoordinator {
       try {
         return await attempt(argument);
       } catch (error) {
-        if (isRetriable(error)) this.#trouble.failed(error);
+        if (isRetriable(error)) this.#errorReporter.failed(error);
         throw error;
       }
     };

@@ -17,11 +17,13 @@ export interface OffsetToCommit extends TopicPartition {
   readonly metadata?: string | null | undefined;
 }
 
-/** What proves to a transaction's coordinator that offsets come from a living member (KIP-447). */
+/** Identifies a group member, so that transactional commits fence stale members (KIP-447). */
 export interface GroupMetadata {
   readonly groupId: string;
   readonly memberId: string;
-  /** Of the classic protocol; the member epoch with the consumer protocol. */
+  /**
+   * The generation id with the classic protocol, or the member epoch with the consumer protocol.
+   */
   readonly generationId: number;
   readonly groupInstanceId: string | null;
 }
@@ -84,6 +86,6 @@ export interface GroupMember {
   readonly metadata: GroupMetadata;
   /** Gives all partitions back and leaves; never rejects. */
   leave(options: LeaveOptions): Promise<void>;
-  /** Asks for a new assignment. */
+  /** Requests a rebalance. */
   enforceRebalance(reason?: string): void;
 }

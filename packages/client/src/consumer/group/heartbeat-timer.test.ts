@@ -16,7 +16,6 @@ test("blocked time is told once, and again when it was twice as long", async () 
     after: (delayMs) => clock.after(delayMs),
     keepAlive: () => clock.keepAlive(),
     atEndOfTurn: (callback) => clock.atEndOfTurn(callback),
-    atEndOfNextTurn: (callback) => clock.atEndOfNextTurn(callback),
   };
   const warnings: string[] = [];
   let beats = 0;

@@ -88,9 +88,10 @@ export class HeartbeatTimer {
     if (lateMs < Math.max(this.#intervalMs, 2 * this.#blockedMsMax, BLOCKED_MS_MIN)) return;
     this.#blockedMsMax = lateMs;
     this.#options.logger.warn(
-      `consumer: the event loop was blocked for ${Math.round(lateMs)} ms or longer, and no ` +
-        `heartbeat could be sent. A group goes on without a member that is silent for a session. ` +
-        `Give long work to a worker thread, or await something now and then.`,
+      `consumer: the event loop was blocked for ${Math.round(lateMs)} ms or longer, so no ` +
+        "heartbeat was sent. The group removes a member that sends no heartbeat within the " +
+        "session timeout. Move long-running work to a worker thread, or yield to the event " +
+        "loop regularly.",
     );
   }
 }

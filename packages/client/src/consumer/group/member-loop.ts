@@ -1,4 +1,4 @@
-import { toError, type Clock } from "@naru/runtime";
+import { toError, waitAtMost, type Clock } from "@naru/runtime";
 
 /** What a loop has to know of a step of a member's rules. */
 interface Step {
@@ -63,8 +63,8 @@ export class MemberLoop<Taken extends Step> {
     this.#leaving = undefined;
     this.wake();
     const goodbyeMs = Math.min(GOODBYE_MS, timeoutMs / 2);
-    await this.#within(timeoutMs - goodbyeMs, this.#running);
-    await this.#within(goodbyeMs, goodbye());
+    await waitAtMost(this.#options.clock, timeoutMs - goodbyeMs, this.#running);
+    await waitAtMost(this.#options.clock, goodbyeMs, goodbye());
   }
 
   async #run(signal: AbortSignal): Promise<void> {
@@ -97,16 +97,6 @@ export class MemberLoop<Taken extends Step> {
       this.#resolve = resolve;
     });
     this.#resolve = undefined;
-  }
-
-  async #within(timeoutMs: number, work: Promise<void>): Promise<void> {
-    let isLate = (): void => {};
-    const late = new Promise<void>((resolve) => {
-      isLate = resolve;
-    });
-    const timer = this.#options.clock.schedule(timeoutMs, isLate);
-    await Promise.race([work, late]);
-    timer.cancel();
   }
 }
 

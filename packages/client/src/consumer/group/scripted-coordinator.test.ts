@@ -38,7 +38,7 @@ import { script, ScriptedCluster, TOPIC_ID } from "../../scripted-broker.test.ts
 import { consumerSettings, type ConsumerKeys } from "../consumer-settings.ts";
 import type { TopicPartition } from "../topic-partition.ts";
 import type { GroupMember, PartitionOwner } from "./group-member.ts";
-import { memberFor } from "./member-for.ts";
+import { memberFor } from "./create-member.ts";
 
 /** What happens to a request: an error, or no answer ever. */
 type Fault = ErrorName | "silent" | "hang-up";

@@ -13,7 +13,7 @@ import { MemberLoop } from "./member-loop.ts";
 import { OwnedPartitions } from "./owned-partitions.ts";
 import { TopicWatch } from "./topic-watch.ts";
 
-export interface LoneMemberOptions {
+export interface StandaloneMemberOptions {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly owner: PartitionOwner;
@@ -23,8 +23,8 @@ type Step =
   | { readonly kind: "wait" | "leave" }
   | { readonly kind: "assign" | "lose" | "revoke"; readonly partitions: readonly TopicPartition[] };
 
-/** Reads every partition of its topics, also those that come later, and commits nothing. */
-export class LoneMember implements GroupMember {
+/** A consumer without a group. It reads all partitions, including new ones, and never commits. */
+export class StandaloneMember implements GroupMember {
   readonly metadata: GroupMetadata = {
     groupId: "",
     memberId: "",
@@ -36,11 +36,11 @@ export class LoneMember implements GroupMember {
   readonly #loop: MemberLoop<Step>;
   readonly #owned = new OwnedPartitions();
   #isLeaving = false;
-  /** The cluster was asked for the topics: an empty assignment means that there is nothing. */
+  /** Whether the topic metadata was fetched, so that an empty assignment is final. */
   #isLookedUp = false;
   #isAssigned = false;
 
-  constructor({ cluster, settings, owner }: LoneMemberOptions) {
+  constructor({ cluster, settings, owner }: StandaloneMemberOptions) {
     this.#owner = owner;
     this.#watch = new TopicWatch({
       cluster,
@@ -76,7 +76,8 @@ export class LoneMember implements GroupMember {
     return Promise.reject(
       new ProtocolError(
         "INVALID_GROUP_ID",
-        "a consumer without groupId commits nothing. Give it a groupId, or keep offsets yourself.",
+        "a consumer without a groupId cannot commit offsets. Set groupId, or store offsets " +
+          "yourself.",
       ),
     );
   }
@@ -89,7 +90,7 @@ export class LoneMember implements GroupMember {
 
   enforceRebalance(): void {}
 
-  /** Tells of no assignment before the cluster was asked for the topics. */
+  /** Delays the first assignment until the topic metadata has been fetched. */
   #lookUp(asked: Promise<void>): void {
     this.#isLookedUp = false;
     this.#isAssigned = false;

@@ -128,9 +128,13 @@ export class TopicWatch implements MetadataFollower {
     if (error === undefined || isRetriable(error) || this.#refused.has(name)) return;
     this.#refused.add(name);
     this.#options.onError(
-      new ProtocolError(error, `topic ${name}: the broker answered ${error}. It is not read.`, {
-        topic: name,
-      }),
+      new ProtocolError(
+        error,
+        `topic ${name}: the broker returned ${error}. The topic is not consumed.`,
+        {
+          topic: name,
+        },
+      ),
     );
   }
 
@@ -141,7 +145,7 @@ export class TopicWatch implements MetadataFollower {
       const count = (this.#missed.get(name) ?? 0) + 1;
       this.#missed.set(name, count);
       if (count !== LOOKS_BEFORE_TOLD || this.#refused.has(name)) continue;
-      const text = `consumer: topic ${name} does not exist. It is read as soon as it does.`;
+      const text = `consumer: topic ${name} does not exist. It will be consumed once it is created.`;
       this.#options.cluster.logger.warn(text);
     }
   }

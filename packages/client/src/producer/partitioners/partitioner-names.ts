@@ -10,7 +10,7 @@ import {
 import { StickyPartitioner } from "./sticky-partitioner.ts";
 import { UniformBytesPartitioner } from "./uniform-bytes-partitioner.ts";
 
-/** The partitioners by name: Java's, and those of librdkafka. */
+/** The built-in partitioners by name, compatible with those of Java and librdkafka. */
 export const partitioners = {
   default: (random, settings) => new UniformBytesPartitioner(random, settings),
   sticky: (random) => new StickyPartitioner(random, { ignoresKeys: false }),
@@ -47,7 +47,7 @@ export function noPartitioner(text: string): string {
   const nearest = nearestKey(text, names);
   const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
   return (
-    `partitionerClass is ${text}, expected one of ${names.join(", ")}, the name of one of Java's ` +
-    `classes, or a function.${hint}`
+    `partitionerClass is ${text}, expected one of ${names.join(", ")}, the name of a ` +
+    `Java partitioner class, or a function.${hint}`
   );
 }

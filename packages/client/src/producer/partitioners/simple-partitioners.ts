@@ -27,17 +27,17 @@ export class RandomPartitioner implements Partitioner {
   }
 }
 
-/** What a partitioner of the user's own is told of a record. */
+/** The record information passed to a custom partitioner. */
 export interface PartitionedRecord {
   readonly topic: string;
   readonly key: Uint8Array | string | null;
   readonly value: Uint8Array | string | null;
   readonly numPartitions: number;
-  /** Partitions with a leader; all when none has one. */
+  /** Partitions that have a leader, or all partitions if none has one. */
   readonly available: readonly number[];
 }
 
-/** A function that is asked once a record. */
+/** A custom partitioner. Called once per record. */
 export type PartitionerFunction = (record: PartitionedRecord) => number;
 
 /** The user's own partitioner; what it throws fails the record. */

@@ -1,48 +1,48 @@
 import type { TopicPartition } from "../../topic-partition.ts";
 
-/** A member of a classic group, as the group's leader learns of it. */
+/** A member of a classic group, as seen by the group leader. */
 export interface SubscribedMember {
   readonly memberId: string;
-  /** Of a static member. */
+  /** The instance id of a static member, otherwise null. */
   readonly groupInstanceId: string | null;
-  /** Its `client.rack`; null when it has none. */
+  /** The member's `client.rack`, or null if it is unset. */
   readonly rackId: string | null;
   readonly topics: readonly string[];
-  /** What it holds while the group rebalances: nothing with the eager protocol. */
+  /** The partitions that the member owns during the rebalance. Empty with the eager protocol. */
   readonly ownedPartitions: readonly TopicPartition[];
-  /** The generation that gave it those; -1 when there was none, or it does not say. */
+  /** The generation that assigned the owned partitions, or -1 if there is none or it is unknown. */
   readonly generationId: number;
-  /** What its assignor of the same name had to say. */
+  /** User data from the member's assignor of the same name. */
   readonly userData: Uint8Array | null;
 }
 
-/** What an assignor divides, and among whom. */
+/** The input of an assignor: the members and their topics. */
 export interface GroupToAssign {
   readonly members: readonly SubscribedMember[];
-  /** The topics that any member reads and that exist: the racks of each partition's replicas. */
+  /** The replica racks of each partition, for every subscribed topic that exists. */
   readonly topics: ReadonlyMap<string, readonly ReadonlySet<string>[]>;
 }
 
-/** Partitions by member id. A member that is left out gets none. */
+/** Partitions by member id. An omitted member gets no partitions. */
 export type GroupAssignment = ReadonlyMap<string, readonly TopicPartition[]>;
 
-/** Divides partitions among the members of a classic group: Java's `ConsumerPartitionAssignor`. */
+/** Assigns partitions to members of a classic group, like Java's `ConsumerPartitionAssignor`. */
 export interface PartitionAssignor {
-  /** All members of a group must offer one of the same name. */
+  /** The assignor's name. All members of a group must support an assignor with the same name. */
   readonly name: string;
   /**
-   * Whether it never gives a partition to a member while another one still owns it (KIP-429). With
-   * such assignors alone, members go on reading what stays theirs while the group rebalances.
+   * Whether the assignor never assigns a partition that another member still owns (KIP-429). If all
+   * assignors are cooperative, members keep consuming their retained partitions during a rebalance.
    */
   readonly isCooperative?: boolean;
-  /** What the leader is to know of this member besides: its last assignment is handed over. */
+  /** Returns user data to send to the group leader. Receives the member's last assignment. */
   userData?(last: {
     readonly partitions: readonly TopicPartition[];
     readonly generationId: number;
   }): Uint8Array | null;
   /** Called on the group's leader. */
   assign(group: GroupToAssign): GroupAssignment;
-  /** Called on the leader after `assign`: bytes that go to this member with its partitions. */
+  /** Called on the leader after `assign`. Returns user data to send with a member's assignment. */
   assignmentUserData?(memberId: string): Uint8Array | null;
   /** Called on every member with the leader's decision, before partitions are revoked or added. */
   onAssignment?(assignment: {
@@ -57,7 +57,9 @@ export interface OpaqueAssignor {
   readonly isCooperative?: false;
   /** This member's entry in JoinGroup. */
   protocol(): { readonly name: string; readonly metadata: Uint8Array };
-  /** Called on the leader, with fresh metadata of its own topics. Gives the list of SyncGroup. */
+  /** The topics that the leader assigns in this group. Default: the leader's own. */
+  topicsOf?(members: readonly { readonly metadata: Uint8Array }[]): readonly string[];
+  /** Called on the leader, with fresh metadata of those topics. Gives the list of SyncGroup. */
   assignBytes(
     members: readonly { readonly memberId: string; readonly metadata: Uint8Array }[],
   ): Promise<{ memberId: string; assignment: Uint8Array }[]>;

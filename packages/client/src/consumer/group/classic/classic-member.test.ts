@@ -54,7 +54,7 @@ test("heartbeats go on while a revocation waits for a record in hand", async () 
   release();
   await pass(100);
   assert.deepEqual(owner.told, ["revoked t-0 t-1", "assigned t-0 t-1"]);
-  assert.equal(coordinator.joins.at(-1)?.reason, "the application asked for a rebalance");
+  assert.equal(coordinator.joins.at(-1)?.reason, "the application requested a rebalance");
 });
 
 test("a member finds its coordinator again when that has moved", async () => {
@@ -79,7 +79,7 @@ test("a refusal that no retry mends ends the membership; it may start again", as
   await pass(5_000);
   const [lost, failed, ...others] = owner.told.splice(0);
   assert.equal(lost, "lost t-0 t-1");
-  assert.match(failed ?? "", /^failed: group g: its coordinator answered GROUP_AUTHORIZATION_FA/);
+  assert.match(failed ?? "", /^failed: group g: the coordinator returned GROUP_AUTHORIZATION_FA/);
   assert.deepEqual(others, []);
   member.start();
   await pass(1_000);

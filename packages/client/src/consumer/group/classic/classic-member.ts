@@ -30,11 +30,15 @@ import { TopicWatch } from "../topic-watch.ts";
 import { ClassicRules, type ClassicStep } from "./classic-rules.ts";
 import { GroupLeader } from "./group-leader.ts";
 import { leaveGroup } from "./leave-group.ts";
-import { readAssignment, subscriptionBytes } from "./membership-bytes.ts";
+import { readAssignment, subscriptionBytes } from "./membership-codec.ts";
 
-const joinCall = apiCall(apis.JoinGroup, encodeJoinGroupRequest, decodeJoinGroupResponse);
-const syncCall = apiCall(apis.SyncGroup, encodeSyncGroupRequest, decodeSyncGroupResponse);
-const heartbeatCall = apiCall(apis.Heartbeat, encodeHeartbeatRequest, decodeHeartbeatResponse);
+export const joinCall = apiCall(apis.JoinGroup, encodeJoinGroupRequest, decodeJoinGroupResponse);
+export const syncCall = apiCall(apis.SyncGroup, encodeSyncGroupRequest, decodeSyncGroupResponse);
+export const heartbeatCall = apiCall(
+  apis.Heartbeat,
+  encodeHeartbeatRequest,
+  decodeHeartbeatResponse,
+);
 
 export interface ClassicMemberOptions {
   readonly cluster: Cluster;
@@ -140,7 +144,7 @@ export class ClassicMember implements GroupMember {
     this.#coordinator.close();
   }
 
-  enforceRebalance(reason = "the application asked for a rebalance"): void {
+  enforceRebalance(reason = "the application requested a rebalance"): void {
     this.#rules.rejoin(reason);
     this.#loop.wake();
   }

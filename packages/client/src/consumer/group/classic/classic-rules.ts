@@ -17,7 +17,7 @@
 import type { ErrorName } from "@naru/protocol";
 import type { TopicPartition } from "../../topic-partition.ts";
 import { OwnedPartitions } from "../owned-partitions.ts";
-import { refusalOf } from "../refusal.ts";
+import { fatalCoordinatorError } from "../coordinator-errors.ts";
 
 export type ClassicStep =
   | { readonly kind: "join" | "sync" | "wait" | "leave" }
@@ -169,7 +169,7 @@ export class ClassicRules {
     this.#owned.add(partitions);
     this.#target = undefined;
     this.#last = { partitions: this.owned, generationId: this.#generationId };
-    if (this.#hasRevoked) this.rejoin("partitions were revoked that other members wait for");
+    if (this.#hasRevoked) this.rejoin("partitions were revoked for reassignment to other members");
   }
 
   /** No retry mends this. */
@@ -225,13 +225,13 @@ export class ClassicRules {
     }
     switch (error) {
       case "MEMBER_ID_REQUIRED":
-        this.rejoin("the member has an id now");
+        this.rejoin("the coordinator assigned a member id");
         return;
       case "REBALANCE_IN_PROGRESS":
         this.rejoin("the group is rebalancing");
         return;
       case "ILLEGAL_GENERATION":
-        this.#lose("the group went on to another generation without this member");
+        this.#lose("the group started a new generation without this member");
         return;
       case "UNKNOWN_MEMBER_ID":
         this.#memberId = "";
@@ -239,7 +239,7 @@ export class ClassicRules {
         this.#lose("the group had removed this member");
         return;
       default:
-        this.failed(refusalOf(this.#groupId, error));
+        this.failed(fatalCoordinatorError(this.#groupId, error));
     }
   }
 

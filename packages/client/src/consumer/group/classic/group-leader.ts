@@ -8,7 +8,7 @@ import type {
   SubscribedMember,
 } from "../assignors/partition-assignor.ts";
 import type { TopicWatch } from "../topic-watch.ts";
-import { assignmentBytes, readSubscription } from "./membership-bytes.ts";
+import { assignmentBytes, readSubscription } from "./membership-codec.ts";
 
 export interface GroupLeaderOptions {
   readonly cluster: Cluster;
@@ -47,7 +47,7 @@ export class GroupLeader {
     const isOpaque = "assignBytes" in assignor;
     const members = isOpaque ? [] : joined.map(readSubscription);
     const names = isOpaque
-      ? this.#options.watch.names
+      ? (assignor.topicsOf?.(joined) ?? this.#options.watch.names)
       : [...new Set(members.flatMap(({ topics }) => topics))];
     await this.#look(names);
     this.#divided = { names, picture: "" };
@@ -73,7 +73,7 @@ export class GroupLeader {
       await cluster.refresh(names);
     } catch (error) {
       cluster.logger.debug(
-        `consumer: partitions are assigned by what is known of them. ${toError(error).message}`,
+        `consumer: assigning partitions with the last known metadata. ${toError(error).message}`,
       );
     }
   }
@@ -116,8 +116,9 @@ function checkCooperation(
       const owner = owners.get(`${topic}-${partition}`);
       if (owner === undefined || owner === memberId) continue;
       throw new TypeError(
-        `assignor ${name}: it gives ${topic}-${partition} to ${memberId} while ${owner} owns it. ` +
-          `A cooperative assignor leaves it out until it was given back.`,
+        `assignor ${name}: it assigned ${topic}-${partition} to ${memberId} while ${owner} ` +
+          "owns it. A cooperative assignor must leave a partition unassigned until its owner " +
+          "has revoked it.",
       );
     }
   }

@@ -7,7 +7,7 @@ import {
 import type { GroupCoordinator } from "../group-coordinator.ts";
 
 // Version 3 has a list of members: brokers older than Kafka 2.4 do not have it.
-const leaveCall = apiCall(
+export const leaveCall = apiCall(
   { ...apis.LeaveGroup, minVersion: 3 },
   encodeLeaveGroupRequest,
   decodeLeaveGroupResponse,

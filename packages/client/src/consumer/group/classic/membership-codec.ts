@@ -11,10 +11,10 @@ import { groupBy } from "@naru/runtime";
 import type { TopicPartition } from "../../topic-partition.ts";
 import type { SubscribedMember } from "../assignors/partition-assignor.ts";
 
-/** The newest version of both formats, which begin with it. Readers take what they know. */
+/** The latest version of both formats. Readers ignore the fields of later versions. */
 const VERSION = 3;
 
-/** What a member tells the group's leader in JoinGroup. */
+/** Encodes the subscription that a member sends to the group leader in JoinGroup. */
 export function subscriptionBytes(
   subscription: Omit<SubscribedMember, "memberId" | "groupInstanceId">,
 ): Uint8Array {
@@ -23,7 +23,7 @@ export function subscriptionBytes(
   return withVersion((writer) => encodeConsumerProtocolSubscription(writer, draft, VERSION));
 }
 
-/** Throws a DecodeError on bytes that are none. */
+/** Decodes a subscription. Throws a DecodeError if the bytes are invalid. */
 export function readSubscription(member: {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
@@ -44,7 +44,7 @@ export function readSubscription(member: {
   };
 }
 
-/** What the group's leader tells a member in SyncGroup. */
+/** Encodes the assignment that the group leader sends to a member in SyncGroup. */
 export function assignmentBytes(
   partitions: readonly TopicPartition[],
   userData: Uint8Array | null = null,
@@ -53,7 +53,7 @@ export function assignmentBytes(
   return withVersion((writer) => encodeConsumerProtocolAssignment(writer, draft, VERSION));
 }
 
-/** No bytes are no partitions: so a member hears that its leader left it out. */
+/** Decodes an assignment. Empty bytes mean that the leader assigned no partitions. */
 export function readAssignment(bytes: Uint8Array): {
   partitions: TopicPartition[];
   userData: Uint8Array | null;
@@ -90,5 +90,5 @@ function withVersion(encode: (writer: Writer) => void): Uint8Array {
   return writer.toBytes();
 }
 
-/** Enough for a few topics; more are written all the same. */
+/** The initial buffer size, enough for a few topics. The buffer grows as needed. */
 const SIZE_BYTES = 512;

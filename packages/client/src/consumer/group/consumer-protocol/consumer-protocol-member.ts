@@ -7,7 +7,7 @@ import {
 import { toError } from "@naru/runtime";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import { isRetriable } from "../../../retry.ts";
-import { Trouble } from "../../../trouble.ts";
+import { ErrorReporter } from "../../../error-reporter.ts";
 import type { ConsumerSettings } from "../../consumer-settings.ts";
 import { compareText } from "../assignors/partition-assignor.ts";
 import { CommitCalls } from "../commit-calls.ts";
@@ -24,11 +24,11 @@ import { HeartbeatTimer } from "../heartbeat-timer.ts";
 import { MemberLoop } from "../member-loop.ts";
 import { TopicWatch } from "../topic-watch.ts";
 import {
-  CoordinatedRules,
+  ConsumerProtocolRules,
   LEAVE_EPOCH,
-  LEAVE_FOR_A_WHILE_EPOCH,
-  type CoordinatedStep,
-} from "./coordinated-rules.ts";
+  STATIC_LEAVE_EPOCH,
+  type ConsumerProtocolStep,
+} from "./consumer-protocol-rules.ts";
 
 const heartbeatCall = apiCall(
   apis.ConsumerGroupHeartbeat,
@@ -36,32 +36,32 @@ const heartbeatCall = apiCall(
   decodeConsumerGroupHeartbeatResponse,
 );
 
-export interface CoordinatedMemberOptions {
+export interface ConsumerProtocolMemberOptions {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings & { readonly groupId: string };
   readonly owner: PartitionOwner;
 }
 
-/** A member with the consumer protocol (KIP-848): its group's coordinator says who reads what. */
-export class CoordinatedMember implements GroupMember {
-  readonly #options: CoordinatedMemberOptions;
+/** A group member that uses the consumer protocol (KIP-848), where the coordinator assigns. */
+export class ConsumerProtocolMember implements GroupMember {
+  readonly #options: ConsumerProtocolMemberOptions;
   readonly #memberId: string;
-  readonly #rules: CoordinatedRules;
+  readonly #rules: ConsumerProtocolRules;
   readonly #coordinator: GroupCoordinator;
   readonly #commits: CommitCalls;
   readonly #heartbeats: HeartbeatTimer;
   readonly #watch: TopicWatch;
-  readonly #loop: MemberLoop<CoordinatedStep>;
-  readonly #place: Trouble;
+  readonly #loop: MemberLoop<ConsumerProtocolStep>;
+  readonly #errorReporter: ErrorReporter;
   #pattern: string | null = null;
 
-  constructor(options: CoordinatedMemberOptions) {
+  constructor(options: ConsumerProtocolMemberOptions) {
     const { cluster, settings, owner } = options;
     const { clock } = cluster.runtime;
     this.#options = options;
-    this.#place = new Trouble(cluster.logger, `consumer: group ${settings.groupId}`);
+    this.#errorReporter = new ErrorReporter(cluster.logger, `consumer: group ${settings.groupId}`);
     this.#memberId = randomUuid(cluster.runtime.random);
-    this.#rules = new CoordinatedRules({
+    this.#rules = new ConsumerProtocolRules({
       groupId: settings.groupId,
       memberId: this.#memberId,
       instanceId: settings.groupInstanceId,
@@ -144,10 +144,10 @@ export class CoordinatedMember implements GroupMember {
     this.#coordinator.close();
   }
 
-  /** The coordinator assigns whenever there is a reason: nobody can ask it to. */
+  /** Does nothing: with this protocol, only the coordinator starts a rebalance. */
   enforceRebalance(): void {}
 
-  async #take(step: CoordinatedStep): Promise<void> {
+  async #take(step: ConsumerProtocolStep): Promise<void> {
     const { owner } = this.#options;
     if (step.kind === "fail") {
       void this.#sayGoodbye(false);
@@ -166,8 +166,7 @@ export class CoordinatedMember implements GroupMember {
   }
 
   /**
-   * Tells the coordinator at once what it has not heard yet. Returns whether the subscription is
-   * another one than before.
+   * Sends pending changes to the coordinator immediately. Returns whether the subscription changed.
    */
   #changed(): boolean {
     const names = this.#watch.names.toSorted(compareText);
@@ -191,7 +190,7 @@ export class CoordinatedMember implements GroupMember {
       const error = errorByCode(response.errorCode);
       owner.heartbeatAnswered?.(error, sentMs);
       if (error === "NONE") {
-        this.#place.worked();
+        this.#errorReporter.recovered();
         this.#rules.answered(response, picture, cluster.runtime.clock.monotonicMs());
         const { isAwaitingAssignment } = this.#rules;
         const intervalMs = response.heartbeatIntervalMs;
@@ -218,11 +217,13 @@ export class CoordinatedMember implements GroupMember {
     }
     // It passes when the one before has left, or its session is over.
     this.#rules.unanswered();
-    this.#place.failed(`another member still has groupInstanceId ${settings.groupInstanceId}.`);
+    this.#errorReporter.failed(
+      `another member still has groupInstanceId ${settings.groupInstanceId}.`,
+    );
     await clock.after(FIRST_INTERVAL_MS);
   }
 
-  /** Asks for the topics whose ids the assignment has, and again with the next heartbeat. */
+  /** Fetches the names of the assigned topic ids. The next heartbeat retries on failure. */
   async #learnNames(): Promise<void> {
     const names = this.#pattern === null ? this.#watch.names : null;
     await this.#options.cluster.refresh(names).catch(() => undefined);
@@ -238,7 +239,7 @@ export class CoordinatedMember implements GroupMember {
     this.#rules.ended();
     if (!isMember) return;
     const staysOn = instanceId !== null && !isForGood;
-    const memberEpoch = staysOn ? LEAVE_FOR_A_WHILE_EPOCH : LEAVE_EPOCH;
+    const memberEpoch = staysOn ? STATIC_LEAVE_EPOCH : LEAVE_EPOCH;
     const request = { groupId, memberId: this.#memberId, instanceId, memberEpoch };
     try {
       await this.#coordinator.ask(heartbeatCall, request, { timeoutMs: HEARTBEAT_TIMEOUT_MS });
@@ -253,7 +254,7 @@ const MEMBERSHIP_ERRORS: ReadonlySet<ErrorName> = new Set([
   "STALE_MEMBER_EPOCH",
   "UNKNOWN_MEMBER_ID",
 ]);
-/** Until the coordinator has said how often it wants to hear of its members. */
+/** The heartbeat interval until the coordinator has returned one. */
 const FIRST_INTERVAL_MS = 1_000;
-/** How long one heartbeat is tried; the next one says all that it had to say. */
+/** How long one heartbeat is retried. The next heartbeat repeats its contents. */
 const HEARTBEAT_TIMEOUT_MS = 5_000;

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CoordinatedRules } from "./coordinated-rules.ts";
+import { ConsumerProtocolRules } from "./consumer-protocol-rules.ts";
 
 /** A member, and what its coordinator hears and says. Topic ids are names in capitals. */
 class Talk {
   readonly known = new Set(["T", "U"]);
   nowMs = 0;
-  readonly rules = new CoordinatedRules({
+  readonly rules = new ConsumerProtocolRules({
     groupId: "g",
     memberId: "m",
     instanceId: null,
@@ -117,7 +117,7 @@ test("a revocation is acknowledged when it is over, not before", () => {
 });
 
 test("a fenced member is silent until its partitions are lost, then joins again", () => {
-  for (const error of ["FENCED_MEMBER_EPOCH", "UNKNOWN_MEMBER_ID"] as const) {
+  for (const error of ["FENCED_MEMBER_EPOCH", "UNKNOWN_MEMBER_ID", "GROUP_ID_NOT_FOUND"] as const) {
     const talk = new Talk();
     talk.beat(1, "T:0");
     talk.steps();

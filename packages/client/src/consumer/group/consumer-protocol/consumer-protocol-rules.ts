@@ -1,15 +1,15 @@
 /**
- * What a member of a consumer group (KIP-848) does next, and what its heartbeats say. No I/O.
+ * The state machine of a consumer group member (KIP-848): its next step and its heartbeats. No I/O.
  *
- *   unsubscribed --start--> joining --answer--> reconciling --owner is done--> acknowledging
- *                             ^                   |     ^                          |
- *                             |                   |     '--- new assignment ---.   | heartbeat
- *                             |                   v                            |   v
- *                           fenced <-- the coordinator knows it no more ----- stable
+ *   unsubscribed --start--> joining --response--> reconciling --owner is done--> acknowledging
+ *                             ^                     |     ^                          |
+ *                             |                     |     '--- new assignment ---.   | heartbeat
+ *                             |                     v                            |   v
+ *                           fenced <------- the member is unknown ------------- stable
  *
- * The coordinator gives a partition to nobody before its old owner has said that it is free: a
- * heartbeat names what the member owns only when revocation and assignment are over. Fields that
- * the coordinator has heard already are left out.
+ * The coordinator reassigns a partition only after its previous owner has released it. A heartbeat
+ * therefore lists the owned partitions only after revocation and assignment have completed. Fields
+ * that the coordinator already has are omitted.
  */
 import { groupBy } from "@naru/runtime";
 import type { ErrorName } from "@naru/protocol";
@@ -19,14 +19,14 @@ import type {
 } from "@naru/protocol/messages/consumer-group-heartbeat";
 import type { TopicPartition } from "../../topic-partition.ts";
 import { OwnedPartitions } from "../owned-partitions.ts";
-import { refusalOf, tooNewFor } from "../refusal.ts";
+import { fatalCoordinatorError, unsupportedProtocolError } from "../coordinator-errors.ts";
 
-/** A partition that the coordinator gave to this member. */
+/** A partition that the coordinator assigned to this member. */
 export interface GivenPartition extends TopicPartition {
   readonly topicId: string;
 }
 
-export type CoordinatedStep =
+export type ConsumerProtocolStep =
   | { readonly kind: "wait" | "leave" }
   | {
       readonly kind: "revoke" | "lose" | "assign";
@@ -34,59 +34,59 @@ export type CoordinatedStep =
     }
   | { readonly kind: "fail"; readonly error: Error };
 
-export interface CoordinatedRulesOptions {
+export interface ConsumerProtocolRulesOptions {
   readonly groupId: string;
   readonly memberId: string;
   readonly instanceId: string | null;
   readonly rackId: string | null;
   readonly rebalanceTimeoutMs: number;
   readonly serverAssignor: string | null;
-  /** undefined while the cluster has not told of the topic. */
+  /** undefined until the topic appears in the cluster metadata. */
   readonly nameOf: (topicId: string) => string | undefined;
 }
 
-/** What is read: names, or an expression that the broker matches. */
+/** The subscription: topic names, or a regular expression that the broker evaluates. */
 export interface HeartbeatSubscription {
   readonly names: readonly string[];
   readonly pattern: string | null;
 }
 
-/** The epochs with which a member leaves; a static one may keep its place. */
+/** The member epochs that mean leaving. A static member can keep its assignment. */
 export const LEAVE_EPOCH = -1;
-export const LEAVE_FOR_A_WHILE_EPOCH = -2;
+export const STATIC_LEAVE_EPOCH = -2;
 
-/** What the coordinator has heard. */
-interface Told {
+/** The member state that a heartbeat reports to the coordinator. */
+interface HeartbeatState {
   readonly subscription: string;
   readonly owned: string;
   readonly takenCount: number;
 }
 
-export class CoordinatedRules {
-  readonly #options: CoordinatedRulesOptions;
+export class ConsumerProtocolRules {
+  readonly #options: ConsumerProtocolRulesOptions;
   readonly #owned = new OwnedPartitions<GivenPartition>();
   #subscription: HeartbeatSubscription = { names: [], pattern: null };
   #noPattern: "" | null = null;
-  /** No answer has told yet what the subscription brings. */
+  /** No response has carried an assignment for the current subscription yet. */
   #isUnsettled = false;
-  /** When the first one came that did not. */
+  /** When the first response without that assignment arrived. */
   #firstAnswerMs: number | undefined;
-  /** The owner waits to hear of an assignment, though it may be the same. */
+  /** The owner expects an assignment, even an unchanged one. */
   #isAwaited = false;
   #memberEpoch = 0;
   /** Topic ids with partitions. */
   #target: ConsumerGroupHeartbeatResponse["assignment"] = null;
-  /** The target has been handed over, but for topics whose names are not known yet. */
+  /** The target assignment was applied, except for topics whose names are not known yet. */
   #isTakenOver = false;
-  /** Assignments that were taken over. */
+  /** The number of assignments that were applied. */
   #takenCount = 0;
-  #told: Told | undefined;
+  #told: HeartbeatState | undefined;
   #isStarted = false;
   #isLost = false;
   #isLeaving = false;
   #error: Error | undefined;
 
-  constructor(options: CoordinatedRulesOptions) {
+  constructor(options: ConsumerProtocolRulesOptions) {
     this.#options = options;
   }
 
@@ -98,24 +98,24 @@ export class CoordinatedRules {
     return this.#owned.all;
   }
 
-  /** Whether a heartbeat is wanted now: there is something to say, or to hear. */
+  /** Whether a heartbeat is due immediately. */
   get hasNews(): boolean {
     const picture = this.#picture();
     if (!this.needsHeartbeats) return false;
     return this.#told?.subscription !== picture.subscription || !this.#isOwnedTold(picture);
   }
 
-  /** A fenced member is silent until its owner knows that the partitions are lost. */
+  /** A fenced member sends no heartbeat until its owner has handled the lost partitions. */
   get needsHeartbeats(): boolean {
     return this.#isStarted && !this.#isLost && this.#error === undefined;
   }
 
-  /** The next answer may bring an assignment: it is asked for soon. */
+  /** Whether the next response may carry an assignment, so that the heartbeat is sent early. */
   get isAwaitingAssignment(): boolean {
     return this.#isUnsettled;
   }
 
-  /** Topics were given whose names are not known yet. */
+  /** Whether the assignment has topics whose names are not known yet. */
   get hasUnnamed(): boolean {
     const topics = this.#target?.topicPartitions ?? [];
     return topics.some(({ topicId }) => this.#options.nameOf(topicId) === undefined);
@@ -127,7 +127,7 @@ export class CoordinatedRules {
     );
   }
 
-  /** Returns whether it is another one than before: then an assignment follows, be it the same. */
+  /** Returns whether the subscription changed. If so, an assignment follows, even an equal one. */
   subscribe(subscription: HeartbeatSubscription): boolean {
     const isNews = JSON.stringify(subscription) !== JSON.stringify(this.#subscription);
     if (isNews) {
@@ -148,7 +148,7 @@ export class CoordinatedRules {
     this.#isLeaving = true;
   }
 
-  next(): CoordinatedStep {
+  next(): ConsumerProtocolStep {
     if (this.#isLost) return { kind: "lose", partitions: this.owned };
     if (this.#error !== undefined) return { kind: "fail", error: this.#error };
     if (this.#isLeaving) {
@@ -166,8 +166,11 @@ export class CoordinatedRules {
     return { kind: "assign", partitions: added };
   }
 
-  /** The owner has handled a step of this kind. */
-  done({ kind, partitions }: Extract<CoordinatedStep, { readonly partitions: unknown }>): void {
+  /** Records that the owner has handled a step of this kind. */
+  done({
+    kind,
+    partitions,
+  }: Extract<ConsumerProtocolStep, { readonly partitions: unknown }>): void {
     if (kind === "assign") {
       this.#owned.add(partitions);
       this.#isTakenOver = true;
@@ -178,8 +181,11 @@ export class CoordinatedRules {
     if (kind === "lose") this.#isLost = false;
   }
 
-  /** What the next heartbeat says; `answered` wants the picture back that it is of. */
-  heartbeat(): { readonly request: ConsumerGroupHeartbeatRequestDraft; readonly picture: Told } {
+  /** Returns the next heartbeat, and the state that must be passed back to `answered`. */
+  heartbeat(): {
+    readonly request: ConsumerGroupHeartbeatRequestDraft;
+    readonly picture: HeartbeatState;
+  } {
     const { groupId, memberId, instanceId, ...options } = this.#options;
     const { rackId, rebalanceTimeoutMs, serverAssignor } = options;
     const picture = this.#picture();
@@ -202,7 +208,7 @@ export class CoordinatedRules {
     };
   }
 
-  answered(response: ConsumerGroupHeartbeatResponse, picture: Told, nowMs: number): void {
+  answered(response: ConsumerGroupHeartbeatResponse, picture: HeartbeatState, nowMs: number): void {
     if (this.#isUnsettled && picture.subscription === JSON.stringify(this.#subscription)) {
       this.#settle(response, nowMs);
     }
@@ -213,7 +219,9 @@ export class CoordinatedRules {
     this.#isTakenOver = false;
   }
 
-  /** Whether this answer, or the time that is over, says what a new subscription brings. */
+  /**
+   * Decides whether this response, or the elapsed time, settles a new subscription's assignment.
+   */
   #settle({ memberEpoch, assignment }: ConsumerGroupHeartbeatResponse, nowMs: number): void {
     this.#firstAnswerMs ??= nowMs;
     const isJoined = this.#memberEpoch > 0 || (assignment?.topicPartitions.length ?? 0) > 0;
@@ -223,7 +231,7 @@ export class CoordinatedRules {
     this.#isAwaited = true;
   }
 
-  /** No answer came: the next heartbeat says everything again. */
+  /** Records that no response arrived. The next heartbeat repeats all fields. */
   unanswered(): void {
     this.#told = undefined;
   }
@@ -231,18 +239,20 @@ export class CoordinatedRules {
   refused(error: ErrorName, memberEpoch: number): void {
     // The answer to a request of an earlier epoch says nothing of this one.
     if (memberEpoch !== this.#memberEpoch) return;
-    if (FENCED.has(error)) this.#forget();
-    else this.failed(refusalOf(this.#options.groupId, error));
+    // The group may have been deleted or converted while this member was unreachable.
+    const isGroupGone = error === "GROUP_ID_NOT_FOUND" && memberEpoch > 0;
+    if (FENCED.has(error) || isGroupGone) this.#forget();
+    else this.failed(fatalCoordinatorError(this.#options.groupId, error));
   }
 
-  /** No retry mends this. */
+  /** Records a fatal error. */
   failed(error: Error & { readonly code?: string }): void {
     this.#forget();
     const isTooNew = error.code === "UNSUPPORTED_VERSION";
-    this.#error = isTooNew ? tooNewFor(this.#options.groupId, error) : error;
+    this.#error = isTooNew ? unsupportedProtocolError(this.#options.groupId, error) : error;
   }
 
-  /** The member has left, or failed: it is as before the start. */
+  /** Resets the state after the member has left or failed. */
   ended(): void {
     this.#forget();
     this.#owned.remove(this.owned);
@@ -269,16 +279,16 @@ export class CoordinatedRules {
   }
 
   /**
-   * Whether "nothing" may be wrong: for a topic that was just created, and that the coordinator or
-   * this client does not know yet. Whoever began at the log's end later would miss records.
+   * Whether an empty assignment may be premature, because the coordinator or this client does not
+   * know a new topic yet. A consumer that later started at the log end would miss records.
    */
   get #mayKnowMoreSoon(): boolean {
     const hasNothing = this.#owned.size === 0 && this.#told?.owned === NOTHING;
     return hasNothing && (this.#isUnsettled || this.hasUnnamed);
   }
 
-  /** While an assignment is taken over, what was owned before is still what is told. */
-  #picture(): Told {
+  /** While an assignment is being applied, heartbeats report the previously owned partitions. */
+  #picture(): HeartbeatState {
     const isBusy = this.#target !== null && !this.#isTakenOver;
     const owned = JSON.stringify(this.#byTopic());
     return {
@@ -289,10 +299,11 @@ export class CoordinatedRules {
   }
 
   /**
-   * Each assignment is acknowledged, also one that changes nothing here. Partitions of a deleted
-   * topic may be given back before the coordinator asks for them, and it waits to hear of that.
+   * Every assignment is acknowledged, even one that changes nothing here. Partitions of a deleted
+   * topic may be released before the coordinator revokes them, and it still waits for the
+   * acknowledgement.
    */
-  #isOwnedTold({ owned, takenCount }: Told): boolean {
+  #isOwnedTold({ owned, takenCount }: HeartbeatState): boolean {
     return this.#told?.owned === owned && this.#told.takenCount === takenCount;
   }
 
@@ -305,12 +316,12 @@ export class CoordinatedRules {
   }
 }
 
-/** What a member says that owns nothing. */
+/** The owned partitions of a member that owns none. */
 const NOTHING = JSON.stringify([]);
 /**
- * How long a coordinator may put off an assignment: for `group.consumer.assignment.interval.ms`
- * (1,000), and a heartbeat. It does not say whether a subscription changes anything.
+ * How long a coordinator may delay an assignment: `group.consumer.assignment.interval.ms` (1,000)
+ * plus a heartbeat. It does not report whether a subscription changes the assignment.
  */
 const SETTLING_MS = 2_000;
-/** The group went on without the member; it joins again. */
+/** Errors that mean that the member was removed from the group and must rejoin. */
 const FENCED: ReadonlySet<ErrorName> = new Set(["FENCED_MEMBER_EPOCH", "UNKNOWN_MEMBER_ID"]);

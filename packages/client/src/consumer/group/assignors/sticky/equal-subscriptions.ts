@@ -1,6 +1,6 @@
 import { compareText } from "../partition-assignor.ts";
 import type { DividedPartition, PartitionTable } from "./partition-table.ts";
-import { RackFit } from "./rack-fit.ts";
+import { RackAwareness } from "./rack-awareness.ts";
 import type { StickyGroup, StickyMember } from "./sticky-member.ts";
 
 export type Shares = Map<string, Set<DividedPartition>>;
@@ -23,7 +23,7 @@ export function divideEqually(group: StickyGroup, table: PartitionTable): Sticky
 class EqualDivision {
   readonly #group: StickyGroup;
   readonly #partitions: readonly DividedPartition[];
-  readonly #racks: RackFit;
+  readonly #racks: RackAwareness;
   readonly #shares: Shares;
   readonly #moving = new Map<DividedPartition, string>();
   /** What members had to give up, with those members. */
@@ -39,7 +39,7 @@ class EqualDivision {
     const { members } = group;
     this.#group = group;
     this.#partitions = table.all;
-    this.#racks = new RackFit(members, this.#partitions);
+    this.#racks = new RackAwareness(members, this.#partitions);
     this.#shares = new Map(members.map(({ memberId }) => [memberId, new Set()]));
     this.#least = Math.floor(this.#partitions.length / members.length);
     this.#largerCount = this.#partitions.length % members.length;

@@ -2,7 +2,7 @@ import { compareText } from "../partition-assignor.ts";
 import type { Shares } from "./equal-subscriptions.ts";
 import { Movements } from "./movements.ts";
 import type { DividedPartition, PartitionTable } from "./partition-table.ts";
-import { RackFit } from "./rack-fit.ts";
+import { RackAwareness } from "./rack-awareness.ts";
 import type { StickyGroup, StickyMember } from "./sticky-member.ts";
 
 /**
@@ -16,7 +16,7 @@ export function divideMixed(group: StickyGroup, table: PartitionTable): Shares {
 
 class MixedDivision {
   readonly #table: PartitionTable;
-  readonly #racks: RackFit;
+  readonly #racks: RackAwareness;
   readonly #members: readonly StickyMember[];
   readonly #readers = new Map<string, StickyMember[]>();
   /** Partitions of topics with few readers first. */
@@ -42,7 +42,7 @@ class MixedDivision {
         readersOfA.length - readersOfB.length || compareText(a, b),
     );
     this.#partitions = topics.flatMap(([topic]) => table.of(topic));
-    this.#racks = new RackFit(members, this.#partitions);
+    this.#racks = new RackAwareness(members, this.#partitions);
     this.#before = ownersBefore(members, table);
   }
 

@@ -2,9 +2,9 @@ import { needsRacks } from "../racks.ts";
 import type { DividedPartition } from "./partition-table.ts";
 import type { StickyMember } from "./sticky-member.ts";
 
-/** Which members stand where a replica of a partition is (KIP-881). */
-export class RackFit {
-  /** Whether members are to get partitions nearby first. */
+/** Matches the racks of members to the racks of partition replicas (KIP-881). */
+export class RackAwareness {
+  /** Whether the assignor prefers partitions with a replica in the member's rack. */
   readonly isUsed: boolean;
   readonly #memberCounts = new Map<string, number>();
 
@@ -19,7 +19,7 @@ export class RackFit {
     );
   }
 
-  /** The member stands in a rack, and the partition has no replica there. */
+  /** Returns whether the member has a rack in which the partition has no replica. */
   isFar({ rackId }: StickyMember, { racks }: DividedPartition): boolean {
     return this.isUsed && rackId !== null && !racks.has(rackId);
   }
@@ -28,7 +28,7 @@ export class RackFit {
     return this.isUsed && rackId !== null && racks.has(rackId);
   }
 
-  /** Partitions with the fewest members nearby come first. */
+  /** Sorts partitions by the number of members in their racks, fewest first. */
   sort(partitions: readonly DividedPartition[]): readonly DividedPartition[] {
     if (this.#memberCounts.size === 0) return partitions;
     const countOf = ({ racks }: DividedPartition): number =>

@@ -3,14 +3,14 @@ import type { GroupToAssign, PartitionAssignor, SubscribedMember } from "../part
 import { divideEqually, type Shares } from "./equal-subscriptions.ts";
 import { divideMixed } from "./mixed-subscriptions.ts";
 import { PartitionTable, type DividedPartition } from "./partition-table.ts";
-import { readStickyClaim, stickyClaimBytes } from "./sticky-claim-bytes.ts";
+import { decodeStickyUserData, encodeStickyUserData } from "./sticky-user-data.ts";
 import { stickyGroupOf, type Claim, type StickyGroup } from "./sticky-member.ts";
 
 /** Java's `StickyAssignor`: even, and members get again what they had, as far as possible. */
 export const stickyAssignor: PartitionAssignor = {
   name: "sticky",
-  userData: stickyClaimBytes,
-  assign: (group) => divide(group, ({ userData }) => readStickyClaim(userData)).assignment,
+  userData: encodeStickyUserData,
+  assign: (group) => divide(group, ({ userData }) => decodeStickyUserData(userData)).assignment,
 };
 
 /**

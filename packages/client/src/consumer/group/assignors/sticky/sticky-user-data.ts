@@ -4,12 +4,12 @@ import type { TopicPartition } from "../../../topic-partition.ts";
 import type { Claim } from "./sticky-member.ts";
 
 /**
- * What members with the assignor `sticky` tell of their last assignment, for with the eager
- * protocol they own nothing when they join:
+ * Encodes the previous assignment as the user data of the `sticky` assignor. With the eager
+ * protocol, members own no partitions when they join.
  *
  *   count, { topic, count, { partition } }, generation     (before Kafka 2.3: no generation)
  */
-export function stickyClaimBytes({ partitions, generationId }: Claim): Uint8Array | null {
+export function encodeStickyUserData({ partitions, generationId }: Claim): Uint8Array | null {
   if (generationId < 0) return null;
   const topics = groupBy(partitions, ({ topic }) => topic);
   const writer = new Writer();
@@ -23,8 +23,8 @@ export function stickyClaimBytes({ partitions, generationId }: Claim): Uint8Arra
   return writer.toBytes();
 }
 
-/** Bytes that cannot be read claim nothing. */
-export function readStickyClaim(bytes: Uint8Array | null): Claim {
+/** Decodes the user data of the `sticky` assignor. Invalid bytes claim no partitions. */
+export function decodeStickyUserData(bytes: Uint8Array | null): Claim {
   if (bytes === null || bytes.length === 0) return NOTHING;
   const reader = new Reader(bytes);
   const partitions: TopicPartition[] = [];

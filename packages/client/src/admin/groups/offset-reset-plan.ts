@@ -1,0 +1,150 @@
+// Plans an offset reset by the rules of kafka-consumer-groups --reset-offsets. Every front end uses
+// it: that tool, `naru group`, both Streams reset commands and the console. It commits nothing.
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { TopicPartition } from "../../consumer/topic-partition.ts";
+import { PartialFailureError } from "../../partial-failure-error.ts";
+import { Admin } from "../admin.ts";
+import { comparePartitions, nameOfPartition } from "../calls/by-topic.ts";
+import type { AdminCallOptions } from "../calls/call-options.ts";
+import type { OffsetQuery } from "../partitions/list-offsets.ts";
+
+/** An offset to commit for a partition. */
+export interface NewOffset extends TopicPartition {
+  readonly offset: number;
+}
+
+/** Where a reset moves a group's offsets. `offsets` names its own partitions. */
+export type ResetTarget =
+  | { readonly to: "earliest" | "latest" | "current" }
+  | { readonly to: "offset"; readonly offset: number }
+  | { readonly to: "time"; readonly timestampMs: number }
+  | { readonly to: "shift"; readonly by: number }
+  | { readonly to: "offsets"; readonly offsets: readonly NewOffset[] };
+
+/** The group, partitions and target of a reset. */
+export interface ResetRequest {
+  readonly groupId: string;
+  readonly partitions: readonly TopicPartition[];
+  readonly target: ResetTarget;
+}
+
+/** A partition's offsets before the reset. */
+interface PartitionOffsets extends TopicPartition {
+  readonly committed: number | null;
+  readonly startOffset: number;
+  readonly endOffset: number;
+}
+
+/** The new offsets, sorted by partition, and Kafka's message for each that had to be adjusted. */
+export interface ResetPlan {
+  readonly offsets: readonly (PartitionOffsets & NewOffset)[];
+  readonly notes: { readonly isWarning: boolean; readonly text: string }[];
+}
+
+/** Thrown when a shift includes a partition without a committed offset. */
+export class NothingToShiftError extends Error {
+  readonly code = "NOTHING_TO_SHIFT";
+}
+
+/** Returns the offsets to commit. An offset outside its partition is moved to the nearest end. */
+export async function planOffsetReset(
+  cluster: Cluster,
+  request: ResetRequest,
+  options: AdminCallOptions = {},
+): Promise<ResetPlan> {
+  const { groupId, target } = request;
+  const admin = new Admin(cluster);
+  const selected = target.to === "offsets" ? target.offsets : request.partitions;
+  const partitions = selected.toSorted(comparePartitions);
+  if (target.to === "offsets") await rejectMissing(cluster, partitions);
+  const list = async (spec: OffsetQuery["spec"]): Promise<number[]> => {
+    const queries = partitions.map(({ topic, partition }) => ({ topic, partition, spec }));
+    const listed = await admin.listOffsets(queries, options).catch((error: unknown) => {
+      // Kafka's tool reports the error of the first partition.
+      throw error instanceof PartialFailureError ? error.cause : error;
+    });
+    return listed.map(({ offset }) => offset);
+  };
+  const [starts, ends] = [await list("earliest"), await list("latest")];
+  // ListOffsets gives negative timestamps other meanings.
+  const times =
+    target.to === "time" ? await list({ timestamp: Math.max(0, target.timestampMs) }) : [];
+  const commits = await admin.listConsumerGroupOffsets(groupId, options);
+  const committed = new Map(commits.map((each) => [nameOfPartition(each), each.offset]));
+  const notes: ResetPlan["notes"] = [];
+  const offsets = partitions.map(({ topic, partition }, index) => {
+    const before = {
+      topic,
+      partition,
+      committed: committed.get(nameOfPartition({ topic, partition })) ?? null,
+      startOffset: starts[index]!,
+      endOffset: ends[index]!,
+    };
+    return { ...before, offset: newOffset(target, before, times[index] ?? -1, notes) };
+  });
+  return { offsets, notes };
+}
+
+/** A request for the offsets of a missing partition would be retried before it fails. */
+async function rejectMissing(cluster: Cluster, named: readonly TopicPartition[]): Promise<void> {
+  const { topics } = await cluster.refresh([...new Set(named.map(({ topic }) => topic))]);
+  const missing = named.filter(({ topic, partition }) => {
+    const view = topics.get(topic);
+    if (view?.error === "NONE") return view.partitions.every(({ index }) => index !== partition);
+    return view?.error === "UNKNOWN_TOPIC_OR_PARTITION";
+  });
+  if (missing.length > 0)
+    throw new Error(`The partitions "${missing.map(nameOfPartition).join(",")}" do not exist`);
+}
+
+function newOffset(
+  target: ResetTarget,
+  before: PartitionOffsets,
+  offsetAtTime: number,
+  notes: ResetPlan["notes"],
+): number {
+  const { topic, partition, committed, startOffset, endOffset } = before;
+  const name = nameOfPartition(before);
+  switch (target.to) {
+    case "earliest":
+      return startOffset;
+    case "latest":
+      return endOffset;
+    case "current":
+      // A committed offset is kept even if it is out of range.
+      return committed ?? endOffset;
+    case "offset":
+      return clamped(target.offset, before, notes);
+    case "offsets":
+      return clamped(
+        target.offsets.find((each) => nameOfPartition(each) === name)!.offset,
+        before,
+        notes,
+      );
+    case "shift":
+      if (committed !== null) return clamped(committed + target.by, before, notes);
+      throw new NothingToShiftError(
+        `Cannot shift offset for partition ${name} since there is no current committed offset`,
+      );
+    case "time":
+      if (offsetAtTime >= 0) return offsetAtTime;
+      notes.push({
+        isWarning: false,
+        text: `Partition ${partition} from topic ${topic} is empty. Falling back to latest known offset.`,
+      });
+      return endOffset;
+  }
+}
+
+function clamped(wanted: number, before: PartitionOffsets, notes: ResetPlan["notes"]): number {
+  const nearest = Math.max(before.startOffset, Math.min(wanted, before.endOffset));
+  if (nearest === wanted) return wanted;
+  const relation = wanted > nearest ? "higher than latest" : "lower than earliest";
+  notes.push({
+    isWarning: true,
+    text:
+      `New offset (${wanted}) is ${relation} offset for topic partition ` +
+      `${nameOfPartition(before)}. Value will be set to ${nearest}`,
+  });
+  return nearest;
+}

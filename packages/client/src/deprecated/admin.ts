@@ -1,0 +1,210 @@
+import type { Admin as KafkaAdmin } from "../admin/admin.ts";
+import { ANY_BROKER, requestAt } from "../admin/calls/routing.ts";
+import { alterConfigsCall, operations } from "../admin/configs/alter-configs.ts";
+import {
+  configOwner,
+  resourceTypes,
+  type ConfigResource,
+} from "../admin/configs/config-resources.ts";
+import { outcomeOf, outcomesOf, throwIfFailed } from "../admin/outcome.ts";
+import type { ClientQuotaEntity } from "../admin/security/quotas.ts";
+import {
+  alterCredentialsCall,
+  scramMechanisms as mechanisms,
+} from "../admin/security/scram-credentials.ts";
+import { ToolAdmin } from "../admin/tool-admin.ts";
+import { createTopicsOf, type NewTopic } from "../admin/topics/create-topics.ts";
+import { deleteTopicsOf } from "../admin/topics/delete-topics.ts";
+import type { Cluster as SharedCluster } from "../cluster/cluster.ts";
+import type {
+  ConfigChange,
+  MorePartitions,
+  Outcome,
+  QuotaDescription,
+  QuotaEntity,
+  QuotaFilter,
+  ScramCredential,
+  ScramDescription,
+  ScramMechanism,
+} from "./admin-types.ts";
+import { sharedCluster, type Cluster } from "./cluster.ts";
+
+/** @deprecated `alterUserScramCredentials` of `kafka.admin()` takes the name of a mechanism. */
+export const scramMechanisms: typeof mechanisms = mechanisms;
+
+/** The methods whose arguments differ from those of `ToolAdmin`. */
+class AdaptedMethods {
+  readonly #cluster: SharedCluster;
+  readonly #admin: ToolAdmin;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = sharedCluster(cluster);
+    this.#admin = new ToolAdmin(this.#cluster);
+  }
+
+  async createTopic(topic: NewTopic): Promise<void> {
+    const [outcome] = await this.createTopics([topic]);
+    throwIfFailed(`topic ${topic.name}`, outcome!);
+  }
+
+  async createTopics(
+    topics: readonly NewTopic[],
+    options: { validateOnly?: boolean; timeoutMs?: number } = {},
+  ): Promise<Outcome[]> {
+    const answers = await createTopicsOf(this.#cluster, options).ask(ANY_BROKER, topics);
+    return outcomesOf(
+      topics.map(({ name }) => name),
+      answers,
+    );
+  }
+
+  async deleteTopic(name: string): Promise<void> {
+    const [outcome] = await this.deleteTopics([name]);
+    throwIfFailed(`topic ${name}`, outcome!);
+  }
+
+  async deleteTopics(
+    names: readonly string[],
+    options: { timeoutMs?: number } = {},
+  ): Promise<Outcome[]> {
+    return outcomesOf(names, await deleteTopicsOf(this.#cluster, options).ask(ANY_BROKER, names));
+  }
+
+  async createPartitions(more: MorePartitions): Promise<void> {
+    const [outcome] = await this.createPartitionsOf([more]);
+    throwIfFailed(`topic ${more.name}`, outcome!);
+  }
+
+  createPartitionsOf(topics: readonly MorePartitions[]): Promise<Outcome[]> {
+    return this.#admin.createPartitions(
+      topics.map(({ name, count, assignments }) => ({
+        name,
+        totalCount: count,
+        newAssignments: assignments,
+      })),
+    );
+  }
+
+  async alterConfigs(resource: ConfigResource, changes: readonly ConfigChange[]): Promise<void> {
+    throwIfFailed(
+      `${resource.type} ${resource.name}`,
+      await this.alterConfigsOf(resource, changes),
+    );
+  }
+
+  async alterConfigsOf(
+    resource: ConfigResource,
+    changes: readonly ConfigChange[],
+  ): Promise<Outcome> {
+    const configs = changes.map(({ key, operation, value }) => {
+      return { name: key, configOperation: operations[operation], value };
+    });
+    const [nodeId] = await configOwner.find(this.#cluster, [resource], 1);
+    const { responses } = await requestAt(this.#cluster, nodeId as number, alterConfigsCall, {
+      resources: [
+        { resourceType: resourceTypes[resource.type], resourceName: resource.name, configs },
+      ],
+      validateOnly: false,
+    });
+    const [result] = responses;
+    return outcomeOf(resource.name, result?.errorCode ?? -1, result?.errorMessage ?? null);
+  }
+
+  async describeClientQuotas(filters: readonly QuotaFilter[]): Promise<QuotaDescription[]> {
+    const components = filters.map(({ entityType, name }) => {
+      return { entityType: entityType as keyof ClientQuotaEntity, match: name };
+    });
+    const found = await this.#admin.describeClientQuotas({ components, strict: true });
+    return found.map(({ entity, quotas }) => ({
+      entity: new Map(Object.entries(entity)),
+      values: new Map(Object.entries(quotas)),
+    }));
+  }
+
+  alterClientQuotas(
+    entity: QuotaEntity,
+    changes: ReadonlyMap<string, number | null>,
+  ): Promise<void> {
+    return this.#admin.alterClientQuotas({
+      entity: Object.fromEntries(entity),
+      quotas: Object.fromEntries(changes),
+    });
+  }
+
+  describeScramCredentials(users: readonly string[] | null): Promise<ScramDescription[]> {
+    return this.#admin.describeScramCredentials(
+      users === null || users.length === 0 ? undefined : users,
+    );
+  }
+
+  async alterScramCredentials(
+    user: string,
+    changes: {
+      readonly upsertions: readonly ScramCredential[];
+      readonly deletions: readonly ScramMechanism[];
+    },
+  ): Promise<void> {
+    const { results } = await this.#cluster.requestAny(alterCredentialsCall, {
+      deletions: changes.deletions.map((each) => ({ name: user, mechanism: mechanisms[each] })),
+      upsertions: changes.upsertions.map((each) => ({
+        ...each,
+        name: user,
+        mechanism: mechanisms[each.mechanism],
+      })),
+    });
+    for (const { errorCode, errorMessage } of results) {
+      throwIfFailed(`user ${user}`, outcomeOf(user, errorCode, errorMessage));
+    }
+  }
+}
+
+/** The methods that `ToolAdmin` still has with their original arguments. */
+const unchangedMethods = [
+  "listTopics",
+  "describeTopics",
+  "describeTopicPartitions",
+  "listReassignments",
+  "describeConfigs",
+  "listConfigResources",
+  "describeFeatures",
+  "updateFeatures",
+  "listOffsets",
+  "findCoordinator",
+  "listGroups",
+  "describeGroups",
+  "listGroupOffsets",
+  "alterGroupOffsets",
+  "deleteGroupOffsets",
+  "deleteGroups",
+  "listTransactions",
+  "describeTransaction",
+  "describeProducers",
+  "findHangingTransactions",
+  "abortTransaction",
+  "fenceProducer",
+] as const;
+
+type FirstAdmin = AdaptedMethods & Pick<ToolAdmin, (typeof unchangedMethods)[number]>;
+
+/**
+ * Manages topics, configurations, groups, offsets, transactions and the cluster, with the method
+ * names of Java's `Admin`. Created by `kafka.admin()`.
+ */
+export interface Admin extends KafkaAdmin {}
+
+/**
+ * Creates an admin client with the methods of the first release. The result does not have the type
+ * `Admin`, which describes the result of `kafka.admin()`.
+ *
+ * @deprecated Use `new Kafka(options).admin()`.
+ */
+export const Admin = class extends AdaptedMethods {
+  constructor(cluster: Cluster) {
+    super(cluster);
+    const admin = new ToolAdmin(sharedCluster(cluster));
+    for (const name of unchangedMethods) {
+      // A subclass may override the method.
+      if (!(name in this)) Object.assign(this, { [name]: admin[name].bind(admin) });
+    }
+  }
+} as new (cluster: Cluster) => FirstAdmin;

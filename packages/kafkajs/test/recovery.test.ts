@@ -1,0 +1,171 @@
+// Goal: a consumer skips nothing and resumes after rebalances, crashes and reconnects.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  CompressionTypes,
+  type Consumer,
+  type ConsumerRunConfig,
+  type Mechanism,
+} from "@naru/kafkajs";
+import { payloads } from "./observations.ts";
+import { groupId, into, inWorld, topic, type World } from "./test-cluster.ts";
+
+async function memberAtEnd(world: World, run: ConsumerRunConfig): Promise<Consumer> {
+  const consumer = world.kafka.consumer({ groupId });
+  await consumer.subscribe({ topic });
+  await consumer.run(run);
+  return consumer;
+}
+
+test("a record that arrives between two members is read, although no record was committed", () =>
+  inWorld(async (world) => {
+    await world.send("a");
+    await (await memberAtEnd(world, into([]))).disconnect();
+    await world.send("b");
+    const values: string[] = [];
+    await memberAtEnd(world, into(values));
+    await world.until(() => values.length);
+    assert.deepEqual(values, ["b"]);
+  }));
+
+test("starting offsets are committed at the join, without an event, and only with autoCommit", () =>
+  inWorld(async (world) => {
+    await world.send("a");
+    await (await memberAtEnd(world, { ...into([]), autoCommit: false })).disconnect();
+    assert.deepEqual(await world.committed(), ["-1", "-1", "-1", "-1"]);
+    const commits = payloads(await memberAtEnd(world, into([])), "COMMIT_OFFSETS");
+    await world.clock.after(1_000);
+    assert.deepEqual([await world.committed(), commits], [["1", "0", "0", "0"], []]);
+  }));
+
+test("a topic that only a follower subscribes to is read, and so are its new partitions", () =>
+  inWorld(async (world) => {
+    await world.cluster.createTopic("refunds", { numPartitions: 1 });
+    await world.member(into([]), { metadataMaxAge: 1_000 });
+    const follower = world.kafka.consumer({ groupId });
+    const joins = payloads(follower, "GROUP_JOIN");
+    await follower.subscribe({ topics: [topic, "refunds"] });
+    await follower.run(into([]));
+    assert.deepEqual([joins[0]!.isLeader, joins[0]!.memberAssignment["refunds"]], [false, [0]]);
+    await world.kafka
+      .admin()
+      .createPartitions({ topicPartitions: [{ topic: "refunds", count: 2 }] });
+    await world.until(() => joins.at(-1)!.memberAssignment["refunds"]?.length === 2);
+  }));
+
+const reactions = {
+  "disconnect connect": 2,
+  "stop disconnect connect": 2,
+  "disconnect connect subscribe run": 2,
+  disconnect: 1,
+  "disconnect connect disconnect": 1,
+};
+for (const [calls, expectedCount] of Object.entries(reactions)) {
+  test(`after a CRASH listener calls ${calls}, the record has had ${expectedCount} deliveries`, () =>
+    inWorld(async (world) => {
+      let count = 0;
+      const run = {
+        async eachMessage() {
+          if ((count += 1) === 1) throw new Error("the database is down");
+        },
+      };
+      const consumer = await world.member(run, { retry: { retries: 0 } });
+      const steps: Record<string, () => Promise<void>> = {
+        stop: () => consumer.stop(),
+        disconnect: () => consumer.disconnect(),
+        connect: () => consumer.connect(),
+        subscribe: () => consumer.subscribe({ topic, fromBeginning: true }),
+        run: () => consumer.run(run),
+      };
+      const joins = payloads(consumer, "GROUP_JOIN");
+      const react = async (): Promise<void> => {
+        for (const call of calls.split(" ")) await steps[call]!();
+      };
+      consumer.on(consumer.events.CRASH, () => void react());
+      await world.send("a");
+      await world.clock.after(60_000);
+      assert.deepEqual([count, joins.length], [expectedCount, expectedCount - 1]);
+    }));
+}
+
+test("a batch over 64 MiB is read by default, and a lower limit crashes with the option's name", () =>
+  inWorld(
+    async (world) => {
+      const producer = world.kafka.producer();
+      await producer.connect();
+      const messages = [{ value: Buffer.alloc(2 ** 26 + 1) }];
+      await producer.send({ topic, compression: CompressionTypes.GZIP, messages });
+      let sizeBytes = 0;
+      await world.member({
+        eachMessage: async ({ message }) => void (sizeBytes = message.value!.length),
+      });
+      await world.until(() => sizeBytes > 2 ** 26);
+      const limited = world.kafka.consumer({
+        groupId: "limited",
+        maxDecompressedBatchBytes: 1_000,
+      });
+      const crashes = payloads(limited, "CRASH");
+      await limited.subscribe({ topic, fromBeginning: true });
+      await limited.run(into([]));
+      await world.until(() => crashes.length);
+      assert.match(crashes[0]!.error.message, /maxDecompressedBatchBytes/);
+    },
+    { config: { "naru.decompressed.batch.max.bytes": 2 ** 27 } },
+  ));
+
+// tulios/kafkajs 1582: Amazon MSK reports another principal after the keys of a role have rotated.
+test("a consumer continues without a crash when its principal changes", () =>
+  inWorld(
+    async (world) => {
+      let user = "first";
+      const sasl: Mechanism = {
+        mechanism: "plain",
+        authenticationProvider: ({ saslAuthenticate }) => ({
+          async authenticate() {
+            const encode = () => Buffer.from(`size\0${user}\0secret`);
+            await saslAuthenticate({ request: { encode } });
+          },
+        }),
+      };
+      const consumer = world.newKafka({ sasl }).consumer({ groupId });
+      const crashes = payloads(consumer, "CRASH");
+      const values: string[] = [];
+      await consumer.subscribe({ topic });
+      await consumer.run(into(values));
+      await world.clock.after(10_000);
+      user = "second";
+      await world.clock.after(100_000);
+      await world.send("a");
+      await world.until(() => values.length || crashes.length);
+      assert.deepEqual([values, crashes], [["a"], []]);
+    },
+    {
+      config: { "connections.max.reauth.ms": 30_000 },
+      security: {
+        users: { first: "secret", second: "secret" },
+        acls: ["first", "second"].flatMap((user) => [
+          { user, allow: ["READ" as const], topic },
+          { user, allow: ["READ" as const], group: groupId },
+        ]),
+      },
+    },
+  ));
+
+// tulios/kafkajs 1122
+test("a member that a STOP listener runs again shares no partition with the other member", () =>
+  inWorld(async (world) => {
+    const values: string[] = [];
+    const [, consumer] = [await world.member(into(values)), await world.member(into(values))];
+    const runAgain = async (): Promise<void> => {
+      await consumer.connect();
+      await consumer.subscribe({ topic, fromBeginning: true });
+      await consumer.run(into(values));
+    };
+    consumer.on(consumer.events.STOP, () => void runAgain());
+    const joins = payloads(consumer, "GROUP_JOIN");
+    await consumer.stop();
+    await world.until(() => joins.length);
+    for (const partition of [0, 1, 2, 3]) await world.send(String(partition), partition);
+    await world.clock.after(30_000);
+    assert.deepEqual(values.toSorted(), ["0", "1", "2", "3"]);
+  }));
