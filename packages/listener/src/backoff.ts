@@ -1,24 +1,27 @@
-import type { Random } from "@naru/runtime";
+import { exponentialBackoffMs, type Random } from "@naru/runtime";
 
-/** Waiting times between tries: Spring's `@BackOff`. */
+/** Delays between attempts, like Spring's `@BackOff`. */
 export interface Backoff {
-  /** Milliseconds before the second try: 1,000. */
+  /** Delay in ms before the second attempt. Default: 1,000. */
   readonly delay?: number | undefined;
-  /** What each wait is multiplied by for the next; 0 or 1: all are as long as the first. */
+  /** Factor applied to the delay after each attempt. 0 or 1 keeps the delay fixed. */
   readonly multiplier?: number | undefined;
-  /** No wait is longer. Without it they grow without end. */
+  /** Maximum delay in ms. Default: no limit. */
   readonly maxDelay?: number | undefined;
-  /** Each wait is of a random length, between half of it and all of it. */
+  /** Whether each delay is randomized to between 50% and 100% of its value. */
   readonly random?: boolean | undefined;
-  /** Each wait is up to so many milliseconds longer or shorter, at random. */
+  /** Maximum random amount in ms added to or subtracted from each delay. */
   readonly jitter?: number | undefined;
 }
 
 /** The wait before try `attempt`, which is 2 or more. */
 export function delayBefore(attempt: number, backoff: Backoff): number {
   const { delay = 1_000, multiplier = 0, maxDelay = Infinity } = backoff;
-  const factor = multiplier > 1 ? multiplier ** (attempt - 2) : 1;
-  return Math.min(delay * factor, maxDelay === 0 ? Infinity : maxDelay);
+  return exponentialBackoffMs(attempt - 2, {
+    initialMs: delay,
+    maxMs: maxDelay === 0 ? Infinity : maxDelay,
+    multiplier: multiplier > 1 ? multiplier : 1,
+  });
 }
 
 /**

@@ -2,35 +2,37 @@ import type { TopicPartition } from "@naru/client";
 import { toError, type Logger } from "@naru/runtime";
 import type { Failure, RawRecord } from "./delivery/delivery.ts";
 
-/** What a listener tells those who run it. */
+/** The events that a listener emits. */
 export interface ListenerEvents {
-  /** Partitions came to this process. There may be none: others have them all. */
+  /** Partitions were assigned to this process. The list is empty if other members have them all. */
   readonly assigned: { readonly partitions: readonly TopicPartition[] };
   readonly revoked: { readonly partitions: readonly TopicPartition[] };
-  /** A try has failed, whatever comes of it. */
+  /** An attempt failed, whether or not the record will be retried. */
   readonly failed: {
     readonly record: RawRecord;
     readonly attempt: number;
     readonly error: Failure;
   };
-  /** The record is tried again: in place, or from the next topic of its chain. */
+  /** The record will be retried, in place or from the next retry topic. */
   readonly retried: {
     readonly record: RawRecord;
-    /** The number of the try to come. */
+    /** The number of the next attempt. */
     readonly attempt: number;
     readonly delayMs: number;
-    /** Where its copy stands; undefined when it is tried in place. */
+    /** The retry topic, or undefined if the record is retried in place. */
     readonly topic: string | undefined;
   };
-  /** No more tries: it stands among the dead letters, or was given up where there are none. */
+  /**
+   * No attempts remain. The record was dead-lettered, or dropped if there is no dead-letter topic.
+   */
   readonly dead: {
     readonly record: RawRecord;
     readonly error: Failure;
     readonly topic: string | undefined;
   };
-  /** No record has come for `idleAfterMs`, and none waits: told again and again. */
+  /** No record has arrived for `idleAfterMs`, and none is queued. Emitted repeatedly. */
   readonly idle: { readonly idleMs: number };
-  /** The record is in work, or tried in place, for `stuckAfterMs`: told again and again. */
+  /** A record has been processing or retrying in place for `stuckAfterMs`. Emitted repeatedly. */
   readonly stuck: {
     readonly record: RawRecord;
     readonly attempt: number;
@@ -64,7 +66,7 @@ export class Emitter<Events extends object> {
       } catch (error) {
         const { message } = toError(error);
         this.#logger.error(
-          `listener: what was called for '${String(name)}' has thrown: ${message}`,
+          `listener: a callback for the '${String(name)}' event threw an error: ${message}`,
         );
       }
     }

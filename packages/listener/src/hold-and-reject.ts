@@ -3,10 +3,11 @@ import { isError } from "@naru/runtime";
 // Two copies of this package may meet in one process: these are known by their symbols.
 const HOLD = Symbol.for("naru.listener.Hold");
 const REJECT = Symbol.for("naru.listener.Reject");
+const SERDE_UNAVAILABLE = Symbol.for("naru.listener.SerdeUnavailable");
 
 /**
- * Thrown by a handler whose time has not come yet: a failed try like any other, but no error in the
- * log. `throw new Hold("not paid yet")`.
+ * Throw from a handler when a record cannot be processed yet. It counts as a failed attempt but is
+ * not logged as an error: `throw new Hold("not paid yet")`.
  */
 export class Hold extends Error {
   readonly [HOLD] = true;
@@ -14,18 +15,37 @@ export class Hold extends Error {
 }
 
 /**
- * Thrown by a handler when no further try can help: the record becomes a dead letter at once.
- * `throw new Reject("no such order")`.
+ * Throw from a handler when retrying cannot help, as for a poison pill. The record is dead-lettered
+ * immediately: `throw new Reject("no such order")`.
  */
 export class Reject extends Error {
   readonly [REJECT] = true;
   override readonly name = "Reject";
 }
 
+/** A serde has asked for a retry. `include` and `exclude` do not apply to it. */
+export class SerdeUnavailableError extends Error {
+  readonly [SERDE_UNAVAILABLE] = true;
+  override readonly name = "SerdeUnavailableError";
+}
+
+export function isSerdeUnavailable(error: unknown): boolean {
+  return hasBrand(error, SERDE_UNAVAILABLE);
+}
+
 export function isHold(error: unknown): boolean {
-  return isError(error) && HOLD in error;
+  return hasBrand(error, HOLD);
 }
 
 export function isReject(error: unknown): boolean {
-  return isError(error) && REJECT in error;
+  return hasBrand(error, REJECT);
+}
+
+function hasBrand(error: unknown, brand: symbol): boolean {
+  try {
+    return isError(error) && brand in error;
+  } catch {
+    // A proxy can throw here.
+    return false;
+  }
 }

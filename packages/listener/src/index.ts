@@ -1,6 +1,6 @@
 export type { Backoff } from "./backoff.ts";
 export type { ListenerBatch } from "./batches/listener-batch.ts";
-export type { DeadLetterFilter } from "./dead-letters/choose.ts";
+export type { DeadLetterFilter } from "./dead-letters/select.ts";
 export { DeadLetter } from "./dead-letters/dead-letter.ts";
 export type { Origin } from "./dead-letters/dead-letter.ts";
 export { DeadLettersError } from "./dead-letters/dead-letters-error.ts";

@@ -6,7 +6,7 @@ import { readListener } from "./settings/read-listener.ts";
 import { springListenerOptions } from "./settings/spring-listener.ts";
 import { traceSends } from "./telemetry/traced-sends.ts";
 
-/** The listeners of a program: started together, and closed together. */
+/** A set of listeners that are started and closed together. */
 export class KafkaListeners implements AsyncDisposable {
   readonly #kafka: Kafka;
   /** What `spring.kafka` says for all of them. */
@@ -19,9 +19,9 @@ export class KafkaListeners implements AsyncDisposable {
   }
 
   /**
-   * Has `handler` called for each record of these topics, once `start` was called. For heavy
-   * computing it may be the URL of a module, whose default export is called on `concurrency` worker
-   * threads. Throws a ConfigError that names all that is wrong.
+   * Registers `handler` for each record of these topics. Consumption begins at `start`. For
+   * CPU-bound work, pass the URL of a module, whose default export runs on `concurrency` worker
+   * threads. Throws a ConfigError that lists every invalid option.
    */
   listen<const T extends string | Topic, const Batch extends boolean = false>(
     topics: ListenerTopics<T>,
@@ -42,8 +42,8 @@ export class KafkaListeners implements AsyncDisposable {
   }
 
   /**
-   * Listens with each method of an object that has `@KafkaListener`. A framework that calls methods
-   * in a way of its own says how, and may pass a prototype.
+   * Registers a listener for each `@KafkaListener` method of an object. A framework that invokes
+   * methods itself passes `handlerOf`, and can pass a prototype instead of an instance.
    */
   register(consumer: object, handlerOf?: HandlerOf): Listener[] {
     return declaredListeners(consumer, handlerOf).map((declared) => this.listen(...declared));
@@ -53,14 +53,14 @@ export class KafkaListeners implements AsyncDisposable {
     return this.#listeners.get(id);
   }
 
-  /** Resolves when every listener has joined its group, but for those without `autoStartup`. */
+  /** Starts all listeners with `autoStartup`, and resolves when they have joined their groups. */
   async start(): Promise<void> {
     traceSends();
     const all = [...this.#listeners.values()].filter(({ settings }) => settings.autoStartup);
     await Promise.all(all.map((each) => each.start()));
   }
 
-  /** Takes no new record, waits for those in work, commits, and leaves the groups. */
+  /** Shuts down gracefully: waits for running handlers, commits offsets and leaves the groups. */
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     await Promise.all(Array.from(this.#listeners.values(), (each) => each.stop(options)));
   }

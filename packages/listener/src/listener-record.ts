@@ -1,20 +1,22 @@
 import type { ConsumerRecord, RecordHeaders, RecordOf, Topic } from "@naru/client";
 import type { Delivery, Failure, RawRecord } from "./delivery/delivery.ts";
 
-/** What a listener adds to the client's record. */
+/** The fields that a listener adds to a consumed record. */
 export interface Attempt {
-  /** 1 for the first try of this record by this listener's group, 2 for the next ... */
+  /** The attempt number for this record in the listener's group, starting at 1. */
   readonly attempt: number;
-  /** Why the last try failed; undefined at the first. */
+  /** The error of the previous attempt, or undefined on the first attempt. */
   readonly failure: Failure | undefined;
-  /** Aborts when the attempt is over: `handlerTimeoutMs`, or `close` and a rebalance at the end. */
+  /**
+   * Aborted after `handlerTimeoutMs`, or when `close` or a rebalance stops waiting for the handler.
+   */
   readonly signal: AbortSignal;
 }
 
-/** The client's record, and which try this is. */
+/** A consumed record with information about the current attempt. */
 export type ListenerRecord<T extends string | Topic = string> = RecordOf<T> & Attempt;
 
-/** The value as a handler gets it first: text, or what the topic's serde makes of it. */
+/** The type of a handler's first argument: a string, or the output of the topic's value serde. */
 export type MessageOf<T extends string | Topic> = T extends string ? string : RecordOf<T>["value"];
 
 /** A record for one call of a handler. Key and value are decoded when they are first read. */

@@ -3,32 +3,33 @@ import { BatchCall } from "./batches/batch-call.ts";
 import { HandlerCall, type AnyHandler } from "./delivery/handler-call.ts";
 import type { ContainerOptions } from "./delivery/container-options.ts";
 import type { Delivery } from "./delivery/delivery.ts";
-import { inTime } from "./delivery/in-time.ts";
+import { withHandlerTimeout } from "./delivery/handler-timeout.ts";
 import { ListenerContainer } from "./delivery/listener-container.ts";
 import { RetryInPlace } from "./delivery/retry-in-place.ts";
-import type { Call } from "./delivery/tries.ts";
+import type { Call } from "./delivery/attempts.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
-import { Processes, type Work } from "./processes.ts";
+import { RecordProcessing, type Work } from "./record-processing.ts";
 import { RetryContainers } from "./retry-topics/retry-containers.ts";
 import { topicChain } from "./retry-topics/topic-chain.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
-import { ListenerWatch } from "./telemetry/listener-watch.ts";
+import { ListenerMonitor } from "./telemetry/listener-monitor.ts";
 import { traced } from "./telemetry/traced-call.ts";
 import { Replier } from "./template/replier.ts";
 import { ModuleHandler } from "./workers/module-handler.ts";
 
-/** One `listen`: a handler, and the members of groups that bring it its records. */
+/** The result of one `listen` call: a handler and the consumers that feed it. */
 export class Listener {
-  /** Its options, with the defaults filled in. */
+  /** The listener's options, with defaults applied. */
   readonly settings: ListenerSettings;
   readonly #kafka: Kafka;
   readonly #events: Emitter<ListenerEvents>;
-  readonly #watch: ListenerWatch;
+  readonly #watch: ListenerMonitor;
   /** Where the handler is a module. */
   readonly #module: ModuleHandler | undefined;
   readonly #source: ListenerContainer;
-  readonly #processes: Processes;
+  readonly #processes: RecordProcessing;
   readonly #retries: RetryContainers | undefined;
+  readonly #typed: Map<string, Topic>;
   #stopCount = 0;
 
   constructor(kafka: Kafka, settings: ListenerSettings, handler: AnyHandler | URL) {
@@ -39,9 +40,9 @@ export class Listener {
     this.settings = settings;
     this.#kafka = kafka;
     this.#events = events;
-    this.#processes = new Processes(kafka, settings);
+    this.#processes = new RecordProcessing(kafka, settings);
     const open = (): Iterable<Delivery> => this.#open();
-    this.#watch = new ListenerWatch({ ...settings, clock, logger, events, open });
+    this.#watch = new ListenerMonitor({ ...settings, clock, logger, events, open });
     const container = {
       ...limitsOf(settings),
       name: settings.id,
@@ -51,7 +52,7 @@ export class Listener {
       transactions: this.#processes.transactions,
       events,
     };
-    const typed = typedTopics(settings);
+    const typed = (this.#typed = typedTopics(settings));
     this.#module =
       typeof handler === "function"
         ? undefined
@@ -59,7 +60,9 @@ export class Listener {
     const handled = { handler: this.#module?.handle ?? (handler as AnyHandler), topics: typed };
     const handlerCall = isBatch ? new BatchCall(handled) : new HandlerCall(handled);
     const attended = (each: Call): Call =>
-      this.#watch.watched(traced(inTime(each, clock, settings.handlerTimeoutMs), settings, clock));
+      this.#watch.watched(
+        traced(withHandlerTimeout(each, clock, settings.handlerTimeoutMs), settings, clock),
+      );
     const call = attended((delivery) => handlerCall.call(delivery));
     this.#retries =
       settings.retryableTopic === undefined
@@ -82,7 +85,7 @@ export class Listener {
     return this.settings.id;
   }
 
-  /** Hears what happens from now on: `listener.on("dead", ({ record, error }) => ...)`. */
+  /** Subscribes to an event: `listener.on("dead", ({ record, error }) => ...)`. */
   on<Name extends keyof ListenerEvents>(
     name: Name,
     heard: (event: ListenerEvents[Name]) => void,
@@ -99,7 +102,9 @@ export class Listener {
     return this;
   }
 
-  /** Resolves when it has joined its groups, and the topics of its chain are there. */
+  /**
+   * Resolves when the listener has joined its groups and its retry and dead-letter topics exist.
+   */
   async start(): Promise<void> {
     const stopCount = this.#stopCount;
     const throwIfStopped = (): void => {
@@ -110,15 +115,17 @@ export class Listener {
     throwIfStopped();
     await Promise.all([
       this.#module?.start(),
-      this.#retries?.prepare(),
+      this.#prepareRetries(),
       this.#processes.transactions?.check(),
     ]);
     throwIfStopped();
     this.#watch.start();
-    await Promise.all([this.#source.start(), this.#retries?.start()]);
+    if (this.#retries === undefined) return this.#source.start();
+    await this.#retries.start(this.#source, () => this.#stopCount !== stopCount);
+    throwIfStopped();
   }
 
-  /** Begins with the dead letters, which `start` does unless `autoStartDltHandler` is false. */
+  /** Starts the dead-letter handler. `start` does this unless `autoStartDltHandler` is false. */
   async startDltHandler(): Promise<void> {
     await this.#retries?.startDltHandler();
   }
@@ -130,7 +137,7 @@ export class Listener {
     await Promise.all([this.#module?.close(), this.#processes.close()]);
   }
 
-  /** Works on nothing until `resume`: of these partitions, or of all. No rebalance follows. */
+  /** Pauses the given partitions, or all partitions, until `resume`. Does not cause a rebalance. */
   pause(...partitions: readonly TopicPartition[]): void {
     const places = partitions.length === 0 ? undefined : partitions;
     for (const each of this.#containers) each.pause(places);
@@ -149,12 +156,21 @@ export class Listener {
     for (const container of this.#containers) yield* container.open();
   }
 
+  async #prepareRetries(): Promise<void> {
+    await this.#retries?.prepare();
+    await this.#retries?.addObsoleteTopics(({ source, suffix }, container) => {
+      const typed = this.#typed.get(source);
+      if (typed !== undefined) this.#typed.set(source + suffix, typed);
+      container.copyPausesOf(this.#source);
+    });
+  }
+
   async #findTopics(): Promise<void> {
     const found = new Set((await this.#kafka.admin().listTopics()).map(({ name }) => name));
     const missing = this.settings.topics.names.filter((name) => !found.has(name));
     if (missing.length === 0) return;
     const names = missing.join(", ");
-    throw new Error(`listener '${this.id}' cannot start, for there is no topic ${names}.`);
+    throw new Error(`listener '${this.id}' cannot start because there is no topic ${names}.`);
   }
 }
 

@@ -1,14 +1,14 @@
 import type { Kafka } from "@naru/client";
-import { batchTries } from "./batches/batch-tries.ts";
-import { CopyWriter } from "./delivery/copy-writer.ts";
+import { batchAttempts } from "./batches/batch-attempts.ts";
+import { ForwardingWriter } from "./delivery/forwarding-writer.ts";
 import type { RecordsCall } from "./delivery/failed-records.ts";
-import { tries, type Call, type FailurePolicy } from "./delivery/tries.ts";
+import { recordAttempts, type Call, type FailurePolicy } from "./delivery/attempts.ts";
 import type { Process } from "./delivery/work-queue.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
 import { ListenerTransactions } from "./transactions/listener-transactions.ts";
-import { TransactionalTries } from "./transactions/transactional-tries.ts";
+import { TransactionalAttempts } from "./transactions/transactional-attempts.ts";
 
-/** What is called for deliveries, and what becomes of those that fail. */
+/** The handler of a listener, and its failure policy. */
 export interface Work {
   readonly call: Call;
   /** Whether `call` takes batches, and resolves to the records that have failed. */
@@ -16,12 +16,12 @@ export interface Work {
   readonly policy: FailurePolicy;
 }
 
-/** How all containers of a listener work: in transactions, or without. */
-export class Processes {
+/** Creates the processing function for each container of a listener, transactional or not. */
+export class RecordProcessing {
   /** undefined without `transactional`. */
   readonly transactions: ListenerTransactions | undefined;
   readonly #kafka: Kafka;
-  readonly #copies: CopyWriter;
+  readonly #copies: ForwardingWriter;
 
   constructor(kafka: Kafka, settings: ListenerSettings) {
     const { transactional, transactionIdPrefix, groupId = "", handlerTimeoutMs = 0 } = settings;
@@ -34,7 +34,7 @@ export class Processes {
             handlerTimeoutMs,
           })
         : undefined;
-    this.#copies = new CopyWriter(kafka);
+    this.#copies = new ForwardingWriter(kafka);
   }
 
   of({ call, isBatch, policy }: Work): Process {
@@ -42,14 +42,14 @@ export class Processes {
     if (transactions !== undefined) {
       const records = isBatch ? (call as RecordsCall) : one(call);
       const options = { kafka: this.#kafka, call: records, policy, transactions };
-      return new TransactionalTries(options).process;
+      return new TransactionalAttempts(options).process;
     }
     return isBatch
-      ? batchTries(call as RecordsCall, policy, this.#copies)
-      : tries(call, policy, this.#copies);
+      ? batchAttempts(call as RecordsCall, policy, this.#copies)
+      : recordAttempts(call, policy, this.#copies);
   }
 
-  /** When all containers have closed. It can be used again. */
+  /** Call it after all containers have closed. The instance can be used again. */
   async close(): Promise<void> {
     await Promise.all([this.#copies.close(), this.transactions?.close()]);
   }

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { KafkaListeners, Reject } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "../client/simulated-cluster.ts";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 const consumer = { autoOffsetReset: "earliest" } as const;
 

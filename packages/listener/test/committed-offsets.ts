@@ -1,7 +1,7 @@
 import type { Kafka } from "@naru/client";
 import { decodeGroupRecord } from "@naru/protocol/messages/group-records";
-import { decodeNote } from "../../../packages/listener/src/delivery/offset-note.ts";
-import type { CommittedOffset } from "./promises.ts";
+import { decodeOffsetMetadata } from "../src/delivery/offset-metadata.ts";
+import type { CommittedOffset } from "./guarantees.ts";
 
 /** All that groups have ever committed, as it stands in `__consumer_offsets`. */
 export async function allCommits(kafka: Kafka): Promise<CommittedOffset[]> {
@@ -16,7 +16,13 @@ export async function allCommits(kafka: Kafka): Promise<CommittedOffset[]> {
     if (record.type !== "OffsetCommit" || record.value === null) continue;
     const { topic, partition } = record.key;
     const { offset, metadata, commitTimestamp: ms } = record.value;
-    found.push({ topic, partition, offset, ms, doneBeyond: decodeNote(offset, metadata) });
+    found.push({
+      topic,
+      partition,
+      offset,
+      ms,
+      doneBeyond: decodeOffsetMetadata(offset, metadata),
+    });
   }
   return found;
 }

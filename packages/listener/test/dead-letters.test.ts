@@ -4,7 +4,13 @@ import { Kafka, type ProducerRecord } from "@naru/client";
 import { deadLetters, KafkaListeners, KafkaTemplate, type DeadLetter } from "@naru/listener";
 import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { besideBroker, BROKER, clientOn, startBrokerOn } from "../client/simulated-cluster.ts";
+import { noise } from "@naru/harness/simulation/arbitrary-failures";
+import {
+  besideBroker,
+  BROKER,
+  clientOn,
+  startBrokerOn,
+} from "@naru/harness/simulation/simulated-broker";
 
 const DLT = "t-dlt";
 const RETRY = "t-retry-1000";
@@ -173,7 +179,7 @@ test("a redrive that ends in the middle sends at most its last 500 again, and lo
     };
     await assert.rejects(letters.redrive(crash), {
       code: "INTERRUPTED",
-      message: /1000 of 2000 were redriven. The others wait/,
+      message: /1000 of 2000 were redriven. The rest are still pending/,
     });
     assert.equal((await letters.summary()).count, 1_500);
     await letters.redrive();
@@ -238,7 +244,10 @@ test("where no name tells the chain, it must be said where they go", () =>
     await kafka.admin().createTopic({ name: DLT, numPartitions: 1 });
     await sendDead(kafka, 2);
     const letters = deadLetters(kafka, DLT);
-    await assert.rejects(letters.redrive(), { code: "NO_RETRY_TOPIC", message: /it came from t,/ });
+    await assert.rejects(letters.redrive(), {
+      code: "NO_RETRY_TOPIC",
+      message: /the record came from t,/,
+    });
     assert.deepEqual(await letters.redrive({ to: "t" }), { count: 2, topics: { t: 2 } });
     assert.deepEqual(await valuesIn(kafka, "t"), ["0", "1"]);
     await kafka.close();
@@ -281,7 +290,7 @@ test("a letter that cannot be sent is named, and can be passed over", () =>
     const configs = { "max.message.bytes": "1000" };
     await kafka.admin().createTopic({ name: "small", configs });
     const values = Array.from({ length: 10 }, (_, index) =>
-      String(index).padEnd(index === 5 ? 2_000 : 1),
+      index === 5 ? noise(2_000).toString("base64") : String(index),
     );
     for (const value of values) await send(kafka, [{ topic: DLT, value }]);
     const letters = deadLetters(kafka, DLT);
@@ -321,7 +330,7 @@ test("a dead letter that holds no record is refused", () =>
     );
     await send(kafka, [{ topic: DLT, value: null, headers }]);
     const redriven = deadLetters(kafka, DLT).redrive({ to: "t" });
-    await assert.rejects(redriven, { code: "NO_RECORD", message: /of t-3 at offset 7/ });
+    await assert.rejects(redriven, { code: "NO_RECORD", message: /refers to t-3 at offset 7/ });
     await kafka.close();
   }));
 

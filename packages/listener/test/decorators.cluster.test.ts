@@ -5,11 +5,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "../client/simulated-cluster.ts";
-import { importCompiled } from "./compiled.ts";
+import { importCompiled } from "@naru/harness/compile-decorators";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 import type * as Consumers from "./decorated/email-consumers.ts";
 
-const source = "src/listener/decorated/email-consumers.ts";
+const source = new URL("decorated/email-consumers.ts", import.meta.url);
 const kinds = {
   standard: (await importCompiled(source, "standard")) as typeof Consumers,
   legacy: (await importCompiled(source, "legacy")) as typeof Consumers,

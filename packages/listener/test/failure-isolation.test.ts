@@ -1,11 +1,16 @@
-// Goal: the trouble of one partition holds up no other, loses nothing, and is told in the log.
-// Method: Naru's broker and listeners in one simulated world, in virtual time.
+// Goal: a failure on one partition blocks no other partition, loses no record, and is logged.
+// Method: Naru's broker and the listeners run in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ConsumerKeyOptions } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
-import { besideBroker, BROKER, clientOn, startBrokerOn } from "../client/simulated-cluster.ts";
+import {
+  besideBroker,
+  BROKER,
+  clientOn,
+  startBrokerOn,
+} from "@naru/harness/simulation/simulated-broker";
 
 test("records that were deleted are passed over, and none that is left", () =>
   besideBroker(1, async (sim, kafka) => {
@@ -21,7 +26,7 @@ test("records that were deleted are passed over, and none that is left", () =>
     while (seen.length < 3) await sim.clock.after(100);
     await listeners.close();
     assert.deepEqual(seen, ["0", "3", "4"]);
-    assert.match(logged(), /t-0: offset 1 is not in its log. It goes on at 3/);
+    assert.match(logged(), /t-0: offset 1 is out of range\. Resetting to offset 3/);
   }));
 
 test("a damaged batch stops its partition alone, until it can be read", async () => {
@@ -50,7 +55,7 @@ test("a damaged batch stops its partition alone, until it can be read", async ()
     while (seen.length < 4) await sim.clock.after(100);
     assert.deepEqual(seen.toSorted(), ["a", "c", "d", "e"]);
     while (logged() === "") await sim.clock.after(10);
-    assert.match(logged(), /t-0 cannot be read, and is tried again in 30000 ms.*CRC/);
+    assert.match(logged(), /t-0 cannot be read\. Retrying in 30000 ms.*CRC/);
     await sim.clock.after(100_000);
     assert.equal(logged().match(/cannot be read/g)?.length, 4, "an error each time");
     flip();
@@ -85,7 +90,7 @@ test("a listener whose place another process has taken stops, and says so", () =
     await first.listeners.start();
     const second = listening(sim.node("second"), "earliest", ["t"], options);
     await second.listeners.start();
-    while (!first.logged().includes("stops, until it is started again")) {
+    while (!first.logged().includes("stopped until it is restarted")) {
       await sim.clock.after(100);
     }
     await new KafkaTemplate(kafka).send("t", "x");

@@ -1,6 +1,5 @@
-// What a listener promises about the records of a topic, each as a function that finds what breaks
-// it. They look at what handlers saw and at what stands in __consumer_offsets, and at nothing that
-// the listener says of itself.
+// A listener's delivery guarantees, each as a function that returns violations. The checks use only
+// handler calls and the contents of __consumer_offsets, never the listener's own status.
 import type { HandlerCall, Moment, RecordPlace } from "./handler-log.ts";
 
 /** What the listener was told to do. */
@@ -39,7 +38,7 @@ export interface History {
 }
 
 /** Each sentence says which promise was broken, and where. */
-export function brokenPromises(history: History, promised: Promised): string[] {
+export function violatedGuarantees(history: History, promised: Promised): string[] {
   const ends = firstEnds(history.calls, promised);
   return [
     ...lostMessages(history, promised),

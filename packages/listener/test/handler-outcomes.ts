@@ -2,7 +2,7 @@ import { Hold, Reject } from "@naru/listener";
 import type { Clock } from "@naru/runtime";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 
-export interface FateOptions {
+export interface OutcomeOptions {
   readonly seed: number;
   readonly attempts: number | undefined;
   readonly handlerTimeoutMs: number | undefined;
@@ -54,7 +54,7 @@ const deadlyFates = {
 } satisfies Record<string, Fate>;
 
 /** The same record meets the same fate in every process. */
-export function fateOf(message: string, options: FateOptions): Fate {
+export function outcomeOf(message: string, options: OutcomeOptions): Fate {
   const chance = new SimulatedRandom(`${options.seed}, message ${message}`);
   if (chance.next() < 0.5) return fates.quick;
   const possible: Fate[] = Object.values(fates);

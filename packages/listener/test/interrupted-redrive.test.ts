@@ -1,12 +1,12 @@
-// Goal: whenever a redrive is killed, the next one goes on: no letter is lost, few are sent twice,
-// and those that were not chosen still wait.
-// Method: redrives on machines that lose their power at a moment the seed chooses, until one ends.
+// Goal: a redrive resumes after a kill. No dead letter is lost, few are duplicated, and unselected
+// ones remain pending.
+// Method: the redrive's machine loses power at seeded times until one run completes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deadLetters } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
-import { besideBroker, clientOn } from "../client/simulated-cluster.ts";
+import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 
 const DLT = "t-dlt";
 const KILLS = 9;

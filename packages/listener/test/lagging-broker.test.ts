@@ -1,5 +1,6 @@
-// Goal: a new topic can be used at once, though brokers learn of it one after the other.
-// Method: in virtual time, one of two brokers gets its metadata three seconds late.
+// Goal: a new topic is usable immediately, although its metadata reaches brokers at different
+// times.
+// Method: in virtual time, one of two brokers receives its metadata three seconds late.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";

@@ -1,13 +1,13 @@
 import { describe, test } from "node:test";
-import { seedsOfTest } from "../runner/seed.ts";
-import { provePromises } from "./listeners-under-faults.ts";
+import { seedsOfTest } from "@naru/harness/seed";
+import { verifyGuarantees } from "./listeners-under-faults.ts";
 
 const seeds = seedsOfTest({ first: 1_000, count: 50 });
 
 describe("listeners keep their promises under faults", () => {
   for (const seed of seeds) {
     test(`seed ${seed}`, async () => {
-      await provePromises(seed);
+      await verifyGuarantees(seed);
     });
   }
 });

@@ -1,15 +1,19 @@
-// Goal: a listener keeps its promises whatever fails.
-// Method: a seed; Naru's own broker and the listeners' processes in one simulated world. Then the
-// same with a program that breaks one promise: the check of that promise must find it.
+// Goal: a listener keeps its delivery guarantees under any fault.
+// Method: Naru's broker and the listeners run in a seeded simulation. Each check must also detect a
+// program that violates its guarantee on purpose.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ListenerPlan } from "./listener-plan.ts";
-import { listenUnderFaults, provePromises, type PlantedFault } from "./listeners-under-faults.ts";
+import {
+  listenUnderFaults,
+  verifyGuarantees,
+  type PlantedFault,
+} from "./listeners-under-faults.ts";
 
 test("listeners keep their promises under faults", async () => {
   let [processes, powerLosses] = [0, 0];
   for (const seed of [0, 4, 8]) {
-    const outcome = await provePromises(seed);
+    const outcome = await verifyGuarantees(seed);
     assert.ok(outcome.commits > 0);
     processes += outcome.processes;
     powerLosses += outcome.powerLosses;

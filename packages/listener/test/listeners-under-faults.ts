@@ -1,16 +1,16 @@
-// Listeners in a world where everything fails: their processes are killed or closed at any moment,
-// connections are cut, the broker loses its power, and handlers fail, hang and throw late.
+// Simulates listeners under faults: process kills, shutdowns, dropped connections, broker power
+// loss, and handlers that fail, hang or throw late.
 import assert from "node:assert/strict";
 import type { Kafka } from "@naru/client";
 import { KafkaListeners, Reject, type ListenerOptions, type ListenerRecord } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { FaultyWorld } from "../client/faulty-world.ts";
+import { FaultyWorld } from "@naru/harness/simulation/fault-injection";
 import { allCommits } from "./committed-offsets.ts";
-import { fateOf } from "./handler-fates.ts";
+import { outcomeOf } from "./handler-outcomes.ts";
 import { HandlerLog, type HandlerOutcome } from "./handler-log.ts";
 import { firstDelaysMs, memberships, planOf, type ListenerPlan } from "./listener-plan.ts";
-import { brokenPromises } from "./promises.ts";
-import { ABORTED, writeNumbers, writtenRecords } from "./written-numbers.ts";
+import { violatedGuarantees } from "./guarantees.ts";
+import { ABORTED, writeNumbers, writtenRecords } from "./numbered-records.ts";
 
 const TOPIC = "numbers";
 const GROUP = "g";
@@ -61,7 +61,10 @@ export function listenUnderFaults(options: ListenersUnderFaultsOptions): Promise
 }
 
 /** Runs one seed, and throws when a promise was broken. */
-export async function provePromises(seed: number, recordCount?: number): Promise<ListenersOutcome> {
+export async function verifyGuarantees(
+  seed: number,
+  recordCount?: number,
+): Promise<ListenersOutcome> {
   const outcome = await listenUnderFaults({ seed, ...(recordCount && { recordCount }) });
   assert.deepEqual(outcome.broken, [], `seed ${seed}: ${JSON.stringify(planOf(seed))}`);
   return outcome;
@@ -109,7 +112,7 @@ class ListenersUnderFaults {
         };
         const written = await writtenRecords(kafka, TOPIC);
         const history = { written, calls, closed, dead, commits };
-        this.#broken.push(...brokenPromises(history, promised));
+        this.#broken.push(...violatedGuarantees(history, promised));
       },
     });
     return {
@@ -252,7 +255,7 @@ class ListenersUnderFaults {
       if (workedMs === this.#plan.handlerTimeoutMs) end("timed out");
       else this.#log.abort(call);
     });
-    const fate = fateOf(message, { seed: this.#seed, ...this.#plan });
+    const fate = outcomeOf(message, { seed: this.#seed, ...this.#plan });
     try {
       const result = fate(clock, { offset, calls: this.#log.callCount(message) });
       if (result instanceof Promise) return result.then(() => end("done"), fail);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "../client/simulated-cluster.ts";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("a listener is called with each record, in the order of its partition", () =>
   besideBroker(1, async (_sim, kafka) => {

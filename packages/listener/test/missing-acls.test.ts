@@ -1,4 +1,4 @@
-// Goal: a listener that lacks a right says so, loses nothing, and goes on when it has it again.
+// Goal: a listener that lacks an ACL reports it, loses no record, and resumes when it is granted.
 // Method: a broker with ACLs in virtual time. Reported as spring-projects/spring-kafka 1331, 1334
 // and 1336, redpanda-data/redpanda 26281, confluentinc/librdkafka 3072.
 import assert from "node:assert/strict";
@@ -7,7 +7,7 @@ import type { AclBinding, Kafka } from "@naru/client";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { BROKER, clientOn, startBrokerOn } from "../client/simulated-cluster.ts";
+import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 
 const everybody = { patternType: "literal", principal: "User:*", host: "*" } as const;
 const rights = [

@@ -47,9 +47,9 @@ test("the default export of a module is called on a thread, with the whole recor
 test("a thread that ends is a failed try, and so are a Hold and an attempt that is too late", async () => {
   const messages = ["crash", "hold", "hang", "busy"];
   const [crash, hold, hang, busy] = await Promise.all(messages.map(failuresOf));
-  assert.equal(crash?.[0], "Error: workers: a thread ended with code 7 during a job.");
+  assert.equal(crash?.[0], "Error: workers: a thread exited with code 7 during a job.");
   assert.equal(hold?.[0], "Hold: not yet");
-  const late = "TimeoutError: the handler was not done after 5000 ms (handlerTimeoutMs).";
+  const late = "TimeoutError: the handler timed out after 5000 ms (handlerTimeoutMs).";
   assert.deepEqual([hang?.[0], busy?.[0]], [late, late]);
   assert.match(hold?.[1] ?? "", /on a thread: .*; Hold$/);
 });
@@ -59,7 +59,10 @@ test("a module without a default export is refused when the listener starts", as
   await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
   await using listeners = new KafkaListeners(kafka);
   const nowhere = new URL("./nowhere.ts", import.meta.url);
-  assert.throws(() => listeners.listen("t", {}, nowhere), /is not there/);
+  assert.throws(() => listeners.listen("t", {}, nowhere), /does not exist/);
   listeners.listen("t", {}, new URL("./testdata/no-handler.ts", import.meta.url));
-  await assert.rejects(listeners.start(), /no-handler.ts has no function as its default export/);
+  await assert.rejects(
+    listeners.start(),
+    /no-handler.ts must export the handler function as its default export/,
+  );
 });

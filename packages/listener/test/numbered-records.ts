@@ -1,6 +1,6 @@
 import type { Kafka, ProducerRecord } from "@naru/client";
 import type { SimulatedRandom } from "@naru/runtime/simulated";
-import type { WrittenRecord } from "./promises.ts";
+import type { WrittenRecord } from "./guarantees.ts";
 
 const KEYS = 9;
 const PAUSE_MS_MAX = 300;

@@ -1,11 +1,11 @@
-// Goal: a record moves with its partition only when it is done, and none is lost or done in vain.
-// Method: Naru's broker and listeners on machines of their own, in virtual time.
+// Goal: a rebalance waits for records in progress, and no record is lost or processed needlessly.
+// Method: Naru's broker and the listeners run on separate simulated machines.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ConsumerKeyOptions, Kafka } from "@naru/client";
 import { KafkaListeners, type Handler, type ListenerOptions } from "@naru/listener";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
-import { besideBroker, clientOn } from "../client/simulated-cluster.ts";
+import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 
 const kinds: Record<string, ConsumerKeyOptions> = {
   range: {},

@@ -3,7 +3,12 @@ import { test } from "node:test";
 import { serdes, type Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate, type Handler, type Listener } from "@naru/listener";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { besideBroker, BROKER, clientOn, startBrokerOn } from "../client/simulated-cluster.ts";
+import {
+  besideBroker,
+  BROKER,
+  clientOn,
+  startBrokerOn,
+} from "@naru/harness/simulation/simulated-broker";
 
 /** Answers what comes to "t". */
 async function answer(kafka: Kafka, handler: Handler): Promise<Listener> {
@@ -57,7 +62,7 @@ test("what the handler throws is thrown at the caller, by its name; it is not tr
     const template = new KafkaTemplate(kafka);
     const expected = { name: "OutOfStock", message: "only 3 are left" };
     await assert.rejects(template.sendAndReceive("t", null, "order"), expected);
-    const wrong = { name: "TypeError", message: /of type Map, which JSON cannot hold/ };
+    const wrong = { name: "TypeError", message: /of type Map, which cannot be serialized as JSON/ };
     await assert.rejects(template.sendAndReceive("t", null, "map"), wrong);
     assert.deepEqual(seen, ["order", "map"]);
     assert.deepEqual(failed, ["OutOfStock", "TypeError"]);
@@ -69,7 +74,7 @@ test("a request ends when its time is over; a reply that comes later disturbs no
     const beganMs = sim.clock.monotonicMs();
     await assert.rejects(template.sendAndReceive("t", null, "nobody listens"), {
       name: "TimeoutError",
-      message: "topic t: no reply within 5000 ms: nobody has answered.",
+      message: "topic t: no reply within 5000 ms: the request was sent, but nothing replied.",
     });
     assert.equal(sim.clock.monotonicMs() - beganMs, 5_000);
     await answer(kafka, async (message) => {
@@ -151,7 +156,8 @@ test("a topic for replies that cannot be made is an error that says what to do",
     const template = new KafkaTemplate(clientOn(sim.node("client")));
     await assert.rejects(template.sendAndReceive("t", null, "a"), {
       code: "INVALID_REPLICATION_FACTOR",
-      message: /^topic t\.reply, which .*, does not exist and could not be made\. .*replyTopic\.$/,
+      message:
+        /^reply topic t\.reply does not exist and could not be created\. .*replyTopic option/,
     });
   };
   await sim.run(run());

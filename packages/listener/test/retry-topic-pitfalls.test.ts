@@ -1,11 +1,12 @@
-// What goes wrong with Spring's retry topics, and does not here
-// (docs/decisions/0020-retry-topics-shared-with-spring.md).
+// Known problems of Spring's retry topics that Naru avoids. See
+// docs/decisions/0020-retry-topics-shared-with-spring.md.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "../client/simulated-cluster.ts";
+import { noise } from "@naru/harness/simulation/arbitrary-failures";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("two groups on one topic share its retry topics, and each tries again its own failures", () =>
   besideBroker(1, async (_sim, kafka) => {
@@ -135,8 +136,10 @@ test("a copy too large for its topic goes without the stack trace, then without 
         },
       },
       (message) => {
-        const error = new Error(message.startsWith("short") ? "short" : "long ".repeat(500));
-        error.stack = "at ".repeat(1_000);
+        const error = new Error(
+          message.startsWith("short") ? "short" : `long ${noise(4_000).toString("base64")}`,
+        );
+        error.stack = noise(4_000).toString("base64");
         throw error;
       },
     );
@@ -156,9 +159,9 @@ test("where topics are missing and may not be created, start says how to create 
     listeners.listen("t", { groupId: "g", retryableTopic: { autoCreateTopics: false } }, () => {});
     await assert.rejects(listeners.start(), {
       message: [
-        "listener g: topics are missing, and were not created. autoCreateTopics is false. Create them, and start again:",
-        "  kafka-topics.sh --bootstrap-server ... --create --topic t-retry --partitions 2",
-        "  kafka-topics.sh --bootstrap-server ... --create --topic t-dlt --partitions 2",
+        "listener g: required topics are missing and were not created. autoCreateTopics is false. Create them, then restart:",
+        "  kafka-topics.sh --bootstrap-server ... --create --topic t-retry --partitions 2 --config max.message.bytes=1179660",
+        "  kafka-topics.sh --bootstrap-server ... --create --topic t-dlt --partitions 2 --config max.message.bytes=1179660",
       ].join("\n"),
     });
   }));

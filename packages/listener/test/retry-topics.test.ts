@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { KafkaListeners, KafkaTemplate, Reject } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "../client/simulated-cluster.ts";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("a record that keeps failing is tried from each retry topic in turn, and dies", () =>
   besideBroker(3, async (sim, kafka) => {

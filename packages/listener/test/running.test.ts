@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "../client/simulated-cluster.ts";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("a handler that hangs is aborted, and its record is tried again", () =>
   besideBroker(1, async (_sim, kafka) => {
@@ -27,7 +27,7 @@ test("a handler that hangs is aborted, and its record is tried again", () =>
     await listeners.close();
     assert.deepEqual(seen, [
       "aborted",
-      "TimeoutError: the handler was not done after 5000 ms (handlerTimeoutMs).",
+      "TimeoutError: the handler timed out after 5000 ms (handlerTimeoutMs).",
       "late, aborted",
     ]);
     const [offset] = await kafka.admin().listConsumerGroupOffsets("g");
@@ -89,7 +89,7 @@ test("a listener without autoStartup starts by itself, and not without its topic
         .catch(() => []),
       [],
     );
-    await assert.rejects(listener.start(), /'g' cannot start, for there is no topic nowhere/);
+    await assert.rejects(listener.start(), /'g' cannot start because there is no topic nowhere/);
     await listeners.close();
   }));
 

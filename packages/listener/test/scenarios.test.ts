@@ -1,9 +1,9 @@
-// The scenarios that Apache Kafka judges in the suite "listener", here in virtual time.
+// Runs the scenarios in virtual time. The conformance suite "listener" runs them on Apache Kafka.
 import { test } from "node:test";
 import type { ConsumerKeyOptions } from "@naru/client";
-import { besideBroker, clientOn } from "../client/simulated-cluster.ts";
+import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { listenerScenarios } from "./scenarios.ts";
-import { Stage } from "./stage.ts";
+import { Stage } from "./scenario-context.ts";
 import { transactionScenarios } from "./transaction-scenarios.ts";
 
 const memberships: Readonly<Record<string, ConsumerKeyOptions>> = {

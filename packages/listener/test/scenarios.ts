@@ -1,8 +1,8 @@
-// What people miss in other frameworks for Kafka, or complain of: a scenario each.
+// One scenario for each missing feature or problem that users report in other Kafka frameworks.
 import assert from "node:assert/strict";
 import { deadLetters, Reject, type DeadLetter, type KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import type { Stage } from "./stage.ts";
+import type { Stage } from "./scenario-context.ts";
 
 export interface ListenerScenario {
   readonly name: string;

@@ -3,7 +3,8 @@ import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
 import { KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "../client/simulated-cluster.ts";
+import { failing, flakySerde } from "@naru/harness/simulation/flaky-serde";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("key and value of asynchronous serdes are decoded once, before the handler is called", () =>
   besideBroker(1, async (_, kafka) => {
@@ -26,3 +27,26 @@ test("key and value of asynchronous serdes are decoded once, before the handler 
     assert.deepEqual(decoded, ["1", "2"]);
     await listeners.close();
   }));
+
+const modes = {
+  "in place": {},
+  "in a batch": { batch: true },
+  "through retry topics": { retryableTopic: { include: [RangeError] } },
+};
+
+for (const [mode, options] of Object.entries(modes)) {
+  test(`a serde that fails temporarily is retried ${mode}`, () =>
+    besideBroker(1, async (sim, kafka) => {
+      await using listeners = new KafkaListeners(kafka);
+      const seen: unknown[] = [];
+      const flaky = topic("t", { value: flakySerde(failing("b", 2)) });
+      listeners.listen(flaky, { groupId: "g", ...options }, (value: unknown) => seen.push(value));
+      await listeners.start();
+      await kafka.producer().send(["a", "b", "c"].map((value) => ({ topic: "t", value })));
+      await sim.clock.after(10_000);
+      assert.deepEqual(
+        seen.flat(),
+        "retryableTopic" in options ? ["a", "c", "b"] : ["a", "b", "c"],
+      );
+    }));
+}

@@ -1,11 +1,11 @@
-// Goal: start() and close() keep their word, whatever handlers do.
-// Method: Naru's broker and listeners in one simulated world, in virtual time.
+// Goal: start() and close() keep their guarantees for any handler behaviour.
+// Method: Naru's broker and the listeners run in virtual time.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker, clientOn } from "../client/simulated-cluster.ts";
+import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 
 const earliest = { groupId: "g", consumer: { autoOffsetReset: "earliest" } } as const;
 
@@ -90,7 +90,7 @@ describe("start", () => {
     besideBroker(1, async (_, kafka) => {
       const listeners = new KafkaListeners(kafka);
       listeners.listen("not a topic", { groupId: "g" }, () => {});
-      await assert.rejects(listeners.start(), /not a topic: the broker answered INVALID_TOPIC/);
+      await assert.rejects(listeners.start(), /not a topic: the broker returned INVALID_TOPIC/);
       await listeners.close();
       const others = new KafkaListeners(kafka);
       others.listen("t", { groupId: "g", consumer: { autoOffsetReset: "none" } }, () => {});

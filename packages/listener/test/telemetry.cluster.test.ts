@@ -20,7 +20,7 @@ import {
   TracerProvider,
   type ReadableSpan,
 } from "@opentelemetry/sdk-trace";
-import { besideBroker } from "../client/simulated-cluster.ts";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 const spans = new InMemorySpanExporter();
 const measured = new InMemoryMetricExporter(AggregationTemporality.CUMULATIVE);

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker, BROKER } from "../client/simulated-cluster.ts";
+import { besideBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
 
 async function committed(kafka: Kafka): Promise<string[]> {
   await using consumer = kafka.consumer({

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker } from "../client/simulated-cluster.ts";
-import { emailsInVirtualTime, requestAndReply, sendAndListen } from "./interface.ts";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { emailsInVirtualTime, requestAndReply, sendAndListen } from "./usage/type-checks.ts";
 
 test("what a template sends in any form comes to listeners as text, or as their topic says", () =>
   besideBroker(3, async (_sim, kafka) => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import type { ListenerScenario } from "./scenarios.ts";
-import type { Stage } from "./stage.ts";
+import type { Stage } from "./scenario-context.ts";
 
 const RECORDS = 40;
 /** One handler in five fails, at random records. */

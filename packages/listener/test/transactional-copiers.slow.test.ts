@@ -1,5 +1,5 @@
 import { test } from "node:test";
-import { seedsOfTest } from "../runner/seed.ts";
+import { seedsOfTest } from "@naru/harness/seed";
 import { copyByListeners } from "./transactional-copiers.ts";
 
 const seeds = seedsOfTest({ first: 1, count: 20 });

@@ -1,9 +1,8 @@
-// Transactional listeners in a world where connections are cut, the broker loses its power, and the
-// listeners' own processes end at any moment.
+// Simulates transactional listeners under dropped connections, broker power loss and process kills.
 import assert from "node:assert/strict";
 import type { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
-import { FaultyWorld } from "../client/faulty-world.ts";
+import { FaultyWorld } from "@naru/harness/simulation/fault-injection";
 
 const PARTITIONS = 2;
 const RECORDS = 100;

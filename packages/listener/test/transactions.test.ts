@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "../client/simulated-cluster.ts";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 const options = {
   groupId: "g",
@@ -65,7 +65,7 @@ test("a send that begins when its handler is done fails the try, and none of its
     await template.send("t", "a");
     await all.promise;
     await listeners.close();
-    assert.match(failures[1]!, /was done before/);
+    assert.match(failures[1]!, /had already returned/);
     assert.deepEqual(await committed(kafka, "copies"), ["a first", "a second"]);
     await kafka.close();
   }));

@@ -43,6 +43,10 @@ interface Filters {
   invokeCustomFilters(error: unknown, host: unknown): unknown;
 }
 
+export interface FilterOptions {
+  readonly commitOnReturnedError?: boolean | undefined;
+}
+
 /** A method's object, and the provider that it came from where each record has an object anew. */
 export interface HandlerPlace {
   readonly instance: object;
@@ -55,14 +59,14 @@ export interface HandlerPlace {
 export class HandlerContext {
   readonly #creator: ExternalContextCreator;
 
-  constructor(creator: ExternalContextCreator) {
+  constructor(creator: ExternalContextCreator, options: FilterOptions) {
     const nest = creator as unknown as Creator;
     this.#creator = Object.assign(Object.create(creator) as ExternalContextCreator, {
       // A pipe of the method or the application is for the message; it could not read a record.
       getParamValue: async (value: unknown, metadata: { type: unknown }, pipes: unknown[]) =>
         metadata.type === CONTEXT ? value : nest.getParamValue(value, metadata, pipes),
       transformToResult: resultOf,
-      externalErrorProxy: errorsThatStand(nest.externalErrorProxy),
+      externalErrorProxy: errorsThatStand(nest.externalErrorProxy, options),
     });
   }
 
@@ -95,15 +99,24 @@ async function resultOf(result: unknown): Promise<unknown> {
  * place. Nest does so for filters that are no async functions, and takes the promise of the others
  * for a value. What no filter catches it logs as an error; the listener has its own way to say so.
  */
-function errorsThatStand(nest: ErrorProxy): ErrorProxy {
+function errorsThatStand(nest: ErrorProxy, options: FilterOptions): ErrorProxy {
   return {
     createProxy(target, filters, type) {
       const next = async (error: unknown, host: unknown): Promise<unknown> => {
         const answer = await resultOf((filters as Filters).invokeCustomFilters(error, host));
         if (answer === undefined || answer === null) throw error;
+        // Filters written for GraphQL pass an error on by returning it.
+        const isFailure = answer === error || isError(answer);
+        if (isFailure && options.commitOnReturnedError !== true) throw answer;
         return answer;
       };
       return nest.createProxy(target, { next }, type);
     },
   };
+}
+
+/** The tag recognizes errors of another realm, as in Jest. */
+function isError(value: unknown): boolean {
+  const tag = Object.prototype.toString.call(value);
+  return tag === "[object Error]" || tag === "[object DOMException]";
 }

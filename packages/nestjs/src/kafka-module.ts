@@ -9,10 +9,12 @@ import {
 import { listenersModule } from "./listeners-module.ts";
 import { nestLogger } from "./nest-logger.ts";
 
-/** What `forRoot` takes beside the options of a `Kafka`, and `forRootAsync` beside its factory. */
+/** Options that `forRoot` and `forRootAsync` accept in addition to the `Kafka` options. */
 export interface KafkaModuleExtras {
-  /** How long the application waits at its end for records in work: 30,000. */
+  /** Time in ms to wait for running handlers at shutdown. Default: 30,000. */
   readonly closeTimeoutMs: number;
+  /** Whether to commit a record when an exception filter returns an Error. Default: false. */
+  readonly commitOnReturnedError?: boolean | undefined;
 }
 
 const KAFKA_OPTIONS = Symbol("KafkaOptions");
@@ -21,12 +23,15 @@ const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<KafkaOptions>(
   optionsInjectionToken: KAFKA_OPTIONS,
 })
   .setClassMethodName("forRoot")
-  .setExtras<KafkaModuleExtras>({ closeTimeoutMs: 30_000 }, withProviders)
+  .setExtras<KafkaModuleExtras>(
+    { closeTimeoutMs: 30_000, commitOnReturnedError: false },
+    withProviders,
+  )
   .build();
 
 /**
- * Gives all modules of an application `KafkaTemplate`, `KafkaListeners` and `Kafka`, and calls the
- * methods of its providers and controllers that have `@KafkaListener`.
+ * Provides `KafkaTemplate`, `KafkaListeners` and `Kafka` to all modules of an application, and
+ * registers the `@KafkaListener` methods of its providers and controllers.
  *
  *     KafkaModule.forRoot({ bootstrapServers: "localhost:9092" })
  */
@@ -38,7 +43,7 @@ export class KafkaModule extends ConfigurableModuleClass implements OnApplicatio
     this.#kafka = kafka;
   }
 
-  /** The last of all modules: hooks of the others may still send. */
+  /** Runs after the other modules' hooks, so that they can still send. */
   onApplicationShutdown(): Promise<void> {
     return this.#kafka.close();
   }
@@ -50,7 +55,7 @@ function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): Dy
   return {
     ...definition,
     global: true,
-    imports: [...(definition.imports ?? []), listenersModule(extras.closeTimeoutMs)],
+    imports: [...(definition.imports ?? []), listenersModule(extras)],
     providers: [
       ...(definition.providers ?? []),
       { provide: Kafka, useFactory: kafkaOf, inject: [KAFKA_OPTIONS] },

@@ -1,7 +1,7 @@
 import { KafkaListener as strict, type KafkaListenerOptions } from "@naru/listener";
 
 /**
- * Has the method called for each record of these topics. That of `@naru/listener` compares the
- * method's types with the topic's; this one does not, for a pipe may make anything of a message.
+ * Makes the method the handler for these topics. Unlike the decorator in `@naru/listener`, it does
+ * not check the method's types against the topic's, because a pipe can transform the message.
  */
 export const KafkaListener = strict as (options: KafkaListenerOptions) => MethodDecorator;

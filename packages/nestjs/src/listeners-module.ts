@@ -6,22 +6,28 @@ import {
   type OnModuleDestroy,
 } from "@nestjs/common";
 import { DiscoveryModule, ModuleRef, ModulesContainer } from "@nestjs/core";
+import type { FilterOptions } from "./handler-context.ts";
 import { registerProviders } from "./register-providers.ts";
 
-const CLOSE_TIMEOUT_MS = Symbol("closeTimeoutMs");
+const OPTIONS = Symbol("ListenersOptions");
+
+interface ListenersOptions extends FilterOptions {
+  readonly closeTimeoutMs: number;
+}
 
 /** Starts the listeners when the application is ready, and closes them before all else ends. */
 class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #moduleRef: ModuleRef;
-  readonly #timeoutMs: number;
+  readonly #options: ListenersOptions;
 
-  constructor(moduleRef: ModuleRef, modules: ModulesContainer, timeoutMs: number) {
+  constructor(moduleRef: ModuleRef, modules: ModulesContainer, options: ListenersOptions) {
     this.#moduleRef = moduleRef;
-    this.#timeoutMs = timeoutMs;
+    this.#options = options;
     const [own, second] = [...modules.values()].filter((each) => each.metatype === ListenersModule);
     if (second !== undefined) {
       throw new Error(
-        "KafkaModule is imported with options twice, expected once: all modules share what it gives.",
+        "KafkaModule is imported with options twice. Configure it once, because all modules " +
+          "share its providers.",
       );
     }
     // Nest calls the hooks of modules by their distance from the root: the farthest start first and
@@ -30,12 +36,12 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   async onApplicationBootstrap(): Promise<void> {
-    registerProviders(this.#listeners, this.#moduleRef);
+    registerProviders(this.#listeners, this.#moduleRef, this.#options);
     await this.#listeners.start();
   }
 
   async onModuleDestroy(): Promise<void> {
-    await this.#listeners.close({ timeoutMs: this.#timeoutMs });
+    await this.#listeners.close({ timeoutMs: this.#options.closeTimeoutMs });
   }
 
   get #listeners(): KafkaListeners {
@@ -43,14 +49,17 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy {
   }
 }
 // What decorators of the parameters would do: Node cannot parse them.
-for (const [index, token] of [ModuleRef, ModulesContainer, CLOSE_TIMEOUT_MS].entries()) {
+for (const [index, token] of [ModuleRef, ModulesContainer, OPTIONS].entries()) {
   Inject(token)(ListenersModule, undefined, index);
 }
 
-export function listenersModule(closeTimeoutMs: number): DynamicModule {
+export function listenersModule({
+  closeTimeoutMs,
+  commitOnReturnedError,
+}: ListenersOptions): DynamicModule {
   return {
     module: ListenersModule,
     imports: [DiscoveryModule],
-    providers: [{ provide: CLOSE_TIMEOUT_MS, useValue: closeTimeoutMs }],
+    providers: [{ provide: OPTIONS, useValue: { closeTimeoutMs, commitOnReturnedError } }],
   };
 }

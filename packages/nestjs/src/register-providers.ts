@@ -6,14 +6,21 @@ import {
   type ContextId,
   type ModuleRef,
 } from "@nestjs/core";
-import { HandlerContext, type Called } from "./handler-context.ts";
+import { HandlerContext, type Called, type FilterOptions } from "./handler-context.ts";
 
 type Provider = ReturnType<DiscoveryService["getProviders"]>[number];
 
 /** Registers each provider and controller whose methods have `@KafkaListener`. */
-export function registerProviders(listeners: KafkaListeners, moduleRef: ModuleRef): void {
+export function registerProviders(
+  listeners: KafkaListeners,
+  moduleRef: ModuleRef,
+  options: FilterOptions,
+): void {
   const discovery = moduleRef.get(DiscoveryService, { strict: false });
-  const context = new HandlerContext(moduleRef.get(ExternalContextCreator, { strict: false }));
+  const context = new HandlerContext(
+    moduleRef.get(ExternalContextCreator, { strict: false }),
+    options,
+  );
   const seen = new Set<object>();
   for (const provider of [...discovery.getProviders(), ...discovery.getControllers()]) {
     const isStatic = provider.isDependencyTreeStatic() && !provider.isTransient;

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka, KafkaOptions } from "@naru/client";
 import { KafkaTemplate } from "@naru/nestjs";
-import { deferred, silentLogger } from "@naru/runtime";
+import { deferred, silentLogger, type Clock } from "@naru/runtime";
 import type { DynamicModule, INestApplicationContext, Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
-import { BROKER, besideBroker } from "../client/simulated-cluster.ts";
-import { importCompiled } from "./compiled.ts";
+import { importCompiled } from "@naru/harness/compile-decorators";
+import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 /** `Diary` of the application, whose types need legacy decorators. */
 interface Diary {
@@ -21,11 +21,14 @@ interface EmailApp {
   readonly emailModule: (options: KafkaOptions) => DynamicModule;
 }
 
-const { Diary, emailModule } = (await importCompiled("nestjs/email-app.ts", "legacy")) as EmailApp;
+const { Diary, emailModule } = (await importCompiled(
+  new URL("apps/email-app.ts", import.meta.url),
+  "legacy",
+)) as EmailApp;
 
 /** Runs the application in virtual time, beside a broker that has its topics. */
 function withApplication(
-  program: (app: INestApplicationContext, kafka: Kafka) => Promise<void>,
+  program: (app: INestApplicationContext, kafka: Kafka, clock: Clock) => Promise<void>,
 ): Promise<void> {
   return besideBroker(1, async (sim, kafka) => {
     for (const name of ["email.send", "email.sent"]) await kafka.admin().createTopic({ name });
@@ -37,7 +40,7 @@ function withApplication(
       }),
       { logger: false },
     );
-    await program(app, kafka);
+    await program(app, kafka, sim.node("application").clock);
     await kafka.close();
   });
 }
@@ -80,13 +83,14 @@ test("a method gets records through Nest's pipes, guards, interceptors and filte
   }));
 
 test("an application that ends waits for records in work, before its other providers end", () =>
-  withApplication(async (app, kafka) => {
+  withApplication(async (app, kafka, clock) => {
     const diary = app.get(Diary);
     const sending = deferred<void>();
     diary.sending = sending.promise;
     await app.get(KafkaTemplate).send("email.send", { to: "ann" });
     await lines(diary, 1);
     const closed = app.close();
+    await clock.after(1_000);
     diary.write("closing");
     sending.resolve();
     await closed;

@@ -1,4 +1,4 @@
-// Goal: what users of NestJS with Kafka have reported elsewhere does not happen here.
+// Goal: problems that users have reported with other NestJS Kafka integrations do not occur.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka, KafkaOptions } from "@naru/client";
@@ -6,8 +6,8 @@ import { KafkaModule, KafkaTemplate } from "@naru/nestjs";
 import { silentLogger } from "@naru/runtime";
 import type { DynamicModule, INestApplicationContext, Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
-import { BROKER, besideBroker } from "../client/simulated-cluster.ts";
-import { importCompiled } from "./compiled.ts";
+import { importCompiled } from "@naru/harness/compile-decorators";
+import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 interface Diary {
   readonly lines: readonly string[];
@@ -20,7 +20,7 @@ interface ComplaintsApp {
 }
 
 const { Diary, complaintsModule } = (await importCompiled(
-  "nestjs/complaints-app.ts",
+  new URL("apps/reported-issues-app.ts", import.meta.url),
   "legacy",
 )) as ComplaintsApp;
 

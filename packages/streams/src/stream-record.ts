@@ -1,6 +1,6 @@
 import { recordHeaders, type Payload, type RecordHeaders } from "@naru/client";
 
-/** The place of a record in its topic. */
+/** The position of a record in its topic. */
 export interface RecordMetadata {
   readonly topic: string;
   readonly partition: number;
@@ -54,6 +54,8 @@ export interface OutputRecord {
   /** Of a sink's record: its node, and the record before it was serialized. */
   readonly sink?: { readonly name: string; failed(error: Error, record: StreamRecord): void };
   readonly record?: StreamRecord;
+  /** Of a dead letter, which has the `record` that failed and no `sink`. */
+  readonly isDeadLetter?: true;
 }
 
 export const NO_HEADERS = recordHeaders([]);

@@ -1,5 +1,5 @@
 import { NaruError } from "@naru/protocol";
-import { isErrorNamed } from "@naru/runtime";
+import { isErrorNamed, isMarkedRetriable, messageOf } from "@naru/runtime";
 
 /** The `code` of a StreamsError. */
 export type StreamsErrorCode =
@@ -11,6 +11,8 @@ export type StreamsErrorCode =
   | "DESERIALIZATION_FAILED"
   | "PROCESSING_FAILED"
   | "PRODUCTION_FAILED"
+  | "SERDE_UNAVAILABLE"
+  | "STORE_KIND_CHANGED"
   | "NO_SQLITE"
   | "STORE_DAMAGED"
   | "STORE_FAILED"
@@ -32,7 +34,11 @@ export class StreamsError extends NaruError {
     message: string,
     options: { readonly cause?: unknown; readonly applicationServer?: string | undefined } = {},
   ) {
-    super(message, { code, retriable: code === "STORE_DAMAGED" }, options);
+    super(
+      message,
+      { code, retriable: code === "STORE_DAMAGED" || code === "SERDE_UNAVAILABLE" },
+      options,
+    );
     this.applicationServer = options.applicationServer;
   }
 }
@@ -40,6 +46,13 @@ export class StreamsError extends NaruError {
 /** Whether this package made the error, whichever copy of it. */
 export function isStreamsError(error: unknown): error is StreamsError {
   return isErrorNamed(error, "StreamsError");
+}
+
+/** Returns the error, or SERDE_UNAVAILABLE if it asks for a retry. No handler skips that. */
+export function serdeFailure(topic: string, thrown: unknown): unknown {
+  if (!isMarkedRetriable(thrown) || isStreamsError(thrown)) return thrown;
+  const message = `A serde of topic ${topic} failed temporarily: ${messageOf(thrown)}`;
+  return new StreamsError("SERDE_UNAVAILABLE", message, { cause: thrown });
 }
 
 /** Refuses a topology. */

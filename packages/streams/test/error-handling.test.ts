@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { StreamsBuilder } from "@naru/streams";
-import { counting, input, output, Stage, text } from "./stage.ts";
+import { counting, input, output, Stage, text } from "./test-cluster.ts";
 
 /** Writes so many x as its input says. Its serde fails at "?", its function at -1. */
 function repeating(): StreamsBuilder {
@@ -131,7 +131,7 @@ test("start waits for members with another assignor to go, and says so once", ()
     await java.close();
     await stage.start(counting().builder);
     assert.equal(
-      stage.warnings.filter((line) => line.includes("such as Java's Streams")).length,
+      stage.warnings.filter((line) => line.includes("such as Java Kafka Streams")).length,
       1,
     );
   }));

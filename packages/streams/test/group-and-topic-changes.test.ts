@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic } from "@naru/client";
 import { StreamsBuilder } from "@naru/streams";
-import { counting, exactlyOnce, input, output, Stage, text } from "./stage.ts";
+import { counting, exactlyOnce, input, output, Stage, text } from "./test-cluster.ts";
 
 for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const) {
   test(`${processingGuarantee}: a task that stays is not restarted by a commit during a rebalance`, () =>

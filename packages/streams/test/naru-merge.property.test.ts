@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Dice } from "../differential/dice.ts";
-import { seedsOfTest } from "../runner/seed.ts";
-import { changedResults, KEY_CHANGES, losesTopicBelow } from "./merge-checks.ts";
-import { ourOutcome, type Outcome } from "./outcome.ts";
-import { randomTrial } from "./trial.ts";
+import { seedsOfTest } from "@naru/harness/seed";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import { changedResults, KEY_CHANGES, losesTopicBelow } from "./random-topologies/merge-checks.ts";
+import { ourOutcome, type Outcome } from "./random-topologies/outcome.ts";
+import { randomTrial } from "./random-topologies/trial.ts";
 
 test('"naru" gives each key the results of "none", with fewer repartition topics', () => {
   let mergedCount = 0;
   for (const seed of seedsOfTest({ first: 0, count: 60 })) {
     // The cache would merge updates that now follow from one record of the topic.
-    const trial = { ...randomTrial(new Dice(seed)), cacheBytes: 0 };
+    const trial = { ...randomTrial(new SeededRandom(seed)), cacheBytes: 0 };
     const none = ourOutcome(trial);
     const naru = ourOutcome({ ...trial, optimization: "naru" });
     const outcomes = { none, merged: naru };

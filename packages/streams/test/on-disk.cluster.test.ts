@@ -7,9 +7,9 @@ import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
-import { RunningProcess } from "../runner/processes.ts";
-import { builder, counts, lines, wordCounts } from "./interface/word-count.ts";
-import { listOf } from "./stage.ts";
+import { RunningProcess } from "@naru/harness/processes";
+import { builder, counts, lines, wordCounts } from "./usage/word-count.ts";
+import { listOf } from "./test-cluster.ts";
 
 const stateDir = fs.mkdtempSync(path.join(os.tmpdir(), "naru-streams-test-"));
 const broker = await startBroker({
@@ -73,7 +73,7 @@ test("a store on disk, from its first start on", async (context) => {
   await context.test(
     "a failure that nobody awaits ends the process, and names its record",
     async () => {
-      const main = path.join(import.meta.dirname, "interface", "main.ts");
+      const main = path.join(import.meta.dirname, "usage/main.ts");
       const program = new RunningProcess(process.execPath, [
         "--conditions=@naru/source",
         main,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
 import { stores, StreamsBuilder } from "@naru/streams";
-import { counting, exactlyOnce, input, listOf, output, Stage, text } from "./stage.ts";
+import { counting, exactlyOnce, input, listOf, output, Stage, text } from "./test-cluster.ts";
 
 test("the cache merges a backlog's updates, and is flushed long before the commit", () =>
   Stage.run(1, async (stage) => {

@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import * as os from "node:os";
 import { test } from "node:test";
 import { nodeRuntime } from "@naru/runtime/node";
-import { sqliteOpener } from "../../../packages/streams/src/node/sqlite-storage.ts";
+import { sqliteOpener } from "../src/node/sqlite-storage.ts";
 
 test("a thread merges the write-ahead log, which stays bounded while the store is read", async (context) => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { stores, StreamsBuilder } from "@naru/streams";
-import { counting, exactlyOnce, input, listOf, output, Stage, text } from "./stage.ts";
+import { counting, exactlyOnce, input, listOf, output, Stage, text } from "./test-cluster.ts";
 
 test("restoring ends though the changelog ends in an aborted transaction, or has lost its start", () =>
   Stage.run(1, async (stage) => {

@@ -7,7 +7,7 @@ import {
   type SimulatedRuntime,
 } from "@naru/runtime/simulated";
 import { KafkaStreams, StreamsBuilder, type KTable, type StreamsOptions } from "@naru/streams";
-import { BROKER, clientOn, startBrokerOn } from "../client/simulated-cluster.ts";
+import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 
 export const text = { key: serdes.string, value: serdes.string };
 export const input = topic("t", text);

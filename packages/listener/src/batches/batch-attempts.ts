@@ -1,18 +1,22 @@
-import type { CopyWriter } from "../delivery/copy-writer.ts";
+import type { ForwardingWriter } from "../delivery/forwarding-writer.ts";
 import {
   failuresOf,
   whatIsLeft,
   type FailedRecord,
   type RecordsCall,
 } from "../delivery/failed-records.ts";
-import { isCopy, type FailurePolicy } from "../delivery/tries.ts";
+import { isCopy, type FailurePolicy } from "../delivery/attempts.ts";
 import type { Process, Verdict } from "../delivery/work-queue.ts";
 
 /**
- * Works on a batch. When it has failed, wholly or in part, each of those records goes its own way:
- * what is tried in place comes alone, one after the other.
+ * Processes a batch. After a full or partial failure, each failed record is handled separately.
+ * Records that are retried in place are redelivered one at a time.
  */
-export function batchTries(call: RecordsCall, policy: FailurePolicy, copies: CopyWriter): Process {
+export function batchAttempts(
+  call: RecordsCall,
+  policy: FailurePolicy,
+  copies: ForwardingWriter,
+): Process {
   const judge = async ({ delivery, thrown }: FailedRecord): Promise<Verdict> => {
     const fate = await policy.failed(delivery, thrown);
     return isCopy(fate) ? copies.write(delivery, fate) : fate;

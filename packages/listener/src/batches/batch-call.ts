@@ -1,7 +1,8 @@
 import type { Topic } from "@naru/client";
 import { recordsOf, singlesOf, type Delivery } from "../delivery/delivery.ts";
 import type { FailedRecord } from "../delivery/failed-records.ts";
-import { refused, type HandlerCallOptions } from "../delivery/handler-call.ts";
+import { serdeFailure, type HandlerCallOptions } from "../delivery/handler-call.ts";
+import { isSerdeUnavailable } from "../hold-and-reject.ts";
 import { HandledRecord } from "../listener-record.ts";
 import { HandledBatch } from "./handled-batch.ts";
 import type { ListenerBatch } from "./listener-batch.ts";
@@ -34,7 +35,10 @@ export class BatchCall {
         messages.push(topic === undefined ? (raw.value?.toString() ?? "") : record.value);
         records.push(record);
       } catch (error) {
-        refusals.push({ offset: raw.offset, thrown: refused(raw, error) });
+        const thrown = serdeFailure(raw, error);
+        // The whole batch is retried, so that later records do not overtake this one.
+        if (isSerdeUnavailable(thrown)) throw thrown;
+        refusals.push({ offset: raw.offset, thrown });
       }
     }
     const batch = new HandledBatch(delivery, records);

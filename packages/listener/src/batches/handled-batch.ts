@@ -29,7 +29,10 @@ export class HandledBatch implements ListenerBatch {
       throw new RangeError(`batch.fail: found index ${index}, expected 0 to ${length - 1}.`);
     }
     if (this.#isOver) {
-      throw new TypeError("batch.fail: the handler's promise has resolved, and the batch is done.");
+      throw new TypeError(
+        "batch.fail: called after the handler's promise resolved. Call it before the handler " +
+          "returns.",
+      );
     }
     this.failures.set(index, error);
   }

@@ -1,15 +1,17 @@
 import type { Topic, TopicPartition } from "@naru/client";
 import type { ListenerRecord } from "../listener-record.ts";
 
-/** What a handler with `batch: true` gets beside the messages. */
+/** The second argument of a handler with `batch: true`. */
 export interface ListenerBatch<T extends string | Topic = string> extends TopicPartition {
-  /** The record of each message, in their order. */
+  /** The record of each message, in the same order. */
   readonly records: readonly ListenerRecord<T>[];
-  /** Aborts when the attempt is over: `handlerTimeoutMs`, or `close` and a rebalance at the end. */
+  /**
+   * Aborted after `handlerTimeoutMs`, or when `close` or a rebalance stops waiting for the handler.
+   */
   readonly signal: AbortSignal;
   /**
-   * The message at this index has failed, and the others have not: it alone is tried again, or goes
-   * to the next topic. `error` is what a handler would throw for it.
+   * Marks only the message at this index as failed, so that it alone is retried or forwarded to the
+   * next topic. `error` is the error that a single-record handler would throw.
    */
   fail(index: number, error: unknown): void;
 }

@@ -2,19 +2,19 @@ import { DeadLetterHeaders } from "@naru/protocol/dead-letter-headers";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import { attemptOf } from "../retry-topics/retry-headers.ts";
 
-/** Where a record stood when it failed first. */
+/** The location of a record when it first failed. */
 export interface Origin {
   readonly topic: string;
-  /** undefined, like all that follows, where no header tells. */
+  /** Undefined if the header is missing, as are the fields below. */
   readonly partition: number | undefined;
   readonly offset: number | undefined;
-  /** The group whose listener gave it up. */
+  /** The group whose listener dead-lettered the record. */
   readonly groupId: string | undefined;
 }
 
-/** A record that was given up, and what its headers tell of that. */
+/** A record in a dead-letter topic, with the failure details from its headers. */
 export class DeadLetter {
-  /** As it stands among the dead letters: key, value and headers are bytes. */
+  /** The record in the dead-letter topic. The key, value and headers are bytes. */
   readonly record: RawRecord;
   #headers: DeadLetterHeaders | undefined;
 
@@ -22,32 +22,32 @@ export class DeadLetter {
     this.record = record;
   }
 
-  /** undefined where no header tells. */
+  /** The original location, or undefined if the headers are missing. */
   get origin(): Origin | undefined {
     return this.#read().origin;
   }
 
   /**
-   * The last error. Its name is that of the class, `java.lang.IllegalStateException`: of the cause,
-   * where a framework has wrapped it. undefined where no header tells.
+   * The last error, or undefined if the headers are missing. Its name is a class name such as
+   * `java.lang.IllegalStateException`. If a framework wrapped the error, this is the cause's class.
    */
   get failure(): Failure | undefined {
     return this.#read().failure;
   }
 
-  /** Whether it holds no record, and only tells where that is. */
+  /** Whether the dead letter has only the location of the original record, without its content. */
   get isPlaceAlone(): boolean {
     const { key, value } = this.record;
     return key === null && value === null && this.#read().family.isPlaceAlone === true;
   }
 
-  /** How often it was tried; undefined where no header tells, as without retry topics. */
+  /** The number of attempts, or undefined if the header is missing, as without retry topics. */
   get tries(): number | undefined {
     const next = attemptOf(this.record);
     return next === 1 ? undefined : next - 1;
   }
 
-  /** Whether its last error, or what had wrapped that, has this name, with or without a package. */
+  /** Returns whether the last error or its wrapper has this name, with or without a package. */
   hasError(name: string): boolean {
     return this.#read().errorNames.some((each) => each === name || simpleNameOf(each) === name);
   }

@@ -1,8 +1,8 @@
-/** Why nothing was done about dead letters, or not all of it. Match on `code`. */
+/** Thrown when an operation on dead letters fails or completes only in part. Match on `code`. */
 export class DeadLettersError extends Error {
   override readonly name = "DeadLettersError";
   readonly code: "IN_USE" | "NO_RECORD" | "NO_RETRY_TOPIC" | "TOO_SCATTERED" | "INTERRUPTED";
-  /** Whether the same call may do it later. */
+  /** Whether the same call may succeed later. */
   readonly retriable: boolean;
 
   constructor(code: DeadLettersError["code"], message: string, options?: ErrorOptions) {

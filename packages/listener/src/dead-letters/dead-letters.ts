@@ -1,15 +1,15 @@
 import type { Kafka } from "@naru/client";
-import { Matches, type DeadLetterFilter } from "./choose.ts";
+import { Matches, type DeadLetterFilter } from "./select.ts";
 import { DeadLetter } from "./dead-letter.ts";
 import { redrive, type Redriven, type RedriveOptions } from "./redrive.ts";
 import { settle, type SettleOptions } from "./settle.ts";
 import { summaryOf, type DeadLetterSummary } from "./summary.ts";
-import { waitingPartitions } from "./waiting-partitions.ts";
-import { WaitingReader } from "./waiting-reader.ts";
+import { unhandledPartitions } from "./unhandled-partitions.ts";
+import { UnhandledReader } from "./unhandled-reader.ts";
 
 /**
- * The dead letters of a topic that wait for somebody: all that were not redriven or discarded.
- * Which ones were is committed for the group `<topic>.redrive`, and the topic keeps them all.
+ * The pending records of a dead-letter topic: those not yet redriven or discarded. Progress is
+ * committed for the group `<topic>.redrive`. No record is deleted from the topic.
  */
 export class DeadLetters implements AsyncIterable<DeadLetter> {
   readonly topic: string;
@@ -20,7 +20,7 @@ export class DeadLetters implements AsyncIterable<DeadLetter> {
     this.topic = topic;
   }
 
-  /** How many wait, since when, and with which errors. */
+  /** Returns the number of pending dead letters, the time of the oldest, and their errors. */
   summary(): Promise<DeadLetterSummary> {
     return summaryOf(this.#kafka, this.topic);
   }
@@ -29,14 +29,14 @@ export class DeadLetters implements AsyncIterable<DeadLetter> {
     return this.letters();
   }
 
-  /** Those that match, one partition after the other. It changes nothing. */
+  /** Iterates over the matching dead letters, partition by partition, without changing anything. */
   async *letters(
     filter: DeadLetterFilter & { readonly signal?: AbortSignal | undefined } = {},
   ): AsyncGenerator<DeadLetter> {
     const matches = new Matches(filter);
-    const reader = new WaitingReader(this.#kafka);
+    const reader = new UnhandledReader(this.#kafka);
     try {
-      for (const partition of await waitingPartitions(this.#kafka, this.topic)) {
+      for (const partition of await unhandledPartitions(this.#kafka, this.topic)) {
         for await (const records of reader.read(partition, filter.signal)) {
           for (const record of records) {
             const letter = new DeadLetter(record);
@@ -51,24 +51,24 @@ export class DeadLetters implements AsyncIterable<DeadLetter> {
   }
 
   /**
-   * Sends those that match back to the first retry topic of their chain, as if they had just failed
-   * for the first time, or `to` another topic, as they first came.
+   * Sends the matching dead letters to their first retry topic, as if they had just failed for the
+   * first time. With `to`, sends them to that topic in their original form.
    *
-   * Rejects with a DeadLettersError, whose `code` says why: before anything is sent with IN_USE,
-   * NO_RECORD, NO_RETRY_TOPIC or TOO_SCATTERED, in the middle with INTERRUPTED. After a crash at
-   * most 500 of them are sent twice; none is lost.
+   * Rejects with a DeadLettersError. The codes IN_USE, NO_RECORD, NO_RETRY_TOPIC and TOO_SCATTERED
+   * mean that nothing was sent. INTERRUPTED means that the redrive stopped partway. After a crash,
+   * at most 500 records are sent twice and none is lost.
    */
   redrive(options: RedriveOptions = {}): Promise<Redriven> {
     return redrive(this.#kafka, this.topic, options);
   }
 
-  /** Those that match wait no longer. Resolves to how many there were. */
+  /** Marks the matching dead letters as handled. Resolves to their number. */
   discard(options: SettleOptions = {}): Promise<number> {
     return settle(this.#kafka, this.topic, options, {});
   }
 }
 
-/** The dead letters of a topic: `await deadLetters(kafka, "email.send.dlt").redrive()`. */
+/** Opens a dead-letter topic: `await deadLetters(kafka, "email.send.dlt").redrive()`. */
 export function deadLetters(kafka: Kafka, topic: string): DeadLetters {
   return new DeadLetters(kafka, topic);
 }

@@ -1,4 +1,8 @@
-import { decodeNote, encodeNote, type OffsetRange } from "../delivery/offset-note.ts";
+import {
+  decodeOffsetMetadata,
+  encodeOffsetMetadata,
+  type OffsetRange,
+} from "../delivery/offset-metadata.ts";
 
 /** How far a partition is done, as it is committed. */
 export interface Progress {
@@ -30,8 +34,8 @@ export function before(end: number, ranges: readonly OffsetRange[]): OffsetRange
  */
 export function progressOf(offset: number, done: readonly OffsetRange[]): Progress | undefined {
   const [first, ...beyond] = unionOf([{ from: offset, to: offset }], done);
-  const metadata = encodeNote(first!.to, beyond);
-  const isWhole = decodeNote(first!.to, metadata).length === beyond.length;
+  const metadata = encodeOffsetMetadata(first!.to, beyond);
+  const isWhole = decodeOffsetMetadata(first!.to, metadata).length === beyond.length;
   return isWhole ? { offset: first!.to, metadata } : undefined;
 }
 

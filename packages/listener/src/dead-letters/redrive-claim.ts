@@ -1,7 +1,7 @@
 import type { Consumer, Kafka, OffsetToAlter } from "@naru/client";
 import { deferred, isError, toError, type Deferred } from "@naru/runtime";
 import { DeadLettersError } from "./dead-letters-error.ts";
-import { redriveGroupOf, type WaitingPartition } from "./waiting-partitions.ts";
+import { redriveGroupOf, type UnhandledPartition } from "./unhandled-partitions.ts";
 
 /** Brokers forget a group without members after 7 days, and with it what was redriven. */
 const RETENTION_MS = 10 * 365 * 24 * 3_600_000;
@@ -28,7 +28,10 @@ export class RedriveClaim {
   #isForgotten = false;
 
   /** Rejects with IN_USE when another has it. */
-  static async take(kafka: Kafka, partitions: readonly WaitingPartition[]): Promise<RedriveClaim> {
+  static async take(
+    kafka: Kafka,
+    partitions: readonly UnhandledPartition[],
+  ): Promise<RedriveClaim> {
     const claim = new RedriveClaim(kafka, partitions);
     try {
       if (await claim.#hasMembers()) throw claim.#inUse();
@@ -41,7 +44,7 @@ export class RedriveClaim {
     return claim;
   }
 
-  private constructor(kafka: Kafka, partitions: readonly WaitingPartition[]) {
+  private constructor(kafka: Kafka, partitions: readonly UnhandledPartition[]) {
     this.#kafka = kafka;
     this.#topic = partitions[0]!.topic;
     this.#groupId = redriveGroupOf(this.#topic);
@@ -84,8 +87,9 @@ export class RedriveClaim {
       if (!isTooNew || this.#isForgotten) throw error;
       this.#isForgotten = true;
       this.#kafka.logger.warn(
-        `dead letters of ${this.#topic}: the broker lets no commit say how long it is kept (OffsetCommit 2 to 4). ` +
-          `After its offsets.retention.minutes, 7 days by default, all that is still in the topic waits again.`,
+        `dead letters of ${this.#topic}: the broker does not support a retention time for ` +
+          "commits (OffsetCommit 2 to 4). After offsets.retention.minutes, 7 days by default, " +
+          "every record still in the topic counts as pending again.",
       );
       await this.commit(offsets);
     }
@@ -133,8 +137,9 @@ export class RedriveClaim {
   #inUse(): DeadLettersError {
     return new DeadLettersError(
       "IN_USE",
-      `dead letters of ${this.#topic}: another redrive or discard is at work as a member of group ${this.#groupId}. ` +
-        `Wait until it is done, or for ${SESSION_TIMEOUT_MS / 1_000} s if it was killed.`,
+      `dead letters of ${this.#topic}: another redrive or discard is in progress in group ` +
+        `${this.#groupId}. Wait until it finishes, or for ${SESSION_TIMEOUT_MS / 1_000} s if ` +
+        "it was killed.",
     );
   }
 }

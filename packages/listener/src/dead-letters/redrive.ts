@@ -1,25 +1,25 @@
-import type { Kafka, PartialFailureError, Producer, ProducerRecord } from "@naru/client";
+import type { Kafka, PartialFailureError, ProducerRecord } from "@naru/client";
 import { toError } from "@naru/runtime";
 import type { RawRecord } from "../delivery/delivery.ts";
-import { RECORD_BYTES_MAX } from "../delivery/copy-writer.ts";
+import { ForwardingProducer, isTooLarge } from "../delivery/forwarding-producer.ts";
 import { DeadLetter } from "./dead-letter.ts";
 import { DeadLettersError } from "./dead-letters-error.ts";
 import { redrivenRecord } from "./redriven-record.ts";
 import { Routes } from "./routes.ts";
 import { settle, type SettleOptions, type UseFailure } from "./settle.ts";
-import { BATCH_RECORDS_MAX } from "./waiting-reader.ts";
+import { BATCH_RECORDS_MAX } from "./unhandled-reader.ts";
 
 export interface RedriveOptions extends SettleOptions {
-  /** A topic in place of the first retry topic of their chain. */
+  /** The destination topic. Default: the first retry topic of each record. */
   readonly to?: string | undefined;
-  /** Called while it goes on, with how many of them were sent. */
+  /** Called during the redrive with the number of records sent and selected. */
   readonly onProgress?: ((sent: number, chosen: number) => void) | undefined;
 }
 
-/** What was redriven. */
+/** The result of a redrive. */
 export interface Redriven {
   readonly count: number;
-  /** How many went to each topic. */
+  /** The number of records sent to each topic. */
   readonly topics: Readonly<Record<string, number>>;
 }
 
@@ -30,14 +30,14 @@ export async function redrive(
   { to, onProgress, ...options }: RedriveOptions,
 ): Promise<Redriven> {
   if (to === topic) {
-    throw new TypeError(`to: found ${to}, where these dead letters are. Expected another topic.`);
+    throw new TypeError(`to: ${to} is the dead-letter topic itself. Choose another topic.`);
   }
   const { clock } = kafka.runtime;
   const routes = new Routes(kafka, to);
   const chosen = new Tally();
   const sent = new Tally();
   let hasBegun = false;
-  const producer = kafka.producer({ acks: "all", maxRequestSize: RECORD_BYTES_MAX });
+  const producer = new ForwardingProducer(kafka);
   try {
     await settle(kafka, topic, options, {
       chosen: async (letter) => {
@@ -79,37 +79,52 @@ class Tally implements Redriven {
 
 /** Sends copies of these; the first that failed is named, for it may fail each time. */
 async function send(
-  producer: Producer,
+  producer: ForwardingProducer,
   records: readonly RawRecord[],
   copies: readonly ProducerRecord[],
 ): Promise<UseFailure | undefined> {
-  try {
-    await producer.send(copies);
-    return undefined;
-  } catch (error) {
-    const { failures = [] } = error as Partial<PartialFailureError>;
-    const [[index, cause] = [0, toError(error)]] = failures;
-    const { topic, partition, offset } = records[index]!;
-    const place = `${topic}-${partition} at offset ${offset}`;
-    return { index, error: new Error(`${place} was not sent: ${cause.message}`, { cause }) };
+  const failures = await producer
+    .producer()
+    .send(copies)
+    .then(
+      () => [],
+      (error: unknown) => (error as Partial<PartialFailureError>).failures ?? [[0, error] as const],
+    );
+  for (const [index, failure] of [...failures].sort(([a], [b]) => a - b)) {
+    try {
+      if (!isTooLarge(failure)) throw failure;
+      const record = copies[index]!;
+      await producer.send([
+        { record, compression: "gzip" },
+        { record, compression: "zstd" },
+      ]);
+    } catch (error) {
+      const cause = toError(error);
+      const { topic, partition, offset } = records[index]!;
+      const place = `${topic}-${partition} at offset ${offset}`;
+      return { index, error: new Error(`${place} was not sent: ${cause.message}`, { cause }) };
+    }
   }
+  return undefined;
 }
 
 function noRecord({ record, origin }: DeadLetter): DeadLettersError {
   const { topic, partition, offset } = record;
   return new DeadLettersError(
     "NO_RECORD",
-    `${topic}-${partition} at offset ${offset}: it has neither key nor value, and only tells of ` +
-      `${origin?.topic}-${origin?.partition} at offset ${origin?.offset}. Nothing was sent. The share group copies records ` +
-      `with errors.deadletterqueue.copy.record.enable.`,
+    `${topic}-${partition} at offset ${offset}: the dead letter has neither key nor ` +
+      `value, and only refers to ${origin?.topic}-${origin?.partition} at offset ` +
+      `${origin?.offset}. Nothing was sent. To make the share group copy records, set ` +
+      "errors.deadletterqueue.copy.record.enable.",
   );
 }
 
 function interrupted(topic: string, howMany: string, cause: unknown): DeadLettersError {
   return new DeadLettersError(
     "INTERRUPTED",
-    `dead letters of ${topic}: ${howMany} were redriven. The others wait as before, and ` +
-      `${BATCH_RECORDS_MAX} of them at most may have been sent, too. ${toError(cause).message}`,
+    `dead letters of ${topic}: ${howMany} were redriven. The rest are still pending, ` +
+      `although up to ${BATCH_RECORDS_MAX} of them may also have been sent. ` +
+      toError(cause).message,
     { cause },
   );
 }

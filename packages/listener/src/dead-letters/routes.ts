@@ -82,7 +82,8 @@ export class Routes {
     if (read !== undefined || known[0] === undefined) return read;
     const { name, suffix } = known[0];
     this.#kafka.logger.warn(
-      `dead letters of ${source}: nobody reads ${name} now. They wait there until a member of group ${groupId}${suffix} does.`,
+      `dead letters of ${source}: ${name} has no active consumer. The records stay there ` +
+        `until a member of group ${groupId}${suffix} consumes them.`,
     );
     return known[0];
   }
@@ -105,7 +106,7 @@ function noRetryTopic({ record, origin }: DeadLetter): DeadLettersError {
   const of = origin?.groupId === undefined ? "" : ` of group ${origin.groupId}`;
   return new DeadLettersError(
     "NO_RETRY_TOPIC",
-    `${where}: it came from ${source}, and no name tells which is its first retry topic${of}. ` +
-      `Nothing was sent. Say where it is to go.`,
+    `${where}: the record came from ${source}, and the first retry topic${of} cannot be ` +
+      "determined. Nothing was sent. A destination topic is required.",
   );
 }

@@ -1,21 +1,21 @@
-import { Choice } from "./choice.ts";
+import { Selection } from "./selection.ts";
 import { DeadLetter } from "./dead-letter.ts";
 import { DeadLettersError } from "./dead-letters-error.ts";
-import type { WaitingPartition } from "./waiting-partitions.ts";
-import type { WaitingReader } from "./waiting-reader.ts";
+import type { UnhandledPartition } from "./unhandled-partitions.ts";
+import type { UnhandledReader } from "./unhandled-reader.ts";
 
-/** Which dead letters are meant: those that match all that is said; without anything, all. */
+/** Selects the dead letters that match all given fields. An empty filter selects all. */
 export interface DeadLetterFilter {
-  /** Their key, as text. */
+  /** The record key, as a string. */
   readonly key?: string | undefined;
-  /** The class of their error, with or without its package. */
+  /** The error class name, with or without its package. */
   readonly error?: string | undefined;
   readonly where?: ((letter: DeadLetter) => boolean) | undefined;
-  /** Only the first so many: a few, to see whether the cause is mended. */
+  /** Maximum number of dead letters to select, for example to test a fix on a few. */
   readonly limit?: number | undefined;
 }
 
-/** Says of dead letters, one after the other, whether they are meant. */
+/** Tests dead letters against a filter, one at a time. */
 export class Matches {
   readonly #filter: DeadLetterFilter;
   #left: number;
@@ -25,7 +25,7 @@ export class Matches {
     this.#left = filter.limit ?? Infinity;
   }
 
-  /** There were as many as were asked for. */
+  /** Whether the filter's limit has been reached. */
   get isOver(): boolean {
     return this.#left <= 0;
   }
@@ -42,27 +42,27 @@ export class Matches {
   }
 }
 
-export interface Choosing {
+export interface SelectOptions {
   readonly filter: DeadLetterFilter;
   readonly signal: AbortSignal | undefined;
-  /** Called with each that matches. */
+  /** Called with each matching dead letter. */
   readonly chosen: ((letter: DeadLetter) => Promise<void>) | undefined;
 }
 
 /**
- * Reads all that waits, and remembers which of it matches. Rejects when a choice could not be
- * written down once it is done, so that nothing is begun which cannot be ended.
+ * Reads all unhandled dead letters and returns those that match. Rejects if the selection would not
+ * fit into offset metadata, so that no operation starts that could not be committed.
  */
-export async function choose(
-  reader: WaitingReader,
-  partitions: readonly WaitingPartition[],
-  choosing: Choosing,
-): Promise<Choice[]> {
+export async function select(
+  reader: UnhandledReader,
+  partitions: readonly UnhandledPartition[],
+  choosing: SelectOptions,
+): Promise<Selection[]> {
   const matches = new Matches(choosing.filter);
-  const choices: Choice[] = [];
+  const choices: Selection[] = [];
   for (const partition of partitions) {
     if (matches.isOver) break;
-    const choice = new Choice(partition);
+    const choice = new Selection(partition);
     await chooseIn(choice, reader, matches, choosing);
     choosing.signal?.throwIfAborted();
     if (choice.progressUpTo(partition.end, partition) === undefined) throw tooScattered(choice);
@@ -72,10 +72,10 @@ export async function choose(
 }
 
 async function chooseIn(
-  choice: Choice,
-  reader: WaitingReader,
+  choice: Selection,
+  reader: UnhandledReader,
   matches: Matches,
-  { signal, chosen }: Choosing,
+  { signal, chosen }: SelectOptions,
 ): Promise<void> {
   for await (const records of reader.read(choice.partition, signal)) {
     for (const record of records) {
@@ -91,11 +91,14 @@ async function chooseIn(
   choice.finish();
 }
 
-export function tooScattered({ partition: { topic, partition }, count }: Choice): DeadLettersError {
+export function tooScattered({
+  partition: { topic, partition },
+  count,
+}: Selection): DeadLettersError {
   return new DeadLettersError(
     "TOO_SCATTERED",
-    `${topic}-${partition}: ${count} dead letters were chosen that lie scattered among others. ` +
-      `Which of them are done must be written into the metadata of an offset, 4,096 characters at most, ` +
-      `and does not fit. Nothing was done. Choose fewer at a time, or all.`,
+    `${topic}-${partition}: the ${count} selected dead letters are too scattered to ` +
+      "track in offset metadata, which is limited to 4,096 characters. Nothing was " +
+      "changed. Select fewer at a time, or all of them.",
   );
 }

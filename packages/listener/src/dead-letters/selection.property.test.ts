@@ -5,8 +5,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { decodeNote } from "../delivery/offset-note.ts";
-import { Choice } from "./choice.ts";
+import { decodeOffsetMetadata } from "../delivery/offset-metadata.ts";
+import { Selection } from "./selection.ts";
 import { progressOf, RangeWalk } from "./offset-ranges.ts";
 
 type State = "nobody's" | "done" | "left" | "chosen";
@@ -27,11 +27,11 @@ test("a commit names those that are done, and no other", () => {
         topic: "t-dlt",
         partition: 0,
         offset: before.offset,
-        done: decodeNote(before.offset, before.metadata),
+        done: decodeOffsetMetadata(before.offset, before.metadata),
         end: offset + offsets.length,
         isKnown: true,
       };
-      const choice = new Choice(partition);
+      const choice = new Selection(partition);
       for (const [index, state] of offsets.entries()) {
         if (state === "chosen") choice.take(offset + index);
         if (state === "left") choice.leave(offset + index);
@@ -41,7 +41,7 @@ test("a commit names those that are done, and no other", () => {
 
       const end = offset + Math.min(length, offsets.length);
       const after = choice.progressUpTo(end, partition)!;
-      const done = new RangeWalk(decodeNote(after.offset, after.metadata));
+      const done = new RangeWalk(decodeOffsetMetadata(after.offset, after.metadata));
       for (const [index, state] of offsets.entries()) {
         const at = offset + index;
         const isDone = at < after.offset || done.has(at);

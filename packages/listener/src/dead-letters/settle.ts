@@ -1,19 +1,19 @@
 import type { Kafka } from "@naru/client";
 import type { RawRecord } from "../delivery/delivery.ts";
-import type { Choice } from "./choice.ts";
-import { choose, tooScattered, type DeadLetterFilter } from "./choose.ts";
+import type { Selection } from "./selection.ts";
+import { select, tooScattered, type DeadLetterFilter } from "./select.ts";
 import type { DeadLetter } from "./dead-letter.ts";
 import { RangeWalk } from "./offset-ranges.ts";
 import { RedriveClaim } from "./redrive-claim.ts";
-import { waitingPartitions, type WaitingPartition } from "./waiting-partitions.ts";
-import { WaitingReader } from "./waiting-reader.ts";
+import { unhandledPartitions, type UnhandledPartition } from "./unhandled-partitions.ts";
+import { UnhandledReader } from "./unhandled-reader.ts";
 
 export interface SettleOptions extends DeadLetterFilter {
-  /** Only says what would be done. */
+  /** Reports the result without changing anything. */
   readonly dryRun?: boolean | undefined;
-  /** Asked before anything is done, with how many match; unless it says true, nothing is. */
+  /** Called first, with the number of matches. Nothing is changed unless it returns true. */
   readonly confirm?: ((count: number) => boolean | Promise<boolean>) | undefined;
-  /** Ends it early: the call rejects, and what was done until then is done. */
+  /** Aborts the operation. The call rejects, and completed work is not undone. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -44,17 +44,17 @@ export async function settle(
   { dryRun = false, confirm, signal, ...filter }: SettleOptions,
   { chosen, use }: Settling,
 ): Promise<number> {
-  const reader = new WaitingReader(kafka);
+  const reader = new UnhandledReader(kafka);
   try {
-    const partitions = await waitingPartitions(kafka, topic);
-    const choices = await choose(reader, partitions, { filter, signal, chosen });
+    const partitions = await unhandledPartitions(kafka, topic);
+    const choices = await select(reader, partitions, { filter, signal, chosen });
     const count = choices.reduce((sum, choice) => sum + choice.count, 0);
     if (dryRun || count === 0) return count;
     if (confirm !== undefined && !(await confirm(count))) return 0;
     const claim = await RedriveClaim.take(kafka, partitions);
     try {
       // Another may have done some of them since they were chosen.
-      const now = await waitingPartitions(kafka, topic);
+      const now = await unhandledPartitions(kafka, topic);
       await claim.commit(now.filter(({ isKnown }) => !isKnown));
       const steps = choices.map((choice) => {
         const partition = now[choice.partition.partition]!;
@@ -75,13 +75,13 @@ export async function settle(
 }
 
 interface Step {
-  readonly choice: Choice;
+  readonly choice: Selection;
   /** As it is now that nobody else works on it. */
-  readonly partition: WaitingPartition;
+  readonly partition: UnhandledPartition;
 }
 
 interface UseStep extends Step {
-  readonly reader: WaitingReader;
+  readonly reader: UnhandledReader;
   readonly claim: RedriveClaim;
   readonly signal: AbortSignal | undefined;
 }

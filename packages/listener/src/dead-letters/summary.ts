@@ -1,23 +1,23 @@
 import type { Kafka } from "@naru/client";
 import { DeadLetter } from "./dead-letter.ts";
-import { waitingPartitions, type WaitingPartition } from "./waiting-partitions.ts";
-import { WaitingReader } from "./waiting-reader.ts";
+import { unhandledPartitions, type UnhandledPartition } from "./unhandled-partitions.ts";
+import { UnhandledReader } from "./unhandled-reader.ts";
 
 /** Records that are read to tell the errors of a topic, divided among its partitions. */
 const READ_COUNT_MAX = 10_000;
 
-/** The dead letters of a topic at a glance. */
+/** A summary of the pending dead letters of a topic. */
 export interface DeadLetterSummary {
   readonly topic: string;
-  /** How many wait. */
+  /** The number of pending dead letters. */
   readonly count: number;
-  /** When the oldest of them was given up, in milliseconds since 1970; undefined without any. */
+  /** When the oldest was dead-lettered, in ms since the epoch. Undefined if there are none. */
   readonly oldest: number | undefined;
-  /** Their errors by class, the most frequent first. */
+  /** Counts by error class, most frequent first. */
   readonly errors: readonly { readonly name: string; readonly count: number }[];
   /**
-   * Whether all were read. Else `errors` are those of the oldest, and `count` may have aborted
-   * records and markers of transactions among it.
+   * Whether all dead letters were read. If false, `errors` covers only the oldest, and `count` may
+   * include aborted records and transaction markers.
    */
   readonly isExact: boolean;
 }
@@ -27,11 +27,11 @@ const UNKNOWN_ERROR = "unknown";
 
 /** Reads at most the first READ_COUNT_MAX of those that wait. */
 export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetterSummary> {
-  const all = await waitingPartitions(kafka, topic);
+  const all = await unhandledPartitions(kafka, topic);
   const partitions = all.filter(({ offset, end }) => offset < end);
   const errors = new Map<string, number>();
   let [count, oldest, isExact] = [0, Infinity, true];
-  const reader = new WaitingReader(kafka);
+  const reader = new UnhandledReader(kafka);
   try {
     for (const partition of partitions) {
       const share = Math.ceil(READ_COUNT_MAX / partitions.length);
@@ -66,7 +66,7 @@ export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetter
 }
 
 /** Offsets from there on that are not done: as many letters, where nobody used transactions. */
-function countFrom(offset: number, { done, end }: WaitingPartition): number {
+function countFrom(offset: number, { done, end }: UnhandledPartition): number {
   const isDone = done.reduce(
     (sum, { from, to }) => sum + Math.max(0, Math.min(to, end) - Math.max(from, offset)),
     0,

@@ -1,25 +1,28 @@
 import type { Kafka, TopicPartition } from "@naru/client";
-import { decodeNote, type OffsetRange } from "../delivery/offset-note.ts";
+import { decodeOffsetMetadata, type OffsetRange } from "../delivery/offset-metadata.ts";
 
-/** A partition of dead letters, and which of them were redriven or discarded. */
-export interface WaitingPartition extends TopicPartition {
-  /** None before it waits. */
+/** A partition of a dead-letter topic, and which of its records were redriven or discarded. */
+export interface UnhandledPartition extends TopicPartition {
+  /** All dead letters before this offset are handled. */
   readonly offset: number;
-  /** Those beyond it that wait no longer. */
+  /** The handled ranges after `offset`. */
   readonly done: readonly OffsetRange[];
-  /** What comes from there on is news, or not committed yet. */
+  /** Records from this offset on are new, or not yet committed. */
   readonly end: number;
-  /** Whether the group has an offset there, whose lag tells monitors what waits. */
+  /** Whether the redrive group has an offset here. Its lag shows monitors the unhandled records. */
   readonly isKnown: boolean;
 }
 
-/** The group that has committed what was redriven or discarded of a topic. */
+/** Returns the group whose offsets record the redriven and discarded dead letters of a topic. */
 export function redriveGroupOf(topic: string): string {
   return `${topic}.redrive`;
 }
 
-/** All partitions of a topic, as they are now. */
-export async function waitingPartitions(kafka: Kafka, topic: string): Promise<WaitingPartition[]> {
+/** Returns the current state of all partitions of a dead-letter topic. */
+export async function unhandledPartitions(
+  kafka: Kafka,
+  topic: string,
+): Promise<UnhandledPartition[]> {
   const admin = kafka.admin();
   const { partitions: all } = await admin.describeTopic(topic);
   const partitions = all.map(({ partition }) => ({ topic, partition }));
@@ -32,7 +35,7 @@ export async function waitingPartitions(kafka: Kafka, topic: string): Promise<Wa
     const group = committed[index]!;
     // Retention may have deleted more than was redriven.
     const offset = Math.max(group.offset, starts[index]!.offset);
-    const done = decodeNote(group.offset, group.metadata)
+    const done = decodeOffsetMetadata(group.offset, group.metadata)
       .filter(({ to }) => to > offset)
       .map(({ from, to }) => ({ from: Math.max(from, offset), to }));
     return { ...place, offset, done, end: ends[index]!.offset, isKnown: group.offset >= 0 };

@@ -1,15 +1,15 @@
 import type { Consumer, Kafka } from "@naru/client";
 import type { RawRecord } from "../delivery/delivery.ts";
 import { RangeWalk } from "./offset-ranges.ts";
-import type { WaitingPartition } from "./waiting-partitions.ts";
+import type { UnhandledPartition } from "./unhandled-partitions.ts";
 
-/** Records that are in memory at once: as many a crash in the middle of a redrive may repeat. */
+/** Maximum records in memory. A crash during a redrive can repeat at most this many. */
 export const BATCH_RECORDS_MAX = 500;
-/** How long nothing may come before it is asked whether the topic is still there. */
+/** Idle time after which the reader checks that the topic still exists. */
 const IDLE_MS = 10_000;
 
-/** Reads the dead letters that wait, one partition after the other. */
-export class WaitingReader {
+/** Reads the unhandled dead letters, one partition at a time. */
+export class UnhandledReader {
   readonly #kafka: Kafka;
   readonly #consumer: Consumer;
 
@@ -25,9 +25,9 @@ export class WaitingReader {
     });
   }
 
-  /** Those that wait before `end`, in batches. When the signal aborts there are no more. */
+  /** Yields the unhandled dead letters before `end` in batches, until the signal aborts. */
   async *read(
-    partition: WaitingPartition,
+    partition: UnhandledPartition,
     signal?: AbortSignal,
   ): AsyncGenerator<readonly RawRecord[]> {
     const { clock } = this.#kafka.runtime;

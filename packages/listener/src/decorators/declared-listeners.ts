@@ -11,10 +11,10 @@ export type DeclaredListener = readonly [
 
 type Called = (...words: unknown[]) => unknown;
 
-/** Finds what is called for a decorated method. */
+/** Returns the function to call for a decorated method. */
 export type HandlerOf = (method: string | symbol) => Called;
 
-/** Whether methods of this object, or of this prototype, have a decorator of a listener. */
+/** Returns whether any method of this object or prototype has a listener decorator. */
 export function isDecorated(consumer: object): boolean {
   return marksOf(consumer).size > 0;
 }

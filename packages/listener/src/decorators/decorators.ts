@@ -5,7 +5,7 @@ import type { RetryableTopicOptions } from "../retry-topics/retryable-topic-opti
 import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
 import { methodDecorator, type ListenerDecorator } from "./method-decorator.ts";
 
-/** Has the method called for each record of these topics, once its object is registered. */
+/** Makes the method the handler for these topics, once its object is registered. */
 export function KafkaListener<
   T extends string | Topic = string,
   const Batch extends boolean = false,
@@ -15,12 +15,12 @@ export function KafkaListener<
   return methodDecorator({ KafkaListener: options });
 }
 
-/** Has what fails in the method tried again from retry topics, and at last made a dead letter. */
+/** Retries the method's failed records through retry topics, then dead-letters them. */
 export function RetryableTopic(options: RetryableTopicOptions = {}): ListenerDecorator<AnyHandler> {
   return methodDecorator({ RetryableTopic: options });
 }
 
-/** Has the method called for the dead letters of all `@RetryableTopic` methods of its object. */
+/** Makes the method the dead-letter handler for all `@RetryableTopic` methods of its object. */
 export function DltHandler(): ListenerDecorator<Handler> {
   return methodDecorator({ DltHandler: true });
 }

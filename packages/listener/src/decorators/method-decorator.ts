@@ -9,8 +9,8 @@ export interface MethodMarks {
 }
 
 /**
- * A decorator of methods like `Method`, for both kinds that TypeScript writes: standard ones, and
- * legacy ones (`experimentalDecorators`).
+ * A decorator for methods of type `Method`. Works as a standard decorator and as a legacy one
+ * (`experimentalDecorators`).
  */
 export interface ListenerDecorator<Method> {
   (
@@ -88,7 +88,7 @@ function ownMarks(holder: object): Marks | undefined {
 function refuseSecond(method: object, decorator: string, place: string): void {
   const decorators = decorated.get(method) ?? new Set();
   if (decorators.has(decorator)) {
-    throw new TypeError(`${place}: the method has one already, expected one.`);
+    throw new TypeError(`${place}: the method already has this decorator. Apply it only once.`);
   }
   decorated.set(method, decorators.add(decorator));
 }

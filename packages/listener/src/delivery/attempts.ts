@@ -1,23 +1,27 @@
-import type { CopyWriter } from "./copy-writer.ts";
+import type { ForwardingWriter } from "./forwarding-writer.ts";
 import type { Copy, Delivery } from "./delivery.ts";
 import type { Process, Verdict } from "./work-queue.ts";
 
-/** Calls the user's code once for a delivery. What it throws, or its promise, is a failed try. */
+/** Calls the handler once for a delivery. An exception or a rejection is a failed attempt. */
 export type Call = (delivery: Delivery) => unknown;
 
-/** What becomes of a delivery whose try has failed: tried in place, sent on, stopped, skipped. */
-export type Fate = Verdict | Copy;
+/** The outcome of a failed attempt: retry in place, forward, stop or skip. */
+export type FailureOutcome = Verdict | Copy;
 
 /**
- * Says what becomes of failures. It sends nothing itself: a copy that it returns is written for it,
- * in a transaction where the listener has them.
+ * Decides how failures are handled. It sends nothing itself: the caller writes a returned copy, in
+ * a transaction if the listener uses them.
  */
 export interface FailurePolicy {
-  failed(delivery: Delivery, thrown: unknown): Fate | Promise<Fate>;
+  failed(delivery: Delivery, thrown: unknown): FailureOutcome | Promise<FailureOutcome>;
 }
 
-/** Works on a delivery: one try, and after a failure what the policy says. */
-export function tries(call: Call, policy: FailurePolicy, copies: CopyWriter): Process {
+/** Processes a delivery: makes one attempt, and applies the failure policy if it fails. */
+export function recordAttempts(
+  call: Call,
+  policy: FailurePolicy,
+  copies: ForwardingWriter,
+): Process {
   const failed = async (delivery: Delivery, thrown: unknown): Promise<Verdict> => {
     // It comes again, here or at another member: a copy would be one more.
     if (delivery.isAbandoned) return "stop";
@@ -44,7 +48,7 @@ export function tries(call: Call, policy: FailurePolicy, copies: CopyWriter): Pr
   };
 }
 
-export function isCopy(fate: Fate | undefined): fate is Copy {
+export function isCopy(fate: FailureOutcome | undefined): fate is Copy {
   return typeof fate === "object" && "record" in fate;
 }
 

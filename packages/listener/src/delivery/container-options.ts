@@ -1,7 +1,7 @@
 import type { ConsumerOptions, Kafka } from "@naru/client";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import type { OffsetTransactions } from "./offset-commits.ts";
-import type { Ordering } from "./partition-work.ts";
+import type { Ordering } from "./partition-worker.ts";
 import type { Process } from "./work-queue.ts";
 
 /** What a container is made of: whose records, how many at once, and what becomes of each. */

@@ -1,5 +1,6 @@
 import type { ConsumerBatch, ConsumerRecord, ProducerRecord, RecordMetadata } from "@naru/client";
 import type { Fifo, Timer } from "@naru/runtime";
+import type { CopyForm } from "./forwarding-producer.ts";
 
 /** A record as the client hands it out, without serdes: key and value are bytes. */
 export type RawRecord = ConsumerRecord;
@@ -14,8 +15,8 @@ export interface Failure {
 /** A failed record goes on in another topic: it is done when its copy stands there. */
 export interface Copy {
   readonly record: ProducerRecord;
-  /** The same with less in its headers, for a topic that finds this one too large. */
-  readonly smaller?: (() => Copy) | undefined;
+  /** The forms to try, in order, when the record is too large for its topic. */
+  readonly smaller?: readonly CopyForm[] | undefined;
   /** Called once the copy is there, and the record is done. */
   readonly written: (metadata: RecordMetadata) => void;
 }
@@ -50,6 +51,8 @@ export class Delivery {
   failure: Failure | undefined;
   /** Decided when it had failed: no handler is called any more, and it is done once this is. */
   fate: Copy | "done" | undefined;
+  /** With transactions: how many forms of its copy were rejected. */
+  rejectedFormCount = 0;
   /** When its first try began, in monotonic milliseconds. */
   beganMs = -1;
   isDone = false;

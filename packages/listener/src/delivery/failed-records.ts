@@ -1,6 +1,6 @@
-import { toError } from "@naru/runtime";
-import { isHold } from "../hold-and-reject.ts";
+import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import { singlesOf, type Delivery } from "./delivery.ts";
+import { failureOf } from "./failure.ts";
 import type { Outcome, Verdict } from "./work-queue.ts";
 
 /** A record whose try has failed, as a delivery of its own. */
@@ -30,14 +30,14 @@ export async function failuresOf(
 /** Whatever was thrown for several records, the one at fault is known when each has come alone. */
 export function allFailed(delivery: Delivery, thrown: unknown): readonly FailedRecord[] {
   const singles = singlesOf(delivery);
-  const isShared = singles.length > 1 && !isHold(thrown);
+  const isShared = singles.length > 1 && !isHold(thrown) && !isSerdeUnavailable(thrown);
   const reason = isShared ? withoutVerdict(thrown) : thrown;
   return singles.map((single) => ({ delivery: single, thrown: reason }));
 }
 
 /** The same error, which does not say any more that further tries are in vain. */
 function withoutVerdict(thrown: unknown): Error {
-  const { name, message, stack } = toError(thrown);
+  const { name, message, stack } = failureOf(thrown);
   return Object.assign(new Error(message, { cause: thrown }), { name, stack });
 }
 

@@ -1,9 +1,11 @@
 import type { Topic } from "@naru/client";
+import { isMarkedRetriable } from "@naru/runtime";
 import { HandledRecord } from "../listener-record.ts";
-import { Reject } from "../hold-and-reject.ts";
+import { isHold, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
 import type { Delivery, RawRecord } from "./delivery.ts";
+import { failureOf } from "./failure.ts";
 
-/** A handler as the listener calls it; the types of `listen` say what it really gets. */
+/** A handler with its types erased. The signature of `listen` defines the actual types. */
 export type AnyHandler = (message: never, record: never) => unknown;
 
 export interface HandlerCallOptions {
@@ -22,7 +24,7 @@ export class HandlerCall {
     this.#handler = options.handler as (message: unknown, record: HandledRecord) => unknown;
   }
 
-  /** Throws what the handler throws, and a `Reject` where a serde refuses the value. */
+  /** Throws what the handler throws, or the `serdeFailure` of a value that cannot be read. */
   call(delivery: Delivery): unknown {
     const { record } = delivery;
     const topic = this.#options.topics.get(record.topic);
@@ -36,18 +38,22 @@ export class HandlerCall {
     try {
       await handled.decode();
     } catch (error) {
-      throw refused(handled, error);
+      throw serdeFailure(handled, error);
     }
     return this.#handler(handled.value, handled);
   }
 }
 
-/** A serde has refused the value: no further try can help. */
-export function refused(
+/** Returns the failure for a serde's error: a `Reject`, unless the serde has asked for a retry. */
+export function serdeFailure(
   record: Pick<RawRecord, "topic" | "partition" | "offset">,
   cause: unknown,
-): Reject {
+): Error {
   const { topic, partition, offset } = record;
-  const place = `${topic}-${partition} at offset ${offset}`;
-  return new Reject(`${place}: the value cannot be read. ${String(cause)}`, { cause });
+  const { name, message } = failureOf(cause);
+  const text =
+    `${topic}-${partition} at offset ${offset}: the value cannot be deserialized. ` +
+    `${name}: ${message}`;
+  const isTemporary = isMarkedRetriable(cause) || isHold(cause);
+  return isTemporary ? new SerdeUnavailableError(text, { cause }) : new Reject(text, { cause });
 }

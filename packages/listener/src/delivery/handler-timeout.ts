@@ -1,18 +1,18 @@
 import { TimeoutError } from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
-import type { Call } from "./tries.ts";
+import type { Call } from "./attempts.ts";
 
 /**
- * The same call, which fails once `timeoutMs` are over, whatever the handler does then: its signal
- * aborts, and nobody waits for it any more.
+ * Wraps a handler call so that it fails after `timeoutMs`. The handler's signal aborts, and its
+ * result is ignored.
  */
-export function inTime(call: Call, clock: Clock, timeoutMs: number | undefined): Call {
+export function withHandlerTimeout(call: Call, clock: Clock, timeoutMs: number | undefined): Call {
   if (timeoutMs === undefined) return call;
   return (delivery) =>
     new Promise((resolve, reject) => {
       const timer = clock.schedule(timeoutMs, () => {
         const error = new TimeoutError(
-          `the handler was not done after ${timeoutMs} ms (handlerTimeoutMs).`,
+          `the handler timed out after ${timeoutMs} ms (handlerTimeoutMs).`,
         );
         delivery.endTry(error);
         reject(error);

@@ -5,17 +5,16 @@ import type {
   PartitionError,
   TopicPartition,
 } from "@naru/client";
-import { deferred, toError, type Clock, type Logger } from "@naru/runtime";
-import { AssignedWorks, nameOf } from "./assigned-works.ts";
+import { deferred, exponentialBackoffMs, toError, type Clock, type Logger } from "@naru/runtime";
+import { PartitionWorkers, nameOf } from "./partition-workers.ts";
 import { Delivery, type RawRecord } from "./delivery.ts";
 import type { ContainerOptions } from "./container-options.ts";
 import { OffsetCommits } from "./offset-commits.ts";
-import type { PartitionWork } from "./partition-work.ts";
+import type { PartitionWorker } from "./partition-worker.ts";
 import { WorkQueue } from "./work-queue.ts";
 
 /** How long reading rests after an error; the time doubles with each one in a row. */
-const BACKOFF_MS_MIN = 1_000;
-const BACKOFF_MS_MAX = 30_000;
+const BACKOFF = { initialMs: 1_000, maxMs: 30_000 };
 /** How long a partition rests whose next records cannot be read. */
 const REST_MS = 30_000;
 /** What is left for the last commit and the goodbye when a listener closes. */
@@ -38,7 +37,7 @@ export class ListenerConsumer {
   readonly #logger: Logger;
   readonly #clock: Clock;
   readonly #consumer: Consumer;
-  readonly #works: AssignedWorks;
+  readonly #works: PartitionWorkers;
   readonly #queue: WorkQueue;
   readonly #started = deferred<void>();
   /** Ends what waits here when the listener closes. */
@@ -47,7 +46,7 @@ export class ListenerConsumer {
   #heard: (() => void) | undefined;
   #hasStarted = false;
   #recordsInTurn = 0;
-  #backoffMs = BACKOFF_MS_MIN;
+  #failureCount = 0;
   #closing: Promise<void> | undefined;
 
   constructor(options: ContainerOptions, isPaused: (place: TopicPartition) => boolean) {
@@ -62,7 +61,9 @@ export class ListenerConsumer {
       process,
       onDone: (work) => this.#done(work),
       onFault: (work, { message }) =>
-        this.#logger.error(`listener: ${nameOf(work)} stops, for it cannot go on. ${message}`),
+        this.#logger.error(
+          `listener: ${nameOf(work)} stopped after an unrecoverable error. ${message}`,
+        ),
     });
     const keys = consumerKeys(options);
     this.#hasGroup = keys.groupId !== undefined;
@@ -73,7 +74,7 @@ export class ListenerConsumer {
       onPartitionsRevoked: (partitions) => this.#works.revoked(partitions),
       onPartitionsLost: (partitions) => this.#works.lost(partitions),
     });
-    this.#works = new AssignedWorks({
+    this.#works = new PartitionWorkers({
       ...options,
       maxBufferedBytes: options.maxBufferedBytes / 2,
       clock,
@@ -106,7 +107,7 @@ export class ListenerConsumer {
     return this.#started.promise;
   }
 
-  get works(): AssignedWorks {
+  get works(): PartitionWorkers {
     return this.#works;
   }
 
@@ -120,7 +121,7 @@ export class ListenerConsumer {
   }
 
   /** Something of this partition may be worked on again. */
-  wake(work: PartitionWork): void {
+  wake(work: PartitionWorker): void {
     this.#queue.wake(work);
   }
 
@@ -155,7 +156,7 @@ export class ListenerConsumer {
       return;
     }
     this.#logger.warn(
-      `listener: no record is worked on before its offset is committed. ${error.message}`,
+      `listener: no record is processed until the starting offset is committed. ${error.message}`,
     );
   }
 
@@ -168,8 +169,8 @@ export class ListenerConsumer {
   async read(after: Promise<void> | undefined): Promise<void> {
     await after;
     while (!this.isClosing) {
+      const isCatchingUp = !this.#hasGroup && !this.#hasStarted;
       try {
-        const isCatchingUp = !this.#hasGroup && !this.#hasStarted;
         const batches = this.#consumer.batches(isCatchingUp ? { until: "end" } : {});
         for await (const batch of batches) {
           this.#take(batch);
@@ -178,7 +179,10 @@ export class ListenerConsumer {
         }
         if (isCatchingUp) await this.#catchUp();
       } catch (error) {
-        await this.#goOnAfter(toError(error));
+        const failure: Error & { code?: unknown } = toError(error);
+        // A topic that does not exist yet has no records to catch up with.
+        if (isCatchingUp && failure.code === "UNKNOWN_TOPIC_OR_PARTITION") await this.#catchUp();
+        else await this.#goOnAfter(toError(error));
       }
     }
   }
@@ -191,7 +195,7 @@ export class ListenerConsumer {
     if (work === undefined) return;
     if (first.offset < work.position) {
       if (work.isClosed) return;
-      work = this.#works.beginAnew(batch, first.offset);
+      work = this.#works.restartAt(batch, first.offset);
     }
     // A partition that is closed takes them in, too: so nobody commits past them.
     work.add(
@@ -199,16 +203,16 @@ export class ListenerConsumer {
         ? work.together(batch)
         : records.map((record) => new Delivery(record, batch, record.offset + 1)),
     );
-    this.#backoffMs = BACKOFF_MS_MIN;
-    this.#works.regulate(work);
+    this.#failureCount = 0;
+    this.#works.applyBackpressure(work);
     this.#queue.wake(work);
     // What the last member had done already is news for nobody else.
     this.#works.commits?.soon();
   }
 
-  #done(work: PartitionWork): void {
+  #done(work: PartitionWorker): void {
     this.#works.commits?.soon();
-    this.#works.regulate(work);
+    this.#works.applyBackpressure(work);
     this.#heard?.();
   }
 
@@ -240,24 +244,25 @@ export class ListenerConsumer {
     const isWithoutOffset = code === "OFFSET_OUT_OF_RANGE" && !this.#hasStarted;
     if (work !== undefined && !isWithoutOffset) {
       this.#logger.error(
-        `${name}: ${nameOf(work)} cannot be read, and is tried again in ${REST_MS} ms. ` +
-          `Other partitions go on. ${message}`,
+        `${name}: ${nameOf(work)} cannot be read. Retrying in ${REST_MS} ms. Other ` +
+          `partitions are not affected. ${message}`,
       );
-      this.#works.rest(work, REST_MS);
+      this.#works.backOff(work, REST_MS);
       return;
     }
     const isOver = code === "CLOSED" || code === "FENCED_INSTANCE_ID";
     if (isOver || (!this.#hasStarted && failure.retriable !== true)) {
       if (this.#hasStarted && code !== "CLOSED") {
-        this.#logger.error(`${name}: stops, until it is started again. ${message}`);
+        this.#logger.error(`${name}: stopped until it is restarted. ${message}`);
       }
       this.#started.reject(failure);
       void this.close(LEAVING_MS_MAX);
       return;
     }
-    this.#logger.error(`${name}: reads nothing, and tries again. ${message}`);
-    await this.#clock.after(this.#backoffMs, this.#ending.signal).catch(() => {});
-    this.#backoffMs = Math.min(2 * this.#backoffMs, BACKOFF_MS_MAX);
+    this.#logger.error(`${name}: cannot consume records. Retrying. ${message}`);
+    const backoffMs = exponentialBackoffMs(this.#failureCount, BACKOFF);
+    await this.#clock.after(backoffMs, this.#ending.signal).catch(() => {});
+    this.#failureCount += 1;
   }
 }
 

@@ -1,9 +1,9 @@
 import type { TopicPartition } from "@naru/client";
-import { nameOf } from "./assigned-works.ts";
+import { nameOf } from "./partition-workers.ts";
 import type { ContainerOptions } from "./container-options.ts";
 import type { Delivery } from "./delivery.ts";
 import { ListenerConsumer } from "./listener-consumer.ts";
-import type { PartitionWork } from "./partition-work.ts";
+import type { PartitionWorker } from "./partition-worker.ts";
 
 const CLOSE_TIMEOUT_MS = 30_000;
 
@@ -43,6 +43,12 @@ export class ListenerContainer {
     this.#setPaused(partitions, false);
   }
 
+  /** Before `start`: pauses what another container of the same listener was told to pause. */
+  copyPausesOf(other: ListenerContainer): void {
+    this.#isPaused = other.#isPaused;
+    for (const [name, isPaused] of other.#pauses) this.#pauses.set(name, isPaused);
+  }
+
   /** Deliveries that are not done, of all partitions. */
   *open(): Iterable<Delivery> {
     for (const work of this.#works) yield* work.open();
@@ -56,7 +62,7 @@ export class ListenerContainer {
     await this.#consumer?.close(timeoutMs);
   }
 
-  get #works(): Iterable<PartitionWork> {
+  get #works(): Iterable<PartitionWorker> {
     return this.#consumer?.works.all ?? [];
   }
 

@@ -1,6 +1,6 @@
 import type { Consumer, GroupMetadata, OffsetToCommit, TopicPartition } from "@naru/client";
 import { groupBy, toError, type Clock, type Logger, type Timer } from "@naru/runtime";
-import type { PartitionWork, Progress } from "./partition-work.ts";
+import type { PartitionWorker, Progress } from "./partition-worker.ts";
 
 export interface OffsetCommitsOptions {
   readonly clock: Clock;
@@ -10,7 +10,7 @@ export interface OffsetCommitsOptions {
   /** Where they are, all that is done is committed by them, but for what no record brings. */
   readonly transactions: OffsetTransactions | undefined;
   /** The partitions that are this member's now. */
-  readonly works: () => Iterable<PartitionWork>;
+  readonly works: () => Iterable<PartitionWorker>;
 }
 
 /**
@@ -26,7 +26,7 @@ export interface OffsetTransactions {
 
 /** How far a partition is done, and that it is news to the group. */
 interface News {
-  readonly work: PartitionWork;
+  readonly work: PartitionWorker;
   readonly progress: Progress;
 }
 
@@ -59,7 +59,9 @@ export class OffsetCommits {
       void this.now(works()).then((error) => {
         if (error !== undefined) {
           // A rebalance is under way, or the coordinator moves.
-          logger.debug(`listener: offsets were not committed, and will be. ${error.message}`);
+          logger.debug(
+            `listener: offsets were not committed. The commit will be retried. ${error.message}`,
+          );
           this.soon();
         } else if (!this.#isSoon) this.#lookAfter(IDLE_LOOK_MS);
       });
@@ -67,7 +69,7 @@ export class OffsetCommits {
   }
 
   /** Commits what is news of these partitions. Returns the last error; never rejects. */
-  async now(works: Iterable<PartitionWork>): Promise<Error | undefined> {
+  async now(works: Iterable<PartitionWorker>): Promise<Error | undefined> {
     const news = [...works].flatMap((work) => this.#newsOf(work));
     const error = await this.#commit(news);
     const topics = groupBy(news, ({ work }) => work.topic);
@@ -83,7 +85,7 @@ export class OffsetCommits {
     this.#timer?.cancel();
   }
 
-  #newsOf(work: PartitionWork): News[] {
+  #newsOf(work: PartitionWorker): News[] {
     if (!work.hasBegun || (this.#options.transactions !== undefined && !work.isDone)) return [];
     const progress = work.progress(this.#position(work));
     const last = work.committed;

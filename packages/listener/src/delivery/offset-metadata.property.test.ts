@@ -4,13 +4,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import {
-  decodeNote,
-  encodeNote,
-  NOTE_LENGTH_MAX,
-  NOTE_RANGES_MIN,
-  NOTE_SPAN_MIN,
+  decodeOffsetMetadata,
+  encodeOffsetMetadata,
+  METADATA_LENGTH_MAX,
+  METADATA_RANGES_MIN,
+  METADATA_SPAN_MIN,
   type OffsetRange,
-} from "./offset-note.ts";
+} from "./offset-metadata.ts";
 
 const offsets = fc.integer({ min: 0, max: 2 ** 50 });
 
@@ -33,25 +33,25 @@ function lengthsUpTo(max: number, maxLength: number): fc.Arbitrary<[number, numb
 }
 
 test("few ranges come back as they were, wherever they are", () => {
-  const lengths = lengthsUpTo(2 ** 35 - 2, NOTE_RANGES_MIN);
+  const lengths = lengthsUpTo(2 ** 35 - 2, METADATA_RANGES_MIN);
   fc.assert(
     fc.property(offsets, lengths, (offset, each) => {
       const done = rangesFrom(offset, each);
-      const note = encodeNote(offset, done);
-      assert.ok(note.length <= NOTE_LENGTH_MAX);
-      assert.deepEqual(decodeNote(offset, note), done);
+      const note = encodeOffsetMetadata(offset, done);
+      assert.ok(note.length <= METADATA_LENGTH_MAX);
+      assert.deepEqual(decodeOffsetMetadata(offset, note), done);
     }),
   );
 });
 
 test("whatever is done of the next offsets comes back as it was", () => {
   fc.assert(
-    fc.property(offsets, lengthsUpTo(2, NOTE_SPAN_MIN / 4), (offset, each) => {
+    fc.property(offsets, lengthsUpTo(2, METADATA_SPAN_MIN / 4), (offset, each) => {
       const all = rangesFrom(offset, each);
-      const done = all.filter(({ to }) => to - offset <= NOTE_SPAN_MIN);
-      const note = encodeNote(offset, done);
-      assert.ok(note.length <= NOTE_LENGTH_MAX);
-      assert.deepEqual(decodeNote(offset, note), done);
+      const done = all.filter(({ to }) => to - offset <= METADATA_SPAN_MIN);
+      const note = encodeOffsetMetadata(offset, done);
+      assert.ok(note.length <= METADATA_LENGTH_MAX);
+      assert.deepEqual(decodeOffsetMetadata(offset, note), done);
     }),
   );
 });
@@ -60,21 +60,21 @@ test("of more than fits the beginning is noted", () => {
   fc.assert(
     fc.property(offsets, lengthsUpTo(1_000, 10_000), (offset, each) => {
       const done = rangesFrom(offset, each);
-      const note = encodeNote(offset, done);
-      assert.ok(note.length <= NOTE_LENGTH_MAX);
-      const noted = decodeNote(offset, note);
+      const note = encodeOffsetMetadata(offset, done);
+      assert.ok(note.length <= METADATA_LENGTH_MAX);
+      const noted = decodeOffsetMetadata(offset, note);
       assert.deepEqual(noted, done.slice(0, noted.length));
     }),
   );
 });
 
 test("metadata of others says nothing, and no text breaks the reader", () => {
-  assert.deepEqual(decodeNote(5, null), []);
-  assert.deepEqual(decodeNote(5, "committed by hand"), []);
+  assert.deepEqual(decodeOffsetMetadata(5, null), []);
+  assert.deepEqual(decodeOffsetMetadata(5, "committed by hand"), []);
   const texts = fc.tuple(fc.constantFrom("naru1r", "naru1b", "naru2r"), fc.string());
   fc.assert(
     fc.property(offsets, texts, (offset, [kind, text]) => {
-      for (const { from, to } of decodeNote(offset, kind + text)) {
+      for (const { from, to } of decodeOffsetMetadata(offset, kind + text)) {
         assert.ok(offset <= from && from < to && Number.isSafeInteger(to));
       }
     }),

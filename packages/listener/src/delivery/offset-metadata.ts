@@ -1,48 +1,51 @@
-// What is done beyond a committed offset, written into the metadata of the commit.
+// Encodes the processed offsets beyond a committed offset in the commit's offset metadata.
 //
-//   naru1r  lengths in turn: not done, done, not done, done ... as varints
-//   naru1b  a bit for each offset, the lowest first: 1 is done
+//   naru1r  alternating run lengths as varints: unprocessed, processed, unprocessed, ...
+//   naru1b  one bit per offset, lowest first: 1 is processed
 //
-// Both begin at the committed offset and are in base64url; the shorter one is written. Whoever
-// cannot read the note works on some records again: it never says that something is done which is
-// not. Metadata that is not a note says nothing.
+// Both start at the committed offset and use base64url. The shorter one is written. A consumer that
+// cannot read the metadata processes some records again, but never skips an unprocessed one.
+// Metadata in any other format is ignored.
 
-/** Offsets from `from` up to but without `to`. */
+/** The offsets from `from` (inclusive) to `to` (exclusive). */
 export interface OffsetRange {
   readonly from: number;
   readonly to: number;
 }
 
-/** `offset.metadata.max.bytes` of a broker, which counts characters. */
-export const NOTE_LENGTH_MAX = 4_096;
+/** The broker's default `offset.metadata.max.bytes`, which counts characters. */
+export const METADATA_LENGTH_MAX = 4_096;
 
 const RUNS = "naru1r";
 const BITS = "naru1b";
 /** base64url has four characters for three bytes. */
-const NOTE_BYTES_MAX = Math.floor(((NOTE_LENGTH_MAX - BITS.length) * 3) / 4);
-/** Offsets that always fit, whatever of them is done. */
-export const NOTE_SPAN_MIN = NOTE_BYTES_MAX * 8;
-/** Ranges that always fit, wherever they are: five bytes hold a length of up to 2^35. */
-export const NOTE_RANGES_MIN = Math.floor(NOTE_BYTES_MAX / 10);
+const METADATA_BYTES_MAX = Math.floor(((METADATA_LENGTH_MAX - BITS.length) * 3) / 4);
+/** The number of offsets that always fit, whichever of them are processed. */
+export const METADATA_SPAN_MIN = METADATA_BYTES_MAX * 8;
+/** The number of ranges that always fit. Five bytes hold a length of up to 2^35. */
+export const METADATA_RANGES_MIN = Math.floor(METADATA_BYTES_MAX / 10);
 
 /**
- * The note of these ranges, which are in order, do not touch, and do not begin before `offset`; ""
- * for none. Where they do not fit, the later ones are left out.
+ * Encodes sorted, non-adjacent ranges that start at or after `offset`. Returns "" for no ranges.
+ * Trailing ranges that do not fit are omitted.
  */
-export function encodeNote(offset: number, done: readonly OffsetRange[]): string {
+export function encodeOffsetMetadata(offset: number, done: readonly OffsetRange[]): string {
   const last = done.at(-1);
   if (last === undefined) return "";
   const runs = encodeRuns(offset, done);
   const bitsLength = Math.ceil((last.to - offset) / 8);
-  if (bitsLength < runs.length && bitsLength <= NOTE_BYTES_MAX) {
+  if (bitsLength < runs.length && bitsLength <= METADATA_BYTES_MAX) {
     return BITS + encodeBits(offset, done).toString("base64url");
   }
-  if (runs.length <= NOTE_BYTES_MAX) return RUNS + runs.toString("base64url");
-  return encodeNote(offset, done.slice(0, done.length >> 1));
+  if (runs.length <= METADATA_BYTES_MAX) return RUNS + runs.toString("base64url");
+  return encodeOffsetMetadata(offset, done.slice(0, done.length >> 1));
 }
 
-/** The ranges that a note names; none when the metadata is somebody else's. */
-export function decodeNote(offset: number, metadata: string | null | undefined): OffsetRange[] {
+/** Decodes the processed ranges. Returns none for metadata in another format. */
+export function decodeOffsetMetadata(
+  offset: number,
+  metadata: string | null | undefined,
+): OffsetRange[] {
   const kind = metadata?.slice(0, RUNS.length);
   if (!metadata || (kind !== RUNS && kind !== BITS)) return [];
   const bytes = Buffer.from(metadata.slice(RUNS.length), "base64url");

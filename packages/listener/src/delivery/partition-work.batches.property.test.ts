@@ -6,14 +6,17 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import { singlesOf, type Delivery } from "./delivery.ts";
-import { decodeNote } from "./offset-note.ts";
-import { PartitionWork } from "./partition-work.ts";
+import { decodeOffsetMetadata } from "./offset-metadata.ts";
+import { PartitionWorker } from "./partition-worker.ts";
 import { deliveriesOf } from "./some-deliveries.test.ts";
 
-function workOn(batches: readonly (readonly number[])[], committed?: PartitionWork): PartitionWork {
-  const work = new PartitionWork({ topic: "t", partition: 0 }, "partition");
+function workOn(
+  batches: readonly (readonly number[])[],
+  committed?: PartitionWorker,
+): PartitionWorker {
+  const work = new PartitionWorker({ topic: "t", partition: 0 }, "partition");
   const { offset, metadata } = committed?.progress() ?? { offset: 0, metadata: "" };
-  work.begin({ offset, done: decodeNote(offset, metadata) });
+  work.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
   for (const offsets of batches) {
     const left = offsets.filter((each) => each >= offset);
     if (left.length === 0) continue;
@@ -40,7 +43,7 @@ test("records of a batch that have failed are worked on alone, and none is repea
   fc.assert(
     fc.property(batchesOf, fc.infiniteStream(fc.boolean()), fc.nat(40), (batches, fails, steps) => {
       const done: number[] = [];
-      const step = (work: PartitionWork): boolean => {
+      const step = (work: PartitionWorker): boolean => {
         const delivery = work.take();
         if (delivery === undefined) return false;
         const isFailed = (): boolean => fails.next().value === true;

@@ -5,8 +5,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import type { Delivery } from "./delivery.ts";
-import { decodeNote } from "./offset-note.ts";
-import { PartitionWork, type Ordering, type Progress } from "./partition-work.ts";
+import { decodeOffsetMetadata } from "./offset-metadata.ts";
+import { PartitionWorker, type Ordering, type Progress } from "./partition-worker.ts";
 import { deliveriesOf, epochAt, type LogRecord } from "./some-deliveries.test.ts";
 
 /** One member after the other works on a log; each is checked against what is known to be done. */
@@ -14,7 +14,7 @@ class Model {
   readonly #log: readonly LogRecord[];
   readonly #ordering: Ordering;
   readonly done = new Set<number>();
-  #work: PartitionWork;
+  #work: PartitionWorker;
   #readCount = 0;
   #inWork: Delivery[] = [];
   #aside: Delivery[] = [];
@@ -22,7 +22,7 @@ class Model {
   constructor(log: readonly LogRecord[], ordering: Ordering) {
     this.#log = log;
     this.#ordering = ordering;
-    this.#work = new PartitionWork({ topic: "t", partition: 0 }, ordering);
+    this.#work = new PartitionWorker({ topic: "t", partition: 0 }, ordering);
     this.#work.begin({ offset: 0, done: [] });
   }
 
@@ -110,8 +110,8 @@ class Model {
   /** The next member begins at the committed offset; what is in work or failed comes again. */
   #handOver(): void {
     const { offset, metadata } = this.#work.progress();
-    this.#work = new PartitionWork({ topic: "t", partition: 0 }, this.#ordering);
-    this.#work.begin({ offset, done: decodeNote(offset, metadata) });
+    this.#work = new PartitionWorker({ topic: "t", partition: 0 }, this.#ordering);
+    this.#work.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
     this.#readCount = this.#log.filter((each) => each.offset < offset).length;
     this.#inWork = [];
     this.#aside = [];
@@ -119,7 +119,7 @@ class Model {
 
   #check(): void {
     const { offset, leaderEpoch, metadata }: Progress = this.#work.progress();
-    const noted = decodeNote(offset, metadata);
+    const noted = decodeOffsetMetadata(offset, metadata);
     const isNoted = (at: number): boolean => noted.some(({ from, to }) => from <= at && at < to);
     for (const each of this.#log) {
       const isSaidDone = each.offset < offset || isNoted(each.offset);

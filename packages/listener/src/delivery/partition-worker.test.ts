@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Delivery } from "./delivery.ts";
-import { decodeNote } from "./offset-note.ts";
-import { PartitionWork } from "./partition-work.ts";
+import { decodeOffsetMetadata } from "./offset-metadata.ts";
+import { PartitionWorker } from "./partition-worker.ts";
 import { deliveriesOf } from "./some-deliveries.test.ts";
 
 for (const [what, distance] of Object.entries({ "side by side": 1, "far apart": 1_000 })) {
   test(`a partition waits when its note is full, with records ${what}`, () => {
-    const work = new PartitionWork({ topic: "t", partition: 0 }, "none");
+    const work = new PartitionWorker({ topic: "t", partition: 0 }, "none");
     work.begin({ offset: 0, done: [] });
     const log = Array.from({ length: 50_000 }, (_, index) => {
       return { offset: index * distance, key: null };
@@ -29,7 +29,7 @@ for (const [what, distance] of Object.entries({ "side by side": 1, "far apart": 
     assert.ok(done.length > 100 && done.length < log.length / 2, `${done.length} are done`);
     const { offset, metadata } = work.progress();
     assert.equal(offset, 0);
-    const noted = decodeNote(0, metadata).map(({ from }) => from);
+    const noted = decodeOffsetMetadata(0, metadata).map(({ from }) => from);
     assert.deepEqual(noted.length, done.length, "each that is done is noted");
     for (const each of failed) work.tryAgain(each);
     assert.equal(work.take(), failed[0], "what was started may end");
@@ -40,7 +40,7 @@ for (const [what, distance] of Object.entries({ "side by side": 1, "far apart": 
 }
 
 test("the bytes of a batch count until the last of its records is done", () => {
-  const work = new PartitionWork({ topic: "t", partition: 0 }, "none");
+  const work = new PartitionWorker({ topic: "t", partition: 0 }, "none");
   work.begin({ offset: 0, done: [] });
   work.add(deliveriesOf([0, 1].map((offset) => ({ offset, key: "k" }))));
   const [one, two] = [work.take()!, work.take()!];

@@ -1,67 +1,72 @@
 import type { ConsumerBatch, TopicPartition } from "@naru/client";
 import { assert, Fifo } from "@naru/runtime";
 import { Delivery, type Lane, type RawRecord } from "./delivery.ts";
-import { encodeNote, NOTE_RANGES_MIN, NOTE_SPAN_MIN, type OffsetRange } from "./offset-note.ts";
+import {
+  encodeOffsetMetadata,
+  METADATA_RANGES_MIN,
+  METADATA_SPAN_MIN,
+  type OffsetRange,
+} from "./offset-metadata.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";
 
-/** In which order records of one partition are worked on. */
+/** The order in which the records of one partition are processed. */
 export type Ordering = "partition" | "key" | "none";
 
-/** How far a partition is done, as it is committed. */
+/** The progress of a partition, as it is committed. */
 export interface Progress {
-  /** All records before it are done. */
+  /** All records before this offset are processed. */
   readonly offset: number;
-  /** Of the last record before it; -1 when it is not known. */
+  /** The leader epoch of the record before `offset`, or -1 if it is unknown. */
   readonly leaderEpoch: number;
-  /** What is done beyond it: "" when nothing is. */
+  /** The encoded processed ranges beyond `offset`, or "" if there are none. */
   readonly metadata: string;
 }
 
-/** Where a listener begins to read a partition. */
-export interface Beginning {
+/** Where a listener starts to read a partition. */
+export interface StartPosition {
   readonly offset: number;
-  /** What the group has done beyond it, as the last member wrote it down. */
+  /** The ranges beyond `offset` that the previous owner committed as processed. */
   readonly done: readonly OffsetRange[];
 }
 
 /**
- * The records of one partition that a listener has: which may be worked on now, and how far all is
- * done. It knows no clock and calls nobody.
+ * Tracks a listener's records of one partition: which can be processed now, and the progress to
+ * commit. It has no clock and no callbacks.
  *
- *   offsets    0 1 2 3 4 5 6 7 8 9        position: 10
- *   not done       2     5 6              progress: offset 2, and a note of 3-4 and 7-9
+ *   offsets      0 1 2 3 4 5 6 7 8 9      position: 10
+ *   unprocessed      2     5 6            progress: offset 2, with metadata for 3-4 and 7-9
  *
- * Only what is not done is kept, in a list by offset: whatever lies between two of them is done.
+ * Only unprocessed deliveries are stored, sorted by offset. All offsets between them are processed.
  *
  * Invariants:
- *   - a delivery of a lane is ready only when the one before it is done
- *   - progress never passes a delivery that is not done
- *   - a note always fits: deliveries wait when it would not. The first one never waits for that
+ *   - a delivery is ready only when the previous one in its lane is processed
+ *   - progress never passes an unprocessed delivery
+ *   - the offset metadata always fits. Deliveries other than the first wait if it would not
  */
-export class PartitionWork implements TopicPartition {
+export class PartitionWorker implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
-  /** Nothing of it is started until somebody says so. */
+  /** While true, no delivery is started. */
   isPaused = false;
-  /** Whether it stands in the queue of partitions that have something ready. */
+  /** Whether the partition is in the queue of partitions with ready deliveries. */
   isQueued = false;
-  /** What the group has committed, as far as this member knows. */
+  /** The group's last commit, as far as this member knows. */
   committed: Pick<Progress, "offset" | "metadata"> | undefined;
   readonly #ordering: Ordering;
   readonly #ready = new ReadyDeliveries();
-  /** Of the partition, or by key. Those by key end when nothing of the key is here. */
+  /** One lane for the partition, or one per key. A key's lane is removed when it is empty. */
   readonly #lanes = new Map<string, Lane>();
   #doneBefore: readonly OffsetRange[] = [];
   #first: Delivery | undefined;
   #last: Delivery | undefined;
-  /** The end of the last record that came, and its leader epoch. */
+  /** The offset after the last received record, and its leader epoch. */
   #position = -1;
   #positionEpoch = -1;
-  /** Ranges that are done beyond the first delivery that is not. */
+  /** The number of processed ranges beyond the first unprocessed delivery. */
   #rangeCount = 0;
-  /** Deliveries that were started and are not done: each may leave one range more. */
+  /** Deliveries that are started but not processed. Each can add one more range. */
   #startedCount = 0;
-  /** The end of the furthest delivery that was started here or by the last member. */
+  /** The end of the furthest delivery that this or the previous member started. */
   #startedEnd = -1;
   #inWork = 0;
   #bytes = 0;
@@ -74,8 +79,8 @@ export class PartitionWork implements TopicPartition {
     this.#ordering = ordering;
   }
 
-  /** Says where its records begin; before that it has no progress. */
-  begin({ offset, done }: Beginning): void {
+  /** Sets the start position. The partition has no progress before this call. */
+  begin({ offset, done }: StartPosition): void {
     this.#position = offset;
     this.#doneBefore = done;
     this.#startedEnd = done.at(-1)?.to ?? offset;
@@ -85,22 +90,22 @@ export class PartitionWork implements TopicPartition {
     return this.#position >= 0;
   }
 
-  /** The end of the last record that came. */
+  /** The offset after the last received record. */
   get position(): number {
     return this.#position;
   }
 
-  /** Bytes that its deliveries keep in memory. */
+  /** The memory that the deliveries use, in bytes. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Deliveries that a handler works on now. */
+  /** The number of deliveries that a handler is processing. */
   get inWork(): number {
     return this.#inWork;
   }
 
-  /** Whether all that came is done. */
+  /** Whether all received records are processed. */
   get isDone(): boolean {
     return this.#first === undefined;
   }
@@ -114,14 +119,14 @@ export class PartitionWork implements TopicPartition {
     return this.#isClosed;
   }
 
-  /** Deliveries that are not done, in the order of their offsets. */
+  /** Yields the unprocessed deliveries in offset order. */
   *open(): Iterable<Delivery> {
     for (let each = this.#first; each !== undefined; each = each.next) yield each;
   }
 
   /**
-   * One delivery for all records of a batch. There are more where the last member had done some in
-   * between, and where a note could not name any part of it that is done.
+   * Returns one delivery for all records of a batch. The batch is split around records that the
+   * previous member processed, and where offset metadata could not describe a partial result.
    */
   together(batch: ConsumerBatch<RawRecord>): Delivery[] {
     const parts: RawRecord[][] = [];
@@ -131,7 +136,7 @@ export class PartitionWork implements TopicPartition {
         ({ from, to }) => from <= record.offset && record.offset < to,
       );
       const part = parts.at(-1);
-      const isNear = part !== undefined && record.offset - part[0]!.offset < NOTE_SPAN_MIN;
+      const isNear = part !== undefined && record.offset - part[0]!.offset < METADATA_SPAN_MIN;
       if (isNear && isDone === wasDone) part.push(record);
       else parts.push([record]);
       wasDone = isDone;
@@ -139,7 +144,7 @@ export class PartitionWork implements TopicPartition {
     return parts.map((part) => new Delivery(part[0]!, batch, part.at(-1)!.offset + 1));
   }
 
-  /** Takes in the deliveries of one batch, but for those that the last member had done. */
+  /** Adds the deliveries of one batch, except those that the previous member processed. */
   add(deliveries: readonly Delivery[]): void {
     const load = { bytes: 0, deliveryCount: 0 };
     for (const delivery of deliveries) {
@@ -167,7 +172,7 @@ export class PartitionWork implements TopicPartition {
     this.#bytes += load.bytes;
   }
 
-  /** The next delivery that may be worked on, in work from now on. */
+  /** Returns the next ready delivery, and marks it as in progress. */
   take(): Delivery | undefined {
     if (!this.hasReady) return undefined;
     const delivery = this.#ready.shift()!;
@@ -181,17 +186,17 @@ export class PartitionWork implements TopicPartition {
     return delivery;
   }
 
-  /** It is not done, and waits for its next try: what comes after it in its lane waits, too. */
+  /** Parks a delivery until its next attempt. Later deliveries in its lane wait too. */
   setAside(delivery: Delivery): void {
     this.#leaveWork(delivery);
   }
 
-  /** The time of its next try has come. */
+  /** Makes a parked delivery ready for its next attempt. */
   tryAgain(delivery: Delivery): void {
     this.#ready.push(delivery);
   }
 
-  /** It is done: by its handler, or because its copy stands in another topic. */
+  /** Marks a delivery as processed, by its handler or by forwarding it to another topic. */
   finish(delivery: Delivery): void {
     delivery.isDone = true;
     this.#startedCount -= 1;
@@ -204,8 +209,8 @@ export class PartitionWork implements TopicPartition {
   }
 
   /**
-   * Only these records of a batch are not done: each is worked on by itself, in their order. The
-   * first is in work in the batch's place.
+   * Replaces a batch with its unprocessed records, which are processed one at a time, in order. The
+   * first takes the batch's place as in progress.
    */
   split(batch: Delivery, left: readonly Delivery[]): void {
     const { previous, next, lane, load } = batch;
@@ -229,18 +234,18 @@ export class PartitionWork implements TopicPartition {
     for (const each of [...others, ...later]) lane.waiting.push(each);
   }
 
-  /** The position may be beyond the last record: markers and aborted records need nobody. */
+  /** Returns the progress. The position may be past the last record, after markers or aborts. */
   progress(position = this.#position): Progress {
     return this.#progressOf([...this.open()], position);
   }
 
-  /** What `progress` will be once only `left` of this delivery is not done. */
+  /** Returns what `progress` will be once only `left` of this delivery is unprocessed. */
   progressAfter(delivery: Delivery, left: readonly Delivery[]): Progress {
     const open = [...this.open()].flatMap((each) => (each === delivery ? left : [each]));
     return this.#progressOf(open, this.#position);
   }
 
-  /** Starts nothing any more, and drops what waits. Resolves when nothing is in work. */
+  /** Drops waiting deliveries and starts no more. Resolves when none is in progress. */
   close(): Promise<void> {
     this.#isClosed = true;
     for (const delivery of this.open()) delivery.retryTimer?.cancel();
@@ -250,7 +255,7 @@ export class PartitionWork implements TopicPartition {
     });
   }
 
-  /** Waits no longer for what is in work, and returns it: none of it counts as done. */
+  /** Stops waiting for the deliveries in progress and returns them. They stay unprocessed. */
   abandon(): Delivery[] {
     const inWork = [...this.open()].filter(({ isInWork }) => isInWork);
     for (const delivery of inWork) {
@@ -297,7 +302,7 @@ export class PartitionWork implements TopicPartition {
     return deliveries.filter((each) => each !== undefined && this.#isDoneAfter(each)).length;
   }
 
-  /** Whether the records that follow it are done, up to the next one that is not. */
+  /** Whether processed records lie between this delivery and the next unprocessed one. */
   #isDoneAfter(delivery: Delivery): boolean {
     return this.#endOfDoneAfter(delivery) > delivery.nextOffset;
   }
@@ -336,12 +341,12 @@ export class PartitionWork implements TopicPartition {
     return lane;
   }
 
-  /** Whether the note will still fit when all that was started is done, and this one, too. */
+  /** Whether the offset metadata still fits after this and all started deliveries are processed. */
   #mayStart({ isStarted, previous, nextOffset }: Delivery): boolean {
     if (isStarted || previous === undefined) return true;
     const rangeCount = this.#rangeCount + this.#doneBefore.length + this.#startedCount;
-    if (rangeCount + 1 < NOTE_RANGES_MIN) return true;
-    return Math.max(this.#startedEnd, nextOffset) - this.#first!.record.offset <= NOTE_SPAN_MIN;
+    if (rangeCount + 1 < METADATA_RANGES_MIN) return true;
+    return Math.max(this.#startedEnd, nextOffset) - this.#first!.record.offset <= METADATA_SPAN_MIN;
   }
 
   #isDoneBefore(offset: number, nextOffset: number): boolean {
@@ -351,7 +356,7 @@ export class PartitionWork implements TopicPartition {
     return range !== undefined && range.from <= offset && nextOffset <= range.to;
   }
 
-  /** How far it is done when these are not. */
+  /** Returns the progress if exactly these deliveries are unprocessed. */
   #progressOf(open: readonly Delivery[], position: number): Progress {
     const [first] = open;
     const offset = first?.record.offset ?? Math.max(position, this.#position);
@@ -359,7 +364,7 @@ export class PartitionWork implements TopicPartition {
     return {
       offset,
       leaderEpoch: first?.previousEpoch ?? lastEpoch,
-      metadata: encodeNote(offset, this.#doneBeyond(offset, open)),
+      metadata: encodeOffsetMetadata(offset, this.#doneBeyond(offset, open)),
     };
   }
 
@@ -380,5 +385,5 @@ export class PartitionWork implements TopicPartition {
   }
 }
 
-/** What a record and its delivery cost beside key and value, about. */
+/** The approximate memory of a record and its delivery, excluding the key and value. */
 const DELIVERY_BYTES = 400;

@@ -1,52 +1,52 @@
 import type { Consumer, TopicPartition } from "@naru/client";
-import type { Clock, Logger, Timer } from "@naru/runtime";
+import { waitAtMost, type Clock, type Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
-import { decodeNote } from "./offset-note.ts";
+import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import type { OffsetCommits } from "./offset-commits.ts";
-import { PartitionWork, type Ordering } from "./partition-work.ts";
+import { PartitionWorker, type Ordering } from "./partition-worker.ts";
 import type { WorkQueue } from "./work-queue.ts";
 
-export interface AssignedWorksOptions {
+export interface PartitionWorkersOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly consumer: Consumer;
   readonly queue: WorkQueue;
   readonly events: Emitter<ListenerEvents>;
   readonly ordering: Ordering;
-  /** Over all partitions: each has its part. */
+  /** The limit for all partitions together. Each partition gets an equal share. */
   readonly maxBufferedBytes: number;
-  /** How long the group waits for records that are in work, when their partition moves. */
+  /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly handOverMs: number;
   readonly isPaused: (place: TopicPartition) => boolean;
-  /** The first commit of partitions has failed, for a reason other than the last time. */
+  /** Called when the first commit of new partitions fails with a different error than last time. */
   readonly onFirstCommitFailed: (error: Error) => void;
 }
 
-/** Why no more records of a partition are asked for. */
+/** The reason why fetching from a partition is paused. */
 type HoldReason = "begins" | "is full" | "is in trouble";
 
-/** The partitions that a member has now: they come, begin, are held up when full, and go. */
-export class AssignedWorks {
-  /** Commits how far they are done; nobody does without a group. */
+/** Manages a worker for each assigned partition: assignment, backpressure and revocation. */
+export class PartitionWorkers {
+  /** Commits the workers' progress. undefined without a group. */
   commits: OffsetCommits | undefined;
-  readonly #options: AssignedWorksOptions;
-  readonly #works = new Map<string, PartitionWork>();
-  readonly #holds = new Map<PartitionWork, Set<HoldReason>>();
+  readonly #options: PartitionWorkersOptions;
+  readonly #works = new Map<string, PartitionWorker>();
+  readonly #holds = new Map<PartitionWorker, Set<HoldReason>>();
   #isClosing = false;
 
-  constructor(options: AssignedWorksOptions) {
+  constructor(options: PartitionWorkersOptions) {
     this.#options = options;
   }
 
-  get all(): Iterable<PartitionWork> {
+  get all(): Iterable<PartitionWorker> {
     return this.#works.values();
   }
 
-  find(place: TopicPartition): PartitionWork | undefined {
+  find(place: TopicPartition): PartitionWorker | undefined {
     return this.#works.get(nameOf(place));
   }
 
-  /** Resolves when it is known where they begin, and their first records may be worked on. */
+  /** Resolves when the start offsets are known and the first records can be processed. */
   async assigned(partitions: readonly TopicPartition[]): Promise<void> {
     const works = partitions.map((place) => this.#add(place));
     this.#options.events.emit("assigned", { partitions });
@@ -54,7 +54,7 @@ export class AssignedWorks {
     for (const { offset, metadata, ...place } of begin) {
       const work = this.find(place);
       if (work === undefined || !works.includes(work)) continue;
-      work.begin({ offset, done: decodeNote(offset, metadata) });
+      work.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
       if (metadata !== undefined) {
         work.committed = { offset, metadata: metadata ?? "" };
       }
@@ -62,74 +62,70 @@ export class AssignedWorks {
     await this.#release(works);
   }
 
-  /** Resolves when nothing of them is in work any more, and how far they are done is committed. */
+  /** Resolves when the partitions have no records in progress and their progress is committed. */
   async revoked(partitions: readonly TopicPartition[]): Promise<void> {
     const works = partitions.flatMap((place) => this.find(place) ?? []);
     await this.settle(works, this.#options.handOverMs);
     const error = await this.commits?.now(works);
     if (error !== undefined) {
       this.#options.logger.warn(
-        `listener: offsets were not committed before partitions were given back. ` +
-          `Their last records come again. ${error.message}`,
+        "listener: offsets were not committed before partitions were revoked. Uncommitted " +
+          `records will be redelivered. ${error.message}`,
       );
     }
     this.#remove(partitions);
   }
 
-  /** Another member has them already: what handlers still do here is done a second time there. */
+  /** Drops partitions that another member already owns. It repeats any work still running here. */
   lost(partitions: readonly TopicPartition[]): void {
     for (const place of partitions) {
       const work = this.find(place);
       if (work === undefined) continue;
       void work.close();
-      this.#options.queue.abandon(work, `${nameOf(place)} is another member's now.`);
+      this.#options.queue.abandon(work, `${nameOf(place)} was reassigned to another member.`);
     }
     this.#remove(partitions);
   }
 
-  /** As `settle`, for all. Partitions that still come are not begun: others will have them soon. */
+  /** Settles all workers. Partitions that are assigned afterwards are not started. */
   async close(timeoutMs: number): Promise<void> {
     this.#isClosing = true;
     await this.settle([...this.all], timeoutMs);
   }
 
-  /** Waits for what is in work; at the deadline its signals abort. Nothing new is started. */
-  async settle(works: readonly PartitionWork[], timeoutMs: number): Promise<void> {
+  /** Waits for records in progress and starts no new ones. Aborts their signals at the deadline. */
+  async settle(works: readonly PartitionWorker[], timeoutMs: number): Promise<void> {
     const { clock, queue, logger } = this.#options;
-    let timer: Timer | undefined;
-    const isLate = new Promise<void>((resolve) => {
-      timer = clock.schedule(timeoutMs, resolve);
-    });
-    await Promise.race([Promise.all(works.map((work) => work.close())), isLate]);
-    timer?.cancel();
+    await waitAtMost(clock, timeoutMs, Promise.all(works.map((work) => work.close())));
     for (const work of works) {
       if (work.inWork === 0) continue;
       const place = `${nameOf(work)} at offset ${work.progress().offset}`;
       logger.warn(
-        `listener: ${place} was still in work after ${timeoutMs} ms, and its signal aborts. ` +
-          `It comes again. A handler that awaits close() waits for itself.`,
+        `listener: ${place} was still being processed after ${timeoutMs} ms, so its signal ` +
+          "was aborted. The record will be redelivered. Awaiting close() inside a handler " +
+          "blocks until this timeout.",
       );
       queue.abandon(work, `the listener waited for ${timeoutMs} ms.`);
     }
   }
 
-  /** Asks for no more records of a partition that has enough, until it has room again. */
-  regulate(work: PartitionWork): void {
+  /**
+   * Applies backpressure: pauses a partition while its buffer is full, and resumes it afterwards.
+   */
+  applyBackpressure(work: PartitionWorker): void {
     const bytesMax = this.#options.maxBufferedBytes / Math.max(1, this.#works.size);
     if (work.bytes >= bytesMax) this.#hold(work, "is full");
     else if (this.#holds.has(work) && work.bytes < bytesMax / 2) this.#letGo(work, "is full");
   }
 
-  /** Its next records cannot be read now: others go on, and it is tried again after a while. */
-  rest(work: PartitionWork, restMs: number): void {
+  /** Pauses a partition whose next records cannot be read, and retries it after a delay. */
+  backOff(work: PartitionWorker, restMs: number): void {
     this.#hold(work, "is in trouble");
     this.#options.clock.schedule(restMs, () => this.#letGo(work, "is in trouble"));
   }
 
-  /**
-   * The log was cut, and other records stand where some were read already: work begins anew there.
-   */
-  beginAnew(place: TopicPartition, offset: number): PartitionWork {
+  /** Restarts a partition at an offset, after log truncation replaced records that were read. */
+  restartAt(place: TopicPartition, offset: number): PartitionWorker {
     const old = this.find(place);
     if (old !== undefined) {
       void old.close();
@@ -142,8 +138,8 @@ export class AssignedWorks {
     return work;
   }
 
-  #add(place: TopicPartition): PartitionWork {
-    const work = new PartitionWork(place, this.#options.ordering);
+  #add(place: TopicPartition): PartitionWorker {
+    const work = new PartitionWorker(place, this.#options.ordering);
     work.isPaused = this.#options.isPaused(place);
     if (this.#isClosing) void work.close();
     this.#works.set(nameOf(place), work);
@@ -152,10 +148,10 @@ export class AssignedWorks {
   }
 
   /**
-   * Lets records in once the group has an offset: else whoever comes after a crash would begin at
-   * the end, and skip those that were in work.
+   * Starts processing once the group has a committed offset. Otherwise, after a crash, the next
+   * member would start at the log end and skip the records that were in progress.
    */
-  async #release(works: readonly PartitionWork[]): Promise<void> {
+  async #release(works: readonly PartitionWorker[]): Promise<void> {
     const { clock, onFirstCommitFailed } = this.#options;
     let told: string | undefined;
     for (let open = works; ;) {
@@ -170,11 +166,11 @@ export class AssignedWorks {
       if (open.length === 0) return;
       if (error !== undefined && error.message !== told) onFirstCommitFailed(error);
       told = error?.message;
-      await clock.after(COMMIT_AGAIN_MS);
+      await clock.after(COMMIT_RETRY_MS);
     }
   }
 
-  #hold(work: PartitionWork, reason: HoldReason): void {
+  #hold(work: PartitionWorker, reason: HoldReason): void {
     const reasons = this.#holds.get(work);
     if (reasons !== undefined) {
       reasons.add(reason);
@@ -184,7 +180,7 @@ export class AssignedWorks {
     this.#options.consumer.pause(work);
   }
 
-  #letGo(work: PartitionWork, reason: HoldReason): void {
+  #letGo(work: PartitionWorker, reason: HoldReason): void {
     const reasons = this.#holds.get(work);
     if (reasons?.delete(reason) !== true || reasons.size > 0) return;
     this.#holds.delete(work);
@@ -201,8 +197,8 @@ export class AssignedWorks {
   }
 }
 
-/** How soon a first commit that has failed is tried again. */
-const COMMIT_AGAIN_MS = 500;
+/** The delay before retrying a failed first commit. */
+const COMMIT_RETRY_MS = 500;
 
 export function nameOf({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;

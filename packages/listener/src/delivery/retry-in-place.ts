@@ -5,7 +5,7 @@ import type { Emitter, ListenerEvents } from "../events.ts";
 import type { RetryOptions } from "../listener-options.ts";
 import type { Delivery } from "./delivery.ts";
 import { failureOf } from "./failure.ts";
-import type { FailurePolicy } from "./tries.ts";
+import type { FailurePolicy } from "./attempts.ts";
 import type { Verdict } from "./work-queue.ts";
 
 const DEFAULT_BACKOFF: Backoff = { delay: 100, multiplier: 2, maxDelay: 30_000 };
@@ -18,8 +18,8 @@ export interface RetryInPlaceOptions extends RetryOptions {
 }
 
 /**
- * Tries a record again where it is, without end unless `attempts` says when to give up. What is
- * rejected stops its partition, for nothing is skipped that nobody has agreed to lose.
+ * Retries a failed record in place, indefinitely unless `attempts` sets a limit. A poison pill (a
+ * rejected record) is skipped only if `attempts` is set. Otherwise it stops its partition.
  */
 export class RetryInPlace implements FailurePolicy {
   readonly #options: RetryInPlaceOptions;
@@ -37,7 +37,7 @@ export class RetryInPlace implements FailurePolicy {
     events.emit("failed", { record, attempt, error });
     const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
     if (attempts !== undefined && (attempt >= attempts || isReject(thrown))) {
-      logger.error(`listener: ${place} is skipped after ${attempt} tries: ${message}`);
+      logger.error(`listener: ${place} is skipped after ${attempt} attempts: ${message}`);
       events.emit("dead", { record, error, topic: undefined });
       return "done";
     }
@@ -47,7 +47,7 @@ export class RetryInPlace implements FailurePolicy {
     }
     const delayMs = randomized(delayBefore(attempt + 1, backoff), backoff, random);
     if (!isHold(thrown)) {
-      logger.warn(`listener: ${place} failed, and is tried again in ${delayMs} ms: ${message}`);
+      logger.warn(`listener: ${place} failed and will be retried in ${delayMs} ms: ${message}`);
     }
     events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: undefined });
     return { retryAtMs: clock.monotonicMs() + delayMs };

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { deferred, type Deferred } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { Delivery } from "./delivery.ts";
-import { PartitionWork, type Ordering } from "./partition-work.ts";
+import { PartitionWorker, type Ordering } from "./partition-worker.ts";
 import { deliveriesOf } from "./some-deliveries.test.ts";
 import { WorkQueue, type Verdict } from "./work-queue.ts";
 
@@ -29,8 +29,8 @@ class Bench {
   }
 
   /** A partition named by its number, with records 0, 1, ... */
-  partition(partition: number, count: number, ordering: Ordering = "partition"): PartitionWork {
-    const work = new PartitionWork({ topic: "t", partition }, ordering);
+  partition(partition: number, count: number, ordering: Ordering = "partition"): PartitionWorker {
+    const work = new PartitionWorker({ topic: "t", partition }, ordering);
     work.begin({ offset: 0, done: [] });
     const log = Array.from({ length: count }, (_, index) => {
       return { offset: index * (ordering === "none" ? DISTANCE : 1), key: `${partition}` };

@@ -1,6 +1,6 @@
 import { Fifo, toError, type Clock } from "@naru/runtime";
 import type { Delivery } from "./delivery.ts";
-import type { PartitionWork } from "./partition-work.ts";
+import type { PartitionWorker } from "./partition-worker.ts";
 
 /** What became of a try. */
 export type Verdict =
@@ -20,22 +20,22 @@ export interface PartlyDone {
 export type Outcome = Verdict | PartlyDone;
 
 /** Works on a delivery. What it throws is the listener's own fault, and stops the partition. */
-export type Process = (delivery: Delivery, work: PartitionWork) => Outcome | Promise<Outcome>;
+export type Process = (delivery: Delivery, work: PartitionWorker) => Outcome | Promise<Outcome>;
 
 export interface WorkQueueOptions {
   readonly clock: Clock;
   /** Deliveries in work at once, over all partitions. */
   readonly concurrency: number;
   readonly process: Process;
-  readonly onDone: (work: PartitionWork) => void;
+  readonly onDone: (work: PartitionWorker) => void;
   /** `process` has thrown, and the partition stops. */
-  readonly onFault: (work: PartitionWork, error: Error) => void;
+  readonly onFault: (work: PartitionWorker, error: Error) => void;
 }
 
 /** Works on what is ready, partition by partition in turn, `concurrency` deliveries at once. */
 export class WorkQueue {
   readonly #options: WorkQueueOptions;
-  readonly #turns = new Fifo<PartitionWork>();
+  readonly #turns = new Fifo<PartitionWorker>();
   /** Hands that work now. */
   #handCount = 0;
 
@@ -44,7 +44,7 @@ export class WorkQueue {
   }
 
   /** Something of this partition may be ready now. */
-  wake(work: PartitionWork): void {
+  wake(work: PartitionWorker): void {
     this.#queue(work);
     this.#raiseHands();
   }
@@ -53,7 +53,7 @@ export class WorkQueue {
    * Waits no longer for what is in work of this partition: its signals abort, and others take the
    * places of those hands.
    */
-  abandon(work: PartitionWork, reason: string): void {
+  abandon(work: PartitionWorker, reason: string): void {
     const abandoned = work.abandon();
     this.#handCount -= abandoned.length;
     for (const delivery of abandoned) delivery.endTry(new Error(reason));
@@ -70,8 +70,8 @@ export class WorkQueue {
   }
 
   /** One of `concurrency` hands: takes the next as soon as the last is done. */
-  async #work(first: PartitionWork): Promise<void> {
-    for (let work: PartitionWork | undefined = first; work !== undefined; work = this.#next()) {
+  async #work(first: PartitionWorker): Promise<void> {
+    for (let work: PartitionWorker | undefined = first; work !== undefined; work = this.#next()) {
       const delivery = work.take()!;
       this.#queue(work);
       let outcome: Outcome;
@@ -95,7 +95,7 @@ export class WorkQueue {
     this.#handCount -= 1;
   }
 
-  #judge(work: PartitionWork, delivery: Delivery, verdict: Verdict): void {
+  #judge(work: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
     if (verdict === "done") {
       work.finish(delivery);
       this.#options.onDone(work);
@@ -109,7 +109,7 @@ export class WorkQueue {
     this.#queue(work);
   }
 
-  #tryLater(work: PartitionWork, delivery: Delivery, atMs: number): void {
+  #tryLater(work: PartitionWorker, delivery: Delivery, atMs: number): void {
     if (work.isClosed) return;
     const { clock } = this.#options;
     delivery.retryTimer = clock.schedule(Math.max(0, atMs - clock.monotonicMs()), () => {
@@ -119,14 +119,14 @@ export class WorkQueue {
     });
   }
 
-  #queue(work: PartitionWork): void {
+  #queue(work: PartitionWorker): void {
     if (work.isQueued || !work.hasReady) return;
     work.isQueued = true;
     this.#turns.push(work);
   }
 
   /** The next partition that has something ready. */
-  #next(): PartitionWork | undefined {
+  #next(): PartitionWorker | undefined {
     for (let work = this.#turns.shift(); work !== undefined; work = this.#turns.shift()) {
       work.isQueued = false;
       if (work.hasReady) return work;

@@ -1,9 +1,9 @@
 import type { Kafka, TopicPartition } from "@naru/client";
-import { toError } from "@naru/runtime";
+import { hasCode } from "../delivery/forwarding-producer.ts";
 
-/** How long members of other programs may take to join. */
-const LOOK_AGAIN_MS = 100;
-const LOOKS_MAX = 300;
+/** How long members of other programs may take to commit. */
+const POLL_INTERVAL_MS = 100;
+const POLL_COUNT_MAX = 300;
 
 export interface ReadTopics {
   readonly groupId: string;
@@ -12,48 +12,64 @@ export interface ReadTopics {
 }
 
 /**
- * Commits where groups begin that have committed nothing yet. Else a group that begins at the end
- * would skip what comes to its retry topics before it has joined.
+ * Commits a starting offset for each partition that has none, so that no member can start behind a
+ * forwarded record. Returns false if the group has members, since only they may commit then.
  */
 export async function commitPositions(
   kafka: Kafka,
-  groups: readonly ReadTopics[],
+  group: ReadTopics,
   spec: "earliest" | "latest",
-): Promise<void> {
-  await Promise.all(groups.map((group) => commitGroup(kafka, group, spec)));
-}
-
-async function commitGroup(
-  kafka: Kafka,
-  { groupId, topics }: ReadTopics,
-  spec: "earliest" | "latest",
-): Promise<void> {
+): Promise<boolean> {
   const admin = kafka.admin();
-  const partitions: TopicPartition[] = [...topics].flatMap(([topic, count]) =>
-    Array.from({ length: count }, (_, partition) => ({ topic, partition })),
-  );
+  const { groupId } = group;
+  const partitions = partitionsOf(group);
   // The ends first: a process that starts beside this one may commit, work, and send copies on
   // before this one looks for offsets. It finds them then; the other way round it would skip those.
   const positions = await admin.listOffsets(
     partitions.map((place) => ({ ...place, spec })),
     { isolationLevel: "read_committed" },
   );
-  for (let looks = 1; ; looks += 1) {
-    const committed = await admin.listConsumerGroupOffsets({ groupId, partitions });
-    const missing = positions.filter((_, index) => (committed[index]?.offset ?? -1) < 0);
-    if (missing.length === 0) return;
-    try {
-      await admin.alterConsumerGroupOffsets(
-        groupId,
-        missing.map(({ topic, partition, offset }) => ({ topic, partition, offset })),
-      );
-      return;
-    } catch (error) {
-      if ((toError(error) as { readonly code?: string }).code !== "UNKNOWN_MEMBER_ID") throw error;
-    }
-    // It has members that are not ours. Those that begin at the end commit that once they have
-    // joined; those that begin at the beginning skip nothing, and may commit much later.
-    if (spec === "earliest" || looks === LOOKS_MAX) return;
-    await kafka.runtime.clock.after(LOOK_AGAIN_MS);
+  const committed = await admin.listConsumerGroupOffsets({ groupId, partitions });
+  const missing = positions.filter((_, index) => (committed[index]?.offset ?? -1) < 0);
+  if (missing.length === 0) return true;
+  try {
+    await admin.alterConsumerGroupOffsets(
+      groupId,
+      missing.map(({ topic, partition, offset }) => ({ topic, partition, offset })),
+    );
+    return true;
+  } catch (error) {
+    if (!hasCode(error, "UNKNOWN_MEMBER_ID")) throw error;
+    return false;
   }
+}
+
+/**
+ * Waits until the members of a group have committed every partition. Naru's members do so as they
+ * join. A member of another program may start at the end, and must do so before a copy is written.
+ */
+export async function awaitPositions(
+  kafka: Kafka,
+  group: ReadTopics,
+  isStopped: () => boolean,
+): Promise<void> {
+  const { groupId } = group;
+  const partitions = partitionsOf(group);
+  for (let count = 0; count < POLL_COUNT_MAX; count += 1) {
+    if (isStopped()) return;
+    const committed = await kafka.admin().listConsumerGroupOffsets({ groupId, partitions });
+    if (partitions.every((_, index) => (committed[index]?.offset ?? -1) >= 0)) return;
+    await kafka.runtime.clock.after(POLL_INTERVAL_MS);
+  }
+  kafka.logger.warn(
+    `listener: a member of group ${groupId} has not committed an offset for ` +
+      `${[...group.topics.keys()].join(", ")}. If it restarts before it commits, it may skip ` +
+      `retries. Set auto.offset.reset=earliest in that member.`,
+  );
+}
+
+function partitionsOf({ topics }: ReadTopics): TopicPartition[] {
+  return [...topics].flatMap(([topic, count]) =>
+    Array.from({ length: count }, (_, partition) => ({ topic, partition })),
+  );
 }

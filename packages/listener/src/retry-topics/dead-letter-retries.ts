@@ -2,7 +2,7 @@ import { type Clock, type Logger } from "@naru/runtime";
 import { delayBefore } from "../backoff.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
-import type { FailurePolicy } from "../delivery/tries.ts";
+import type { FailurePolicy } from "../delivery/attempts.ts";
 import type { Verdict } from "../delivery/work-queue.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { isReject } from "../hold-and-reject.ts";
@@ -36,14 +36,12 @@ export class DeadLetterRetries implements FailurePolicy {
     events.emit("failed", { record, attempt, error });
     const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
     if (dltStrategy === "FAIL_ON_ERROR" || isReject(thrown)) {
-      logger.error(
-        `listener: dltHandler failed for ${place}, and does not get it again. ${message}`,
-      );
+      logger.error(`listener: dltHandler failed for ${place} and will not be retried. ${message}`);
       return "done";
     }
     const delayMs = delayBefore(attempt + 1, BACKOFF);
     logger.error(
-      `listener: dltHandler failed for ${place}, and gets it again in ${delayMs} ms. ${message}`,
+      `listener: dltHandler failed for ${place} and will be retried in ${delayMs} ms. ${message}`,
     );
     return { retryAtMs: clock.monotonicMs() + delayMs };
   }

@@ -1,6 +1,6 @@
 import { isError } from "@naru/runtime";
 
-/** A class of errors, as in `exclude: [TypeError]`. */
+/** An error class, as in `exclude: [TypeError]`. */
 export type ErrorClass = abstract new (...args: never) => Error;
 
 /** Errors may name each other as their causes. */
@@ -13,10 +13,14 @@ export function isOneOf(
   traversingCauses: boolean,
 ): boolean {
   let error = thrown;
-  for (let depth = 0; depth < (traversingCauses ? CAUSES_MAX : 1) && isError(error); depth += 1) {
-    const each = error;
-    if (kinds.some((kind) => isOfKind(each, kind))) return true;
-    error = each.cause;
+  try {
+    for (let depth = 0; depth < (traversingCauses ? CAUSES_MAX : 1) && isError(error); depth += 1) {
+      const each = error;
+      if (kinds.some((kind) => isOfKind(each, kind))) return true;
+      error = each.cause;
+    }
+  } catch {
+    // An error whose getters throw matches nothing.
   }
   return false;
 }

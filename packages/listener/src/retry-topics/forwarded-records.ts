@@ -7,12 +7,12 @@ import { attemptOf, dueMsOf, isForOtherGroup } from "./retry-headers.ts";
 export interface CopiesOptions {
   readonly clock: Clock;
   readonly groupId: string;
-  /** How long a record of this topic waits at most, counted from the copy's timestamp. */
+  /** The maximum delay of a record in this topic, counted from the forwarded record's timestamp. */
   readonly delayMs: number;
   readonly process: Process;
 }
 
-/** Works on the copies in a retry topic: each when its time has come, as the try that it is. */
+/** Processes the records of a retry topic, each at its due time and with its attempt number. */
 export function retriedCopies({ clock, groupId, delayMs, process }: CopiesOptions): Process {
   return (delivery, work) => {
     const { record } = delivery;
@@ -28,7 +28,7 @@ export function retriedCopies({ clock, groupId, delayMs, process }: CopiesOption
   };
 }
 
-/** Works on dead letters: a handler learns why each is one, and the tries are those of its own. */
+/** Processes dead letters. The handler receives the original error, and attempts count from 1. */
 export function deadLetterCopies(groupId: string, process: Process): Process {
   return (delivery, work) => {
     if (isForOtherGroup(delivery.record, groupId)) return "done";
@@ -37,7 +37,7 @@ export function deadLetterCopies(groupId: string, process: Process): Process {
   };
 }
 
-/** The header can be written by anybody, so it makes no record wait longer than its topic does. */
+/** Returns the due time. Any producer can write the header, so the topic's delay caps it. */
 function dueMs(record: RawRecord, delayMs: number): number {
   return Math.min(dueMsOf(record) ?? 0, record.timestamp + delayMs);
 }

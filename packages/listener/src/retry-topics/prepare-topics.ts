@@ -1,18 +1,21 @@
 import { PartialFailureError, type Kafka, type NewTopic } from "@naru/client";
-import { isErrorNamed, messageOf } from "@naru/runtime";
+import { isErrorNamed, messageOf, toError } from "@naru/runtime";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 
 /** Brokers learn of a new topic one after the other. */
 const LOOK_AGAIN_MS = 100;
 const LOOKS_MAX = 100;
+const SIZE_LIMIT = "max.message.bytes";
+/** Space for the headers that a copy gains: the error, its stack trace and the origin. */
+const ADDED_HEADER_BYTES = 128 * 1024;
 
 export interface TopicsToPrepare {
   readonly kafka: Kafka;
   /** For messages to an operator. */
   readonly listener: string;
   readonly sources: readonly string[];
-  /** Each source has a topic with each of them. */
-  readonly suffixes: readonly string[];
+  /** Each source has a topic with each of these suffixes. */
+  readonly suffixes: readonly { readonly suffix: string; readonly configs: NewTopic["configs"] }[];
   readonly options: RetryableTopicOptions;
 }
 
@@ -39,7 +42,7 @@ async function prepare(chain: TopicsToPrepare): Promise<Map<string, number>> {
   const { kafka, sources, suffixes, options } = chain;
   const { numPartitions, replicationFactor } = options;
   const copies = sources.flatMap((source) =>
-    suffixes.map((suffix) => ({ source, name: source + suffix })),
+    suffixes.map(({ suffix, configs }) => ({ source, name: source + suffix, configs })),
   );
   const all = [...sources, ...copies.map(({ name }) => name)];
   const counts = await partitionCounts(kafka, all);
@@ -51,12 +54,51 @@ async function prepare(chain: TopicsToPrepare): Promise<Map<string, number>> {
   };
   await create(sources.map((name) => ({ name, numPartitions, replicationFactor })));
   // As many as the source has, so that retries are worked on as widely.
-  await create(
-    copies.map(({ name, source }) => {
-      return { name, numPartitions: numPartitions ?? counts.get(source), replicationFactor };
-    }),
-  );
+  const missing = copies.filter(({ name }) => !counts.has(name));
+  const topicsWith = (limits?: SizeLimits): NewTopic[] =>
+    missing.map(({ name, source, configs }) => ({
+      name,
+      numPartitions: numPartitions ?? counts.get(source),
+      replicationFactor,
+      configs: { ...limits?.get(source), ...configs },
+    }));
+  if (missing.length === 0) return counts;
+  try {
+    await create(topicsWith(await sizeLimits(kafka, sources)));
+  } catch (error) {
+    // Hosted services cap max.message.bytes, and may reject the limit that was derived here.
+    if (!isConfigRejected(toError(error).cause)) throw error;
+    await create(topicsWith());
+  }
   return counts;
+}
+
+type SizeLimits = ReadonlyMap<string, NewTopic["configs"]>;
+
+/** By source: the limit that fits a copy of its largest record. Empty without DescribeConfigs. */
+async function sizeLimits(kafka: Kafka, sources: readonly string[]): Promise<SizeLimits> {
+  try {
+    const resources = sources.map((name) => ({ type: "topic", name }) as const);
+    const configs = await kafka.admin().describeConfigs(resources);
+    return new Map(
+      configs.map(({ name, entries }) => {
+        const bytes = Number(entries.get(SIZE_LIMIT)?.value) + ADDED_HEADER_BYTES;
+        return [name, bytes > 0 ? { [SIZE_LIMIT]: String(Math.min(bytes, 2 ** 31 - 1)) } : {}];
+      }),
+    );
+  } catch (error) {
+    kafka.logger.info(
+      `listener: new retry and dead-letter topics get the broker's default ${SIZE_LIMIT}, because ` +
+        `that of ${sources.join(", ")} could not be read. ${messageOf(error)}`,
+    );
+    return new Map();
+  }
+}
+
+function isConfigRejected(error: unknown): boolean {
+  if (!isErrorNamed(error, "PartialFailureError")) return false;
+  const codes = [...failuresOf(error).values()].map(({ code }) => code);
+  return codes.includes("POLICY_VIOLATION") || codes.includes("INVALID_CONFIG");
 }
 
 /** Of those that exist. */
@@ -109,15 +151,16 @@ function missingTopics(
   topics: readonly NewTopic[],
   cause: unknown,
 ): Error {
-  const commands = topics.map(({ name, numPartitions, replicationFactor }) => {
+  const commands = topics.map(({ name, numPartitions, replicationFactor, configs = {} }) => {
+    const flags = Object.entries(configs).map(([key, value]) => ` --config ${key}=${value}`);
     const partitions = numPartitions === undefined ? "" : ` --partitions ${numPartitions}`;
     const replicas =
       (replicationFactor ?? -1) < 0 ? "" : ` --replication-factor ${replicationFactor}`;
-    return `  kafka-topics.sh --bootstrap-server ... --create --topic ${name}${partitions}${replicas}`;
+    return `  kafka-topics.sh --bootstrap-server ... --create --topic ${name}${partitions}${replicas}${flags.join("")}`;
   });
   return new Error(
-    `listener ${listener}: topics are missing, and were not created. ${messageOf(cause)} ` +
-      `Create them, and start again:\n${commands.join("\n")}`,
+    `listener ${listener}: required topics are missing and were not created. ` +
+      `${messageOf(cause)} Create them, then restart:\n${commands.join("\n")}`,
     { cause },
   );
 }

@@ -1,16 +1,18 @@
 import type { ContainerOptions } from "../delivery/container-options.ts";
 import { HandlerCall, type AnyHandler } from "../delivery/handler-call.ts";
 import { ListenerContainer } from "../delivery/listener-container.ts";
-import type { Call, FailurePolicy } from "../delivery/tries.ts";
+import type { Call, FailurePolicy } from "../delivery/attempts.ts";
 import type { ListenerOptions } from "../listener-options.ts";
-import type { Processes } from "../processes.ts";
+import type { RecordProcessing } from "../record-processing.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
-import { commitPositions } from "./commit-positions.ts";
-import { deadLetterCopies, retriedCopies } from "./copies.ts";
+import { awaitPositions, commitPositions, type ReadTopics } from "./commit-positions.ts";
+import { deadLetterCopies, retriedCopies } from "./forwarded-records.ts";
 import { DeadLetterRetries } from "./dead-letter-retries.ts";
+import { findObsoleteTopics, type ObsoleteTopic } from "./obsolete-topics.ts";
 import { prepareTopics } from "./prepare-topics.ts";
 import { RetryTopics } from "./retry-topics.ts";
-import { SendOn } from "./send-on.ts";
+import { ForwardRecord } from "./forward-record.ts";
+import type { RetryTopic } from "./topic-chain.ts";
 
 export interface RetryContainersOptions {
   /** As the source's. */
@@ -20,7 +22,7 @@ export interface RetryContainersOptions {
   readonly call: Call;
   /** What the listener does with each call of a user's function: bounds its time, watches it. */
   readonly attended: (call: Call) => Call;
-  readonly processes: Processes;
+  readonly processes: RecordProcessing;
 }
 
 /** The containers behind that of the source: one for each retry topic, and for dead letters. */
@@ -36,10 +38,15 @@ export class RetryContainers {
   readonly #sources: readonly string[];
   readonly #groupId: string;
   readonly #topics: RetryTopics;
-  readonly #processes: Processes;
+  readonly #processes: RecordProcessing;
+  readonly #call: Call;
+  /** The containers that drain retry topics of an earlier backoff, by topic name. */
+  readonly #obsolete = new Map<string, ListenerContainer>();
+  /** Groups whose starting offsets `prepare` could not commit, because they have members. */
+  #uncommitted: readonly ReadTopics[] = [];
 
   constructor({ container, settings, call, attended, processes }: RetryContainersOptions) {
-    const { kafka, events, ordering, isBatch } = container;
+    const { kafka, events } = container;
     const { retryableTopic = {}, dltHandler, groupId = "" } = settings;
     this.#container = container;
     this.#options = settings;
@@ -48,22 +55,14 @@ export class RetryContainers {
     this.#groupId = groupId;
     this.#topics = new RetryTopics({ kafka, events, groupId, retryableTopic });
     this.#processes = processes;
-    this.policy = new SendOn(this.#topics, undefined);
-    this.retries = this.#topics.chain.retries.map((topic) => {
-      const { suffix, delayMs } = topic;
-      const policy = new SendOn(this.#topics, topic);
-      const process = processes.of({ call, isBatch, policy });
-      const { clock } = kafka.runtime;
-      return this.#read(suffix, {
-        ordering,
-        process: retriedCopies({ clock, groupId, delayMs, process }),
-      });
-    });
+    this.policy = new ForwardRecord(this.#topics, undefined);
+    this.#call = call;
+    this.retries = this.#topics.chain.retries.map((topic) => this.#retry(topic, this.#sources));
     this.deadLetters = dltHandler === undefined ? [] : this.#deadLetters(dltHandler);
   }
 
   get all(): readonly ListenerContainer[] {
-    return [...this.retries, ...this.deadLetters];
+    return [...this.retries, ...this.#obsolete.values(), ...this.deadLetters];
   }
 
   /** Creates topics that are missing, and commits where the groups of the chain begin. */
@@ -72,7 +71,10 @@ export class RetryContainers {
     const { retryableTopic: options = {}, dltHandler } = this.#options;
     const { retries, deadLetters } = this.#topics.chain;
     const sources = this.#sources;
-    const suffixes = [...retries, ...deadLetters].map(({ suffix }) => suffix);
+    const suffixes = [
+      ...retries.map(({ suffix }) => ({ suffix, configs: options.retryTopicConfigs })),
+      ...deadLetters.map(({ suffix }) => ({ suffix, configs: options.dltTopicConfigs })),
+    ];
     const counts = await prepareTopics({ kafka, listener, sources, suffixes, options });
     for (const [topic, count] of counts) this.#topics.partitionCounts.set(topic, count);
     const read = dltHandler === undefined ? retries : [...retries, ...deadLetters];
@@ -81,17 +83,61 @@ export class RetryContainers {
       topics: new Map(sources.map((source) => [source + suffix, counts.get(source + suffix) ?? 0])),
     }));
     const { autoOffsetReset = kafka.defaults.consumer?.autoOffsetReset } = consumer;
-    await commitPositions(kafka, groups, autoOffsetReset === "earliest" ? "earliest" : "latest");
+    const spec = autoOffsetReset === "earliest" ? "earliest" : "latest";
+    const committed = await Promise.all(groups.map((each) => commitPositions(kafka, each, spec)));
+    // Members that start at the beginning skip nothing, and may commit much later.
+    const joinedCount = options.autoStartDltHandler === false ? retries.length : groups.length;
+    this.#uncommitted =
+      spec === "earliest" ? [] : groups.slice(0, joinedCount).filter((_, at) => !committed[at]);
   }
 
-  async start(): Promise<void> {
+  /** Adds a container for each retry topic of an earlier backoff that needs draining. */
+  async addObsoleteTopics(
+    onAdded: (topic: ObsoleteTopic, container: ListenerContainer) => void,
+  ): Promise<void> {
+    const { kafka, name: listener } = this.#container;
+    const { chain } = this.#topics;
+    const search = { kafka, groupId: this.#groupId, sources: this.#sources, chain };
+    for (const topic of await findObsoleteTopics(search)) {
+      const name = topic.source + topic.suffix;
+      if (this.#obsolete.has(name)) continue;
+      kafka.logger.info(
+        `listener ${listener}: draining ${name} (lag ${topic.lag}), a retry topic of an earlier backoff.`,
+      );
+      const container = this.#retry(topic, [topic.source]);
+      this.#obsolete.set(name, container);
+      onAdded(topic, container);
+    }
+  }
+
+  /** Starts the chain, and the source as soon as no member of the chain can skip a copy. */
+  async start(source: ListenerContainer, isStopped: () => boolean): Promise<void> {
     const isWhole = this.#options.retryableTopic?.autoStartDltHandler !== false;
-    const started = isWhole ? this.all : this.retries;
-    await Promise.all(started.map((each) => each.start()));
+    const containers = isWhole ? this.all : [...this.retries, ...this.#obsolete.values()];
+    const started = Promise.all(containers.map((each) => each.start()));
+    if (this.#uncommitted.length > 0) {
+      const { kafka } = this.#container;
+      await started;
+      await Promise.all(this.#uncommitted.map((each) => awaitPositions(kafka, each, isStopped)));
+      if (isStopped()) return;
+    }
+    await Promise.all([source.start(), started]);
   }
 
   async startDltHandler(): Promise<void> {
     await Promise.all(this.deadLetters.map((each) => each.start()));
+  }
+
+  #retry(topic: RetryTopic, sources: readonly string[]): ListenerContainer {
+    const { kafka, ordering, isBatch } = this.#container;
+    const policy = new ForwardRecord(this.#topics, topic);
+    const process = retriedCopies({
+      clock: kafka.runtime.clock,
+      groupId: this.#groupId,
+      delayMs: topic.delayMs,
+      process: this.#processes.of({ call: this.#call, isBatch, policy }),
+    });
+    return this.#read(topic.suffix, { ordering, process }, sources);
   }
 
   #deadLetters(handler: AnyHandler): ListenerContainer[] {
@@ -115,7 +161,11 @@ export class RetryContainers {
     );
   }
 
-  #read(suffix: string, own: Pick<ContainerOptions, "ordering" | "process">): ListenerContainer {
+  #read(
+    suffix: string,
+    own: Pick<ContainerOptions, "ordering" | "process">,
+    sources = this.#sources,
+  ): ListenerContainer {
     const container = this.#container;
     const { retries, deadLetters } = this.#topics.chain;
     return new ListenerContainer({
@@ -124,11 +174,14 @@ export class RetryContainers {
       consumer: {
         ...container.consumer,
         groupId: this.#groupId + suffix,
-        topics: this.#sources.map((source) => source + suffix),
+        topics: sources.map((source) => source + suffix),
+        // A partition without a committed offset may already hold copies for this group.
+        autoOffsetReset: "earliest",
       },
       concurrency: this.#options.retryableTopic?.concurrency ?? container.concurrency,
       isBatch: false,
-      maxBufferedBytes: container.maxBufferedBytes / (retries.length + deadLetters.length),
+      maxBufferedBytes:
+        container.maxBufferedBytes / Math.max(1, retries.length + deadLetters.length),
       ...own,
     });
   }

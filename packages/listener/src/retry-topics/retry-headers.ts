@@ -17,8 +17,8 @@ import { ATTEMPTS_MAX } from "./topic-chain.ts";
 
 const EXCEPTION_NAME = "kafka_exception-fqcn";
 const EXCEPTION_CAUSE_NAME = "kafka_exception-cause-fqcn";
-export const EXCEPTION_MESSAGE = "kafka_exception-message";
-export const EXCEPTION_STACK_TRACE = "kafka_exception-stacktrace";
+const EXCEPTION_MESSAGE = "kafka_exception-message";
+const EXCEPTION_STACK_TRACE = "kafka_exception-stacktrace";
 const ORIGINAL_TOPIC = "kafka_original-topic";
 /** Spring's constant for it has no `dlt-` in its name, but the header has. */
 const ORIGINAL_GROUP = "kafka_dlt-original-consumer-group";
@@ -63,6 +63,20 @@ export function headersOfCopy(record: RawRecord, hop: Hop): Header[] {
     }),
     groupHeader(hop.topic, hop.groupId),
   ];
+}
+
+/** Drops the stack trace, and the headers of earlier attempts, which grow with each hop. */
+export function withoutHistory(headers: readonly Header[]): Header[] {
+  const lastIndexes = new Map(headers.map(([name], index) => [name, index]));
+  return headers.filter(([name], index) =>
+    name.startsWith("retry_topic-")
+      ? lastIndexes.get(name) === index
+      : name !== EXCEPTION_STACK_TRACE,
+  );
+}
+
+export function withoutMessage(headers: readonly Header[]): Header[] {
+  return headers.filter(([name]) => name !== EXCEPTION_MESSAGE);
 }
 
 /** What a retry topic needs to know of the try to come. */
@@ -161,5 +175,6 @@ function bigInteger(value: number): Buffer {
 function readBigInteger(bytes: Buffer | null | undefined): number | undefined {
   if (!bytes || bytes.length === 0 || bytes.length > 8) return undefined;
   const sign = bytes[0]! & 0x80 ? 0xff : 0;
-  return Number(Buffer.concat([Buffer.alloc(8 - bytes.length, sign), bytes]).readBigInt64BE());
+  const value = Buffer.concat([Buffer.alloc(8 - bytes.length, sign), bytes]).readBigInt64BE();
+  return Number.isSafeInteger(Number(value)) ? Number(value) : undefined;
 }

@@ -77,12 +77,12 @@ export class RetryTopics {
     const level = isHold(thrown) ? "info" : isDead ? "error" : "warn";
     const fate = isDead
       ? copy === undefined
-        ? "is given up, for there are no dead letters"
-        : `is a dead letter in ${copy.topic}`
-      : `is tried again in ${delayMs} ms from ${copy?.topic}`;
+        ? "is dropped because there is no dead-letter topic"
+        : `was sent to dead-letter topic ${copy.topic}`
+      : `will be retried in ${delayMs} ms from ${copy?.topic}`;
     const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
     kafka.logger[level](
-      `listener: ${place} failed at try ${attempt} and ${fate}. ${failure.message}`,
+      `listener: ${place} failed on attempt ${attempt} and ${fate}. ${failure.message}`,
     );
     if (isDead) events.emit("dead", { record, error: failure, topic: copy?.topic });
     else events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: copy?.topic });

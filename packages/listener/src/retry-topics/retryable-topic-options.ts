@@ -1,58 +1,62 @@
 import type { Backoff } from "../backoff.ts";
 import type { ErrorClass } from "./error-kinds.ts";
 
-/** Errors whose dead letters go to a topic of their own. */
+/** Routes the dead letters of specific errors to a separate topic. */
 export interface DeadLetterRoute {
-  /** Stands before `dltTopicSuffix`: `-bad-json` makes `orders-bad-json-dlt`. */
+  /** Inserted before `dltTopicSuffix`. For example, `-bad-json` gives `orders-bad-json-dlt`. */
   readonly suffix: string;
   readonly exceptions: readonly ErrorClass[];
 }
 
 /**
- * Later tries come from retry topics, so that a record which fails holds up no other: the
- * attributes of Spring's `@RetryableTopic`, with its names and defaults.
+ * Options for non-blocking retries through retry topics, so that a failing record does not block
+ * others. Names and defaults follow Spring's `@RetryableTopic`.
  */
 export interface RetryableTopicOptions {
-  /** Tries in all, the first included: 3. */
+  /** Maximum attempts, including the first. Default: 3. */
   readonly attempts?: number | undefined;
-  /** The wait before each further try: 1,000 ms. */
+  /** The delay before each retry. Default: 1,000 ms. */
   readonly backoff?: Backoff | undefined;
-  /** Milliseconds since the record was written after which a failure is the last: none. */
+  /** Time in ms since the record was written after which it is not retried. Default: no limit. */
   readonly timeout?: number | undefined;
-  /** Whether topics that are missing are created at the start: true. */
+  /** Whether to create missing topics at startup. Default: true. */
   readonly autoCreateTopics?: boolean | undefined;
-  /** Of topics that are created: as many as the source has. */
+  /** Partition count of created topics. Default: that of the source topic. */
   readonly numPartitions?: number | undefined;
-  /** Of topics that are created: the broker's default. */
+  /** Replication factor of created topics. Default: the broker's default. */
   readonly replicationFactor?: number | undefined;
-  /** Only these errors are tried again. */
+  /** Configuration of the retry topics that are created: `{ "retention.ms": "86400000" }`. */
+  readonly retryTopicConfigs?: Readonly<Record<string, string>> | undefined;
+  /** Configuration of the dead-letter topics that are created. */
+  readonly dltTopicConfigs?: Readonly<Record<string, string>> | undefined;
+  /** Only these errors are retried. */
   readonly include?: readonly ErrorClass[] | undefined;
-  /** The same by name: that of a class, or `error.name`. */
+  /** Like `include`, but matches a class name or `error.name`. */
   readonly includeNames?: readonly string[] | undefined;
-  /** These errors are not tried again: the record is a dead letter at once. */
+  /** These errors are not retried. The record is dead-lettered immediately. */
   readonly exclude?: readonly ErrorClass[] | undefined;
   readonly excludeNames?: readonly string[] | undefined;
-  /** Whether an error counts as what its `cause` is, too: false. */
+  /** Whether to also match the errors in the `cause` chain. Default: false. */
   readonly traversingCauses?: boolean | undefined;
-  /** `-retry` */
+  /** Default: `-retry`. */
   readonly retryTopicSuffix?: string | undefined;
-  /** `-dlt` */
+  /** Default: `-dlt`. */
   readonly dltTopicSuffix?: string | undefined;
   readonly exceptionBasedDltRouting?: readonly DeadLetterRoute[] | undefined;
-  /** What retry topics are numbered with; random waits always make it the index. */
+  /** Whether retry topic names end in the delay or an index. Random delays always use the index. */
   readonly topicSuffixingStrategy?:
     | "SUFFIX_WITH_DELAY_VALUE"
     | "SUFFIX_WITH_INDEX_VALUE"
     | undefined;
-  /** Whether tries after equal waits share one topic: SINGLE_TOPIC. */
+  /** Whether attempts with equal delays share one topic. Default: SINGLE_TOPIC. */
   readonly sameIntervalTopicReuseStrategy?: "SINGLE_TOPIC" | "MULTIPLE_TOPICS" | undefined;
   /**
-   * When `dltHandler` fails: it gets the record again, with back-off, or not. With NO_DLT there are
-   * no dead letters, and a record whose tries are used up is dropped.
+   * Whether a record is retried with backoff when `dltHandler` fails. With NO_DLT there is no
+   * dead-letter topic, and a record is dropped after its last attempt.
    */
   readonly dltStrategy?: "ALWAYS_RETRY_ON_ERROR" | "FAIL_ON_ERROR" | "NO_DLT" | undefined;
-  /** Whether `start` begins with the dead letters, too: true. */
+  /** Whether `start` also starts the dead-letter handler. Default: true. */
   readonly autoStartDltHandler?: boolean | undefined;
-  /** Records in work at once of each retry topic, and of the dead letters: as the listener's. */
+  /** Concurrency for each retry topic and the dead-letter topic. Default: the listener's. */
   readonly concurrency?: number | undefined;
 }

@@ -1,4 +1,4 @@
-import { isReject } from "../hold-and-reject.ts";
+import { isReject, isSerdeUnavailable } from "../hold-and-reject.ts";
 import { isOneOf } from "./error-kinds.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 import type { DeadLetterTopic, RetryTopic, TopicChain } from "./topic-chain.ts";
@@ -24,7 +24,7 @@ export function route(chain: TopicChain, options: RetryableTopicOptions, failed:
   const { from, attempt, thrown, ageMs } = failed;
   const { timeout = Infinity, traversingCauses = false } = options;
   if (attempt < chain.attempts && ageMs <= timeout && isTriedAgain(thrown, options)) {
-    const next = from?.isReused ? from : chain.retries[nextIndex(chain, from)];
+    const next = from?.isReused ? from : chain.retries[nextIndex(chain, failed)];
     if (next !== undefined) return { kind: "retry", topic: next };
   }
   const topic = chain.deadLetters.find(
@@ -33,12 +33,16 @@ export function route(chain: TopicChain, options: RetryableTopicOptions, failed:
   return { kind: "dead", topic };
 }
 
-function nextIndex({ retries }: TopicChain, from: RetryTopic | undefined): number {
-  return from === undefined ? 0 : retries.indexOf(from) + 1;
+function nextIndex({ retries }: TopicChain, { from, attempt }: FailedTry): number {
+  if (from === undefined) return 0;
+  const index = retries.indexOf(from);
+  // A record from an obsolete topic joins the current chain at its attempt.
+  return index >= 0 ? index + 1 : Math.min(attempt, retries.length) - 1;
 }
 
 function isTriedAgain(thrown: unknown, options: RetryableTopicOptions): boolean {
   if (isReject(thrown)) return false;
+  if (isSerdeUnavailable(thrown)) return true;
   const { include = [], includeNames = [], exclude = [], excludeNames = [] } = options;
   const { traversingCauses = false } = options;
   const only = [...include, ...includeNames];

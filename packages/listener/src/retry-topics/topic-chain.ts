@@ -33,6 +33,8 @@ export interface DeadLetterTopic {
 export interface TopicChain {
   /** Tries in all, the first included. */
   readonly attempts: number;
+  /** The suffix of retry topics, without their numbers. */
+  readonly retrySuffix: string;
   readonly retries: readonly RetryTopic[];
   /** The general one is the last. None with NO_DLT. */
   readonly deadLetters: readonly DeadLetterTopic[];
@@ -43,13 +45,18 @@ export function topicChain(options: RetryableTopicOptions): TopicChain {
   const delays = delaysOf(backoff, attempts - 1);
   return {
     attempts,
+    retrySuffix: retrySuffixOf(options),
     retries: retryTopics(delays, options),
     deadLetters: deadLetterTopics(options),
   };
 }
 
+function retrySuffixOf(options: RetryableTopicOptions): string {
+  return options.retryTopicSuffix || "-retry";
+}
+
 function retryTopics(delays: readonly number[], options: RetryableTopicOptions): RetryTopic[] {
-  const suffix = options.retryTopicSuffix || "-retry";
+  const suffix = retrySuffixOf(options);
   const isShared = options.sameIntervalTopicReuseStrategy !== "MULTIPLE_TOPICS";
   const counts = new Map<number, number>();
   for (const delayMs of delays) counts.set(delayMs, (counts.get(delayMs) ?? 0) + 1);
@@ -81,7 +88,7 @@ export function chainProblem(options: RetryableTopicOptions): string | undefined
   const { retries, deadLetters } = topicChain(options);
   const tooLong = delaysOf(backoff, attempts - 1).findIndex((each) => !Number.isSafeInteger(each));
   if (tooLong >= 0) {
-    return `the wait before try ${tooLong + 2} would have no end. Set backoff.maxDelay.`;
+    return `the delay before attempt ${tooLong + 2} would be unbounded. Set backoff.maxDelay.`;
   }
   const suffixes = new Set<string>();
   const twice = [...retries, ...deadLetters].find(({ suffix }) => {

@@ -3,7 +3,7 @@ import { chainProblem } from "../retry-topics/topic-chain.ts";
 import { retryableTopicRules } from "./listener-rules.ts";
 import type { ListenerSettings } from "./listener-settings.ts";
 import { judgeOptions } from "./option-rules.ts";
-import { isChoice, sharedTopic } from "./topic-choice.ts";
+import { isValidSubscription, sharedTopic } from "./subscription.ts";
 
 type Conflict = (
   listener: ListenerSettings,
@@ -13,24 +13,26 @@ type Conflict = (
 /** What a listener's settings cannot be together, or beside those of other listeners. */
 const conflicts: readonly Conflict[] = [
   ({ topics }) =>
-    isChoice(topics)
+    isValidSubscription(topics)
       ? undefined
       : { key: "topics", problem: "topics are missing, expected names, topics or a RegExp." },
 
   ({ id }, others) =>
     others.some((other) => other.id === id)
-      ? { key: "id", problem: `there is a listener '${id}' already. Give this one another id.` }
+      ? { key: "id", problem: `a listener with the id '${id}' already exists. Use a different id.` }
       : undefined,
 
   ({ groupId, topics }, others) => {
-    if (groupId === undefined || !isChoice(topics)) return undefined;
+    if (groupId === undefined || !isValidSubscription(topics)) return undefined;
     for (const other of others.filter((each) => each.groupId === groupId)) {
       const topic = sharedTopic(topics, other.topics);
       if (topic === undefined) continue;
-      const fact = `listener '${other.id}' reads ${topic} for the group ${groupId} already`;
+      const fact = `listener '${other.id}' already reads ${topic} in group ${groupId}`;
       return {
         key: "groupId",
-        problem: `${fact}, so each would get a part of its records. Give one of them another group.`,
+        problem:
+          `${fact}, so each listener would receive only some of the records. Use a different ` +
+          "group for one of them.",
       };
     }
     return undefined;
@@ -40,28 +42,28 @@ const conflicts: readonly Conflict[] = [
     if (listener.retryableTopic === undefined) return undefined;
     const obstacle = noRetryTopics(listener);
     if (obstacle === undefined) return undefined;
-    return { key: "retryableTopic", problem: `retryableTopic cannot be: ${obstacle}` };
+    return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${obstacle}` };
   },
 
   ({ retryableTopic }) => {
     const isReadable = judgeOptions(retryableTopic ?? {}, retryableTopicRules).length === 0;
     const problem = isReadable ? chainProblem(retryableTopic ?? {}) : undefined;
     if (problem === undefined) return undefined;
-    return { key: "retryableTopic", problem: `retryableTopic cannot be: ${problem}` };
+    return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${problem}` };
   },
 
   ({ retryableTopic: { include, includeNames, exclude, excludeNames } = {} }) => {
     if ((include ?? includeNames) === undefined) return undefined;
     if ((exclude ?? excludeNames) === undefined) return undefined;
-    const problem = "it has errors to include and errors to exclude, expected one of them.";
-    return { key: "retryableTopic", problem: `retryableTopic cannot be: ${problem}` };
+    const problem = "it has both errors to include and errors to exclude. Set only one of them.";
+    return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${problem}` };
   },
 
   ({ reply, retry }) => {
     if (reply !== true || retry === undefined) return undefined;
     return {
       key: "retry",
-      problem: "retry cannot be: there is reply, and a request is tried once.",
+      problem: "retry cannot be used with reply, because a request is attempted only once.",
     };
   },
 
@@ -71,30 +73,33 @@ const conflicts: readonly Conflict[] = [
     const why = retryableTopic === undefined ? "without retryableTopic" : "with dltStrategy NO_DLT";
     return {
       key: "dltHandler",
-      problem: `dltHandler is never called: ${why} there are no dead letters.`,
+      problem: `dltHandler is never called: ${why} there is no dead-letter topic.`,
     };
   },
 
   ({ batch, transactional, ordering }) => {
     if ((batch !== true && transactional !== true) || ordering === "partition") return undefined;
     const cause = batch === true ? "batch" : "transactional";
-    const problem = `ordering is '${ordering}', expected 'partition': there is ${cause}.`;
+    const problem = `ordering is '${ordering}', but ${cause} requires 'partition'.`;
     return { key: "ordering", problem };
   },
 
   ({ batch, reply }) =>
     batch === true && reply === true
-      ? { key: "batch", problem: "batch cannot be: there is reply, and each request has its own." }
+      ? {
+          key: "batch",
+          problem: "batch cannot be used with reply, because each request needs its own reply.",
+        }
       : undefined,
 
   ({ transactional, groupId, consumer }) => {
     if (transactional !== true) return undefined;
     if (groupId === undefined) {
-      const problem = "transactional cannot be: there is no groupId, and it commits offsets.";
+      const problem = "transactional requires a groupId, because the transaction commits offsets.";
       return { key: "transactional", problem };
     }
     if (consumer?.isolationLevel !== "read_uncommitted") return undefined;
-    const problem = "isolationLevel is 'read_uncommitted', expected 'read_committed': there is ";
+    const problem = "isolationLevel is 'read_uncommitted', but 'read_committed' is required with ";
     return { key: "isolationLevel", problem: `consumer: ${problem}transactional.` };
   },
 ];
@@ -107,11 +112,11 @@ export function noRetryTopics({
   reply,
 }: Pick<ListenerSettings, "topics" | "groupId" | "retry" | "reply">): string | undefined {
   if (topics.pattern !== undefined) {
-    return "the topics are a RegExp, and retry topics are made for names.";
+    return "the topics are a RegExp, and retry topics require topic names.";
   }
-  if (groupId === undefined) return "there is no groupId, and retry topics are a group's.";
-  if (retry !== undefined) return "there is retry, too. One of them says what follows a failure.";
-  if (reply === true) return "there is reply, and a request is tried once.";
+  if (groupId === undefined) return "retry topics require a groupId.";
+  if (retry !== undefined) return "retry is also set. Use only one of the two options.";
+  if (reply === true) return "reply is set, and a request is attempted only once.";
   return undefined;
 }
 

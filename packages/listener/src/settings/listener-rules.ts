@@ -29,8 +29,15 @@ const backoffRules: OptionRules<Backoff> = {
 
 /** Kafka and Spring take -1 for the default of the broker. */
 const replicas: OptionRule = {
-  expected: "a whole number from 1 on, or -1",
+  expected: "an integer of at least 1, or -1",
   holds: (value) => value === -1 || wholeNumber(1).holds(value),
+};
+
+const topicConfigs: OptionRule = {
+  expected: 'an object of strings, such as { "retention.ms": "86400000" }',
+  holds: (value) =>
+    anyOptions.holds(value) &&
+    Object.values(value as object).every((each) => typeof each === "string"),
 };
 
 const routes: OptionRule = {
@@ -49,6 +56,8 @@ export const retryableTopicRules: OptionRules<RetryableTopicOptions> = {
   autoCreateTopics: flag,
   numPartitions: wholeNumber(1),
   replicationFactor: replicas,
+  retryTopicConfigs: topicConfigs,
+  dltTopicConfigs: topicConfigs,
   include: classes,
   includeNames: texts,
   exclude: classes,

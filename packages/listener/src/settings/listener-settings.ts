@@ -1,5 +1,5 @@
 import type { ListenerOptions } from "../listener-options.ts";
-import type { TopicChoice } from "./topic-choice.ts";
+import type { Subscription } from "./subscription.ts";
 
 type Defaulted =
   | "concurrency"
@@ -15,7 +15,7 @@ type Defaulted =
 /** What the options of a listener come to: a `Listener` is built from this alone. */
 export type ListenerSettings = Omit<ListenerOptions, Defaulted | "id"> & {
   readonly [Name in Defaulted]: NonNullable<ListenerOptions[Name]>;
-} & { readonly id: string; readonly topics: TopicChoice };
+} & { readonly id: string; readonly topics: Subscription };
 
 export const defaultSettings: Pick<ListenerSettings, Defaulted> = {
   concurrency: 1,

@@ -1,4 +1,4 @@
-import { nearestKey, type ConfigProblem } from "@naru/config";
+import { suggestKey, type ConfigProblem } from "@naru/config";
 
 /** What an option may be. */
 export interface OptionRule {
@@ -13,7 +13,7 @@ export interface OptionRule {
 export type OptionRules<Options> = { readonly [Name in keyof Options]-?: OptionRule };
 
 export const text: OptionRule = {
-  expected: "a text that is not empty",
+  expected: "a non-empty string",
   holds: (value) => typeof value === "string" && value !== "",
 };
 
@@ -40,14 +40,14 @@ export const texts: OptionRule = {
 
 export function wholeNumber(min: number): OptionRule {
   return {
-    expected: `a whole number from ${min} on`,
+    expected: `an integer of at least ${min}`,
     holds: (value) => Number.isSafeInteger(value) && (value as number) >= min,
   };
 }
 
 export function numberFrom(min: number): OptionRule {
   return {
-    expected: `a number from ${min} on`,
+    expected: `a number of at least ${min}`,
     holds: (value) => typeof value === "number" && value >= min,
   };
 }
@@ -81,9 +81,9 @@ export function judgeOptions(
     const key = path + name;
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
     if (rule === undefined) {
-      const nearest = nearestKey(name, Object.keys(rules));
+      const nearest = suggestKey(name, Object.keys(rules));
       const hint = nearest === undefined ? "" : ` Did you mean ${path}${nearest}?`;
-      return { key, problem: `${key} is no option here.${hint}` };
+      return { key, problem: `${key} is not a known option.${hint}` };
     }
     if (!rule.holds(value)) {
       return { key, problem: `${key} is ${shown(value)}, expected ${rule.expected}.` };

@@ -31,14 +31,16 @@ test("all that is wrong with a listener's options is said at once", () => {
     name: "ConfigError",
     message: [
       "configuration: found 8 problems.",
-      "  listener 'g': concurency is no option here. Did you mean concurrency?",
+      "  listener 'g': concurency is not a known option. Did you mean concurrency?",
       `  listener 'g': ordering is 'topic', expected "partition" or "key" or "none".`,
-      "  listener 'g': retry.attempts is 0, expected a whole number from 1 on.",
-      "  listener 'g': retry.backoff.dellay is no option here. Did you mean retry.backoff.delay?",
+      "  listener 'g': retry.attempts is 0, expected an integer of at least 1.",
+      "  listener 'g': retry.backoff.dellay is not a known option. Did you mean " +
+        "retry.backoff.delay?",
       "  listener 'g': the handler is undefined, expected a function, or the URL of a module.",
       "  listener 'g': topics are missing, expected names, topics or a RegExp.",
       "  listener 'g': consumer: Invalid value 0 for configuration maxPollRecords: Value must be at least 1",
-      "  listener 'g': consumer: sesionTimeoutMs is no option here. Did you mean sessionTimeoutMs?",
+      "  listener 'g': consumer: sesionTimeoutMs is not a known option. Did you mean " +
+        "sessionTimeoutMs?",
     ].join("\n"),
   });
   assert.equal(listeners.get("g"), undefined);
@@ -47,10 +49,10 @@ test("all that is wrong with a listener's options is said at once", () => {
 test("two listeners of one group may not read one topic", () => {
   const { listeners } = listenersOf();
   listeners.listen(["orders", "payments"], { groupId: "g" }, handler);
-  const taken = /listener 'g' reads payments for the group g already/;
+  const taken = /listener 'g' already reads payments in group g/;
   assert.throws(() => listeners.listen("payments", { groupId: "g", id: "b" }, handler), taken);
   assert.throws(() => listeners.listen(/^pay/, { groupId: "g", id: "c" }, handler), taken);
-  assert.throws(() => listeners.listen("x", { groupId: "h", id: "g" }, handler), /another id/);
+  assert.throws(() => listeners.listen("x", { groupId: "h", id: "g" }, handler), /different id/);
   listeners.listen("payments", { groupId: "other" }, handler);
   assert.equal(listeners.listen("refunds", { groupId: "g" }, handler).id, "g/refunds");
 });
@@ -72,7 +74,7 @@ test("what spring.kafka says for listeners holds where they say nothing", () => 
   assert.equal(own.settings.concurrency, 1);
   assert.deepEqual(log, [
     "spring.kafka.listener.ack-mode does not apply here. Offsets are committed every " +
-      "commitIntervalMs, never past a record that is not done.",
+      "commitIntervalMs, never past an unprocessed record.",
   ]);
 });
 
@@ -81,7 +83,7 @@ test("wrong values and unknown keys of spring.kafka are errors that name them", 
   assert.throws(() => listenersOf({ spring }), {
     message: [
       "configuration: found 2 problems.",
-      "  spring.kafka.listener.concurrency: found 'many', expected a whole number from 1 on.",
+      "  spring.kafka.listener.concurrency: found 'many', expected an integer of at least 1.",
       "  spring.kafka.listener.ack-tme: it is not a key of Spring Boot. Did you mean listener.ack-time?",
     ].join("\n"),
   });
@@ -103,12 +105,13 @@ test("retry topics are refused where there can be none", () => {
     }
   };
   assert.deepEqual(refused(/x/, { groupId: "g", retryableTopic, dltHandler: handler }), [
-    "retryableTopic cannot be: the topics are a RegExp, and retry topics are made for names.",
-    "retryableTopic cannot be: it has errors to include and errors to exclude, expected one of them.",
-    "dltHandler is never called: with dltStrategy NO_DLT there are no dead letters.",
+    "retryableTopic cannot be used: the topics are a RegExp, and retry topics require topic names.",
+    "retryableTopic cannot be used: it has both errors to include and errors to exclude. Set " +
+      "only one of them.",
+    "dltHandler is never called: with dltStrategy NO_DLT there is no dead-letter topic.",
   ]);
   assert.deepEqual(refused("x", { retryableTopic: {} }), [
-    "retryableTopic cannot be: there is no groupId, and retry topics are a group's.",
+    "retryableTopic cannot be used: retry topics require a groupId.",
   ]);
   const chains = [
     { attempts: 40_000 },
@@ -116,15 +119,16 @@ test("retry topics are refused where there can be none", () => {
     { retryTopicSuffix: "-dlt" },
   ].map((options) => refused("x", { groupId: "g", retryableTopic: options }));
   assert.deepEqual(chains.flat(), [
-    "retryableTopic cannot be: attempts is 40000, expected at most 32767.",
-    "retryableTopic cannot be: the wait before try 46 would have no end. Set backoff.maxDelay.",
-    "retryableTopic cannot be: two of its topics would have the suffix '-dlt'.",
+    "retryableTopic cannot be used: attempts is 40000, expected at most 32767.",
+    "retryableTopic cannot be used: the delay before attempt 46 would be unbounded. Set " +
+      "backoff.maxDelay.",
+    "retryableTopic cannot be used: two of its topics would have the suffix '-dlt'.",
   ]);
   assert.deepEqual(refused("x", { groupId: "g", retryableTopic: {}, retry: {} }), [
-    "retryableTopic cannot be: there is retry, too. One of them says what follows a failure.",
+    "retryableTopic cannot be used: retry is also set. Use only one of the two options.",
   ]);
   assert.deepEqual(refused("x", { groupId: "g", dltHandler: handler }), [
-    "dltHandler is never called: without retryableTopic there are no dead letters.",
+    "dltHandler is never called: without retryableTopic there is no dead-letter topic.",
   ]);
 });
 
@@ -158,12 +162,13 @@ test("batches and transactions keep the order of partitions, and refuse what can
   assert.throws(() => listeners.listen("orders", { groupId: "g", ...wrong }, handler), {
     message: [
       "configuration: found 3 problems.",
-      "  listener 'g': ordering is 'key', expected 'partition': there is batch.",
-      "  listener 'g': batch cannot be: there is reply, and each request has its own.",
-      "  listener 'g': consumer: isolationLevel is 'read_uncommitted', expected 'read_committed': there is transactional.",
+      "  listener 'g': ordering is 'key', but batch requires 'partition'.",
+      "  listener 'g': batch cannot be used with reply, because each request needs its own reply.",
+      "  listener 'g': consumer: isolationLevel is 'read_uncommitted', but " +
+        "'read_committed' is required with transactional.",
     ].join("\n"),
   });
-  const groupless = /transactional cannot be: there is no groupId/;
+  const groupless = /transactional requires a groupId/;
   assert.throws(() => listeners.listen("orders", { transactional: true }, handler), groupless);
   const { settings } = listeners.listen("a", { groupId: "g", transactional: true }, handler);
   assert.equal(settings.handlerTimeoutMs, 10_000);

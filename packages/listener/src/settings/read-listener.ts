@@ -11,7 +11,7 @@ import {
   type ListenerSettings,
 } from "./listener-settings.ts";
 import { judgeOptions } from "./option-rules.ts";
-import { nameOfChoice, topicChoice } from "./topic-choice.ts";
+import { subscriptionText, subscriptionOf } from "./subscription.ts";
 
 export interface ListenCall {
   readonly kafka: Kafka;
@@ -27,11 +27,11 @@ export interface ListenCall {
 /** Fills in the defaults. Throws a ConfigError that names all that is wrong. */
 export function readListener(call: ListenCall): ListenerSettings {
   const { kafka, options, handler, common, others } = call;
-  const topics = topicChoice(call.topics);
+  const topics = subscriptionOf(call.topics);
   const groupId = options.groupId ?? common.groupId ?? kafka.defaults.consumer?.groupId;
-  const name = groupId ?? nameOfChoice(topics);
+  const name = groupId ?? subscriptionText(topics);
   const isTaken = others.some(({ id }) => id === name);
-  const id = options.id ?? (isTaken ? `${name}/${nameOfChoice(topics)}` : name);
+  const id = options.id ?? (isTaken ? `${name}/${subscriptionText(topics)}` : name);
   const own = given(options);
   const defaults = defaultsFor({ ...own, topics, groupId }, { common, handler });
   const settings = { ...defaults, ...own, id, groupId, topics };
@@ -74,16 +74,17 @@ function judgeHandler(handler: unknown, settings: ListenerSettings): ConfigProbl
     return [{ key, problem: `the handler is ${String(handler)}, ${expected}.` }];
   }
   if (locateModule(handler.href) === undefined) {
-    return [{ key, problem: `the handler's module ${handler.href} is not there.` }];
+    return [{ key, problem: `the handler module ${handler.href} does not exist.` }];
   }
   if (settings.batch === true || settings.transactional === true) {
     const option = settings.batch === true ? "batch" : "transactional";
-    return [{ key, problem: `the handler is a module, expected a function: there is ${option}.` }];
+    return [{ key, problem: `the handler is a module, but ${option} requires a function.` }];
   }
   const { include, exclude } = settings.retryableTopic ?? {};
   if ((include ?? exclude) === undefined) return [];
-  const problem = "errors of a module come back from its thread without their classes.";
-  return [{ key, problem: `${problem} Name them: includeNames or excludeNames.` }];
+  const problem =
+    "errors from a handler module lose their classes when they leave the worker thread.";
+  return [{ key, problem: `${problem} Match them by name with includeNames or excludeNames.` }];
 }
 
 /** The client knows its own options: it judges them when a consumer is made, before it connects. */

@@ -14,7 +14,8 @@ const millisecondsOf = (value: string): number => parseDuration(value) ?? Number
 export const kinds = {
   text: { read: (value) => value, rule: text },
   flag: {
-    read: (value) => /^true$/i.test(value) || (/^false$/i.test(value) ? false : value),
+    read: (value) =>
+      /^(?:true|on|yes|1)$/i.test(value) || (/^(?:false|off|no|0)$/i.test(value) ? false : value),
     rule: flag,
   },
   count: { read: Number, rule: wholeNumber(1) },

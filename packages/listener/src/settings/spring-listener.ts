@@ -4,9 +4,8 @@ import type { ListenerOptions } from "../listener-options.ts";
 import type { RetryableTopicOptions } from "../retry-topics/retryable-topic-options.ts";
 import { kinds, springOptions, type SpringKeys } from "./spring-keys.ts";
 
-const COMMITS =
-  "Offsets are committed every commitIntervalMs, never past a record that is not done.";
-const STUCK = "Listen to the event 'stuck', which comes after stuckAfterMs.";
+const COMMITS = "Offsets are committed every commitIntervalMs, never past an unprocessed record.";
+const STUCK = "Listen for the 'stuck' event, which is emitted after stuckAfterMs.";
 
 /** `spring.kafka.listener` of Spring Boot 3 and 4. */
 const listenerKeys: SpringKeys<ListenerOptions> = {
@@ -14,27 +13,29 @@ const listenerKeys: SpringKeys<ListenerOptions> = {
   "listener.ack-mode": COMMITS,
   "listener.ack-time": ["commitIntervalMs", kinds.duration],
   "listener.async-acks":
-    "Set the option 'ordering' to 'key' or 'none': records may then end in any order.",
-  "listener.auth-exception-retry-interval": "A listener that is refused tries again by itself.",
+    "Set the 'ordering' option to 'key' or 'none' to let records complete out of order.",
+  "listener.auth-exception-retry-interval":
+    "A listener retries automatically after an authentication or authorization failure.",
   "listener.auto-startup": ["autoStartup", kinds.flag],
-  "listener.await-async-results-on-stop":
-    "A listener that closes always waits for what is in work.",
-  "listener.change-consumer-thread-name": "A listener has no thread of its own.",
+  "listener.await-async-results-on-stop": "A closing listener always waits for running handlers.",
+  "listener.change-consumer-thread-name": "A listener does not have a dedicated thread.",
   "listener.client-id":
-    "All listeners have the client id of their Kafka object: set spring.kafka.client-id.",
+    "Listeners use the client id of their Kafka instance. Set spring.kafka.client-id.",
   "listener.concurrency": ["concurrency", kinds.count],
-  "listener.idle-between-polls": "Set 'concurrency' to bound what is done at once.",
+  "listener.idle-between-polls":
+    "Set 'concurrency' to limit how many records are processed at once.",
   "listener.idle-event-interval": ["idleAfterMs", kinds.duration],
   "listener.idle-partition-event-interval":
-    "The event 'idle' is about all partitions: set listener.idle-event-interval.",
-  "listener.immediate-stop": "A listener that closes never begins with another record.",
+    "The 'idle' event covers all partitions. Set listener.idle-event-interval.",
+  "listener.immediate-stop": "A closing listener never starts another record.",
   "listener.log-container-config": "Log the options where you call 'listen'.",
   "listener.missing-topics-fatal": ["missingTopicsFatal", kinds.flag],
   "listener.monitor-interval": STUCK,
   "listener.no-poll-threshold": STUCK,
   "listener.observation-enabled": ["observationEnabled", kinds.flag],
-  "listener.poll-timeout": "Set spring.kafka.consumer.fetch-max-wait: how long a fetch waits.",
-  "listener.type": "A listener gets batches when its own options have 'batch: true'.",
+  "listener.poll-timeout":
+    "Set spring.kafka.consumer.fetch-max-wait to control how long a fetch waits.",
+  "listener.type": "To receive batches, set 'batch: true' in the listener's options.",
 };
 
 interface RetryTopic extends Backoff {

@@ -1,15 +1,15 @@
 import type { Topic } from "@naru/client";
 import type { ListenerTopics } from "../listener-options.ts";
 
-/** What a listener reads: topics by name, or a pattern. */
-export interface TopicChoice {
+/** The topics that a listener reads: names, or a pattern. */
+export interface Subscription {
   readonly names: readonly string[];
   readonly pattern: RegExp | undefined;
   /** The topics that were given with serdes, by name. */
   readonly serdes: ReadonlyMap<string, Topic>;
 }
 
-export function topicChoice(topics: ListenerTopics<string | Topic>): TopicChoice {
+export function subscriptionOf(topics: ListenerTopics<string | Topic>): Subscription {
   if (topics instanceof RegExp) return { names: [], pattern: topics, serdes: new Map() };
   const given = [topics].flat() as readonly (string | Topic)[];
   const typed = given.filter((each) => typeof each === "object");
@@ -20,15 +20,15 @@ export function topicChoice(topics: ListenerTopics<string | Topic>): TopicChoice
   };
 }
 
-/** Whether the choice can be of topics at all. */
-export function isChoice({ names, pattern }: TopicChoice): boolean {
+/** Returns whether the subscription can match any topic. */
+export function isValidSubscription({ names, pattern }: Subscription): boolean {
   if (pattern !== undefined) return true;
   return names.length > 0 && names.every((name) => typeof name === "string" && name !== "");
 }
 
-/** A topic, or pattern, that both read; undefined when none is known. */
-export function sharedTopic(one: TopicChoice, other: TopicChoice): string | undefined {
-  const isRead = (name: string, by: TopicChoice): boolean =>
+/** Returns a topic or pattern that both subscriptions read, or undefined if none is known. */
+export function sharedTopic(one: Subscription, other: Subscription): string | undefined {
+  const isRead = (name: string, by: Subscription): boolean =>
     by.names.includes(name) || (by.pattern !== undefined && name.search(by.pattern) >= 0);
   const name =
     one.names.find((each) => isRead(each, other)) ?? other.names.find((each) => isRead(each, one));
@@ -36,7 +36,7 @@ export function sharedTopic(one: TopicChoice, other: TopicChoice): string | unde
   return String(one.pattern) === String(other.pattern) ? String(one.pattern) : undefined;
 }
 
-/** As a message names it. */
-export function nameOfChoice({ names, pattern }: TopicChoice): string {
+/** Formats a subscription for a message. */
+export function subscriptionText({ names, pattern }: Subscription): string {
   return pattern === undefined ? names.join(",") : String(pattern);
 }

@@ -1,29 +1,29 @@
 import type { Clock, Logger, Timer } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
-import type { Call } from "../delivery/tries.ts";
+import type { Call } from "../delivery/attempts.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 
-export interface ListenerWatchOptions {
+export interface ListenerMonitorOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly events: Emitter<ListenerEvents>;
   readonly idleAfterMs: number;
   readonly stuckAfterMs: number;
-  /** What the listener has and is not done. */
+  /** Returns the listener's unprocessed deliveries. */
   readonly open: () => Iterable<Delivery>;
 }
 
-/** Tells of a listener that has nothing to do, and of records that are never done. */
-export class ListenerWatch {
-  readonly #options: ListenerWatchOptions;
-  /** When each record that is stuck is told of the next time. */
+/** Reports idle listeners and stuck records. */
+export class ListenerMonitor {
+  readonly #options: ListenerMonitorOptions;
+  /** When each stuck record is next reported. */
   readonly #nextMs = new WeakMap<Delivery, number>();
   /** When a handler was last called. */
   #activeMs = 0;
   #toldIdleMs = 0;
   #timer: Timer | undefined;
 
-  constructor(options: ListenerWatchOptions) {
+  constructor(options: ListenerMonitorOptions) {
     this.#options = options;
   }
 
@@ -31,7 +31,7 @@ export class ListenerWatch {
     if (this.#timer !== undefined) return;
     this.#activeMs = this.#options.clock.monotonicMs();
     this.#toldIdleMs = this.#activeMs;
-    this.#look();
+    this.#check();
   }
 
   stop(): void {
@@ -39,7 +39,7 @@ export class ListenerWatch {
     this.#timer = undefined;
   }
 
-  /** The same call, whose beginnings are noted. */
+  /** Wraps a handler call to record when it starts. */
   watched(call: Call): Call {
     const { clock } = this.#options;
     return (delivery) => {
@@ -49,8 +49,8 @@ export class ListenerWatch {
     };
   }
 
-  /** What begins after this look is due after the next one. */
-  #look(): void {
+  /** A delivery that starts after this check cannot be due before the next one. */
+  #check(): void {
     const { clock, events, idleAfterMs, stuckAfterMs, open } = this.#options;
     const nowMs = clock.monotonicMs();
     let nextMs = nowMs + stuckAfterMs;
@@ -67,7 +67,7 @@ export class ListenerWatch {
       this.#toldIdleMs = nowMs;
     }
     nextMs = Math.min(nextMs, Math.max(this.#activeMs, this.#toldIdleMs) + idleAfterMs);
-    this.#timer = clock.schedule(nextMs - nowMs, () => this.#look());
+    this.#timer = clock.schedule(nextMs - nowMs, () => this.#check());
   }
 
   #stuck(delivery: Delivery, nowMs: number): void {
@@ -76,7 +76,8 @@ export class ListenerWatch {
     this.#nextMs.set(delivery, nowMs + this.#options.stuckAfterMs);
     const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
     this.#options.logger.warn(
-      `listener: ${place} is not done after ${Math.round(durationMs / 1_000)} s, at try ${attempt}.`,
+      `listener: ${place} is still being processed after ${Math.round(durationMs / 1_000)} ` +
+        `s, on attempt ${attempt}.`,
     );
     this.#options.events.emit("stuck", { record, attempt, durationMs });
   }

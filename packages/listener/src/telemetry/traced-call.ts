@@ -1,7 +1,7 @@
 import type { Attributes } from "@opentelemetry/api";
-import { toError, type Clock } from "@naru/runtime";
+import { describeThrown, type Clock } from "@naru/runtime";
 import type { Delivery, RawRecord } from "../delivery/delivery.ts";
-import type { Call } from "../delivery/tries.ts";
+import type { Call } from "../delivery/attempts.ts";
 import { isHold } from "../hold-and-reject.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
 import {
@@ -77,7 +77,7 @@ function withSpans(
         end();
         return result;
       } catch (thrown) {
-        const error = toError(thrown);
+        const error = describeThrown(thrown);
         // A Hold is no error: the time of its record has not come yet.
         if (!isHold(thrown)) {
           span.recordException(error);

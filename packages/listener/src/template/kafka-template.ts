@@ -14,9 +14,9 @@ import {
 import { TemplateTransactions } from "./template-transactions.ts";
 
 /**
- * Sends records: Spring's `KafkaTemplate`. Its producer is its own, made with the first record, and
- * closes with the `Kafka`. What a handler of a transactional listener sends is part of its
- * transaction instead.
+ * Sends records, like Spring's `KafkaTemplate`. It creates its own producer on the first send, and
+ * closes with its `Kafka`. Sends from the handler of a transactional listener join that transaction
+ * instead.
  */
 export class KafkaTemplate {
   readonly #kafka: Kafka;
@@ -33,8 +33,9 @@ export class KafkaTemplate {
   }
 
   /**
-   * Sends a record, and resolves to where it went. To a topic's name text and bytes go as they are,
-   * and anything else as JSON; to a `topic(...)` goes what its serdes take. null is a tombstone.
+   * Sends a record and resolves to its metadata. With a topic name, strings and bytes are sent
+   * unchanged and other values as JSON. With a `topic(...)`, its serdes are used. Null is a
+   * tombstone.
    */
   send<T extends string | Topic>(topic: T, value: ValueFor<T>): Promise<RecordMetadata>;
   send<T extends string | Topic>(
@@ -53,7 +54,7 @@ export class KafkaTemplate {
     return this.#send(first, parts);
   }
 
-  /** Sends to the topic that the option `defaultTopic` names, or `spring.kafka.template`. */
+  /** Sends to the topic set by the `defaultTopic` option or by `spring.kafka.template`. */
   sendDefault(value: ValueFor<string>): Promise<RecordMetadata>;
   sendDefault(key: KeyFor<string>, value: ValueFor<string>): Promise<RecordMetadata>;
   sendDefault(
@@ -64,28 +65,30 @@ export class KafkaTemplate {
   async sendDefault(...parts: readonly unknown[]): Promise<RecordMetadata> {
     if (this.#defaultTopic !== undefined) return this.#send(this.#defaultTopic, parts);
     throw new TypeError(
-      "this template has no default topic: give it the option defaultTopic, or use send.",
+      "this template has no default topic. Set the defaultTopic option, or use send.",
     );
   }
 
   /**
-   * Commits all that `work` sends by a template when it is done, together; when it throws, nothing
-   * of that is ever seen by consumers that read committed. Within another transaction it is part of
-   * that one.
+   * Runs `work` in a transaction and commits all its template sends atomically. If `work` throws,
+   * read_committed consumers see none of them. A nested call joins the enclosing transaction.
    */
   executeInTransaction<Result>(work: () => Promise<Result> | Result): Promise<Result> {
     return this.#transactions.run(work);
   }
 
-  /** Sends what waits at once; resolves when all sent before is delivered or has failed. */
+  /**
+   * Sends buffered records immediately. Resolves when all earlier sends have succeeded or failed.
+   */
   async flush(): Promise<void> {
     await this.#producer?.flush();
   }
 
   /**
-   * Sends a request to a topic, and resolves to the reply of its listener: as text, or as `serde`
-   * reads it. Rejects with what the listener has thrown, by its name, and with a TimeoutError when
-   * there is no reply in time. A request is never part of a transaction: nobody would see it.
+   * Sends a request and resolves to the listener's reply, as a string or deserialized by `serde`.
+   * Rejects with the name of the error that the listener threw, or with a TimeoutError if no reply
+   * arrives in time. A request is never transactional, because the listener could not read it
+   * before the commit.
    */
   sendAndReceive<T extends string | Topic, Reply>(
     topic: T,

@@ -21,7 +21,10 @@ test("a value that JSON would lose is refused, and the error says what it was", 
   const circle: Record<string, unknown> = {};
   circle["self"] = circle;
   const refused: [unknown, RegExp][] = [
-    [undefined, /the value is of type Undefined, which JSON cannot hold\. Expected text, bytes/],
+    [
+      undefined,
+      /the value is of type Undefined, which cannot be serialized as JSON\. Expected a string/,
+    ],
     [Promise.resolve(1), /of type Promise/],
     [new Map([["a", 1]]), /of type Map/],
     [() => 1, /of type Function/],

@@ -21,8 +21,8 @@ export function payloadOf(topic: string, value: unknown): Payload | null {
   if (!isLost) return text!;
   const found = typeof value === "number" ? String(value) : `of type ${kind}`;
   throw new TypeError(
-    `topic ${topic}: the value is ${found}, which JSON cannot hold.${reason} ` +
-      "Expected text, bytes, null for a tombstone, or data for JSON.",
+    `topic ${topic}: the value is ${found}, which cannot be serialized as JSON.${reason} ` +
+      "Expected a string, bytes, null for a tombstone, or JSON-serializable data.",
   );
 }
 

@@ -1,9 +1,10 @@
 import type { Kafka, Producer, ProducerRecord } from "@naru/client";
 import { messageOf } from "@naru/runtime";
+import { isTooLarge } from "../delivery/forwarding-producer.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import { RetryInPlace } from "../delivery/retry-in-place.ts";
-import type { Call, Fate, FailurePolicy } from "../delivery/tries.ts";
+import type { Call, FailureOutcome, FailurePolicy } from "../delivery/attempts.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { currentTransaction } from "../transactions/handler-transaction.ts";
 import { payloadOf } from "./payload.ts";
@@ -44,24 +45,30 @@ export class Replier implements FailurePolicy {
       if (address === undefined) return;
       // A handler that returns nothing answers, too: its caller waits for the end of the work.
       const value = answer === undefined ? null : payloadOf(address.topic, answer);
-      await this.#send(delivery, address, { value, headers: answerHeaders(address) });
+      const reply = { key: delivery.record.key, value, headers: answerHeaders(address) };
+      const error = await this.#send(delivery, address, reply);
+      // The error is small enough to reach the caller in place of the reply.
+      if (isTooLarge(error)) throw error;
     };
   }
 
-  async failed(delivery: Delivery, thrown: unknown): Promise<Fate> {
+  async failed(delivery: Delivery, thrown: unknown): Promise<FailureOutcome> {
     const { record, attempt } = delivery;
     const address = replyAddressOf(record.headers);
     if (address === undefined) return this.#withoutCaller.failed(delivery, thrown);
     this.#events.emit("failed", { record, attempt, error: failureOf(thrown) });
-    await this.#send(delivery, address, { value: null, headers: errorHeaders(address, thrown) });
+    const reply = { value: null, headers: errorHeaders(address, thrown) };
+    const error = await this.#send(delivery, address, { ...reply, key: record.key });
+    if (isTooLarge(error)) await this.#send(delivery, address, reply);
     return "done";
   }
 
+  /** Logs and returns the error of a reply that was not delivered. */
   async #send(
     { record }: Delivery,
     { topic, partition }: ReplyAddress,
-    reply: Pick<ProducerRecord, "value" | "headers">,
-  ): Promise<void> {
+    reply: Pick<ProducerRecord, "key" | "value" | "headers">,
+  ): Promise<unknown> {
     this.#producer ??= this.#kafka.producer({
       lingerMs: 0,
       maxBlockMs: REPLY_TIMEOUT_MS,
@@ -70,12 +77,14 @@ export class Replier implements FailurePolicy {
     });
     try {
       const sender = currentTransaction(this.#kafka) ?? this.#producer;
-      await sender.send({ topic, partition, key: record.key, ...reply });
+      await sender.send({ topic, partition, ...reply });
+      return undefined;
     } catch (error) {
       const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
       this.#kafka.logger.error(
         `listener: the reply to ${place} was not delivered to ${topic}. ${messageOf(error)}`,
       );
+      return error;
     }
   }
 }

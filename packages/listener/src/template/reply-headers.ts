@@ -7,7 +7,7 @@
 //               kafka_nest-is-disposed   there when no other reply follows: NestJS waits for it
 //               kafka_nest-err           in place of an answer: text, or an object as JSON
 import type { Payload, RecordHeaders } from "@naru/client";
-import { toError } from "@naru/runtime";
+import { describeThrown } from "@naru/runtime";
 
 const CORRELATION_ID = "kafka_correlationId";
 const REPLY_TOPIC = "kafka_replyTopic";
@@ -49,7 +49,7 @@ export function answerHeaders({ correlationId }: ReplyAddress): HeaderPairs {
 }
 
 export function errorHeaders(address: ReplyAddress, thrown: unknown): HeaderPairs {
-  const { name, message } = toError(thrown);
+  const { name, message } = describeThrown(thrown);
   return [...answerHeaders(address), [ERROR, JSON.stringify({ name, message })]];
 }
 

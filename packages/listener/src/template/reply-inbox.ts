@@ -55,7 +55,7 @@ export class ReplyInbox {
   /** Reads until it is closed, or cannot go on; always rejects. */
   async #run(): Promise<never> {
     await this.#makeTopic();
-    if (this.#isClosed) throw new ClosedError(`${this.topic}: nobody waits for replies.`);
+    if (this.#isClosed) throw new ClosedError(`${this.topic}: the reply consumer is closed.`);
     const consumer: Consumer = this.#kafka.consumer({
       groupId: null,
       topics: [this.topic],
@@ -75,7 +75,7 @@ export class ReplyInbox {
     } finally {
       void consumer.close();
     }
-    throw new ClosedError(`${this.topic}: the client was closed before a reply came.`);
+    throw new ClosedError(`${this.topic}: the client was closed before a reply arrived.`);
   }
 
   async #assigned(consumer: Consumer, partitions: readonly TopicPartition[]): Promise<void> {
@@ -99,8 +99,8 @@ export class ReplyInbox {
         if (!isProtocolError(refusal)) throw refusal;
         throw new ProtocolError(
           refusal.code,
-          `topic ${name}, which replies come to, does not exist and could not be made. ` +
-            `${refusal.message} Make it, or name another one by the option replyTopic.`,
+          `reply topic ${name} does not exist and could not be created. ${refusal.message} ` +
+            "Create it, or set the replyTopic option to another topic.",
           { cause: refusal },
         );
       }

@@ -6,15 +6,15 @@ import { requestHeaders } from "./reply-headers.ts";
 import { ReplyInbox } from "./reply-inbox.ts";
 
 export interface RequestOptions {
-  /** How long the answer may take, in milliseconds, all included: 5,000. */
+  /** Total time in ms to wait for the reply, including the send. Default: 5,000. */
   readonly timeoutMs?: number | undefined;
-  /** Sent with the request. */
+  /** Headers of the request. */
   readonly headers?: HeadersInit | undefined;
-  /** Gives the request up. */
+  /** Aborts the request. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * Where the reply comes to: `<topic>.reply`. Each process that asks reads all of it, so that many
-   * busy ones do better with a topic each.
+   * The topic for replies. Default: `<topic>.reply`. Every requesting process reads the whole
+   * topic, so give each busy process its own.
    */
   readonly replyTopic?: string | undefined;
 }
@@ -50,14 +50,16 @@ export class Requests {
     const { timeoutMs = TIMEOUT_MS, signal, headers = [], replyTopic = `${name}.reply` } = options;
     signal?.throwIfAborted();
     if (this.#waitingCount >= REQUESTS_MAX) {
-      throw new RangeError(`topic ${name}: ${REQUESTS_MAX} requests wait for a reply already.`);
+      throw new RangeError(
+        `topic ${name}: ${REQUESTS_MAX} requests are already waiting for a reply.`,
+      );
     }
     const reply = deferred<RawRecord>();
     const end = new AbortController();
     end.signal.addEventListener("abort", () => reply.reject(end.signal.reason));
     const giveUp = (): void => end.abort(signal?.reason);
     signal?.addEventListener("abort", giveUp);
-    let state = `${replyTopic}, where the reply would come to, cannot be read yet`;
+    let state = `the reply topic ${replyTopic} cannot be read yet`;
     const timer = this.#kafka.runtime.clock.schedule(timeoutMs, () => {
       end.abort(new TimeoutError(`topic ${name}: no reply within ${timeoutMs} ms: ${state}.`));
     });
@@ -68,10 +70,10 @@ export class Requests {
     inbox.await(id, reply);
     try {
       await Promise.race([inbox.isReady, reply.promise]);
-      state = "the request is on its way";
+      state = "the request is still being sent";
       const all = [...pairsOf(headers), ...requestHeaders(id, replyTopic)];
       producer.send({ ...record, headers: all }, { signal: end.signal }).then(
-        () => (state = "nobody has answered"),
+        () => (state = "the request was sent, but nothing replied"),
         (error: unknown) => reply.reject(toError(error)),
       );
       return await reply.promise;

@@ -1,13 +1,13 @@
 import type { Kafka } from "@naru/client";
 import { kinds, springOptions, type SpringKeys } from "../settings/spring-keys.ts";
 
-/** What is left out is as `spring.kafka.template` says, where `fromSpring` has read it. */
+/** Template options. Omitted ones default to `spring.kafka.template` if `fromSpring` read it. */
 export interface KafkaTemplateOptions {
-  /** Where `sendDefault` sends. */
+  /** The topic for `sendDefault`. */
   readonly defaultTopic?: string | undefined;
   /**
-   * Begins the transactional ids of `executeInTransaction`, for clusters that permit ids by their
-   * beginning: `kafka-template`.
+   * Prefix of the transactional ids of `executeInTransaction`, for use with prefixed ACLs. Default:
+   * `kafka-template`.
    */
   readonly transactionIdPrefix?: string | undefined;
 }
@@ -16,7 +16,7 @@ const templateKeys: SpringKeys<KafkaTemplateOptions> = {
   "template.default-topic": ["defaultTopic", kinds.text],
   "template.transaction-id-prefix": ["transactionIdPrefix", kinds.text],
   "template.observation-enabled":
-    "Tracers hear of each send: see docs/guides/tracing-and-metrics.md.",
+    "Use a tracer to observe each send. See docs/guides/tracing-and-metrics.md.",
 };
 
 const producerKeys: SpringKeys<KafkaTemplateOptions> = {

@@ -1,18 +1,18 @@
 import type { ProducerRecord, Topic } from "@naru/client";
 import { payloadOf } from "./payload.ts";
 
-/** What a record's key may be: what the topic's serde takes, or text and bytes. */
+/** The key type for a topic: the input of its key serde, or a string or bytes. */
 export type KeyFor<T extends string | Topic> = ProducerRecord<T>["key"];
 
 /**
- * What a record's value may be: what the topic's serde takes; with a topic's name text, bytes, or
- * data that goes out as JSON. null is a tombstone.
+ * The value type for a topic: the input of its value serde. For a topic name, a string, bytes or
+ * JSON-serializable data. Null is a tombstone.
  */
 export type ValueFor<T extends string | Topic> = T extends string
   ? string | number | boolean | object | null
   : ProducerRecord<T>["value"];
 
-/** A record to send: the client's, whose value may be data for JSON when the topic is a name. */
+/** A producer record whose value can be JSON-serializable data if the topic is a name. */
 export interface TemplateRecord<T extends string | Topic = string> extends Pick<
   ProducerRecord,
   "partition" | "headers" | "timestamp"

@@ -24,8 +24,9 @@ export function currentTransaction(kafka: Kafka): HandlerTransaction | undefined
   if (!strangers.has(kafka)) {
     strangers.add(kafka);
     kafka.logger.warn(
-      "listener: a transactional handler sends by a template of another Kafka object. That is not " +
-        "part of its transaction: make the template of the listener's own.",
+      "listener: a transactional handler used a template of a different Kafka instance, so " +
+        "the send is not part of its transaction. Create the template from the listener's " +
+        "Kafka instance.",
     );
   }
   return undefined;
@@ -120,15 +121,15 @@ export class HandlerTransaction implements AsyncDisposable {
         return;
       } catch (error) {
         if (transaction.error !== undefined) throw error;
-        kafka.logger.warn(`listener: ${messageOf(error)} It is tried again.`);
+        kafka.logger.warn(`listener: ${messageOf(error)} Retrying.`);
       }
     }
   }
 
   #refuse(): Promise<never> {
     const error = new TypeError(
-      "a record was not sent: the handler whose transaction it belongs to was done before. A " +
-        "handler must await all that it sends.",
+      "a record was not sent because its transactional handler had already returned. A " +
+        "handler must await every send.",
     );
     // While nothing is committed yet, the handler has failed, and that is loud enough.
     if (this.#isEnding) this.#options.kafka.logger.error(`listener: ${error.message}`);

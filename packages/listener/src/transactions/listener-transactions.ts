@@ -1,5 +1,5 @@
 import type { GroupMetadata, Kafka, OffsetToCommit, Producer } from "@naru/client";
-import { RECORD_BYTES_MAX } from "../delivery/copy-writer.ts";
+import { forwardingProducerOptions, type Compression } from "../delivery/forwarding-producer.ts";
 import { HandlerTransaction } from "./handler-transaction.ts";
 
 export interface ListenerTransactionsOptions {
@@ -22,7 +22,8 @@ const CLOSE_TIMEOUT_MS = 1_000;
 export class ListenerTransactions {
   readonly #options: ListenerTransactionsOptions;
   readonly #idBegin: string;
-  readonly #idle: Producer[] = [];
+  /** By compression, which only copies of large records ask for. */
+  readonly #idle = new Map<Compression | undefined, Producer[]>();
   readonly #producers = new Set<Producer>();
   #idCount = 0;
   #offsetsAlone: Promise<void> = Promise.resolve();
@@ -43,10 +44,12 @@ export class ListenerTransactions {
   }
 
   /** Rejects when none can begin now. */
-  async begin(): Promise<HandlerTransaction> {
+  async begin(compression?: Compression): Promise<HandlerTransaction> {
     const { kafka } = this.#options;
-    const producer = this.#idle.pop() ?? this.#newProducer();
-    const onEnd = (error: Error | undefined): void => this.#release(producer, error);
+    const idle = this.#idle.get(compression) ?? [];
+    this.#idle.set(compression, idle);
+    const producer = idle.pop() ?? this.#newProducer(compression);
+    const onEnd = (error: Error | undefined): void => this.#release(producer, idle, error);
     try {
       const transaction = await producer.beginTransaction();
       return new HandlerTransaction({ kafka, producer, transaction, onEnd });
@@ -81,11 +84,11 @@ export class ListenerTransactions {
   async close(): Promise<void> {
     const producers = [...this.#producers];
     this.#producers.clear();
-    this.#idle.length = 0;
+    this.#idle.clear();
     await Promise.all(producers.map((each) => each.close({ timeoutMs: CLOSE_TIMEOUT_MS })));
   }
 
-  #newProducer(): Producer {
+  #newProducer(compression: Compression | undefined): Producer {
     const { kafka, handlerTimeoutMs } = this.#options;
     const timeoutMs = handlerTimeoutMs + COMMIT_TIMEOUT_MS;
     const { requestTimeoutMs = timeoutMs } = kafka.defaults.producer ?? {};
@@ -94,7 +97,7 @@ export class ListenerTransactions {
       transactionalId: `${this.#idBegin}-${this.#idCount}`,
       transactionTimeoutMs: timeoutMs,
       acks: "all",
-      maxRequestSize: RECORD_BYTES_MAX,
+      ...forwardingProducerOptions(compression),
       enableIdempotence: true,
       // What does not arrive in this time comes too late for the transaction.
       maxBlockMs: timeoutMs,
@@ -106,10 +109,10 @@ export class ListenerTransactions {
   }
 
   /** A producer that is fenced, or has failed for good otherwise, is replaced by the next one. */
-  #release(producer: Producer, error: Error | undefined): void {
+  #release(producer: Producer, idle: Producer[], error: Error | undefined): void {
     if (!this.#producers.has(producer)) return;
     if ((error as { readonly fatal?: boolean } | undefined)?.fatal !== true) {
-      this.#idle.push(producer);
+      idle.push(producer);
       return;
     }
     this.#producers.delete(producer);

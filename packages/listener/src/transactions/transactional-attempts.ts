@@ -1,6 +1,6 @@
 import type { Kafka, RecordMetadata } from "@naru/client";
-import { messageOf } from "@naru/runtime";
-import { hasCode } from "../delivery/copy-writer.ts";
+import { exponentialBackoffMs, messageOf } from "@naru/runtime";
+import { isTooLarge, tooLargeAdvice, type CopyForm } from "../delivery/forwarding-producer.ts";
 import { recordsOf, type Copy, type Delivery } from "../delivery/delivery.ts";
 import {
   allFailed,
@@ -9,52 +9,51 @@ import {
   type FailedRecord,
   type RecordsCall,
 } from "../delivery/failed-records.ts";
-import type { PartitionWork } from "../delivery/partition-work.ts";
-import { isCopy, type FailurePolicy } from "../delivery/tries.ts";
+import type { PartitionWorker } from "../delivery/partition-worker.ts";
+import { isCopy, type FailurePolicy } from "../delivery/attempts.ts";
 import type { Outcome, Process, Verdict } from "../delivery/work-queue.ts";
 import type { HandlerTransaction } from "./handler-transaction.ts";
 import type { ListenerTransactions } from "./listener-transactions.ts";
 
-export interface TransactionalTriesOptions {
+export interface TransactionalAttemptsOptions {
   readonly kafka: Kafka;
   readonly call: RecordsCall;
   readonly policy: FailurePolicy;
   readonly transactions: ListenerTransactions;
 }
 
-/** Before records come again whose transaction was aborted, doubling each time. */
-const AGAIN_AFTER_MS = 50;
-const AGAIN_AFTER_MS_MAX = 5_000;
+/** The backoff before redelivering the records of an aborted transaction. */
+const BACKOFF = { initialMs: 50, maxMs: 5_000 };
 
-/** What is worked on, and the partition whose offset is committed with it. */
+/** A delivery in progress, and the partition whose offset is committed with it. */
 interface InWork {
   readonly delivery: Delivery;
-  readonly work: PartitionWork;
+  readonly work: PartitionWorker;
 }
 
-/** A record that has failed, and what comes of it; nothing but "done" is decided for good. */
+/** A failed record and its outcome. Only "done" is final. */
 interface Judged {
   readonly delivery: Delivery;
   readonly verdict: Verdict;
 }
 
 /**
- * Works on deliveries in transactions:
+ * Processes deliveries in transactions:
  *
- *   1. What the handler sends is committed with the offset of what it was called with. Records of a
- *      batch that it has failed are not part of that offset.
- *   2. When all has failed, the transaction is aborted.
- *   3. What was decided about failed records (a copy for the next topic, or that they are skipped)
- *      is committed with their offset, in a transaction of its own.
+ *   1. Records that the handler sends are committed with the offset of its input. That offset
+ *      excludes the failed records of a batch.
+ *   2. If all records fail, the transaction is aborted.
+ *   3. The outcome of failed records (forwarded to the next topic, or skipped) is committed with
+ *      their offset, in a separate transaction.
  *
- * A transaction may be aborted through no fault of the handler: its records come again, and the try
- * does not count.
+ * If a transaction is aborted for a reason other than the handler, its records are redelivered and
+ * the attempt does not count.
  */
-export class TransactionalTries {
-  readonly #options: TransactionalTriesOptions;
+export class TransactionalAttempts {
+  readonly #options: TransactionalAttemptsOptions;
   #abortedInRow = 0;
 
-  constructor(options: TransactionalTriesOptions) {
+  constructor(options: TransactionalAttemptsOptions) {
     this.#options = options;
   }
 
@@ -72,7 +71,7 @@ export class TransactionalTries {
     return this.#settle(inWork, await Promise.all(failed.map((each) => this.#judge(each))));
   };
 
-  /** Resolves to what has failed; all else is committed. Rejects when all comes again. */
+  /** Resolves to the failed records and commits the rest. Rejects if all must be redelivered. */
   async #call(inWork: InWork): Promise<readonly FailedRecord[]> {
     const { call, transactions } = this.#options;
     const { delivery } = inWork;
@@ -99,13 +98,13 @@ export class TransactionalTries {
     return { delivery, verdict: "done" };
   }
 
-  /** Commits what was decided; the rest is tried again. */
+  /** Commits the final outcomes. The remaining records are retried. */
   async #settle(inWork: InWork, judged: readonly Judged[]): Promise<Outcome> {
     const decided = judged.filter(({ verdict }) => verdict === "done");
     const left = judged.filter(({ verdict }) => verdict !== "done");
     if (decided.length > 0) {
       try {
-        await this.#sendOn(inWork, { decided, left });
+        await this.#forward(inWork, { decided, left });
       } catch (error) {
         const verdict = this.#again(error);
         return whatIsLeft(
@@ -117,17 +116,21 @@ export class TransactionalTries {
     return whatIsLeft(inWork.delivery, left);
   }
 
-  /** Writes the copies of failed records, and commits that these are done. */
-  async #sendOn(
+  /** Forwards failed records, and commits them as processed. */
+  async #forward(
     inWork: InWork,
     { decided, left }: { readonly decided: readonly Judged[]; readonly left: readonly Judged[] },
   ): Promise<void> {
-    await using transaction = await this.#options.transactions.begin();
     const copies = decided.flatMap(({ delivery }) => {
-      return isCopy(delivery.fate) ? [{ delivery, copy: delivery.fate }] : [];
+      const copy = delivery.fate;
+      return isCopy(copy) ? [{ delivery, copy, form: formOf(delivery, copy) }] : [];
     });
+    const compression = (["zstd", "gzip"] as const).find((each) =>
+      copies.some(({ form }) => form.compression === each),
+    );
+    await using transaction = await this.#options.transactions.begin(compression);
     const written = await Promise.all(
-      copies.map(({ delivery, copy }) => write(transaction, delivery, copy)),
+      copies.map(({ delivery, form }) => write(transaction, delivery, form)),
     );
     await this.#commit(
       transaction,
@@ -137,7 +140,7 @@ export class TransactionalTries {
     for (const [index, { copy }] of copies.entries()) copy.written(written[index]!);
   }
 
-  /** Commits that of the delivery only `left` is not done. */
+  /** Commits the delivery as processed, except for `left`. */
   async #commit(
     transaction: HandlerTransaction,
     { delivery, work }: InWork,
@@ -147,7 +150,7 @@ export class TransactionalTries {
     const { topic, partition } = work;
     await this.#options.transactions.offsetsSettled();
     if (delivery.isAbandoned || !origin.isOwned()) {
-      throw new Error(`${topic}-${partition} is not this member's any more.`);
+      throw new Error(`${topic}-${partition} is no longer assigned to this member.`);
     }
     const progress = work.progressAfter(delivery, left);
     await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());
@@ -155,28 +158,40 @@ export class TransactionalTries {
     this.#abortedInRow = 0;
   }
 
-  /** Whatever has aborted a transaction needs time to pass. */
+  /** Backs off, because the cause of an aborted transaction takes time to clear. */
   #again(error: unknown): Verdict {
     const { clock } = this.#options.kafka.runtime;
-    const delayMs = Math.min(AGAIN_AFTER_MS * 2 ** this.#abortedInRow, AGAIN_AFTER_MS_MAX);
+    const delayMs = exponentialBackoffMs(this.#abortedInRow, BACKOFF);
     this.#abortedInRow += 1;
     this.#options.kafka.logger.warn(
-      `listener: a transaction was aborted, and its records come again. ${messageOf(error)}`,
+      "listener: a transaction was aborted, and its records will be redelivered. " +
+        messageOf(error),
     );
     return { retryAtMs: clock.monotonicMs() + delayMs };
   }
 }
 
+/** A rejected copy aborts its transaction, so each transaction tries one form of it. */
+function formOf(delivery: Delivery, copy: Copy): CopyForm {
+  const forms = [copy, ...(copy.smaller ?? [])];
+  const form: CopyForm = forms[delivery.rejectedFormCount % forms.length]!;
+  // zstd may be missing or fail in any way, so it is tried once.
+  if (form.compression === "zstd") delivery.rejectedFormCount += 1;
+  return form;
+}
+
 async function write(
   transaction: HandlerTransaction,
   delivery: Delivery,
-  copy: Copy,
+  { record, compression }: CopyForm,
 ): Promise<RecordMetadata> {
   try {
-    return await transaction.send(copy.record);
+    return await transaction.send(record);
   } catch (error) {
-    if (hasCode(error, "MESSAGE_TOO_LARGE") && copy.smaller !== undefined)
-      delivery.fate = copy.smaller();
-    throw error;
+    if (!isTooLarge(error)) throw error;
+    if (compression !== "zstd") delivery.rejectedFormCount += 1;
+    // Only a copy that is still too large after compression may need an operator.
+    if (compression === undefined) throw error;
+    throw new Error(messageOf(error) + tooLargeAdvice(record.topic), { cause: error });
   }
 }

@@ -1,4 +1,4 @@
-import { toError, type Job } from "@naru/runtime";
+import { jobUrl, describeThrown, type Job } from "@naru/runtime";
 import { isHold, isReject } from "../hold-and-reject.ts";
 import type { Attempt, ListenerRecord } from "../listener-record.ts";
 
@@ -54,14 +54,14 @@ export async function callHandler(
     const answer = await handler(asBuffer(message), handled);
     return { answer: isAnswer ? answer : undefined };
   } catch (error) {
-    const { name, message: text, stack } = toError(error);
+    const { name, message: text, stack } = describeThrown(error);
     const kind = isHold(error) ? "hold" : isReject(error) ? "reject" : "error";
     return { thrown: { kind, name, message: text, stack } };
   }
 }
 
 export const callHandlerJob: Job<HandlerInput, Promise<HandlerOutcome>> = {
-  moduleUrl: new URL("./call-handler.job.ts", import.meta.url).href,
+  moduleUrl: jobUrl("./call-handler.job.ts", import.meta.url),
   exportName: "callHandler",
   run: callHandler,
 };
@@ -82,7 +82,7 @@ async function defaultExportOf(moduleUrl: string): Promise<AnyFunction> {
   // What TypeScript compiles to CommonJS has its default export one level further down.
   const handler = typeof found === "function" ? found : (found as { default?: unknown })?.default;
   if (typeof handler === "function") return handler as AnyFunction;
-  throw new TypeError(`${moduleUrl} has no function as its default export, expected the handler.`);
+  throw new TypeError(`${moduleUrl} must export the handler function as its default export.`);
 }
 
 /** A Buffer comes out of structured clone as a plain Uint8Array. */

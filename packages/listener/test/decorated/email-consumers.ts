@@ -1,5 +1,5 @@
-// What `decorators.cluster.test.ts` compiles, once with standard decorators and once with legacy
-// ones: Node reads neither.
+// `decorators.cluster.test.ts` compiles this file with standard and with legacy decorators. Node.js
+// cannot run either kind directly.
 import {
   DltHandler,
   KafkaListener,
@@ -56,7 +56,7 @@ export class AuditedConsumer extends EmailConsumer {
 
 /** What the decorators say to a class, or to the registration of an object. */
 export const wrong: Readonly<Record<string, (listeners: KafkaListeners) => unknown>> = {
-  "@KafkaListener on the method consume: the method has one already, expected one."() {
+  "@KafkaListener on the method consume: the method already has this decorator. Apply it only once."() {
     class Doubled {
       @KafkaListener(email)
       @KafkaListener(email)
@@ -104,7 +104,7 @@ export const wrong: Readonly<Record<string, (listeners: KafkaListeners) => unkno
     }
     return listeners.register(new Twice());
   },
-  "dltHandler is never called: without retryableTopic there are no dead letters."(listeners) {
+  "dltHandler is never called: without retryableTopic there is no dead-letter topic."(listeners) {
     class Lively {
       @KafkaListener(email)
       consume(): void {}

@@ -1,5 +1,4 @@
-// The interface that users of listeners write against: it compiles as it stands, and wrong types do
-// not.
+// Typical uses of the listener API. The compiler must accept them and reject the wrong types.
 import { readFile } from "node:fs/promises";
 import { startBroker } from "@naru/broker";
 import { Kafka, serdes, topic } from "@naru/client";

@@ -1,5 +1,5 @@
-// An application of NestJS that has the guide's consumer, with all that Nest puts round a method.
-// Compiled as an ECMAScript module for NestJS 12, and as CommonJS for NestJS 11.
+// A NestJS application with the guide's consumer, and with pipes, guards, interceptors and filters.
+// It is compiled as an ECMAScript module for NestJS 12, and as CommonJS for NestJS 11.
 import {
   Catch,
   ForbiddenException,

@@ -1,4 +1,4 @@
-// What users of NestJS with Kafka have reported elsewhere, each as a provider.
+// One provider for each problem that users have reported with other NestJS Kafka integrations.
 import {
   Inject,
   Injectable,

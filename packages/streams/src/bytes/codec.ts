@@ -1,7 +1,8 @@
 import { serdes, type Payload, type Serde, type SerdeContext } from "@naru/client";
 import { NO_HEADERS } from "../stream-record.ts";
-import { invalid } from "../streams-error.ts";
+import { invalid, serdeFailure } from "../streams-error.ts";
 import { bufferOf, bytesOf, int64, int64At, isAscii, type Bytes } from "./bytes.ts";
+import { typedJson } from "./typed-json.ts";
 
 export type AnySerde = Serde<unknown>;
 
@@ -11,7 +12,7 @@ export interface Serdes {
 }
 
 /** The serde of a new value that names none. */
-export const defaultJson: AnySerde = serdes.json();
+export const defaultJson: AnySerde = typedJson;
 
 /** Turns the keys or the values of one store into bytes and back. */
 export interface Codec {
@@ -22,8 +23,20 @@ export interface Codec {
 /** Text and counts, which most stores hold, are converted without a Buffer in between. */
 export function codecOf(serde: AnySerde, of: Omit<SerdeContext, "headers">): Codec {
   const context = { ...of, headers: NO_HEADERS };
-  const encode = (value: unknown): Bytes => bytesOf(serializeNow(serde, value, context));
-  const decode = (bytes: Bytes): unknown => serde.deserialize(bufferOf(bytes), context);
+  const encode = (value: unknown): Bytes => {
+    try {
+      return bytesOf(serializeNow(serde, value, context));
+    } catch (error) {
+      throw serdeFailure(of.topic, error);
+    }
+  };
+  const decode = (bytes: Bytes): unknown => {
+    try {
+      return serde.deserialize(bufferOf(bytes), context);
+    } catch (error) {
+      throw serdeFailure(of.topic, error);
+    }
+  };
   if (serde === serdes.string) {
     return { encode, decode: (bytes) => (isAscii(bytes) ? bytes : decode(bytes)) };
   }
@@ -47,16 +60,15 @@ export function serializeNow(serde: AnySerde, value: unknown, context: SerdeCont
     refuseAsyncSerde(context.topic, part);
   }
   throw new TypeError(
-    `${context.topic}: its serde made no bytes of a ${part} of type ${typeof value}. Name ` +
-      `a serde for it: { ${part}: ... }.`,
+    `${context.topic}: the serde did not return bytes for a ${part} of type ` +
+      `${typeof value}. Specify a serde for it: { ${part}: ... }.`,
   );
 }
 
 export function refuseAsyncSerde(subject: string, part: keyof Serdes): never {
   invalid(
-    `${subject}: the serde of its ${part}s returns promises, which only source and target ` +
-      `topics can wait for. ` +
-      `Name a synchronous one there, such as { ${part}: serdes.json() }.`,
+    `${subject}: the ${part} serde is asynchronous, which only source and target topics ` +
+      `support. Specify a synchronous serde, such as { ${part}: serdes.json() }.`,
   );
 }
 

@@ -3,7 +3,8 @@ import { bufferOf, bytesOf, int64, int64At, type Bytes } from "./bytes.ts";
 import { serializeNow, type AnySerde } from "./codec.ts";
 
 /**
- * Milliseconds since 1970. Tumbling and hopping windows exclude their end; the others include it.
+ * Window bounds in ms since the epoch. The end is exclusive for tumbling and hopping windows, and
+ * inclusive for the others.
  */
 export interface Window {
   readonly start: number;
@@ -18,7 +19,7 @@ export interface Windowed<K> {
 
 /** Java's `WindowedSerdes`, for topics whose keys are windowed. */
 export const windowedSerdes = {
-  /** The key, then the window's start in eight bytes. `sizeMs` gives the end back. */
+  /** Encodes the key followed by the window start in eight bytes. `sizeMs` determines the end. */
   time<K>(inner: Serde<K>, sizeMs: number): Serde<Windowed<K>> {
     return windowed(
       inner,
@@ -27,7 +28,7 @@ export const windowedSerdes = {
       (bytes) => ({ start: int64At(bytes, 0), end: int64At(bytes, 0) + sizeMs }),
     );
   },
-  /** The key, then the session's end and start in eight bytes each. */
+  /** Encodes the key followed by the session's end and start, in eight bytes each. */
   session<K>(inner: Serde<K>): Serde<Windowed<K>> {
     return windowed(
       inner,

@@ -7,7 +7,7 @@ import type { StoreSpec } from "../state/store-spec.ts";
 import type { Store } from "../state/store.ts";
 import { TaskMarks } from "../state/task-marks.ts";
 import { NO_HEADERS, type OutputRecord } from "../stream-record.ts";
-import { Failures } from "../task/failures.ts";
+import { TaskErrorHandler } from "../task/error-handler.ts";
 import { SourceReader } from "../task/source-reader.ts";
 import { createStore, noMetrics, type TaskHost } from "../task/task-host.ts";
 import { Task } from "../task/task.ts";
@@ -138,7 +138,7 @@ export class Loopback {
     const [name, source] = [...this.host.plan.restoredFrom].find(
       ([, { topics }]) => topics[0]!.name === topic,
     )!;
-    const failures = new Failures(this.host, "global");
+    const failures = new TaskErrorHandler(this.host, "global");
     new SourceReader({ source, topic: source.topics[0]!, failures }).restore(
       this.stores.get(name)!,
       input,

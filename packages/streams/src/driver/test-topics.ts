@@ -12,15 +12,15 @@ export interface TestRecord<K, V> {
   readonly headers?: HeadersInit;
 }
 
-/** The timestamps of records that bring none. */
+/** Timestamps for records that do not specify one. */
 export interface TestTimes {
-  /** That of the first one, in milliseconds since 1970. */
+  /** The first timestamp, in milliseconds since the epoch. */
   readonly startMs?: number;
-  /** The step from one to the next. Default: 0. */
+  /** The increment between records. Default: 0. */
   readonly advanceMs?: number;
 }
 
-/** Each call returns when all results of its records are written, or throws a StreamsError. */
+/** An input topic. Each call returns after all results are written, or throws a StreamsError. */
 export class TestInputTopic<K, V> {
   readonly #loopback: Loopback;
   readonly #topic: Topic;
@@ -38,7 +38,7 @@ export class TestInputTopic<K, V> {
     this.#advanceMs = advanceMs;
   }
 
-  /** With one argument, a value without a key. */
+  /** Pipes a record into the topology. A single argument is a value without a key. */
   pipeInput(
     ...given: [value: V | null] | [key: K | null, value: V | null, timestamp?: number]
   ): void {
@@ -91,13 +91,15 @@ export class TestInputTopic<K, V> {
     );
   }
 
-  /** Moves the time of later records. Stream time follows with the next record. */
+  /** Advances the timestamps of later records. Stream time advances with the next record. */
   advanceTime(ms: number): void {
     this.#timeMs += forward(ms);
   }
 }
 
-/** Reading takes records out. Reading one from an empty topic throws a RangeError. */
+/**
+ * An output topic. Reading removes records. Reading one from an empty topic throws a RangeError.
+ */
 export class TestOutputTopic<K, V> {
   readonly #loopback: Loopback;
   readonly #topic: Topic;
@@ -135,7 +137,7 @@ export class TestOutputTopic<K, V> {
     return this.readRecordsToList().map(({ value }) => value);
   }
 
-  /** The last value of each key. Keys with equal bytes are one key, also when they are objects. */
+  /** Returns the last value of each key. Keys are compared by their serialized bytes. */
   readKeyValuesToMap(): Map<K | null, V | null> {
     const records = this.#queue.splice(0);
     const last = new Map(

@@ -177,10 +177,13 @@ test("wrong options are named all at once", () => {
 
 test("a processor may not change its key, write a global table, or forward before its start", () => {
   const misuses: [ProcessorSupplier<string | null, unknown, string | null, unknown>, RegExp][] = [
-    [(context) => ({ process: () => context.forward({ key: "other", value: 1 }) }), /another key/],
+    [
+      (context) => ({ process: () => context.forward({ key: "other", value: 1 }) }),
+      /a different key/,
+    ],
     [
       (context) => ({ process: () => context.getStateStore(stores.keyValue("all")).put("k", "v") }),
-      /is of a global table/,
+      /belongs to a global table/,
     ],
     [
       (context) => ({ process: () => context.getStateStore(stores.keyValue("none")) }),
@@ -188,7 +191,7 @@ test("a processor may not change its key, write a global table, or forward befor
     ],
     [
       () => ({ init: (context) => context.forward({ key: null, value: 1 }), process() {} }),
-      /while it is made/,
+      /while it is being created/,
     ],
   ];
   for (const [supplier, message] of misuses) {

@@ -39,9 +39,9 @@ type KeyValueHandle<K, V> =
 type WindowedHandle<K, V, S> = KTable<Windowed<K>, V> | StoreBuilder<S> | string;
 
 /**
- * Runs a topology without a broker: synchronously, on virtual time, with one partition of each
- * topic and all stores in memory. It refuses values that JSON would change, such as a Date. Serdes
- * with `async: true` are never called: their values pass as they are.
+ * Runs a topology without a broker: synchronously, on virtual time, with one partition per topic
+ * and all stores in memory. Rejects values that do not survive a round trip through their JSON
+ * serde. Serdes with `async: true` are never called, and their values pass through unchanged.
  */
 export class TopologyTestDriver implements Disposable {
   readonly #loopback: Loopback;
@@ -60,7 +60,7 @@ export class TopologyTestDriver implements Disposable {
     });
   }
 
-  /** Java's `createInputTopic`. Its time starts at the wall clock unless `times` say otherwise. */
+  /** Like Java's `createInputTopic`. Timestamps start at the wall clock unless `times` is set. */
   inputTopic<T extends Topic>(
     topic: T,
     times: TestTimes = {},
@@ -68,18 +68,20 @@ export class TopologyTestDriver implements Disposable {
     return new TestInputTopic(this.#loopback, topic, times);
   }
 
-  /** Java's `createOutputTopic`. Internal topics can be read by their whole names. */
+  /** Like Java's `createOutputTopic`. Internal topics can be read by their full names. */
   outputTopic<T extends Topic>(topic: T): TestOutputTopic<Read<T["key"]>, Read<T["value"]>> {
     return new TestOutputTopic(this.#loopback, topic);
   }
 
-  /** Calls the punctuators on the wall clock that become due. Stream time does not move. */
+  /**
+   * Advances the wall clock and calls the punctuators that become due. Stream time is unchanged.
+   */
   advanceWallClockTime(ms: number): void {
     this.#nowMs += forward(ms);
     this.#loopback.settle(() => this.#loopback.task.wallClock.run(this.#nowMs));
   }
 
-  /** The topics that got a record so far, internal ones too. */
+  /** Returns the topics that have received a record, including internal topics. */
   producedTopicNames(): Set<string> {
     return new Set(this.#loopback.written.keys());
   }
@@ -90,7 +92,7 @@ export class TopologyTestDriver implements Disposable {
     );
   }
 
-  /** A store of any kind, to read or to fill. Throws UNKNOWN_STORE, as the methods below do. */
+  /** Returns a store of any type to read or write. Throws UNKNOWN_STORE, like the methods below. */
   getStateStore<S>(store: StoreBuilder<S> | string): S {
     return this.#store(store) as S;
   }

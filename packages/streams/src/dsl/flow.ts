@@ -1,4 +1,5 @@
 import type { Serdes } from "../bytes/codec.ts";
+import { namedSerde } from "../bytes/internal-serdes.ts";
 import type { Lookup, NodeFactory } from "../processors/node-context.ts";
 import type { StoreShape, StoreSpec } from "../state/store-spec.ts";
 import { invalid, notYet } from "../streams-error.ts";
@@ -45,7 +46,7 @@ export function flowOf(given: unknown): StreamFlow | TableFlow {
   return (
     flow ??
     invalid(
-      "An operator got no stream or table where it needs one. Make it with builder.stream or builder.table.",
+      "An operator expected a stream or table. Create one with builder.stream or builder.table.",
     )
   );
 }
@@ -73,7 +74,10 @@ export function serdesOf(
   given: { [Part in keyof Serdes]?: Serdes[Part] | undefined },
   flowing: Serdes,
 ): Serdes {
-  return { key: given.key ?? flowing.key, value: given.value ?? flowing.value };
+  return {
+    key: given.key ? namedSerde(given.key) : flowing.key,
+    value: given.value ? namedSerde(given.value) : flowing.value,
+  };
 }
 
 export function storeNameOf({ store }: AnyStored): string | undefined {
@@ -98,13 +102,13 @@ export function storeSpec(
     retentionMs,
   } = typeof store === "object" ? store : {};
   if (String(type) === "versioned")
-    notYet("A versioned store", "A join sees the newest row of a table.");
+    notYet("A versioned store", "A join uses the latest row of a table.");
   if (![undefined, "disk", "memory"].includes(type))
     invalid(`store ${name}: its type is ${type}, expected disk or memory.`);
   const spec = { name: checkedName(name), key, value, shape, type, caching, logging };
   if (retentionMs === undefined) return spec;
   if (!("retentionMs" in shape))
-    invalid(`store ${name}: it has no windows, so retentionMs does not apply. Leave it out.`);
+    invalid(`store ${name}: retentionMs applies only to windowed stores. Remove it.`);
   return {
     ...spec,
     shape: { ...shape, retentionMs: whole("retentionMs", retentionMs, shape.retentionMs) },
@@ -113,5 +117,5 @@ export function storeSpec(
 
 export function whole(name: string, value: number | undefined, min: number): number {
   if (value !== undefined && Number.isSafeInteger(value) && value >= min) return value;
-  return invalid(`${name} is ${value}, expected a whole number of at least ${min}.`);
+  return invalid(`${name} is ${value}, expected an integer of at least ${min}.`);
 }

@@ -97,7 +97,7 @@ export function joinTable(
   options: JoinOptions = {},
 ): StreamFlow {
   if (options.graceMs !== undefined)
-    notYet("graceMs in a join with a table", "It needs versioned stores: leave it out.");
+    notYet("graceMs in a join with a table", "It requires versioned stores. Remove the option.");
   const { graph } = from;
   const serdes = serdesOf({ key: options.key, value: options.leftValue }, from.node.serdes);
   const stream = partitionedByKey(from, join.kind, options.name, serdes);

@@ -35,8 +35,8 @@ type Joiner<V, W, K, R> = (left: V, right: W, key: K) => Now<R>;
 type Aggregator<K, V, R> = (key: K, value: V, aggregate: R) => Now<NoInfer<R>>;
 
 /**
- * Records in the order of each partition. After an operator that may change keys, the next grouping
- * or join sends them through a repartition topic. A function's undefined counts as null.
+ * A stream of records, ordered within each partition. After an operator that may change keys, the
+ * next grouping or join repartitions the stream. A function result of undefined is treated as null.
  */
 export interface KStream<K, V> {
   filter<S extends V>(predicate: (key: K, value: V) => value is S, options?: Named): KStream<K, S>;
@@ -68,21 +68,23 @@ export interface KStream<K, V> {
     mapper: (value: V, key: K) => Iterable<Now<R>>,
     options?: WithValue<R>,
   ): KStream<K, R>;
-  /** Its effects are outside of exactly-once: after a crash a record may be seen again. */
+  /**
+   * Calls `action` for each record. Side effects are not exactly-once and can repeat after a crash.
+   */
   peek(action: (key: K, value: V) => NoPromise, options?: Named): KStream<K, V>;
   foreach(action: (key: K, value: V) => NoPromise, options?: Named): void;
   /** Writes `[label]: key, value` to standard output. The default label is the node's name. */
   print(options?: Named & { readonly label?: string }): void;
-  /** Hands each record to the first branch that takes it; "rest" takes all, and comes last. */
+  /** Routes each record to the first matching branch. "rest" matches all and must be last. */
   split<B extends string>(
     branches: Readonly<Record<B, Predicate<K, V> | "rest">>,
     options?: Named,
   ): Record<B, KStream<K, V>>;
-  /** The records of both streams, with this one's serdes. */
+  /** Merges two streams. The result uses this stream's serdes. */
   merge<L extends K, W extends V>(other: KStream<L, W>, options?: Grouped<K, V>): KStream<K, V>;
-  /** Sends the records through a repartition topic now. No optimizer moves it. */
+  /** Repartitions the stream at this point. Optimization never moves this step. */
   repartition(options?: Repartitioned<K, V>): KStream<K, V>;
-  /** Writes with the topic's serdes. */
+  /** Writes the records to a topic, using the topic's serdes. */
   to<T extends Topic>(topic: TopicFor<T, K, V>, options?: Produced<K, V>): void;
   to<T extends Topic>(
     extractor: (key: K, value: V, record: ProcessorRecord<K, V>) => TopicFor<T, K, V>,
@@ -100,26 +102,26 @@ export interface KStream<K, V> {
   ): KGroupedStream<Some<R>, Some<V>, V>;
   groupByKey(options?: Grouped<K, V>): KGroupedStream<Some<K>, Some<V>, V>;
 
-  /** A result for each two records with equal keys within the window. Nulls are dropped. */
+  /** Joins each pair of records with equal keys within the window. Nulls are dropped. */
   join<L extends K | null, W, R>(
     other: KStream<L, W>,
     joiner: Joiner<Some<V>, Some<W>, Some<K>, R>,
     options: StreamJoined<K, V, NoInfer<W>, R>,
   ): KStream<Some<K>, R>;
-  /** A result for each record whose key has a row at that moment. */
+  /** Joins each record with the table's current row for its key, if there is one. */
   join<W, R>(
     table: KTable<Some<K>, W>,
     joiner: Joiner<Some<V>, W, Some<K>, R>,
     options?: Joined<K, V, R>,
   ): KStream<Some<K>, R>;
-  /** Looks up any key, without a repartition. */
+  /** Joins with a global table by any lookup key, without repartitioning. */
   join<L, W, R>(
     table: GlobalKTable<L, W>,
     keySelector: (key: K, value: Some<V>) => NoInfer<L> | null,
     joiner: Joiner<Some<V>, W, K, R>,
     options?: WithValue<R>,
   ): KStream<K, R>;
-  /** A record without a partner gives its result when stream time has closed its window. */
+  /** Like `join`, but also emits an unmatched record once stream time has closed its window. */
   leftJoin<L extends K | null, W, R>(
     other: KStream<L, W>,
     joiner: Joiner<Some<V>, W | null, K, R>,
@@ -142,7 +144,7 @@ export interface KStream<K, V> {
     options: StreamJoined<K, V, NoInfer<W>, R>,
   ): KStream<K | null, R>;
 
-  /** The Processor API. Name the types that it forwards: `process<string, Alert>(...)`. */
+  /** Applies a Processor API processor. Specify its output types: `process<string, Alert>(...)`. */
   process<L extends string | null = string, R = unknown>(
     supplier: ProcessorSupplier<K, V, L, R>,
     options?: Processed<R>,
@@ -151,16 +153,18 @@ export interface KStream<K, V> {
     supplier: ProcessorSupplier<K, V, L, R>,
     options: Processed<R> & Keyed<L>,
   ): KStream<L, R>;
-  /** As `process`, but keys stay, so no repartition follows. Forwarding another key is an error. */
+  /**
+   * Like `process`, but without key changes or repartitioning. Forwarding another key is an error.
+   */
   processValues<R = V>(
     supplier: ProcessorSupplier<K, V, K, R>,
     options?: Processed<R>,
   ): KStream<K, R>;
 }
 
-/** The newest value of each key. With a store, it is the handle for `streams.store(table)`. */
+/** A table of the latest value per key. If it has a store, query it with `streams.store(table)`. */
 export interface KTable<K, V> {
-  /** A row that stops passing is deleted below. */
+  /** Filters rows. A row that no longer matches is deleted downstream. */
   filter<S extends V>(
     predicate: (key: K, value: V) => value is S,
     options?: Stored<K, V>,
@@ -174,7 +178,7 @@ export interface KTable<K, V> {
     options?: WithKey<string>,
   ): KStream<Widened<R>, V | null>;
   toStream<R>(mapper: (key: K, value: V | null) => Now<R>, options: Keyed<R>): KStream<R, V | null>;
-  /** Its changes. A null value says that the row was deleted. */
+  /** Returns the table's changes as a stream. A null value means that the row was deleted. */
   toStream(options?: Named): KStream<K, V | null>;
   groupBy<R>(
     selector: (key: K, value: V) => Pair<TextKey, Now<R>>,
@@ -199,25 +203,25 @@ export interface KTable<K, V> {
     joiner: Joiner<V | null, W | null, K, R>,
     options?: Stored<K, R>,
   ): KTable<K, Some<R>>;
-  /** Of windows: one result each, when a later record of the same task has closed it. */
+  /** Emits one final result per window, when a later record in the same task closes the window. */
   suppress(
     options: [K] extends [Windowed<unknown>] ? Suppressed : ["suppress needs windowedBy above it"],
   ): KTable<K, V>;
-  /** The name that its store was given; null without one. */
+  /** Returns the name given to the table's store, or null if it has none. */
   queryableStoreName(): string | null;
 }
 
-/** A table of which every instance holds all partitions. */
+/** A table that is fully replicated on every instance. */
 export interface GlobalKTable<K, V> {
   readonly isGlobal: true;
-  /** Carries the types; it has no value. */
+  /** Used only for type inference. Has no runtime value. */
   readonly rowType?: Pair<K, V>;
   queryableStoreName(): string | null;
 }
 
 /** The aggregates of a stream, by key or by windowed key `T`. A null result deletes the row. */
 export interface Aggregates<K, V, T> {
-  /** Its serde is `serdes.long`. */
+  /** Counts records. The result uses `serdes.long`. */
   count(options?: Stored<K, number>): KTable<T, number>;
   reduce(
     reducer: (aggregate: Some<V>, value: V) => V | null,
@@ -231,8 +235,9 @@ export interface Aggregates<K, V, T> {
 }
 
 /**
- * Records with a null key are dropped. Those with a null value are, too, but as in Java they reach
- * tumbling, hopping and session windows, whose values have the type `All`.
+ * A grouped stream. Records with a null key are dropped. Records with a null value are also
+ * dropped, except that, as in Java, they reach tumbling, hopping and session windows, whose values
+ * have the type `All`.
  */
 export interface KGroupedStream<K, V, All = V> extends Aggregates<K, V, K> {
   windowedBy(windows: TimeWindows): TimeWindowedKStream<K, All>;

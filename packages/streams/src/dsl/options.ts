@@ -2,53 +2,55 @@ import type { RecordHeaders, Serde, Topic } from "@naru/client";
 import type { StoreBuilder } from "../processors/user-processor.ts";
 import type { RecordMetadata } from "../stream-record.ts";
 
-/** The result of a function in a topology: a promise does not compile. */
+/** The result type of a function in a topology. Returning a promise is a compile error. */
 export type Now<T> = T extends PromiseLike<unknown> ? ["a function here must not be async"] : T;
 
-/** The values that a serde gives. */
+/** The type that a serde deserializes to. */
 export type Read<S> = S extends Serde<never, infer Out> ? Out : never;
-/** The values that a serde takes. */
+/** The type that a serde serializes. */
 export type Written<S> = S extends Serde<infer In, unknown> ? In : never;
 
-/** A topic whose serdes take these keys and values. */
+/** A topic whose serdes accept these key and value types. */
 export type TopicFor<T extends Topic, K, V> = T &
   ([K, V] extends [Written<T["key"]> | null | undefined, Written<T["value"]> | null | undefined]
     ? unknown
     : ["the serdes of this topic do not take the stream's keys and values"]);
 
-/** A serde for values of a type. It never sees null. */
+/** A serde for a type. It never receives null. */
 export type SerdeFor<T> = Serde<NonNullable<T>>;
 
 /** Java's `Named`. */
 export interface Named {
-  /** The node's name in place of a generated one. Internal topics are named after it, too. */
+  /** The node's name, instead of a generated one. Also used in the names of internal topics. */
   readonly name?: string;
 }
 
 export interface WithKey<K> extends Named {
-  /** The serde of the keys from here on. New keys are strings without it. */
+  /** The key serde for downstream operators. Default for new keys: string. */
   readonly key?: SerdeFor<K>;
 }
 
 export interface WithValue<V> extends Named {
-  /** The serde of the values from here on. New values are JSON without it. */
+  /** The value serde for downstream operators. Default for new values: JSON. */
   readonly value?: SerdeFor<V>;
 }
 
 /** Java's `Grouped`: name and serdes of the repartition topic. */
 export interface Grouped<K, V> extends WithKey<K>, WithValue<V> {}
 
-/** New keys that are no strings must name their serde. */
+/** Options for operators that create keys. Keys that are not strings require a serde. */
 export interface Keyed<K> extends Named {
   readonly key: SerdeFor<K>;
 }
 
 export interface StoreOptions {
-  /** Default: as `defaultDslStore` says. */
+  /** The store type. Default: set by `defaultDslStore`. */
   readonly type?: "disk" | "memory";
-  /** Whether the record cache holds updates back. Default: true for tables, else false. */
+  /** Whether the record cache buffers updates. Default: true for tables, otherwise false. */
   readonly caching?: boolean;
-  /** Topic configuration for the changelog, or false for none: then a moved task starts empty. */
+  /**
+   * Changelog topic configuration. False disables the changelog, so a reassigned task starts empty.
+   */
   readonly logging?: Readonly<Record<string, string>> | false;
 }
 
@@ -59,7 +61,9 @@ export interface Stored<K, V> extends Grouped<K, V> {
     | string
     | (StoreOptions & {
         readonly name?: string;
-        /** Of windows: how long they can be queried. Default, and least: until they close. */
+        /**
+         * How long windows remain queryable. The default and minimum is until the window closes.
+         */
         readonly retentionMs?: number;
       });
 }
@@ -67,8 +71,8 @@ export interface Stored<K, V> extends Grouped<K, V> {
 /** Java's `Consumed`. */
 export interface Consumed<K, V> extends Named {
   /**
-   * Gives a record's time in milliseconds since 1970; a negative one drops it. Default: the
-   * record's own timestamp. `partitionTime` is the highest so far, -1 at first.
+   * Returns a record's time in ms since the epoch. A negative result drops the record. Default: the
+   * record's timestamp. `partitionTime` is the highest time so far, initially -1.
    */
   readonly timestampExtractor?: (
     record: RecordMetadata & {
@@ -79,21 +83,19 @@ export interface Consumed<K, V> extends Named {
     },
     partitionTime: number,
   ) => number;
-  /**
-   * The start of reading when the application has no offset yet. Default: that of the application.
-   */
+  /** Where to start when there is no committed offset. Default: the application's setting. */
   readonly autoOffsetReset?: "earliest" | "latest";
 }
 
 /** Java's `Produced`. */
 export interface Produced<K, V> extends Named {
-  /** Default: murmur2 of the key; of a windowed key, without its window. */
+  /** Default: murmur2 hash of the key. For a windowed key, the window is excluded. */
   readonly partitioner?: (topic: string, key: K, value: V, numPartitions: number) => number;
 }
 
 /** Java's `Repartitioned`. */
 export interface Repartitioned<K, V> extends Grouped<K, V>, Produced<K, V> {
-  /** Default: as many as the topics that the stream comes from. */
+  /** Default: the partition count of the stream's source topics. */
   readonly numberOfPartitions?: number;
 }
 
@@ -104,13 +106,13 @@ export interface Joined<K, V, R> extends Grouped<K, R> {
 }
 
 export interface Grace {
-  /** The stream time that a window stays open behind its end, for late records. No default. */
+  /**
+   * Grace period: how long in stream time a window accepts late records after its end. Required.
+   */
   readonly graceMs: number;
 }
 
-/**
- * The other stream's record lies at most so long before and after this one's, both ends included.
- */
+/** How far before and after a record the other stream's records can be. Bounds are inclusive. */
 export type JoinWindows = Grace &
   ({ readonly withinMs: number } | { readonly beforeMs: number; readonly afterMs: number });
 
@@ -118,7 +120,7 @@ export type JoinWindows = Grace &
 export type StreamJoined<K, V, W, R> = JoinWindows &
   Joined<K, V, R> & {
     readonly rightValue?: SerdeFor<W>;
-    /** The first part of the names of the join's stores. */
+    /** The name prefix of the join's stores. */
     readonly store?: string | (Omit<StoreOptions, "caching"> & { readonly name?: string });
   };
 
@@ -128,12 +130,12 @@ export interface TimeWindows extends Grace {
   readonly advanceMs?: number;
 }
 
-/** A window for each set of records that lie at most `differenceMs` apart (KIP-450). */
+/** Sliding windows, which group records that are at most `differenceMs` apart (KIP-450). */
 export interface SlidingWindows extends Grace {
   readonly differenceMs: number;
 }
 
-/** A window for each run of records with no pause longer than `inactivityGapMs`. */
+/** Session windows, which end after a gap longer than `inactivityGapMs`. */
 export interface SessionWindows extends Grace {
   readonly inactivityGapMs: number;
 }
@@ -146,6 +148,8 @@ export interface Suppressed extends Named {
 }
 
 export interface Processed<V> extends WithValue<V> {
-  /** The stores that the processor uses; by name those of `builder.addStateStore`. */
+  /**
+   * The stores that the processor uses. Stores from `builder.addStateStore` can be given by name.
+   */
   readonly stores?: readonly (StoreBuilder<unknown> | string)[];
 }

@@ -23,7 +23,7 @@ export const stores = {
     return storeBuilder(name, options, { kind: "keyValue" });
   },
 
-  /** A row is gone once a window that starts `retentionMs` later was written. */
+  /** A window store. A row expires when a window that starts `retentionMs` later is written. */
   window<K = string, V = unknown>(
     name: string,
     options: ProcessorStoreOptions<K, V> & {
@@ -37,7 +37,7 @@ export const stores = {
     return storeBuilder(name, options, { kind: "window", sizeMs, retentionMs, retainDuplicates });
   },
 
-  /** A row is gone once a session that ends `retentionMs` later was written. */
+  /** A session store. A row expires when a session that ends `retentionMs` later is written. */
   session<K = string, V = unknown>(
     name: string,
     options: ProcessorStoreOptions<K, V> & { readonly retentionMs: number },

@@ -150,7 +150,7 @@ export function split(
   const { graph } = from;
   const given = Object.entries(branches);
   if (given.slice(0, -1).some(([, predicate]) => predicate === "rest")) {
-    invalid(`split: a branch follows "rest", and would get no record. Put "rest" last.`);
+    invalid('split: a branch after "rest" would receive no records. Put "rest" last.');
   }
   const node = nodeBelow(from, { operator: "split", prefix: "BRANCH" }, options);
   const splitter = addProcessor(graph, node, ({ children }) => {
@@ -255,8 +255,8 @@ export function streamAt(
 export function checkedTopic(topic: Topic): Topic {
   if (typeof topic.name === "string") return topic;
   return invalid(
-    `${JSON.stringify(topic)} is no topic with serdes. Make one with topic(name, { key, ` +
-      `value }) of @naru/client.`,
+    `${JSON.stringify(topic)} is not a topic with serdes. Create one with topic(name, { ` +
+      "key, value }) from @naru/client.",
   );
 }
 

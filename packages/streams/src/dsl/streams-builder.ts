@@ -1,4 +1,5 @@
 import type { Topic } from "@naru/client";
+import { inheritedSerdes } from "../bytes/internal-serdes.ts";
 import type { StoreBuilder } from "../processors/user-processor.ts";
 import { invalid, notYet } from "../streams-error.ts";
 import { Graph } from "../topology/graph.ts";
@@ -17,18 +18,20 @@ type TableOptions<T extends Topic> = Consumed<Key<T>, Value<T>> & Stored<Key<T>,
 type SourceOptions = AnyStored & Pick<SourceNode, "timestampExtractor" | "autoOffsetReset">;
 
 export interface BuildOptions {
-  /** "none" (default), "all", "naru", or a comma list of Java's three parts. */
+  /** "none" (default), "all", "naru", or a comma-separated list of Java's three optimizations. */
   readonly topologyOptimization?: string | undefined;
 }
 
 /**
- * Describes an application, starting from the topics that it reads. Its methods, and those of its
- * streams and tables, throw a StreamsError with code INVALID_TOPOLOGY or NOT_YET.
+ * Builds a topology, starting from its source topics. Its methods, and those of its streams and
+ * tables, throw a StreamsError with code INVALID_TOPOLOGY or NOT_YET.
  */
 export class StreamsBuilder {
   readonly #graph = new Graph();
 
-  /** The records of one topic or of several. The first topic's serdes flow down. */
+  /**
+   * Creates a stream from one or more topics. Downstream operators use the first topic's serdes.
+   */
   stream<T extends Topic>(
     topics: T | readonly T[],
     options: Consumed<Key<T>, Value<T>> = {},
@@ -37,8 +40,7 @@ export class StreamsBuilder {
     const graph = this.#graph;
     const name = graph.name("KSTREAM-SOURCE", options.name);
     const source = sourceNode(name, [topics].flat() as Topic[], options as SourceOptions);
-    const serdes = serdesOf(
-      {},
+    const serdes = inheritedSerdes(
       source.topics[0] ?? invalid("stream got an empty list, expected at least one topic."),
     );
     const node = graph.add({
@@ -55,12 +57,14 @@ export class StreamsBuilder {
     >;
   }
 
-  /** The newest value of each key. It has a store if that is named, or if an operator needs it. */
+  /**
+   * Creates a table from a topic. It is materialized if its store is named or an operator needs it.
+   */
   table<T extends Topic>(topic: T, options: TableOptions<T> = {}): KTable<Key<T>, Value<T>> {
     return this.#table("table", topic, options as SourceOptions) as KTable<Key<T>, Value<T>>;
   }
 
-  /** A table that every instance reads whole, before it processes anything else. */
+  /** Creates a global table, which every instance loads in full before it processes records. */
   globalTable<T extends Topic>(
     topic: T,
     options: Omit<TableOptions<T>, "autoOffsetReset"> = {},
@@ -71,13 +75,15 @@ export class StreamsBuilder {
     >;
   }
 
-  /** Lets processors give this store by its name. One that they give itself need not be added. */
+  /**
+   * Registers a store so that processors can refer to it by name. Optional if they pass the store.
+   */
   addStateStore({ spec }: StoreBuilder<unknown>): this {
     this.#graph.addedStores.set(spec.name, spec);
     return this;
   }
 
-  /** Optimizes, and leaves the builder as it is: it can be built again in another way. */
+  /** Builds and optimizes the topology. The builder is unchanged and can be built again. */
   build({ topologyOptimization = "none" }: BuildOptions = {}): Topology {
     return new Topology(this.#graph, topologyOptimization);
   }
@@ -85,7 +91,7 @@ export class StreamsBuilder {
   #table(kind: "table" | "globalTable", topic: Topic, options: SourceOptions): object {
     const graph = this.#graph;
     const isGlobal = kind === "globalTable";
-    const serdes = serdesOf(options, checkedTopic(topic));
+    const serdes = serdesOf(options, inheritedSerdes(checkedTopic(topic)));
     const store = storeSpec(graph.storeName(topic.name, storeNameOf(options)), options, serdes);
     const source = {
       ...sourceNode(graph.name("KSTREAM-SOURCE", options.name, "-source"), [topic], options),
@@ -122,7 +128,7 @@ export function topologyOf(given: StreamsBuilder | Topology, options: BuildOptio
   if (asked === given.optimization) return given;
   return invalid(
     `topologyOptimization is '${asked}', but the topology was built with ` +
-      `'${given.optimization}'. Hand over the builder itself.`,
+      `'${given.optimization}'. Pass the builder instead of the built topology.`,
   );
 }
 

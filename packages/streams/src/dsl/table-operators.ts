@@ -199,7 +199,9 @@ export function suppress(from: TableFlow, options: Suppressed): TableFlow {
 function closeAfterMsAt(node: GraphNode): number {
   if (node.closeAfterMs !== undefined) return node.closeAfterMs;
   if (node.parents.length === 0)
-    invalid(`suppress: the records of ${node.name} have no windows. Put it below windowedBy.`);
+    invalid(
+      `suppress: the records of ${node.name} are not windowed. Use suppress after windowedBy.`,
+    );
   return Math.max(...node.parents.map(closeAfterMsAt));
 }
 

@@ -109,12 +109,16 @@ export class AssignedTask {
     const storage = await folder.open(id, spec, this.#storages.get(spec.name));
     this.#storages.set(spec.name, storage);
     const store = createStore(host, { spec, storage, partition, marks });
-    if (layout.topic(store.options.topic)?.partitions[partition] === undefined) return store;
+    if (layout.topic(store.options.topic)?.partitions[partition] === undefined) {
+      store.checkKind();
+      return store;
+    }
     const restore = new StoreRestore(this.#options, store, { signal, taskId: id });
     await restore.plan(
       [partition],
       offsets.find(({ topic }) => topic === store.options.topic)?.offset,
     );
+    store.checkKind();
     if (restore.isDone) return store;
     let reading: Promise<void> | undefined;
     const read = async (): Promise<void> => {

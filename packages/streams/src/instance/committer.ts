@@ -92,7 +92,7 @@ export class Committer {
         largest.logged.cleanBytes > 0
           ? largest.logged.shrink(cachedBytesOf(largest) * 0.75 - largest.dirtyBytes)
           : largest.flush();
-      await this.#parts.pacer.run(steps, () => this.#collector.drain());
+      await this.#parts.timeSlicer.run(steps, () => this.#collector.drain());
     }
   }
 
@@ -102,7 +102,7 @@ export class Committer {
 
   async #flush(running: RunningTask): Promise<void> {
     if (!running.hasDirtyCache) return;
-    await this.#parts.pacer.run(running.task.flush(), () => this.#collector.drain());
+    await this.#parts.timeSlicer.run(running.task.flush(), () => this.#collector.drain());
     running.flushedMs = this.#nowMs;
   }
 }

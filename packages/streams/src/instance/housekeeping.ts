@@ -30,7 +30,7 @@ export function housekeeping(
         // Only the second time counts: a broker that has just started may not know a topic yet.
         if (isStreamsError(lastError) && isStreamsError(error)) throw error;
         if (lastError === undefined)
-          logger.warn(`streams: ${subject} failed, and is tried again. ${messageOf(error)}`);
+          logger.warn(`streams: ${subject} failed and will be retried. ${messageOf(error)}`);
         lastError = error;
       }
     }

@@ -1,16 +1,16 @@
 import type { Consumer, ConsumerOptions, Kafka } from "@naru/client";
 import type { TaskHost } from "../task/task-host.ts";
 import type { TopicLayout } from "../topics/topic-layout.ts";
-import type { Pacer } from "./pacer.ts";
-import type { StateFolder } from "./state-folder.ts";
+import type { TimeSlicer } from "./time-slicer.ts";
+import type { StateDirectory } from "./state-directory.ts";
 
 /** The parts that all work of a running instance shares. */
 export interface InstanceParts {
   readonly kafka: Kafka;
   readonly host: TaskHost;
   readonly layout: TopicLayout;
-  readonly folder: StateFolder;
-  readonly pacer: Pacer;
+  readonly folder: StateDirectory;
+  readonly timeSlicer: TimeSlicer;
 }
 
 /** Rows wait in memory for a checkpoint up to this size: it bounds memory, and the next restore. */

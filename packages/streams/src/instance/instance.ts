@@ -1,5 +1,6 @@
 import type { Kafka } from "@naru/client";
 import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
+import { warningOfJsonLoss } from "../bytes/internal-serdes.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
 import { codeOf, StreamsError } from "../streams-error.ts";
 import { noMetrics, type TaskHost } from "../task/task-host.ts";
@@ -9,17 +10,17 @@ import { GlobalTable } from "./global-table.ts";
 import { housekeeping } from "./housekeeping.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
-import { Pacer } from "./pacer.ts";
+import { TimeSlicer } from "./time-slicer.ts";
 import { RecordCollector } from "./record-collector.ts";
 import { Retries, unlessAborted } from "./retries.ts";
-import { StateFolder } from "./state-folder.ts";
+import { StateDirectory } from "./state-directory.ts";
 import type { QueriedInstance } from "./store-queries.ts";
 import { StreamLoop } from "./stream-loop.ts";
 
 export interface CloseOptions {
-  /** The longest time that it takes, whatever brokers do. Default: 30,000. */
+  /** Maximum time to close, even if brokers do not respond. Default: 30,000. */
   readonly timeoutMs?: number;
-  /** False keeps its tasks reserved for `sessionTimeoutMs`, for a restart. Default: true. */
+  /** If false, the tasks stay reserved for `sessionTimeoutMs` to allow a restart. Default: true. */
   readonly leaveGroup?: boolean;
 }
 
@@ -33,7 +34,7 @@ const NEW_TOPIC_BACKOFFS_MS = [200, 1_500];
 export class Instance implements QueriedInstance {
   readonly host: TaskHost;
   readonly layout: TopicLayout;
-  readonly pacer: Pacer;
+  readonly timeSlicer: TimeSlicer;
   phase: "created" | "running" | "stopping" | "ended" = "created";
   /** undefined until the global tables are restored, and for a topology of those alone. */
   local: LocalTasks | undefined;
@@ -65,10 +66,10 @@ export class Instance implements QueriedInstance {
       metrics: noMetrics(),
       globalStores: new Map(),
       nowMs: () => clock.nowMs(),
-      wrapSerde: (serde) => serde,
+      wrapSerde: (serde, use) => (use === "output" ? serde : warningOfJsonLoss(serde, logger)),
     };
     this.layout = new TopicLayout(this.host, kafka.admin());
-    this.pacer = new Pacer(clock);
+    this.timeSlicer = new TimeSlicer(clock);
   }
 
   /** Whether it has its tasks, and their state is restored. */
@@ -78,13 +79,13 @@ export class Instance implements QueriedInstance {
 
   /** Resolves when all is closed again; `failure` says why, unless `stop` was called. */
   async run(): Promise<void> {
-    const { host, layout, pacer } = this;
+    const { host, layout, timeSlicer } = this;
     const kafka = this.#kafka;
     const alive = kafka.runtime.clock.keepAlive();
     this.phase = "running";
-    let folder: StateFolder | undefined;
+    let folder: StateDirectory | undefined;
     try {
-      folder = new StateFolder(
+      folder = new StateDirectory(
         kafka.runtime,
         host.settings,
         layout.subTopologies.flatMap(({ stores }) => stores),
@@ -93,7 +94,7 @@ export class Instance implements QueriedInstance {
       await new Retries(kafka, PREPARE_TIMEOUT_MS, signal).run(() =>
         unlessAborted(this.#prepareTopics(), signal),
       );
-      await this.#runParts({ kafka, host, layout, folder, pacer });
+      await this.#runParts({ kafka, host, layout, folder, timeSlicer });
     } catch (error) {
       this.#fail(error);
     }
@@ -199,7 +200,8 @@ export class Instance implements QueriedInstance {
     if (this.#stopping.signal.aborted && error === this.#stopping.signal.reason) return;
     if (this.#late.signal.aborted) {
       this.host.logger.warn(
-        "streams: closing has timed out. Records behind the last commit come again at the next start.",
+        "streams: closing timed out. Records after the last commit will be reprocessed at " +
+          "the next start.",
       );
       return;
     }

@@ -4,6 +4,7 @@ import type { Windowed } from "../bytes/windowed-serdes.ts";
 import type { GlobalKTable, KTable } from "../dsl/kstream.ts";
 import { storeNameFor, unknownStore } from "../dsl/stores.ts";
 import { topologyOf, type StreamsBuilder } from "../dsl/streams-builder.ts";
+import { withSpringSettings } from "../options/spring-streams.ts";
 import { streamsSettings, type StreamsOptions } from "../options/streams-options.ts";
 import type { StoreBuilder } from "../processors/user-processor.ts";
 import type { KeyValueStore, SessionStore, WindowStore } from "../state/state-stores.ts";
@@ -17,7 +18,7 @@ import {
   type ReadOnlyWindowStore,
 } from "./store-queries.ts";
 
-/** Java's states. REBALANCING: tasks are on their way, or restore. */
+/** The same states as in Java. REBALANCING means that tasks are being assigned or restored. */
 export type StreamsState =
   | "CREATED"
   | "REBALANCING"
@@ -28,7 +29,7 @@ export type StreamsState =
   | "ERROR";
 
 /**
- * One instance of an application. Instances with the same `applicationId` divide its tasks.
+ * One instance of an application. Instances with the same `applicationId` share its tasks.
  *
  *     await using streams = new KafkaStreams(kafka, builder, { applicationId: "word-count" });
  *     await streams.start();
@@ -39,30 +40,39 @@ export class KafkaStreams implements AsyncDisposable {
   #life: Promise<void> | undefined;
   #hasStarted = false;
 
-  /** Throws a ConfigError that names every wrong option, or a StreamsError for the topology. */
-  constructor(kafka: Kafka, topology: StreamsBuilder | Topology, options: StreamsOptions) {
+  /**
+   * Options override `spring.kafka.streams` from `fromSpring`. One of the two must set
+   * `applicationId`. Throws a ConfigError for invalid options, or a StreamsError for the topology.
+   */
+  constructor(
+    kafka: Kafka,
+    topology: StreamsBuilder | Topology,
+    given: Partial<StreamsOptions> = {},
+  ) {
+    const options = withSpringSettings(kafka, given);
     const settings = streamsSettings(options);
     this.#instance = new Instance(kafka, topologyOf(topology, options).plan, settings);
   }
 
   /**
-   * Resolves after `close`. Rejects with the error that has stopped the instance; when nobody
-   * awaits it, that is an unhandled rejection, and ends the process.
+   * Resolves after `close`, or rejects with the error that stopped the instance. If it is not
+   * awaited, the unhandled rejection terminates the process.
    */
   get ended(): Promise<void> {
     return this.#ended.promise;
   }
 
   /**
-   * Resolves when the instance has its tasks and their state is restored. Before it writes anything
-   * it rejects with MISSING_SOURCE_TOPIC, WRONG_PARTITION_COUNT, NAMES_SHIFTED or NO_SQLITE.
+   * Resolves when the instance's tasks are assigned and their state is restored. Can reject with
+   * MISSING_SOURCE_TOPIC, WRONG_PARTITION_COUNT, NAMES_SHIFTED or NO_SQLITE before writing
+   * anything.
    */
   async start(): Promise<void> {
     const instance = this.#instance;
     if (instance.phase !== "created")
       throw new StreamsError(
         "NOT_RUNNING",
-        "An instance starts only once. Make a new KafkaStreams.",
+        "An instance can be started only once. Create a new KafkaStreams.",
       );
     this.#life = instance.run().then(() => {
       if (instance.failure === undefined) return this.#ended.resolve();
@@ -78,7 +88,9 @@ export class KafkaStreams implements AsyncDisposable {
     }
   }
 
-  /** Queries the store of a table or of processors. Throws UNKNOWN_STORE when there is none. */
+  /**
+   * Returns a read-only view of a store for interactive queries. Throws UNKNOWN_STORE if missing.
+   */
   store<K, V>(
     table: KTable<K, V>,
   ): [K] extends [Windowed<infer Inner>]

@@ -14,7 +14,8 @@ import { isErrorNamed, toError } from "@naru/runtime";
 import { isPromise } from "../bytes/codec.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
 import type { OutputRecord } from "../stream-record.ts";
-import { codeOf, StreamsError } from "../streams-error.ts";
+import { codeOf, serdeFailure, StreamsError } from "../streams-error.ts";
+import { sendOversizedDeadLetter } from "./oversized-dead-letters.ts";
 import { mayPass } from "./retries.ts";
 
 /** Processing waits while so much is sent and not acknowledged. */
@@ -61,7 +62,7 @@ export class RecordCollector {
       ...producer,
       ...(isExactlyOnce
         ? { transactionalId: instanceId, transactionTimeoutMs }
-        : { fence: sessionFence(consumer) }),
+        : { fence: sessionFence(consumer), splitRejectedBatches: true }),
       acks: "all",
       partitionerClass: "default",
       partitionerIgnoreKeys: false,
@@ -158,7 +159,7 @@ export class RecordCollector {
   /** Awaits serdes and asks the partitioner. Returns false when the record is dropped. */
   async #complete(output: OutputRecord): Promise<boolean> {
     const { topic, partition, sink, record } = output;
-    if (sink === undefined) return true;
+    if (sink === undefined) return this.#completeDeadLetter(output);
     const count = typeof partition === "function" ? await this.#partitionCount(topic) : 0;
     try {
       [output.key, output.value] = [await output.key, await output.value];
@@ -169,9 +170,18 @@ export class RecordCollector {
       refusal.metIn = this.#transaction;
       throw refusal.error;
     } catch (error) {
-      sink.failed(toError(error), record!);
+      sink.failed(toError(serdeFailure(topic, error)), record!);
       return false;
     }
+  }
+
+  /** Returns false when an earlier transaction could not take it, and it was written by itself. */
+  async #completeDeadLetter(output: OutputRecord): Promise<boolean> {
+    const refusal = this.#refused.get(identityOf(output));
+    if (refusal === undefined) return true;
+    refusal.metIn = this.#transaction;
+    await sendOversizedDeadLetter(this.#kafka, output);
+    return false;
   }
 
   async #partitionCount(topic: string): Promise<number> {
@@ -211,17 +221,20 @@ export class RecordCollector {
     const refusals = failures.filter(([, error]) => isRefusal(error));
     for (const [output, error] of refusals) {
       const { topic, sink, record } = output;
-      if (sink === undefined) {
-        const text = `topic ${topic}: a record was refused, which no handler may pass over here: ${error.message}`;
+      if (sink === undefined && output.isDeadLetter !== true) {
+        const text =
+          `topic ${topic}: a record was rejected, and an exception handler cannot skip it: ` +
+          error.message;
         throw new StreamsError("PRODUCTION_FAILED", text, { cause: error });
       }
       if (this.#settings.isExactlyOnce) this.#refused.set(identityOf(output), { error });
+      else if (sink === undefined) await sendOversizedDeadLetter(this.#kafka, output);
       else sink.failed(error, record!);
     }
     if (this.#settings.isExactlyOnce && refusals.length > 0) {
       throw new ProtocolError(
         "TRANSACTION_ABORTABLE",
-        `A result was refused: ${refusals[0]![1].message}`,
+        `An output record was rejected: ${refusals[0]![1].message}`,
       );
     }
     const other = failures.find(([, error]) => !isRefusal(error));
@@ -230,7 +243,7 @@ export class RecordCollector {
 }
 
 export function tasksLost(): ProtocolError {
-  return new ProtocolError("ILLEGAL_GENERATION", "The group went on without this instance.");
+  return new ProtocolError("ILLEGAL_GENERATION", "This instance was removed from the group.");
 }
 
 /**
@@ -244,7 +257,8 @@ function sessionFence(consumer: Consumer): () => Error | undefined {
     if (consumer.hasSession()) return error;
     return (error ??= new ProtocolError(
       "ILLEGAL_GENERATION",
-      "No heartbeat was answered for a whole session, so the group may have gone on without this instance.",
+      "No heartbeat succeeded within the session timeout, so this instance may have been " +
+        "removed from the group.",
     ));
   };
 }
@@ -253,11 +267,22 @@ function sessionFence(consumer: Consumer): () => Error | undefined {
 function isRefusal(error: Error): boolean {
   return (
     !mayPass(error) &&
+    !isOfAnotherRecord(error) &&
     !isErrorNamed(error, "TransactionError") &&
     !/AUTH|CLOSED/.test(String(codeOf(error)))
   );
 }
 
+/** A valid record fails with its batch. Its error then has that of the invalid one as its cause. */
+function isOfAnotherRecord(error: Error): boolean {
+  return (
+    error.cause !== undefined &&
+    codeOf(error.cause) === codeOf(error) &&
+    codeOf(error) !== undefined
+  );
+}
+
+/** Identifies a result when it is computed again. Its value may differ, but rarely its length. */
 function identityOf(output: OutputRecord): string {
   const origin = output.record?.origin;
   return [
@@ -265,6 +290,8 @@ function identityOf(output: OutputRecord): string {
     origin?.topic,
     origin?.partition,
     origin?.offset,
+    output.topic,
+    output.key === null ? -1 : (output.key as { length?: number }).length,
     valueBytes(output),
   ].join(" ");
 }
@@ -275,5 +302,5 @@ function valueBytes({ value }: OutputRecord): number {
 
 function checkedPartition(partition: number, count: number): number {
   if (Number.isInteger(partition) && partition >= 0 && partition < count) return partition;
-  throw new RangeError(`the partitioner gave ${partition}, expected 0 to ${count - 1}.`);
+  throw new RangeError(`the partitioner returned ${partition}, expected 0 to ${count - 1}.`);
 }

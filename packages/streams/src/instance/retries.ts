@@ -1,5 +1,5 @@
 import type { Kafka } from "@naru/client";
-import { messageOf, toError } from "@naru/runtime";
+import { exponentialBackoffMs, messageOf, toError } from "@naru/runtime";
 import { codeOf, StreamsError } from "../streams-error.ts";
 
 /**
@@ -18,8 +18,7 @@ const MIGRATION_CODES: ReadonlySet<unknown> = new Set([
   "UNKNOWN_PRODUCER_ID",
   "TIMED_OUT",
 ]);
-const BACKOFF_MS_MIN = 20;
-const BACKOFF_MS_MAX = 1_000;
+const BACKOFF = { initialMs: 20, maxMs: 1_000 };
 
 /** Whether starting again from the last commit may succeed. */
 export function mayPass(error: unknown): boolean {
@@ -38,7 +37,7 @@ export class Retries {
   #count = 0;
   #lastWarning = "";
 
-  constructor(kafka: Kafka, timeoutMs: number, signal: AbortSignal) {
+  constructor(kafka: Kafka, timeoutMs: number, signal: AbortSignal = new AbortController().signal) {
     this.#kafka = kafka;
     this.#timeoutMs = timeoutMs;
     this.#signal = signal;
@@ -74,10 +73,7 @@ export class Retries {
     if (this.#count === 0 || warning !== this.#lastWarning) logger.warn(`streams: ${warning}`);
     this.#lastWarning = warning;
     this.#count += 1;
-    await clock.after(
-      Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN * 2 ** (this.#count - 1)),
-      this.#signal,
-    );
+    await clock.after(exponentialBackoffMs(this.#count - 1, BACKOFF), this.#signal);
   }
 
   succeeded(): void {

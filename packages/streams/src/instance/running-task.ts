@@ -1,9 +1,11 @@
 import type { Consumer, OffsetToCommit, TopicPartition } from "@naru/client";
+import { messageOf } from "@naru/runtime";
 import type { InputRecord } from "../stream-record.ts";
 import type { RecordQueue } from "../task/record-queue.ts";
 import { Task, type TaskOptions } from "../task/task.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import { tasksLost } from "./record-collector.ts";
+import { Retries } from "./retries.ts";
 
 /** A task whose stores are restored, and the offsets at which it goes on. */
 export interface RestoredTask extends TaskOptions {
@@ -12,6 +14,7 @@ export interface RestoredTask extends TaskOptions {
 
 interface Input extends TopicPartition {
   readonly queue: RecordQueue;
+  readonly serdeRetries: Retries;
   committedOffset: number;
   /** Since when the task waits for this partition, on the monotonic clock. */
   idleSinceMs: number | undefined;
@@ -40,6 +43,7 @@ export class RunningTask {
         topic,
         partition,
         queue: this.task.queues.get(topic)!,
+        serdeRetries: new Retries(parts.kafka, parts.host.settings.taskTimeoutMs),
         committedOffset: offset,
         idleSinceMs: undefined,
       };
@@ -81,7 +85,20 @@ export class RunningTask {
   async add(records: readonly InputRecord[]): Promise<void> {
     const input = this.#inputs.find(({ topic }) => topic === records[0]!.topic)!;
     input.idleSinceMs = undefined;
-    this.task.add(input.topic, await input.queue.reader.prepare(records));
+    let prepared: readonly InputRecord[];
+    try {
+      prepared = await input.queue.reader.prepare(records);
+    } catch (error) {
+      // Nothing of them was processed, so they are fetched again and no task has to roll back.
+      this.#consumer.seek({
+        topic: input.topic,
+        partition: input.partition,
+        offset: records[0]!.offset,
+      });
+      return input.serdeRetries.wait(error, messageOf(error));
+    }
+    input.serdeRetries.succeeded();
+    this.task.add(input.topic, prepared);
     if (this.#isFull(input)) this.#consumer.pause(input);
   }
 
@@ -92,7 +109,7 @@ export class RunningTask {
     if (!this.#mayProcess()) return false;
     const paused = this.#inputs.filter((input) => this.#isFull(input));
     for (let queue = task.process(); queue !== undefined; queue = task.process()) {
-      if (this.#parts.pacer.isSpent() || (queue.size === 0 && !this.#mayProcess())) break;
+      if (this.#parts.timeSlicer.isSpent() || (queue.size === 0 && !this.#mayProcess())) break;
     }
     if (paused.length > 0) this.#consumer.resume(...paused.filter((input) => !this.#isFull(input)));
     return true;
@@ -119,7 +136,7 @@ export class RunningTask {
 
   /** Commits the rows of its stores. All that it has processed must be committed. */
   async checkpoint({ isDue }: { readonly isDue: boolean }): Promise<void> {
-    const { layout, pacer, kafka } = this.#parts;
+    const { layout, timeSlicer, kafka } = this.#parts;
     for (const store of this.task.stores.filter(({ logged }) => logged.pendingBytes > 0)) {
       const { topic, partition } = store.options;
       const topicId = layout.topic(topic)?.topicId;
@@ -127,7 +144,7 @@ export class RunningTask {
       if (!isDue && topicId !== undefined) continue;
       const offset =
         this.#inputs.find((input) => input.topic === topic)?.committedOffset ?? store.nextOffset;
-      await pacer.run(
+      await timeSlicer.run(
         store.checkpoint({ topicId: topicId ?? "", offsets: { [partition]: offset } }),
       );
       await store.logged.storage.afterCommit?.(kafka.runtime.workers);

@@ -1,5 +1,5 @@
 /**
- * The folder of one process. It takes the first number that no living process has locked.
+ * The state directory of one process. It uses the first number that no running process has locked.
  *
  *   <stateDir>/<applicationId>/<number>/.lock
  *                                       process-id   in group.instance.id and transactional.id
@@ -17,16 +17,16 @@ import { isInMemory } from "../task/task-host.ts";
 const PROCESS_COUNT_MAX = 1_024;
 const ID_BYTES = 16;
 
-export class StateFolder {
+export class StateDirectory {
   readonly processId: string;
-  /** Whether an earlier process had this id, whose place in the group may still be there. */
+  /** Whether an earlier process had this id, and so may still be a member of the group. */
   readonly isInherited: boolean;
   readonly #disk: Disk;
   readonly #settings: StreamsSettings;
   readonly #path: string;
   readonly #lock: DiskLock;
   readonly #openFile: ((path: string) => Storage) | undefined;
-  /** Folders that are being deleted, by task. */
+  /** Directories that are being deleted, by task. */
   readonly #removals = new Map<string, Promise<void>>();
 
   constructor({ disk, random }: Runtime, settings: StreamsSettings, stores: readonly StoreSpec[]) {
@@ -52,7 +52,7 @@ export class StateFolder {
     }
   }
 
-  /** The ids of the tasks that have files here. */
+  /** Returns the ids of the tasks that have files here. */
   storedTasks(): string[] {
     if (this.#disk.stat(this.#path) === undefined) return [];
     return this.#disk
@@ -61,7 +61,9 @@ export class StateFolder {
       .filter((name) => /^\d+_\d+$/.test(name));
   }
 
-  /** `kept` is the storage that the store had before an abort; one in memory is used again. */
+  /**
+   * Opens a store. `kept` is its storage from before an abort, which is reused if it is in memory.
+   */
   async open(taskId: string, store: StoreSpec, kept?: Storage): Promise<Storage> {
     if (this.#openFile === undefined || isInMemory(store, this.#settings))
       return kept ?? new MemoryStorage();

@@ -10,21 +10,24 @@ import { StreamsError } from "../streams-error.ts";
 import type { TaskHost } from "../task/task-host.ts";
 import type { TopicLayout } from "../topics/topic-layout.ts";
 import type { LocalTasks } from "./local-tasks.ts";
-import type { Pacer } from "./pacer.ts";
+import type { TimeSlicer } from "./time-slicer.ts";
 
 /**
- * The rows of this instance's tasks, uncommitted ones too. A query waits while those tasks restore,
- * and rejects with NOT_RUNNING before `start` and after the end.
+ * The rows of this instance's tasks, including uncommitted rows. A query waits while the tasks
+ * restore, and rejects with NOT_RUNNING before `start` and after the instance has stopped.
  */
 export interface ReadOnlyKeyValueStore<K, V> {
-  /** null when there is no row. Rejects with KEY_ELSEWHERE, which names the `applicationServer`. */
+  /**
+   * Resolves to null if there is no row. Rejects with KEY_ELSEWHERE, which has the
+   * `applicationServer`, if another instance hosts the key.
+   */
   get(key: K): Promise<V | null>;
-  /** In the order of the keys' bytes. Both ends are included; null leaves one open. */
+  /** Iterates in serialized key order. Bounds are inclusive, and null means unbounded. */
   range(from: K | null, to: K | null): AsyncIterable<[K, V]>;
   all(): AsyncIterable<[K, V]>;
 }
 
-/** The same for windows and sessions. */
+/** A read-only view of a window or session store. */
 export interface ReadOnlyWindowStore<K, V> extends Omit<
   ReadOnlyKeyValueStore<Windowed<K>, V>,
   "range"
@@ -38,7 +41,7 @@ export interface ReadOnlyWindowStore<K, V> extends Omit<
 export interface QueriedInstance {
   readonly host: TaskHost;
   readonly layout: TopicLayout;
-  readonly pacer: Pacer;
+  readonly timeSlicer: TimeSlicer;
   /** Calls `attempt` whenever the tasks have changed, until it gives a result. */
   until<Result>(attempt: (local: LocalTasks | undefined) => Result | undefined): Promise<Result>;
 }
@@ -76,7 +79,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
   }
 
   async *range(from: unknown, to: unknown): AsyncIterable<Entry> {
-    const { pacer } = this.#instance;
+    const { timeSlicer } = this.#instance;
     let range: KeyRange | undefined;
     const readPage = (store: Store) =>
       firstRows(store.scan((range ??= store.between(from, to))), PAGE_ROWS).map((row) => ({
@@ -92,7 +95,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
         yield store.entryOf(row);
       if (last === undefined) return;
       range = { ...range, from: successor(last) };
-      if (pacer.isSpent()) await pacer.pause();
+      if (timeSlicer.isSpent()) await timeSlicer.pause();
     }
   }
 
@@ -141,7 +144,7 @@ function elsewhere(store: string, taskId: string, local: LocalTasks | undefined)
   const applicationServer = local?.assignor.roster.servers?.[taskId] ?? undefined;
   const where =
     applicationServer === undefined
-      ? "on another instance. Set applicationServer on each to learn which"
+      ? "on another instance. Set applicationServer on every instance to find out which"
       : `at ${applicationServer}. Ask there`;
   return new StreamsError(
     "KEY_ELSEWHERE",

@@ -1,7 +1,7 @@
 import type { Consumer, TopicPartition } from "@naru/client";
 import type { Store } from "../state/store.ts";
 import type { InputRecord } from "../stream-record.ts";
-import { Failures } from "../task/failures.ts";
+import { TaskErrorHandler } from "../task/error-handler.ts";
 import { SourceReader } from "../task/source-reader.ts";
 import { noMetrics } from "../task/task-host.ts";
 import { PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
@@ -32,7 +32,10 @@ export class StoreRestore {
     // A bad record of a task was counted and got its dead letter when it was first read. One of a
     // global table gets none, since each instance reads it.
     const metrics = source?.isGlobal === true ? parts.host.metrics : noMetrics();
-    const failures = new Failures({ ...parts.host, metrics, send: () => {} }, options.taskId);
+    const failures = new TaskErrorHandler(
+      { ...parts.host, metrics, send: () => {} },
+      options.taskId,
+    );
     this.#reader = source && new SourceReader({ failures, source, topic: source.topics[0]! });
   }
 
@@ -117,8 +120,8 @@ export class StoreRestore {
       (each) => `${each.topic}-${each.partition} at offset ${each.offset} of ${each.end}`,
     );
     this.#parts.host.logger.warn(
-      `streams: a store is still restoring: ${places.join(", ")}. ` +
-        `If that stands still, look for an open transaction: 'naru transaction list'.`,
+      `streams: a store is still restoring: ${places.join(", ")}. If it makes no progress, ` +
+        "check for an open transaction with 'naru transaction list'.",
     );
   }
 
@@ -152,19 +155,21 @@ export class StoreRestore {
   }
 
   async #apply(records: readonly InputRecord[]): Promise<void> {
-    const { pacer } = this.#parts;
+    const { timeSlicer } = this.#parts;
     for (const record of records) {
       if (this.#reader === undefined) this.#store.restore(record);
       else this.#reader.restore(this.#store, record);
-      if (pacer.isSpent()) await pacer.pause();
+      if (timeSlicer.isSpent()) await timeSlicer.pause();
     }
   }
 
   async #checkpoint(): Promise<void> {
-    const { pacer, kafka } = this.#parts;
-    await pacer.run(this.#store.checkpoint({ topicId: this.#topicId, offsets: this.#offsets }));
+    const { timeSlicer, kafka } = this.#parts;
+    await timeSlicer.run(
+      this.#store.checkpoint({ topicId: this.#topicId, offsets: this.#offsets }),
+    );
     await this.#store.logged.storage.afterCommit?.(kafka.runtime.workers);
     // The record cache's bound is kept among running tasks only.
-    await pacer.run(this.#store.logged.shrink(0));
+    await timeSlicer.run(this.#store.logged.shrink(0));
   }
 }

@@ -95,7 +95,7 @@ export class StreamLoop {
     this.#waitingPollMs = hasProcessed
       ? POLL_MS_MIN
       : Math.min(2 * this.#waitingPollMs, WAITING_POLL_MS_MAX);
-    await this.#parts.pacer.pause();
+    await this.#parts.timeSlicer.pause();
     await this.#poll(
       hasProcessed && tasks.some(({ hasQueued }) => hasQueued) ? 0 : this.#pollMs(tasks),
     );
@@ -108,7 +108,7 @@ export class StreamLoop {
       this.#nextIndex = (this.#nextIndex + 1) % tasks.length;
       if (!tasks[this.#nextIndex]!.process()) continue;
       hasProcessed = true;
-      if (this.#parts.pacer.isSpent()) break;
+      if (this.#parts.timeSlicer.isSpent()) break;
     }
     return hasProcessed;
   }
@@ -129,13 +129,13 @@ export class StreamLoop {
   /** Waits for the first records, then takes all that are fetched, until their queues are full. */
   async #poll(firstTimeoutMs: number): Promise<void> {
     const { signal } = this.#woken;
-    const { pacer } = this.#parts;
+    const { timeSlicer } = this.#parts;
     try {
       for (let timeoutMs = firstTimeoutMs; ; timeoutMs = 0) {
         const records = await this.local.consumer.poll({ timeoutMs, signal });
         if (records.length === 0) return;
         await this.local.taskOf(records[0]!)?.add(records);
-        if (pacer.isSpent()) return;
+        if (timeSlicer.isSpent()) return;
       }
     } catch (error) {
       if (!signal.aborted || error !== signal.reason) throw error;
@@ -148,8 +148,9 @@ export class StreamLoop {
     if (code === "INCONSISTENT_GROUP_PROTOCOL") {
       return this.#retries.wait(
         error,
-        `group ${applicationId} has members of another kind, such as Java's Streams, which ` +
-          `stay for 45 s after they have closed. This instance waits until they are gone.`,
+        `group ${applicationId} has incompatible members, such as Java Kafka Streams ` +
+          "instances, which stay in the group for 45 s after closing. This instance waits " +
+          "until they have left.",
       );
     }
     if (mayPass(error)) {
@@ -158,7 +159,7 @@ export class StreamLoop {
       await this.#collector.close(ABORT_MS);
       return this.#retries.wait(
         error,
-        `${messageOf(error)} The tasks go back to their last commit.`,
+        `${messageOf(error)} The tasks roll back to their last commit.`,
       );
     }
     try {
@@ -173,7 +174,8 @@ export class StreamLoop {
 
   #warnOfLastCommit(error: unknown): void {
     this.#parts.host.logger.warn(
-      `streams: the last records were not committed, and come again at the next start. ${messageOf(error)}`,
+      "streams: the last records were not committed and will be reprocessed at the next " +
+        `start. ${messageOf(error)}`,
     );
   }
 }

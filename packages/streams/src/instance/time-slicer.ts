@@ -1,15 +1,15 @@
 import type { Clock } from "@naru/runtime";
 import type { Steps } from "../state/steps.ts";
 
-/** The event loop is to get a turn every 10 ms. Sending a slice's results takes as long again. */
+/** The event loop should run every 10 ms. Sending a slice's results takes as long as the slice. */
 const SLICE_MS = 2;
-/** A virtual clock stands still meanwhile, so steps are counted, too. */
+/** Steps are limited too, because a virtual clock does not advance during a slice. */
 const SLICE_STEPS_MAX = 10_000;
 
-/** Cuts synchronous work into slices. All work of an instance in one turn shares one slice. */
-export class Pacer {
+/** Splits synchronous work into time slices. An instance has one slice per event-loop iteration. */
+export class TimeSlicer {
   readonly #clock: Clock;
-  /** undefined until the first step of a turn. */
+  /** undefined until the first step of a slice. */
   #endMs: number | undefined;
   #stepCount = 0;
 
@@ -17,7 +17,7 @@ export class Pacer {
     this.#clock = clock;
   }
 
-  /** Counts a step, and says whether the slice is over. */
+  /** Counts a step, and returns whether the slice is over. */
   isSpent(): boolean {
     const nowMs = this.#clock.monotonicMs();
     if (this.#endMs === undefined) {
@@ -28,7 +28,7 @@ export class Pacer {
     return nowMs >= this.#endMs || this.#stepCount > SLICE_STEPS_MAX;
   }
 
-  /** Resolves when the event loop has had its turn. */
+  /** Yields to the event loop. */
   pause(): Promise<void> {
     return new Promise((resolve) => this.#clock.atEndOfTurn(resolve));
   }

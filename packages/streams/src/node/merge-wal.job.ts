@@ -1,4 +1,4 @@
-import type { Job } from "@naru/runtime";
+import { jobUrl, type Job } from "@naru/runtime";
 
 /** Copies the write-ahead log into its SQLite file, and syncs both. Returns SQLite's error. */
 export function mergeWal(path: string): { message: string; errcode: unknown } | undefined {
@@ -18,7 +18,7 @@ export function mergeWal(path: string): { message: string; errcode: unknown } | 
 }
 
 export const mergeWalJob: Job<string, ReturnType<typeof mergeWal>> = {
-  moduleUrl: new URL("./merge-wal.job.ts", import.meta.url).href,
+  moduleUrl: jobUrl("./merge-wal.job.ts", import.meta.url),
   exportName: "mergeWal",
   run: mergeWal,
 };

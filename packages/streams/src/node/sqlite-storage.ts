@@ -160,13 +160,13 @@ class SqliteStorage implements Storage {
     const found = `${this.#path}: ${messageOf(cause)}.`;
     if (!DAMAGE_CODES.has(Number((cause as { errcode?: number }).errcode) & 255)) {
       const advice =
-        "The changelog has its rows: make room on the disk, or set another stateDir, and start again.";
+        "The data is safe in the changelog. Free disk space or set another stateDir, then restart.";
       return new StreamsError("STORE_FAILED", `${found} ${advice}`, { cause });
     }
     for (const suffix of ["-wal", "-shm", ""]) fs.rmSync(this.#path + suffix, { force: true });
     return new StreamsError(
       "STORE_DAMAGED",
-      `${found} The file is deleted, and restored from its changelog.`,
+      `${found} The file will be deleted and restored from its changelog.`,
       { cause },
     );
   }

@@ -26,67 +26,74 @@ export const streamsConfigs = {
   "application.id": {
     ...optionalText,
     importance: "high",
-    doc: "The name of the application: its group, the first part of its internal topics, and its state folder.",
+    doc:
+      "Application name. Used as the consumer group id, the prefix of internal topics and " +
+      "the name of the state directory.",
   },
   "processing.guarantee": {
     ...optionalText,
     default: "at_least_once",
     valid: { kind: "one-of", values: ["at_least_once", "exactly_once_v2"] },
-    doc: "With exactly_once_v2, results, changelogs and offsets are committed in one transaction.",
+    doc:
+      "Processing guarantee. With exactly_once_v2, results, changelogs and offsets are " +
+      "committed in one transaction.",
   },
   "topology.optimization": {
     ...optionalText,
     default: "none",
     doc:
-      "none, all, naru, or a comma list of reuse.ktable.source.topics, " +
-      "merge.repartition.topics and single.store.self.join. Changing it changes the internal " +
-      "topics.",
+      "none, all, naru, or a comma-separated list of reuse.ktable.source.topics, " +
+      "merge.repartition.topics and single.store.self.join. Changing this setting changes " +
+      "the internal topics.",
   },
   "state.dir": {
     ...optionalText,
     importance: "high",
     doc:
-      "The folder for stores and for each process's identity. Unless it is set, naru-streams " +
-      "in the folder for temporary files.",
+      "Directory for state stores and process ids. Defaults to naru-streams in the " +
+      "system's temporary directory.",
   },
   "default.dsl.store": {
     ...optionalText,
     default: "sqlite",
     valid: { kind: "one-of", values: ["sqlite", "rocksDB", "in_memory"] },
-    doc: "The type of stores that name none. Java's rocksDB means on disk, so sqlite, which needs Node 22.13.",
+    doc:
+      "Default type of state stores. Java's rocksDB selects the on-disk type, sqlite, " +
+      "which requires Node 22.13.",
   },
   "application.server": {
     ...optionalText,
     doc:
-      "The host:port at which this instance answers queries. Other instances name it for " +
-      "keys that are here.",
+      "The host:port at which this instance serves interactive queries. Other instances " +
+      "report it for keys that this instance hosts.",
   },
   "auto.offset.reset": {
     ...optionalText,
     default: "earliest",
     valid: { kind: "one-of", values: ["earliest", "latest"] },
-    doc: "The start of reading in a source topic for which the application has no offset.",
+    doc: "Where to start reading a source topic that has no committed offset.",
   },
   "commit.interval.ms": {
     ...notNegative,
     default: "30000",
     doc:
-      "The longest time between commits; with exactly_once_v2 it is 100 unless it is set. A " +
-      "commit also comes when 8 MiB of changed rows wait for it.",
+      "Maximum time between commits. Defaults to 100 with exactly_once_v2. A commit also " +
+      "runs when uncommitted store changes reach 8 MiB.",
   },
   "statestore.cache.max.bytes": {
     ...notNegative,
     default: "10485760",
     importance: "medium",
     doc:
-      "The size of the record cache over all stores. It keeps a key's updates back until a " +
-      "commit, or until its task has nothing left to read. With 0 every update goes out.",
+      "Total size of the record cache for all stores. The cache holds back a key's updates " +
+      "until a commit, or until the task has no more input. With 0, every update is " +
+      "forwarded.",
   },
   "buffered.records.per.partition": {
     ...notNegative,
     type: "int",
     default: "1000",
-    doc: "The number of records in a task's queue above which their partition is paused.",
+    doc: "Maximum records buffered in a task's queue before their partition is paused.",
   },
   "max.task.idle.ms": {
     ...notNegative,
@@ -94,14 +101,15 @@ export const streamsConfigs = {
     valid: { kind: "range", min: -1 },
     importance: "medium",
     doc:
-      "How long a task waits for records in an empty partition before it goes on with the " +
-      "others. With 0 it waits only for those that lie on the broker already, with -1 never.",
+      "Maximum time that a task waits for an empty partition before it processes its other " +
+      "partitions. With 0, it waits only for records that are already on the broker. With " +
+      "-1, it never waits.",
   },
   "task.timeout.ms": {
     ...notNegative,
     default: "300000",
     importance: "medium",
-    doc: "How long errors that may pass, such as timeouts, may go on before the instance fails.",
+    doc: "Maximum time to retry transient errors, such as timeouts, before the instance fails.",
   },
   "replication.factor": {
     ...notNegative,
@@ -109,67 +117,75 @@ export const streamsConfigs = {
     default: "-1",
     valid: { kind: "range", min: 1, or: -1 },
     importance: "medium",
-    doc: "The replication factor of internal topics; -1 is the broker's default.",
+    doc: "Replication factor of internal topics. -1 uses the broker's default.",
   },
   "repartition.purge.interval.ms": {
     ...notNegative,
     default: "30000",
-    doc: "How often committed records are deleted from repartition topics.",
+    doc: "Interval between purges of committed records from repartition topics.",
   },
   "state.cleanup.delay.ms": {
     ...notNegative,
     default: "600000",
-    doc: "How long the files of a task are kept after it has moved to another instance.",
+    doc: "Time to keep a task's local state after the task has moved to another instance.",
   },
   "windowstore.changelog.additional.retention.ms": {
     ...notNegative,
     default: "86400000",
-    doc: "The time that is added to a window store's retention to give that of its changelog.",
+    doc: "Time added to a window store's retention to get the retention of its changelog.",
   },
   "ensure.explicit.internal.resource.naming": {
     type: "boolean",
     default: "false",
     importance: "high",
     state: "has-effect",
-    doc: "Whether a store or repartition topic with a generated name is refused (KIP-1111).",
+    doc: "Whether to reject stores and repartition topics that have generated names (KIP-1111).",
   },
   "deserialization.exception.handler": {
     ...handler,
-    doc: "The response to a record that a source's serde cannot read. In code also a function.",
+    doc:
+      "How to handle a record that a source's serde cannot deserialize. In code, this can " +
+      "also be a function.",
   },
   "processing.exception.handler": {
     ...handler,
-    doc: "The response to an error of a function in the topology (KIP-1033). In code also a function.",
+    doc:
+      "How to handle an error thrown by a function in the topology (KIP-1033). In code, " +
+      "this can also be a function.",
   },
   "production.exception.handler": {
     ...handler,
     doc:
-      "The response to a result that cannot be serialized or that is refused, as for its " +
-      "size. In code also a function.",
+      "How to handle a result that cannot be serialized or is rejected, for example as too " +
+      "large. In code, this can also be a function.",
   },
   "errors.dead.letter.queue.topic.name": {
     ...optionalText,
-    doc: "The topic that gets the input record of each failure, with the error in its headers (KIP-1034).",
+    doc:
+      "Dead-letter topic that receives the input record of each failure, with the error in " +
+      "its headers (KIP-1034).",
   },
   "num.stream.threads": {
     type: "int",
     default: "1",
     importance: "medium",
     state: "has-effect",
-    doc: "Only 1 is accepted: an instance is one event loop. Start more processes.",
+    doc: "Must be 1, because an instance runs on one event loop. To scale out, start more processes.",
   },
   "num.standby.replicas": {
     type: "int",
     default: "0",
     importance: "high",
     state: "not-yet",
-    doc: "There are no standby replicas. A task that moves restores its stores from their changelogs.",
+    doc:
+      "Standby replicas are not supported. A reassigned task restores its stores from " +
+      "their changelogs.",
   },
   "group.protocol": {
     ...optionalText,
     default: "classic",
     valid: { kind: "one-of", values: ["classic", "streams"] },
     notYetValues: ["streams"],
-    doc: "The protocol by which instances divide the tasks.",
+    doc: "Rebalance protocol used to assign tasks to instances.",
   },
 } as const satisfies ConfigTable;

@@ -7,18 +7,18 @@ import { isValidName } from "../topology/graph.ts";
 import { parseOptimizations, wrongOptimization } from "../topology/optimizations.ts";
 import { streamsConfigs } from "./streams-configs.ts";
 
-/** The place of a failure. Topic, partition and offset are missing for that of a punctuator. */
+/** Where a failure occurred. A punctuator's failure has no topic, partition or offset. */
 export interface ErrorHandlerContext extends Partial<RecordMetadata> {
   readonly processorNodeId: string;
   readonly taskId: string;
-  /** The record as the node got it; bytes when it could not be deserialized. */
+  /** The key as the node received it, or bytes if the record could not be deserialized. */
   readonly key: unknown;
   readonly value: unknown;
   readonly timestamp: number;
   readonly headers: RecordHeaders;
 }
 
-/** "continue" drops the record and counts it; "fail" ends the instance. */
+/** "continue" drops the record and counts it. "fail" stops the instance. */
 export type ExceptionHandler =
   | "fail"
   | "continue"
@@ -28,7 +28,7 @@ export type FailureKind = "deserialization" | "processing" | "production";
 type Handlers = Record<`${FailureKind}ExceptionHandler`, ExceptionHandler>;
 
 /** The keys of the clients that Streams sets itself. */
-const reserved = {
+export const reserved = {
   consumer: [
     "groupId",
     "groupProtocol",
@@ -47,7 +47,7 @@ export interface StreamsOptions extends Omit<StreamsKeyOptions, keyof Handlers>,
   /** Configuration of all internal topics, such as `{ "min.insync.replicas": "2" }`. */
   readonly topic?: Readonly<Record<string, string>>;
   /**
-   * Opens the file of a store in place of SQLite, for simulations. It may change with any version.
+   * Opens a store's file instead of SQLite, for simulations. Unstable: may change in any version.
    */
   readonly openStorage?: (path: string) => Storage;
 }
@@ -135,8 +135,8 @@ const checks = [
     "numStreamThreads",
     (count) =>
       count !== 1 &&
-      `numStreamThreads is ${count}, expected 1: an instance is one event loop. To use more ` +
-        `cores, start more processes.`,
+      `numStreamThreads is ${count}, expected 1, because an instance runs on one event ` +
+        "loop. To use more cores, start more processes.",
   ),
   check(
     "topologyOptimization",
@@ -154,7 +154,10 @@ function reservedChecks(options: StreamsOptions): ConfigCheck<Values>[] {
   if (processingGuarantee === "exactly_once_v2" && consumer?.isolationLevel === "read_uncommitted")
     found.push("consumer.isolationLevel");
   return found.map((key) =>
-    check(key as keyof Values, () => `${key} is set by Streams itself. Leave it out.`),
+    check(
+      key as keyof Values,
+      () => `${key} is set by Streams and cannot be overridden. Remove it.`,
+    ),
   );
 }
 

@@ -10,11 +10,11 @@ import type { Cancellable, NodeFactory, PunctuationType, UserFunction } from "./
 /** The result of a function that is called for its effect: anything but a promise. */
 export type NoPromise = void | null | boolean | number | string | (object & { then?: never });
 
-/** A record as a processor gets it. */
+/** A record passed to a processor. */
 export interface ProcessorRecord<K, V> {
   readonly key: K;
   readonly value: V;
-  /** Milliseconds since 1970. */
+  /** Milliseconds since the epoch. */
   readonly timestamp: number;
   readonly headers: RecordHeaders;
 }
@@ -27,44 +27,44 @@ export interface ForwardedRecord<K, V> {
   readonly headers?: HeadersInit;
 }
 
-/** Names a store of processors, with its type: see `stores`. */
+/** Describes a processor's store and its type. See `stores`. */
 export interface StoreBuilder<S> {
   readonly spec: StoreSpec;
-  /** Carries the type; it has no value. */
+  /** Used only for type inference. Has no runtime value. */
   readonly storeType?: S;
 }
 
-/** A processor's way to its task. `K` and `V` are the types that it forwards. */
+/** A processor's access to its task. `K` and `V` are the types that it forwards. */
 export interface ProcessorContext<K, V> {
   readonly applicationId: string;
   /** Sub-topology and partition, as in "0_3". */
   readonly taskId: string;
   forward(record: ForwardedRecord<K, V>): void;
-  /** A store among the processor's `stores`, or that of a global table. Else UNKNOWN_STORE. */
+  /** Returns one of the processor's `stores` or a global table's store. Throws UNKNOWN_STORE. */
   getStateStore<S>(store: StoreBuilder<S> | string): S;
-  /** Calls `punctuate` between records, every `intervalMs`. Missed intervals give one call. */
+  /** Calls `punctuate` between records, every `intervalMs`. Missed intervals result in one call. */
   schedule(
     intervalMs: number,
     type: PunctuationType,
     punctuate: (timestamp: number) => NoPromise,
   ): Cancellable;
-  /** The place of the input record; undefined in a punctuator. */
+  /** Returns the input record's topic, partition and offset, or undefined in a punctuator. */
   recordMetadata(): RecordMetadata | undefined;
   /** The highest timestamp that the task has read; -1 before the first. */
   currentStreamTimeMs(): number;
   currentSystemTimeMs(): number;
-  /** Asks for a commit as soon as possible. */
+  /** Requests a commit as soon as possible. */
   commit(): void;
 }
 
-/** Java's `Processor`. A task makes a new one after an abort: keep in stores what must last. */
+/** Like Java's `Processor`. It is recreated after an abort, so keep durable state in stores. */
 export interface Processor<K, V, KOut, VOut> {
   init?(context: ProcessorContext<KOut, VOut>): NoPromise;
   process(record: ProcessorRecord<K, V>): NoPromise;
   close?(): NoPromise;
 }
 
-/** Makes the processor of one task, when the task's stores are restored. */
+/** Creates the processor for one task, after the task's stores are restored. */
 export type ProcessorSupplier<K, V, KOut, VOut> = (
   context: ProcessorContext<KOut, VOut>,
 ) => Processor<K, V, KOut, VOut>;
@@ -99,7 +99,9 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
         if (rules.ownStores.includes(storeName))
           return stateStoreOf(task.store(storeName), cause) as S;
         const refuseWrite = (): never =>
-          invalid(`${name}: store ${storeName} is of a global table. Write to its topic instead.`);
+          invalid(
+            `${name}: store ${storeName} belongs to a global table. Write to its topic instead.`,
+          );
         if (rules.globalStores.has(storeName))
           return stateStoreOf(task.store(storeName), refuseWrite) as S;
         throw new StreamsError(
@@ -134,8 +136,9 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
 /** A later call could fall into the middle of a commit, or come after the task has moved. */
 function refuseLateCall(node: string): never {
   invalid(
-    `${node}: a processor forwards, writes or commits outside of init, process and its ` +
-      `punctuators, as from a timer, a promise or close. Use context.schedule for later work.`,
+    `${node}: a processor called forward, commit or a store write outside of init, ` +
+      "process and its punctuators, for example from a timer, a promise or close. Use " +
+      "context.schedule for deferred work.",
   );
 }
 
@@ -149,15 +152,18 @@ function forwarded(
   const { timestamp = current.timestamp, headers = current.headers } = given;
   const record = derive(current, given.key, given.value, timestamp);
   if (current === BEFORE_START)
-    invalid("A processor forwards while it is made. Forward from process, or from a punctuator.");
+    invalid(
+      "A processor cannot forward while it is being created. Forward from process or from " +
+        "a punctuator.",
+    );
   if (keepsKey && current.origin !== undefined && record.key !== current.key) {
     throw new TypeError(
-      "processValues forwarded another key than it got. Use process to change keys.",
+      "processValues forwarded a record with a different key. Use process to change keys.",
     );
   }
   if (!Number.isSafeInteger(timestamp) || timestamp < 0) {
     throw new RangeError(
-      `a forwarded record has timestamp ${timestamp}, expected a whole number from 0.`,
+      `a forwarded record has timestamp ${timestamp}, expected a non-negative integer.`,
     );
   }
   return headers === current.headers ? record : { ...record, headers: headersOf(headers) };

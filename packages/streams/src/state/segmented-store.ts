@@ -15,6 +15,7 @@ import { NO_HEADERS, type StreamRecord } from "../stream-record.ts";
 import type { Steps } from "./steps.ts";
 import type { KeyRange } from "./sorted-map.ts";
 import type { Checkpoint, Row, Write } from "./storage.ts";
+import { newestMarkOf } from "./store-kind.ts";
 import type { StoreShape } from "./store-spec.ts";
 import { Store, type Cause, type StoreOptions } from "./store.ts";
 import type { Mark } from "./task-marks.ts";
@@ -37,7 +38,7 @@ export class SegmentedStore extends Store {
     assert("retentionMs" in shape, "a segmented store has a retention");
     this.shape = shape;
     this.#tailBytes = shape.kind === "window" ? 12 : 16;
-    this.#newest = options.marks.get(`${name} newest`);
+    this.#newest = options.marks.get(newestMarkOf(name));
   }
 
   /** The rows of a key whose time lies between two times, both included; oldest first. */

@@ -3,23 +3,21 @@ import type { SegmentedStore } from "./segmented-store.ts";
 import type { Row } from "./storage.ts";
 import type { Cause, Store } from "./store.ts";
 
-/**
- * A processor's rows by key. Ranges follow the keys' bytes, and may be changed while they are read.
- */
+/** A key-value store. Ranges are in serialized key order, and can be modified during iteration. */
 export interface KeyValueStore<K, V> {
   get(key: K): V | null;
   /** null deletes the row. */
   put(key: K, value: V | null): void;
-  /** Returns the value that was there, and then changes nothing. */
+  /** Writes the value only if the key is absent. Returns the existing value, or null. */
   putIfAbsent(key: K, value: V): V | null;
-  /** Returns the value that was there. */
+  /** Deletes the row and returns its previous value. */
   delete(key: K): V | null;
-  /** Both ends are included; null leaves one open. */
+  /** Iterates over a key range. Bounds are inclusive, and null means unbounded. */
   range(from: K | null, to: K | null): Iterable<[K, V]>;
   all(): Iterable<[K, V]>;
 }
 
-/** A processor's rows by key and window. Times are starts of windows, both ends included. */
+/** A window store. Times are window start times, and ranges are inclusive. */
 export interface WindowStore<K, V> {
   /** null deletes the row. */
   put(key: K, value: V | null, startMs: number): void;
@@ -33,7 +31,7 @@ export interface WindowStore<K, V> {
 export interface SessionStore<K, V> {
   put(session: Windowed<K>, value: V | null): void;
   remove(session: Windowed<K>): void;
-  /** All sessions of a key, by their ends. */
+  /** Returns all sessions of a key, ordered by end time. */
   fetch(key: K): [Windowed<K>, V][];
   findSessions(key: K, earliestEndMs: number, latestStartMs: number): [Windowed<K>, V][];
 }

@@ -15,6 +15,7 @@ import { LoggedRows } from "./logged-rows.ts";
 import type { KeyRange } from "./sorted-map.ts";
 import { sortInSteps, type Steps } from "./steps.ts";
 import { isRow, type Checkpoint, type Row, type Storage, type Write } from "./storage.ts";
+import { keyCheckOf } from "./store-kind.ts";
 import type { StoreSpec } from "./store-spec.ts";
 import type { TaskMarks } from "./task-marks.ts";
 import { firstRows, paged, WriteLayer } from "./write-layer.ts";
@@ -61,11 +62,13 @@ export class Store {
     | undefined;
   protected readonly isCached: boolean;
   readonly #dirty = new WriteLayer<CachedWrite>();
+  readonly #checkKey: (key: Bytes) => void;
   #writeCount = 0;
 
   constructor(options: StoreOptions) {
     const { spec, topic, wrapSerde } = options;
     this.options = options;
+    this.#checkKey = keyCheckOf(spec, options.marks);
     this.keys = codecOf(wrapSerde(spec.key), { topic, isKey: true });
     this.values = codecOf(wrapSerde(spec.value), { topic, isKey: false });
     this.isCached = spec.caching && options.cacheMaxBytes > 0;
@@ -166,12 +169,20 @@ export class Store {
   /** Applies a record of its changelog. */
   restore({ key, value, timestamp }: InputRecord): void {
     if (key === null) return;
+    const changelogKey = bytesOf(key);
+    if (value !== null) this.#checkKey(changelogKey);
     this.logged.write({
-      key: this.fromChangelogKey(bytesOf(key)),
+      key: this.fromChangelogKey(changelogKey),
       value: value && bytesOf(value),
       timestamp,
     });
     this.restoredTimestamp = Math.max(this.restoredTimestamp, timestamp);
+  }
+
+  /** Throws STORE_KIND_CHANGED if another kind of store has written the rows of its storage. */
+  checkKind(): void {
+    const [row] = this.options.storage.range({ from: "" });
+    if (row !== undefined) this.#checkKey(row.key);
   }
 
   checkpoint(checkpoint: Checkpoint): Steps {

@@ -40,10 +40,14 @@ export class TaskMarks {
 
   /** The mark of this name; `initial` is its value when none was committed. */
   get(name: string, initial = -1): Mark {
-    const short = (murmur2(Buffer.from(name)) >>> 0).toString(36);
+    const short = shortName(name);
     const mark = this.#marks.get(short) ?? { value: initial };
     this.#marks.set(short, mark);
     return mark;
+  }
+
+  has(name: string): boolean {
+    return this.#marks.has(shortName(name));
   }
 
   /** The offsets of all partitions of the task, with their metadata. */
@@ -57,6 +61,10 @@ export class TaskMarks {
       metadata: bufferOf(`\x02${int64(partitionTime)}${list}`).toString("base64"),
     }));
   }
+}
+
+function shortName(name: string): string {
+  return (murmur2(Buffer.from(name)) >>> 0).toString(36);
 }
 
 function decode(metadata: string): { partitionTime: number; marks: Map<string, number> } {

@@ -1,4 +1,4 @@
-import { toError } from "@naru/runtime";
+import { describeThrown, toError } from "@naru/runtime";
 import { headersOf } from "../bytes/bytes.ts";
 import type { ErrorHandlerContext, FailureKind } from "../options/streams-options.ts";
 import type { StreamRecord } from "../stream-record.ts";
@@ -10,11 +10,11 @@ const codes = {
   processing: "PROCESSING_FAILED",
   production: "PRODUCTION_FAILED",
 } as const;
-/** A node warns of dropped records at most so often. The metric counts all of them. */
+/** Minimum interval between a node's warnings about dropped records. The metric counts them all. */
 const WARNING_INTERVAL_MS = 10_000;
 
-/** Decides what becomes of a task's failed and dropped records. */
-export class Failures {
+/** Handles a task's failed and dropped records, such as one that cannot be deserialized. */
+export class TaskErrorHandler {
   readonly #host: TaskHost;
   readonly #taskId: string;
   readonly #warnedMs = new Map<string, number>();
@@ -32,27 +32,27 @@ export class Failures {
     logger.warn(`streams: node ${node} dropped ${subjectOf(record)}: ${reason}`);
   }
 
-  /** Asks the exception handler. Returns if it says "continue", else throws a StreamsError. */
+  /** Calls the exception handler. Throws a StreamsError unless the handler returns "continue". */
   handle(kind: FailureKind, node: string, record: StreamRecord, thrown: unknown): void {
     // A node below has asked already, or a store has failed, which no handler may pass over.
     if (isStreamsError(thrown)) throw thrown;
     let error = toError(thrown);
     const handler = this.#host.settings[`${kind}ExceptionHandler`];
-    this.#sendDeadLetter(record, error);
+    this.#sendDeadLetter(record, thrown);
     try {
       const response =
         typeof handler === "string" ? handler : handler(error, this.#contextOf(node, record));
       if (response === "continue")
-        return this.drop(node, record, `${kind} failed: ${error.message}`);
+        return this.drop(node, record, `${kind} failed: ${describeThrown(thrown).message}`);
     } catch (ofHandler) {
       error = toError(ofHandler);
     }
     throw new StreamsError(
       codes[kind],
-      `node ${node}: ${kind} of ${subjectOf(record)} failed: ${error.message}\n` +
-        `It is not committed, and comes again at the next start. Mend the cause, or set ` +
-        `${kind}ExceptionHandler ` +
-        `to "continue"; errorsDeadLetterQueueTopicName then keeps such records.`,
+      `node ${node}: ${kind} of ${subjectOf(record)} failed: ` +
+        `${describeThrown(error).message}\nThe record is not committed and will be ` +
+        `reprocessed at the next start. Fix the cause, or set ${kind}ExceptionHandler to ` +
+        '"continue" and errorsDeadLetterQueueTopicName to keep skipped records.',
       { cause: error },
     );
   }
@@ -66,15 +66,17 @@ export class Failures {
     return { ...record, ...place, processorNodeId, taskId: this.#taskId };
   }
 
-  /** KIP-1034: the bytes that the sub-topology read, and the error in headers. */
-  #sendDeadLetter({ origin, timestamp }: StreamRecord, error: Error): void {
+  /** Sends the bytes that the sub-topology read, with the error in headers (KIP-1034). */
+  #sendDeadLetter(record: StreamRecord, thrown: unknown): void {
+    const { origin, timestamp } = record;
     const topic = this.#host.settings.errorsDeadLetterQueueTopicName;
     if (topic === null) return;
+    const error = describeThrown(thrown);
     const place = origin ?? { topic: null, partition: -1, offset: -1, input: undefined };
     const ofError = Object.entries({
       "__streams.errors.exception": error.name,
       "__streams.errors.message": error.message,
-      "__streams.errors.stacktrace": error.stack ?? "",
+      "__streams.errors.stacktrace": error.stack,
       "__streams.errors.topic": place.topic,
       "__streams.errors.partition": String(place.partition),
       "__streams.errors.offset": String(place.offset),
@@ -88,6 +90,8 @@ export class Failures {
       value,
       timestamp: timestamp < 0 ? undefined : timestamp,
       headers,
+      record,
+      isDeadLetter: true,
     });
   }
 }

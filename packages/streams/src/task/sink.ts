@@ -4,12 +4,13 @@ import { isPromise, serializeNow } from "../bytes/codec.ts";
 import { windowBytesOf } from "../bytes/windowed-serdes.ts";
 import type { Process } from "../processors/node-context.ts";
 import type { OutputRecord, StreamRecord } from "../stream-record.ts";
+import { serdeFailure } from "../streams-error.ts";
 import { topicName, type SinkNode } from "../topology/plan.ts";
-import type { Failures } from "./failures.ts";
+import type { TaskErrorHandler } from "./error-handler.ts";
 import type { TaskHost } from "./task-host.ts";
 
 /** The node that serializes records for a topic. */
-export function createSink(node: SinkNode, host: TaskHost, failures: Failures): Process {
+export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHandler): Process {
   const { name, topic: target } = node;
   const sink = {
     name,
@@ -19,7 +20,7 @@ export function createSink(node: SinkNode, host: TaskHost, failures: Failures): 
   const writerFor = (topic: Topic): Process => {
     const fullName = topicName(host.settings.applicationId, node, topic);
     const serializer = (part: "key" | "value") => {
-      const serde = host.wrapSerde(topic[part]);
+      const serde = host.wrapSerde(topic[part], node.isInternal ? undefined : "output");
       return (plain: unknown, { headers }: StreamRecord): OutputRecord["key"] => {
         if (plain === null) return null;
         const context = { topic: fullName, isKey: part === "key", headers };
@@ -50,7 +51,7 @@ export function createSink(node: SinkNode, host: TaskHost, failures: Failures): 
           record,
         });
       } catch (error) {
-        sink.failed(error, record);
+        sink.failed(serdeFailure(fullName, error), record);
       }
     };
   };

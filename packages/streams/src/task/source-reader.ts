@@ -1,17 +1,18 @@
 import type { Topic } from "@naru/client";
-import { toError } from "@naru/runtime";
+import { isMarkedRetriable, toError } from "@naru/runtime";
 import type { AnySerde } from "../bytes/codec.ts";
 import { NULL_KEY } from "../processors/aggregates.ts";
 import type { Store } from "../state/store.ts";
 import type { InputRecord, StreamRecord } from "../stream-record.ts";
+import { serdeFailure } from "../streams-error.ts";
 import type { SourceNode } from "../topology/plan.ts";
-import type { Failures } from "./failures.ts";
+import type { TaskErrorHandler } from "./error-handler.ts";
 
 export interface SourceReaderOptions {
   readonly source: SourceNode;
   readonly topic: Topic;
   /** They decide on bad records. `prepare` alone needs none. */
-  readonly failures?: Failures;
+  readonly failures?: TaskErrorHandler;
   /** Whether records keep their bytes, for dead letters. */
   readonly keepsInput?: boolean;
 }
@@ -24,16 +25,20 @@ export class SourceReader {
     this.#options = options;
   }
 
-  /** Runs the serdes that return promises, if there are any, so that `read` need not wait. */
+  /**
+   * Runs the serdes that return promises, if there are any, so that `read` need not wait.
+   * Rejects with SERDE_UNAVAILABLE when one of them asks for a retry.
+   */
   async prepare(records: readonly InputRecord[]): Promise<readonly InputRecord[]> {
     const { topic } = this.#options;
     if (!topic.key.async && !topic.value.async) return records;
     const prepared: InputRecord[] = [];
     // One after the other: a schema registry is asked once, and not once for each record.
     for (const input of records) {
-      const decoded = await this.#deserializeLater(input).catch((error: unknown) => ({
-        error: toError(error),
-      }));
+      const decoded = await this.#deserializeLater(input).catch((error: unknown) => {
+        if (isMarkedRetriable(error)) throw serdeFailure(input.topic, error);
+        return { error: toError(error) };
+      });
       prepared.push({ ...copyOf(input), decoded });
     }
     return prepared;
@@ -63,9 +68,14 @@ export class SourceReader {
         origin,
       };
       if (record.timestamp >= 0) return record;
-      failures?.drop(source.name, record, "its timestampExtractor gave a negative time");
+      failures?.drop(source.name, record, "its timestampExtractor returned a negative timestamp");
     } catch (error) {
-      failures?.handle("deserialization", source.name, { ...copyOf(input), origin }, error);
+      failures?.handle(
+        "deserialization",
+        source.name,
+        { ...copyOf(input), origin },
+        serdeFailure(topic, error),
+      );
     }
     return undefined;
   }
@@ -107,7 +117,9 @@ export class SourceReader {
     }
     const time = timestampExtractor({ ...copyOf(input), key, value }, partitionTime);
     if (Number.isSafeInteger(time)) return time;
-    throw new RangeError(`the timestampExtractor gave ${time}, expected whole milliseconds.`);
+    throw new RangeError(
+      `the timestampExtractor returned ${time}, expected an integer number of milliseconds.`,
+    );
   }
 }
 

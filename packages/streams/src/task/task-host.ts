@@ -8,11 +8,13 @@ import { SuppressStore } from "../state/suppress-store.ts";
 import type { OutputRecord } from "../stream-record.ts";
 import type { Plan } from "../topology/plan.ts";
 
-/** Counts since the start, over all tasks, under the names of Java's metrics. */
+/** Totals for all tasks since startup, with the names of Java's metrics. */
 export interface StreamsMetrics {
   /** Records that were read from source and repartition topics. */
   "process-total": number;
-  /** Records with a null key or value, late ones (once a window), and failures that continued. */
+  /**
+   * Records dropped for a null key or value, for lateness (once per window), or after a failure.
+   */
   "dropped-records-total": number;
   "commit-total": number;
   /** Records that were read to restore stores. */
@@ -29,8 +31,8 @@ export interface TaskHost {
   readonly globalStores: Map<string, Store>;
   readonly nowMs: () => number;
   readonly send: (record: OutputRecord) => void;
-  /** Lets the test driver check each value that is written. */
-  readonly wrapSerde: (serde: AnySerde) => AnySerde;
+  /** Adds a check of each value that is written. An output topic's values are never read back. */
+  readonly wrapSerde: (serde: AnySerde, use?: "output") => AnySerde;
 }
 
 export function noMetrics(): StreamsMetrics {

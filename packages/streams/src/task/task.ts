@@ -10,7 +10,7 @@ import type { Store } from "../state/store.ts";
 import type { Mark, TaskMarks } from "../state/task-marks.ts";
 import type { InputRecord } from "../stream-record.ts";
 import { topicName, type PlanNode, type SourceNode, type SubTopology } from "../topology/plan.ts";
-import { Failures } from "./failures.ts";
+import { TaskErrorHandler } from "./error-handler.ts";
 import { Heap } from "./heap.ts";
 import { Punctuations } from "./punctuations.ts";
 import { RecordQueue } from "./record-queue.ts";
@@ -39,7 +39,7 @@ export class Task implements TaskContext {
   streamTime: number;
   isCommitRequested = false;
   readonly #host: TaskHost;
-  readonly #failures: Failures;
+  readonly #failures: TaskErrorHandler;
   readonly #storesByName: ReadonlyMap<string, Store>;
   readonly #ready = new Heap<RecordQueue>();
   readonly #streamClock = new Punctuations();
@@ -52,7 +52,7 @@ export class Task implements TaskContext {
     this.marks = marks;
     this.streamTime = Math.max(-1, ...marks.partitionTimes.values());
     this.#host = host;
-    this.#failures = new Failures(host, id);
+    this.#failures = new TaskErrorHandler(host, id);
     this.#storesByName = new Map(stores.map((store) => [store.options.spec.name, store]));
     this.#connect(subTopology.nodes);
     host.metrics["task-created-total"] += 1;

@@ -2,9 +2,9 @@ import { StreamsError } from "../streams-error.ts";
 import { topicName, topicsOf, type Plan } from "../topology/plan.ts";
 
 /**
- * The number of partitions of every topic that tasks read, from those of the source topics. As in
- * Java, a repartition topic has as many as the sub-topology that writes it has tasks, unless it
- * names a number or is joined with a topic that has another.
+ * Returns the partition count of every topic that tasks read, and checks that joined topics are
+ * co-partitioned. As in Java, a repartition topic has one partition per task of the sub-topology
+ * that writes it, unless it specifies a count or is joined with a topic that has another.
  */
 export function partitionCounts(
   plan: Plan,
@@ -31,9 +31,10 @@ export function partitionCounts(
     if (given.some((name) => fixed.get(name) !== count)) {
       throw new StreamsError(
         "WRONG_PARTITION_COUNT",
-        `Joined topics need equal numbers of partitions, but ${given.map((name) => `${name} has ${fixed.get(name)}`).join(" and ")}. ` +
-          `Put .repartition({ numberOfPartitions: ... }) before the join, or read a small table ` +
-          `with builder.globalTable.`,
+        "Joined topics must be co-partitioned (have the same number of partitions), but " +
+          `${given.map((name) => `${name} has ${fixed.get(name)}`).join(" and ")}. Put ` +
+          ".repartition({ numberOfPartitions: ... }) before the join, or read a small table " +
+          "with builder.globalTable.",
       );
     }
     for (const name of group) counts.set(name, count);
@@ -48,7 +49,7 @@ export function highestCount(
   return Math.max(...topics.map((name) => counts.get(name) ?? 0));
 }
 
-/** Topics that are joined, directly or through others. */
+/** Returns the co-partition groups: topics that are joined, directly or transitively. */
 function joinedGroups(plan: Plan, applicationId: string): string[][] {
   let groups: string[][] = [];
   for (const nodes of plan.joined) {

@@ -5,8 +5,9 @@ import { codeOf, invalid, StreamsError } from "../streams-error.ts";
 import type { TaskHost } from "../task/task-host.ts";
 import { isGenerated } from "../topology/graph.ts";
 import { topicsOf, type SubTopology } from "../topology/plan.ts";
+import { createDeadLetterTopic } from "./dead-letter-topic.ts";
 import { internalTopics, internalTopicsAmong, type InternalTopic } from "./internal-topics.ts";
-import { highestCount, partitionCounts } from "./partition-counts.ts";
+import { highestCount, partitionCounts } from "./co-partitioning.ts";
 
 /** One task of the application, wherever it runs. */
 export interface TaskLayout {
@@ -38,7 +39,7 @@ export class TopicLayout {
       this.subTopologies.flatMap(({ sources }) => sources.filter(({ isInternal }) => !isInternal)),
     );
     if (this.#sourceTopics.length === 0)
-      invalid("The topology reads no topic. Begin it with builder.stream or builder.table.");
+      invalid("The topology has no source topic. Add one with builder.stream or builder.table.");
     const unnamed = this.internal.map(({ name }) => name).filter(isGenerated);
     if (settings.ensureExplicitInternalResourceNaming && unnamed.length > 0) {
       invalid(
@@ -65,6 +66,7 @@ export class TopicLayout {
       ),
     );
     await this.refresh();
+    await createDeadLetterTopic(this.#host, this.#admin, [...this.#topics.keys()]);
     await this.#warnOfUncompacted();
   }
 
@@ -77,15 +79,16 @@ export class TopicLayout {
     if (replaced !== undefined) {
       throw new StreamsError(
         "MISSING_SOURCE_TOPIC",
-        `Topic ${replaced.name} was deleted while the application ran. Start it again to go on ` +
-          `without that topic's records, or run 'naru streams reset' first to start over.`,
+        `Topic ${replaced.name} was deleted while the application was running. Restart to ` +
+          "continue without that topic's records, or run 'naru streams reset' first to start " +
+          "over.",
       );
     }
     const unseen = this.internal.find(({ name }) => !topics.has(name));
     if (unseen !== undefined)
       throw new ProtocolError(
         "UNKNOWN_TOPIC_OR_PARTITION",
-        `Internal topic ${unseen.name} is unknown to the broker that was asked.`,
+        `Internal topic ${unseen.name} is missing from the broker's metadata.`,
       );
     this.#topics = topics;
     this.tasks = this.subTopologies
@@ -138,10 +141,9 @@ export class TopicLayout {
       if (count === undefined || count === counts.get(name)) continue;
       throw new StreamsError(
         "WRONG_PARTITION_COUNT",
-        `Internal topic ${name} has ${count} partitions, expected ${counts.get(name)}: keys ` +
-          `would miss their state. ` +
-          `Stop the application and run 'naru streams reset ${applicationId}'. It then reads its ` +
-          `input again from the start.`,
+        `Internal topic ${name} has ${count} partitions, expected ${counts.get(name)}, so ` +
+          "keys would be routed to the wrong state. Stop the application and run 'naru streams " +
+          `reset ${applicationId}'. The application then reprocesses its input from the start.`,
       );
     }
     return { topics, counts };
@@ -165,11 +167,11 @@ export class TopicLayout {
     if (orphans.length === 0) return;
     throw new StreamsError(
       "NAMES_SHIFTED",
-      `Generated names have shifted, and state would be lost: the topology needs ` +
-        `${wanted.join(", ")}, but the cluster has ${orphans.join(", ")}. ` +
-        `An operator was added or removed above a store without a name. To keep the state, ` +
-        `give the store its old name with { store: "..." }. ` +
-        `To start over, run 'naru streams reset ${applicationId}'.`,
+      "Generated names have shifted, and state would be lost: the topology needs " +
+        `${wanted.join(", ")}, but the cluster has ${orphans.join(", ")}. An operator was ` +
+        "added or removed upstream of an unnamed store. To keep the state, give the store " +
+        'its old name with { store: "..." }. To start over, run \'naru streams reset ' +
+        `${applicationId}'.`,
     );
   }
 

@@ -52,7 +52,9 @@ export class Graph {
 
   checkOwn(node: GraphNode): void {
     if (!this.nodes.has(node))
-      invalid(`${node.name} belongs to another StreamsBuilder. Build a topology with one.`);
+      invalid(
+        `${node.name} belongs to another StreamsBuilder. Use a single builder for a topology.`,
+      );
   }
 
   /** The given name with its suffix, or a generated one. Either takes a number. */

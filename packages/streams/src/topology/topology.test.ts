@@ -145,7 +145,10 @@ test("a wrong topology is refused with the way out", () => {
       (stream) => new StreamsBuilder().stream(sales).merge(stream),
       /belongs to another StreamsBuilder/,
     ],
-    [(stream) => stream.toTable({ value: { ...serdes.string, async: true } }), /returns promises/],
+    [
+      (stream) => stream.toTable({ value: { ...serdes.string, async: true } }),
+      /serde is asynchronous/,
+    ],
     [(stream) => stream.groupByKey().windowedBy({ sizeMs: 1 } as never), /graceMs is undefined/],
     [(stream) => stream.toTable().suppress({ until: 5 } as never), /suppress by time: not yet/],
     [

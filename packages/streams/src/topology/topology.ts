@@ -7,9 +7,9 @@ import { parseOptimizations, wrongOptimization } from "./optimizations.ts";
 import { Plan, type SourceNode } from "./plan.ts";
 import { notMerged, Wiring, type MergeOutcome } from "./wiring.ts";
 
-/** One repartition topic of the topology as it was written, and its fate under each optimizer. */
+/** A repartition topic of the unoptimized topology, and how each optimizer handles it. */
 export interface RepartitionExplanation {
-  /** Without the application id in front. */
+  /** The topic name without the application id prefix. */
   readonly topic: string;
   /**
    * As in "groupByKey follows selectKey (KSTREAM-KEY-SELECT-0000000001), which changes the key".
@@ -23,7 +23,7 @@ export interface RepartitionExplanation {
 export class Topology {
   /** The `topologyOptimization` that it was built with. */
   readonly optimization: string;
-  /** For this package's own use: it may change with any version. */
+  /** Internal. May change in any version. */
   readonly plan = new Plan();
   readonly #graph: Graph;
 
@@ -47,7 +47,7 @@ export class Topology {
     }
   }
 
-  /** The text of Java's `describe()`, with the nodes in the order of their making. */
+  /** Returns the same text as Java's `describe()`, with nodes in creation order. */
   describe(): string {
     return describePlan(this.plan);
   }

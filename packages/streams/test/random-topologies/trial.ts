@@ -1,4 +1,4 @@
-import type { Dice } from "../differential/dice.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
 
 /** One call of the DSL, as both `Topologies.java` and `build-steps.ts` read it. */
 export interface Step {
@@ -44,7 +44,7 @@ export interface Trial {
 }
 
 /** A random topology, and input with late records, equal timestamps and nulls. */
-export function randomTrial(dice: Dice): Trial {
+export function randomTrial(dice: SeededRandom): Trial {
   const steps = new RandomSteps(dice).make();
   const topics = steps.flatMap(({ from, topic }) => (from === undefined ? [topic!] : []));
   let time = dice.pick([0, 0, 1_000]);
@@ -82,11 +82,11 @@ export function branchesMeet(steps: readonly Step[], index: number): boolean {
 const WINDOW_JOINS_MAX = 2;
 
 class RandomSteps {
-  readonly #dice: Dice;
+  readonly #dice: SeededRandom;
   readonly #steps: Step[] = [];
   #windowJoinCount = 0;
 
-  constructor(dice: Dice) {
+  constructor(dice: SeededRandom) {
     this.#dice = dice;
   }
 

@@ -1,4 +1,5 @@
-// Word count as the guide has it: main.ts HOST:PORT STATE-FOLDER. Nobody awaits `ended`.
+// The guide's word count: main.ts HOST:PORT STATE-DIRECTORY. It deliberately does not await
+// `ended`.
 import { once } from "node:events";
 import { Kafka } from "@naru/client";
 import { KafkaStreams } from "@naru/streams";

@@ -1,0 +1,44 @@
+import type { CopyForm } from "../delivery/forwarding-producer.ts";
+import type { Copy, Delivery } from "../delivery/delivery.ts";
+import type { FailureOutcome, FailurePolicy } from "../delivery/attempts.ts";
+import { withoutHistory, withoutMessage, type Header } from "./retry-headers.ts";
+import type { RetryTopics } from "./retry-topics.ts";
+import type { RetryTopic } from "./topic-chain.ts";
+
+/**
+ * Forwards a failed record to the next retry topic, or a poison pill to the dead-letter topic. The
+ * record counts as processed once its copy is written.
+ */
+export class ForwardRecord implements FailurePolicy {
+  readonly #topics: RetryTopics;
+  readonly #from: RetryTopic | undefined;
+
+  /** `from` is the retry topic being read, or undefined for the source topic. */
+  constructor(topics: RetryTopics, from: RetryTopic | undefined) {
+    this.#topics = topics;
+    this.#from = from;
+  }
+
+  failed(delivery: Delivery, thrown: unknown): FailureOutcome {
+    const { record, attempt } = delivery;
+    const onward = this.#topics.onward(record, { from: this.#from, attempt, thrown });
+    this.#topics.options.events.emit("failed", { record, attempt, error: onward.failure });
+    const written = (): void => this.#topics.report(onward, thrown);
+    if (onward.copy !== undefined) {
+      return { record: onward.copy, smaller: smallerForms(onward.copy), written };
+    }
+    written();
+    return "done";
+  }
+}
+
+/** A copy is compressed first, then loses diagnostic headers. It never loses its own data. */
+function smallerForms(record: Copy["record"]): CopyForm[] {
+  const headers = withoutHistory(record.headers as readonly Header[]);
+  return [
+    { compression: "gzip", record },
+    { compression: "gzip", record: { ...record, headers } },
+    { compression: "zstd", record: { ...record, headers } },
+    { compression: "gzip", record: { ...record, headers: withoutMessage(headers) } },
+  ];
+}

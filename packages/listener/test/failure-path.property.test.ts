@@ -1,0 +1,64 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { KafkaListeners, KafkaTemplate } from "@naru/listener";
+import { deferred } from "@naru/runtime";
+import fc from "fast-check";
+import { SOURCE_LIMIT, thrownValues, values } from "@naru/harness/simulation/arbitrary-failures";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+
+const modes = { plain: {}, batch: { batch: true }, transactional: { transactional: true } };
+const records = fc.array(fc.tuple(thrownValues, values), { minLength: 6, maxLength: 6 });
+
+for (const [mode, options] of Object.entries(modes)) {
+  test(`${mode}: any accepted record becomes a dead letter, whatever its handler throws`, () =>
+    fc.assert(
+      fc.asyncProperty(records, (cases) =>
+        besideBroker(1, async (_sim, kafka) => {
+          const configs = { "max.message.bytes": String(SOURCE_LIMIT) };
+          await kafka.admin().createTopic({ name: "big", configs });
+          await using listeners = new KafkaListeners(kafka);
+          let dead = deferred<{ value: Buffer | null; message: unknown }>();
+          let thrown: () => unknown;
+          listeners.listen(
+            "big",
+            {
+              ...options,
+              groupId: "g",
+              retryableTopic: { attempts: 2, excludeNames: ["Other"], traversingCauses: true },
+              dltHandler: (_, { value, failure }) =>
+                dead.resolve({ value, message: failure?.message }),
+            },
+            () => {
+              throw thrown();
+            },
+          );
+          await listeners.start();
+          const producer = kafka.producer({ compressionType: "zstd", maxRequestSize: 5_000_000 });
+          for (const [makeThrown, makeValue] of cases) {
+            [thrown, dead] = [makeThrown, deferred()];
+            const value = makeValue();
+            await producer.send({ topic: "big", value });
+            const letter = await Promise.race([dead.promise, kafka.runtime.clock.after(60_000)]);
+            assert.ok(letter?.value?.equals(value), `no dead letter of ${value.length} bytes`);
+            assert.equal(typeof letter?.message, "string");
+          }
+        }),
+      ),
+      { seed: 32, numRuns: 3, endOnFailure: true },
+    ));
+}
+
+test("a caller gets an error reply, whatever the handler throws", () =>
+  besideBroker(1, async (_sim, kafka) => {
+    const all = fc.sample(thrownValues, { seed: 32, numRuns: 100 });
+    await using listeners = new KafkaListeners(kafka);
+    listeners.listen("t", { groupId: "g", reply: true }, (index) => {
+      throw all[Number(index)]!();
+    });
+    await listeners.start();
+    const template = new KafkaTemplate(kafka);
+    for (const index of all.keys()) {
+      const reply = template.sendAndReceive("t", null, String(index));
+      await assert.rejects(reply, ({ name }: Error) => name !== "TimeoutError");
+    }
+  }));

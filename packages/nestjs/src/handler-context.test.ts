@@ -1,0 +1,72 @@
+import "reflect-metadata";
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Module } from "@nestjs/common";
+import { APP_FILTER, ExternalContextCreator, NestFactory } from "@nestjs/core";
+import { of, throwError } from "rxjs";
+import { HandlerContext, type FilterOptions } from "./handler-context.ts";
+
+/** Calls a handler that throws, below an application-wide filter. */
+async function filtered(
+  thrown: unknown,
+  filter: (error: unknown) => unknown,
+  options: FilterOptions = {},
+): Promise<unknown> {
+  class Orders {
+    save(): never {
+      throw thrown;
+    }
+  }
+  const providers = [Orders, { provide: APP_FILTER, useValue: { catch: filter } }];
+  // oxlint-disable-next-line typescript/no-extraneous-class -- a Nest module has only metadata
+  class App {}
+  Module({ providers })(App);
+  const app = await NestFactory.createApplicationContext(App, { logger: false });
+  try {
+    const context = new HandlerContext(app.get(ExternalContextCreator), options);
+    return await context.wrap({ instance: app.get(Orders), method: "save" })("order", {});
+  } finally {
+    await app.close();
+  }
+}
+
+const down = new Error("down");
+
+test("a filter that returns an error has not handled it", async () => {
+  await assert.rejects(
+    filtered(down, (error) => error),
+    down,
+  );
+  await assert.rejects(
+    filtered(down, async () => new RangeError("mapped")),
+    /mapped/,
+  );
+  await assert.rejects(
+    filtered(down, (error) => of(error)),
+    down,
+  );
+  await assert.rejects(
+    filtered(down, (error) => throwError(() => error)),
+    down,
+  );
+  await assert.rejects(
+    filtered({ status: 503 }, (error) => error),
+    { status: 503 },
+  );
+});
+
+test("a filter that returns another value has handled the error", async () => {
+  assert.equal(await filtered(down, () => "skipped"), "skipped");
+});
+
+test("commitOnReturnedError counts a returned error as handled", async () => {
+  assert.equal(await filtered(down, (error) => error, { commitOnReturnedError: true }), down);
+});
+
+// nestjs/nest 14930: a filter written for HTTP throws when it is called for a record.
+test("a filter that throws has not handled the error", async () => {
+  await assert.rejects(
+    filtered(down, () => assert.fail("no response")),
+    /no response/,
+  );
+});

@@ -1,0 +1,94 @@
+// oxlint-disable no-restricted-globals -- the dates here are data, not the clock
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { serdes, topic } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { TopologyTestDriver } from "../driver/topology-test-driver.ts";
+import { StreamsBuilder } from "../dsl/streams-builder.ts";
+import { NO_HEADERS } from "../stream-record.ts";
+import type { AnySerde } from "./codec.ts";
+import { inheritedSerdes, namedSerde, warningOfJsonLoss } from "./internal-serdes.ts";
+import { typedJson } from "./typed-json.ts";
+
+const context = { topic: "t", isKey: false, headers: NO_HEADERS };
+
+/** A JSON serde whose schema is this function. It rejects what the function throws for. */
+function parsing(parse: (input: never) => unknown): AnySerde {
+  const validate = (input: unknown) => {
+    try {
+      return { value: parse(input as never) };
+    } catch {
+      return { issues: [{ message: "invalid" }] };
+    }
+  };
+  return serdes.json({ "~standard": { version: 1, vendor: "test", validate } });
+}
+
+/** The value below a repartition and a store. */
+function stored(value: AnySerde, json: string): unknown {
+  const builder = new StreamsBuilder();
+  let seen: unknown;
+  builder
+    .stream(topic("in", { key: serdes.string, value }))
+    .groupBy(() => "all")
+    .reduce((first) => first, { store: "first" })
+    .toStream()
+    .foreach((_key, each) => void (seen = each));
+  using driver = new TopologyTestDriver(builder);
+  const input = driver.inputTopic(topic("in", { key: serdes.string, value: serdes.string }));
+  input.pipeValueList([json, json]);
+  return seen;
+}
+
+test("a schema's transform is applied once, and its dates survive", () => {
+  const order = parsing(({ price, at }: { price: number; at: string }) => ({
+    price: price * 100,
+    at: new Date(at),
+  }));
+  assert.deepEqual(stored(order, '{"price":2,"at":0}'), { price: 200, at: new Date(0) });
+  const words = parsing((text: string) => text.split(" "));
+  assert.deepEqual(stored(words, '"a b"'), ["a", "b"]);
+});
+
+test("output that neither JSON nor the schema can restore is an error", () => {
+  const tags = parsing((text: string) => new Set(text.split(" ")));
+  assert.throws(() => stored(tags, '"a b"'), /value is a Set/);
+});
+
+test("an earlier row gets the defaults of a newer schema", () => {
+  const value = parsing((row: object) => ({ currency: "EUR", ...row }));
+  const inherited = inheritedSerdes({ key: value, value }).value;
+  assert.deepEqual(inherited.deserialize(Buffer.from('{"price":2}'), context), {
+    price: 2,
+    currency: "EUR",
+  });
+});
+
+test("a schema that an operator names validates writes, and does not change rows", () => {
+  const serde = namedSerde(parsing((text: string) => `${text.trim()}!`));
+  assert.throws(() => serde.serialize(1, context), /does not match its schema/);
+  assert.equal(serde.deserialize(Buffer.from('"a"'), context), "a");
+});
+
+test("a value that JSON changes is logged once", () => {
+  const warnings: string[] = [];
+  const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
+  const [named, byDefault] = [serdes.json(), typedJson].map((each) =>
+    warningOfJsonLoss(each, logger),
+  );
+  for (const serde of [named!, named!, byDefault!])
+    void serde.serialize({ at: new Date(0) }, context);
+  void byDefault!.serialize(new Map([["a", new URL("https://example.com")]]), context);
+  assert.equal(warnings.length, 2);
+  assert.match(warnings[0]!, /value\.at is a Date, which does not survive a JSON round trip/);
+  assert.match(warnings[1]!, /is a URL/);
+});
+
+test("large integers stay exact through a repartition topic and a store", () => {
+  const validate = (value: unknown) => ({ value });
+  const schema = { "~standard": { version: 1, vendor: "test", validate } } as const;
+  const exact = { largeIntegers: "bigint" } as const;
+  for (const serde of [serdes.json(exact), serdes.json(schema, exact)]) {
+    assert.deepEqual(stored(serde, '{"id":1234567890123456789}'), { id: 1234567890123456789n });
+  }
+});

@@ -1,0 +1,113 @@
+/**
+ * A schema describes the input of a topic, and may transform it. Stores and repartition topics hold
+ * its output, which must be read back as it was written. The schema still runs on each read, but
+ * may only restore the type of a stored part (a Date from its string) or add a missing property (a
+ * default that is newer than the row).
+ */
+import type { Logger } from "@naru/runtime";
+import type { AnySerde, Serdes } from "./codec.ts";
+import { isPlainData, isPlainObject, lossIn } from "./json-loss.ts";
+import { typedJson } from "./typed-json.ts";
+
+/** Set by `serdes.json`, in every copy of the client. */
+const JSON_SERDE = Symbol.for("naru.serdes.json");
+
+interface JsonMark {
+  readonly hasSchema: boolean;
+  /** These keep large integers exact if the serde does. */
+  readonly parse?: (text: string) => unknown;
+  readonly stringify?: (value: unknown) => string;
+}
+
+type MaybeJson = AnySerde & { readonly [JSON_SERDE]?: JsonMark };
+
+/** The serdes that flow down from a source topic, whose schemas have validated the record. */
+export function inheritedSerdes({ key, value }: Serdes): Serdes {
+  return { key: internal(key, "inherited"), value: internal(value, "inherited") };
+}
+
+/** A serde that an operator names. Its schema validates each write. */
+export function namedSerde(serde: AnySerde): AnySerde {
+  return internal(serde, "named");
+}
+
+function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
+  if (serde[JSON_SERDE]?.hasSchema !== true) return serde;
+  const { parse = JSON.parse, stringify = JSON.stringify } = serde[JSON_SERDE];
+  const deserialize: AnySerde["deserialize"] = (bytes, from) => {
+    const stored: unknown = parse(bytes.toString());
+    try {
+      return withTypesOf(serde.deserialize(bytes, from), stored);
+    } catch {
+      // The output of a transform need not be valid input.
+      return stored;
+    }
+  };
+  const serialize: AnySerde["serialize"] = (value, to) => {
+    if (origin === "named") return serde.serialize(value, to);
+    const text = stringify(value);
+    if (isPlainData(value)) return text;
+    const part = to.isKey ? "key" : "value";
+    const loss = lossIn(value, deserialize(Buffer.from(text), to), part);
+    try {
+      return loss === undefined ? text : serde.serialize(value, to);
+    } catch (cause) {
+      throw new TypeError(lossMessage(to.topic, loss!, part), { cause });
+    }
+  };
+  return { serialize, deserialize, [JSON_SERDE]: { hasSchema: false } };
+}
+
+/** `stored`, with each part taken from `parsed` where that has the same JSON. */
+function withTypesOf(parsed: unknown, stored: unknown): unknown {
+  if (isPlainObject(parsed) && isPlainObject(stored)) {
+    const kept = Object.entries(stored).map(([key, item]) => [key, withTypesOf(parsed[key], item)]);
+    const added = Object.entries(parsed).filter(
+      ([key, item]) => !Object.hasOwn(stored, key) && item !== undefined,
+    );
+    return Object.fromEntries([...kept, ...added]);
+  }
+  if (Array.isArray(parsed) && Array.isArray(stored))
+    return stored.map((item, index) => withTypesOf(parsed[index], item));
+  if (typeof parsed === "bigint") return String(parsed) === String(stored) ? parsed : stored;
+  if (typeof parsed !== "object" || parsed === null) return stored;
+  // An instance of a class may have the defaults of newer properties, too.
+  const json: unknown = JSON.parse(JSON.stringify(parsed));
+  const isSame =
+    isPlainObject(json) && isPlainObject(stored)
+      ? Object.keys(stored).every(
+          (key) => JSON.stringify(json[key]) === JSON.stringify(stored[key]),
+        )
+      : JSON.stringify(json) === JSON.stringify(stored);
+  return isSame ? parsed : stored;
+}
+
+/** Wraps a JSON serde so that it warns, once, of a value that would be read back changed. */
+export function warningOfJsonLoss(serde: MaybeJson, logger: Logger): AnySerde {
+  if (serde !== typedJson && serde[JSON_SERDE] === undefined) return serde;
+  let checksLeft = LOSS_CHECK_COUNT_MAX;
+  return {
+    deserialize: (bytes, from) => serde.deserialize(bytes, from),
+    serialize(value, to) {
+      const text = serde.serialize(value, to);
+      if (checksLeft === 0 || typeof text !== "string" || isPlainData(value)) return text;
+      checksLeft -= 1;
+      const part = to.isKey ? "key" : "value";
+      const loss = lossIn(value, serde.deserialize(Buffer.from(text), to), part);
+      if (loss === undefined) return text;
+      checksLeft = 0;
+      logger.warn(`streams: ${lossMessage(to.topic, loss, part)}`);
+      return text;
+    },
+  };
+}
+
+/** A check reads the value back, so only the first values that are not plain data are checked. */
+const LOSS_CHECK_COUNT_MAX = 1_000;
+
+export function lossMessage(topic: string, loss: string, part: keyof Serdes): string {
+  return (
+    `${topic}: ${loss}, which does not survive a JSON round trip. Use plain data, or ` +
+    `specify a serde: { ${part}: ... }.`
+  );
+}

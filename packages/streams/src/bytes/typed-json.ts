@@ -1,0 +1,84 @@
+/**
+ * The default format of values in stores and repartition topics. Plain data is plain JSON, as Java
+ * reads it. A value that contains a type which JSON lacks starts with a space, and has a tag in
+ * place of each such part:
+ *
+ *   ␣{"last":{"$type":"Date","value":0},"tags":{"$type":"Set","value":["a"]}}
+ *
+ * `JSON.stringify` never writes a leading space, so untagged data is never read as tags. In tagged
+ * data, an object that has a `$type` of its own is written as the tag "Object".
+ *
+ * Instances of other classes are written as JSON writes them, and lose their prototypes.
+ */
+import { serdes, type Serde } from "@naru/client";
+import { isPlainData, isPlainObject } from "./json-loss.ts";
+
+const TAGGED = " ";
+
+interface Tag {
+  readonly $type: keyof typeof revivers;
+  readonly value: unknown;
+}
+
+const revivers = {
+  // oxlint-disable-next-line no-restricted-globals -- restores a stored date, and reads no clock
+  Date: (time: number | string) => new Date(Number(time)),
+  Set: (items: unknown[]) => new Set(items),
+  Map: (entries: [unknown, unknown][]) => new Map(entries),
+  Object: (entries: [string, unknown][]) => Object.fromEntries(entries),
+  Buffer: (base64: string) => Buffer.from(base64, "base64"),
+  Uint8Array: (base64: string) => new Uint8Array(Buffer.from(base64, "base64")),
+  bigint: BigInt,
+  number: Number,
+};
+
+const plain = serdes.json();
+
+/** JSON that also preserves Date, Set, Map, bytes, bigint, NaN and Infinity. */
+export const typedJson: Serde<unknown> = {
+  serialize: (value, to) => (isPlainData(value) ? plain.serialize(value, to) : stringify(value)),
+  deserialize: (bytes, from) =>
+    bytes[0] === TAGGED.charCodeAt(0)
+      ? (JSON.parse(bytes.toString(), revive) as unknown)
+      : plain.deserialize(bytes, from),
+};
+
+function stringify(value: unknown): string {
+  let hasTags = false;
+  // `converted` has been through toJSON, which hides a Date or a Buffer.
+  const text = JSON.stringify(
+    value,
+    function (this: Record<string, unknown>, key, converted: unknown) {
+      const tag = tagOf(this[key]) ?? escaped(converted);
+      hasTags ||= tag !== undefined;
+      return tag ?? converted;
+    },
+  );
+  return hasTags ? TAGGED + text : text;
+}
+
+function tagOf(value: unknown): Tag | undefined {
+  if (typeof value === "bigint") return { $type: "bigint", value: String(value) };
+  if (typeof value === "number")
+    return Number.isFinite(value) ? undefined : { $type: "number", value: String(value) };
+  // Not instanceof: the value may come from another realm, as in Jest.
+  const type = Object.prototype.toString.call(value).slice("[object ".length, -1);
+  if (type === "Date") return { $type: type, value: (value as Date).getTime() };
+  if (type === "Set" || type === "Map")
+    return { $type: type, value: [...(value as Iterable<unknown>)] };
+  if (type !== "Uint8Array") return undefined;
+  const base64 = Buffer.from(value as Uint8Array).toString("base64");
+  return { $type: Buffer.isBuffer(value) ? "Buffer" : type, value: base64 };
+}
+
+function escaped(value: unknown): Tag | undefined {
+  if (typeof value !== "object" || value === null || !Object.hasOwn(value, "$type"))
+    return undefined;
+  return { $type: "Object", value: Object.entries(value).filter(([, item]) => item !== undefined) };
+}
+
+function revive(_key: string, value: unknown): unknown {
+  if (!isPlainObject(value) || !Object.hasOwn(revivers, String(value["$type"]))) return value;
+  const reviver = revivers[value["$type"] as Tag["$type"]] as (value: unknown) => unknown;
+  return reviver(value["value"]);
+}

@@ -1,0 +1,49 @@
+import type { Kafka, ProducerRecord } from "@naru/client";
+import { messageOf } from "@naru/runtime";
+import type { OutputRecord } from "../stream-record.ts";
+import { codeOf, StreamsError } from "../streams-error.ts";
+import { mayPass } from "./retries.ts";
+
+/** The producer measures a record before compression. The topic's limit decides, not this one. */
+const RECORD_BYTES_MAX = 1024 * 1024 * 1024;
+const STACK_TRACE = "__streams.errors.stacktrace";
+const MESSAGE = "__streams.errors.message";
+
+/** In order of preference. zstd finds repetitions that are too far apart for gzip. */
+const forms = [
+  { compressionType: "gzip", omitted: [] },
+  { compressionType: "gzip", omitted: [STACK_TRACE] },
+  { compressionType: "zstd", omitted: [STACK_TRACE] },
+  { compressionType: "gzip", omitted: [STACK_TRACE, MESSAGE] },
+] as const;
+
+/**
+ * Writes a dead letter that the instance's producer could not: compressed, then with fewer headers.
+ * It has a producer of its own, outside the transaction, so it is written at least once.
+ */
+export async function sendOversizedDeadLetter(kafka: Kafka, letter: OutputRecord): Promise<void> {
+  const { topic, key, value } = letter;
+  let cause: unknown;
+  for (const { compressionType, omitted } of forms) {
+    const headers = letter.headers?.filter(([name]) => !omitted.some((each) => each === name));
+    try {
+      const limits = { maxRequestSize: RECORD_BYTES_MAX, bufferMemory: RECORD_BYTES_MAX };
+      await using producer = kafka.producer({ ...limits, acks: "all", compressionType });
+      // Without its timestamp, which a topic may reject as too old.
+      await producer.send({ topic, key, value, headers } as ProducerRecord);
+      return;
+    } catch (error) {
+      if (mayPass(error)) throw error;
+      cause = error;
+    }
+  }
+  const advice =
+    codeOf(cause) === "MESSAGE_TOO_LARGE"
+      ? " Increase the topic's max.message.bytes, then restart."
+      : "";
+  throw new StreamsError(
+    "PRODUCTION_FAILED",
+    `Topic ${topic} rejected a dead letter, so its record is not committed: ${messageOf(cause)}${advice}`,
+    { cause },
+  );
+}

@@ -1,0 +1,99 @@
+import type { Kafka } from "@naru/client";
+import { consumerConfigs, producerConfigs } from "@naru/client/parts";
+import { camelCase, ConfigError, judgeProperties, nearestKey } from "@naru/config";
+import type { ConfigEntry, ConfigProblem, ConfigTable } from "@naru/config";
+import { streamsConfigs } from "./streams-configs.ts";
+import { reserved, type StreamsOptions } from "./streams-options.ts";
+
+/** Spring Boot's own keys, and the keys of Kafka Streams that they set. */
+const springKeys: Readonly<Record<string, string>> = {
+  "streams.application-id": "application.id",
+  "streams.cache-max-size-buffering": "statestore.cache.max.bytes",
+  "streams.replication-factor": "replication.factor",
+  "streams.state-dir": "state.dir",
+  "streams.state-store-cache-max-size": "statestore.cache.max.bytes",
+};
+/** Keys for the lifecycle that Spring manages and that the application manages here. */
+const LIFECYCLE = /^streams\.(?:auto-startup|cleanup\.on-(?:startup|shutdown))$/;
+const BUILT_IN_HANDLER =
+  /^org\.apache\.kafka\.streams\.errors\.(?:LogAnd(Continue|Fail)|Default)\w+$/;
+
+type Target = "streams" | "consumer" | "producer" | "topic";
+
+/** Adds the settings of `spring.kafka.streams` to the options. Throws a ConfigError if invalid. */
+export function withSpringSettings(kafka: Kafka, given: Partial<StreamsOptions>): StreamsOptions {
+  const problems: ConfigProblem[] = [];
+  const entries = springEntries(kafka).flatMap(withTargets);
+  const entriesOf = (wanted: Target): ConfigEntry[] =>
+    entries.filter(({ target }) => target === wanted);
+  const read = (target: Exclude<Target, "topic">, table: ConfigTable): object => {
+    const fixed: readonly string[] = target === "streams" ? [] : reserved[target];
+    const usable = entriesOf(target).filter(({ key, source }) => {
+      const isFixed = fixed.includes(camelCase(key));
+      if (isFixed) kafka.logger.warn(`${source} is ignored, because Kafka Streams sets ${key}.`);
+      return !isFixed;
+    });
+    const judged = judgeProperties(table, usable);
+    for (const each of judged.problems) {
+      // Kafka Streams in Java also starts with a misspelled key.
+      if (each.key in table) problems.push(each);
+      else kafka.logger.warn(`${each.source} is ignored. ${each.problem}`);
+    }
+    for (const note of judged.notes) kafka.logger.warn(note);
+    return judged.options;
+  };
+  const topic = Object.fromEntries(entriesOf("topic").map(({ key, value }) => [key, value]));
+  const options = {
+    ...read("streams", streamsConfigs),
+    ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)),
+    consumer: { ...read("consumer", consumerConfigs), ...given.consumer },
+    producer: { ...read("producer", producerConfigs), ...given.producer },
+    topic: { ...topic, ...given.topic },
+  };
+  if (problems.length > 0) throw new ConfigError(problems);
+  return options as StreamsOptions;
+}
+
+/** Returns the settings under Kafka's keys. As in Spring Boot, later entries take precedence. */
+function springEntries(kafka: Kafka): ConfigEntry[] {
+  const [common, named, raw]: ConfigEntry[][] = [[], [], []];
+  for (const [path, value] of Object.entries(kafka.defaults.spring ?? {})) {
+    const source = `spring.kafka.${path}`;
+    const [, prefix, key] = /^(streams\.)?properties\.(.+)$/.exec(path) ?? [];
+    if (key !== undefined) (prefix === undefined ? common : raw)!.push({ key, value, source });
+    else if (!path.startsWith("streams.") || value === "") continue;
+    else if (path in springKeys) named!.push({ key: springKeys[path]!, value, source });
+    else {
+      const nearest = nearestKey(path, Object.keys(springKeys));
+      const advice = LIFECYCLE.test(path)
+        ? "The application calls start() and deletes its own state directory."
+        : "Spring Boot has no such key.";
+      const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
+      kafka.logger.warn(`${source} is ignored. ${advice}${hint}`);
+    }
+  }
+  const specificity = ({ key }: ConfigEntry): number =>
+    Number(/^(?:consumer|producer)\./.test(key)) + 2 * Number(key.startsWith("main."));
+  return [...common!, ...named!, ...raw!].sort((a, b) => specificity(a) - specificity(b));
+}
+
+/** A key without a prefix belongs to Streams, or else to each client that defines it. */
+function withTargets(entry: ConfigEntry): (ConfigEntry & { readonly target: Target })[] {
+  const [, target, rest] = /^(?:main\.)?(consumer|producer|topic)\.(.+)$/.exec(entry.key) ?? [];
+  if (rest === "auto.offset.reset") return [{ ...entry, key: rest, target: "streams" }];
+  if (rest !== undefined) return [{ ...entry, key: rest, target: target as Target }];
+  const key = entry.key
+    .replace(/^default\.(?=\w+\.exception\.handler$)/, "")
+    .replace(/^cache\.max\.bytes\.buffering$/, "statestore.cache.max.bytes");
+  const clients = [
+    ...(key in consumerConfigs ? (["consumer"] as const) : []),
+    ...(key in producerConfigs ? (["producer"] as const) : []),
+  ];
+  if (!(key in streamsConfigs) && clients.length > 0) {
+    return clients.map((client) => ({ ...entry, target: client }));
+  }
+  const value = entry.value.replace(BUILT_IN_HANDLER, (_, action = "fail") =>
+    String(action).toLowerCase(),
+  );
+  return [{ ...entry, key, value, target: "streams" }];
+}

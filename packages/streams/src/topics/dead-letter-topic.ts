@@ -1,0 +1,31 @@
+import type { Admin } from "@naru/client";
+import { messageOf } from "@naru/runtime";
+import { codeOf } from "../streams-error.ts";
+import type { TaskHost } from "../task/task-host.ts";
+
+const SIZE_LIMIT = "max.message.bytes";
+/** Space for the headers that describe the error. */
+const ADDED_HEADER_BYTES = 128 * 1024;
+
+/** Creates a missing dead-letter topic, with a size limit that fits the records of all inputs. */
+export async function createDeadLetterTopic(
+  { settings, logger }: TaskHost,
+  admin: Admin,
+  inputs: readonly string[],
+): Promise<void> {
+  const { errorsDeadLetterQueueTopicName: name, replicationFactor } = settings;
+  if (name === null) return;
+  try {
+    if ((await admin.listTopics()).some((topic) => topic.name === name)) return;
+    const found = await admin.describeConfigs(
+      inputs.map((each) => ({ type: "topic", name: each })),
+    );
+    const limit = Math.max(...found.map(({ entries }) => Number(entries.get(SIZE_LIMIT)?.value)));
+    const configs = { [SIZE_LIMIT]: String(Math.min(limit + ADDED_HEADER_BYTES, 2 ** 31 - 1)) };
+    await admin.createTopic({ name, replicationFactor, configs });
+  } catch (error) {
+    if (codeOf(error) === "TOPIC_ALREADY_EXISTS") return;
+    // The broker may still create it at the first write.
+    logger.warn(`streams: dead-letter topic ${name} was not created. ${messageOf(error)}`);
+  }
+}
