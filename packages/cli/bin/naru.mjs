@@ -1,14 +1,12 @@
 #!/usr/bin/env node
-// Starts the naru command: from its bundle, or in a checkout without one from the sources.
+// Starts the naru command from its bundle, or from the sources in a checkout that has no bundle.
 //
-// Nothing newer than Node 18 may stand here, so that an old Node can say that it is too old.
+// This file must parse on Node 18, so that it can report that the version is too old.
 
-// 22.18 is the first Node that runs TypeScript as it is.
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-const isOldNode = major < 22 || (major === 22 && minor < 18);
 
-if (isOldNode) {
-  fail(`Node ${process.versions.node} runs it, expected 22.18 or newer. Install a newer Node.`);
+if (major < 20 || (major === 20 && minor < 19)) {
+  fail(`Node.js 20.19 or later is required, but this is ${process.versions.node}.`);
 } else {
   await run(process.argv.slice(2));
 }
@@ -16,14 +14,14 @@ if (isOldNode) {
 async function run(words) {
   // An import would load all that these modules offer, streams and watchers too.
   const { existsSync } = process.getBuiltinModule("node:fs");
-  const { enableCompileCache } = process.getBuiltinModule("node:module");
+  const { createRequire, enableCompileCache } = process.getBuiltinModule("node:module");
   const { fileURLToPath } = process.getBuiltinModule("node:url");
-  const bundle = new URL("../dist/bundle/naru.mjs", import.meta.url);
+  const bundle = new URL("../../../dist/naru.cjs", import.meta.url);
   const source = new URL("../src/main.ts", import.meta.url);
   if (existsSync(bundle)) {
-    // Keeps what was compiled, so that the next start is faster.
-    enableCompileCache();
-    if (words[0] !== "start" || words.includes("--secure")) await import(bundle.href);
+    // Speeds up the next start. Node 20 has no compile cache.
+    enableCompileCache?.();
+    if (words[0] !== "start" || words.includes("--secure")) createRequire(bundle)("./naru.cjs");
     else (await import("./run-compiled.mjs")).runCompiled(new URL("start.js", bundle));
   } else if (existsSync(source) && process.execve !== undefined) {
     // The sources of the packages are found by a condition that only the command line can set. This

@@ -23,8 +23,8 @@ export function runCompiled(url) {
   const filename = fileURLToPath(url);
   const text = fs.readFileSync(filename);
   const textCrc = crc32(text);
-  // There is none with NODE_DISABLE_COMPILE_CACHE, or where no temporary folder can be written.
-  const folder = getCompileCacheDir();
+  // There is none on Node 20, with NODE_DISABLE_COMPILE_CACHE, or without a temporary directory.
+  const folder = getCompileCacheDir?.();
   const cacheFile = folder ? `${folder}/naru-${crc32(filename).toString(16)}` : undefined;
   const cachedData = cacheFile && readCode(cacheFile, textCrc);
   const script = new Script(text.toString(), { filename, cachedData });

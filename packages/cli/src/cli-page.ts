@@ -1,34 +1,34 @@
 import type { Command, CommandDeclaration, OptionDeclaration } from "./command.ts";
 import { commands } from "./commands.ts";
-import { flags as consoleConsumerFlags } from "./kafka-console-consumer/flags.ts";
-import { flags as consoleProducerFlags } from "./kafka-console-producer/flags.ts";
-import { flags as aclsFlags } from "./kafka-acls/flags.ts";
-import { flags as storageFlags } from "./kafka-storage/flags.ts";
-import { flags as configsFlags } from "./kafka-configs/flags.ts";
-import { flags as consumerGroupsFlags } from "./kafka-consumer-groups/flags.ts";
-import { flags as producerPerfTestFlags } from "./kafka-producer-perf-test/flags.ts";
-import { flags as consumerPerfTestFlags } from "./kafka-consumer-perf-test/flags.ts";
-import { flags as e2eLatencyFlags } from "./kafka-e2e-latency/flags.ts";
-import { flags as getOffsetsFlags } from "./kafka-get-offsets/flags.ts";
-import { flags as leaderElectionFlags } from "./kafka-leader-election/flags.ts";
-import { flags as reassignFlags } from "./kafka-reassign-partitions/flags.ts";
-import { flags as groupsFlags } from "./kafka-groups/flags.ts";
-import { flags as streamsResetFlags } from "./kafka-streams-application-reset/flags.ts";
-import type { Flag } from "./kafka-tool/flag.ts";
-import { globalFlags, subcommands } from "./kafka-transactions/subcommands.ts";
-import { flags, type TopicFlag } from "./kafka-topics/flags.ts";
+import { flags as consoleConsumerFlags } from "./kafka-tools/kafka-console-consumer/flags.ts";
+import { flags as consoleProducerFlags } from "./kafka-tools/kafka-console-producer/flags.ts";
+import { flags as aclsFlags } from "./kafka-tools/kafka-acls/flags.ts";
+import { flags as storageFlags } from "./kafka-tools/kafka-storage/flags.ts";
+import { flags as configsFlags } from "./kafka-tools/kafka-configs/flags.ts";
+import { flags as consumerGroupsFlags } from "./kafka-tools/kafka-consumer-groups/flags.ts";
+import { flags as producerPerfTestFlags } from "./kafka-tools/kafka-producer-perf-test/flags.ts";
+import { flags as consumerPerfTestFlags } from "./kafka-tools/kafka-consumer-perf-test/flags.ts";
+import { flags as e2eLatencyFlags } from "./kafka-tools/kafka-e2e-latency/flags.ts";
+import { flags as getOffsetsFlags } from "./kafka-tools/kafka-get-offsets/flags.ts";
+import { flags as leaderElectionFlags } from "./kafka-tools/kafka-leader-election/flags.ts";
+import { flags as reassignFlags } from "./kafka-tools/kafka-reassign-partitions/flags.ts";
+import { flags as groupsFlags } from "./kafka-tools/kafka-groups/flags.ts";
+import { flags as streamsResetFlags } from "./kafka-tools/kafka-streams-application-reset/flags.ts";
+import type { Flag } from "./kafka-tools/framework/flag.ts";
+import { globalFlags, subcommands } from "./kafka-tools/kafka-transactions/subcommands.ts";
+import { flags, type TopicFlag } from "./kafka-tools/kafka-topics/flags.ts";
 import { argumentText } from "./program.ts";
 
 /** The reference page of the command line, from the declarations that parse it. */
 export function cliPage(): string {
   const lines = [
-    "# The command line",
+    "# Command-line reference",
     "",
-    "Written from the declarations in the code by `npm run gen`. In a checkout the command is `bin/naru`.",
+    "Generated from the source by `npm run gen`. In a checkout, run the command as `bin/naru`.",
     "",
-    "Every command ends with exit code 0 when it did what was asked, and with 1 and a sentence on standard",
-    "error when not. What is for programs stands on standard output; with `--json` it is JSON. Progress and",
-    "totals are told on standard error, and only to a terminal.",
+    "Commands exit with code 0 on success. On failure they print an error to standard error and exit with code 1.",
+    "Results go to standard output, as JSON if you pass `--json`. Progress and totals go to standard error,",
+    "and only if it is a terminal.",
     "",
     ...commands.map(({ declaration }) => `- [naru ${declaration.words}](#${anchor(declaration)})`),
     "- [kafka-topics.sh](#kafka-topicssh)",
@@ -58,7 +58,7 @@ function commandLines({ declaration }: Command): string[] {
     summary,
     ...(details === undefined ? [] : ["", details]),
     "",
-    "| option | meaning | default |",
+    "| Option | Description | Default |",
     "|---|---|---|",
     ...options.map(optionLine),
     "",
@@ -81,11 +81,10 @@ function kafkaTopicsLines(): string[] {
   return [
     "## kafka-topics.sh",
     "",
-    "`bin/kafka-topics.sh` takes the flags of Apache Kafka 4.3's tool of that name and prints its columns and its",
-    "sentences, with its exit codes: what fails is told on standard output after `Error while executing topic",
-    "command :`, mistakes in the flags on standard error.",
+    "`bin/kafka-topics.sh` has the same flags, output and exit codes as the Apache Kafka 4.3 tool.",
+    "Failures go to standard output after `Error while executing topic command :`. Usage errors go to standard error.",
     "",
-    "| flag | goes with | meaning |",
+    "| Flag | Used with | Description |",
     "|---|---|---|",
     ...sorted.map(([name, { actions, doc }]) => {
       const among = (actions ?? ["any"]).map((action) =>
@@ -104,7 +103,7 @@ function kafkaTopicsLines(): string[] {
 
 interface LookAlike {
   readonly name: string;
-  /** How it tells of failures. */
+  /** Notes on error reporting and on differences from Kafka's tool. */
   readonly text: readonly string[];
   readonly flags: Readonly<Record<string, Flag>>;
   readonly examples: readonly string[];
@@ -114,7 +113,7 @@ const lookAlikes: readonly LookAlike[] = [
   {
     name: "kafka-acls",
     text: [
-      "What fails is told on standard output, with exit code 1. The entries of a resource are sorted.",
+      "Failures go to standard output, with exit code 1. The ACLs of each resource are sorted.",
     ],
     flags: aclsFlags,
     examples: [
@@ -125,8 +124,8 @@ const lookAlikes: readonly LookAlike[] = [
   {
     name: "kafka-storage",
     text: [
-      "It has `format`, `info` and `random-uuid`, for one folder and without `--initial-controllers`. It never prints the",
-      "salt or the keys of a credential. `naru start` formats an empty folder by itself.",
+      "It supports `format`, `info` and `random-uuid` for a single log directory. `--initial-controllers` is not supported.",
+      "It never prints the salt or keys of a credential. `naru start` formats an empty directory automatically.",
     ],
     flags: storageFlags,
     examples: [
@@ -137,10 +136,9 @@ const lookAlikes: readonly LookAlike[] = [
   {
     name: "kafka-configs",
     text: [
-      "What fails is told on standard error, with exit code 1: of wrong words the sentence; of what the broker",
-      "refuses the first line of Kafka's exception. Naru has one logger,",
-      "`root`, and does not serve client metrics yet.",
-      "`--bootstrap-controller` is for Apache Kafka's controllers: those of Naru are asked through the broker.",
+      "Failures go to standard error, with exit code 1. For broker errors, only the first line of Kafka's exception is printed.",
+      "Naru has a single logger, `root`, and does not support client metrics.",
+      "Use `--bootstrap-controller` only with Apache Kafka controllers. Configure a Naru controller through a broker.",
     ],
     flags: configsFlags,
     examples: [
@@ -152,11 +150,11 @@ const lookAlikes: readonly LookAlike[] = [
   {
     name: "kafka-console-consumer",
     text: [
-      "Records stand on standard output, `Processed a total of N messages` and all that fails on standard error. As",
-      "with Kafka's tool a time-out, a broker that refuses and the number that was asked for end it with exit code 0,",
-      "a record that the formatter cannot read with 1. It joins groups with the classic protocol: `group.protocol=consumer`",
-      "and other properties that are not served are refused by name. Formatters and deserializers are Kafka's own, by",
-      "the names of their classes; `--include` takes what Java's and JavaScript's regular expressions have in common.",
+      "Records go to standard output. Errors and `Processed a total of N messages` go to standard error.",
+      "As in Kafka, the exit code is 0 after a timeout, a broker error or `--max-messages`, and 1 if the formatter",
+      "cannot read a record. The tool joins groups with the classic protocol, and rejects `group.protocol=consumer`",
+      "and other unsupported properties. Select Kafka's built-in formatters and deserializers by class name.",
+      "`--include` accepts the regular expression syntax common to Java and JavaScript.",
     ],
     flags: consoleConsumerFlags,
     examples: [
@@ -168,9 +166,9 @@ const lookAlikes: readonly LookAlike[] = [
   {
     name: "kafka-console-producer",
     text: [
-      "A record that fails is told on standard error, and the exit code is 0 all the same; with `--sync`, and for a line",
-      "that is not as the reader's properties say, it is 1. The producer is not idempotent yet: after a lost answer a",
-      "record may stand twice.",
+      "Failed records are reported on standard error, and the exit code is still 0. The exit code is 1 if a record fails",
+      "with `--sync`, or if a line does not match the reader properties. The producer is not idempotent, so a lost",
+      "response can cause a duplicate record.",
     ],
     flags: consoleProducerFlags,
     examples: [
@@ -181,8 +179,8 @@ const lookAlikes: readonly LookAlike[] = [
   {
     name: "kafka-consumer-groups",
     text: [
-      "As with Kafka's tool a failure is told on standard output after `Error:`, and the exit code is 0 all the",
-      "same; mistakes in the flags stand on standard error, with exit code 1.",
+      "As in Kafka, failures go to standard output after `Error:`, and the exit code is still 0.",
+      "Usage errors go to standard error, with exit code 1.",
     ],
     flags: consumerGroupsFlags,
     examples: [
@@ -194,23 +192,24 @@ const lookAlikes: readonly LookAlike[] = [
   {
     name: "kafka-streams-application-reset",
     text: [
-      "Unlike Kafka's, it spares the topics of an application whose id begins with this one's, and",
-      "--force with --dry-run removes no member.",
+      "Unlike Kafka's tool, it does not delete the topics of another application whose ID starts with this",
+      "application's ID, and `--force` with `--dry-run` does not remove members.",
     ],
     flags: streamsResetFlags,
     examples: ["--application-id sales --input-topics orders --dry-run"],
   },
   {
     name: "kafka-groups",
-    text: ["What fails is told on standard output, with exit code 1."],
+    text: ["Failures go to standard output, with exit code 1."],
     flags: groupsFlags,
     examples: ["--list", "--list --consumer"],
   },
   {
     name: "kafka-producer-perf-test",
     text: [
-      "Records that fail are told on standard error and not counted. As in Kafka's tool, latency counts from the call",
-      "that sends, so it hides stalls, which `naru lab` shows. `--print-metrics` has those of Java's metrics that Naru's client keeps.",
+      "Failed records are reported on standard error and are not counted. As in Kafka, latency is measured from the",
+      "send call, which hides stalls. Use `naru lab` to measure them. `--print-metrics` prints the subset of Java",
+      "client metrics that Naru's client records.",
     ],
     flags: producerPerfTestFlags,
     examples: [
@@ -219,27 +218,29 @@ const lookAlikes: readonly LookAlike[] = [
   },
   {
     name: "kafka-consumer-perf-test",
-    text: ["A timeout is a warning on standard output, with exit code 0."],
+    text: ["A timeout prints a warning to standard output, and the exit code is 0."],
     flags: consumerPerfTestFlags,
     examples: ["--topic load --num-records 100000"],
   },
   {
     name: "kafka-e2e-latency",
-    text: ["The five required values may also stand without flags, as before Kafka 4.2."],
+    text: [
+      "The five required values can also be passed as positional arguments, as before Kafka 4.2.",
+    ],
     flags: e2eLatencyFlags,
     examples: ["--topic ping --num-records 1000 --producer-acks all --record-size 100"],
   },
   {
     name: "kafka-get-offsets",
-    text: ["What fails is told on standard error, with exit code 1."],
+    text: ["Failures go to standard error, with exit code 1."],
     flags: getOffsetsFlags,
     examples: ["--topic orders", "--topic-partitions orders:0-2 --time earliest"],
   },
   {
     name: "kafka-reassign-partitions",
     text: [
-      "Moves replicas by a plan in a file; `naru topic alter` and `naru broker drain` need none.",
-      "What fails is told as Kafka's tool does, with exit code 1. Throttles leave out brokers that are down.",
+      "It moves replicas according to a plan file. `naru topic alter` and `naru broker drain` do not need a plan.",
+      "Failures are reported as in Kafka, with exit code 1. Throttles are not set on offline brokers.",
     ],
     flags: reassignFlags,
     examples: [
@@ -251,8 +252,8 @@ const lookAlikes: readonly LookAlike[] = [
   {
     name: "kafka-leader-election",
     text: [
-      "After a broker's death its partitions are led by others. Once it is back and in sync, this brings them home.",
-      "What fails is told as Kafka's tool does, with exit code 1; its stack traces are left out.",
+      "Use a preferred election to return leadership to a broker that has restarted and rejoined the ISR.",
+      "Failures are reported as in Kafka, with exit code 1, but without stack traces.",
     ],
     flags: leaderElectionFlags,
     examples: [
@@ -268,11 +269,10 @@ function kafkaTransactionsLines(): string[] {
     "",
     "## kafka-transactions.sh",
     "",
-    "`bin/kafka-transactions.sh` takes the subcommands and flags of Apache Kafka 4.3's tool of that name, and prints its",
-    "columns and its sentences. What fails is told on standard error, with exit code 1. Flags of the connection stand",
-    "before the subcommand.",
+    "`bin/kafka-transactions.sh` has the same subcommands, flags and output as the Apache Kafka 4.3 tool.",
+    "Failures go to standard error, with exit code 1. Connection flags must precede the subcommand.",
     "",
-    "| subcommand | flag | meaning |",
+    "| Subcommand | Flag | Description |",
     "|---|---|---|",
     ...Object.entries(all).flatMap(([name, { doc, flags: its }]) => [
       ...(name === "" ? [] : [`| ${code(name)} | | ${cell(doc)} |`]),
@@ -295,11 +295,10 @@ function lookAlikeLines({ name, text, flags: its, examples }: LookAlike): string
     "",
     `## ${name}.sh`,
     "",
-    `\`bin/${name}.sh\` takes the flags of Apache Kafka 4.3's tool of that name and prints its columns and its`,
-    "sentences.",
+    `\`bin/${name}.sh\` has the same flags and output as the Apache Kafka 4.3 tool.`,
     ...text,
     "",
-    "| flag | meaning |",
+    "| Flag | Description |",
     "|---|---|",
     ...sorted.map(([flag, { doc }]) => `| ${code(`--${flag}`)} | ${cell(doc)} |`),
     "",

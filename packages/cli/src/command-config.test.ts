@@ -21,7 +21,7 @@ test("the cluster is that of the flag, else that of the file", async () => {
   const rig = await CommandRig.start();
   rig.files.set("elsewhere", "bootstrap.servers=nobody:1,nobody:2\n");
   const list = "topic list --json --command-config elsewhere";
-  assert.match((await rig.line(list)).err, /none of nobody:1, nobody:2 answered/);
+  assert.match((await rig.line(list)).err, /no bootstrap server responded \(nobody:1, nobody:2\)/);
   assert.equal((await rig.line(`${list} --bootstrap-server localhost:9092`)).out, "[]\n");
 });
 

@@ -5,9 +5,9 @@ import { startBroker, startController, type Broker, type BrokerOptions } from "@
 import { clusterOf, Kafka } from "@naru/client/tools";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
-import type { Io } from "./io.ts";
+import { plainLine, plainLines, type Io } from "./io.ts";
 import { commands } from "./commands.ts";
-import { kafkaTools } from "./kafka-tools.ts";
+import { kafkaTools } from "./kafka-tools/tool-table.ts";
 import { parseWords } from "./program.ts";
 import type { Services } from "./services.ts";
 import { failureText } from "./failure.ts";
@@ -162,11 +162,11 @@ class Terminal implements Io {
   }
 
   out(line: string): void {
-    this.written.push(Buffer.from(`${line}\n`));
+    this.written.push(Buffer.from(`${plainLine(line)}\n`));
   }
 
   err(line: string): void {
-    this.errors.push(line);
+    this.errors.push(plainLines(line));
   }
 
   write(bytes: Uint8Array): Promise<void> {

@@ -96,19 +96,19 @@ export const clusterOptions = [
     name: "bootstrap-server",
     kind: "text",
     value: "HOST:PORT",
-    doc: "A broker of the cluster, or several by comma; else that of --command-config, else localhost:9092.",
+    doc: "Comma-separated broker addresses. Default: bootstrap.servers from --command-config, or localhost:9092.",
   },
   {
     name: "command-config",
     kind: "text",
     value: "FILE",
     variable: "NARU_COMMAND_CONFIG",
-    doc: "Settings of a Java client, for TLS and SASL above all. Default: the file in NARU_COMMAND_CONFIG.",
+    doc: "Java client properties file, typically with TLS and SASL settings. Default: $NARU_COMMAND_CONFIG.",
   },
 ] as const satisfies readonly OptionDeclaration[];
 
 export const json = {
   name: "json",
   kind: "switch",
-  doc: "Print JSON in place of a table.",
+  doc: "Print JSON instead of a table.",
 } as const satisfies OptionDeclaration;

@@ -2,7 +2,8 @@
 export function failureText(error: unknown): string {
   if (!(error instanceof Error)) return `naru: ${String(error)}`;
   const isForeseen = "code" in error || error.constructor === Error;
-  if (!isForeseen) return `naru: this is a bug of Naru's. ${error.stack ?? error.message}`;
+  if (!isForeseen)
+    return `naru: internal error. This is a bug in Naru. ${error.stack ?? error.message}`;
   const hint = "hint" in error && typeof error.hint === "string" ? error.hint : "";
   const isSaid = hint === "" || error.message.includes(hint);
   const next = "code" in error ? nextSteps[String(error.code)] : undefined;
@@ -11,8 +12,9 @@ export function failureText(error: unknown): string {
 
 const nextSteps: Readonly<Record<string, string>> = {
   CONNECTION_FAILED:
-    " 'naru start' starts one; --bootstrap-server names another, --command-config its login.",
+    " Start a broker with 'naru start', set its address with --bootstrap-server, or pass " +
+    "TLS and SASL settings with --command-config.",
   // Of dead letters.
-  IN_USE: " 'naru group members' shows who it is.",
-  NO_RETRY_TOPIC: " --to names the topic.",
+  IN_USE: " Run 'naru group members' to list the active members.",
+  NO_RETRY_TOPIC: " Specify the destination topic with --to.",
 };

@@ -1,8 +1,10 @@
+import { escapeControls } from "@naru/runtime";
+
 /** Where a command reads and writes. Tests hand in their own. */
 export interface Io {
-  /** One line on standard output. */
+  /** Writes one line to standard output. Control characters other than tabs are escaped. */
   out(line: string): void;
-  /** One line on standard error. */
+  /** Writes a message to standard error, escaped like `out`. It may have several lines. */
   err(line: string): void;
   /** Bytes on standard output as they are; resolves when more may come. */
   write(bytes: Uint8Array): Promise<void>;
@@ -15,6 +17,21 @@ export interface Io {
   readonly input: AsyncIterable<Uint8Array>;
   /** Aborts when whoever reads standard output has seen enough (`| head`): that is no failure. */
   readonly outputEnded: AbortSignal;
+}
+
+/** Escapes control characters, because Kafka clients choose many of the names that are printed. */
+export function plainLine(line: string): string {
+  return line.split("\t").map(escapeControls).join("\t");
+}
+
+/** Like `plainLine`, but preserves line feeds. */
+export function plainLines(text: string): string {
+  return text.split("\n").map(plainLine).join("\n");
+}
+
+/** Prints text whose line feeds are the command's own, and not part of a name. */
+export function printText(io: Pick<Io, "out">, text: string): void {
+  for (const line of text.split("\n")) io.out(line);
 }
 
 /** The process's own streams. */
@@ -36,11 +53,11 @@ export function processIo(): Io {
   };
   return {
     out: (line) => {
-      if (!outputEnded.aborted) stdout.write(`${line}\n`);
+      if (!outputEnded.aborted) stdout.write(`${plainLine(line)}\n`);
     },
     err: (line) => {
       clearProgress();
-      stderr.write(`${line}\n`);
+      stderr.write(`${plainLines(line)}\n`);
     },
     write: (bytes) => {
       isMixed ||= stdout.isTTY;

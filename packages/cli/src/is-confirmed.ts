@@ -3,7 +3,7 @@ import { lines } from "./produce/lines.ts";
 
 /** Asks a question on the terminal. It ends the input, so a command can ask only once. */
 export async function isConfirmed(question: string, io: Io): Promise<boolean> {
-  io.err(`${question} Type yes.`);
+  io.err(`${question} Type yes to confirm.`);
   for await (const [first] of lines(io.input)) {
     const answer = Buffer.from(first ?? []).toString();
     return answer.trim().toLowerCase() === "yes";

@@ -1,9 +1,10 @@
 // The naru command. Only what a command needs is loaded, when it is needed.
 import { runCommand, runProcess } from "./run-process.ts";
-import { kafkaTools } from "./kafka-tools.ts";
+import { kafkaTools } from "./kafka-tools/tool-table.ts";
 
-await runProcess(async (words, io) => {
-  const [name = "", ...rest] = words;
+void runProcess(async (words, io) => {
+  const [first = "", ...rest] = words;
+  const name = first.replace(/\.sh$/, "");
   if (!Object.hasOwn(kafkaTools, name)) {
     return runCommand(words, (await import("./commands.ts")).commands, io);
   }

@@ -1,5 +1,6 @@
 import * as fs from "node:fs";
-import { silentLogger } from "@naru/runtime";
+import { decodeText } from "@naru/config";
+import { escapeControls, silentLogger } from "@naru/runtime";
 import type { Services } from "./services.ts";
 import { stopSignal } from "./stop-signal.ts";
 
@@ -20,12 +21,18 @@ export async function processServices(): Promise<Services> {
       return new Kafka({ ...own, ...options, bootstrapServers });
     },
     readFile: (path) => fs.createReadStream(path),
-    readText: (path) => fs.promises.readFile(path, "utf8"),
+    readText: async (path) => decodeText(await fs.promises.readFile(path), path),
     stop: stopSignal,
-    commandName: fs.existsSync("bin/naru") ? "bin/naru" : "naru",
+    commandName: commandName(),
   };
 }
 
+/** Returns what the user would type in the current directory to run this command. */
+function commandName(): string {
+  if (fs.existsSync("bin/naru")) return "bin/naru";
+  return fs.existsSync("node_modules/.bin/naru") ? "npx naru" : "naru";
+}
+
 function tell(message: string): void {
-  process.stderr.write(`naru: ${message}\n`);
+  process.stderr.write(`naru: ${escapeControls(message)}\n`);
 }

@@ -27,6 +27,7 @@ for (const { declaration } of commands) {
     for (const { name } of declaration.options) assert.match(help.out, new RegExp(`--${name}`));
     assert.ok(declaration.examples.length > 0);
     for (const { line } of declaration.examples) {
+      assert.ok(help.out.includes(line), line);
       const { parsed, err } = parse(...wordsOf(line));
       assert.ok(typeof parsed === "object" && parsed.command.declaration === declaration, err);
     }
@@ -58,7 +59,17 @@ test("--version, --help and mistakes are answered at once", () => {
   assert.equal(parse("produce").parsed, 1);
 });
 
-test("the reference page tells of every command and option", () => {
+test("naru --help fits on one screen and lists every command", () => {
+  const { out } = parse("--help");
+  const lines = out.trimEnd().split("\n");
+  assert.ok(lines.length <= 40, `${lines.length} lines`);
+  for (const line of lines) assert.ok(line.length <= 100, line);
+  for (const { declaration } of commands) {
+    assert.match(out, new RegExp(`^  ${declaration.words.split(" ")[0]} `, "m"));
+  }
+});
+
+test("the reference page documents every command and option", () => {
   const page = cliPage();
   for (const { declaration } of commands) {
     assert.ok(page.includes(`## naru ${declaration.words}\n`));

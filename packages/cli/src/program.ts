@@ -21,6 +21,11 @@ export interface Outputs {
   readonly err: (text: string) => void;
 }
 
+const HELP_FOOTER = `
+Run 'naru COMMAND --help' for the options and examples of a command.
+Apache Kafka's tools run as subcommands with the same flags. For example:
+  naru kafka-topics --help`;
+
 /** Reads the words after `naru`. Help, version and what is wrong with them are printed here. */
 export function parseWords(
   words: readonly string[],
@@ -34,10 +39,7 @@ export function parseWords(
     .helpOption("-h, --help", "Print this help.")
     .helpCommand(false)
     .showSuggestionAfterError()
-    .addHelpText(
-      "after",
-      examplesText(commands.flatMap(({ declaration }) => firstOf(declaration))),
-    );
+    .addHelpText("after", HELP_FOOTER);
   const groups = new Map<string, Program>();
   // Setting up all commands takes a twentieth of a broker's start.
   const named = commands.filter(({ declaration }) => declaration.words.split(" ")[0] === words[0]);
@@ -109,16 +111,16 @@ function groupOf(name: string, program: Program, groups: Map<string, Program>): 
 
 const groupSummaries: Readonly<Record<string, string>> = {
   topic: "Create, list, describe, alter and delete topics.",
-  group: "List, describe, reset and delete consumer groups.",
-  user: "Create, list, alter and delete users, and print their clients' settings.",
-  acl: "Allow, deny, check and list what users may do.",
-  transaction: "List and describe transactions, find those that hang, abort.",
-  streams: "Describe and optimize a topology, reset an application.",
-  lab: "Choose a goal, measure what it gains and costs, and size topics and heaps.",
-  dlt: "List, show, redrive and discard dead letters.",
+  group: "Inspect and delete consumer groups; reset offsets.",
+  user: "Manage SCRAM users and their quotas.",
+  acl: "Add, remove, check and list ACLs.",
+  transaction: "Inspect and abort transactions; find hanging ones.",
+  streams: "Describe a topology or reset a streams application.",
+  lab: "Benchmark configurations; size topics and heaps.",
+  dlt: "List, show, redrive and discard dead-letter records.",
   broker: "List, drain and remove brokers.",
-  quorum: "Run, describe and change a quorum of Apache Kafka's controllers.",
-  feature: "Describe, raise and lower the levels that the cluster runs at.",
+  quorum: "Run and manage a quorum of Apache Kafka controllers.",
+  feature: "Describe, upgrade and downgrade feature levels.",
 };
 
 function optionOf({ name, kind, value, choices, doc, ...rest }: OptionDeclaration): Option {
@@ -174,12 +176,7 @@ function exitCodeOf(error: unknown): number {
   throw error;
 }
 
-function firstOf({ examples }: CommandDeclaration): CommandDeclaration["examples"] {
-  return examples.slice(0, 1);
-}
-
 function examplesText(examples: CommandDeclaration["examples"]): string {
-  const width = Math.max(...examples.map(({ line }) => line.length));
-  const lines = examples.map(({ line, doc }) => `  ${line.padEnd(width)}   # ${doc}`);
-  return `\nExamples:\n${lines.join("\n")}`;
+  const blocks = examples.map(({ line, doc }) => `  # ${doc}\n  ${line}`);
+  return `\nExamples:\n${blocks.join("\n\n")}`;
 }

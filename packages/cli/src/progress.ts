@@ -1,4 +1,5 @@
 import type { Clock } from "@naru/runtime";
+import { countText } from "@naru/monitor/words";
 import type { Io } from "./io.ts";
 
 const EVERY_MS = 250;
@@ -39,7 +40,7 @@ export class Progress {
   finish(topic: string): void {
     if (!this.#io.isWatched) return;
     const where = [...this.byPartition].toSorted(([a], [b]) => a - b);
-    const shares = where.map(([partition, records]) => `${partition}: ${grouped(records)}`);
+    const shares = where.map(([partition, records]) => `${partition}: ${countText(records)}`);
     this.#io.err(`${this.#verb} ${this.#summary()}.`);
     if (where.length > 1) this.#io.err(`${topic}, by partition: ${shares.join(", ")}`);
   }
@@ -61,13 +62,9 @@ export class Progress {
 
   #summary(): string {
     const perSecond = Math.round((this.records * 1_000) / Math.max(1, this.#elapsedMs()));
-    const records = `${grouped(this.records)} record${this.records === 1 ? "" : "s"}`;
-    return `${records}, ${inUnits(this.bytes)}, ${grouped(perSecond)} a second`;
+    const records = `${countText(this.records)} record${this.records === 1 ? "" : "s"}`;
+    return `${records}, ${inUnits(this.bytes)}, ${countText(perSecond)} a second`;
   }
-}
-
-function grouped(count: number): string {
-  return String(count).replaceAll(/\B(?=(\d{3})+$)/g, ",");
 }
 
 /** 1.5 MiB */

@@ -20,6 +20,7 @@ export interface Services {
     options: KafkaOptions,
   ): Promise<Kafka>;
   readFile(path: string): AsyncIterable<Uint8Array>;
+  /** Reads a text file in any of the encodings that `decodeText` accepts. */
   readonly readText: (path: string) => Promise<string>;
   /** Aborts, with the signal as its reason, on SIGINT or SIGTERM; a second one ends the process. */
   readonly stop: AbortSignal;

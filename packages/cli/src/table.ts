@@ -1,3 +1,5 @@
+import { escapeControls } from "@naru/runtime";
+
 /** A column of a table: the same rows are printed for people and as JSON. */
 export interface Column<Row> {
   readonly title: string;
@@ -8,7 +10,7 @@ export interface Column<Row> {
 
 /** Lines with a header; every column as wide as its widest cell. */
 export function table<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[] {
-  const cells = rows.map((row) => columns.map(({ cell }) => String(cell(row))));
+  const cells = rows.map((row) => columns.map(({ cell }) => escapeControls(String(cell(row)))));
   const titles = columns.map(({ title }) => title);
   const widths = titles.map((title, index) =>
     Math.max(title.length, ...cells.map((line) => line[index]?.length ?? 0)),

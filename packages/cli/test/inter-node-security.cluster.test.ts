@@ -4,11 +4,11 @@ import path from "node:path";
 import { after, test } from "node:test";
 import { startBroker, startController, type Broker } from "@naru/broker";
 import { Kafka } from "@naru/client";
-import { naruCommand } from "../naru/broker.ts";
-import { newFolder, removeAllFolders } from "../runner/folders.ts";
-import { freePort } from "../runner/ports.ts";
-import { output } from "../runner/processes.ts";
-import { until } from "../runner/waiting.ts";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { freePort } from "@naru/harness/ports";
+import { output } from "@naru/harness/processes";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
 
 after(removeAllFolders);
 const mechanism = "SCRAM-SHA-256";

@@ -88,9 +88,8 @@ function Outage({ status, nowMs }: Inside): VNode | null {
   if (status.isUp) return null;
   return (
     <div class="note bad">
-      <strong role="alert">{t("No broker answers. The console keeps trying.")}</strong>{" "}
-      {status.updatedMs !== null &&
-        t("What you see is {0} old.", duration(nowMs - status.updatedMs))}
+      <strong role="alert">{t("Cannot reach any broker. Retrying.")}</strong>{" "}
+      {status.updatedMs !== null && t("This data is {0} old.", duration(nowMs - status.updatedMs))}
       <small>{status.failure}</small>
     </div>
   );

@@ -20,7 +20,7 @@ async function request(
   const sent = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
   const response = await fetch(`api/${path}`, { headers, signal, ...sent }).catch(
     (cause: unknown) => {
-      throw new Error(t("The console's server does not answer."), { cause });
+      throw new Error(t("The console server is not responding."), { cause });
     },
   );
   if (response.ok) return response;

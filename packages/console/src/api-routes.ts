@@ -2,8 +2,8 @@ import type { Monitor } from "@naru/monitor";
 import { Hono, type Context } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import type { Changes, Questions, SearchEvent, Session } from "./api.ts";
-import type { Call } from "./call.ts";
-import { failureOf } from "./failure-of.ts";
+import type { HandlerContext } from "./handler-context.ts";
+import { errorResponse } from "./error-response.ts";
 import { brokers, configs } from "./handlers/brokers.ts";
 import { group, groups, history, resetOffsets, resetPlan } from "./handlers/groups.ts";
 import { produce, produceAgain, record, RECORD_BYTES_MAX } from "./handlers/records.ts";
@@ -18,7 +18,7 @@ import {
   topics,
 } from "./handlers/topics.ts";
 import { Input, refusal } from "./input.ts";
-import type { Logins } from "./logins.ts";
+import type { Sessions } from "./sessions.ts";
 
 const LOGIN_BYTES_MAX = 4_096;
 const SEARCHES_MAX = 16;
@@ -28,7 +28,7 @@ const EAGER = { afterMs: 2_500, lookFactor: 50 };
 /** For each name its handler, and the right that Kafka asks for; `$topic` stands for that field. */
 type Table<Api extends Record<keyof Api, [unknown, unknown]>> = {
   readonly [Name in keyof Api]: readonly [
-    (call: Call) => Api[Name][1] | Promise<Api[Name][1]>,
+    (call: HandlerContext) => Api[Name][1] | Promise<Api[Name][1]>,
     string?,
   ];
 };
@@ -58,16 +58,16 @@ const changes: Table<Changes> = {
   resetOffsets: [resetOffsets, "READ on group $group and its topics"],
 };
 
-export interface ApiParts extends Pick<Call, "sieves"> {
+export interface ApiParts extends Pick<HandlerContext, "filterWorkers"> {
   readonly monitor: Monitor;
-  readonly logins: Logins;
+  readonly logins: Sessions;
   readonly readOnly: boolean;
 }
 
 /** All below `/api`. Every answer is JSON; one that is no success has `error`, a sentence. */
 export function apiRoutes(parts: ApiParts): Hono {
   const app = new Hono();
-  app.onError((error, c) => failed(c, failureOf(error)));
+  app.onError((error, c) => failed(c, errorResponse(error)));
   addSessions(app, parts);
   // Before the body is read.
   app.use(
@@ -80,7 +80,7 @@ export function apiRoutes(parts: ApiParts): Hono {
   for (const [name, [handle, right]] of Object.entries(changes)) {
     app.post(`/${name}`, async (c) => {
       if (parts.readOnly)
-        throw refusal(403, "This console changes nothing: it was started with --read-only.");
+        throw refusal(403, "This console was started with --read-only and cannot make changes.");
       return answer(c, await callOf(c, parts), right, async (call) => {
         const result = await handle(call);
         // The page that asks next shall see its own change.
@@ -117,7 +117,7 @@ function addSessions(app: Hono, { logins, monitor, readOnly }: ApiParts): void {
   app.post("/logIn", limitTo(LOGIN_BYTES_MAX), async (c) => {
     const input = await inputOf(c);
     const id = await logins.logIn({ user: input.text("user"), password: input.text("password") });
-    if (id === undefined) throw refusal(401, "The login is wrong.");
+    if (id === undefined) throw refusal(401, "Invalid credentials.");
     return c.json(id);
   });
   app.post("/logOut", async (c) => c.json(await logins.logOut(c).then(() => null)));
@@ -126,15 +126,15 @@ function addSessions(app: Hono, { logins, monitor, readOnly }: ApiParts): void {
 function addSearch(app: Hono, parts: ApiParts): void {
   let searchCount = 0;
   const lineOf = (event: SearchEvent): Buffer => Buffer.from(`${JSON.stringify(event)}\n`);
-  async function* linesOf(call: Call): AsyncGenerator<Buffer> {
+  async function* linesOf(call: HandlerContext): AsyncGenerator<Buffer> {
     searchCount += 1;
     try {
       if (searchCount > SEARCHES_MAX)
-        throw refusal(429, `${SEARCHES_MAX} searches are running already. Stop one of them.`);
+        throw refusal(429, `${SEARCHES_MAX} searches are already running. Stop one and try again.`);
       for await (const event of search(call)) yield lineOf(event);
     } catch (error) {
       if (!call.signal.aborted)
-        yield lineOf({ error: failureOf(error, rightOf(READ_TOPIC, call)).message });
+        yield lineOf({ error: errorResponse(error, rightOf(READ_TOPIC, call)).message });
     } finally {
       searchCount -= 1;
     }
@@ -151,7 +151,10 @@ function addSearch(app: Hono, parts: ApiParts): void {
   });
 }
 
-async function callOf(c: Context, { logins, monitor, sieves }: ApiParts): Promise<Call> {
+async function callOf(
+  c: Context,
+  { logins, monitor, filterWorkers }: ApiParts,
+): Promise<HandlerContext> {
   const { signal } = c.req.raw;
   const admitted = await logins.admit(c);
   if (admitted === undefined) throw noLogin();
@@ -160,7 +163,7 @@ async function callOf(c: Context, { logins, monitor, sieves }: ApiParts): Promis
     caller: admitted.caller,
     view: monitor.view(admitted.sight),
     monitor,
-    sieves,
+    filterWorkers,
     signal,
   };
 }
@@ -171,22 +174,22 @@ async function inputOf({ req }: Context): Promise<Input> {
 
 async function answer(
   c: Context,
-  call: Call,
+  call: HandlerContext,
   right: string | undefined,
-  handle: (call: Call) => unknown,
+  handle: (call: HandlerContext) => unknown,
 ): Promise<Response> {
   try {
     return c.json(await handle(call));
   } catch (error) {
-    return failed(c, failureOf(error, right && rightOf(right, call)));
+    return failed(c, errorResponse(error, right && rightOf(right, call)));
   }
 }
 
-function rightOf(right: string, { input }: Call): string {
+function rightOf(right: string, { input }: HandlerContext): string {
   return right.replace(/\$(\w+)/g, (_, name: string) => input.text(name));
 }
 
-function failed(c: Context, { status, message }: ReturnType<typeof failureOf>): Response {
+function failed(c: Context, { status, message }: ReturnType<typeof errorResponse>): Response {
   return c.json({ error: message }, status);
 }
 
@@ -194,10 +197,10 @@ function limitTo(maxSize: number): ReturnType<typeof bodyLimit> {
   return bodyLimit({
     maxSize,
     onError: (c) =>
-      failed(c, { status: 413, message: `The request has more than ${maxSize} bytes.` }),
+      failed(c, { status: 413, message: `The request is larger than ${maxSize} bytes.` }),
   });
 }
 
 function noLogin(): Error {
-  return refusal(401, "The request has no valid login.");
+  return refusal(401, "Authentication is required.");
 }

@@ -1,5 +1,6 @@
 import type { Kafka } from "@naru/client";
-import { failureOf } from "./failure-of.ts";
+import { waitAtMost } from "@naru/runtime";
+import { errorResponse } from "./error-response.ts";
 
 const FRESH_MS = 10_000;
 /** A page does not wait longer for sizes: it has them when it asks again. */
@@ -44,11 +45,11 @@ export class DiskUsage {
     const asked = Array.from(nodeIds, async (nodeId) => {
       const disk = await this.#ask(nodeId).catch((error: unknown) => ({
         ...UNKNOWN,
-        failure: failureOf(error, "DESCRIBE on the cluster").message,
+        failure: errorResponse(error, "DESCRIBE on the cluster").message,
       }));
       this.#disks.set(nodeId, disk);
     });
-    await Promise.race([Promise.all(asked), clock.after(WAIT_MS)]);
+    await waitAtMost(clock, WAIT_MS, Promise.all(asked));
   }
 
   async #ask(nodeId: number): Promise<BrokerDisk> {

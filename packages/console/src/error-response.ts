@@ -1,8 +1,8 @@
 import { isErrorNamed, messageOf } from "@naru/runtime";
 import { HTTPException } from "hono/http-exception";
 
-/** The status and the sentence for what a request has thrown. `right` is what Kafka asks of it. */
-export function failureOf(
+/** Returns the HTTP status and message for an error. `right` is the ACL that the request needs. */
+export function errorResponse(
   thrown: unknown,
   right?: string,
 ): Pick<HTTPException, "status" | "message"> {
@@ -13,7 +13,7 @@ export function failureOf(
   if (String(code).endsWith("AUTHORIZATION_FAILED")) {
     return {
       status: 403,
-      message: right === undefined ? message : `Kafka refuses this: it needs the right ${right}.`,
+      message: right === undefined ? message : `Not authorized: this action requires ${right}.`,
     };
   }
   return { status: code === undefined ? 500 : retriable === true ? 503 : 400, message };

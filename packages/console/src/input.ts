@@ -13,7 +13,7 @@ export class Input {
 
   constructor(fields: unknown) {
     if (typeof fields !== "object" || fields === null)
-      throw refusal(400, "The request has no JSON object, expected one.");
+      throw refusal(400, "The request body must be a JSON object.");
     this.#fields = fields as Record<string, unknown>;
   }
 

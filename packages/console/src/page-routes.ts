@@ -47,7 +47,7 @@ async function load(
 
 async function textOf(name: string): Promise<string> {
   if (!import.meta.url.endsWith(".ts"))
-    return readFile(new URL(import.meta.resolve(`@naru/console/page/${name}`)), "utf8");
+    return readFile(new URL(`page/${name}`, import.meta.url), "utf8");
   // A checkout that runs from its sources has no build.
   const builder = new URL("../../../tools/console-page.mjs", import.meta.url).href;
   const { buildPage } = (await import(builder)) as {

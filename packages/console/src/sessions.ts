@@ -10,24 +10,24 @@ import { Caller } from "./caller.ts";
 import { refusal } from "./input.ts";
 
 const SESSION_MS = 12 * HOUR_MS;
-/** The oldest ends when there are more. */
+/** Maximum number of sessions. The oldest is closed first. */
 const SESSIONS_MAX = 200;
 const LOGINS_AT_ONCE_MAX = 8;
 
 export interface LoginOptions {
   readonly token?: string | undefined;
   /**
-   * Has people log in as Kafka users: returns the client's options for a name and its password.
-   * Each then sees and does only what Kafka allows that user, lag and history included.
+   * Enables logging in as a Kafka user: returns the client options for a name and password. Each
+   * user can then see and do only what Kafka authorizes, including lag and history.
    */
   readonly logIn?: ((user: string, password: string) => KafkaOptions) | undefined;
 }
 
 /**
- * Who is behind a request. A session is a bearer token and no cookie: a browser sends the cookies
- * of `localhost` to every port there, and so to every other program that listens.
+ * Authenticates requests. A session is a bearer token rather than a cookie, because a browser sends
+ * the cookies of `localhost` to every port, and so to every other local server.
  */
-export class Logins {
+export class Sessions {
   readonly kind: Session["login"];
   readonly #own: Caller;
   readonly #options: LoginOptions;
@@ -42,14 +42,16 @@ export class Logins {
       options.logIn === undefined ? (options.token === undefined ? "none" : "token") : "user";
   }
 
-  /** The caller of a request, without asking Kafka; undefined for one who has not logged in. */
+  /** Returns the caller of a request without contacting Kafka, or undefined without a session. */
   callerOf(c: Context): Caller | undefined {
     return this.kind === "none" || this.#isToken(bearerOf(c))
       ? this.#own
       : this.#sessions.get(this.#idOf(c))?.caller;
   }
 
-  /** The caller with his sight. Programs such as Prometheus may send a user as a basic login. */
+  /**
+   * Returns the caller and the resources it may see. Scrapers may use HTTP basic authentication.
+   */
   async admit(c: Context): Promise<{ caller: Caller; sight: Sight | undefined } | undefined> {
     const basic = basicOf(c);
     if (basic !== undefined && this.callerOf(c) === undefined)
@@ -65,7 +67,7 @@ export class Logins {
     }
   }
 
-  /** Begins a session and returns its id; undefined when the login is wrong. */
+  /** Starts a session and returns its id, or undefined if the credentials are wrong. */
   async logIn(
     login: { user: string; password: string },
     id = randomBytes(32).toString("base64url"),
@@ -99,7 +101,7 @@ export class Logins {
   }): Promise<Caller | undefined> {
     if (user === "" || password === "") return undefined;
     if (this.#loginCount >= LOGINS_AT_ONCE_MAX)
-      throw refusal(429, "Too many logins are under way. Try again in a moment.");
+      throw refusal(429, "Too many logins are in progress. Try again in a moment.");
     const { runtime, logger } = this.#own.kafka;
     const caller = new Caller(
       new Kafka({

@@ -9,39 +9,42 @@ import {
 } from "@naru/monitor/server";
 import { Hono } from "hono";
 import { apiRoutes } from "./api-routes.ts";
-import { Logins, type LoginOptions } from "./logins.ts";
+import { Sessions, type LoginOptions } from "./sessions.ts";
 import { pageRoutes } from "./page-routes.ts";
-import type { Sieves } from "./records/sieves.ts";
+import type { FilterWorkers } from "./records/filter-workers.ts";
 
-/** The flags of `naru console`. */
+/** Console options. They correspond to the flags of `naru console`. */
 export interface ConsoleOptions extends MonitorOptions, ServerOptions, LoginOptions {
-  /** A registry with Confluent's interface; `user:password@` in the URL is its login. */
+  /** URL of a Confluent-compatible Schema Registry. May include `user:password@`. */
   readonly schemaRegistry?: string | undefined;
 }
 
 export interface RunningConsole extends AsyncDisposable {
-  /** `http://localhost:8092` */
+  /** Base URL, such as `http://localhost:8092`. */
   readonly url: string;
   readonly monitor: Monitor;
-  /** Ends server, searches and monitor. A client that was handed in stays open. */
+  /**
+   * Stops the server, running searches and the monitor. A client supplied by the caller is not
+   * closed.
+   */
   close(): Promise<void>;
 }
 
-/** All that is wrong with the address of a schema registry, which is never quoted. */
+/** Returns the validation errors for a Schema Registry URL, without quoting the URL. */
 export function registryProblemsOf(url: string | undefined): ConfigProblem[] {
   if (url === undefined || isHttpUrl(url)) return [];
   return [
     {
       key: "schemaRegistry",
-      problem: "--schema-registry is no URL, expected one that begins with http:// or https://.",
+      problem: "--schema-registry must be a URL that starts with http:// or https://.",
     },
   ];
 }
 
 /**
- * Starts a monitor, and serves the web console with `/metrics` and Burrow's paths. It starts
- * without a broker, too. Throws a ConfigError for wrong options, and EADDRINUSE for a port that is
- * taken.
+ * Starts a monitor and serves the web console, `/metrics` and the Burrow API. Succeeds even if no
+ * broker is reachable. Throws a ConfigError for invalid options, or EADDRINUSE if the port is in
+ * use.
  */
 export async function startConsole(
   client: Kafka | KafkaOptions,
@@ -60,22 +63,22 @@ export async function startConsole(
   const problems = [...serverProblemsOf(serving), ...registryProblemsOf(schemaRegistry)];
   if (problems.length > 0) throw new ConfigError(problems);
   const kafka = "admin" in client ? client : new Kafka({ clientId: "naru-console", ...client });
-  const logins = new Logins(kafka, { token, logIn });
+  const logins = new Sessions(kafka, { token, logIn });
   const started: { close(): Promise<void> }[] = kafka === client ? [logins] : [kafka, logins];
   const close = async (): Promise<void> => {
     while (started.length > 0) await started.pop()!.close();
   };
-  let loading: Promise<Sieves> | undefined;
-  const sieves = (): Promise<Sieves> =>
-    (loading ??= import("./records/sieves.ts").then(
-      (loaded) => new loaded.Sieves(kafka.runtime, schemaRegistry),
+  let loading: Promise<FilterWorkers> | undefined;
+  const filterWorkers = (): Promise<FilterWorkers> =>
+    (loading ??= import("./records/filter-workers.ts").then(
+      (loaded) => new loaded.FilterWorkers(kafka.runtime, schemaRegistry),
     ));
   try {
     const monitor = await startMonitor(kafka, watching);
     started.push(monitor, { close: async () => (await loading)?.close() });
     const routes = new Hono()
       .route("/", pageRoutes())
-      .route("/api", apiRoutes({ monitor, logins, readOnly, sieves }));
+      .route("/api", apiRoutes({ monitor, logins, readOnly, filterWorkers }));
     const server = await serveMonitor(monitor, serving, { routes, admit: (c) => logins.admit(c) });
     started.push(server);
     return { url: server.url, monitor, close, [Symbol.asyncDispose]: close };

@@ -1,4 +1,4 @@
-// Who gets in, and what each may see and do.
+// Authentication and authorization in the console's server.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { request, type IncomingMessage } from "node:http";
@@ -8,7 +8,7 @@ import { Kafka } from "@naru/client";
 import { startConsole, type ConsoleOptions, type RunningConsole } from "@naru/console";
 import { startMonitor } from "@naru/monitor";
 import { silentLogger } from "@naru/runtime";
-import { ConsoleClient } from "./console-client.ts";
+import { ConsoleClient } from "@naru/harness/console/console-client";
 
 const broker = await startBroker({
   memory: true,
@@ -155,13 +155,10 @@ test("a Kafka user sees and does only what Kafka allows, lag and history include
   for (const [asked, status] of Object.entries(histories))
     assert.equal((await page.get(`/api/history?spanMs=1&group=${asked}`)).status, status, asked);
   assert.deepEqual((await page.search({ topic: "orders" })).values, ["x"]);
-  assert.match(
-    (await page.search({ topic: "prices" })).said,
-    /needs the right READ on topic prices/,
-  );
+  assert.match((await page.search({ topic: "prices" })).said, /requires READ on topic prices/);
   assert.match(
     await (await page.post("produce", { topic: "orders" })).text(),
-    /needs the right WRITE on topic orders/,
+    /requires WRITE on topic orders/,
   );
   assert.equal((await page.post("deleteTopic", { topic: "orders", typed: "orders" })).status, 403);
 });

@@ -1,4 +1,4 @@
-// The console's server over real sockets and threads: what it finds, and what it withstands.
+// Record search over real sockets and worker threads, including oversized and malformed input.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -7,8 +7,8 @@ import { startBroker } from "@naru/broker";
 import { Kafka, type ProducerRecord } from "@naru/client";
 import { startConsole } from "@naru/console";
 import { silentLogger } from "@naru/runtime";
-import { freePort } from "../runner/ports.ts";
-import { ConsoleClient } from "./console-client.ts";
+import { ConsoleClient } from "@naru/harness/console/console-client";
+import { freePort } from "@naru/harness/ports";
 
 const HUGE = 104_000_000;
 const registered: Record<string, object> = {
@@ -120,7 +120,7 @@ test("texts are found in key, value and headers, and expressions have kafbat's n
     (await page.search({ topic: "cities", from: "oldest", mode, filter })).records
       .map(({ offset }) => offset)
       .join();
-  for (const [text, offsets] of Object.entries({ seoul: "0,1", "a.c": "0", 서울: "2" }))
+  for (const [text, offsets] of Object.entries({ seoul: "0,1", trace: "0", "a.c": "0", 서울: "2" }))
     assert.equal(await offsetsOf(text, "text"), offsets, text);
   const expressions = {
     'record.value.city == "Seoul" && record.value.n == 5 && record.key.id > 6': "0",
@@ -180,9 +180,9 @@ test("schemas come from the registry, and what cannot be decoded is shown with t
     [
       [
         "000000000902",
-        "The registry does not give schema 9: it answered with status 404, expected 200.",
+        "Cannot fetch schema 9 from the registry: the server returned status 404, expected 200.",
       ],
-      ["61ff62", "It is no valid UTF-8."],
+      ["61ff62", "The data is not valid UTF-8."],
       ["42", undefined],
     ],
   );
@@ -217,7 +217,7 @@ test("records of aborted and open transactions are marked, and Kafka's own topic
     (await page.search({ topic: "__transaction_state", filter: "dealer" })).values[0]!,
     /"deals"/,
   );
-  const plan = await page.ask("resetPlan", { group: "g", to: "shift", value: -9 });
+  const plan = await page.ask("resetPlan", { group: "g", partition: "0", to: "shift", value: -9 });
   assert.deepEqual(plan, [{ topic: "deals", partition: 0, committed: 3, offset: 0, endOffset: 5 }]);
 });
 

@@ -10,7 +10,7 @@ export type {
 export { ledPartitions, reachBrokers, survey } from "./cluster/survey.ts";
 export { waitUntil } from "./cluster/wait-until.ts";
 export { compare } from "./compare/comparison.ts";
-export { goalLineup, sweepLineup, type Baseline, type Lineup } from "./compare/contestants.ts";
+export { goalLineup, sweepLineup, type Baseline, type Lineup } from "./compare/candidates.ts";
 export { planFacts, planOf } from "./compare/plan.ts";
 export { runPlan } from "./compare/run-plan.ts";
 export type { FailureStage } from "./failures/failure-stage.ts";

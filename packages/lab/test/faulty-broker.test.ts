@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as lab from "@naru/lab/tools";
-import { LyingBroker } from "./lying-broker.ts";
+import { FaultyBroker } from "./faulty-broker.ts";
 
 const KB = 1_024;
 const HOUR_MS = 3_600_000;
@@ -33,13 +33,13 @@ function near(found: unknown, expected: number, share = 0.03): void {
   );
 }
 
-async function leftovers({ sim, cluster }: LyingBroker): Promise<unknown[]> {
+async function leftovers({ sim, cluster }: FaultyBroker): Promise<unknown[]> {
   const admin = lab.connect(cluster).admin();
   return (await sim.run(Promise.all([admin.listTopics(), admin.listGroups()]))).flat();
 }
 
 test("a broker that is 20 ms late has a latency of 20 ms", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   const turn = await liar.sim.run(liar.bench().latency(settingsWith(), 2_000, 50 * KB));
   near(turn.p50Ms, 20);
   near(turn.p99Ms, 20);
@@ -47,7 +47,7 @@ test("a broker that is 20 ms late has a latency of 20 ms", async () => {
 });
 
 test("3 s of silence show in the latency of all records that were due meanwhile", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   liar.sim.clock.schedule(2_000, () => liar.silence(3_000));
   // The producer's buffer is full after 1.25 s, so the records after that are sent late.
   const settings = settingsWith(["producer", "buffer.memory", 64 * KB]);
@@ -58,7 +58,7 @@ test("3 s of silence show in the latency of all records that were due meanwhile"
 });
 
 test("records that are still missing at the end of a turn count, though later ones arrive", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   liar.copiesOf = (number) => (number % 12 === 0 ? 0 : 1);
   const turn = await liar.sim.run(liar.bench().latency(settingsWith(), 4_000, 10 * KB));
   near(turn.p50Ms, 20);
@@ -66,12 +66,12 @@ test("records that are still missing at the end of a turn count, though later on
 });
 
 test("a turn that is shorter than the time between two records has a latency, too", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   near((await liar.sim.run(liar.bench().latency(settingsWith(), 300, KB))).p99Ms, 20);
 });
 
 test("dropped and doubled records and the silence are counted", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   liar.copiesOf = (number) => (number % 1_000 === 0 ? 0 : number % 500 === 7 ? 2 : 1);
   const never = () => assert.fail("the script takes no broker down");
   const cluster = { ...liar.cluster, kill: never, stop: never, start: never, clientMachine: never };
@@ -99,14 +99,14 @@ test("dropped and doubled records and the silence are counted", async () => {
 });
 
 test("throughput counts received records, and not acknowledged ones", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   liar.copiesOf = (number) => (number % 5 === 0 ? 0 : 1);
   const turn = await liar.sim.run(liar.bench().throughput(settingsWith(...oneRecordABatch), 1_600));
   near(turn.bytesPerSecond, 200 * KB);
 });
 
 test("producers wait for consumers that are more than a second behind", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   liar.fetchLateMs = 100;
   const settings = settingsWith(...oneRecordABatch, ["consumer", "max.partition.fetch.bytes", 1]);
   const turn = await liar.sim.run(liar.bench().throughput(settings, 8_000));
@@ -115,7 +115,7 @@ test("producers wait for consumers that are more than a second behind", async ()
 });
 
 test("turns stay within the disk budget while deleted topics are still on the disk", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   const { clock, disk } = liar.sim;
   const bench = liar.bench({ bytesMax: 500 * KB });
   const startMs = clock.monotonicMs();
@@ -127,7 +127,7 @@ test("turns stay within the disk budget while deleted topics are still on the di
 });
 
 test("an interrupted turn deletes its topic", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   const stop = new AbortController();
   liar.sim.clock.schedule(1_000, () => stop.abort(new Error("Ctrl-C")));
   const turn = liar.bench({ signal: stop.signal }).latency(settingsWith(), 5_000, 10 * KB);
@@ -136,7 +136,7 @@ test("an interrupted turn deletes its topic", async () => {
 });
 
 test("a turn leaves no configuration of its group behind", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   await liar.sim.run(
     liar.bench().check(settingsWith(["group", "consumer.session.timeout.ms", 50_000])),
   );
@@ -145,14 +145,14 @@ test("a turn leaves no configuration of its group behind", async () => {
 });
 
 test("a cluster that falls silent in a turn is named before the topics that are left", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   liar.sim.clock.schedule(500, () => liar.silence(HOUR_MS));
   const turn = liar.bench().throughput(settingsWith(...oneRecordABatch), 8_000);
   await assert.rejects(liar.sim.run(turn), /Is the cluster down\?.*naru topic delete/);
 });
 
 test("a broker of the lab's own that has died is named as the reason", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   const own: lab.OwnBrokers = {
     configure: async () => "running",
     cpuSeconds: () => 0,
@@ -169,7 +169,7 @@ test("a broker of the lab's own that has died is named as the reason", async () 
 });
 
 test("missing brokers and refused settings are found by the check", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   const refusals = [
     [["topic", "replication.factor", 3], /has 1 broker, expected 3/],
     [["topic", "segment.bytes", 1], /segment\.bytes/],
@@ -182,7 +182,7 @@ test("missing brokers and refused settings are found by the check", async () => 
   assert.deepEqual(await leftovers(liar), []);
 });
 
-async function runWorkload(liar: LyingBroker, fields: object, bytesMax = lab.GB) {
+async function runWorkload(liar: FaultyBroker, fields: object, bytesMax = lab.GB) {
   const usual = {
     topics: 1,
     partitionsPerTopic: 2,
@@ -217,7 +217,7 @@ async function runWorkload(liar: LyingBroker, fields: object, bytesMax = lab.GB)
 }
 
 test("a workload's JSON has its rates, and the broker's delay with linger.ms", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   const { result, trouble } = await runWorkload(liar, {});
   assert.equal(trouble, undefined);
   assert.deepEqual(result["publishRate"]?.map(Math.round), [10, 10]);
@@ -229,7 +229,7 @@ test("a workload's JSON has its rates, and the broker's delay with linger.ms", a
 
 // openmessaging/benchmark#416
 test("a workload keeps its result when its topics cannot be deleted", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   liar.sim.clock.schedule(17_000, () => liar.silence(HOUR_MS));
   const { result, trouble } = await runWorkload(liar, {});
   near(result["publishRate"]?.[0], 10);
@@ -237,7 +237,7 @@ test("a workload keeps its result when its topics cannot be deleted", async () =
 });
 
 test("a workload builds its backlog, and then drains it", async () => {
-  const { result } = await runWorkload(await LyingBroker.start(), {
+  const { result } = await runWorkload(await FaultyBroker.start(), {
     consumerBacklogSizeGB: (300 * KB) / lab.GB,
     testDurationMinutes: 0.05,
   });
@@ -246,7 +246,7 @@ test("a workload builds its backlog, and then drains it", async () => {
 });
 
 test("a backlog that never drains ends the workload", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   const fields = {
     consumerBacklogSizeGB: (1_100 * KB) / lab.GB,
     subscriptionsPerTopic: 1,
@@ -263,13 +263,13 @@ test("a backlog that never drains ends the workload", async () => {
 
 test("producerRate 0 finds the rate that the broker takes", async () => {
   const fields = { producerRate: 0, warmupDurationMinutes: 0, testDurationMinutes: 0.01 };
-  const { result } = await runWorkload(await LyingBroker.start(), fields);
+  const { result } = await runWorkload(await FaultyBroker.start(), fields);
   // A buffer of about 64 records is acknowledged every 20 to 25 ms.
   near(result["publishRate"]?.[0], 2_700, 0.25);
 });
 
 test("a workload ends early when the disks would take more than their budget", async () => {
-  const liar = await LyingBroker.start();
+  const liar = await FaultyBroker.start();
   const { trouble } = await runWorkload(liar, {}, 60 * KB);
   assert.match(trouble ?? "", /--max-bytes/);
   assert.ok(liar.recordCount <= 60);

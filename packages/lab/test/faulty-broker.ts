@@ -14,10 +14,10 @@ import { decodeProduceRequest, encodeProduceRequest } from "@naru/protocol/messa
 import { decodeRequestHeader, encodeRequestHeader } from "@naru/protocol/messages/request-header";
 import type { Connection, Receiver } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { batchOf } from "../wire/topic.ts";
+import { batchOf } from "@naru/harness/wire/topic";
 
 /** A broker in virtual time, behind a proxy that delays requests and rewrites produced batches. */
-export class LyingBroker {
+export class FaultyBroker {
   readonly sim = simulatedRuntime({ seed: 1, networkLatencyMsMax: 0, diskLatencyMsMax: 0 });
   readonly cluster: LabCluster = { access: { bootstrapServers: "liar:9092" }, runtime: this.sim };
   /** Each Produce is passed on so much later. */
@@ -30,8 +30,8 @@ export class LyingBroker {
   recordCount = 0;
   #silentUntilMs = 0;
 
-  static async start(): Promise<LyingBroker> {
-    const liar = new LyingBroker();
+  static async start(): Promise<FaultyBroker> {
+    const liar = new FaultyBroker();
     const { sim } = liar;
     const config = {
       "advertised.listeners": "PLAINTEXT://liar:9092",

@@ -1,6 +1,6 @@
 // What the monitor finds, as plain data. It survives JSON: a figure that is not known is null.
 
-/** The words for how a partition or a group does, worst first. docs/guides/lag.md has each. */
+/** Health states of a partition or group, from least to most healthy. See docs/guides/lag.md. */
 export const healths = [
   "losing",
   "down",
@@ -13,83 +13,90 @@ export const healths = [
 ] as const;
 export type Health = (typeof healths)[number];
 
-/** The figures that a partition, a topic of a group and a whole group have alike. */
+/** Lag measurements common to a partition, a topic and a whole group. */
 export interface LagFigures {
   readonly health: Health;
   /**
-   * End offset minus committed offset, as Kafka's tool counts; null without a commit or an answer.
+   * End offset minus committed offset, as in kafka-consumer-groups.sh. Null if either offset is
+   * unavailable.
    */
   readonly lag: number | null;
-  /** The lag that counts for health: from the first readable record on, in topics still read. */
+  /**
+   * Lag used to determine health. Counts from the first readable record, in topics that the group
+   * still consumes.
+   */
   readonly unread: number | null;
-  /** How long the oldest unread record has lain there. */
+  /** Age of the oldest unconsumed record. */
   readonly waitingMs: number | null;
   /** True while only a lower bound of `waitingMs` is known. */
   readonly isWaitingLonger: boolean;
-  /** Offsets that arrive and that are committed, over about ten minutes; null at the first look. */
+  /** Produce and commit rates, averaged over about ten minutes. Null until the second poll. */
   readonly recordsPerSecond: { readonly in: number; readonly out: number } | null;
-  /** When the lag is gone at these rates; null when it does not shrink. */
+  /** Estimated time to catch up at the current rates. Null if the lag is not shrinking. */
   readonly caughtUpInMs: number | null;
-  /** When retention can delete the first unread record; null unless it is late and in danger. */
+  /**
+   * Estimated time until retention can delete an unconsumed record. Null unless the record is late
+   * and at risk.
+   */
   readonly firstLossInMs: number | null;
 }
 
-/** One partition as one group reads it. */
+/** A group's lag on one partition. */
 export interface PartitionLag extends LagFigures {
   readonly topic: string;
   readonly partition: number;
   readonly committedOffset: number | null;
   /** The high watermark. */
   readonly endOffset: number | null;
-  /** Who holds the partition; null without members and during a rebalance. */
+  /** The assigned member. Null if the group is empty or rebalancing. */
   readonly member: Member | null;
 }
 
 export interface Member {
   readonly memberId: string;
   readonly clientId: string;
-  /** As Kafka has it: `/10.0.0.7`. */
+  /** Client host as reported by Kafka, such as `/10.0.0.7`. */
   readonly host: string;
 }
 
-/** All partitions of one topic as one group reads them. */
+/** A group's lag across all partitions of one topic. */
 export interface TopicLag extends LagFigures {
   readonly topic: string;
 }
 
-/** A group without its partitions: sums of records, the longest waiting time, the worst health. */
+/** A group's totals: summed record counts, longest waiting time and worst health state. */
 export interface GroupSummary extends LagFigures {
   readonly groupId: string;
-  /** Kafka's word: Stable, Empty, PreparingRebalance ... */
+  /** Kafka group state, such as Stable, Empty or PreparingRebalance. */
   readonly state: string;
   readonly memberCount: number;
-  /** Since when the monitor has found this health, in ms since 1970. */
+  /** Time at which the monitor first observed the current health state, in epoch milliseconds. */
   readonly sinceMs: number;
-  /** Why, in English: `cause` and the forecast. */
+  /** English description of `cause` and the forecast. */
   readonly reason: string;
   readonly cause: Cause;
-  /** Records that were deleted unread, as far as this monitor has seen. */
+  /** Number of records that this monitor observed being deleted before they were consumed. */
   readonly lostRecords: number;
-  /** The lag at the last 30 looks, oldest first. */
+  /** Lag at each of the last 30 polls, oldest first. */
   readonly recentLags: readonly number[];
   readonly topics: readonly TopicLag[];
 }
 
-/** A group as of the last look. */
+/** A group and its partitions as of the last poll. */
 export interface GroupLag extends GroupSummary {
   readonly members: readonly Member[];
-  /** By topic and number. */
+  /** Sorted by topic and partition number. */
   readonly partitions: readonly PartitionLag[];
 }
 
-/** What each kind of cause tells. A `partition` is named as in `orders-3`. */
+/** The details for each kind of cause. A `partition` has the form `orders-3`. */
 export interface CauseFacts {
   recordsLost: { partition: string; records: number };
   noMembers: { waitingMs: number };
   otherTopics: { topic: string };
   openTransaction: { partition: string; offset: number; owner: string | null };
   rebalances: { count: number; withinMs: number };
-  /** `commits` is null where `__consumer_offsets` cannot be read. */
+  /** `commits` is null if the monitor cannot read `__consumer_offsets`. */
   standsStill: {
     partition: string;
     offset: number;
@@ -112,13 +119,14 @@ export interface CauseFacts {
   keepsUp: object;
 }
 
-/** Why a group has its health, as data from which any language makes a sentence. */
+/** The reason for a group's health state, as structured data that can be localized. */
 export type Cause = {
   [Kind in keyof CauseFacts]: Readonly<{ kind: Kind } & CauseFacts[Kind]>;
 }[keyof CauseFacts];
 
 /**
- * Something that the monitor cannot see or keep. `subject` is a right with its resource, or a file.
+ * A problem that limits what the monitor can read or store. `subject` is typically a permission
+ * and its resource, or a file path.
  */
 export interface Notice {
   readonly kind:
@@ -134,24 +142,24 @@ export interface Notice {
   readonly subject: string;
 }
 
-/** How the monitor itself does. */
+/** Status of the monitor itself. */
 export interface MonitorStatus {
-  /** Whether a broker answered at the last look. If not, all findings are as old as `updatedMs`. */
+  /** Whether a broker responded to the last poll. If false, all results date from `updatedMs`. */
   readonly isUp: boolean;
-  /** The last look that was answered, in ms since 1970; null before the first. */
+  /** Time of the last successful poll, in epoch milliseconds. Null before the first one. */
   readonly updatedMs: number | null;
-  /** How long that look took. */
+  /** Duration of that poll. */
   readonly lookMs: number;
-  /** Why no broker answers. */
+  /** The connection error, if no broker is responding. */
   readonly failure: string | null;
   readonly notices: readonly Notice[];
 }
 
-/** A group, or one of its topics, during one step of history. */
+/** Measurements for a group, or one of its topics, over one history interval. */
 export interface HistoryPoint {
-  /** The step's beginning. */
+  /** Start of the interval. */
   readonly timeMs: number;
-  /** The highest within the step, like `waitingMs` and `members`. */
+  /** Maximum within the interval. The same applies to `waitingMs` and `members`. */
   readonly lag: number;
   readonly waitingMs: number;
   readonly members: number;
@@ -160,13 +168,13 @@ export interface HistoryPoint {
   readonly rebalances: number;
 }
 
-/** Points in the order of time; steps in which nothing was seen are left out. */
+/** History points in time order. Intervals without samples are omitted. */
 export interface LagHistory {
   readonly stepMs: number;
   readonly points: readonly HistoryPoint[];
 }
 
-/** Sorts by health, then by waiting time and lag. */
+/** Compares by health state, then by waiting time and lag. */
 export function worstFirst(a: LagFigures, b: LagFigures): number {
   return (
     healths.indexOf(a.health) - healths.indexOf(b.health) ||
@@ -176,8 +184,8 @@ export function worstFirst(a: LagFigures, b: LagFigures): number {
 }
 
 /**
- * `recentLags` from 0 to 1. The top is at least a minute of arrivals, so that the saw-tooth between
- * the commits of a group that keeps up stays flat.
+ * Returns `recentLags` scaled to the range 0 to 1. The scale covers at least one minute of
+ * incoming records, so that the sawtooth between commits of a healthy group looks flat.
  */
 export function sparklineOf({
   recentLags,
@@ -187,7 +195,7 @@ export function sparklineOf({
   return recentLags.map((lag) => lag / top);
 }
 
-/** Whether a health brings an alert when it lasts. */
+/** Returns whether a health state triggers an alert if it persists. */
 export function isTrouble(health: Health): health is "losing" | "down" | "stalled" | "behind" {
   return healths.indexOf(health) <= healths.indexOf("behind");
 }

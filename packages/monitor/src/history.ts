@@ -1,7 +1,7 @@
 import type { GroupSummary, LagHistory, Notice } from "./findings.ts";
-import type { Progress } from "./rules/judge-group.ts";
+import type { Progress } from "./rules/evaluate-group.ts";
 
-/** A group, or one topic of it, at one look. */
+/** One poll's sample for a group or one of its topics. */
 export interface HistoryRow {
   readonly groupId: string;
   /** Empty for the whole group. */
@@ -9,7 +9,10 @@ export interface HistoryRow {
   readonly lag: number;
   readonly waitingMs: number;
   readonly members: number;
-  /** Within `spanMs`, the time since the look before, like `recordsOut` and `rebalances`. */
+  /**
+   * Counted over `spanMs`, the time since the previous poll. The same applies to `recordsOut` and
+   * `rebalances`.
+   */
   readonly recordsIn: number;
   readonly recordsOut: number;
   readonly rebalances: number;
@@ -17,26 +20,31 @@ export interface HistoryRow {
 }
 
 export interface HistoryQuery {
-  /** One topic of the group. Default: all together. */
+  /** Limits the history to one topic. Default: the total of all topics. */
   readonly topic?: string | undefined;
-  /** How far back from now. The points are as fine as they are kept for so long. */
+  /**
+   * Length of the time range, ending now. Points have the finest resolution retained for that
+   * range.
+   */
   readonly spanMs: number;
 }
 
-/** Where findings outlive the monitor. No method throws: trouble becomes a notice. */
+/** Persistent storage for samples. Methods report failures as notices and never throw. */
 export interface History {
   readonly notices: readonly Notice[];
   add(timeMs: number, rows: readonly HistoryRow[]): void;
-  /** Drops some of what is too old or too much; returns whether there is more to drop. */
+  /** Deletes some expired or excess data. Returns whether more remains to be deleted. */
   trim(nowMs: number): boolean;
   read(groupId: string, query: HistoryQuery, nowMs: number): LagHistory;
-  /** A text that `keep` has left, also in an earlier run. */
+  /** Returns a value stored by `keep`, possibly in an earlier run. */
   kept(name: string): string | undefined;
   keep(name: string, text: string): void;
   close(): void;
 }
 
-/** The rows of a group and of each of its topics. A lag that is not wholly known leaves a gap. */
+/**
+ * Returns the rows for a group and each of its topics. Rows with partly unknown lag are omitted.
+ */
 export function historyRows(
   summary: GroupSummary,
   progress: Progress,

@@ -1,52 +1,58 @@
 import { worstFirst, type GroupLag, type GroupSummary } from "./findings.ts";
 import { summarize } from "./rules/summary.ts";
-import type { Position } from "./watched/position.ts";
-import type { WatchedCluster } from "./watched/watched-cluster.ts";
-import type { WatchedGroup } from "./watched/watched-group.ts";
-import type { WatchedTopic } from "./watched/watched-topic.ts";
+import type { Position } from "./state/position.ts";
+import type { ClusterState } from "./state/cluster-state.ts";
+import type { GroupState } from "./state/group-state.ts";
+import type { TopicState } from "./state/topic-state.ts";
 import { reasonText } from "./words.ts";
 
-/** The groups and topics that somebody may describe, by name. */
+/** The groups and topics that a caller is authorized to describe. */
 export interface Sight {
   readonly groups: ReadonlySet<string>;
   readonly topics: ReadonlySet<string>;
 }
 
-/** A group as somebody may see it. */
+/** A group, limited to the parts that a caller is authorized to see. */
 export interface ViewedGroup {
   readonly summary: GroupSummary;
   readonly positions: readonly Position[];
-  /** False when topics of it are hidden. */
+  /** False if some of the group's topics are hidden. */
   readonly isWhole: boolean;
 }
 
 /**
- * The findings of the last look: all of them, or those in somebody's sight. It asks Kafka nothing.
+ * The results of the last poll, optionally limited to a caller's `Sight`. Does not send requests
+ * to Kafka.
  */
 export class LagView {
-  readonly #watched: WatchedCluster;
+  readonly #watched: ClusterState;
   readonly #lookedMs: number;
   readonly #sight: Sight | undefined;
 
-  constructor(watched: WatchedCluster, lookedMs: number, sight?: Sight) {
+  constructor(watched: ClusterState, lookedMs: number, sight?: Sight) {
     this.#watched = watched;
     this.#lookedMs = lookedMs;
     this.#sight = sight;
   }
 
-  get brokers(): WatchedCluster["brokers"] {
+  /** null until a broker has reported it. */
+  get clusterId(): string | null {
+    return this.#watched.clusterId;
+  }
+
+  get brokers(): ClusterState["brokers"] {
     return this.#watched.brokers;
   }
 
-  topics(): WatchedTopic[] {
+  topics(): TopicState[] {
     return [...this.#watched.topics.values()].filter(({ name }) => this.#sees(name));
   }
 
-  topic(name: string): WatchedTopic | undefined {
+  topic(name: string): TopicState | undefined {
     return this.#sees(name) ? this.#watched.topics.get(name) : undefined;
   }
 
-  /** Worst first. */
+  /** Returns the group summaries, least healthy first. */
   summaries(): GroupSummary[] {
     return [...this.#watched.groups.values()]
       .flatMap((group) => this.#summaryOf(group) ?? [])
@@ -68,7 +74,7 @@ export class LagView {
     );
   }
 
-  /** A copy, which later looks leave as it is. */
+  /** Returns a snapshot that later polls do not modify. */
   group(groupId: string): GroupLag | undefined {
     const viewed = this.viewedGroup(groupId);
     if (viewed === undefined) return undefined;
@@ -80,33 +86,53 @@ export class LagView {
       .sort((a, b) =>
         a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1,
       );
-    return { ...viewed.summary, members: this.#watched.groups.get(groupId)!.members, partitions };
+    const group = this.#watched.groups.get(groupId)!;
+    return {
+      ...viewed.summary,
+      members: this.#seesMembers(group) ? group.members : [],
+      partitions,
+    };
   }
 
-  #summaryOf(group: WatchedGroup): GroupSummary | undefined {
+  #summaryOf(group: GroupState): GroupSummary | undefined {
     if (group.summary === undefined || this.#sight === undefined) return group.summary;
     if (!this.#sight.groups.has(group.groupId)) return undefined;
     // Sums and the reason would tell of hidden topics.
     const summary = this.#isWhole(group)
       ? group.summary
       : { ...summarize(group, this.#positionsOf(group), this.#lookedMs), lostRecords: 0 };
-    if (summary.cause.kind !== "openTransaction") return summary;
+    const visible = this.#seesMembers(group) ? summary : { ...summary, memberCount: 0 };
+    if (visible.cause.kind !== "openTransaction") return visible;
     // A transactional id has rights of its own.
-    const cause = { ...summary.cause, owner: null };
-    return { ...summary, cause, reason: reasonText({ ...summary, cause }) };
+    const cause = { ...visible.cause, owner: null };
+    return { ...visible, cause, reason: reasonText({ ...visible, cause }) };
   }
 
-  #isWhole({ summary }: WatchedGroup): boolean {
+  #isWhole({ summary }: GroupState): boolean {
     return summary!.topics.every(({ topic }) => this.#sees(topic));
   }
 
-  #positionsOf({ positions }: WatchedGroup): Position[] {
-    return [...positions.values()].filter(
+  /** Kafka describes a group of the newer protocols only to a user who may describe its topics. */
+  #seesMembers(group: GroupState): boolean {
+    return group.type === "classic" || group.type === "" || this.#isWhole(group);
+  }
+
+  #positionsOf(group: GroupState): Position[] {
+    const visible = [...group.positions.values()].filter(
       ({ isForgotten, found }) => !isForgotten && this.#sees(found.topic),
     );
+    return this.#seesMembers(group) ? visible : visible.map(withoutMember);
   }
 
   #sees(topic: string): boolean {
     return this.#sight?.topics.has(topic) ?? true;
   }
+}
+
+/** Returns a read-only view of a position whose member is hidden. */
+function withoutMember(position: Position): Position {
+  const hidden = { member: null, found: { ...position.found, member: null } };
+  return new Proxy(position, {
+    get: (_, key) => Reflect.get(key in hidden ? hidden : position, key),
+  });
 }

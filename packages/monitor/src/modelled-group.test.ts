@@ -2,15 +2,15 @@
 // without a broker. A day takes a few milliseconds.
 import { AlertRules, type Alert } from "./alerts/alert-rules.ts";
 import type { GroupSummary, Health } from "./findings.ts";
-import { judgeGroup } from "./rules/judge-group.ts";
+import { evaluateGroup } from "./rules/evaluate-group.ts";
 import { DAY_MS } from "./time-units.ts";
-import { WatchedGroup } from "./watched/watched-group.ts";
+import { GroupState } from "./state/group-state.ts";
 import {
   unknownLimits,
-  WatchedLog,
+  PartitionState,
   type TopicLimits,
-  type WatchedTopic,
-} from "./watched/watched-topic.ts";
+  type TopicState,
+} from "./state/topic-state.ts";
 
 const START_MS = 1_800_000_000_000;
 const PACE = { intervalMs: 10_000, lateAfterMs: 60_000, stepMs: 60_000 };
@@ -28,8 +28,8 @@ export interface Traffic {
 }
 
 export class ModelledGroup {
-  readonly group = new WatchedGroup("billing", START_MS);
-  readonly topic: WatchedTopic;
+  readonly group = new GroupState("billing", START_MS);
+  readonly topic: TopicState;
   readonly alerts: (Alert & { readonly minute: number })[] = [];
   readonly healths = new Set<Health>();
   readonly #rules = new AlertRules();
@@ -59,7 +59,7 @@ export class ModelledGroup {
         replicas: [1, 2],
         isr: [1],
       };
-      this.topic.logs.push(new WatchedLog(this.topic, view));
+      this.topic.logs.push(new PartitionState(this.topic, view));
       return { end: 0, done: 0, offset: 0, metadata: "" };
     });
     this.group.isAnswered = true;
@@ -130,7 +130,7 @@ export class ModelledGroup {
       log.endOffset = Math.floor(end);
       log.ends.add({ timeMs: nowMs, offset: log.endOffset }, PACE.intervalMs / 2);
     }
-    judgeGroup(group, { ...PACE, nowMs });
+    evaluateGroup(group, { ...PACE, nowMs });
     this.healths.add(group.summary!.health);
     const alerts = this.#rules.review(
       { groups: [{ summary: group.summary!, life: group.life }], isComplete: true },

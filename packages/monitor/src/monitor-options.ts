@@ -2,36 +2,38 @@ import { ConfigError, nearestKey, type ConfigProblem } from "@naru/config";
 import type { Logger } from "@naru/runtime";
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from "./time-units.ts";
 
-/** The flags of `naru monitor`. */
+/** Monitor options. They correspond to the flags of `naru monitor`. */
 export interface MonitorOptions {
-  /** From one look to the next: 100 ms to an hour. Default: 10,000. */
+  /** Polling interval, from 100 ms to one hour. Default: 10,000. */
   readonly intervalMs?: number | undefined;
-  /** Records that have waited for longer are late. Default: 60,000. */
+  /** Waiting time above which records count as late. Default: 60,000. */
   readonly lateAfterMs?: number | undefined;
   /**
-   * A further waiting time to which a lower bound is raised wherever records have waited so long.
+   * Additional threshold. If records have waited longer than this, the reported lower bound of the
+   * waiting time is at least this value.
    */
   readonly certainAboveMs?: number | undefined;
-  /** In labels, Burrow's paths and alerts. Default: `default`. */
+  /** Cluster name used in metric labels, Burrow API paths and alerts. Default: `default`. */
   readonly clusterName?: string | undefined;
   /**
-   * Where history is kept, and which alerts were sent: an SQLite file, `true` for the user's state
-   * folder (as the commands do), `":memory:"`, or `false` for nowhere. Default: `":memory:"`.
+   * Storage for lag history and sent alerts: the path of an SQLite file, `true` for the user's
+   * state directory (the CLI default), `":memory:"`, or `false` to disable it. Default:
+   * `":memory:"`.
    */
   readonly history?: string | boolean | undefined;
-  /** The finest series that exporters have. Default: `partition`. */
+  /** Granularity of exported metrics. Default: `partition`. */
   readonly detail?: Detail | undefined;
   /** `HOST:PORT` of a DogStatsD agent. */
   readonly datadog?: string | undefined;
-  /** An OTLP endpoint over HTTP; without a path, `/v1/metrics` is added. */
+  /** OTLP/HTTP endpoint. `/v1/metrics` is appended if the URL has no path. */
   readonly otlp?: string | undefined;
-  /** Receivers of alerts: `slack:URL`, `webhook:URL`, `exec:PROGRAM`. */
+  /** Alert receivers: `slack:URL`, `webhook:URL` or `exec:PROGRAM`. */
   readonly alert?: readonly string[] | undefined;
-  /** Groups that bring no alert; `*` stands for any text. */
+  /** Groups for which alerts are suppressed. `*` is a wildcard. */
   readonly mute?: readonly string[] | undefined;
-  /** The console's address, for links in alerts. */
+  /** External URL of the console, used for links in alerts. */
   readonly publicUrl?: string | undefined;
-  /** Is told of notices and failures. Default: the client's. */
+  /** Logger for notices and failures. Default: the client's logger. */
   readonly logger?: Logger | undefined;
 }
 
@@ -48,12 +50,12 @@ const defaults = {
   mute: [] as readonly string[],
 };
 
-/** The options with their defaults. */
+/** Options with defaults applied. */
 export type MonitorSettings = MonitorOptions & Readonly<typeof defaults>;
 
 const receiverKinds = ["slack", "webhook", "exec"] as const;
 
-/** The two parts of `slack:URL`; undefined for a text that names no receiver. */
+/** Parses a receiver such as `slack:URL`. Returns undefined if it is invalid. */
 export function receiverOf(
   text: string,
 ): { kind: (typeof receiverKinds)[number]; target: string } | undefined {
@@ -63,7 +65,7 @@ export function receiverOf(
   return (kind === "exec" ? target !== "" : isHttpUrl(target)) ? { kind, target } : undefined;
 }
 
-/** The two parts of `localhost:8092` or `[::1]:8092`; undefined for any other text. */
+/** Parses `localhost:8092` or `[::1]:8092`. Returns undefined for any other format. */
 export function addressOf(text: string): { host: string; port: number } | undefined {
   const [, bracketed, plain, port] = /^(?:\[([\da-f:.]+)\]|([\w.-]+)):(\d{1,5})$/i.exec(text) ?? [];
   const host = bracketed ?? plain;
@@ -74,7 +76,10 @@ export function isHttpUrl(text: string): boolean {
   return /^https?:\/\//.test(text) && URL.canParse(text);
 }
 
-/** The faults of a value. Addresses are never quoted, for they hold secrets. */
+/**
+ * Returns the validation errors for a value. URLs are never quoted, because they can contain
+ * secrets.
+ */
 type Check = (value: unknown) => string[];
 
 function expecting(rule: string, holds: (value: unknown) => boolean): Check {
@@ -84,11 +89,11 @@ function expecting(rule: string, holds: (value: unknown) => boolean): Check {
 const isTexts = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((each) => typeof each === "string");
 const duration = expecting(
-  "milliseconds from 0 on",
+  "a non-negative number of milliseconds",
   (ms) => Number.isSafeInteger(ms) && Number(ms) >= 0,
 );
 const url: Check = (value) =>
-  isHttpUrl(String(value)) ? [] : ["is no URL, expected one that begins with http:// or https://."];
+  isHttpUrl(String(value)) ? [] : ["must be a URL that starts with http:// or https://."];
 
 const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
   intervalMs: expecting(
@@ -119,11 +124,10 @@ const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
   publicUrl: url,
   mute: expecting("a list of names", isTexts),
   alert: (value) => {
-    if (!isTexts(value)) return ["is no list of texts, expected one."];
+    if (!isTexts(value)) return ["must be a list of strings."];
     return value.flatMap((text, index) =>
       receiverOf(text) === undefined
-        ? `number ${index + 1} names no receiver, ` +
-          "expected slack:URL, webhook:URL or exec:PROGRAM." +
+        ? `number ${index + 1} is not a valid receiver, expected slack:URL, webhook:URL or exec:PROGRAM.` +
           hint(text.split(":")[0]!, receiverKinds)
         : [],
     );
@@ -135,7 +139,9 @@ function hint(word: string, known: readonly string[]): string {
   return nearest === undefined || nearest === word ? "" : ` Did you mean '${nearest}'?`;
 }
 
-/** All that is wrong with these options. `nameOf` gives the name by which the user knows a key. */
+/**
+ * Returns all validation errors in the options. `nameOf` maps a key to the name shown to the user.
+ */
 export function problemsOf(
   options: MonitorOptions,
   nameOf = (key: string): string => key,
@@ -144,12 +150,12 @@ export function problemsOf(
     if (value === undefined) return [];
     const faults = Object.hasOwn(checks, key)
       ? checks[key as keyof MonitorOptions](value)
-      : [`is no option of a monitor.${hint(key, Object.keys(checks))}`];
+      : [`is not a monitor option.${hint(key, Object.keys(checks))}`];
     return faults.map((fault) => ({ key, problem: `${nameOf(key)} ${fault}` }));
   });
 }
 
-/** Adds the defaults; throws a ConfigError with all that is wrong. */
+/** Applies defaults. Throws a ConfigError that lists all validation errors. */
 export function settingsOf(options: MonitorOptions): MonitorSettings {
   const problems = problemsOf(options);
   if (problems.length > 0) throw new ConfigError(problems);

@@ -5,39 +5,39 @@ import { Alerting, type Receiver } from "./alerts/alerting.ts";
 import type { GroupLag, LagHistory, MonitorStatus, Notice } from "./findings.ts";
 import { historyRows, type History, type HistoryQuery, type HistoryRow } from "./history.ts";
 import { LagView, type Sight } from "./lag-view.ts";
-import type { Look } from "./looking/look.ts";
-import { Watcher } from "./looking/watcher.ts";
+import type { Poll } from "./collector/poll.ts";
+import { Collector } from "./collector/collector.ts";
 import type { MonitorSettings } from "./monitor-options.ts";
-import { judgeGroup } from "./rules/judge-group.ts";
-import { WatchedCluster } from "./watched/watched-cluster.ts";
+import { evaluateGroup } from "./rules/evaluate-group.ts";
+import { ClusterState } from "./state/cluster-state.ts";
 import { english } from "./words.ts";
 
 const HISTORY_ROWS_PER_TURN = 400;
 const NOTICES_REMEMBERED = 1_000;
 
-/** What a monitor has of the outside world; `startMonitor` puts it together. */
+/** External dependencies of a monitor, supplied by `startMonitor`. */
 export interface MonitorParts {
   readonly cluster: Cluster;
   readonly settings: MonitorSettings;
   readonly receivers: readonly Receiver[];
-  /** `clusterId` is null until a broker has told it. */
+  /** `clusterId` is null until a broker has reported it. */
   readonly openHistory: (clusterId: string | null) => History | undefined;
-  /** Is called after each look that was answered. It must not throw. */
+  /** Called after each successful poll. Must not throw. */
   readonly afterLook: (view: LagView, signal: AbortSignal) => void;
   readonly release: () => Promise<void>;
 }
 
 /**
- * Watches the lag of all groups of a cluster. Its methods tell of the last look and ask Kafka
- * nothing.
+ * Monitors the lag of all consumer groups in a cluster. Query methods return the results of the
+ * last poll and do not send requests to Kafka.
  */
 export class Monitor implements AsyncDisposable {
   readonly settings: MonitorSettings;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly #parts: MonitorParts;
-  readonly #watched = new WatchedCluster();
-  readonly #watcher: Watcher;
+  readonly #watched = new ClusterState();
+  readonly #collector: Collector;
   readonly #alerting: Alerting;
   readonly #closing = new AbortController();
   readonly #loggedNotices = new Set<string>();
@@ -46,7 +46,7 @@ export class Monitor implements AsyncDisposable {
   #history: History | undefined;
   #historyClusterId: string | null | undefined;
   #looked = deferred<void>();
-  /** Ends the pause between two looks; undefined during a look. */
+  /** Interrupts the wait between polls. Undefined during a poll. */
   #pause: AbortController | undefined;
 
   constructor(parts: MonitorParts) {
@@ -56,7 +56,7 @@ export class Monitor implements AsyncDisposable {
     this.clock = cluster.runtime.clock;
     this.logger = settings.logger ?? cluster.logger;
     const agesMs = settings.certainAboveMs === undefined ? [] : [settings.certainAboveMs];
-    this.#watcher = new Watcher({
+    this.#collector = new Collector({
       ...settings,
       agesMs,
       cluster,
@@ -71,23 +71,26 @@ export class Monitor implements AsyncDisposable {
     return this.#status;
   }
 
-  /** One group with its partitions; undefined for a group that the cluster does not have. */
+  /** Returns a group with its partitions, or undefined if the group does not exist. */
   group(groupId: string): GroupLag | undefined {
     return this.view().group(groupId);
   }
 
-  /** All groups with their partitions, worst first. */
+  /** Returns all groups with their partitions, least healthy first. */
   groups(): GroupLag[] {
     const view = this.view();
     return view.summaries().map(({ groupId }) => view.group(groupId)!);
   }
 
-  /** The findings without copies, for exporters and pages; with a sight, only those in it. */
+  /**
+   * Returns a view of the results without copying them. `sight` limits the view to authorized
+   * groups and topics.
+   */
   view(sight?: Sight): LagView {
     return new LagView(this.#watched, this.#status.updatedMs ?? 0, sight);
   }
 
-  /** A group over time; no points where no history is kept. */
+  /** Returns a group's lag history. It has no points if history is disabled. */
   history(groupId: string, query: HistoryQuery): LagHistory {
     return (
       this.#history?.read(groupId, query, this.clock.nowMs()) ?? {
@@ -97,30 +100,33 @@ export class Monitor implements AsyncDisposable {
     );
   }
 
-  /** Resolves when the next look has ended, answered or not, or when the monitor is closed. */
+  /** Resolves when the next poll succeeds or fails, or when the monitor is closed. */
   nextLook(): Promise<void> {
     return this.#looked.promise;
   }
 
-  /** Looks at once, at topics and members, too; resolves when that look has ended. */
+  /** Polls immediately, including topics and members. Resolves when the poll completes. */
   async refresh(): Promise<void> {
     // A look that has begun may have missed what the caller has just changed.
     if (this.#pause === undefined) await this.nextLook();
-    this.#watcher.surveyNext();
+    this.#collector.surveyNext();
     this.#pause?.abort();
     await this.nextLook();
   }
 
-  /** Leaves a group, or one topic of it, out until it commits again. Kafka keeps its offsets. */
+  /**
+   * Hides a group, or one of its topics, until it commits again. Its offsets in Kafka are
+   * unchanged.
+   */
   forget(groupId: string, topic?: string): void {
     const group = this.#watched.groups.get(groupId);
     if (group === undefined) return;
     for (const position of group.positions.values())
       position.isForgotten ||= (topic ?? position.found.topic) === position.found.topic;
-    judgeGroup(group, { ...this.settings, nowMs: this.#status.updatedMs ?? 0 });
+    evaluateGroup(group, { ...this.settings, nowMs: this.#status.updatedMs ?? 0 });
   }
 
-  /** Stops looking, and closes the history. A client that was handed in stays open. */
+  /** Stops polling and closes the history. A client supplied by the caller is not closed. */
   async close(): Promise<void> {
     this.#closing.abort();
     this.#pause?.abort();
@@ -152,12 +158,16 @@ export class Monitor implements AsyncDisposable {
   }
 
   async #look(beganMs: number): Promise<void> {
-    const look = await this.#watcher.look();
+    const look = await this.#collector.poll();
     this.#openHistory();
     this.#alerting.restoreLives(this.#watched);
     const updatedMs = await this.#judge(look);
-    if (this.#status.failure !== null) this.logger.warn("the cluster answers again.");
-    const notices = [...look.notices, ...this.#watcher.notices, ...(this.#history?.notices ?? [])];
+    if (this.#status.failure !== null) this.logger.warn("the cluster is reachable again.");
+    const notices = [
+      ...look.notices,
+      ...this.#collector.notices,
+      ...(this.#history?.notices ?? []),
+    ];
     this.#status = {
       isUp: true,
       updatedMs,
@@ -169,13 +179,13 @@ export class Monitor implements AsyncDisposable {
     this.#parts.afterLook(this.view(), this.#closing.signal);
   }
 
-  async #judge(look: Look): Promise<number> {
+  async #judge(look: Poll): Promise<number> {
     const { moment } = look;
     const { nowMs } = moment;
     const spanMs = Math.max(0, nowMs - (this.#status.updatedMs ?? nowMs));
     const rows: HistoryRow[] = [];
     for (const group of this.#watched.groups.values()) {
-      const progress = judgeGroup(group, moment);
+      const progress = evaluateGroup(group, moment);
       if (group.summary !== undefined)
         rows.push(
           ...historyRows(group.summary, progress, { spanMs, rebalances: group.newRebalances }),
@@ -189,7 +199,7 @@ export class Monitor implements AsyncDisposable {
     return nowMs;
   }
 
-  async #record(look: Look, timeMs: number, rows: readonly HistoryRow[]): Promise<void> {
+  async #record(look: Poll, timeMs: number, rows: readonly HistoryRow[]): Promise<void> {
     await look.worked(Infinity);
     this.#history?.add(timeMs, rows);
   }
@@ -200,7 +210,7 @@ export class Monitor implements AsyncDisposable {
     const cause = isError(error) ? error.cause : undefined;
     const failure = messageOf(isConnectionError(cause) ? cause : error);
     if (this.#status.failure === null)
-      this.logger.warn(`the cluster does not answer, and the monitor tries on: ${failure}`);
+      this.logger.warn(`the cluster is unreachable; retrying: ${failure}`);
     this.#status = { ...this.#status, isUp: false, failure };
     this.#openHistory();
   }

@@ -1,13 +1,13 @@
-// Goal: each path of Burrow's interface and `/metrics` answer as in testdata/answers.txt.
+// Goal: each path of Burrow's interface and `/metrics` answer as in testdata/http-responses.txt.
 // Method: a small cluster in simulated time. Times and the host are masked; UPDATE_GOLDEN=1
 // rewrites.
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { test } from "node:test";
 import { monitorApp } from "@naru/monitor/server";
-import { onSimulatedStage } from "./simulated-stage.ts";
+import { withSimulatedFixture } from "./simulated-fixture.ts";
 
-const golden = new URL("testdata/answers.txt", import.meta.url);
+const golden = new URL("./testdata/http-responses.txt", import.meta.url);
 const below = [
   "",
   "/topic",
@@ -45,7 +45,7 @@ function masked(text: string): string {
 }
 
 test("each path has its golden answer, and DELETE forgets a group only until its next commit", () =>
-  onSimulatedStage(async (stage) => {
+  withSimulatedFixture(async (stage) => {
     await stage.create(2);
     await stage.write(9);
     for (const offset of [2, 4]) await stage.commit(offset);
@@ -69,7 +69,7 @@ test("each path has its golden answer, and DELETE forgets a group only until its
   }));
 
 test("a token guards all but the probes, and read-only forbids Burrow's DELETE", () =>
-  onSimulatedStage(async (stage) => {
+  withSimulatedFixture(async (stage) => {
     await stage.create();
     await stage.commit(0);
     await stage.watch();
@@ -88,4 +88,20 @@ test("a token guards all but the probes, and read-only forbids Burrow's DELETE",
       });
       assert.equal(response.status, status, `${method} ${path} with '${token}'`);
     }
+  }));
+
+test("a browser gets a page for an unknown path, and Burrow's clients get Burrow's error", () =>
+  withSimulatedFixture(async (stage) => {
+    await stage.create();
+    await stage.commit(0);
+    await stage.watch();
+    const app = monitorApp(stage.monitor, {});
+    const typeOf = async (path: string, accept: string): Promise<string> => {
+      const response = await app.request(path, { headers: { host: "localhost", accept } });
+      assert.equal(response.status, 404);
+      return (await response.text()).startsWith("<!doctype html>") ? "page" : "JSON";
+    };
+    assert.equal(await typeOf("/groups/billing", "text/html,*/*"), "page");
+    assert.equal(await typeOf("/v3/nothing", "text/html,*/*"), "JSON");
+    assert.equal(await typeOf("/nothing", "*/*"), "JSON");
   }));

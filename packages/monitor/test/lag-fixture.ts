@@ -7,7 +7,7 @@ import { monitorApp } from "@naru/monitor/server";
 const LOOKS_MAX = 200;
 
 /** A topic and a group of one name, on any broker and in any kind of time. */
-export class LagStage implements AsyncDisposable {
+export class LagFixture implements AsyncDisposable {
   readonly kafka: Kafka;
   readonly name: string;
   readonly admin: Admin;

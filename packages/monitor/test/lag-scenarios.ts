@@ -1,11 +1,11 @@
-// What a monitor finds on a living broker. The same scenarios run in simulated time, and with real
-// sockets on Naru and on Apache Kafka. Old timestamps stand in for long waits.
+// Consumer lag scenarios. They run in virtual time, and over real sockets on Naru and on Apache
+// Kafka. Old timestamps replace long waits.
 import assert from "node:assert/strict";
 import { DAY_MS, HOUR_MS } from "@naru/monitor/words";
-import type { LagStage } from "./lag-stage.ts";
+import type { LagFixture } from "./lag-fixture.ts";
 
 /** Ten commits, each with a look before it that has seen five records more. */
-async function commitInSteps(stage: LagStage, offsetAt: (step: number) => number): Promise<void> {
+async function commitInSteps(stage: LagFixture, offsetAt: (step: number) => number): Promise<void> {
   await stage.create();
   await stage.commit(0);
   await stage.watch();
@@ -20,7 +20,7 @@ async function commitInSteps(stage: LagStage, offsetAt: (step: number) => number
 function burrowScenario(
   status: string,
   offsetAt: (step: number) => number,
-): (stage: LagStage) => Promise<void> {
+): (stage: LagFixture) => Promise<void> {
   return async (stage) => {
     await commitInSteps(stage, offsetAt);
     assert.equal(await stage.burrowStatus(), status);
@@ -29,7 +29,7 @@ function burrowScenario(
 
 function membersScenario(
   groupProtocol: "classic" | "consumer",
-): (stage: LagStage) => Promise<void> {
+): (stage: LagFixture) => Promise<void> {
   return async (stage) => {
     await stage.create(2);
     await stage.write(3);
@@ -48,7 +48,7 @@ function membersScenario(
   };
 }
 
-export const lagScenarios: Readonly<Record<string, (stage: LagStage) => Promise<void>>> = {
+export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promise<void>>> = {
   "Burrow's status of a group that keeps up is OK": burrowScenario(
     "OK",
     (step) => 5 * step - (step % 3),

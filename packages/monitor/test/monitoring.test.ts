@@ -6,14 +6,14 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from "@naru/monitor/words";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
 import { lagScenarios } from "./lag-scenarios.ts";
-import { LagStage } from "./lag-stage.ts";
-import { onSimulatedStage } from "./simulated-stage.ts";
+import { LagFixture } from "./lag-fixture.ts";
+import { withSimulatedFixture } from "./simulated-fixture.ts";
 
 for (const [name, scenario] of Object.entries(lagScenarios))
-  test(name, () => onSimulatedStage(scenario));
+  test(name, () => withSimulatedFixture(scenario));
 
 test("a monitor creates no topic and no group", () =>
-  onSimulatedStage(async ({ kafka, admin }) => {
+  withSimulatedFixture(async ({ kafka, admin }) => {
     await using monitor = await startMonitor(kafka);
     await monitor.nextLook();
     assert.deepEqual(
@@ -27,7 +27,7 @@ test("a monitor creates no topic and no group", () =>
   }));
 
 test("at first sight a group without members is down or abandoned by the age of its records", () =>
-  onSimulatedStage(async (stage, { clock }) => {
+  withSimulatedFixture(async (stage, { clock }) => {
     await stage.create();
     await stage.write(1, { ageMs: 4 * DAY_MS });
     await stage.write(1, { ageMs: HOUR_MS });
@@ -42,7 +42,7 @@ test("at first sight a group without members is down or abandoned by the age of 
   }));
 
 test("a topic that the members no longer read is abandoned", () =>
-  onSimulatedStage(async (stage) => {
+  withSimulatedFixture(async (stage) => {
     await stage.create();
     await stage.write(5);
     await stage.commit(1);
@@ -57,7 +57,7 @@ test("a topic that the members no longer read is abandoned", () =>
   }));
 
 test("more old partitions than one look fetches have a lower bound first, and their age later", () =>
-  onSimulatedStage(async (stage) => {
+  withSimulatedFixture(async (stage) => {
     await stage.create(70);
     await Promise.all(
       Array.from({ length: 70 }, async (_, partition) => {
@@ -84,7 +84,7 @@ test("the partitions of a broker that hangs are unknown, and without brokers the
     logger: silentLogger,
   });
   await cluster.run(async () => {
-    await using stage = new LagStage(kafka, "orders", { intervalMs: 2_000 });
+    await using stage = new LagFixture(kafka, "orders", { intervalMs: 2_000 });
     for (const partition of [0, 1]) await stage.commit(0, { partition });
     await stage.write(4, { partition: 1 });
     await stage.watch();
@@ -101,7 +101,7 @@ test("the partitions of a broker that hangs are unknown, and without brokers the
 });
 
 test("lag that compaction has emptied is nothing unread", () =>
-  onSimulatedStage(async (stage, { clock }) => {
+  withSimulatedFixture(async (stage, { clock }) => {
     await stage.create(1, { "cleanup.policy": "compact", "max.compaction.lag.ms": "1000" });
     for (const value of ["old", "new"])
       await stage.kafka.producer().send({ topic: "orders", key: "k", value });
@@ -114,7 +114,7 @@ test("lag that compaction has emptied is nothing unread", () =>
   }));
 
 test("a new topic is found within a minute, also with a long interval", () =>
-  onSimulatedStage(async (stage) => {
+  withSimulatedFixture(async (stage) => {
     await using monitor = await startMonitor(stage.kafka, { intervalMs: MINUTE_MS });
     await stage.create();
     await monitor.nextLook();
@@ -122,7 +122,7 @@ test("a new topic is found within a minute, also with a long interval", () =>
   }));
 
 test("a group that has read all of a quiet topic stays ok, and its deleted offsets go", () =>
-  onSimulatedStage(async (stage, { clock }) => {
+  withSimulatedFixture(async (stage, { clock }) => {
     await stage.create();
     await stage.write(3);
     await stage.commit(3);

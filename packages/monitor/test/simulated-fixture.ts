@@ -1,10 +1,10 @@
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
-import { BROKER, clientOn, startBrokerOn } from "../client/simulated-cluster.ts";
-import { LagStage } from "./lag-stage.ts";
+import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
+import { LagFixture } from "./lag-fixture.ts";
 
 /** Runs a program beside a broker in simulated time, with a stage named `orders`. */
-export async function onSimulatedStage(
-  program: (stage: LagStage, sim: SimulatedRuntime) => Promise<void>,
+export async function withSimulatedFixture(
+  program: (stage: LagFixture, sim: SimulatedRuntime) => Promise<void>,
 ): Promise<void> {
   const sim = simulatedRuntime({ seed: 1 });
   await sim.run(async () => {
@@ -13,7 +13,7 @@ export async function onSimulatedStage(
       "transaction.state.log.num.partitions": 1,
       "group.initial.rebalance.delay.ms": 0,
     });
-    await using stage = new LagStage(clientOn(sim.node("client")), "orders");
+    await using stage = new LagFixture(clientOn(sim.node("client")), "orders");
     await program(stage, sim);
   });
 }

@@ -17,7 +17,7 @@ type Words = Omit<AclOptions, "user">;
 type Right = Resource & Pick<AclBinding, "operation">;
 type Verb = "allow" | "deny" | "check";
 
-/** The ACLs that the words of a command stand for. Throws when the words do not fit together. */
+/** Returns the ACLs that a command's arguments describe. Throws if the arguments conflict. */
 export function bindingsOf(options: AclOptions, verb: Verb): AclBinding[] {
   const rights = options.operation.length > 0 ? namedRights(options) : roleRights(options, verb);
   if (rights.length === 0) {
@@ -39,15 +39,15 @@ export function principalOf(user: string): string {
   return user.startsWith("User:") ? user : `User:${user}`;
 }
 
-/** A broker compares the text, so a name or a range would be kept and match nobody. */
+/** Brokers compare hosts as text, so a host name or a range would be stored but never match. */
 export function hostOf({ host = "*" }: Words): string {
   if (host === "*" || isIP(host) !== 0) return javaAddress(host);
   throw new Error(
-    `--host: found '${host}', expected one IP address. Names and ranges match nobody.`,
+    `--host: found '${host}', expected one IP address. Host names and ranges are not supported.`,
   );
 }
 
-/** All resources that the words name. */
+/** Returns all resources that the arguments name. */
 export function resourcesOf(words: Words): Resource[] {
   return [
     ...named("topic", [...words.produce, ...words.consume, ...words.topic]),
@@ -57,13 +57,13 @@ export function resourcesOf(words: Words): Resource[] {
   ];
 }
 
-/** A resource's name as the commands take it: a prefix ends with a star. */
+/** Formats a resource name as the commands accept it. A prefix ends with an asterisk. */
 export function patternText({ resourceName, patternType }: Resource): string {
   return patternType === "prefixed" ? `${resourceName}*` : resourceName;
 }
 
-/** The words after the verb that stand for exactly this ACL. */
-export function wordsOf(acl: AclBinding): string {
+/** Returns the command arguments that describe exactly this ACL. */
+export function argumentsOf(acl: AclBinding): string {
   const flag = `--${kafkaName(acl.resourceType).toLowerCase().replace("_", "-")}`;
   return [
     acl.principal.replace(/^User:/, ""),
@@ -79,7 +79,7 @@ export function wordsOf(acl: AclBinding): string {
 function named(resourceType: ResourceType, names: readonly string[]): Resource[] {
   return names.map((name) => {
     if (name.slice(0, -1).includes("*"))
-      throw new Error(`Found '${name}', expected a star only at the end.`);
+      throw new Error(`Invalid name '${name}': '*' is allowed only at the end.`);
     return name.length > 1 && name.endsWith("*")
       ? { resourceType, resourceName: name.slice(0, -1), patternType: "prefixed" }
       : { resourceType, resourceName: name, patternType: "literal" };
@@ -88,7 +88,9 @@ function named(resourceType: ResourceType, names: readonly string[]): Resource[]
 
 function namedRights(words: Words): Right[] {
   if (words.produce.length + words.consume.length > 0)
-    throw new Error("--operation goes with --topic, not with --produce or --consume.");
+    throw new Error(
+      "--operation cannot be combined with --produce or --consume. Use it with --topic.",
+    );
   return resourcesOf(words).flatMap((resource) =>
     words.operation.map((word) => {
       const operation = operationNamed(word, resource.resourceType);
@@ -108,7 +110,7 @@ function roleRights(words: Words, verb: Verb): Right[] {
     words.cluster ||
     (group.length > 0 && consume.length === 0) ||
     (transactionalId.length > 0 && produce.length === 0);
-  if (isLoose) throw new Error("Found a resource without an operation. Add --operation.");
+  if (isLoose) throw new Error("A resource was specified without an operation. Add --operation.");
   const rightsOf = (role: keyof typeof roles, resources: Resource[]): Right[] =>
     resources
       // A denied group, or a denied DESCRIBE, would stop more than this one topic.

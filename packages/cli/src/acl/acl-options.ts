@@ -1,6 +1,6 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
 
-const user = { name: "user", doc: "A user's name, or '*' for everybody." } as const;
+const user = { name: "user", doc: "User name, or '*' for all users." } as const;
 
 /** The words that all `acl` commands share. */
 const words = [
@@ -8,88 +8,120 @@ const words = [
     name: "produce",
     kind: "list",
     value: "TOPIC",
-    doc: "Writing to a topic. 'orders-*' is a prefix, '*' all.",
+    doc: "Producer access to a topic. 'orders-*' matches a prefix and '*' matches all topics.",
   },
   {
     name: "consume",
     kind: "list",
     value: "TOPIC",
-    doc: "Reading a topic, in the group of --group.",
+    doc: "Consumer access to a topic. Use --group to specify the consumer group.",
   },
   {
     name: "operation",
     kind: "list",
     value: "NAME",
-    doc: "Any operation, such as ALTER, on the resources named.",
+    doc: "Operation, such as ALTER, on the specified resources.",
   },
-  { name: "topic", kind: "list", value: "TOPIC", doc: "A topic for --operation." },
-  { name: "group", kind: "list", value: "GROUP", doc: "A group for --consume or --operation." },
+  { name: "topic", kind: "list", value: "TOPIC", doc: "Topic resource for --operation." },
+  {
+    name: "group",
+    kind: "list",
+    value: "GROUP",
+    doc: "Group resource for --consume or --operation.",
+  },
   {
     name: "transactional-id",
     kind: "list",
     value: "ID",
-    doc: "An id for --produce or --operation.",
+    doc: "Transactional ID resource for --produce or --operation.",
   },
-  { name: "cluster", kind: "switch", doc: "The cluster, for --operation." },
+  { name: "cluster", kind: "switch", doc: "Use the cluster as the resource for --operation." },
   {
     name: "host",
     kind: "text",
     value: "ADDRESS",
-    doc: "One IP address of the client. Default: all.",
+    doc: "Client IP address. Default: all addresses.",
   },
   ...clusterOptions,
 ] as const;
 
 export const allowDeclaration = {
   words: "acl allow",
-  summary: "Allow a user something.",
+  summary: "Add ACLs that allow an operation.",
   details:
-    "--produce allows WRITE, CREATE and DESCRIBE, and --consume READ and DESCRIBE, as kafka-acls does.",
+    "As in kafka-acls.sh, --produce allows WRITE, CREATE and DESCRIBE, and --consume allows READ and DESCRIBE.",
   arguments: [user],
   options: words,
   examples: [
-    { line: "naru acl allow alice --produce orders", doc: "She may write to it." },
-    { line: "naru acl allow bob --consume 'orders-*' --group billing", doc: "Topics by prefix." },
-    { line: "naru acl allow ops --operation ALTER --topic orders", doc: "Any other operation." },
+    { line: "naru acl allow alice --produce orders", doc: "Allow alice to produce to orders." },
+    {
+      line: "naru acl allow bob --consume 'orders-*' --group billing",
+      doc: "Allow bob to consume all topics with a prefix.",
+    },
+    {
+      line: "naru acl allow ops --operation ALTER --topic orders",
+      doc: "Allow a specific operation.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 
 export const denyDeclaration = {
   words: "acl deny",
-  summary: "Forbid a user something, whatever allows it.",
-  details: "--produce forbids just WRITE of the topic, and --consume just READ.",
+  summary: "Add ACLs that deny an operation.",
+  details:
+    "Deny ACLs take precedence over allow ACLs. --produce denies only WRITE on the topic, " +
+    "and --consume denies only READ.",
   arguments: [user],
   options: words,
   examples: [
-    { line: "naru acl deny bob --consume orders-secret", doc: "An exception to a prefix." },
+    {
+      line: "naru acl deny bob --consume orders-secret",
+      doc: "Exclude one topic from a prefix ACL.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 
 export const removeDeclaration = {
   words: "acl remove",
-  summary: "Undo an 'acl allow' with the same words.",
+  summary: "Remove the ACLs that 'acl allow' adds for the same options.",
   arguments: [user],
-  options: [{ name: "deny", kind: "switch", doc: "Undo an 'acl deny'." }, ...words],
-  examples: [{ line: "naru acl remove alice --produce orders", doc: "Holds at once." }],
+  options: [
+    { name: "deny", kind: "switch", doc: "Remove ACLs added by 'acl deny' instead." },
+    ...words,
+  ],
+  examples: [
+    {
+      line: "naru acl remove alice --produce orders",
+      doc: "Revoke producer access, effective immediately.",
+    },
+  ],
 } as const satisfies CommandDeclaration;
 
 export const checkDeclaration = {
   words: "acl check",
-  summary: "Say whether a user may do something, and why.",
-  details: "Ends with exit code 0 for yes, and 1 for no.",
+  summary: "Check whether a user is authorized for an operation.",
+  details: "Exits with code 0 if the operation is allowed and 1 if it is denied.",
   arguments: [user],
   options: words,
   examples: [
-    { line: "naru acl check alice --produce orders", doc: "Yes or no, and by which rule." },
+    {
+      line: "naru acl check alice --produce orders",
+      doc: "Print the result and the ACL that decides it.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 
 export const listDeclaration = {
   words: "acl list",
-  summary: "List ACLs: all, or those that concern a user or a resource.",
+  summary: "List ACLs, optionally filtered by user or resource.",
   arguments: [{ ...user, isOptional: true }],
   options: [json, ...words],
-  examples: [{ line: "naru acl list --topic orders", doc: "Prefixes and '*' that cover it, too." }],
+  examples: [
+    {
+      line: "naru acl list --topic orders",
+      doc: "List the ACLs for a topic, including prefix and wildcard matches.",
+    },
+  ],
 } as const satisfies CommandDeclaration;
 
 export type AclOptions = OptionsOf<typeof allowDeclaration>;

@@ -31,7 +31,7 @@ test("allow grants what kafka-acls does, and remove undoes it", async () => {
 test("check names the rule that decides, and its line turns the answer round", async () => {
   const rig = await CommandRig.start(withAcls);
   for (const answer of [
-    /^No\.\n.*no ACL names it/,
+    /^No\.\n.*no ACL matches the resource/,
     /^Yes\.\n.*allowed by/,
     /^No\.\n.*denied by/,
     /^Yes\./,

@@ -2,14 +2,14 @@ import type { AclBinding } from "@naru/client";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { AclOptions, RemoveOptions } from "./acl-options.ts";
-import { bindingsOf } from "./acl-words.ts";
+import { bindingsOf } from "./acl-arguments.ts";
 import { printAcls } from "./list-acls.ts";
 
 /** `acl allow`: prints the ACLs that now exist. */
 export async function allow(options: AclOptions, services: Services, io: Io): Promise<number> {
   printAcls(await create(bindingsOf(options, "allow"), options, services), io);
   if (options.consume.length > 0 && options.group.length === 0)
-    io.err("A consumer in a group needs that group, too: --group GROUP.");
+    io.err("Consumers in a group also need access to the group. Add --group GROUP.");
   return 0;
 }
 
@@ -27,7 +27,7 @@ export async function remove(options: RemoveOptions, services: Services, io: Io)
   ).flat();
   if (removed.length === 0)
     throw new Error(
-      `No ACL has these words. 'naru acl list ${options.user}' shows those that exist.`,
+      `No ACL matches these options. Run 'naru acl list ${options.user}' to list the user's ACLs.`,
     );
   io.err("Removed:");
   printAcls(removed, io);

@@ -4,7 +4,7 @@ import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { kafkaName } from "./acl-names.ts";
 import type { AclOptions } from "./acl-options.ts";
-import { bindingsOf, wordsOf } from "./acl-words.ts";
+import { bindingsOf, argumentsOf } from "./acl-arguments.ts";
 
 interface Verdict {
   readonly isAllowed: boolean;
@@ -19,7 +19,7 @@ interface Verdict {
 export async function check(options: AclOptions, services: Services, io: Io): Promise<number> {
   const needed = bindingsOf(options, "check");
   if (needed.some(({ patternType }) => patternType === "prefixed"))
-    throw new Error("acl check: found a prefix, expected one whole name.");
+    throw new Error("acl check requires a full resource name, not a prefix.");
   const found = await withKafka(services, options, (kafka) =>
     Promise.all(
       needed.map(({ resourceType, resourceName }) =>
@@ -42,11 +42,9 @@ export async function check(options: AclOptions, services: Services, io: Io): Pr
     io.out(`  To change it: ${services.commandName} acl ${change}`);
   }
   if (options.host === undefined && found.flat().some(({ host }) => host !== "*")) {
-    io.out("ACLs for single addresses were not counted: --host names one.");
+    io.out("Host-specific ACLs were ignored. Use --host to include them.");
   }
-  io.out(
-    "Superusers may do everything. They stand in the configuration (super.users), which this command cannot see.",
-  );
+  io.out("Superusers bypass ACLs. This command cannot read the super.users broker property.");
   return isAllowed ? 0 : 1;
 }
 
@@ -63,17 +61,17 @@ function verdictOn(need: AclBinding, acls: readonly AclBinding[]): Verdict {
     const because =
       finding === "none-applies"
         ? "no ACL allows it."
-        : "no ACL names it, so only allow.everyone.if.no.acl.found=true would allow it.";
-    return { isAllowed: false, because, change: `allow ${wordsOf(need)}` };
+        : "no ACL matches the resource, so it is denied unless allow.everyone.if.no.acl.found=true.";
+    return { isAllowed: false, because, change: `allow ${argumentsOf(need)}` };
   }
   const { acl } = finding;
-  const rule = `the rule "${acl.permissionType} ${wordsOf(acl)}".`;
+  const rule = `the rule "${acl.permissionType} ${argumentsOf(acl)}".`;
   return acl.permissionType === "allow"
-    ? { isAllowed: true, because: `allowed by ${rule}`, change: `deny ${wordsOf(need)}` }
+    ? { isAllowed: true, because: `allowed by ${rule}`, change: `deny ${argumentsOf(need)}` }
     : {
         isAllowed: false,
         isDenied: true,
         because: `denied by ${rule}`,
-        change: `remove --deny ${wordsOf(acl)}`,
+        change: `remove --deny ${argumentsOf(acl)}`,
       };
 }

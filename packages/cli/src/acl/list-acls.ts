@@ -4,7 +4,7 @@ import { withKafka, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import { kafkaName, operationNamed } from "./acl-names.ts";
 import type { ListOptions } from "./acl-options.ts";
-import { hostOf, patternText, principalOf, resourcesOf } from "./acl-words.ts";
+import { hostOf, patternText, principalOf, resourcesOf } from "./acl-arguments.ts";
 
 const columns: readonly Column<AclBinding>[] = [
   { title: "PRINCIPAL", cell: ({ principal }) => principal },
@@ -29,7 +29,7 @@ export async function listAcls(options: ListOptions, services: Services, io: Io)
   const distinct = new Map(found.flat().map((acl) => [JSON.stringify(acl), acl]));
   const acls = [...distinct.values()].filter((acl) => isAsked(acl, options));
   if (options.json) io.out(JSON.stringify(acls));
-  else if (acls.length === 0) io.err("There is no such ACL. 'naru acl allow' makes one.");
+  else if (acls.length === 0) io.err("No ACLs found. Add one with 'naru acl allow'.");
   else printAcls(acls, io);
   return 0;
 }

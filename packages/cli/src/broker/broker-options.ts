@@ -1,33 +1,36 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
-import { throttleOption } from "../move/throttle-option.ts";
+import { throttleOption } from "../reassignment/throttle-option.ts";
 
-const id = { name: "id", doc: "The broker's node id." } as const;
+const id = { name: "id", doc: "Node ID of the broker." } as const;
 
 export const listDeclaration = {
   words: "broker list",
-  summary: "List brokers with their racks, leaders, replicas, bytes and state.",
+  summary: "List brokers with their rack, state, size, and leader and replica counts.",
   arguments: [],
   options: [json, ...clusterOptions],
-  examples: [{ line: "naru broker list", doc: "Those that are down, too." }],
+  examples: [{ line: "naru broker list", doc: "List all brokers, including offline ones." }],
 } as const satisfies CommandDeclaration;
 
 export const drainDeclaration = {
   words: "broker drain",
-  summary: "Move every replica off a broker, leaders first.",
+  summary: "Move all replicas off a broker, starting with leaders.",
   details:
-    "The broker may be down. After Ctrl-C the moves go on, and the same line shows them again.",
+    "The broker can be offline. Reassignments continue after Ctrl-C. Run the command again " +
+    "to follow their progress.",
   arguments: [id],
   options: [throttleOption, ...clusterOptions],
-  examples: [{ line: "naru broker drain 3", doc: "Afterwards broker 3 can be stopped for good." }],
+  examples: [{ line: "naru broker drain 3", doc: "Prepare broker 3 for decommissioning." }],
 } as const satisfies CommandDeclaration;
 
 export const removeDeclaration = {
   words: "broker remove",
-  summary: "Make the cluster forget a broker.",
-  details: "Refused while the broker runs or has replicas.",
+  summary: "Unregister a broker from the cluster.",
+  details: "Fails if the broker is running or still has replicas.",
   arguments: [id],
   options: [...clusterOptions],
-  examples: [{ line: "naru broker remove 3", doc: "After it was drained and stopped." }],
+  examples: [
+    { line: "naru broker remove 3", doc: "Unregister broker 3 after draining and stopping it." },
+  ],
 } as const satisfies CommandDeclaration;
 
 export type ListOptions = OptionsOf<typeof listDeclaration>;

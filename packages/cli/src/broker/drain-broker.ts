@@ -1,16 +1,14 @@
 import { METADATA_VERSION, METADATA_VERSION_CORDONS } from "@naru/broker/tools";
 import { messageOf } from "@naru/runtime";
-import type { Io } from "../io.ts";
-import { readLayout, type ClusterLayout } from "../move/cluster-layout.ts";
 import {
-  beginMoves,
-  endThrottle,
-  followMoves,
-  leaderlessText,
+  clearUnusedThrottles,
+  planReassignment,
+  readLayout,
+  type ClusterLayout,
   type Move,
-  type Mover,
-} from "../move/moves.ts";
-import { ReplicaChooser } from "../move/replica-chooser.ts";
+} from "@naru/client/tools";
+import type { Io } from "../io.ts";
+import { beginMoves, followMoves, leaderlessText, type Mover } from "../reassignment/moves.ts";
 import { addressText, nameOf, nodeIdOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DrainOptions } from "./broker-options.ts";
@@ -46,35 +44,29 @@ async function drain(mover: Mover, id: number): Promise<number> {
     layout = await readLayout(admin);
     moves = movesOff(layout, id);
   }
-  await endThrottle(mover, layout.partitions);
+  if (mover.throttle !== undefined) await clearUnusedThrottles(admin, layout.partitions);
   const stuck = layout.partitions.filter(({ replicas }) => replicas.includes(id));
   for (const partition of stuck) io.err(leaderlessText(partition));
   if (stuck.length > 0) return 1;
   io.out(
-    `Broker ${id} has no replicas. Once it is stopped, 'naru broker remove ${id}' forgets it.`,
+    `Broker ${id} has no replicas. Stop it, then run 'naru broker remove ${id}' to unregister it.`,
   );
-  if (!isCordoned) io.err("Until then new topics may get replicas on it.");
+  if (!isCordoned) io.err("Until it is stopped, replicas of new topics may be assigned to it.");
   return 0;
 }
 
 /** The moves of the broker's partitions that have a leader. Throws when one has nowhere to go. */
 function movesOff(layout: ClusterLayout, id: number): Move[] {
-  const chooser = new ReplicaChooser(layout);
-  return layout.partitions
-    .filter(({ replicas, leader }) => replicas.includes(id) && leader !== undefined)
-    .map((partition) => {
-      const { target, topic } = partition;
-      const count = target.length;
-      const targetReplicas = target.includes(id)
-        ? chooser.choose(partition, { count, without: id })
-        : target;
-      if (targetReplicas !== undefined) return { ...partition, targetReplicas };
-      const fewer = `, or keep fewer replicas: naru topic alter ${topic} --replication-factor ${count - 1}`;
-      throw new Error(
-        `${nameOf(partition)}: no other running broker can take its replica from broker ${id}. ` +
-          `Start another broker${count > 1 ? fewer : "."}`,
-      );
-    });
+  const hosted = layout.partitions.filter(({ replicas }) => replicas.includes(id));
+  const { moves, unplaced } = planReassignment(layout, hosted, { without: id });
+  const [partition] = unplaced;
+  if (partition === undefined) return moves;
+  const count = partition.target.length;
+  const fewer = `, or reduce the replication factor: naru topic alter ${partition.topic} --replication-factor ${count - 1}`;
+  throw new Error(
+    `${nameOf(partition)}: no other running broker can take its replica from broker ${id}. ` +
+      `Start another broker${count > 1 ? fewer : "."}`,
+  );
 }
 
 /** Keeps new replicas away, if the broker runs and the cluster's metadata.version has cordons. */
@@ -91,7 +83,7 @@ async function cordon(
   await admin.incrementalAlterConfigs([
     { type: "broker", name: String(id), set: { "cordoned.log.dirs": "*" } },
   ]);
-  io.err(`Broker ${id} is cordoned: it gets no new replicas. To take that back:`);
+  io.err(`Broker ${id} is cordoned and will not be assigned new replicas. To undo this:`);
   io.err(
     `  kafka-configs.sh --bootstrap-server ${addressText(broker)} --alter --broker ${id} --delete-config cordoned.log.dirs`,
   );
@@ -109,6 +101,6 @@ async function handOverLeaders(
   );
   if (led.length === 0) return;
   await admin.electLeaders("preferred", led).catch((error: unknown) => {
-    io.err(`Some leaders change only at the end of their move. ${messageOf(error)}`);
+    io.err(`Some leaders will change only when their reassignment completes. ${messageOf(error)}`);
   });
 }

@@ -1,5 +1,5 @@
+import { readLayout, type PlacedBroker } from "@naru/client/tools";
 import type { Io } from "../io.ts";
-import { readLayout, type PlacedBroker } from "../move/cluster-layout.ts";
 import { addressText } from "../name-of.ts";
 import { inUnits } from "../progress.ts";
 import { withKafka, type Services } from "../services.ts";

@@ -1,6 +1,6 @@
+import { readLayout, type ClusterLayout } from "@naru/client/tools";
 import type { Io } from "../io.ts";
-import { readLayout, type ClusterLayout } from "../move/cluster-layout.ts";
-import { partitionsText } from "../move/moves.ts";
+import { partitionsText } from "../reassignment/moves.ts";
 import { nodeIdOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { RemoveOptions } from "./broker-options.ts";
@@ -25,11 +25,11 @@ function refusalOf({ brokers, partitions }: ClusterLayout, id: number): string |
   if (broker === undefined) return noBroker(id);
   const held = partitions.filter(({ replicas }) => replicas.includes(id)).length;
   if (held > 0) {
-    return `Broker ${id} has replicas of ${partitionsText(held)}. 'naru broker drain ${id}' moves them.`;
+    return `Broker ${id} has replicas of ${partitionsText(held)}. Move them with 'naru broker drain ${id}'.`;
   }
   return broker.isFenced ? undefined : `Broker ${id} is running. Stop it first.`;
 }
 
 export function noBroker(id: number): string {
-  return `No broker has the id ${id}. 'naru broker list' shows those that exist.`;
+  return `Broker ${id} does not exist. Run 'naru broker list' to list brokers.`;
 }

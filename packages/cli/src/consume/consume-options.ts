@@ -2,54 +2,54 @@ import { clusterOptions, type CommandDeclaration, type OptionsOf } from "../comm
 
 export const consumeDeclaration = {
   words: "consume",
-  summary: "Read the records of a topic, alone or in a group.",
+  summary: "Consume records from a topic.",
   details:
-    "Values are written as they are, one a line, until it is stopped or an end that was asked for is reached. " +
-    "Any setting of a consumer but group.id may stand in the file of --command-config, such as " +
-    "group.protocol=consumer; options go over it.",
-  arguments: [{ name: "topic", doc: "Name of a topic." }],
+    "Prints each value unchanged on its own line until interrupted or until an exit " +
+    "condition is met. The --command-config file can contain any consumer property except " +
+    "group.id, such as group.protocol=consumer. Command-line options take precedence.",
+  arguments: [{ name: "topic", doc: "Topic name." }],
   options: [
     {
       name: "group",
       kind: "text",
       value: "NAME",
       doc:
-        "Read as a member of this group: from where it is, with the partitions divided among its members. " +
-        "--offset (earliest or latest) is for partitions that it has not read yet.",
+        "Join this consumer group and resume from its committed offsets. --offset " +
+        "(earliest or latest) applies to partitions without a committed offset.",
     },
     {
       name: "partition",
       kind: "list",
       value: "N",
-      doc: "Read there only. May be repeated, or several by comma. Default: all.",
+      doc: "Partitions to consume. Comma-separated or repeated. Default: all.",
     },
     {
       name: "offset",
       kind: "text",
       value: "WHERE",
       doc:
-        "Where to begin: earliest, latest (the default), an offset, -N for the last N of each partition, or a time such as " +
-        "2026-01-31T12:00:00Z.",
+        "Start position: earliest, latest (default), an offset, -N for the last N records " +
+        "of each partition, or a timestamp such as 2026-01-31T12:00:00Z.",
     },
-    { name: "from-beginning", kind: "switch", doc: "The same as --offset earliest." },
-    { name: "max-messages", kind: "integer", value: "N", doc: "End after so many records." },
+    { name: "from-beginning", kind: "switch", doc: "Same as --offset earliest." },
+    { name: "max-messages", kind: "integer", value: "N", doc: "Exit after this many records." },
     {
       name: "exit-at-end",
       kind: "switch",
-      doc: "End with the last record that is there when it begins.",
+      doc: "Exit after reaching the end offsets that were current at startup.",
     },
     {
       name: "timeout",
       kind: "integer",
       value: "MS",
-      doc: "End when no record has come for so long.",
+      doc: "Exit if no record arrives for this many milliseconds.",
     },
     {
       name: "isolation",
       kind: "text",
       value: "LEVEL",
       choices: ["read_uncommitted", "read_committed"],
-      doc: "read_committed passes over what was aborted. Default: read_uncommitted.",
+      doc: "Isolation level. read_committed skips aborted records. Default: read_uncommitted.",
     },
     {
       name: "format",
@@ -57,8 +57,9 @@ export const consumeDeclaration = {
       value: "TEMPLATE",
       default: "%v\\n",
       doc:
-        "What is written for a record: %t topic, %p partition, %o offset, %T timestamp, %k key, %v value, " +
-        "%h headers, %K and %V their bytes (-1: null), %% a percent sign, \\n \\t \\0 \\xHH.",
+        "Output template for each record: %t topic, %p partition, %o offset, %T timestamp, " +
+        "%k key, %v value, %h headers, %K and %V key and value size in bytes (-1 for " +
+        "null), %% percent sign, \\n \\t \\0 \\xHH.",
     },
     {
       name: "encoding",
@@ -66,25 +67,28 @@ export const consumeDeclaration = {
       value: "HOW",
       default: "raw",
       choices: ["raw", "hex", "base64"],
-      doc: "How --format writes keys and values.",
+      doc: "Encoding of keys and values in --format.",
     },
     {
       name: "json",
       kind: "switch",
-      doc: "One JSON object a line. What is no UTF-8 stands as keyBase64 or valueBase64.",
+      doc: "Print one JSON object per line. Data that is not valid UTF-8 appears as keyBase64 or valueBase64.",
     },
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru consume greetings --from-beginning", doc: "All values, and what comes." },
-    { line: "naru consume orders --group billing", doc: "Where the group is, as one of it." },
+    {
+      line: "naru consume greetings --from-beginning",
+      doc: "Print existing records, then follow new ones.",
+    },
+    { line: "naru consume orders --group billing", doc: "Consume as a member of a group." },
     {
       line: "naru consume orders --partition 0 --offset 42 --max-messages 10 --json",
-      doc: "Ten records of one partition.",
+      doc: "Print ten records from one partition as JSON.",
     },
     {
       line: "naru consume orders --offset -5 --exit-at-end --format '%p %o %k: %v\\n'",
-      doc: "The last five of each partition, with their keys.",
+      doc: "Print the last five records of each partition, with keys.",
     },
   ],
 } as const satisfies CommandDeclaration;

@@ -48,9 +48,9 @@ test("when nobody reads its output any more a member leaves", async () => {
 });
 
 const failures = [
-  ["consume orders --group g --partition 0", /--partition: with --group the group says/],
+  ["consume orders --group g --partition 0", /--partition cannot be used with --group/],
   ["consume orders --group g --offset -5", /--offset: found '-5', expected earliest or latest/],
-  ["consume nobody --group g", /No topic is named 'nobody'/],
+  ["consume nobody --group g", /Topic 'nobody' does not exist/],
 ] as const;
 
 for (const [line, message] of failures) {

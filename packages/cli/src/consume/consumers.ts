@@ -51,7 +51,8 @@ async function memberOfGroup(
   settings: ConsumerSettings,
   { topic, partition, fromBeginning, offset }: ConsumeOptions,
 ): Promise<Consumer | string> {
-  if (partition.length > 0) return "--partition: with --group the group says who reads what.";
+  if (partition.length > 0)
+    return "--partition cannot be used with --group, because the group assigns partitions.";
   const begin = fromBeginning ? "earliest" : offset;
   if (begin !== undefined && begin !== "earliest" && begin !== "latest") {
     return `--offset: found '${begin}', expected earliest or latest with --group.`;

@@ -25,7 +25,7 @@ export function recordFormat(template: string, encoding: Encoding): RecordFormat
   )) {
     const piece = pieceOf({ text, percent, escaped }, encoding);
     if (piece === undefined) {
-      return `--format: found '${text}', which means nothing. %% and \\\\ stand for the signs themselves.`;
+      return `--format: unknown sequence '${text}'. Use %% for a percent sign and \\\\ for a backslash.`;
     }
     pieces.push(piece);
   }

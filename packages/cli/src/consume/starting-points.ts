@@ -1,4 +1,5 @@
 import { Admin, type Cluster, type TopicPartition, type TopicView } from "@naru/client/tools";
+import { timeMs } from "../group/times.ts";
 import type { ConsumeOptions } from "./consume-options.ts";
 import { noTopic } from "../topic/no-topic.ts";
 
@@ -40,12 +41,14 @@ export async function planOf(
     const name = `${options.topic}-${partition}`;
     if (offset > bounds.end) {
       return (
-        `--offset: found ${offset}, expected at most ${bounds.end}, where ${name} ends. ` +
-        `--partition reads others only.`
+        `--offset: found ${offset}, expected at most ${bounds.end}, the end offset of ` +
+        `${name}. Use --partition to select other partitions.`
       );
     }
     if (offset < bounds.start) {
-      plan.notes.push(`${name}: offset ${offset} is gone, its log begins at ${bounds.start}.`);
+      plan.notes.push(
+        `${name}: offset ${offset} has been deleted. The log start offset is ${bounds.start}.`,
+      );
     }
     plan.start.push({ topic: options.topic, partition, offset: Math.max(offset, bounds.start) });
   }
@@ -58,7 +61,7 @@ function partitionsOf(words: readonly string[], view: TopicView): number[] | str
   const last = view.partitions.length - 1;
   const wrong = partitions.find((word) => !/^\d+$/.test(word) || Number(word) > last);
   if (wrong !== undefined) {
-    return `--partition: found '${wrong}', expected 0 to ${last}: topic ${view.name} has no other.`;
+    return `--partition: found '${wrong}', expected 0 to ${last}, the partitions of topic ${view.name}.`;
   }
   return [...new Set(partitions.map(Number))];
 }
@@ -79,12 +82,11 @@ async function startOffsets(
   if (offset === "latest") return (_, { end }) => end;
   if (/^\d+$/.test(offset)) return () => Number(offset);
   if (/^-\d+$/.test(offset)) return (_, { start, end }) => Math.max(start, end + Number(offset));
-  // oxlint-disable-next-line no-restricted-globals -- it reads what was typed, and no clock
-  const timestampMs = Date.parse(offset);
-  if (Number.isNaN(timestampMs)) {
+  const timestampMs = timeMs(offset);
+  if (timestampMs === undefined) {
     return (
       `--offset: found '${offset}', expected earliest, latest, an offset such as 42, -10 for the last ten, ` +
-      `or a time such as 2026-01-31T12:00:00Z.`
+      `or a time with the year first, such as 2026-01-31T12:00:00Z.`
     );
   }
   const found = await admin.listOffsets(topic, { timestampMs });

@@ -7,7 +7,7 @@ interface FilterFlags {
   readonly limit: number | undefined;
 }
 
-/** What the flags choose; a string says what is wrong with them. */
+/** Returns the filter that the flags describe, or an error message. */
 export function filterOf({ key, error, at, limit }: FilterFlags): DeadLetterFilter | string {
   const wrong = at.find((place) => !/^\d+:\d+$/.test(place));
   if (wrong !== undefined) {
@@ -24,8 +24,8 @@ export function filterOf({ key, error, at, limit }: FilterFlags): DeadLetterFilt
   };
 }
 
-/** What is said when there is nothing to do. */
+/** Returns the message for a topic without matching dead letters. */
 export function noneWaits(topic: string, { key, error, at }: FilterFlags): string {
   const isChosen = (key ?? error ?? at[0]) !== undefined;
-  return `No dead letter of ${topic} ${isChosen ? "that matches waits" : "waits"}.`;
+  return `${topic} has no ${isChosen ? "matching" : "pending"} dead letters.`;
 }

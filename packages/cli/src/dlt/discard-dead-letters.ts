@@ -3,8 +3,8 @@ import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DiscardOptions } from "./dlt-options.ts";
-import { filterOf, noneWaits } from "./filter-of.ts";
-import { countOf } from "./words.ts";
+import { filterOf, noneWaits } from "./dead-letter-filter.ts";
+import { countOf } from "./count-text.ts";
 
 /** `dlt discard`: 0 when none that matches waits any longer. */
 export async function discardDeadLetters(
@@ -20,7 +20,9 @@ export async function discardDeadLetters(
   }
   const isAsked = !yes && !dryRun;
   if (isAsked && !io.isPrompted) {
-    io.err("--yes: expected it where nobody can be asked. --dry-run says how many there are.");
+    io.err(
+      "--yes is required when there is no terminal to confirm in. Use --dry-run to count the records first.",
+    );
     return 1;
   }
   let isMeant = true;
@@ -37,6 +39,6 @@ export async function discardDeadLetters(
   }
   if (options.json) io.out(JSON.stringify({ topic, count, dryRun }));
   else if (count === 0) io.err(noneWaits(topic, options));
-  else io.out(`${countOf(count)} of ${topic} ${dryRun ? "would wait" : "wait"} no longer.`);
+  else io.out(`${dryRun ? "Would discard" : "Discarded"} ${countOf(count)} from ${topic}.`);
   return 0;
 }

@@ -1,71 +1,79 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
 
-const topic = { name: "topic", doc: "Name of a topic that holds dead letters." } as const;
+const topic = { name: "topic", doc: "Dead-letter topic name." } as const;
 
 const filters = [
-  { name: "key", kind: "text", value: "KEY", doc: "Only those with this key." },
+  { name: "key", kind: "text", value: "KEY", doc: "Select only records with this key." },
   {
     name: "error",
     kind: "text",
     value: "NAME",
-    doc: "Only those whose last error is of this class; its package may be left out.",
+    doc: "Select only records whose last error has this class name. The package is optional.",
   },
   {
     name: "at",
     kind: "list",
     value: "PARTITION:OFFSET",
-    doc: "Only the one at this place, which 'dlt show' tells. May be repeated.",
+    doc: "Select only the record at this position, as printed by 'dlt show'. May be repeated.",
   },
-  { name: "limit", kind: "integer", value: "N", doc: "Only the first N of them." },
+  { name: "limit", kind: "integer", value: "N", doc: "Select only the first N matching records." },
 ] as const;
 
-const dryRun = { name: "dry-run", kind: "switch", doc: "Only say what would be done." } as const;
+const dryRun = {
+  name: "dry-run",
+  kind: "switch",
+  doc: "Print the result without making changes.",
+} as const;
 
 export const listDeclaration = {
   words: "dlt list",
-  summary: "List topics of dead letters: how many wait, since when, and their errors.",
+  summary: "List dead-letter topics with the count, age and errors of pending records.",
   details:
-    "What was redriven or discarded waits no longer. Of many thousands the errors are those of the oldest.",
+    "A record is pending until it is redriven or discarded. If many thousands are pending, " +
+    "the error summary covers only the oldest.",
   arguments: [
     {
       name: "topics",
       isRest: true,
       isOptional: true,
-      doc: "Names of topics. Default: all whose names end in dlt.",
+      doc: "Topic names. Default: all topics whose names end in dlt.",
     },
   ],
   options: [json, ...clusterOptions],
-  examples: [{ line: "naru dlt list", doc: "What waits for somebody." }],
+  examples: [{ line: "naru dlt list", doc: "List dead-letter topics and their pending records." }],
 } as const satisfies CommandDeclaration;
 
 export const showDeclaration = {
   words: "dlt show",
-  summary: "Show the dead letters that wait: where they came from, their errors and values.",
+  summary: "Show pending dead letters with their origin, error and value.",
   arguments: [topic],
   options: [
     ...filters,
     {
       name: "json",
       kind: "switch",
-      doc: "One JSON object a line, with headers and stack. What is no UTF-8 stands as keyBase64 or valueBase64.",
+      doc:
+        "Print one JSON object per line, with headers and stack trace. Data that is not " +
+        "valid UTF-8 appears as keyBase64 or valueBase64.",
     },
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru dlt show email.send.dlt", doc: "All that wait." },
+    { line: "naru dlt show email.send.dlt", doc: "Show all pending records." },
     {
       line: "naru dlt show email.send.dlt --error IllegalStateException --json",
-      doc: "Those of one error, with their stacks.",
+      doc: "Show records that failed with one error class, with stack traces.",
     },
   ],
 } as const satisfies CommandDeclaration;
 
 export const redriveDeclaration = {
   words: "dlt redrive",
-  summary: "Send dead letters back, to be tried again.",
+  summary: "Republish dead letters so that they are retried.",
   details:
-    "They go to the first retry topic of their chain, as if they had just failed for the first time: the main " +
-    "topic would give them to every other group, too. After a crash at most 500 of them are sent twice.",
+    "Records go to the first retry topic of their chain, as if they had just failed for " +
+    "the first time. The main topic is not used, because every other consumer group would " +
+    "receive them again. If the command crashes, at most 500 records are sent twice.",
   arguments: [topic],
   options: [
     ...filters,
@@ -73,39 +81,45 @@ export const redriveDeclaration = {
       name: "to",
       kind: "text",
       value: "TOPIC",
-      doc: "Send them to this topic: where names do not tell their chain, or to go elsewhere, as they first came.",
+      doc:
+        "Destination topic. Use it if the retry topic cannot be derived from the topic " +
+        "names, or to send the records to another topic in their original form.",
     },
     dryRun,
     json,
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru dlt redrive email.send.dlt", doc: "All of them." },
+    { line: "naru dlt redrive email.send.dlt", doc: "Redrive all pending records." },
     {
       line: "naru dlt redrive email.send.dlt --limit 10",
-      doc: "A few first: is the cause mended?",
+      doc: "Redrive ten records to verify a fix.",
     },
     {
       line: "naru dlt redrive email.send.dlt --error TimeoutException --dry-run",
-      doc: "How many there are of one error, and where they would go.",
+      doc: "Print the count and destination of records with one error class.",
     },
   ],
 } as const satisfies CommandDeclaration;
 
 export const discardDeclaration = {
   words: "dlt discard",
-  summary: "Let dead letters wait no longer that nobody will mend.",
-  details: "The topic keeps them until its retention is over; these commands pass over them.",
+  summary: "Mark dead letters as handled without retrying them.",
+  details:
+    "The records remain in the topic until its retention expires, but the dlt commands skip them.",
   arguments: [topic],
   options: [
     ...filters,
     dryRun,
-    { name: "yes", kind: "switch", doc: "Do not ask whether it is meant." },
+    { name: "yes", kind: "switch", doc: "Skip the confirmation prompt." },
     json,
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru dlt discard email.send.dlt --key k1", doc: "Those of one key; it asks first." },
+    {
+      line: "naru dlt discard email.send.dlt --key k1",
+      doc: "Discard the records with one key, after confirmation.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 

@@ -33,29 +33,38 @@ test("dlt list, show, redrive and discard: the life of dead letters", async () =
   assert.equal(would.out, "1 dead letter of mail-dlt would go to mail.\n");
   assert.equal((await rig.line(to)).out, "1 dead letter of mail-dlt went to mail.\n");
   assert.equal((await rig.line("consume mail --from-beginning --exit-at-end")).out, "first\n");
-  assert.equal((await rig.line(to)).err, "No dead letter of mail-dlt that matches waits.");
-  assert.match((await rig.line(`dlt discard ${DLT} --at 0:0 --yes`)).err, /that matches waits/);
+  assert.equal((await rig.line(to)).err, "mail-dlt has no matching dead letters.");
+  assert.match(
+    (await rig.line(`dlt discard ${DLT} --at 0:0 --yes`)).err,
+    /no matching dead letters/,
+  );
   const discarded = await rig.line(`dlt discard ${DLT} --at 0:1 --yes --json`);
   assert.deepEqual(JSON.parse(discarded.out), { topic: DLT, count: 1, dryRun: false });
-  assert.equal((await rig.line(`dlt show ${DLT}`)).err, "No dead letter of mail-dlt waits.");
+  assert.equal((await rig.line(`dlt show ${DLT}`)).err, "mail-dlt has no pending dead letters.");
 });
 
 test("dlt discard asks first, and takes nothing but yes", async () => {
   const rig = await rigWithDeadLetters();
   const unasked = await rig.line(`dlt discard ${DLT}`);
   assert.equal(unasked.code, 1);
-  assert.match(unasked.err, /--yes: expected it/);
+  assert.match(unasked.err, /--yes is required/);
   rig.isPrompted = true;
   const no = await rig.line(`dlt discard ${DLT}`, "no\n");
   assert.equal(no.code, 1);
-  assert.equal(no.err, "Discard 2 dead letters of mail-dlt? Type yes.\nNothing was discarded.");
+  assert.equal(
+    no.err,
+    "Discard 2 dead letters of mail-dlt? Type yes to confirm.\nNothing was discarded.",
+  );
   const yes = await rig.line(`dlt discard ${DLT}`, "yes\n");
-  assert.equal(yes.out, "2 dead letters of mail-dlt wait no longer.\n");
+  assert.equal(yes.out, "Discarded 2 dead letters from mail-dlt.\n");
 });
 
 const failures = [
-  [`dlt redrive ${DLT}`, /it came from an unknown topic.* --to names the topic\./],
-  [`dlt redrive ${DLT} --to ${DLT}`, /to: found mail-dlt.* Expected another/],
+  [
+    `dlt redrive ${DLT}`,
+    /the record came from an unknown topic.* Specify the destination topic with --to\./,
+  ],
+  [`dlt redrive ${DLT} --to ${DLT}`, /to: mail-dlt is the dead-letter topic itself/],
   [`dlt redrive ${DLT} --to nowhere`, /nowhere/],
   ["dlt show nowhere", /nowhere/],
   [`dlt show ${DLT} --at 7`, /--at: found '7', expected a partition and an offset/],

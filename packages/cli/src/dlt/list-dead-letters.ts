@@ -35,7 +35,9 @@ export async function listDeadLetters(
   });
   if (options.json) io.out(JSON.stringify(summaries));
   else if (summaries.length === 0) {
-    io.err("No topic ends in dlt. 'naru dlt list TOPIC' looks into one with another name.");
+    io.err(
+      "No topic name ends in dlt. Run 'naru dlt list TOPIC' to inspect a topic with another name.",
+    );
   } else for (const line of table(columns, summaries)) io.out(line);
   return 0;
 }

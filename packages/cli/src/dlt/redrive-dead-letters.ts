@@ -2,8 +2,8 @@ import { deadLetters } from "@naru/listener";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { RedriveOptions } from "./dlt-options.ts";
-import { filterOf, noneWaits } from "./filter-of.ts";
-import { countOf } from "./words.ts";
+import { filterOf, noneWaits } from "./dead-letter-filter.ts";
+import { countOf } from "./count-text.ts";
 
 /** `dlt redrive`: 0 when all that match were sent, also when none does. */
 export async function redriveDeadLetters(

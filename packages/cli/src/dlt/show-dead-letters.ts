@@ -1,11 +1,11 @@
 import { deadLetters, type DeadLetter } from "@naru/listener";
 import { jsonOfRecord } from "../consume/json-record.ts";
 import { isoTime } from "../group/times.ts";
-import type { Io } from "../io.ts";
+import { plainLine, type Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { ShowOptions } from "./dlt-options.ts";
-import { filterOf, noneWaits } from "./filter-of.ts";
+import { filterOf, noneWaits } from "./dead-letter-filter.ts";
 
 /** `dlt show`: 0, also when none waits. */
 export async function showDeadLetters(
@@ -24,7 +24,7 @@ export async function showDeadLetters(
   await withKafka(services, options, async (kafka) => {
     for await (const letter of deadLetters(kafka, topic).letters({ ...filter, signal })) {
       count += 1;
-      const text = json ? JSON.stringify(jsonOf(letter)) : textOf(letter);
+      const text = json ? plainLine(JSON.stringify(jsonOf(letter))) : textOf(letter);
       await io.write(Buffer.from(`${text}\n`));
     }
   });
@@ -43,14 +43,14 @@ function jsonOf({ record, origin, tries, failure }: DeadLetter): object {
 
 function textOf({ record, origin, tries, failure }: DeadLetter): string {
   const key = record.key === null ? "" : `, key ${record.key.toString()}`;
-  const after = tries === undefined ? "" : `, tries: ${tries}`;
+  const after = tries === undefined ? "" : `, attempts: ${tries}`;
   const lines = [
     `${nameOf(record)} at offset ${record.offset}${key}, ${isoTime(record.timestamp)}`,
     ...(origin === undefined ? [] : [`from ${placeOf(origin)}${after}`]),
     ...(failure === undefined ? [] : [`${failure.name}: ${failure.message}`]),
     record.value === null ? "(a tombstone)" : record.value.toString(),
   ];
-  return lines.join("\n  ");
+  return lines.map(plainLine).join("\n  ");
 }
 
 function placeOf({ topic, partition, offset, groupId }: NonNullable<DeadLetter["origin"]>): string {

@@ -65,10 +65,10 @@ async function changeLevels(
     const isRefused =
       error instanceof Error && "code" in error && error.code === "INVALID_UPDATE_VERSION";
     if (!isRefused) throw error;
-    io.err(`${command}: ${sentence(error.message)} Nothing has been changed.`);
+    io.err(`${command}: ${sentence(error.message)} No changes were made.`);
     const isOtherWay = error.message.includes("Can't downgrade");
-    const next = isOtherWay ? `'naru ${other}' goes the other way, and ` : "";
-    io.err(`${next}'naru feature describe' shows the levels that there are.`);
+    const next = isOtherWay ? `Use 'naru ${other}' to change the level in that direction. ` : "";
+    io.err(`${next}Run 'naru feature describe' to list the supported levels.`);
     return 1;
   }
   for (const { name, level } of wanted) {
@@ -84,7 +84,7 @@ function levelsOf(words: readonly string[]): readonly Wanted[] | string {
     const level = levelOf(word);
     if (typeof level === "string") return level;
     if (wanted.some(({ name }) => name === level.name)) {
-      return `${level.name} stands twice. Say one level.`;
+      return `${level.name} is specified twice. Specify one level per feature.`;
     }
     wanted.push(level);
   }

@@ -3,56 +3,56 @@ import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from ".
 const levels = {
   name: "levels",
   isRest: true,
-  doc: "FEATURE=LEVEL; for metadata.version a release of Kafka's will do as well, such as 4.3.",
+  doc: "FEATURE=LEVEL. For metadata.version, the level can also be a Kafka release such as 4.3.",
 } as const;
 
 const dryRun = {
   name: "dry-run",
   kind: "switch",
-  doc: "Only ask whether it could be done.",
+  doc: "Validate the change without applying it.",
 } as const;
 
 export const describeDeclaration = {
   words: "feature describe",
-  summary: "Show each feature of the cluster: its level, and the levels that could be.",
+  summary: "Show the finalized and supported levels of each feature.",
   arguments: [],
   options: [json, ...clusterOptions],
-  examples: [{ line: "naru feature describe", doc: "What the cluster runs at." }],
+  examples: [{ line: "naru feature describe", doc: "Show the cluster's feature levels." }],
 } as const satisfies CommandDeclaration;
 
 export const upgradeDeclaration = {
   words: "feature upgrade",
-  summary: "Raise the levels of features: all of them, or none.",
+  summary: "Upgrade feature levels atomically.",
   details:
-    "The folder can then no longer be opened by a release of Kafka that does not know the level; " +
-    "from metadata.version 30 there is no way back.",
+    "After an upgrade, Kafka releases that do not support the new level cannot open the " +
+    "data directory. metadata.version cannot be downgraded once it is 30 or higher.",
   arguments: [levels],
   options: [dryRun, ...clusterOptions],
   examples: [
     {
       line: "naru feature upgrade metadata.version=4.2 --dry-run",
-      doc: "Could every broker run at it?",
+      doc: "Check that every broker supports the level.",
     },
     {
       line: "naru feature upgrade eligible.leader.replicas.version=1",
-      doc: "Whoever has all that is committed may lead again (KIP-966).",
+      doc: "Enable eligible leader replicas (KIP-966).",
     },
   ],
 } as const satisfies CommandDeclaration;
 
 export const downgradeDeclaration = {
   words: "feature downgrade",
-  summary: "Lower the levels of features, 0 switches one off: all of them, or none.",
+  summary: "Downgrade feature levels atomically. Level 0 disables a feature.",
   arguments: [levels],
   options: [
-    { name: "unsafe", kind: "switch", doc: "Even if metadata may be lost." },
+    { name: "unsafe", kind: "switch", doc: "Downgrade even if metadata may be lost." },
     dryRun,
     ...clusterOptions,
   ],
   examples: [
     {
       line: "naru feature downgrade eligible.leader.replicas.version=0",
-      doc: "Switch it off.",
+      doc: "Disable eligible leader replicas.",
     },
   ],
 } as const satisfies CommandDeclaration;

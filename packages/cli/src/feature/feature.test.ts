@@ -42,14 +42,14 @@ const failures = [
     "feature upgrade metadata.version=3.9",
     /found 'metadata\.version=3\.9', expected FEATURE=LEVEL/,
   ],
-  ["feature upgrade a=1 a=2", /feature upgrade: a stands twice/],
+  ["feature upgrade a=1 a=2", /feature upgrade: a is specified twice/],
   [
     "feature upgrade metadata.version=31",
-    /only supports versions 25-30\. Nothing has been changed\.\n'naru feature describe' shows/,
+    /only supports versions 25-30\. No changes were made\.\nRun 'naru feature describe'/,
   ],
   [
     "feature downgrade metadata.version=26",
-    /newer version\. Nothing .*\n'naru feature upgrade' goes the other way, and/,
+    /newer version\. No changes .*\nUse 'naru feature upgrade' to change the level/,
   ],
   ["feature upgrade share.version=1", /share\.version\. Local controller 1 does not support this/],
 ] as const;

@@ -22,8 +22,11 @@ export async function deleteGroups(
     exitCode = 1;
     if (error === "GROUP_ID_NOT_FOUND") io.err(noGroup(name));
     else if (error === "NON_EMPTY_GROUP") {
-      io.err(`group ${name}: it has members. 'naru group members ${name}' shows whom to stop.`);
-    } else io.err(`group ${name}: the broker answered ${error}.`);
+      io.err(
+        `Cannot delete group ${name}: it has active members. Run 'naru group members ` +
+          `${name}' to list them, and stop them first.`,
+      );
+    } else io.err(`group ${name}: the broker returned ${error}.`);
   }
   return exitCode;
 }

@@ -12,7 +12,7 @@ const columns: readonly Column<LagRow>[] = [
   { title: "OFFSET", isNumber: true, cell: ({ offset }) => offset ?? "none" },
   { title: "END-OFFSET", isNumber: true, cell: ({ endOffset }) => endOffset ?? "none" },
   { title: "LAG", isNumber: true, cell: ({ lag }) => lag ?? "none" },
-  { title: "MEMBER", cell: ({ member }) => member?.memberId ?? "nobody" },
+  { title: "MEMBER", cell: ({ member }) => member?.memberId ?? "-" },
 ];
 
 interface Description {
@@ -46,7 +46,7 @@ function print({ group, rows }: Description, isFurther: boolean, io: Io): void {
   if (isFurther) io.out("");
   const { groupId, state, members, coordinator } = group;
   io.out(`${groupId}  (${state}, members: ${members.length}, coordinator: ${coordinator.nodeId})`);
-  if (rows.length === 0) io.out("  It has no offsets and reads nothing.");
+  if (rows.length === 0) io.out("  No committed offsets or assigned partitions.");
   else for (const line of table(columns, rows)) io.out(line);
 }
 

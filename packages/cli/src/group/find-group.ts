@@ -14,5 +14,5 @@ export async function findGroup(admin: Admin, name: string): Promise<GroupDescri
 
 /** What is said of a group that does not exist. */
 export function noGroup(name: string): string {
-  return `No group is named '${name}'. 'naru group list' shows those that exist.`;
+  return `Group '${name}' does not exist. Run 'naru group list' to list groups.`;
 }

@@ -1,4 +1,10 @@
-import type { Admin, GroupDescription, GroupMember, GroupOffset } from "@naru/client/tools";
+import {
+  comparePartitions,
+  type Admin,
+  type GroupDescription,
+  type GroupMember,
+  type GroupOffset,
+} from "@naru/client/tools";
 import { nameOf } from "../name-of.ts";
 import { noTopicError } from "./known-errors.ts";
 
@@ -31,14 +37,16 @@ export async function lagRows(admin: Admin, group: GroupDescription): Promise<La
   const places = group.members
     .toSorted((a, b) => partitionCount(b) - partitionCount(a))
     .flatMap((member) =>
-      sorted(
-        member.assignment.flatMap(({ topic, partitions }) =>
+      member.assignment
+        .flatMap(({ topic, partitions }) =>
           partitions.map((partition) => ({ topic, partition, member })),
-        ),
-      ),
+        )
+        .toSorted(comparePartitions),
     );
   const isRead = new Set(places.map(nameOf));
-  const unread = sorted([...offsets.values()].filter((offset) => !isRead.has(nameOf(offset))));
+  const unread = [...offsets.values()]
+    .filter((offset) => !isRead.has(nameOf(offset)))
+    .toSorted(comparePartitions);
   const all = [...places, ...unread.map((offset) => ({ ...offset, member: null }))];
   const ends = await endOffsets(
     admin,
@@ -52,16 +60,6 @@ export async function lagRows(admin: Admin, group: GroupDescription): Promise<La
     const lag = offset === null || endOffset === null ? null : endOffset - offset;
     const leaderEpoch = committed?.leaderEpoch ?? -1;
     return { group: group.groupId, topic, partition, offset, leaderEpoch, endOffset, lag, member };
-  });
-}
-
-/** By topic and partition. */
-export function sorted<Place extends { topic: string; partition: number }>(
-  places: readonly Place[],
-): Place[] {
-  return places.toSorted((a, b) => {
-    if (a.topic !== b.topic) return a.topic < b.topic ? -1 : 1;
-    return a.partition - b.partition;
   });
 }
 

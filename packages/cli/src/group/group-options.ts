@@ -1,36 +1,36 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
 
-const name = { name: "name", doc: "Name of a group." } as const;
-const names = { name: "names", isRest: true, doc: "Names of groups." } as const;
+const name = { name: "name", doc: "Consumer group ID." } as const;
+const names = { name: "names", isRest: true, doc: "Consumer group IDs." } as const;
 
 export const listDeclaration = {
   words: "group list",
   summary: "List consumer groups.",
   arguments: [],
   options: [json, ...clusterOptions],
-  examples: [{ line: "naru group list", doc: "All groups, with their states." }],
+  examples: [{ line: "naru group list", doc: "List all groups and their states." }],
 } as const satisfies CommandDeclaration;
 
 export const describeDeclaration = {
   words: "group describe",
-  summary: "Describe groups: their offsets, and how far they lag behind.",
+  summary: "Show the committed offsets and lag of consumer groups.",
   arguments: [names],
   options: [json, ...clusterOptions],
-  examples: [{ line: "naru group describe billing", doc: "Each partition with its lag." }],
+  examples: [{ line: "naru group describe billing", doc: "Show the lag of each partition." }],
 } as const satisfies CommandDeclaration;
 
 export const membersDeclaration = {
   words: "group members",
-  summary: "List the members of a group, with what they read.",
+  summary: "List the members of a group and their assigned partitions.",
   arguments: [name],
   options: [json, ...clusterOptions],
-  examples: [{ line: "naru group members billing", doc: "Who reads what." }],
+  examples: [{ line: "naru group members billing", doc: "Show the partition assignment." }],
 } as const satisfies CommandDeclaration;
 
 export const resetDeclaration = {
   words: "group reset-offsets",
-  summary: "Set the offsets of a group that has no members.",
-  details: "A group that does not exist yet is made.",
+  summary: "Reset the committed offsets of a group that has no active members.",
+  details: "The group is created if it does not exist.",
   arguments: [name],
   options: [
     {
@@ -38,34 +38,35 @@ export const resetDeclaration = {
       kind: "text",
       value: "WHERE",
       doc:
-        "earliest, latest, current (where the group is, the end where it has no offset), an offset, " +
-        "+N or -N from where the group is, a time such as 2026-11-22T08:00:00, or a duration ago such as PT30M.",
+        "Target: earliest, latest, current (the committed offset, or the end offset if " +
+        "there is none), an offset, +N or -N relative to the committed offset, a timestamp " +
+        "such as 2026-11-22T08:00:00, or a duration before now such as PT30M.",
     },
     {
       name: "topic",
       kind: "list",
       value: "TOPIC[:P,P]",
-      doc: "A topic, or some of its partitions. May be repeated. Default: all that the group has offsets of.",
+      doc: "Topic to reset, optionally with partitions. May be repeated. Default: all topics with committed offsets.",
     },
-    { name: "dry-run", kind: "switch", doc: "Only show what would be done." },
+    { name: "dry-run", kind: "switch", doc: "Print the new offsets without committing them." },
     json,
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru group reset-offsets billing --to earliest", doc: "Read everything again." },
+    { line: "naru group reset-offsets billing --to earliest", doc: "Reprocess all records." },
     {
       line: "naru group reset-offsets billing --to -10 --topic orders:0 --dry-run",
-      doc: "Ten records back in one partition: what would it be?",
+      doc: "Preview rewinding one partition by ten records.",
     },
   ],
 } as const satisfies CommandDeclaration;
 
 export const deleteDeclaration = {
   words: "group delete",
-  summary: "Delete groups without members, with their offsets.",
+  summary: "Delete empty consumer groups and their committed offsets.",
   arguments: [names],
   options: clusterOptions,
-  examples: [{ line: "naru group delete billing", doc: "There is no way back." }],
+  examples: [{ line: "naru group delete billing", doc: "Delete a group. This cannot be undone." }],
 } as const satisfies CommandDeclaration;
 
 export type ListOptions = OptionsOf<typeof listDeclaration>;

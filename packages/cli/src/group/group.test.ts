@@ -22,7 +22,7 @@ test("a group's life: reset makes it, list, describe, members, delete", async ()
     (await rig.line("group describe billing")).out,
     "billing  (Empty, members: 0, coordinator: 1)\n" +
       "TOPIC   PARTITION  OFFSET  END-OFFSET  LAG  MEMBER\n" +
-      "orders          0       4          10    6  nobody\n",
+      "orders          0       4          10    6  -\n",
   );
   const [described] = JSON.parse((await rig.line("group describe billing --json")).out);
   const partition = { topic: "orders", partition: 0, offset: 4, endOffset: 10, lag: 6 };
@@ -71,21 +71,24 @@ test("an offset past the end becomes the end, and that is said", async () => {
 });
 
 const failures = [
-  ["group describe nobody billing", /No group is named 'nobody'\. 'naru group list'/],
-  ["group members nobody", /No group is named 'nobody'/],
-  ["group delete nobody", /No group is named 'nobody'/],
-  ["group reset-offsets billing", /nowhere to go was given\. Say --to/],
+  ["group describe nobody billing", /Group 'nobody' does not exist\. Run 'naru group list'/],
+  ["group members nobody", /Group 'nobody' does not exist/],
+  ["group delete nobody", /Group 'nobody' does not exist/],
+  ["group reset-offsets billing", /--to is required/],
   ["group reset-offsets billing --to soon", /--to: found 'soon', expected earliest, latest/],
-  ["group reset-offsets fresh --to latest", /group fresh: it has no offsets yet\. Say --topic/],
-  ["group reset-offsets fresh --to 1 --topic none", /No topic is named 'none'/],
+  [
+    "group reset-offsets fresh --to latest",
+    /Group fresh has no committed offsets\. Specify a topic/,
+  ],
+  ["group reset-offsets fresh --to 1 --topic none", /Topic 'none' does not exist/],
   ["group reset-offsets fresh --to 1 --topic orders:x", /--topic: found 'orders:x', expected/],
   [
     "group reset-offsets fresh --to 1 --topic orders:9",
-    /found orders:9.*'naru topic describe orders' shows/,
+    /orders:9 does not exist.*'naru topic describe orders'/,
   ],
   [
     "group reset-offsets fresh --to -1 --topic orders",
-    /Cannot shift.*no current.*\. Say --to earliest, latest/,
+    /Cannot shift.*no current.*\. Use earliest, latest/,
   ],
 ] as const;
 

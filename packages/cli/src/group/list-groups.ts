@@ -30,7 +30,7 @@ export async function listGroups(
       ),
     );
   } else if (groups.length === 0) {
-    io.err("There is no group. A consumer makes its group when it joins it.");
+    io.err("No groups found. A group is created when its first consumer joins.");
   } else {
     for (const line of table(columns, groups)) io.out(line);
   }

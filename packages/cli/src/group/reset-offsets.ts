@@ -1,12 +1,22 @@
-import { Admin, type TopicPartition } from "@naru/client/tools";
+import {
+  Admin,
+  NothingToShiftError,
+  planOffsetReset,
+  type Cluster,
+  type NewOffset,
+  type ResetTarget,
+  type TopicPartition,
+} from "@naru/client/tools";
 import type { Io } from "../io.ts";
-import { namedPartitions, topicArgument } from "../kafka-consumer-groups/topic-argument.ts";
+import {
+  namedPartitions,
+  topicArgument,
+} from "../kafka-tools/kafka-consumer-groups/topic-argument.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import { noTopic } from "../topic/no-topic.ts";
 import { findGroup } from "./find-group.ts";
 import type { ResetOptions } from "./group-options.ts";
-import { NothingToShiftError, planReset, type NewOffset, type Target } from "./reset-plan.ts";
 import { durationMs, timeMs } from "./times.ts";
 
 const columns: readonly Column<NewOffset>[] = [
@@ -26,48 +36,49 @@ export async function resetOffsets(
     typeof target === "string"
       ? target
       : await withCluster(services, options, (cluster) =>
-          reset(new Admin(cluster), { options, target }, io),
+          reset(cluster, { options, target }, io),
         ).catch((error: unknown) => {
           if (!(error instanceof NothingToShiftError)) throw error;
-          return `--to: found '${options.to}'. ${error.message}. Say --to earliest, latest or an offset.`;
+          return `--to: found '${options.to}'. ${error.message}. Use earliest, latest or an offset.`;
         });
   if (typeof plan === "string") {
     io.err(plan);
     return 1;
   }
-  if (options.json) io.out(JSON.stringify(plan));
+  if (options.json) io.out(JSON.stringify(plan, ["topic", "partition", "offset"]));
   else for (const line of table(columns, plan)) io.out(line);
   return 0;
 }
 
 interface Call {
   readonly options: ResetOptions;
-  readonly target: Target;
+  readonly target: ResetTarget;
 }
 
 /** The new offsets; a string says why there are none. */
 async function reset(
-  admin: Admin,
+  cluster: Cluster,
   { options, target }: Call,
   io: Io,
 ): Promise<readonly NewOffset[] | string> {
+  const admin = new Admin(cluster);
   const { name, topic: topics, dryRun } = options;
   const group = await findGroup(admin, name);
   if (group !== undefined && group.state !== "Empty") {
     return (
-      `group ${name}: it is ${group.state}, expected no members. ` +
-      `'naru group members ${name}' shows whom to stop.`
+      `Cannot reset group ${name}: it has active members (state ${group.state}). Run 'naru ` +
+      `group members ${name}' to list them, and stop them first.`
     );
   }
   const partitions = await partitionsOf(admin, name, topics);
   if (typeof partitions === "string") return partitions;
-  const { offsets, notes } = await planReset(admin, { groupId: name, partitions, target });
+  const { offsets, notes } = await planOffsetReset(cluster, { groupId: name, partitions, target });
   for (const { text } of notes) io.err(text);
   if (dryRun) return offsets;
   const outcomes = await admin.alterGroupOffsets(name, offsets);
   const failed = outcomes.find(({ error }) => error !== "NONE");
   if (failed === undefined) return offsets;
-  return `${failed.topic}-${failed.partition}: the broker answered ${failed.error}.`;
+  return `${failed.topic}-${failed.partition}: the broker returned ${failed.error}.`;
 }
 
 async function partitionsOf(
@@ -77,7 +88,9 @@ async function partitionsOf(
 ): Promise<readonly TopicPartition[] | string> {
   if (words.length === 0) {
     const all = await admin.listGroupOffsets(name);
-    return all.length > 0 ? all : `group ${name}: it has no offsets yet. Say --topic.`;
+    return all.length > 0
+      ? all
+      : `Group ${name} has no committed offsets. Specify a topic with --topic.`;
   }
   const wrong = words.find((word) => !/^[^:]+(?::\d+(?:,\d+)*)?$/.test(word));
   if (wrong !== undefined) {
@@ -90,14 +103,14 @@ async function partitionsOf(
     const there = views.find(({ name: its }) => its === topic)?.partitions ?? [];
     const absent = partitions?.find((each) => !there.some(({ index }) => index === each));
     if (absent === undefined) continue;
-    return `--topic: found ${topic}:${absent}, which is not there. 'naru topic describe ${topic}' shows those that are.`;
+    return `--topic: partition ${topic}:${absent} does not exist. Run 'naru topic describe ${topic}' to list partitions.`;
   }
   return namedPartitions(admin, words);
 }
 
-function targetOf(where: string | undefined, nowMs: number): Target | string {
+function targetOf(where: string | undefined, nowMs: number): ResetTarget | string {
   if (where === "earliest" || where === "latest" || where === "current") return { to: where };
-  if (where === undefined) return "group reset-offsets: nowhere to go was given. Say --to.";
+  if (where === undefined) return "group reset-offsets: --to is required.";
   if (/^\d+$/.test(where)) return { to: "offset", offset: Number(where) };
   if (/^[+-]\d+$/.test(where)) return { to: "shift", by: Number(where) };
   const agoMs = durationMs(where);

@@ -1,9 +1,9 @@
-import type { Io } from "./io.ts";
-import type { Services } from "./services.ts";
+import type { Io } from "../io.ts";
+import type { Services } from "../services.ts";
 
 type KafkaTool = (words: readonly string[], services: Services, io: Io) => Promise<number>;
 
-/** The look-alikes of Kafka's tools: what `bin/NAME.sh` runs. Each is loaded when it runs. */
+/** The kafka-* tools that `bin/NAME.sh` runs. Each is loaded on demand. */
 export const kafkaTools = {
   "kafka-acls": async (): Promise<KafkaTool> =>
     (await import("./kafka-acls/kafka-acls.ts")).kafkaAcls,

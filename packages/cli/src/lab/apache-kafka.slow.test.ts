@@ -8,9 +8,9 @@ import { createInterface } from "node:readline";
 import { test } from "node:test";
 import * as lab from "@naru/lab/tools";
 import { nodeRuntime } from "@naru/runtime/node";
-import { brokerProgram } from "./broker-programs.ts";
+import { brokerProgram } from "../local-cluster/broker-programs.ts";
 import { settingsInWord } from "./given-settings.ts";
-import { LocalCluster } from "./local-cluster.ts";
+import { LocalCluster } from "../local-cluster/local-cluster.ts";
 
 const kafkaHome = process.env["LAB_KAFKA_HOME"];
 const { signal } = new AbortController();

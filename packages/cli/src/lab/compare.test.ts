@@ -9,7 +9,7 @@ test("on a user's cluster the lab names leftovers, shows plan and traffic, and a
   await rig.line("topic create naru-lab-killed-1");
   const { code, err } = await rig.line(`lab compare latency ${THERE}`);
   assert.equal(code, 1);
-  assert.match(err, /topic delete naru-lab-killed-1.*0 records a second.*about 10 minutes.*--yes/s);
+  assert.match(err, /topic delete naru-lab-killed-1.*0 records\/s.*about 10 minutes.*--yes/s);
 });
 
 test("mistakes in the words are refused before anything runs", async () => {
@@ -24,7 +24,7 @@ test("mistakes in the words are refused before anything runs", async () => {
     "sweep linger.ms": /expected a key with values/,
     "sweep lingr.ms=1,2": /Did you mean linger\.ms/,
     "sweep partitions=1,0": /partitions/,
-    "sweep num.replica.fetchers=1,2": /keep their settings/,
+    "sweep num.replica.fetchers=1,2": /does not change broker settings/,
     "sweep broker.rack=a,b": /broker\.rack cannot be measured/,
   };
   for (const [line, message] of Object.entries(mistakes)) {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as lab from "@naru/lab/tools";
-import { naruRules } from "./broker-programs.ts";
+import { naruRules } from "../local-cluster/broker-programs.ts";
 import { settingsInWord } from "./given-settings.ts";
 import { simulatedStage } from "./simulated-stage.ts";
 

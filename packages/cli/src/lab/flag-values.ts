@@ -8,7 +8,6 @@ import type { Services } from "../services.ts";
 
 const SAMPLE_BYTES_MAX = 32 * MB;
 const SAMPLE_LINES_MAX = 100_000;
-const CARRIAGE_RETURN = 13;
 
 export function refuse(flag: string, found: string | number, expected: string): never {
   throw new Error(`--${flag}: found '${found}', expected ${expected}.`);
@@ -40,18 +39,17 @@ export function atMostOne(flags: Readonly<Record<string, unknown>>): void {
   const given = Object.keys(flags).filter(
     (name) => flags[name] !== undefined && flags[name] !== false,
   );
-  if (given.length > 1)
-    throw new Error(`--${given.join(" and --")}: found them together, expected one of them.`);
+  if (given.length > 1) throw new Error(`--${given.join(" and --")} cannot be used together.`);
 }
 
 /** Throws before a long run if its result could not be written afterwards. */
 export function checkWritable(flag: string, file: string): void {
   const found = fs.statSync(file, { throwIfNoEntry: false });
-  if (found?.isDirectory() === true) refuse(flag, file, "a file, not a folder");
+  if (found?.isDirectory() === true) refuse(flag, file, "a file, not a directory");
   try {
     fs.accessSync(found === undefined ? path.dirname(file) : file, fs.constants.W_OK);
   } catch {
-    refuse(flag, file, "a file that can be written, in a folder that exists");
+    refuse(flag, file, "a writable file in an existing directory");
   }
 }
 
@@ -64,18 +62,11 @@ export async function payloadsOf(
   const payloads: Uint8Array[] = [];
   let bytes = 0;
   for await (const some of lines(services.readFile(file))) {
-    for (const line of some) {
-      const payload = line.at(-1) === CARRIAGE_RETURN ? line.subarray(0, -1) : line;
+    for (const payload of some) {
       if (payload.length > 0) payloads.push(payload);
       bytes += payload.length;
     }
     if (bytes >= SAMPLE_BYTES_MAX || payloads.length >= SAMPLE_LINES_MAX) break;
   }
   return payloads.length > 0 ? payloads : refuse("sample", file, "a file with at least one line");
-}
-
-/** Words as a shell takes them. */
-export function shellLine(words: readonly string[]): string {
-  const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`;
-  return words.map((word) => (/^[\w./:=,@%+-]+$/.test(word) ? word : quoted(word))).join(" ");
 }

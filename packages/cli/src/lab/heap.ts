@@ -3,11 +3,11 @@ import * as lab from "@naru/lab/tools";
 import { messageOf } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
-import { brokerProgram } from "./broker-programs.ts";
+import { brokerProgram } from "../local-cluster/broker-programs.ts";
 import { bytesMaxOf, durationOf, payloadsOf } from "./flag-values.ts";
 import { interruptible } from "./interruptible.ts";
 import type { HeapOptions } from "./lab-options.ts";
-import { LocalCluster } from "./local-cluster.ts";
+import { LocalCluster } from "../local-cluster/local-cluster.ts";
 
 const BROKER_ROUND_COUNT = 3;
 /** A new broker has a turn to warm up, one for throughput and one for latency. */
@@ -43,12 +43,12 @@ async function ofProgram(job: Job): Promise<lab.HeapResult[]> {
   const { runtime, stop: signal } = job.services;
   if (naruDefaults || (kafkaHome ?? sample) !== undefined) {
     throw new Error(
-      "--kafka-home, --naru-defaults and --sample are for a broker, expected none of them with a program.",
+      "--kafka-home, --naru-defaults and --sample apply only to a broker and cannot be used with a program.",
     );
   }
   const own = program.find((word) => /^--max[-_](semi|old)[-_]space[-_]size/.test(word));
   if (own !== undefined)
-    throw new Error(`${own} wins over NODE_OPTIONS, expected a command without it.`);
+    throw new Error(`${own} overrides NODE_OPTIONS. Remove it from the command.`);
   return inTurns(job, 1, (heap) =>
     observeProgram(program, { heap, runMs: job.timeMs, clock: runtime.clock, signal }),
   );
@@ -103,7 +103,7 @@ async function inTurns(
   roundCount: number,
   run: (heap: lab.Heap) => Promise<lab.HeapRun>,
 ): Promise<lab.HeapResult[]> {
-  io.err(`Trying ${lab.countText(heaps.length, "heap")}, each for ${lab.durationText(timeMs)}.`);
+  io.err(`Testing ${lab.countText(heaps.length, "heap")} for ${lab.durationText(timeMs)} each.`);
   const results = heaps.map((heap): lab.HeapResult => ({ heap, runs: [] }));
   for (const round of lab.indexes(roundCount)) {
     for (const result of results.filter(({ failure }) => failure === undefined)) {

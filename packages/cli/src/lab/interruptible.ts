@@ -1,12 +1,13 @@
 import { messageOf } from "@naru/runtime";
 import type { Run } from "../command.ts";
-import { exitCodeOfStop } from "../kafka-tool/tool.ts";
+import { exitCodeOfStop } from "../kafka-tools/framework/tool.ts";
 
 /** A long command. After Ctrl-C it cleans up, and ends with the signal's exit code. */
 export function interruptible<Options>(run: Run<Options>): Run<Options> {
   return async (options, services, io) => {
     const { stop } = services;
-    const tell = (): void => io.err("Stopping, and cleaning up. A second signal ends it at once.");
+    const tell = (): void =>
+      io.err("Stopping and cleaning up. Send a second signal to exit immediately.");
     stop.addEventListener("abort", tell);
     try {
       return await run(options, services, io);

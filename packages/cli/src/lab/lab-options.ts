@@ -9,7 +9,7 @@ import {
 const yes = {
   name: "yes",
   kind: "switch",
-  doc: "Do not ask before anything real is touched.",
+  doc: "Skip the confirmation prompt before using a real cluster or handler.",
 } as const;
 
 const maxBytes = {
@@ -17,21 +17,21 @@ const maxBytes = {
   kind: "text",
   value: "SIZE",
   default: "10GB",
-  doc: "The most that lies on the disks at a time, replicas included.",
+  doc: "Maximum disk usage at any time, including replicas.",
 } as const;
 
 const sample = {
   name: "sample",
   kind: "text",
   value: "FILE",
-  doc: "Send the lines of this file, up to 32 MB of them. Default: JSON orders of 1 KB.",
+  doc: "Use the lines of this file (up to 32 MB) as record values. Default: 1 KB JSON orders.",
 } as const;
 
 const set = {
   name: "set",
   kind: "list",
   value: "KEY=VALUE",
-  doc: "Change one of Kafka's defaults. topic/compression.type=lz4 names the scope of a key.",
+  doc: "Override a Kafka default. Add a prefix to set the scope, as in topic/compression.type=lz4.",
 } as const;
 
 const ownBrokers = [
@@ -39,19 +39,21 @@ const ownBrokers = [
     name: "kafka-home",
     kind: "text",
     value: "DIR",
-    doc: "Start Apache Kafka in place of Naru, from this folder that has its libs/.",
+    doc: "Run Apache Kafka instead of Naru, from this installation directory (contains libs/).",
   },
   {
     name: "naru-defaults",
     kind: "switch",
-    doc: "Let Naru's brokers sync before acks=all and fence a dead broker at once. Default: Apache Kafka's rules.",
+    doc:
+      "Use Naru's defaults: fsync before acknowledging acks=all, and fence a failed broker " +
+      "immediately. Default: Apache Kafka's behavior.",
   },
 ] as const satisfies readonly OptionDeclaration[];
 
 const site = [
   {
     ...clusterOptions[0],
-    doc: "Measure this cluster. Default: three brokers that the lab starts, with their data in TMPDIR.",
+    doc: "Cluster to benchmark. Default: three temporary brokers with data in TMPDIR.",
   },
   clusterOptions[1],
   ...ownBrokers,
@@ -59,7 +61,7 @@ const site = [
     name: "processes",
     kind: "integer",
     value: "N",
-    doc: "Processes for producers, and as many for consumers. Default: 1 to 4, by the machine's processors.",
+    doc: "Number of producer processes and of consumer processes. Default: 1 to 4, depending on the CPU count.",
   },
   maxBytes,
   yes,
@@ -70,53 +72,63 @@ const comparison = [
     name: "baseline",
     kind: "text",
     value: "FILE",
-    doc: "Your settings: a properties file, or Spring's application.yml. Default: Kafka's, with 3 replicas.",
+    doc:
+      "Baseline configuration: a properties file or a Spring application.yml. Default: " +
+      "Kafka's defaults with 3 replicas.",
   },
   set,
   {
     name: "time",
     kind: "text",
     value: "DURATION",
-    doc: "How long it takes, real failures not counted. Default: 10m.",
+    doc: "Total duration, excluding real failure tests. Default: 10m.",
   },
-  { name: "quick", kind: "switch", doc: "Take 2 minutes, and give figures without verdicts." },
+  {
+    name: "quick",
+    kind: "switch",
+    doc: "Run for 2 minutes and report measurements without verdicts.",
+  },
   {
     name: "rate",
     kind: "text",
     value: "RATE",
-    doc: "Measure latency at 20MB/s or 5000/s. Default: half of the slowest one's throughput.",
+    doc:
+      "Load at which to measure latency, such as 20MB/s or 5000/s. Default: half the " +
+      "throughput of the slowest configuration.",
   },
   sample,
   {
     name: "failures",
     kind: "integer",
     value: "N",
-    doc: "How often each failure happens; 0 for none. Default: once if real, else as often as there is time.",
+    doc:
+      "Number of times to inject each failure, or 0 for none. Default: once for real " +
+      "failures, and as time allows for simulated ones.",
   },
   {
     name: "kill",
     kind: "text",
     value: "COMMAND",
-    doc: "On your cluster: a shell command that kills the broker {id}.",
+    doc: "Shell command that kills broker {id} in your cluster.",
   },
   {
     name: "stop",
     kind: "text",
     value: "COMMAND",
-    doc: "A command that stops the broker {id} in order. Default: that of --kill.",
+    doc: "Shell command that gracefully stops broker {id}. Default: the --kill command.",
   },
   {
     name: "start",
     kind: "text",
     value: "COMMAND",
-    doc: "A command that starts the broker {id} again, and returns.",
+    doc: "Shell command that restarts broker {id} and then exits.",
   },
   {
     name: "report",
     kind: "text",
     value: "FILE",
     default: "lab-report.html",
-    doc: "Where the report is written.",
+    doc: "Path of the HTML report.",
   },
   json,
   ...site,
@@ -124,13 +136,13 @@ const comparison = [
 
 export const profileDeclaration = {
   words: "lab profile",
-  summary:
-    "Show the settings of a goal with reasons and prices, or what your settings are tuned for.",
-  details: "The goals are throughput, latency, durability and availability. It changes nothing.",
+  summary: "Show the recommended settings for a goal, or analyze your own settings.",
+  details:
+    "The goals are throughput, latency, durability and availability. This command makes no changes.",
   arguments: [
     {
       name: "goal",
-      doc: "A goal, several in order (durability,latency), or a file with your settings.",
+      doc: "A goal, a list of goals in priority order (durability,latency), or a configuration file.",
     },
   ],
   options: [
@@ -139,129 +151,144 @@ export const profileDeclaration = {
       kind: "text",
       value: "FORMAT",
       choices: ["properties", "spring", "json"],
-      doc: "Print the settings as a file.",
+      doc: "Print the settings in this file format.",
     },
     {
       name: "topic",
       kind: "text",
       value: "NAME",
-      doc: "Print the commands that would bring this topic to the goal.",
+      doc: "Print the commands that apply the goal's settings to this topic.",
     },
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru lab profile throughput", doc: "Each setting, its reason and its price." },
+    {
+      line: "naru lab profile throughput",
+      doc: "Show each setting with its rationale and trade-off.",
+    },
     {
       line: "naru lab profile application.yml",
-      doc: "Which of your settings work against each other.",
+      doc: "Find conflicting settings in your configuration.",
     },
-    { line: "naru lab profile durability --topic orders", doc: "The commands for one topic." },
+    {
+      line: "naru lab profile durability --topic orders",
+      doc: "Print the commands that tune one topic.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 
 export const compareDeclaration = {
   words: "lab compare",
-  summary: "Run goals beside a baseline, and show for all four goals what was gained and paid.",
-  details: "The lab writes only to topics of its own, naru-lab-*, and deletes them.",
+  summary: "Benchmark goal profiles against a baseline and show the trade-offs.",
+  details: "The lab writes only to its own topics (naru-lab-*) and deletes them afterwards.",
   arguments: [
     {
       name: "goals",
       isRest: true,
-      doc: "throughput, latency, durability, availability, or several in order by comma.",
+      doc: "throughput, latency, durability, availability, or a comma-separated list in priority order.",
     },
   ],
   options: [
     {
       name: "why",
       kind: "switch",
-      doc: "Also run each goal without each of its settings in turn.",
+      doc: "Measure the effect of each setting by also running the goal without it.",
     },
     ...comparison,
   ],
   examples: [
     {
       line: "naru lab compare throughput durability",
-      doc: "On three brokers that it starts itself.",
+      doc: "Compare two goals on three temporary brokers.",
     },
     {
       line: "naru lab compare latency --baseline application.yml --bootstrap-server b-1:9092",
-      doc: "On your cluster.",
+      doc: "Compare a goal with your configuration on your cluster.",
     },
   ],
 } as const satisfies CommandDeclaration;
 
 export const sweepDeclaration = {
   words: "lab sweep",
-  summary: "Draw curves of all measures over the values of one setting.",
+  summary: "Benchmark a range of values for one setting and plot the results.",
   arguments: [
     {
       name: "setting",
-      doc: "KEY=VALUE,VALUE,...: a key of producer, consumer, topic, group or broker, or partitions.",
+      doc: "KEY=VALUE,VALUE,... where KEY is a producer, consumer, topic, group or broker property, or 'partitions'.",
     },
   ],
   options: comparison,
   examples: [
-    { line: "naru lab sweep linger.ms=0,5,20,100", doc: "What waiting for a batch brings." },
-    { line: "naru lab sweep partitions=1,12,100", doc: "What partitions bring." },
+    { line: "naru lab sweep linger.ms=0,5,20,100", doc: "Measure the effect of linger.ms." },
+    {
+      line: "naru lab sweep partitions=1,12,100",
+      doc: "Measure the effect of the partition count.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 
 export const sizeDeclaration = {
   words: "lab size",
-  summary: "Work out how many partitions, servers and threads a topic needs.",
-  details: "Each term is measured, or typed in.",
+  summary: "Estimate the partitions, servers and threads that a topic needs.",
+  details: "Each input is either measured or specified with an option.",
   arguments: [],
   options: [
     {
       name: "topic",
       kind: "text",
       value: "NAME",
-      doc: "The topic; its busiest hour of the last day is what arrives.",
+      doc: "Topic to size. The incoming rate is taken from its busiest hour in the last day.",
     },
-    { name: "rate", kind: "text", value: "RATE", doc: "What arrives, typed in: 100/s or 20MB/s." },
+    { name: "rate", kind: "text", value: "RATE", doc: "Incoming rate, such as 100/s or 20MB/s." },
     {
       name: "headroom",
       kind: "text",
       value: "PERCENT",
       default: "20",
-      doc: "How much is added to what arrives.",
+      doc: "Percentage added to the incoming rate.",
     },
     {
       name: "group",
       kind: "text",
       value: "ID",
-      doc: "Watch what each member of this group commits while it lags.",
+      doc: "Measure the processing rate from the commits of this group while it has lag.",
     },
     {
       name: "per-server",
       kind: "text",
       value: "RATE",
-      doc: "What one server processes, typed in.",
+      doc: "Processing rate of one server.",
     },
     {
       name: "threads",
       kind: "integer",
       value: "N",
-      doc: "Threads of one server. Default: 1, or the group's members at one address. With --handler: the most to try (4096).",
+      doc:
+        "Threads per server. Default: 1, or the number of group members on one host. With " +
+        "--handler: the maximum concurrency to test (default 4096).",
     },
     {
       name: "handler",
       kind: "text",
       value: "FILE",
-      doc: "Call this module's default export for real, with records of the topic, 1, 2, 4 ... at once.",
+      doc:
+        "Call this module's default export with real records from the topic, at concurrency " +
+        "1, 2, 4 and so on. Its side effects are real.",
     },
     {
       name: "per-partition",
       kind: "text",
       value: "RATE",
-      doc: "What one partition takes from a producer. Default: measured, for a rate in bytes.",
+      doc: "Produce throughput of one partition. Default: measured if the incoming rate is in bytes.",
     },
     {
       name: "time",
       kind: "text",
       value: "DURATION",
       default: "1m",
-      doc: "How long the group is watched. A partition is measured for a sixth of it, a handler for a twentieth each step.",
+      doc:
+        "How long to observe the group. Measuring a partition takes 1/6 of this time, and " +
+        "each handler step takes 1/20.",
     },
     set,
     json,
@@ -270,21 +297,30 @@ export const sizeDeclaration = {
     yes,
   ],
   examples: [
-    { line: "naru lab size --topic emails --group senders", doc: "From the topic and its group." },
-    { line: "naru lab size --rate 100/s --per-server 30/s --threads 100", doc: "Typed in." },
-    { line: "naru lab size --topic emails --handler ./send-email.ts", doc: "From your handler." },
+    {
+      line: "naru lab size --topic emails --group senders",
+      doc: "Measure an existing topic and consumer group.",
+    },
+    {
+      line: "naru lab size --rate 100/s --per-server 30/s --threads 100",
+      doc: "Calculate from known rates.",
+    },
+    {
+      line: "naru lab size --topic emails --handler ./send-email.ts",
+      doc: "Measure your own handler.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 
 export const heapDeclaration = {
   words: "lab heap",
-  summary: "Run a broker or your program with several heaps, and show pauses, speed and memory.",
+  summary: "Compare GC pauses, throughput and memory use across heap settings.",
   arguments: [
     {
       name: "program",
       isRest: true,
       isOptional: true,
-      doc: "After --: a command that starts Node. Default: a broker under the lab's load.",
+      doc: "Command that starts Node.js, after --. Default: a broker under benchmark load.",
     },
   ],
   options: [
@@ -292,73 +328,76 @@ export const heapDeclaration = {
       name: "heap",
       kind: "list",
       value: "OPTIONS",
-      doc: "A heap to try in place of the usual ones: --heap=--max-semi-space-size=32.",
+      doc: "Heap options to test instead of the default set, such as --heap=--max-semi-space-size=32.",
     },
     {
       name: "time",
       kind: "text",
       value: "DURATION",
       default: "1m",
-      doc: "How long each heap is tried.",
+      doc: "Duration of each test.",
     },
     {
       name: "session-timeout",
       kind: "text",
       value: "DURATION",
-      doc: "Warn of pauses near this. Default: 45s for your program, 9s for a broker.",
+      doc: "Warn about GC pauses that approach this timeout. Default: 45s for your program, 9s for a broker.",
     },
     ...ownBrokers,
     sample,
     maxBytes,
   ],
   examples: [
-    { line: "naru lab heap", doc: "The NODE_OPTIONS for Naru's broker." },
+    { line: "naru lab heap", doc: "Find NODE_OPTIONS for the Naru broker." },
     {
       line: "naru lab heap -- node consumer.ts",
-      doc: "For your program, with whatever work it has.",
+      doc: "Test your own program with its own workload.",
     },
-    { line: "naru lab heap --kafka-home ./kafka", doc: "The KAFKA_HEAP_OPTS, with G1 and ZGC." },
+    {
+      line: "naru lab heap --kafka-home ./kafka",
+      doc: "Find KAFKA_HEAP_OPTS for Apache Kafka, comparing G1 and ZGC.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 
 export const runDeclaration = {
   words: "lab run",
-  summary: "Run a workload of OpenMessaging Benchmark, and write its JSON.",
+  summary: "Run an OpenMessaging Benchmark workload and write the results as JSON.",
   details:
-    "With a driver it runs on the driver's bootstrap.servers, unless another cluster is chosen.",
-  arguments: [{ name: "workload", doc: "The workload's YAML file." }],
+    "With --driver, the workload runs on the driver's bootstrap.servers unless you select another cluster.",
+  arguments: [{ name: "workload", doc: "Workload YAML file." }],
   options: [
     {
       name: "driver",
       kind: "text",
       value: "FILE",
-      doc: "The YAML file of a Kafka driver. Default: Kafka's defaults, with 3 replicas.",
+      doc: "Kafka driver YAML file. Default: Kafka's defaults with 3 replicas.",
     },
     {
       name: "own-cluster",
       kind: "switch",
-      doc: "Start three brokers, whatever the driver's bootstrap.servers are.",
+      doc: "Start three temporary brokers and ignore the driver's bootstrap.servers.",
     },
     set,
     {
       name: "time",
       kind: "text",
       value: "DURATION",
-      doc: "In place of testDurationMinutes; the warm-up is a fifth of it at most.",
+      doc: "Override testDurationMinutes. The warmup is limited to 1/5 of this duration.",
     },
     {
       name: "output",
       kind: "text",
       value: "FILE",
-      doc: "Where the JSON is written. Default: WORKLOAD-DRIVER-DATE.json.",
+      doc: "Path of the JSON results. Default: WORKLOAD-DRIVER-DATE.json.",
     },
     ...site,
   ],
   examples: [
-    { line: "naru lab run simple-workload.yaml", doc: "On three brokers that it starts itself." },
+    { line: "naru lab run simple-workload.yaml", doc: "Run on three temporary brokers." },
     {
       line: "naru lab run simple-workload.yaml --driver kafka-latency.yaml",
-      doc: "On the driver's cluster.",
+      doc: "Run on the cluster named in the driver file.",
     },
   ],
 } as const satisfies CommandDeclaration;

@@ -7,9 +7,10 @@ import {
   reviewSettings,
   topicChanges,
 } from "@naru/lab/tools";
-import type { Io } from "../io.ts";
+import { shellLine } from "../shell-word.ts";
+import { printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
-import { atMostOne, shellLine } from "./flag-values.ts";
+import { atMostOne } from "./flag-values.ts";
 import { settingsInFile } from "./given-settings.ts";
 import type { ProfileOptions } from "./lab-options.ts";
 import { reachTopic } from "./reach-topic.ts";
@@ -22,7 +23,7 @@ export async function profile(
 ): Promise<number> {
   atMostOne({ format: options.format, topic: options.topic });
   const linesOf = /[./\\]/.test(options.goal) ? ofFile : ofGoals;
-  for (const line of await linesOf(options, services, io)) io.out(line);
+  for (const text of await linesOf(options, services, io)) printText(io, text);
   return 0;
 }
 

@@ -23,8 +23,7 @@ export function realStage(
     isSimulated: false,
     impossible: {
       ...impossible,
-      "power cut":
-        "the lab cannot cut the power of real brokers, and kill -9 leaves the page cache",
+      "power cut": "the lab cannot cut power to real brokers, and kill -9 preserves the page cache",
     },
     async run({ brokerSettings }, program) {
       await cluster.own?.configure(brokerSettings);
@@ -44,10 +43,10 @@ export function commandedStage(cluster: LabCluster, flags: FailureFlags): Failur
     clientMachine: () => clientMachine(cluster.runtime),
   };
   if (kill + start + stop === "") {
-    const reason = "on your cluster it needs your commands, --kill and --start";
+    const reason = "on your own cluster, this test requires --kill and --start";
     const consumer =
       flags.failures === undefined
-        ? { "consumer killed": "on your cluster it runs with --kill or --failures 1" }
+        ? { "consumer killed": "on your own cluster, this test requires --kill or --failures 1" }
         : {};
     return realStage(failing, { "leader killed": reason, "one broker left": reason, ...consumer });
   }
@@ -72,6 +71,6 @@ async function runCommand(template: string, brokerId: number): Promise<void> {
   const [code, signal] = await once(child, "exit");
   if (code !== 0)
     throw new Error(
-      `'${command}' ended with ${signal ?? code}, expected 0. Check that broker ${brokerId} runs.`,
+      `'${command}' exited with ${signal ?? code}, expected 0. Check that broker ${brokerId} is running.`,
     );
 }

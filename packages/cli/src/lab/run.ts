@@ -3,7 +3,7 @@ import * as path from "node:path";
 import { agentProcesses, defaultProcessCount } from "@naru/lab/node";
 import * as lab from "@naru/lab/tools";
 import type { Io } from "../io.ts";
-import { javaDateFormat } from "../kafka-tool/java-date-format.ts";
+import { javaDateFormat } from "../kafka-tools/framework/java-date-format.ts";
 import type { Services } from "../services.ts";
 import { atMostOne, bytesMaxOf, checkWritable, countOf, durationOf } from "./flag-values.ts";
 import { settingKeys, settingsInWord, tellUnused } from "./given-settings.ts";
@@ -95,7 +95,8 @@ async function driverOf(options: RunOptions, services: Services, io: Io): Promis
     return { ...driver, bootstrapServers: undefined };
   if (options.bootstrapServer === undefined && driver.bootstrapServers !== undefined) {
     io.err(
-      `${name} names the cluster ${driver.bootstrapServers}. With --own-cluster the lab starts one.`,
+      `Using the cluster ${driver.bootstrapServers} from ${name}. Add --own-cluster to ` +
+        "start a temporary cluster instead.",
     );
   }
   return driver;
@@ -118,7 +119,8 @@ function payloadsOf(
     .find(fs.existsSync);
   if (file === undefined)
     throw new Error(
-      `payloadFile ${payloadFile} was not found, expected it here or in a folder above the workload.`,
+      `payloadFile ${payloadFile} was not found in the current directory or in a parent ` +
+        "directory of the workload file.",
     );
   const { size } = fs.statSync(file);
   if (size !== messageSize)
@@ -129,7 +131,7 @@ function payloadsOf(
 function workloadFacts(workload: lab.Workload): [string, string][] {
   const { producerRate, topics, partitionsPerTopic, messageSize } = workload;
   const rate =
-    producerRate === 0 ? "as many as consumers keep up with" : `${producerRate} a second`;
+    producerRate === 0 ? "the highest rate that consumers can sustain" : `${producerRate} a second`;
   const [warmUp, test] = [workload.warmupDurationMinutes, workload.testDurationMinutes].map(
     (minutes) => lab.durationText(minutes * MINUTE_MS),
   );

@@ -4,9 +4,9 @@ import { countText, figureText, survey, type FailureStage, type LabCluster } fro
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { settingsIn, type Services } from "../services.ts";
-import { brokerProgram, naruRules, type ProgramFlags } from "./broker-programs.ts";
+import { brokerProgram, naruRules, type ProgramFlags } from "../local-cluster/broker-programs.ts";
 import { atMostOne } from "./flag-values.ts";
-import { leftFolders, LocalCluster } from "./local-cluster.ts";
+import { leftFolders, LocalCluster } from "../local-cluster/local-cluster.ts";
 import { commandedStage, realStage, type FailureFlags } from "./real-stage.ts";
 import { simulatedStage } from "./simulated-stage.ts";
 
@@ -30,9 +30,10 @@ export interface Site extends AsyncDisposable {
 }
 
 const KILL_FOR_POWER =
-  "Kill -9 takes the place of lost power, so the page cache survives: a real loss of power loses more records.";
+  "kill -9 is used instead of a power failure, so the page cache survives. A real power " +
+  "failure loses more records.";
 const KILL_FOR_STOP =
-  'Without --stop the two brokers of "one broker left" are killed, and not stopped in order.';
+  'Without --stop, the "one broker left" test kills two brokers instead of stopping them gracefully.';
 
 /** Starts nothing and writes nothing yet. Names what an earlier, killed run has left. */
 export function openSite(flags: SiteFlags, services: Services, io: Io): Promise<Site> {
@@ -43,29 +44,29 @@ export function openSite(flags: SiteFlags, services: Services, io: Io): Promise<
 async function ownSite(flags: SiteFlags, { runtime, stop }: Services, io: Io): Promise<Site> {
   if ((flags.kill ?? flags.start ?? flags.stop) !== undefined) {
     throw new Error(
-      "--kill, --stop and --start are for your own cluster, expected --bootstrap-server with them.",
+      "--kill, --stop and --start apply only to your own cluster and require --bootstrap-server.",
     );
   }
   const program = await brokerProgram(flags);
   for (const folder of leftFolders())
-    io.err(`A run that was killed has left ${folder}. It can be removed.`);
+    io.err(`An interrupted run left ${folder} behind. You can delete it.`);
   const cluster = await LocalCluster.prepare({ program, brokerCount: 3, runtime, signal: stop });
   const isSimulated = flags.kafkaHome === undefined;
   return {
     cluster,
     stage: isSimulated ? simulatedStage(naruRules(flags)) : realStage(cluster),
     facts: [
-      [
-        "cluster",
-        `${program.name}: 3 brokers and a controller, started here, with their data in ${os.tmpdir()}`,
-      ],
+      ["cluster", `${program.name}: 3 local brokers and a controller, with data in ${os.tmpdir()}`],
     ],
     limits: [
-      "Brokers and load share one machine, its processors and its disk, and talk over loopback. " +
-        "On a real network compression and large batches gain more, and acks=all costs more.",
+      "The brokers and the load generator share one machine's CPUs and disk, and " +
+        "communicate over loopback. On a real network, compression and large batches help " +
+        "more, and acks=all costs more.",
       isSimulated
-        ? "Failures are simulated in virtual time: work takes no time, bytes travel for up to 2 ms, and a disk keeps what is 30 s old. " +
-          "A broker that loses power resets its connections; where it falls silent instead, clients wait for request.timeout.ms on top."
+        ? "Failures are simulated in virtual time: processing is instantaneous, network " +
+          "latency is up to 2 ms, and unsynced writes reach the disk after 30 s. A broker " +
+          "that loses power resets its connections. If a real broker stops responding " +
+          "instead, clients also wait for request.timeout.ms."
         : KILL_FOR_POWER,
     ],
     brokerObstacle: (key) =>
@@ -96,7 +97,9 @@ async function usersSite(flags: SiteFlags, services: Services, io: Io): Promise<
     services.stop,
   );
   if (leftTopics.length > 0) {
-    io.err("Another run of the lab is going on, or was killed. If it is over, delete its topics:");
+    io.err(
+      "Another lab run is in progress or was killed. If it is no longer running, delete its topics:",
+    );
     io.err(
       `  ${services.commandName} topic delete ${leftTopics.join(" ")} --bootstrap-server ${bootstrapServers}`,
     );
@@ -107,19 +110,19 @@ async function usersSite(flags: SiteFlags, services: Services, io: Io): Promise<
     facts: [
       [
         "cluster",
-        `${bootstrapServers}: ${countText(brokerCount, "broker")}, whose settings stay as they are`,
+        `${bootstrapServers}: ${countText(brokerCount, "broker")}, configuration unchanged`,
       ],
       [
-        "its traffic",
-        `${figureText(recordsPerSecond)} records a second into ${countText(topicCount, "topic")}`,
+        "traffic",
+        `${figureText(recordsPerSecond)} records/s into ${countText(topicCount, "topic")}`,
       ],
     ],
     limits: [
-      "All load comes from one machine, and shares the brokers with their other traffic.",
+      "All load is generated on one machine and competes with the cluster's existing traffic.",
       ...(flags.kill === undefined ? [] : [KILL_FOR_POWER]),
       ...(flags.kill !== undefined && flags.stop === undefined ? [KILL_FOR_STOP] : []),
     ],
-    brokerObstacle: () => "the brokers of your cluster keep their settings",
+    brokerObstacle: () => "the lab does not change broker settings on your cluster",
     [Symbol.asyncDispose]: async () => {},
   };
 }
@@ -134,7 +137,7 @@ export async function askConsent(
   io.err(warning);
   if (yes) return;
   if (!io.isPrompted)
-    throw new Error("--yes: expected it where nobody can be asked. Nothing was done.");
-  const answer = await Promise.race([isConfirmed("Go on?", io), once(stop, "abort")]);
+    throw new Error("--yes is required when there is no terminal to confirm in. Nothing was done.");
+  const answer = await Promise.race([isConfirmed("Continue?", io), once(stop, "abort")]);
   if (answer !== true) throw new Error("Nothing was done.");
 }

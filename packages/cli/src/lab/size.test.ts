@@ -98,9 +98,9 @@ test("a group that keeps up shows no limit, although it lags between its commits
 test("a handler is not even loaded without consent", async () => {
   const { rig } = await withTopic();
   const line = "lab size --topic emails --rate 1/s --handler ./missing.ts";
-  assert.match((await rig.line(line)).err, /called for real.*--yes/s);
+  assert.match((await rig.line(line)).err, /side effects are real.*--yes/s);
   rig.isPrompted = true;
-  assert.match((await rig.line(line, "no\n")).err, /Go on\?.*Nothing was done/s);
+  assert.match((await rig.line(line, "no\n")).err, /Continue\?.*Nothing was done/s);
 });
 
 test("--set is refused where no partition is measured", async () => {
@@ -112,6 +112,6 @@ test("--set is refused where no partition is measured", async () => {
 test("a topic that does not exist is named, with the way to find the right one", async () => {
   const rig = await CommandRig.start();
   for (const line of ["size --group g", "profile latency"]) {
-    assert.match((await rig.line(`lab ${line} --topic typo`)).err, /No topic is named 'typo'/);
+    assert.match((await rig.line(`lab ${line} --topic typo`)).err, /Topic 'typo' does not exist/);
   }
 });

@@ -1,8 +1,7 @@
-import * as path from "node:path";
-import { pathToFileURL } from "node:url";
 import type { ConsumerRecord, Kafka, TopicPartition } from "@naru/client";
 import { agentProcesses } from "@naru/lab/node";
 import * as lab from "@naru/lab/tools";
+import { importUserModule } from "../import-user-module.ts";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { atMostOne, bytesMaxOf, countOf, durationOf, rateOf, refuse } from "./flag-values.ts";
@@ -23,7 +22,7 @@ export const size = interruptible<SizeOptions>(async (options, services, io) => 
   atMostOne({ handler, "per-server": perServer });
   if ((group ?? handler ?? perServer) === undefined) {
     throw new Error(
-      "the rate of one server is unknown, expected --group, --handler or --per-server.",
+      "the processing rate of one server is unknown. Specify --group, --handler or --per-server.",
     );
   }
   if (!/^\d+(\.\d+)? ?%?$/.test(headroom)) refuse("headroom", headroom, "a percentage such as 20");
@@ -71,7 +70,7 @@ class Terms {
       refuse(
         "set",
         options.set[0]!,
-        "it only where a partition is measured: with a --rate in bytes, and without --per-partition",
+        "--set only when a partition is measured, which requires a --rate in bytes and no --per-partition",
       );
     }
     await this.#ask(site);
@@ -94,11 +93,11 @@ class Terms {
   async #busiestHour(): Promise<lab.Rate> {
     const { options, kafka, services, io } = this.#parts;
     const nowMs = services.runtime.clock.nowMs();
-    const partitions = await this.#partitions("what arrives, or --rate");
+    const partitions = await this.#partitions("the incoming rate. Alternatively, specify --rate");
     const hour = await lab.busiestHour(kafka.admin(), partitions, { nowMs, signal: services.stop });
     if (hour === undefined)
       throw new Error(
-        `topic ${options.topic} has no record of the last day. Type the rate in: --rate 100/s.`,
+        `topic ${options.topic} has no records from the last day. Specify the rate instead, as in --rate 100/s.`,
       );
     io.err(
       `${options.topic} was busiest in the ${lab.durationText(hour.spanMs)} that began ${lab.durationText(nowMs - hour.fromMs)} ago.`,
@@ -121,12 +120,13 @@ class Terms {
     const warnings = [];
     if (options.handler !== undefined) {
       warnings.push(
-        `${options.handler} will be called for real, many times with each record: whatever it sends is sent.`,
+        `${options.handler} will be called many times with each record, and its side effects are real.`,
       );
     }
     if (site !== undefined && site.cluster.own === undefined) {
       warnings.push(
-        `The lab will write to one partition of its own as fast as it can, for ${lab.durationText(this.#timeMs * PARTITION_SHARE)}.`,
+        "The lab will write to one temporary partition at maximum speed for " +
+          `${lab.durationText(this.#timeMs * PARTITION_SHARE)}.`,
       );
     }
     if (warnings.length > 0) await askConsent(warnings.join("\n"), options, services, io);
@@ -167,7 +167,7 @@ class Terms {
     const { options, services, io } = this.#parts;
     const { stop: signal } = services;
     const records = await this.#records("a handler");
-    const { default: exported } = await import(pathToFileURL(path.resolve(file)).href);
+    const { default: exported } = await importUserModule<{ default?: { default?: unknown } }>(file);
     // TypeScript's CommonJS has the default export one level further down.
     const handler: unknown = exported?.default ?? exported;
     if (typeof handler !== "function")
@@ -185,11 +185,11 @@ class Terms {
       threadsMax: options.threads ?? HANDLER_THREADS_MAX,
       onStep: (step) =>
         io.err(
-          `${String(step.threads).padStart(5)} at once: ${lab.figureText(step.callsPerSecond)}/s`,
+          `${String(step.threads).padStart(5)} concurrent: ${lab.figureText(step.callsPerSecond)}/s`,
         ),
     });
     if (threads === HANDLER_THREADS_MAX)
-      io.err("The handler showed no limit. Does it wait for the real service?");
+      io.err("The handler's throughput did not level off. Check that it awaits the real service.");
     return { rate: { perSecond: callsPerSecond, unit: "records" }, threads };
   }
 
@@ -220,7 +220,9 @@ class Terms {
 
   async #convert({ perSecond, unit }: lab.Rate, wanted: lab.Rate["unit"]): Promise<number> {
     if (unit === wanted) return perSecond;
-    const records = await this.#records("the size of a record, or all rates in one unit");
+    const records = await this.#records(
+      "the record size. Alternatively, specify all rates in the same unit",
+    );
     const bytes =
       lab.sum(records.map(({ key, value }) => (key?.length ?? 0) + (value?.length ?? 0))) /
       records.length;
@@ -235,7 +237,7 @@ class Terms {
 
   async #partitions(subject: string): Promise<TopicPartition[]> {
     const { options, kafka, services } = this.#parts;
-    if (options.topic === undefined) throw new Error(`--topic: expected it to measure ${subject}.`);
+    if (options.topic === undefined) throw new Error(`--topic is required to measure ${subject}.`);
     await reachTopic(kafka.admin(), options.topic, services.stop);
     return lab.ledPartitions(kafka.admin(), [options.topic]);
   }

@@ -5,48 +5,51 @@ export const lateAfter = {
   kind: "text",
   value: "TIME",
   default: "1m",
-  doc: "Records that have waited for longer are late.",
+  doc: "Time lag above which a group is reported as late.",
 } as const;
 
 export const lagDeclaration = {
   words: "lag",
   takesStrayWords: true,
-  summary: "Show which groups are behind, by how much, and why.",
+  summary: "Show consumer lag and its likely cause.",
   details:
-    "In a terminal it stays and keeps looking: arrows choose a group, Enter opens it, s sorts, / filters, q ends. " +
-    "With --once, --json, --fail-above or no terminal it looks once; rates need two looks.",
+    "In a terminal, the view refreshes continuously. Use the arrow keys to select a group, " +
+    "Enter to open it, s to sort, / to filter and q to quit. With --once, --json or " +
+    "--fail-above, or without a terminal, the command polls once. Rates require two polls.",
   arguments: [
     {
       name: "group",
       isOptional: true,
-      doc: "Show the partitions of this group. Default: all groups, worst first.",
+      doc: "Show the partitions of this group. Default: all groups, least healthy first.",
     },
   ],
   options: [
-    { name: "once", kind: "switch", doc: "Look once, and print." },
+    { name: "once", kind: "switch", doc: "Poll once, print the result and exit." },
     json,
     {
       name: "fail-above",
       kind: "text",
       value: "LIMIT",
-      doc: "A waiting time (30s) or records (1000). Exit code 2 when a group is above it, 1 when that cannot be told.",
+      doc:
+        "Lag threshold, as a duration (30s) or a record count (1000). Exits with code 2 if a " +
+        "group exceeds it, or 1 if the lag cannot be determined.",
     },
     {
       name: "interval",
       kind: "text",
       value: "TIME",
       default: "10s",
-      doc: "From one look to the next.",
+      doc: "Polling interval.",
     },
     lateAfter,
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru lag", doc: "Every group, worst first, live." },
-    { line: "naru lag email-send-group", doc: "Its partitions." },
+    { line: "naru lag", doc: "Watch all groups, least healthy first." },
+    { line: "naru lag email-send-group", doc: "Watch the partitions of one group." },
     {
       line: "naru lag email-send-group --fail-above 30s",
-      doc: "For a script that waits until the group has caught up.",
+      doc: "Check from a script whether a group has caught up.",
     },
   ],
 } as const satisfies CommandDeclaration;

@@ -8,7 +8,8 @@ import {
   type LagFigures,
   type MonitorStatus,
 } from "@naru/monitor/words";
-import { groupHead, groupsTable, partitionsTable, printable } from "./lag-tables.ts";
+import { escapeControls } from "@naru/runtime";
+import { groupHead, groupsTable, partitionsTable } from "./lag-tables.ts";
 
 export const ESCAPE = "\u001b";
 const BACKSPACES = new Set(["\u007f", "\b"]);
@@ -23,7 +24,7 @@ const steps: Readonly<Record<string, number>> = {
 
 /** Rows come by name, and keep that order where they are equal. */
 const orders: readonly (readonly [string, (a: LagFigures, b: LagFigures) => number])[] = [
-  ["worst first", worstFirst],
+  ["least healthy first", worstFirst],
   ["by lag", (a, b) => (b.lag ?? -1) - (a.lag ?? -1)],
   ["by waiting time", (a, b) => (b.waitingMs ?? -1) - (a.waitingMs ?? -1)],
   ["by name", () => 0],
@@ -88,10 +89,10 @@ export class LagScreen {
       { text: titles, style: "title" as const },
     ];
     // A narrow terminal cuts off the last column.
-    const reason = printable(this.#groups[this.#chosen]?.reason ?? "");
+    const reason = escapeControls(this.#groups[this.#chosen]?.reason ?? "");
     const keys = this.#isTyping
       ? `Filter: ${this.#filter}_`
-      : "↑↓ choose   Enter open   Esc back   s sort   / filter   q end";
+      : "↑↓ select   Enter open   Esc back   s sort   / filter   q quit";
     const room = Math.max(1, facts.rows - head.length - 3);
     const first = Math.max(0, this.#chosen - room + 1);
     const body = texts.map((text, index): ScreenLine => ({
@@ -109,17 +110,19 @@ export class LagScreen {
 
   #statusLines({ status, nowMs }: ScreenFacts): ScreenLine[] {
     const age = durationText(nowMs - (status.updatedMs ?? nowMs));
-    const filter = this.#filter === "" ? "" : `, with '${this.#filter}'`;
+    const filter = this.#filter === "" ? "" : `, filter '${this.#filter}'`;
     return [
       status.isUp
         ? { text: `Lag ${age} ago, ${orders[this.#order]![0]}${filter}` }
         : {
-            text: printable(`This is ${age} old, for no broker answers: ${status.failure}`),
+            text: escapeControls(
+              `No broker is responding, so this data is ${age} old: ${status.failure}`,
+            ),
             style: "down",
           },
       ...status.notices
         .slice(0, 2)
-        .map(({ kind, subject }) => ({ text: printable(english.notices[kind](subject)) })),
+        .map(({ kind, subject }) => ({ text: escapeControls(english.notices[kind](subject)) })),
       { text: "" },
     ];
   }
@@ -145,7 +148,8 @@ export class LagScreen {
       ({ topic, partition }) => `${topic}-${partition}`,
     );
     return {
-      head: group === undefined ? [printable(`${groupId} is gone.`)] : groupHead(group),
+      head:
+        group === undefined ? [escapeControls(`${groupId} no longer exists.`)] : groupHead(group),
       table: partitionsTable(rows),
       rows,
     };
@@ -169,6 +173,6 @@ export class LagScreen {
     this.#isTyping = key !== "\r" && key !== ESCAPE;
     if (key === ESCAPE) this.#filter = "";
     else if (BACKSPACES.has(key)) this.#filter = this.#filter.slice(0, -1);
-    else if (printable(key) === key) this.#filter += key;
+    else if (escapeControls(key) === key) this.#filter += key;
   }
 }

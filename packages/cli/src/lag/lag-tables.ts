@@ -8,15 +8,11 @@ import {
   type LagFigures,
   type PartitionLag,
 } from "@naru/monitor/words";
+import { escapeControls } from "@naru/runtime";
 import { table, type Column } from "../table.ts";
 
 const BARS = "▁▂▃▄▅▆▇█";
 const SPARKLINE_LOOKS = 12;
-
-/** Clients choose the names of groups and members: a terminal must not obey them. */
-export function printable(text: string): string {
-  return text.replace(/\p{Cc}/gu, "?");
-}
 
 function count(value: number | null | undefined): string {
   return value === null || value === undefined ? "-" : countText(value);
@@ -56,11 +52,11 @@ const partitionColumns: readonly Column<PartitionLag>[] = [
 ];
 
 export function groupsTable(groups: readonly GroupSummary[]): string[] {
-  return table(groupColumns, groups).map(printable);
+  return table(groupColumns, groups);
 }
 
 export function partitionsTable(partitions: readonly PartitionLag[]): string[] {
-  return table(partitionColumns, partitions).map(printable);
+  return table(partitionColumns, partitions);
 }
 
 /** What stands above a group's partitions. */
@@ -69,7 +65,7 @@ export function groupHead(group: GroupLag): string[] {
   const firstStep =
     health === "ok" || health === "catchingUp" ? undefined : english.firstSteps[cause.kind];
   const head = `${groupId}: ${health}. Lag: ${count(lag)}, waiting: ${waitingText(group)}, members: ${memberCount}.`;
-  return [head, reason, ...(firstStep === undefined ? [] : [`First: ${firstStep}`]), ""].map(
-    printable,
+  return [head, reason, ...(firstStep === undefined ? [] : [`Next step: ${firstStep}`]), ""].map(
+    escapeControls,
   );
 }

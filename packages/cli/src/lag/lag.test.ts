@@ -28,14 +28,14 @@ test("lag looks once without a terminal, and --fail-above decides the exit code"
   assert.deepEqual(await rig.line("lag biling"), {
     code: 1,
     out: "",
-    err: "No consumer group is named 'biling'. Did you mean 'billing'?",
+    err: "Consumer group 'biling' was not found. Did you mean 'billing'?",
   });
   await rig.kafkaTool(
     "kafka-consumer-groups",
     "--bootstrap-server localhost:9092 --delete-offsets --group audit --topic orders",
   );
   const { code, err } = await rig.line("lag --fail-above 3");
-  assert.deepEqual([code, err], [1, "The lag is not known: audit."]);
+  assert.deepEqual([code, err], [1, "The lag is unknown for: audit."]);
 });
 
 test("lag names the address after ten seconds without a broker", async () => {
@@ -43,7 +43,7 @@ test("lag names the address after ten seconds without a broker", async () => {
   const beganMs = rig.sim.clock.nowMs();
   const { code, err } = await rig.line("lag --bootstrap-server localhost:1");
   assert.deepEqual([code, Math.floor((rig.sim.clock.nowMs() - beganMs) / 1_000)], [1, 10]);
-  assert.match(err, /no broker at localhost:1 answers: .*\n'naru start' starts one/);
+  assert.match(err, /cannot reach a broker at localhost:1: .*\nStart a broker with 'naru start'/);
 });
 
 test("monitor tells all faults of its flags at once, and quotes no secret", async () => {
@@ -58,7 +58,7 @@ test("monitor tells all faults of its flags at once, and quotes no secret", asyn
     "mean 'topic'",
     "mean 'slack'",
     "--token-file",
-    "found both",
+    "cannot be used together",
   ])
     assert.ok(err.includes(part), err);
   assert.ok(!err.includes("SECRET"));
@@ -85,8 +85,8 @@ test("keys sort, filter and open a group, and no name can steer the terminal", a
       .filter(({ style }) => style === "ok" || style === "chosen")
       .map(({ text }) => text.split(" ")[0]!);
   };
-  assert.deepEqual(rowsAfter(), ["billing", "audit", "x?[2J"]);
-  assert.deepEqual(rowsAfter("s", "s", "s"), ["audit", "billing", "x?[2J"]);
+  assert.deepEqual(rowsAfter(), ["billing", "audit", "x\\u001b[2J"]);
+  assert.deepEqual(rowsAfter("s", "s", "s"), ["audit", "billing", "x\\u001b[2J"]);
   assert.deepEqual(rowsAfter("/", "b", "q", "\u007f", "\r"), ["billing"]);
   assert.deepEqual(rowsAfter("\r"), ["orders"]);
   assert.equal(rowsAfter(ESCAPE).length, 3);
@@ -104,5 +104,5 @@ test("unknown flags are told together with wrong values, each with the nearest n
     );
     assert.doesNotMatch(err, /SECRET/);
   }
-  assert.match((await rig.line("lag one two")).err, /1 word too many/);
+  assert.match((await rig.line("lag one two")).err, /1 unexpected argument/);
 });

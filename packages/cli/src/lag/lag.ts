@@ -2,11 +2,11 @@ import { clusterBehind } from "@naru/client/tools";
 import { nearestKey } from "@naru/config";
 import { startMonitor, type GroupLag, type Monitor } from "@naru/monitor";
 import { english } from "@naru/monitor/words";
-import { deferred, silentLogger } from "@naru/runtime";
-import type { Io } from "../io.ts";
+import { escapeControls, silentLogger, waitAtMost } from "@naru/runtime";
+import { printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { lagDeclaration, type LagOptions } from "./lag-options.ts";
-import { groupHead, groupsTable, partitionsTable, printable } from "./lag-tables.ts";
+import { groupHead, groupsTable, partitionsTable } from "./lag-tables.ts";
 import { liveLag } from "./live-lag.ts";
 import { MonitorFlags } from "./monitor-flags.ts";
 
@@ -35,10 +35,11 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     await untilUp(monitor, deadlineMs, services.stop);
     if (!monitor.status.isUp) {
       io.err(
-        `naru: no broker at ${clusterBehind(kafka).bootstrapServers} answers: ${monitor.status.failure}`,
+        `naru: cannot reach a broker at ${clusterBehind(kafka).bootstrapServers}: ${monitor.status.failure}`,
       );
       io.err(
-        "'naru start' starts one; --bootstrap-server names another, --command-config its TLS and login.",
+        "Start a broker with 'naru start', set its address with --bootstrap-server, or " +
+          "pass TLS and SASL settings with --command-config.",
       );
       return 1;
     }
@@ -50,7 +51,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
       return 0;
     }
     for (const { kind, subject } of monitor.status.notices)
-      io.err(printable(english.notices[kind](subject)));
+      io.err(escapeControls(english.notices[kind](subject)));
     print(groups, options, io);
     return limit === undefined
       ? 0
@@ -63,7 +64,8 @@ function limitOf(text: string, flags: MonitorFlags): Limit {
   return {
     text,
     figure: "waitingMs",
-    most: flags.duration("--fail-above", text, "a time such as 30s, or a number of records") ?? 0,
+    most:
+      flags.duration("--fail-above", text, "a duration such as 30s, or a number of records") ?? 0,
   };
 }
 
@@ -74,13 +76,10 @@ function isListed({ status }: Monitor): boolean {
 /** A broker that has just been started gets time to listen. */
 async function untilUp(monitor: Monitor, deadlineMs: number, stop: AbortSignal): Promise<void> {
   const { clock } = monitor;
-  const late = deferred<void>();
-  const timer = clock.schedule(Math.max(0, deadlineMs - clock.monotonicMs()), late.resolve);
   while (!monitor.status.isUp && !stop.aborted && clock.monotonicMs() < deadlineMs) {
     await clock.after(CONNECT_AGAIN_MS);
-    await Promise.race([monitor.refresh(), late.promise]);
+    await waitAtMost(clock, Math.max(0, deadlineMs - clock.monotonicMs()), monitor.refresh());
   }
-  timer.cancel();
 }
 
 function noSuchGroup(groupId: string, monitor: Monitor, io: Io): number {
@@ -93,11 +92,11 @@ function noSuchGroup(groupId: string, monitor: Monitor, io: Io): number {
   );
   const next =
     nearest === undefined
-      ? "'naru lag' shows those that you may describe."
+      ? "Run 'naru lag' to list the groups that you are authorized to describe."
       : `Did you mean '${nearest}'?`;
   io.err(
-    printable(
-      `No consumer group is named '${groupId}'. ${isListed(monitor) ? next : english.notices.unlisted("")}`,
+    escapeControls(
+      `Consumer group '${groupId}' was not found. ${isListed(monitor) ? next : english.notices.unlisted("")}`,
     ),
   );
   return 1;
@@ -105,11 +104,11 @@ function noSuchGroup(groupId: string, monitor: Monitor, io: Io): number {
 
 function print(groups: readonly GroupLag[], { group, json }: LagOptions, io: Io): void {
   const one = group === undefined ? undefined : groups[0];
-  if (json) io.out(JSON.stringify(one ?? groups, undefined, 2));
+  if (json) printText(io, JSON.stringify(one ?? groups, undefined, 2));
   else if (one !== undefined)
-    io.out([...groupHead(one), ...partitionsTable(one.partitions)].join("\n"));
-  else if (groups.length > 0) io.out(groupsTable(groups).join("\n"));
-  else io.err("There are no consumer groups. 'naru consume TOPIC --group NAME' makes one.");
+    printText(io, [...groupHead(one), ...partitionsTable(one.partitions)].join("\n"));
+  else if (groups.length > 0) printText(io, groupsTable(groups).join("\n"));
+  else io.err("No consumer groups found. Create one with 'naru consume TOPIC --group NAME'.");
 }
 
 /** 2 when a group is above the limit; else 1 when one might be. */
@@ -119,13 +118,13 @@ function judge(
   io: Io,
 ): number {
   const names = (some: readonly GroupLag[]): string =>
-    printable(some.map(({ groupId }) => groupId).join(", "));
+    escapeControls(some.map(({ groupId }) => groupId).join(", "));
   const above = groups.filter((group) => group.unread !== 0 && (group[figure] ?? 0) > most);
   const unknown = groups.filter(
     ({ lag, partitions }) =>
       lag === null || partitions.some((each) => each.committedOffset !== null && each.lag === null),
   );
   if (above.length > 0) io.err(`Above ${text}: ${names(above)}.`);
-  if (unknown.length > 0) io.err(`The lag is not known: ${names(unknown)}.`);
+  if (unknown.length > 0) io.err(`The lag is unknown for: ${names(unknown)}.`);
   return above.length > 0 ? 2 : unknown.length > 0 || !areAll ? 1 : 0;
 }

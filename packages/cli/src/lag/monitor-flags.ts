@@ -17,7 +17,7 @@ export class MonitorFlags {
   /** Of the stray words only names of flags are quoted: a value may be a secret. */
   constructor({ words, options }: CommandDeclaration, strayWords: readonly string[]) {
     const known = options.map(({ name }) => `--${name}`);
-    const help = `'naru ${words} --help' shows what it takes.`;
+    const help = `Run 'naru ${words} --help' for usage.`;
     let surplusCount = 0;
     for (const [index, word] of strayWords.entries()) {
       const flag = /^-[^=]*/.exec(word)?.[0];
@@ -30,7 +30,10 @@ export class MonitorFlags {
       } else if (!/^-[^=]*$/.test(strayWords[index - 1] ?? "")) surplusCount += 1;
     }
     if (surplusCount > 0)
-      this.fault(words, `has ${surplusCount} word${surplusCount > 1 ? "s" : ""} too many. ${help}`);
+      this.fault(
+        words,
+        `has ${surplusCount} unexpected argument${surplusCount > 1 ? "s" : ""}. ${help}`,
+      );
   }
 
   fault(flag: string, problem: string): undefined {
@@ -45,7 +48,11 @@ export class MonitorFlags {
   }
 
   /** Milliseconds of `30s`. */
-  duration(flag: string, value: string, rule = "a time such as 30s, 5m or 1h"): number | undefined {
+  duration(
+    flag: string,
+    value: string,
+    rule = "a duration such as 30s, 5m or 1h",
+  ): number | undefined {
     const ms = parseDuration(value);
     if (ms === undefined) this.problems.push(wrongValue({ key: flag, value, rule }));
     return ms;

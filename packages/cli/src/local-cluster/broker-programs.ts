@@ -1,15 +1,13 @@
-import { spawn } from "node:child_process";
 import * as fs from "node:fs";
 import { brokerConfigs } from "@naru/broker/tools";
 import type { ConfigTable } from "@naru/config";
 import { portableExecArgv } from "@naru/lab/node";
 import type { BrokerSettings } from "@naru/lab/tools";
-import type { JavaProcess } from "../kafka-home/java-process.ts";
-import { KafkaHome, propertiesText } from "../kafka-home/kafka-home.ts";
+import type { JavaProcess } from "./java-process.ts";
+import { KafkaHome, propertiesText } from "./kafka-home.ts";
 import { version } from "../version.ts";
-import { atMostOne } from "./flag-values.ts";
-
-const OUTPUT_CHARS_MAX = 2_048;
+import { atMostOne } from "../lab/flag-values.ts";
+import { NaruProcess } from "./naru-process.ts";
 
 /** A broker or the controller of a local cluster. */
 export interface NodePlan {
@@ -20,7 +18,7 @@ export interface NodePlan {
   readonly clusterId: string;
   readonly dataDir: string;
   readonly settings: BrokerSettings;
-  /** Options of Node or Java, in place of the usual ones. */
+  /** Node or Java options that replace the defaults. */
   readonly heap: string | undefined;
 }
 
@@ -29,7 +27,7 @@ export type NodeProcess = Pick<JavaProcess, "pid" | "isRunning" | "lastWords" | 
 /** Naru or Apache Kafka. */
 export interface BrokerProgram {
   readonly name: string;
-  /** Whether a key of Kafka's brokers changes anything in it. */
+  /** Whether a broker configuration key has any effect. */
   readonly hasEffect: (key: string) => boolean;
   /** Starts a process that does not outlive this one. */
   start(node: NodePlan): Promise<NodeProcess>;
@@ -46,32 +44,23 @@ export async function brokerProgram(flags: ProgramFlags): Promise<BrokerProgram>
   if (kafkaHome !== undefined) return apacheKafka(await KafkaHome.find(kafkaHome));
   const table: ConfigTable = brokerConfigs;
   return {
-    name: `Naru ${version} with ${naruDefaults === true ? "its own defaults" : "Apache Kafka's rules"}`,
+    name: `Naru ${version} with ${naruDefaults === true ? "its own defaults" : "Apache Kafka's defaults"}`,
     hasEffect: (key) => table[key]?.state === "has-effect",
     start: async (node) =>
       startNaru({ ...node, settings: { ...naruRules(flags), ...node.settings } }),
   };
 }
 
-/** The advice is about Apache Kafka, so Naru's two improvements are off unless asked for. */
+/** The lab's advice is for Apache Kafka, so Naru's two extensions are off by default. */
 export function naruRules({ naruDefaults }: ProgramFlags): BrokerSettings {
   return naruDefaults === true
     ? {}
     : { "naru.acks.all.flush": "page-cache", "naru.fence.on.lost.connection": "false" };
 }
 
-function startNaru({
-  role,
-  id,
-  port,
-  controllerPort,
-  dataDir,
-  settings,
-  heap,
-}: NodePlan): NodeProcess {
+function startNaru(node: NodePlan): NodeProcess {
+  const { role, id, port, controllerPort, dataDir, settings, heap } = node;
   const words = [
-    ...(heap === undefined ? process.execArgv : portableExecArgv()),
-    process.argv[1]!,
     "start",
     role === "controller" ? "--role=controller" : `--controllers=127.0.0.1:${controllerPort}`,
     `--node-id=${id}`,
@@ -79,29 +68,9 @@ function startNaru({
     `--data-dir=${dataDir}`,
     ...Object.entries(settings).map(([key, value]) => `--set=${key}=${value}`),
   ];
-  // As with `naru start --brokers`, it stops when its channel to this process ends.
-  const child = spawn(process.execPath, words, {
-    env: heap === undefined ? process.env : { ...process.env, NODE_OPTIONS: heap },
-    stdio: ["ignore", "ignore", "pipe", "ipc"],
-    detached: true,
-  });
-  const ended = new Promise((resolve) => child.once("close", resolve).once("error", resolve));
-  const endBy = (signal: NodeJS.Signals) => async (): Promise<void> => {
-    child.kill(signal);
-    await ended;
-  };
-  const running = {
-    pid: child.pid,
-    isRunning: true,
-    lastWords: "",
-    stop: endBy("SIGTERM"),
-    kill: endBy("SIGKILL"),
-  };
-  void ended.then(() => (running.isRunning = false));
-  child.stderr?.setEncoding("utf8").on("data", (text: string) => {
-    running.lastWords = (running.lastWords + text).slice(-OUTPUT_CHARS_MAX);
-  });
-  return running;
+  if (heap === undefined) return new NaruProcess(words);
+  const env = { ...process.env, NODE_OPTIONS: heap };
+  return new NaruProcess(words, { execArgv: portableExecArgv(), env });
 }
 
 function apacheKafka(home: KafkaHome): BrokerProgram {

@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import type { Writable } from "node:stream";
 
-/** The end of a process's output that is kept for an error message. */
+/** The length of the end of the output that is kept for an error message. */
 const OUTPUT_CHARS_MAX = 16_384;
 /**
  * Runs the command beside a shell that waits for a line on descriptor 3. When our process ends
@@ -52,7 +52,7 @@ export class JavaProcess {
     return [...new Set(lines)].slice(-5).join("\n");
   }
 
-  /** SIGTERM, on which Kafka stops cleanly; resolves when it has ended. */
+  /** Requests a clean shutdown with SIGTERM, and resolves when the process has exited. */
   async stop(): Promise<void> {
     this.#child.kill("SIGTERM");
     await this.ended;

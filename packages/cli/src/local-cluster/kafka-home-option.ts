@@ -4,5 +4,5 @@ export const kafkaHomeOption = {
   name: "kafka-home",
   kind: "text",
   value: "DIR",
-  doc: "Apache Kafka's archive, unpacked: the folder that has libs/. Default: KAFKA_HOME.",
+  doc: "Apache Kafka installation directory (contains libs/). Default: $KAFKA_HOME.",
 } as const satisfies OptionDeclaration;

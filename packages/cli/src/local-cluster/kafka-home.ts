@@ -4,8 +4,8 @@ import { JavaProcess } from "./java-process.ts";
 
 const JAVA_MIN = 17;
 const GET_KAFKA =
-  "Download Apache Kafka 4 from https://kafka.apache.org/downloads, unpack it, and name its " +
-  "folder with --kafka-home or KAFKA_HOME.";
+  "Download Apache Kafka 4 from https://kafka.apache.org/downloads, unpack it, and set " +
+  "--kafka-home or KAFKA_HOME to its directory.";
 
 /** An unpacked archive of Apache Kafka, and the Java that runs its classes. */
 export class KafkaHome {
@@ -21,8 +21,8 @@ export class KafkaHome {
   }
 
   /**
-   * Kafka in this folder or in KAFKA_HOME, and Java in JAVA_HOME or on the PATH. Rejects with all
-   * that is missing, and where to get it.
+   * Finds Kafka in this directory or KAFKA_HOME, and Java in JAVA_HOME or on the PATH. Rejects with
+   * everything that is missing, and how to install it.
    */
   static async find(home = process.env["KAFKA_HOME"] ?? ""): Promise<KafkaHome> {
     const javaHome = process.env["JAVA_HOME"] ?? "";
@@ -33,7 +33,7 @@ export class KafkaHome {
     return new KafkaHome(java, libs);
   }
 
-  /** `kafka-storage.sh format` with these further words, for the node of a properties file. */
+  /** Runs `kafka-storage.sh format` with extra arguments for the node of a properties file. */
   async format(propertiesFile: string, clusterId: string, words: readonly string[]): Promise<void> {
     // In one word with its flag, because an id may begin with a minus.
     const format = ["format", `--cluster-id=${clusterId}`, "--config", propertiesFile, ...words];
@@ -44,13 +44,13 @@ export class KafkaHome {
     ]);
     if ((await tool.ended) === 0) return;
     throw new Error(
-      `Apache Kafka did not format the folder of ${propertiesFile}:\n${tool.lastWords}`,
+      `Apache Kafka failed to format the log directory configured in ${propertiesFile}:\n${tool.lastWords}`,
     );
   }
 
   /**
-   * `kafka-server-start.sh`. As there, KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS and KAFKA_OPTS
-   * go to Java. The log of `node.properties` is `node.log` beside it.
+   * Starts a node like `kafka-server-start.sh`, with KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS
+   * and KAFKA_OPTS. A node configured in `node.properties` logs to `node.log` in that directory.
    */
   start(
     propertiesFile: string,
@@ -84,9 +84,9 @@ export function propertiesText(
     .join("");
 }
 
-/** The folder of Kafka's jars with their version, or why there is none. */
+/** Returns the directory and version of Kafka's jars, or an error message. */
 function libsIn(home: string): { readonly folder: string; readonly version: string } | string {
-  if (home === "") return `Apache Kafka: no folder was given. ${GET_KAFKA}`;
+  if (home === "") return `No Apache Kafka directory was specified. ${GET_KAFKA}`;
   const folder = path.resolve(home, "libs");
   const names = fs.existsSync(folder) ? fs.readdirSync(folder) : [];
   const [version] = names.flatMap((name) => /^kafka_2\.\d+-([\d.]+)\.jar$/.exec(name)?.[1] ?? []);
@@ -101,12 +101,13 @@ async function javaProblem(java: string): Promise<string | undefined> {
   const version = /version "(?:1\.)?(\d+)/.exec(asked.lastWords)?.[1];
   if (Number(version) >= JAVA_MIN) return undefined;
   return (
-    `${java}: found ${version === undefined ? "no Java" : `Java ${version}`}, expected Java ` +
-    `${JAVA_MIN} or newer, which Apache Kafka needs. Install it, or name its folder in JAVA_HOME.`
+    `${java}: found ${version === undefined ? "no Java" : `Java ${version}`}, expected ` +
+    `Java ${JAVA_MIN} or newer, which Apache Kafka requires. Install it, or set JAVA_HOME ` +
+    "to its directory."
   );
 }
 
-/** Everything goes to files of bounded size; errors also to the output, for `lastWords`. */
+/** Logs to size-limited files. Errors also go to standard output, for `lastWords`. */
 function loggingTo(file: string): Record<string, string> {
   return {
     "appender.file.type": "RollingFile",

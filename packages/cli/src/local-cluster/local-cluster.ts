@@ -35,17 +35,17 @@ export interface LocalClusterOptions {
   readonly brokerCount: number;
   readonly runtime: Runtime;
   readonly signal: AbortSignal;
-  /** Options of Node or Java for the brokers. */
+  /** Node or Java options for the brokers. */
   readonly heap?: string;
 }
 
-/** A local controller and brokers, a process each. The first `configure` starts them. */
+/** A temporary cluster with one process per node. The first `configure` starts it. */
 export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable {
   readonly access: Access;
   readonly runtime: Runtime;
   readonly own: OwnBrokers = this;
   readonly #options: LocalClusterOptions;
-  /** The controller's, and then each broker's at its node id. */
+  /** The controller's port at index 0, and each broker's at its node id. */
   readonly #ports: FreePorts;
   readonly #folder = fs.mkdtempSync(path.join(os.tmpdir(), `naru-lab-${process.pid}-`));
   readonly #processes = new Map<number, NodeProcess>();
@@ -78,7 +78,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
   checkAlive(): void {
     for (const [id, { isRunning, lastWords }] of this.#processes) {
       if (!isRunning)
-        throw new Error(`node ${id} of the lab's cluster has ended. ${lastWords.trim()}`);
+        throw new Error(`node ${id} of the lab's cluster exited. ${lastWords.trim()}`);
     }
   }
 
@@ -87,7 +87,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
     return seconds.every((each) => each !== undefined) ? sum(seconds) : undefined;
   }
 
-  /** Changes the running brokers where they allow it, and else starts a new cluster. */
+  /** Applies settings dynamically if possible, and otherwise starts a new cluster. */
   async configure(settings: BrokerSettings): Promise<"running" | "started"> {
     this.checkAlive();
     const keepsRunning =
@@ -198,7 +198,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
   }
 }
 
-/** The data folders of runs whose process is gone. */
+/** Returns the data directories that were left behind by runs that have exited. */
 export function leftFolders(): string[] {
   const isGone = (pid: number): boolean => {
     try {

@@ -30,7 +30,9 @@ export async function runConsole(
         publicUrl,
         schemaRegistry,
       });
-      io.out(`The console is at ${running.url}, with /metrics and Burrow's /v3/kafka.`);
+      io.out(
+        `The console is at ${running.url}. It also serves /metrics and the Burrow API (/v3/kafka).`,
+      );
       await untilStopped();
     },
   );

@@ -8,102 +8,110 @@ const options = [
     kind: "text",
     value: "HOST:PORT",
     default: "localhost:8092",
-    doc: "Where it serves HTTP. Beyond loopback it needs --token-file or --insecure-listen.",
+    doc: "HTTP listen address. A non-loopback address requires --token-file or --insecure-listen.",
   },
   {
     name: "token-file",
     kind: "text",
     value: "FILE",
-    doc: "Holds a secret of 16 characters or more: people log in with it, Prometheus sends it as a bearer token.",
+    doc:
+      "File containing an access token of at least 16 characters. Users sign in with it, and " +
+      "Prometheus sends it as a bearer token.",
   },
-  { name: "insecure-listen", kind: "switch", doc: "Let everybody in who reaches the address." },
-  { name: "read-only", kind: "switch", doc: "Forbid all that changes something." },
+  {
+    name: "insecure-listen",
+    kind: "switch",
+    doc: "Allow unauthenticated access on a non-loopback address.",
+  },
+  { name: "read-only", kind: "switch", doc: "Reject all requests that make changes." },
   {
     name: "public-url",
     kind: "text",
     value: "URL",
-    doc: "The address under which others reach it: for links in alerts, and the one host name that it answers to.",
+    doc: "External URL of this server. Used for links in alerts and as the only accepted host name.",
   },
   {
     name: "interval",
     kind: "text",
     value: "TIME",
     default: "10s",
-    doc: "From one look at the offsets to the next.",
+    doc: "Offset polling interval.",
   },
   lateAfter,
   {
     name: "history",
     kind: "text",
     value: "FILE",
-    doc: "The SQLite file of the history. Default: one for each cluster in the user's state folder.",
+    doc: "SQLite file for lag history. Default: one file per cluster in the user's state directory.",
   },
   {
     name: "no-history",
     kind: "switch",
-    doc: "Keep no history. Alerts that are not over are sent again after a restart.",
+    doc: "Do not store lag history. Active alerts are sent again after a restart.",
   },
   {
     name: "cluster-name",
     kind: "text",
     value: "NAME",
     default: "default",
-    doc: "The cluster in labels, in Burrow's paths and in alerts.",
+    doc: "Cluster name used in metric labels, Burrow API paths and alerts.",
   },
   {
     name: "detail",
     kind: "text",
     value: "LEVEL",
     default: "partition",
-    doc: "The finest series that are exported: partition, topic or group.",
+    doc: "Granularity of exported metrics: partition, topic or group.",
   },
   {
     name: "datadog",
     kind: "text",
     value: "HOST:PORT",
-    doc: "Send each look to this DogStatsD agent.",
+    doc: "Send metrics to this DogStatsD agent after each poll.",
   },
   {
     name: "otlp",
     kind: "text",
     value: "URL",
-    doc: "Send each look to this OpenTelemetry collector, over HTTP.",
+    doc: "Send metrics to this OpenTelemetry collector over HTTP after each poll.",
   },
   {
     name: "alert",
     kind: "list",
     value: "RECEIVER",
-    doc: "slack:URL, webhook:URL, exec:PROGRAM, or @FILE with such lines, which others cannot see. May be repeated.",
+    doc:
+      "Alert receiver: slack:URL, webhook:URL, exec:PROGRAM, or @FILE with one receiver per " +
+      "line, which keeps URLs out of the process list. May be repeated.",
   },
   {
     name: "mute",
     kind: "list",
     value: "PATTERN",
-    doc: "Groups that wake nobody, such as 'report-*'. May be repeated.",
+    doc: "Suppress alerts for groups that match a pattern, such as 'report-*'. May be repeated.",
   },
   {
     name: "test-alert",
     kind: "switch",
-    doc: "Send a trial alert to each receiver, say how it went, and end.",
+    doc: "Send a test alert to each receiver, print the results and exit.",
   },
 ] as const;
 
 export const monitorDeclaration = {
   words: "monitor",
   takesStrayWords: true,
-  summary: "Watch the lag of all groups: metrics, Burrow's interface, alerts.",
+  summary: "Export lag metrics, send alerts, serve the Burrow API.",
   details:
-    "Works with any Kafka from 3.0 on. It joins no group, commits nothing and creates nothing.",
+    "Works with Kafka 3.0 and later. The monitor does not join groups, commit offsets or create topics.",
   arguments: [],
   options,
   examples: [
     {
       line: "naru monitor --alert @alerts.txt",
-      doc: "Tells when a group falls behind; /metrics on port 8092.",
+      doc: "Send lag alerts and serve /metrics on port 8092.",
     },
     {
       line: "naru monitor --listen 0.0.0.0:8092 --token-file token.txt",
-      doc: "For a Prometheus on another machine.",
+      doc: "Allow a remote Prometheus server to scrape metrics.",
     },
   ],
 } as const satisfies CommandDeclaration;
@@ -113,9 +121,11 @@ export type MonitorFlagValues = OptionsOf<typeof monitorDeclaration>;
 export const consoleDeclaration = {
   words: "console",
   takesStrayWords: true,
-  summary: "Serve a web console for a cluster: topics, records, brokers, lag over time.",
+  summary: "Serve the web console for a cluster.",
   details:
-    "It does all that 'naru monitor' does, too. Everybody who opens it acts as the user of --command-config.",
+    "The console shows topics, records, brokers and lag history, and includes all features " +
+    "of 'naru monitor'. Every console user acts as the Kafka principal from " +
+    "--command-config.",
   arguments: [],
   options: [
     ...options,
@@ -123,14 +133,19 @@ export const consoleDeclaration = {
       name: "schema-registry",
       kind: "text",
       value: "URL",
-      doc: "For records in Avro, Protobuf or JSON Schema. It may have user:password@ in it; @FILE holds such a URL.",
+      doc:
+        "Schema Registry URL for decoding Avro, Protobuf and JSON Schema records. May " +
+        "include user:password@. Use @FILE to read the URL from a file.",
     },
   ],
   examples: [
-    { line: "naru console", doc: "At http://localhost:8092, for the broker on this machine." },
+    {
+      line: "naru console",
+      doc: "Serve the console for the local broker at http://localhost:8092.",
+    },
     {
       line: "naru console --command-config msk.properties --read-only",
-      doc: "For a cluster elsewhere, to look only.",
+      doc: "Serve a read-only console for a remote cluster.",
     },
   ],
 } as const satisfies CommandDeclaration;

@@ -22,7 +22,9 @@ export function monitor(values: MonitorFlagValues, services: Services, io: Io): 
     async (kafka, { watching, serving }, untilStopped) => {
       await using monitor = await startMonitor(kafka, watching);
       await using server = await serveMonitor(monitor, serving);
-      io.out(`Metrics are at ${server.url}/metrics, Burrow's interface at ${server.url}/v3/kafka.`);
+      io.out(
+        `Metrics are at ${server.url}/metrics, and the Burrow API is at ${server.url}/v3/kafka.`,
+      );
       await untilStopped();
     },
   );
@@ -38,7 +40,9 @@ export async function watch(
   if (values.testAlert) {
     const outcomes = await sendTestAlert(read.watching, services.runtime.clock);
     for (const { name, failure } of outcomes)
-      io[failure === null ? "out" : "err"](`${name}: ${failure ?? "the trial alert has arrived."}`);
+      io[failure === null ? "out" : "err"](
+        `${name}: ${failure ?? "the test alert was delivered."}`,
+      );
     return outcomes.every(({ failure }) => failure === null) ? 0 : 1;
   }
   const untilStopped = async (): Promise<void> => {
@@ -64,9 +68,9 @@ async function readFlags(
     alert.push(...lines.map((line) => line.trim()).filter((line) => /^[^#]/.test(line)));
   }
   if (alert.length === 0 && (values.testAlert || values.alert.length > 0))
-    flags.fault("--alert", "names no receiver, expected one or more.");
+    flags.fault("--alert", "must specify at least one receiver.");
   if (values.noHistory && values.history !== undefined)
-    flags.fault("--history", "and --no-history: found both, expected one.");
+    flags.fault("--history", "and --no-history cannot be used together.");
   const token =
     values.tokenFile === undefined
       ? undefined

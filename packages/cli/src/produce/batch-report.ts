@@ -39,7 +39,7 @@ function summary({ records, batches, partitions }: TopicReport): string {
   const most = Math.max(0, ...partitions.map(({ fill }) => fill));
   const fill = most < 0.01 ? "each under 1 %" : `on average up to ${Math.round(most * 100)} %`;
   const words = `${count(records, "record")} in ${count(batches, "batch", "batches")}`;
-  return `${words}, ${each} a batch, ${closed}, ${fill} of batch.size`;
+  return `${words}, ${each} per batch, ${closed}, ${fill} of batch.size`;
 }
 
 function batchLine({ partition, records, firstRecords }: BatchReport, number: number): string {

@@ -1,9 +1,39 @@
+import { toUtf8 } from "@naru/config";
+
 const LINE_FEED = 10;
+const CARRIAGE_RETURN = 13;
 /** 64 MiB: a longer line is taken for input that has none. */
 const LINE_BYTES_MAX = 67_108_864;
 
-/** The lines of a byte stream, without their line feeds. Nothing is decoded. */
+/**
+ * Yields the lines of a text file as UTF-8, without a byte order mark or line endings. A carriage
+ * return alone ends a line only in a file that has no line feed, as Excel for Mac can save it.
+ */
 export async function* lines(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array[]> {
+  let hasLineFeed = false;
+  async function* watched(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of toUtf8(input)) {
+      hasLineFeed ||= chunk.includes(LINE_FEED);
+      yield chunk;
+    }
+  }
+  for await (const some of rawLines(watched())) {
+    if (hasLineFeed) yield some.map(withoutCarriageReturn);
+    else
+      yield* rawLines(
+        some.map((all) => all.map((byte) => (byte === CARRIAGE_RETURN ? LINE_FEED : byte))),
+      );
+  }
+}
+
+function withoutCarriageReturn(line: Uint8Array): Uint8Array {
+  return line.at(-1) === CARRIAGE_RETURN ? line.subarray(0, -1) : line;
+}
+
+/** Splits a byte stream at line feeds. Every other byte is preserved. */
+export async function* rawLines(
+  input: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+): AsyncGenerator<Uint8Array[]> {
   let rest: Uint8Array = new Uint8Array(0);
   for await (const chunk of input) {
     const bytes = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);

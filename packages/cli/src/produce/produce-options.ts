@@ -2,69 +2,86 @@ import { clusterOptions, type CommandDeclaration, type OptionsOf } from "../comm
 
 export const produceDeclaration = {
   words: "produce",
-  summary: "Write records to a topic, one for each line.",
+  summary: "Produce records to a topic, one per input line.",
   details:
-    "Reads standard input, or a file. The broker makes a missing topic when it is set to. Any setting of a " +
-    "producer may stand in the file of --command-config; options go over it.",
-  arguments: [{ name: "topic", doc: "Name of a topic." }],
+    "Reads standard input or a file. A missing topic is created if the broker allows " +
+    "automatic topic creation. The --command-config file can contain any producer " +
+    "property. Command-line options take precedence.",
+  arguments: [{ name: "topic", doc: "Topic name." }],
   options: [
-    { name: "file", kind: "text", value: "FILE", doc: "Read the lines of a file." },
+    {
+      name: "file",
+      kind: "text",
+      value: "FILE",
+      doc: "Read from this file instead of standard input.",
+    },
+    {
+      name: "raw",
+      kind: "switch",
+      doc:
+        "Send the bytes between line feeds unchanged. " +
+        "By default a byte order mark and the CR of CRLF are removed, and UTF-16 is converted to UTF-8.",
+    },
     {
       name: "key-separator",
       kind: "text",
       value: "TEXT",
-      doc: "What stands between key and value: the first one in a line counts. Default: no keys.",
+      doc: "Separator between key and value. Each line is split at the first occurrence. Default: no keys.",
     },
     {
       name: "null-marker",
       kind: "text",
       value: "TEXT",
-      doc: "A value that stands for null, a tombstone.",
+      doc: "Value to send as null (a tombstone).",
     },
     {
       name: "header",
       kind: "list",
       value: "KEY=VALUE",
-      doc: "A header of every record. May be repeated.",
+      doc: "Header to add to every record. May be repeated.",
     },
     {
       name: "partition",
       kind: "integer",
       value: "N",
-      doc: "Write there. Default: the key decides, as in Kafka's own clients.",
+      doc: "Partition to write to. Default: chosen by key, as in the Java client.",
     },
     {
       name: "partitioner",
       kind: "text",
       value: "NAME",
-      doc: "How partitions are chosen: sticky, uniformSticky, roundRobin, random, murmur2, ...",
+      doc: "Partitioner: sticky, uniformSticky, roundRobin, random, murmur2, ...",
     },
-    { name: "report", kind: "switch", doc: "Tell which records went where, in which batches." },
+    {
+      name: "report",
+      kind: "switch",
+      doc: "Print how records were distributed across partitions and batches.",
+    },
     {
       name: "acks",
       kind: "text",
       value: "HOW",
       choices: ["all", "1", "0"],
-      doc: "Who must have a record before it counts as written. Default: all replicas in sync.",
+      doc: "Acknowledgments required for each write. Default: all (every in-sync replica).",
     },
     {
       name: "compression",
       kind: "text",
       value: "CODEC",
       choices: ["none", "gzip", "snappy", "lz4", "zstd"],
-      doc: "How batches are compressed. Default: none.",
+      doc: "Compression codec. Default: none.",
     },
     {
       name: "batch-size",
       kind: "integer",
       value: "BYTES",
-      doc: "Bytes of records at which a batch is full. Default: 65536.",
+      doc: "Maximum batch size in bytes. Default: 65536.",
     },
     {
       name: "linger-ms",
       kind: "integer",
       value: "MS",
-      doc: "How long a batch waits. Default: 5.",
+      doc: "Maximum time to wait for a batch to fill. Default: 5.",
     },
     { name: "json", kind: "switch", doc: "Print the totals as JSON on standard output." },
     ...clusterOptions,
@@ -72,12 +89,12 @@ export const produceDeclaration = {
   examples: [
     {
       line: "seq 9 | naru produce demo --partitioner roundRobin --report",
-      doc: "What a partitioner does, seen.",
+      doc: "Show how a partitioner distributes records.",
     },
-    { line: "echo hello | naru produce greetings", doc: "One record." },
+    { line: "echo hello | naru produce greetings", doc: "Produce one record." },
     {
       line: "naru produce orders --key-separator : --file orders.txt",
-      doc: "What stands before the first colon is the key.",
+      doc: "Use the text before the first colon as the key.",
     },
   ],
 } as const satisfies CommandDeclaration;

@@ -78,7 +78,7 @@ test("--report shows which records a partitioner put where", async () => {
   const roundRobin = await rig.line("produce t --partitioner roundRobin --report", lines);
   assert.equal(
     roundRobin.out,
-    `9 records in 3 batches, 3 a batch, closed by flush, each under 1 % of batch.size
+    `9 records in 3 batches, 3 per batch, closed by flush, each under 1 % of batch.size
 batch 1  partition 0  [1 4 7]
 batch 2  partition 1  [2 5 8]
 batch 3  partition 2  [3 6 9]
@@ -92,4 +92,27 @@ batch 3  partition 2  [3 6 9]
   const wrong = await rig.line("produce t --partitioner sticki", lines);
   assert.equal(wrong.code, 1);
   assert.match(wrong.err, /partitionerClass is sticki.*Did you mean sticky\?/);
+});
+
+test("a file saved on Windows gives the records of a clean one, unless --raw is given", async () => {
+  const text = "\uFEFF100:caf\u00E9\r\n101:NULL\r\n";
+  const produced = async (bytes: Buffer, flags = ""): Promise<unknown[]> => {
+    const rig = await CommandRig.start();
+    await rig.line(
+      `produce t --key-separator : --null-marker NULL${flags}`,
+      bytes.toString("latin1"),
+    );
+    const { out } = await rig.line("consume t --from-beginning --exit-at-end --format %k=%v|%V;");
+    return Buffer.from(out, "latin1").toString().split(";", 2);
+  };
+  for (const encoding of ["utf8", "utf16le"] as const) {
+    assert.deepEqual(await produced(Buffer.from(text, encoding)), ["100=caf\u00E9|5", "101=|-1"]);
+  }
+  for (const other of [text.replaceAll("\n", ""), text.replace("\n", "\n \n")]) {
+    assert.deepEqual(await produced(Buffer.from(other)), ["100=caf\u00E9|5", "101=|-1"]);
+  }
+  assert.deepEqual(await produced(Buffer.from(text), " --raw"), [
+    "\uFEFF100=caf\u00E9\r|6",
+    "101=NULL\r|5",
+  ]);
 });

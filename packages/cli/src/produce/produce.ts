@@ -1,9 +1,10 @@
 import { Producer, type ProducerOptions, type ProducerRecord } from "@naru/client/tools";
+import { deferred, type Deferred } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { Progress } from "../progress.ts";
 import { withCluster, type Services } from "../services.ts";
 import { batchReport } from "./batch-report.ts";
-import { lines } from "./lines.ts";
+import { lines, rawLines } from "./lines.ts";
 import type { ProduceOptions } from "./produce-options.ts";
 import { recordOfLine } from "./record-of-line.ts";
 import { untilStopped } from "./until-stopped.ts";
@@ -22,16 +23,18 @@ export async function produce(
 ): Promise<number> {
   const input = options.file === undefined ? io.input : services.readFile(options.file);
   const progress = new Progress(io, services.runtime.clock, "Wrote");
+  const split = options.raw ? rawLines : lines;
   const toRecord = recordOfLine(options);
   const failure = await withCluster(services, options, async (cluster, settings) => {
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const delivery = new Delivery(producer, progress);
     try {
-      for await (const chunk of lines(untilStopped(input, services.stop))) {
+      for await (const chunk of split(untilStopped(input, services.stop))) {
         for (const line of chunk) {
           if (delivery.outstanding >= OUTSTANDING_COUNT_MAX) await delivery.room();
           if (delivery.failure !== undefined) break;
-          delivery.send(toRecord(line));
+          const record = toRecord(line);
+          if (record !== undefined) delivery.send(record);
         }
         if (delivery.failure !== undefined) break;
       }
@@ -66,7 +69,7 @@ function producerOptions(options: ProduceOptions, inFile: ProducerOptions = {}):
 class Delivery {
   readonly #producer: Producer;
   readonly #progress: Progress;
-  #room: PromiseWithResolvers<void> | undefined;
+  #room: Deferred<void> | undefined;
   outstanding = 0;
   failure: Error | undefined;
 
@@ -92,7 +95,7 @@ class Delivery {
 
   /** Resolves when half of what was on its way has arrived. */
   room(): Promise<void> {
-    this.#room ??= Promise.withResolvers();
+    this.#room ??= deferred();
     return this.#room.promise;
   }
 

@@ -1,8 +1,10 @@
 import type { ProducerRecord } from "@naru/client";
 import type { ProduceOptions } from "./produce-options.ts";
 
-/** How a line becomes a record: what the options say, made ready once. */
-export function recordOfLine(options: ProduceOptions): (line: Uint8Array) => ProducerRecord {
+/** Returns the function that converts a line. With a key separator, a blank line is no record. */
+export function recordOfLine(
+  options: ProduceOptions,
+): (line: Uint8Array) => ProducerRecord | undefined {
   const { topic, partition } = options;
   const headers = headersOf(options.header);
   const separator =
@@ -13,6 +15,7 @@ export function recordOfLine(options: ProduceOptions): (line: Uint8Array) => Pro
   return (line) => {
     if (separator === undefined) return { topic, partition, value: valueOf(line), headers };
     const at = Buffer.from(line.buffer, line.byteOffset, line.length).indexOf(separator);
+    if (at < 0 && Buffer.from(line).toString().trim() === "") return undefined;
     if (at < 0) throw new Error(noSeparator(line, options));
     const key = line.subarray(0, at);
     return { topic, partition, key, value: valueOf(line.subarray(at + separator.length)), headers };
@@ -32,6 +35,6 @@ function noSeparator(line: Uint8Array, { keySeparator }: ProduceOptions): string
   const shown = Buffer.from(line).toString("utf8").slice(0, 60);
   return (
     `input: found the line '${shown}', expected '${keySeparator}' between key and value ` +
-    `(--key-separator). Nothing after the line before it was written.`
+    "(--key-separator). This line and the lines after it were not written."
   );
 }

@@ -1,6 +1,6 @@
 import { ELIGIBLE_LEADER_REPLICAS } from "@naru/broker/tools";
 import { voterOf, type KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
-import type { LocalController } from "./quorum-folder.ts";
+import type { LocalController } from "./quorum-directory.ts";
 
 /**
  * Makes running controllers voters, one at a time, and gives a new cluster its settings. Returns
@@ -17,12 +17,12 @@ export async function formQuorum(site: QuorumSite, running: KafkaControllers): P
     }
     if (state === "joining" && site.join !== undefined) return false;
     await folder.saveState(nodeId, "removed");
-    io.err(`Controller ${nodeId} was removed from the quorum, and is stopped.`);
+    io.err(`Controller ${nodeId} was removed from the quorum and has been stopped.`);
     await running.running.get(nodeId)?.stop();
     running.running.delete(nodeId);
   }
   if (folder.plan.stage === "configured") return true;
-  await running.atLeader("the cluster's settings", async ({ admin }) => {
+  await running.atLeader("the cluster configuration", async ({ admin }) => {
     const set = { "min.insync.replicas": properties["min.insync.replicas"]! };
     await admin.incrementalAlterConfigs([{ type: "broker", name: "", set }]);
     await admin.updateFeatures([{ name: ELIGIBLE_LEADER_REPLICAS, level: 1, type: "upgrade" }]);
@@ -45,7 +45,7 @@ function becomesVoter(
     if (controller.state === "voter") return false;
     // A voter counts for the majority at once, so it must be fetching already.
     if (!quorum.observers.some((each) => each.replicaDirectoryId === voter.voterDirectoryId)) {
-      throw new Error("It has not reached the leader yet.");
+      throw new Error("The controller has not connected to the leader yet.");
     }
     await admin.addRaftVoter(voter, { clusterId });
     return true;

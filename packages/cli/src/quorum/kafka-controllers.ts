@@ -4,11 +4,11 @@ import { isLoopbackHost, readIdentity, type Voter } from "@naru/broker/tools";
 import type { KafkaOptions } from "@naru/client";
 import { messageOf } from "@naru/runtime";
 import type { Io } from "../io.ts";
-import type { JavaProcess } from "../kafka-home/java-process.ts";
-import { propertiesText, type KafkaHome } from "../kafka-home/kafka-home.ts";
+import type { JavaProcess } from "../local-cluster/java-process.ts";
+import { propertiesText, type KafkaHome } from "../local-cluster/kafka-home.ts";
 import { addressText } from "../name-of.ts";
 import type { Services } from "../services.ts";
-import type { LocalController, QuorumFolder } from "./quorum-folder.ts";
+import type { LocalController, QuorumDirectory } from "./quorum-directory.ts";
 import { withLeader, type QuorumLeader } from "./with-leader.ts";
 
 const LISTENER = "CONTROLLER";
@@ -21,7 +21,7 @@ export interface QuorumSite {
   readonly services: Services;
   readonly io: Io;
   readonly kafka: KafkaHome;
-  readonly folder: QuorumFolder;
+  readonly folder: QuorumDirectory;
   /** Kafka's keys for every controller. They win over those that are written here. */
   readonly properties: Readonly<Record<string, string>>;
   /** How this command connects to the controllers. */
@@ -62,7 +62,7 @@ export class KafkaControllers {
       ...properties,
     });
     const file = `${dataDir}.properties`;
-    const header = "# Written by each 'naru quorum start'. Its --set changes a key.\n";
+    const header = "# Overwritten by every 'naru quorum start'. Use --set to change a property.\n";
     fs.writeFileSync(file, header + text, { mode: 0o600 });
     return file;
   }
@@ -107,7 +107,7 @@ export class KafkaControllers {
     const end = await java.ended;
     const log = `${this.#site.folder.dataDirOf({ nodeId })}.log`;
     const how = typeof end === "number" ? `exit code ${end}` : end;
-    return `Controller ${nodeId} has ended (${how}). Its log is ${log}.\n${java.lastWords}`.trimEnd();
+    return `Controller ${nodeId} exited (${how}). See its log at ${log}.\n${java.lastWords}`.trimEnd();
   }
 
   async stop(): Promise<void> {

@@ -4,7 +4,7 @@ import { writeIdentity } from "@naru/broker/tools";
 import { randomUuid } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
 import { boundHost, type QuorumSite } from "./kafka-controllers.ts";
-import type { LocalController } from "./quorum-folder.ts";
+import type { LocalController } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
 
 const FIRST_NODE_ID = 100;
@@ -65,7 +65,7 @@ export async function checkPorts(
         break;
       } catch (error) {
         if (attempts === PORT_ATTEMPTS) {
-          const advice = "Stop what listens there, or choose another --port or --host.";
+          const advice = "Stop the process that uses the port, or choose another --port or --host.";
           const message = `controller ${nodeId} cannot listen on port ${port} (${messageOf(error)}).`;
           throw new Error(`${message} ${advice}`, { cause: error });
         }

@@ -33,7 +33,7 @@ async function prepareNewCluster(site: QuorumSite, options: StartOptions): Promi
 }
 
 async function prepareJoining(site: QuorumSite, options: StartOptions): Promise<void> {
-  site.io.err(`Asking the quorum at ${site.join} for a node id.`);
+  site.io.err(`Requesting a node ID from the quorum at ${site.join}.`);
   const others = new KafkaControllers(site, []);
   const { clusterId, quorum, takesVoters } = await others.atLeader(
     "that quorum",
@@ -41,9 +41,10 @@ async function prepareJoining(site: QuorumSite, options: StartOptions): Promise<
   );
   if (!takesVoters) {
     throw new Error(
-      `${site.join}: found Naru's own controller or a quorum with kraft.version 0, expected one that ` +
-        "takes more voters. Move the first into Apache Kafka's with 'naru quorum start --from DIR'; " +
-        "raise the other with 'kafka-features.sh upgrade --feature kraft.version=1'.",
+      `Cannot join ${site.join}: it is a Naru controller or a static quorum (kraft.version ` +
+        "0), which cannot add voters. Migrate a Naru controller with 'naru quorum start " +
+        "--from DIR'. Upgrade a static quorum with 'kafka-features.sh upgrade --feature " +
+        "kraft.version=1'.",
     );
   }
   const takenIds = [...quorum.voters, ...quorum.observers].map(({ replicaId }) => replicaId);
@@ -57,8 +58,8 @@ function checkSameLine({ folder, services }: QuorumSite, options: StartOptions):
   const { clusterId, host, controllers } = folder.plan;
   const refuse = (found: string, expected: string): never => {
     throw new Error(
-      `${folder.path}: found ${found}, expected ${expected}. Start it by the line that made it, ` +
-        "or choose another --data-dir.",
+      `${folder.path}: found ${found}, expected ${expected}. Use the options that this ` +
+        "directory was created with, or choose another --data-dir.",
     );
   };
   const { port } = controllers[0]!;

@@ -1,13 +1,13 @@
 /**
- * The folder of `naru quorum start`.
+ * The directory of `naru quorum start`.
  *
- *   quorum.json                 the controllers of this machine, and the steps that are done
- *   controller-100/             a data folder of Apache Kafka
- *   controller-100.properties   its settings, written at each start
+ *   quorum.json                 the controllers of this machine, and the completed steps
+ *   controller-100/             an Apache Kafka log directory
+ *   controller-100.properties   its configuration, written at each start
  *   controller-100.log
- *   __cluster_metadata-0/       with --from: the old node's metadata as it was
+ *   __cluster_metadata-0/       with --from: a copy of the old node's metadata
  *
- * quorum.json is replaced atomically after each step, so a start after kill -9 goes on from there.
+ * quorum.json is replaced atomically after each step, so a start after kill -9 resumes from there.
  */
 import * as path from "node:path";
 import { METADATA_FOLDER, replaceFile } from "@naru/broker/tools";
@@ -22,15 +22,14 @@ export interface LocalController {
 
 export interface QuorumPlan {
   /**
-   * preparing: no other node has seen the folders, so they may be made anew.
-   * prepared: the folders are the cluster's metadata.
-   * configured: ELR and min.insync.replicas are set, too.
+   * preparing: no other node has seen the directories, so they can be recreated. prepared: the
+   * directories hold the cluster's metadata. configured: ELR and min.insync.replicas are also set.
    */
   readonly stage: "preparing" | "prepared" | "configured";
   readonly clusterId: string;
   readonly host: string;
   readonly controllers: readonly LocalController[];
-  /** With --from: the path to which the old metadata is renamed when the old node gives it up. */
+  /** With --from: the path to which the old node's metadata is renamed when it is retired. */
   readonly retired?: string;
 }
 
@@ -38,13 +37,13 @@ const PLAN = "quorum.json";
 const PLAN_BYTES_MAX = 65_536;
 const NOTHING: QuorumPlan = { stage: "preparing", clusterId: "", host: "", controllers: [] };
 
-export class QuorumFolder {
+export class QuorumDirectory {
   readonly path: string;
   plan = NOTHING;
   readonly #disk: Disk;
   readonly #lock: DiskLock;
 
-  /** Locks the folder, which is made when missing. Throws for one that holds something else. */
+  /** Creates and locks the directory. Throws if it contains unrelated files. */
   constructor(disk: Disk, folder: string) {
     this.#disk = disk;
     this.path = path.resolve(folder);
@@ -53,8 +52,9 @@ export class QuorumFolder {
     const strange = names.find((name) => ![".lock", "lost+found", `${PLAN}.tmp`].includes(name));
     if (strange !== undefined && !names.includes(PLAN)) {
       throw new Error(
-        `${this.path}: found ${strange} and no ${PLAN}, expected the folder of a quorum or a new ` +
-          "one. Choose another --data-dir; the folder of a node goes into --from.",
+        `${this.path} is not a quorum directory: it contains ${strange} but no ${PLAN}. ` +
+          "Choose another --data-dir. To migrate a node's data directory, pass it with " +
+          "--from.",
       );
     }
     this.#lock = disk.lock(`${this.path}/.lock`);
@@ -78,7 +78,7 @@ export class QuorumFolder {
     return this.save({ controllers });
   }
 
-  /** Throws away what an earlier preparation has left. */
+  /** Deletes the files of an earlier, incomplete preparation. */
   async clear(): Promise<void> {
     this.plan = NOTHING;
     await this.save({});
@@ -100,6 +100,6 @@ function readPlan(disk: Disk, file: string): QuorumPlan {
   try {
     return JSON.parse(text) as QuorumPlan;
   } catch (error) {
-    throw new Error(`${file}: found no JSON. Put back a copy of it.`, { cause: error });
+    throw new Error(`${file} is not valid JSON. Restore it from a backup.`, { cause: error });
   }
 }

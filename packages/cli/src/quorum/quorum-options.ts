@@ -1,12 +1,12 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
-import { kafkaHomeOption } from "../kafka-home/kafka-home-option.ts";
+import { kafkaHomeOption } from "../local-cluster/kafka-home-option.ts";
 import { secureOptions } from "../secure/secure-options.ts";
 
 const [, commandConfig] = clusterOptions;
 const byCertificate = [
   {
     ...secureOptions[0],
-    doc: "Log in by the certificate of a node that was started with --secure.",
+    doc: "Authenticate with the certificate of a node that was started with --secure.",
   },
   secureOptions[1],
 ] as const;
@@ -15,15 +15,16 @@ const controllers = {
   kind: "text",
   value: "HOST:PORT",
   default: "localhost:9093",
-  doc: "A controller of the quorum, or several by comma.",
+  doc: "Comma-separated controller addresses.",
 } as const;
 
 export const startDeclaration = {
   words: "quorum start",
-  summary: "Start controllers of Apache Kafka, for a cluster in which any one machine may die.",
+  summary: "Start a quorum of Apache Kafka controllers for controller failover.",
   details:
-    "Writes their settings, formats their folders, makes them voters and runs them until Ctrl-C. " +
-    "The same line starts them again. It takes Java 17 or newer and Apache Kafka 4.",
+    "Configures and formats the controllers, adds them as voters, and runs them until " +
+    "Ctrl-C. Run the same command to restart them. Requires Java 17 or later and Apache " +
+    "Kafka 4.",
   arguments: [],
   options: [
     kafkaHomeOption,
@@ -31,76 +32,84 @@ export const startDeclaration = {
       name: "from",
       kind: "text",
       value: "DIR",
-      doc: "The folder of a stopped node or controller, whose cluster goes on. Without it a new one begins.",
+      doc: "Migrate the cluster from the data directory of a stopped node or controller. Default: create a new cluster.",
     },
     {
       name: "host",
       kind: "text",
       value: "HOST",
-      doc: "Run one controller, which others reach by this name. Without it three run on localhost.",
+      doc: "Run one controller and advertise this host name. Default: three controllers on localhost.",
     },
     {
       name: "join",
       kind: "text",
       value: "HOST:PORT",
-      doc: "Run one controller, and add it to the quorum of this one.",
+      doc: "Run one controller and add it to the quorum at this address.",
     },
     {
       name: "port",
       kind: "integer",
       value: "N",
-      doc: "The first controller's port; the others follow 100 apart. Default: 9093, or that of the old controller.",
+      doc:
+        "Port of the first controller. Each further controller adds 100. Default: 9093, or " +
+        "the port of the migrated controller.",
     },
     {
       name: "data-dir",
       kind: "text",
       value: "DIR",
       default: "./naru-quorum",
-      doc: "Where the controllers keep their metadata, settings and logs.",
+      doc: "Directory for controller metadata, configuration and logs.",
     },
     {
       name: "set",
       kind: "list",
       value: "KEY=VALUE",
-      doc: "One of Kafka's keys, for the controllers. May be repeated.",
+      doc: "Set a Kafka property on the controllers. May be repeated.",
     },
     ...secureOptions,
     {
       name: "insecure-listen",
       kind: "switch",
-      doc: "Allow a --host that other machines reach. Who reaches it may do everything.",
+      doc: "Allow a non-loopback --host without authentication. Anyone who can connect has full access.",
     },
   ],
   examples: [
     {
       line: "naru quorum start --from ./naru-data",
-      doc: "A node's cluster goes on under three controllers.",
+      doc: "Migrate a single-node cluster to three controllers.",
     },
     {
       line: "naru quorum start --host b --join a:9093 --secure",
-      doc: "One more controller, on machine b.",
+      doc: "Add a controller on host b.",
     },
   ],
 } as const satisfies CommandDeclaration;
 
 export const describeDeclaration = {
   words: "quorum describe",
-  summary: "Show the leader, the voters, and how far behind each is.",
+  summary: "Show the quorum leader, the voters and their replication lag.",
   arguments: [],
   options: [controllers, json, commandConfig, ...byCertificate],
   examples: [
-    { line: "naru quorum describe --controllers a:9093", doc: "Brokers appear as observers." },
+    {
+      line: "naru quorum describe --controllers a:9093",
+      doc: "Describe the quorum. Brokers appear as observers.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 
 export const removeDeclaration = {
   words: "quorum remove",
-  summary: "Remove a controller that will not come back from the voters.",
-  details: "Refused when the voters that are left and running would be no majority.",
-  arguments: [{ name: "id", doc: "The controller's node id." }],
+  summary: "Permanently remove a controller from the voters.",
+  details: "Fails unless a majority of the remaining voters is running.",
+  arguments: [{ name: "id", doc: "Node ID of the controller." }],
   options: [controllers, commandConfig, ...byCertificate],
   examples: [
-    { line: "naru quorum remove 102 --controllers a:9093", doc: "A new one joins by --join." },
+    {
+      line: "naru quorum remove 102 --controllers a:9093",
+      doc: "Remove controller 102. Add a replacement with 'quorum start --join'.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 

@@ -23,15 +23,16 @@ export async function removeVoter(
     const others = voters.filter((each) => each !== voter);
     const names = others.map(({ nodeId }) => nodeId).join(", ");
     if (voter === undefined) {
-      io.err(`Node ${voterId} is no voter. The voters are ${names}.`);
+      io.err(`Node ${voterId} is not a voter. The voters are ${names}.`);
       return 1;
     }
     // Kafka would do it, and the quorum could then neither elect a leader nor undo the change.
     const running = others.filter(({ silentMs }) => silentMs !== null && silentMs <= SILENT_MS_MAX);
     if (running.length * 2 <= others.length) {
       io.err(
-        `Controller ${voterId} stays: without it ${running.length} of ${others.length} voters would ` +
-          "run, expected more than half. First remove those that are down, or let a new one join.",
+        `Cannot remove controller ${voterId}: only ${running.length} of the ` +
+          `${others.length} remaining voters are running, which is not a majority. Remove ` +
+          "offline voters or add a new controller first.",
       );
       return 1;
     }

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { isLoopbackHost, readIdentity } from "@naru/broker/tools";
 import type { Io } from "../io.ts";
-import { KafkaHome } from "../kafka-home/kafka-home.ts";
+import { KafkaHome } from "../local-cluster/kafka-home.ts";
 import { addressText } from "../name-of.ts";
 import { secureQuorum } from "../secure/secure-quorum.ts";
 import type { Services } from "../services.ts";
@@ -10,7 +10,7 @@ import { formQuorum } from "./form-quorum.ts";
 import { KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
 import { checkPorts } from "./place-controllers.ts";
 import { prepareQuorum } from "./prepare-quorum.ts";
-import { QuorumFolder, type LocalController } from "./quorum-folder.ts";
+import { QuorumDirectory, type LocalController } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
 
 const defaults = { "default.replication.factor": "3", "min.insync.replicas": "2" };
@@ -39,7 +39,7 @@ export async function startQuorum(
   const kafka = await KafkaHome.find(options.kafkaHome);
   const { settings, properties: secured } = await secureQuorum(options, services);
   const properties = { ...defaults, ...secured, ...set };
-  const folder = new QuorumFolder(services.runtime.disk, options.dataDir);
+  const folder = new QuorumDirectory(services.runtime.disk, options.dataDir);
   const site = { services, io, kafka, folder, properties, settings, join: options.join };
   try {
     if (folder.plan.stage !== "preparing") checkHost(folder.plan.host, options);
@@ -47,7 +47,7 @@ export async function startQuorum(
       await prepareQuorum(site, options);
       const exitCode = await run(site, options);
       if (exitCode !== undefined) return exitCode;
-      io.err("Another controller has joined under the same node id. This one takes the next.");
+      io.err("Another controller joined with the same node ID. Retrying with the next ID.");
       await folder.clear();
     }
   } catch (error) {
@@ -63,11 +63,10 @@ function checkedFlags(options: StartOptions): Readonly<Record<string, string>> {
   const { from, join, host = "localhost", port = 1 } = options;
   if (from !== undefined && join !== undefined) {
     throw new Error(
-      "--from and --join: found both, expected --from on the first machine and --join on the others.",
+      "--from and --join cannot be used together. Use --from on the first machine and --join on the others.",
     );
   }
-  if (port < 1)
-    throw new Error(`--port: found ${port}, expected a port that the controller keeps.`);
+  if (port < 1) throw new Error(`--port: found ${port}, expected a fixed port number.`);
   checkHost(host, options);
   const set = keyValues(options.set);
   if ("wrong" in set) {
@@ -76,15 +75,15 @@ function checkedFlags(options: StartOptions): Readonly<Record<string, string>> {
   const own = Object.keys(set.pairs).find((key) => ownKeys.has(key));
   if (own === undefined) return set.pairs;
   throw new Error(
-    `--set: found ${own}, which this command sets. See --host, --port and --data-dir.`,
+    `--set cannot change ${own}, which this command manages. Use --host, --port or --data-dir.`,
   );
 }
 
 function checkHost(host: string, { secure, insecureListen }: StartOptions): void {
   if (isLoopbackHost(host) || secure || insecureListen) return;
   throw new Error(
-    `--host ${host}: other machines could reach this controller, and do everything without ` +
-      "authentication. Add --secure, or allow that with --insecure-listen.",
+    `--host ${host} would give other machines full access to this controller without ` +
+      "authentication. Add --secure, or accept the risk with --insecure-listen.",
   );
 }
 
@@ -103,13 +102,13 @@ async function run(site: QuorumSite, options: StartOptions): Promise<number | un
     greet(site, controllers, options);
     const ends = Array.from(controllers.running.keys(), async (nodeId) => {
       const end = await controllers.whenEnded(nodeId);
-      if (!services.stop.aborted) io.err(`${end}\nThe next start of this command starts it again.`);
+      if (!services.stop.aborted) io.err(`${end}\nRun this command again to restart it.`);
     });
     if (!services.stop.aborted)
       await Promise.race([Promise.all(ends), once(services.stop, "abort")]);
     return services.stop.aborted ? 0 : 1;
   } finally {
-    if (services.stop.aborted) io.err("Stopping. A second signal ends all at once.");
+    if (services.stop.aborted) io.err("Stopping. Send a second signal to exit immediately.");
     await controllers.stop();
   }
 }
@@ -120,7 +119,8 @@ function mayStart(
 ): boolean {
   if (state === "removed") {
     io.err(
-      `Controller ${nodeId} is not started: it was removed. A new one joins with another --data-dir.`,
+      `Skipping controller ${nodeId}: it was removed from the quorum. To add a new ` +
+        "controller, use --join with another --data-dir.",
     );
     return false;
   }
@@ -128,8 +128,9 @@ function mayStart(
   const dataDir = folder.dataDirOf({ nodeId });
   if (readIdentity(services.runtime, dataDir) !== undefined) return true;
   io.err(
-    `Controller ${nodeId} is not started: ${dataDir} is lost. Replace it by 'naru quorum remove ` +
-      `${nodeId}' and 'naru quorum start --join HOST:PORT' with another --data-dir.`,
+    `Skipping controller ${nodeId}: its data in ${dataDir} is missing. To replace it, run ` +
+      `'naru quorum remove ${nodeId}', then 'naru quorum start --join HOST:PORT' with ` +
+      "another --data-dir.",
   );
   return false;
 }
@@ -147,7 +148,7 @@ function greet(
     );
   }
   io.out(`The quorum of cluster ${clusterId} is ready. Its data and logs are in ${folder.path}.`);
-  io.out("Start brokers in other terminals. New topics are refused until three have joined:");
+  io.out("Start brokers in other terminals. Topic creation fails until three brokers have joined:");
   const address = addressText({ host, port: voters[0]!.port });
   const start = `  ${services.commandName} start${secure ? " --secure" : ""} --controllers ${address}`;
   const old = from === undefined ? undefined : readIdentity(services.runtime, from);

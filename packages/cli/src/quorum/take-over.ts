@@ -25,7 +25,7 @@ import { randomUuid } from "@naru/protocol";
 import type { Disk, Runtime } from "@naru/runtime";
 import { KafkaControllers, voterOf, type QuorumSite } from "./kafka-controllers.ts";
 import { freePort, placeControllers, type Neighbours } from "./place-controllers.ts";
-import type { LocalController } from "./quorum-folder.ts";
+import type { LocalController } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
 
 /** The node that --from names. */
@@ -55,8 +55,8 @@ export async function takeOver(
   const old = oldNodeIn(services.runtime, from);
   if (old === undefined) {
     throw new Error(
-      `${path.resolve(from)}: found no meta.properties, expected the data folder of a node. ` +
-        "Without --from a new cluster begins.",
+      `${path.resolve(from)} is not a node's data directory: meta.properties is missing. ` +
+        "Omit --from to create a new cluster.",
     );
   }
   const lock = disk.lock(`${old.path}/.lock`);
@@ -66,7 +66,9 @@ export async function takeOver(
     const kept = brokerIds.includes(nodeId) ? undefined : placeOf(voter, options);
     const first = await placeControllers(site, options, { clusterId, takenIds: brokerIds, kept });
     const directoryId = kept === undefined ? randomUuid(random) : voter.voterDirectoryId;
-    io.err(`Trying Apache Kafka ${site.kafka.version} on a copy of the metadata of ${old.path}.`);
+    io.err(
+      `Testing Apache Kafka ${site.kafka.version} with a copy of the metadata in ${old.path}.`,
+    );
     const trial = { ...first, port: await freePort(folder.plan.host, 0) };
     await makeFirstFolder(site, trial, directoryId);
     await tryOut(site, trial);
@@ -103,7 +105,7 @@ function placeOf({ voterId, endpoints }: Voter, options: StartOptions): Neighbou
   const { host, port } = endpoint;
   if (options.host !== undefined || isLoopbackHost(host)) return { nodeId: voterId, port };
   throw new Error(
-    `Brokers reach controller ${voterId} at ${host}, not at localhost. Add --host ${host}.`,
+    `Brokers connect to controller ${voterId} at ${host}, not at localhost. Add --host ${host}.`,
   );
 }
 
@@ -115,8 +117,8 @@ async function copyOldMetadata(
   const expected = `expected node ${old.nodeId} as the only voter of its quorum`;
   if (runtime.disk.stat(`${old.path}/${METADATA_FOLDER}`) === undefined) {
     throw new Error(
-      `${old.path}: found no ${METADATA_FOLDER}, ${expected}. If it has moved into a quorum, ` +
-        "name that one's folder: naru quorum start --data-dir DIR",
+      `${old.path}: found no ${METADATA_FOLDER}, ${expected}. If the node was already ` +
+        "migrated, start its quorum with: naru quorum start --data-dir DIR",
     );
   }
   await copyMetadata(runtime.disk, { from: old.path, to: folder.path });
@@ -125,10 +127,12 @@ async function copyOldMetadata(
   if (ids === String(old.nodeId)) return { voter: voters[0]!, brokerIds };
   throw new Error(
     ids === ""
-      ? `${old.path}: found no voters in its metadata, ${expected}. Start the node on Apache Kafka ` +
-          "4.1 or newer once, for: kafka-features.sh upgrade --feature kraft.version=1"
-      : `${old.path}: found the voters ${ids}, ${expected}. Name the folder of the only controller, ` +
-          "or add one to theirs: naru quorum start --join HOST:PORT",
+      ? `${old.path}: found no voters in its metadata, ${expected}. Start the node once with ` +
+          "Apache Kafka 4.1 or later and run: kafka-features.sh upgrade --feature " +
+          "kraft.version=1"
+      : `${old.path}: found the voters ${ids}, ${expected}. --from requires a ` +
+          "single-controller cluster. To add a controller to an existing quorum, run: naru " +
+          "quorum start --join HOST:PORT",
   );
 }
 

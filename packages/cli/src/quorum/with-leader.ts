@@ -27,12 +27,13 @@ export async function withLeader<T>(
   try {
     const { clusterId, controllerId } = await cluster.refresh([]).catch((error: unknown) => {
       if (!isErrorNamed(error, "ConnectionError")) throw error;
-      const advice = "'naru quorum start' starts controllers; --controllers names others.";
-      throw new Error(`No controller answers at ${controllers}. ${advice}`, { cause: error });
+      const advice =
+        "Start controllers with 'naru quorum start', or set their address with --controllers.";
+      throw new Error(`Cannot reach a controller at ${controllers}. ${advice}`, { cause: error });
     });
     if (controllerId < 0) {
       throw new Error(
-        `The quorum at ${controllers} has no leader. More than half of its voters must run.`,
+        `The quorum at ${controllers} has no leader. A majority of its voters must be running.`,
       );
     }
     const admin = new PublicAdmin(cluster);

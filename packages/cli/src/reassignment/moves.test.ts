@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { readPartitions, type PlacedPartition } from "@naru/client/tools";
 import { CommandRig } from "../command-rig.test.ts";
-import { readPartitions, type PlacedPartition } from "./cluster-layout.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 
@@ -30,7 +30,7 @@ async function interrupted(rig: CommandRig, line: string): Promise<void> {
   rig.sim.clock.schedule(1_000, () => rig.stop.abort("SIGINT"));
   const { code, err } = await rig.line(line);
   assert.equal(code, 130, err);
-  assert.match(err, /The moves go on/);
+  assert.match(err, /The reassignment continues/);
   rig.stop = new AbortController();
 }
 
@@ -113,7 +113,7 @@ test("a dead broker is drained, throttled or not, but for partitions that only i
   await rig.sim.run(rig.brokers.get(3)!.close());
   assert.match(
     await fails(rig, "broker drain 3 --throttle 100000"),
-    /lone-0 stays: its only replica is on broker 3/,
+    /Cannot move lone-0: its only replica is on broker 3/,
   );
   assert.deepEqual(
     (await partitionsOf(rig)).map(({ replicas }) => replicas),
@@ -132,13 +132,13 @@ test("a move to a broker that dies is redirected by draining that broker", async
 test("lines that cannot be served say what to do", async () => {
   const rig = await clusterWith("ab", "1:2");
   for (const [line, said] of [
-    ["broker drain 2", /Start another broker, or keep fewer replicas/],
-    ["broker drain 9", /No broker has the id 9/],
+    ["broker drain 2", /Start another broker, or reduce the replication factor/],
+    ["broker drain 9", /Broker 9 does not exist/],
     ["broker remove two", /expected a whole number/],
     ["topic alter --replication-factor 2", /name of a topic or --all/],
-    ["topic alter nobody --replication-factor 2", /No topic is named/],
-    ["quorum remove 100", /0 of 0 voters would run/],
-    ["quorum describe --controllers localhost:1", /No controller answers/],
+    ["topic alter nobody --replication-factor 2", /Topic '\w+' does not exist/],
+    ["quorum remove 100", /0 of the 0 remaining voters are running/],
+    ["quorum describe --controllers localhost:1", /Cannot reach a controller/],
   ] as const) {
     assert.match(await fails(rig, line), said);
   }

@@ -4,5 +4,5 @@ export const throttleOption = {
   name: "throttle",
   kind: "integer",
   value: "BYTES",
-  doc: "Bytes a second that each broker copies at most. Taken off when the moves have ended.",
+  doc: "Maximum replication rate per broker, in bytes per second. Removed when the reassignment completes.",
 } as const satisfies OptionDeclaration;

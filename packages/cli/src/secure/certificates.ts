@@ -47,7 +47,7 @@ export async function makeCertificate({
     notBefore: dateAt(nowMs - DAY_MS),
     notAfter: dateAt(nowMs + TEN_YEARS_MS),
     publicKey,
-    signingKey: issuer === undefined ? privateKey : signingKeyOf(issuer),
+    signingKey: issuer === undefined ? privateKey : await signingKeyOf(issuer),
     signingAlgorithm: algorithm,
     extensions: [
       ...usesOf(names),
@@ -60,8 +60,9 @@ export async function makeCertificate({
   return { certificate: `${certificate.toString("pem").trim()}\n`, key };
 }
 
-function signingKeyOf({ key }: CertifiedKey): webcrypto.CryptoKey {
-  return createPrivateKey(key).toCryptoKey(algorithm, false, ["sign"]);
+function signingKeyOf({ key }: CertifiedKey): Promise<webcrypto.CryptoKey> {
+  const pkcs8 = createPrivateKey(key).export({ type: "pkcs8", format: "der" });
+  return webcrypto.subtle.importKey("pkcs8", pkcs8, algorithm, false, ["sign"]);
 }
 
 function usesOf(names: readonly string[] | undefined): x509.Extension[] {

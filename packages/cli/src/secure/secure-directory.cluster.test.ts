@@ -6,7 +6,7 @@ import path from "node:path";
 import { after, test } from "node:test";
 import { nodeRuntime } from "@naru/runtime/node";
 import { listOf, movedListeners, type ListenerFlags } from "./secure-entries.ts";
-import { SecureFolder } from "./secure-folder.ts";
+import { SecureFolder } from "./secure-directory.ts";
 
 const runtime = nodeRuntime();
 const root = fs.mkdtempSync(path.join(os.tmpdir(), "naru-secure-"));
@@ -37,9 +37,9 @@ test("a copy uses its own files, and gets a certificate for its machine from the
 test("it is not made in the data folder, nor among other files", async () => {
   await assert.rejects(
     new SecureFolder(runtime, path.join(root, "c")).prepare({ hosts: [], dataDir: root }),
-    /lies in the data folder/,
+    /is inside the data directory/,
   );
-  await assert.rejects(new SecureFolder(runtime, root).prepare({ hosts: [] }), /has other files/);
+  await assert.rejects(new SecureFolder(runtime, root).prepare({ hosts: [] }), /is not empty/);
 });
 
 test("--port and --host move listeners, and change no protocol", () => {

@@ -1,27 +1,27 @@
 /**
- * The folder of `--secure`, readable by its owner alone:
+ * The directory of `--secure`, readable only by its owner:
  *
- *   ca.key, ca.crt      the authority; its key signs the certificates of further machines
- *   server.pem          key and certificate of the nodes on this machine: CN=naru
- *   admin.properties    address, authority and password of the first user
- *   server.properties   written last: a folder without it is completed by the next start
+ *   ca.key, ca.crt      the certificate authority, which also signs for additional machines
+ *   server.pem          the key and certificate of the nodes on this machine: CN=naru
+ *   admin.properties    the address, certificate authority and password of the first user
+ *   server.properties   written last. If it is missing, the next start completes the directory
  */
 import { X509Certificate } from "node:crypto";
 import fs from "node:fs";
 import { createServer, isIP } from "node:net";
 import path from "node:path";
-import { parseProperties, type ConfigEntry } from "@naru/config";
+import { decodeText, parseProperties, type ConfigEntry } from "@naru/config";
 import { parseJaasConfig } from "@naru/connection";
 import type { Runtime } from "@naru/runtime";
 import { addressText } from "../name-of.ts";
-import { clientTexts } from "../user/client-texts.ts";
+import { clientSnippets } from "../user/client-snippets.ts";
 import { newPassword } from "../user/passwords.ts";
 import type { CertifiedKey } from "./certificates.ts";
 import { ORIGIN, serverProperties } from "./server-properties.ts";
 
-/** What a start knows that a new folder keeps. */
+/** The startup options that a new directory stores. */
 export interface SecureRequest {
-  /** The names of this machine; none for loopback only. */
+  /** The host names of this machine. Empty for loopback only. */
   readonly hosts: readonly string[];
   readonly port?: number | undefined;
   readonly dataDir?: string | undefined;
@@ -33,7 +33,7 @@ const PORTS_TRIED_MAX = 1_000;
 
 export class SecureFolder {
   readonly path: string;
-  /** Whether this start makes it. */
+  /** Whether this start creates the directory. */
   readonly isNew: boolean;
   readonly #runtime: Runtime;
 
@@ -43,14 +43,14 @@ export class SecureFolder {
     this.isNew = !this.#has("server.properties");
   }
 
-  /** Makes what is missing, and sees that the certificate has the names of this machine. */
+  /** Creates missing files, and ensures that the certificate covers this machine's host names. */
   async prepare({ hosts, port, dataDir = "naru-data" }: SecureRequest): Promise<void> {
     const wrong = hosts.find((host) =>
       isIP(host) === 0 ? !/^[\w.-]+$/.test(host) : /^[0.:]+$/.test(host),
     );
     if (wrong !== undefined)
       throw new Error(
-        `--host: found '${wrong}', expected a name or an address by which others reach this machine.`,
+        `--host: found '${wrong}', expected a host name or IP address that other machines can connect to.`,
       );
     this.checkApartFrom(dataDir);
     this.#makePrivate();
@@ -67,19 +67,22 @@ export class SecureFolder {
     );
   }
 
-  /** A node that joins a cluster cannot make keys of its own. */
+  /** Throws if the directory is missing. A node that joins a cluster cannot create its own keys. */
   checkExists(): void {
     if (this.isNew)
       throw new Error(
-        `${this.path} is missing. Copy it from a machine of the cluster, or name it by --secure-dir.`,
+        `${this.path} is missing. Copy it from another machine in the cluster, or set its location with --secure-dir.`,
       );
   }
 
-  /** Apache Kafka does not start on a data folder with another folder in it. */
+  /**
+   * Throws if this is inside the data directory, where Apache Kafka rejects unknown directories.
+   */
   checkApartFrom(dataDir: string): void {
     if (!isInside(this.path, path.resolve(dataDir))) return;
     throw new Error(
-      `${this.path} lies in the data folder, whose copies would then hold the keys. Choose another --secure-dir.`,
+      `${this.path} is inside the data directory, so backups of the data would include the ` +
+        "private keys. Choose another --secure-dir.",
     );
   }
 
@@ -87,7 +90,9 @@ export class SecureFolder {
     return path.join(this.path, name);
   }
 
-  /** The settings of `server.properties`. In a copy of the folder its paths lead into the copy. */
+  /**
+   * Returns the settings of `server.properties`. In a copied directory, paths point into the copy.
+   */
   entries(): ConfigEntry[] {
     const text = this.#read("server.properties");
     const origin =
@@ -109,14 +114,14 @@ export class SecureFolder {
     });
   }
 
-  /** A key of `admin.properties`; undefined when the file was taken away. */
+  /** Returns a value from `admin.properties`, or undefined if the file was removed. */
   adminSetting(key: string): string | undefined {
     if (!this.#has("admin.properties")) return undefined;
     return parseProperties(this.#read("admin.properties")).findLast((each) => each.key === key)
       ?.value;
   }
 
-  /** The password in `admin.properties`. A missing file is written, with a new one. */
+  /** Returns the password in `admin.properties`. A missing file is created with a new password. */
   adminPassword(address: string): string {
     if (!this.#has("admin.properties")) {
       const login = {
@@ -124,7 +129,7 @@ export class SecureFolder {
         password: newPassword(this.#runtime.random),
         mechanism: "SCRAM-SHA-512",
       };
-      const lines = clientTexts.java({
+      const lines = clientSnippets.java({
         ...login,
         servers: [address],
         hasTls: true,
@@ -136,7 +141,8 @@ export class SecureFolder {
       parseJaasConfig(this.adminSetting("sasl.jaas.config") ?? "")?.options.get("password") ?? "";
     if (password !== "") return password;
     throw new Error(
-      `${this.fileOf("admin.properties")} has no password in sasl.jaas.config. Delete it to get a new one.`,
+      `${this.fileOf("admin.properties")} has no password in sasl.jaas.config. Delete the ` +
+        "file to generate a new one.",
     );
   }
 
@@ -148,7 +154,7 @@ export class SecureFolder {
       fs.readdirSync(this.path).some((name) => name !== ".gitignore")
     ) {
       throw new Error(
-        `${this.path} has other files and no server.properties. Choose a new or empty --secure-dir.`,
+        `${this.path} is not empty and has no server.properties. Choose a new or empty --secure-dir.`,
       );
     }
     if (this.isNew) this.#write(".gitignore", "*\n");
@@ -191,7 +197,8 @@ export class SecureFolder {
     const isOurs = present?.checkIssued(new X509Certificate(certificate)) ?? true;
     if (isOurs && this.#has("ca.key")) return { certificate, key: this.#read("ca.key") };
     throw new Error(
-      `${this.fileOf("server.pem")} is not for ${hosts.join(", ")}, and the key of its authority (ca.key) is not here.`,
+      `${this.fileOf("server.pem")} is not valid for ${hosts.join(", ")}, and it cannot be ` +
+        "reissued because the CA key (ca.key) is missing.",
     );
   }
 
@@ -199,7 +206,7 @@ export class SecureFolder {
     for (let port = last + 1; port < last + PORTS_TRIED_MAX; port += 1) {
       if (port !== taken && (await isFree(port))) return port;
     }
-    throw new Error(`Found no free port among the ${PORTS_TRIED_MAX} after ${last}.`);
+    throw new Error(`No free port found in the ${PORTS_TRIED_MAX} ports after ${last}.`);
   }
 
   #has(name: string): boolean {
@@ -207,10 +214,10 @@ export class SecureFolder {
   }
 
   #read(name: string): string {
-    return fs.readFileSync(this.fileOf(name), "utf8");
+    return decodeText(fs.readFileSync(this.fileOf(name)), this.fileOf(name));
   }
 
-  /** Whole or not at all: a running broker may read the file at any moment. */
+  /** Writes a file atomically, because a running broker may read it at any time. */
   #write(name: string, text: string): void {
     const part = this.fileOf(`${name}.${process.pid}.part`);
     fs.writeFileSync(part, text, { mode: 0o600, flush: true });

@@ -27,7 +27,8 @@ export function listenerNames(entries: readonly ConfigEntry[]): {
   )?.name;
   if (clients === undefined)
     throw new Error(
-      "--secure: found no SASL_SSL listener in its configuration. Start such a file with --config.",
+      "--secure requires a SASL_SSL listener, but the configuration has none. Use --config " +
+        "instead to start with this file.",
     );
   const [internal = clients] = namesIn("inter.broker.listener.name");
   const [controller = "CONTROLLER"] = namesIn("controller.listener.names");

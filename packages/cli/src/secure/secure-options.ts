@@ -5,12 +5,12 @@ export const secureOptions = [
   {
     name: "secure",
     kind: "switch",
-    doc: "TLS, logins and permissions. The first such start makes keys, certificates and a server.properties.",
+    doc: "Enable TLS, authentication and ACLs. The first start generates keys, certificates and server.properties.",
   },
   {
     name: "secure-dir",
     kind: "text",
     value: "DIR",
-    doc: "Where --secure keeps its files. Default: ./naru-secure.",
+    doc: "Directory for the files that --secure generates. Default: ./naru-secure.",
   },
 ] as const satisfies readonly OptionDeclaration[];

@@ -4,7 +4,7 @@ import { settingsOfEntries } from "../command-config.ts";
 import type { DescribeOptions, StartOptions } from "../quorum/quorum-options.ts";
 import { settingsIn, type Services } from "../services.ts";
 import { certificateEntries } from "./secure-entries.ts";
-import { SecureFolder } from "./secure-folder.ts";
+import { SecureFolder } from "./secure-directory.ts";
 
 /** The keys of `server.properties` that protect a controller. */
 const SECURITY_KEY = /^(ssl\.|listener\.|authorizer\.|super\.users$|allow\.everyone\.)/;
@@ -41,8 +41,7 @@ function folderOf(
   { secure, secureDir }: Pick<StartOptions, "secure" | "secureDir">,
   runtime: Runtime,
 ): SecureFolder | undefined {
-  if (!secure && secureDir !== undefined)
-    throw new Error("--secure-dir goes with --secure. Add it.");
+  if (!secure && secureDir !== undefined) throw new Error("--secure-dir requires --secure.");
   return secure ? new SecureFolder(runtime, secureDir) : undefined;
 }
 

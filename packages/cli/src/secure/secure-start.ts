@@ -19,7 +19,7 @@ import {
   movedListeners,
   type ListenerFlags,
 } from "./secure-entries.ts";
-import { ADMIN, SecureFolder } from "./secure-folder.ts";
+import { ADMIN, SecureFolder } from "./secure-directory.ts";
 
 /** One `naru start --secure`: its configuration, its first user, and its greeting. */
 export class SecureStart {
@@ -85,7 +85,8 @@ export class SecureStart {
     io.out(`Data: ${data}. Keys, configuration and client settings: ${shown(this.folder.path)}.`);
     if (this.folder.isNew && !this.#hasMadeAdmin) {
       io.out(
-        `The data folder has users already, so ${ADMIN} was not made. A start with --reset-password makes him.`,
+        `User ${ADMIN} was not created because the data directory already contains users. ` +
+          "To create it, start with --reset-password.",
       );
     } else this.invite(port, services, io);
   }
@@ -120,16 +121,17 @@ export class SecureStart {
       this.folder.adminSetting("bootstrap.servers") === address
         ? ""
         : ` --bootstrap-server ${address}`;
-    io.out(`User ${ADMIN} may do everything; the password is in ${file}.`);
+    io.out(`User ${ADMIN} is a superuser. Its password is in ${file}.`);
     io.out("Try in another terminal:");
     io.out(`  export NARU_COMMAND_CONFIG=${shellWord(file.replace(/^\.\//, ""))}`);
     io.out(`  ${naru} topic create greetings${there}`);
     io.out(
-      `  ${naru} user create alice${there}                        # makes up a password and prints it, once`,
+      `  ${naru} user create alice${there}                        # generates a password and prints it once`,
     );
     io.out(`  ${naru} acl allow alice --produce greetings${there}`);
     io.out(
-      `  ${naru} user settings alice --for kafkajs${there}        # what to write into the client; also java, python, kcat, naru`,
+      `  ${naru} user settings alice --for kafkajs${there}        # prints client ` +
+        "settings; also java, python, kcat, naru",
     );
   }
 }

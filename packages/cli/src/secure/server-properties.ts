@@ -1,5 +1,5 @@
 import { addressText } from "../name-of.ts";
-import { propertyValue } from "../user/client-texts.ts";
+import { propertyValue } from "../user/client-snippets.ts";
 
 /** The places that the first start has chosen. */
 export interface NodePlaces {
@@ -27,14 +27,14 @@ export function serverProperties({ folder, dataDir, host, ports }: NodePlaces): 
     })
       .map(([listener, port]) => `${listener}://${addressText({ host: name, port })}`)
       .join();
-  return `# 'naru start --secure' runs with this file. It has Kafka's keys, and is yours to edit.
-# In a copy of this folder Naru takes the copy's files, as long as the next line stays.
+  return `# 'naru start --secure' reads this file. You can edit its Kafka properties.
+# Keep the next line. Naru uses it to adjust the paths below in a copy of this directory.
 ${ORIGIN}${folder}
 process.roles=broker,controller
 node.id=1
 log.dirs=${propertyValue(dataDir)}
 
-# Clients come to SASL_SSL. Brokers and controllers know each other by their certificates.
+# Clients connect to SASL_SSL. Brokers and controllers authenticate each other with mutual TLS.
 listeners=${at(host === undefined ? "127.0.0.1" : "")}
 advertised.listeners=${at(host ?? "localhost")}
 listener.security.protocol.map=SASL_SSL:SASL_SSL,INTERNAL:SSL,CONTROLLER:SSL
@@ -49,17 +49,17 @@ ssl.truststore.location=${propertyValue(`${folder}/ca.crt`)}
 listener.name.internal.ssl.client.auth=required
 listener.name.controller.ssl.client.auth=required
 
-# Users are kept in the data folder: see 'naru user' and 'naru acl'.
+# Users are stored in the data directory. See 'naru user' and 'naru acl'.
 sasl.enabled.mechanisms=SCRAM-SHA-512
 listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config=\\
   org.apache.kafka.common.security.scram.ScramLoginModule required;
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
 super.users=User:admin;User:CN=naru
 
-# Logins, refusals and changes, as lines of JSON:
+# Audit log of authentications, denied requests and changes, in JSON Lines format:
 #naru.audit.file=naru-audit.jsonl
 
-# Apache Kafka on one node needs these, until its internal topics exist. A cluster does not.
+# A single-node Apache Kafka needs these until its internal topics exist. A cluster does not.
 #offsets.topic.replication.factor=1
 #transaction.state.log.replication.factor=1
 #transaction.state.log.min.isr=1

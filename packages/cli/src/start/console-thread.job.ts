@@ -16,11 +16,16 @@ const logIn: ConsoleOptions["logIn"] =
     sasl: { mechanism: "SCRAM-SHA-512", username, password },
   }));
 
-const running = await startConsole(
-  { ...client, logger: { ...silentLogger, warn: tell, error: tell } },
-  { listen: `localhost:${port}`, history: isInMemory ? ":memory:" : true, logIn },
-);
-say({ to: "out", text: `The console is at ${running.url}.` });
-await once(parentPort!, "message");
-await running.close();
-process.exit();
+async function serve(): Promise<void> {
+  const running = await startConsole(
+    { ...client, logger: { ...silentLogger, warn: tell, error: tell } },
+    { listen: `localhost:${port}`, history: isInMemory ? ":memory:" : true, logIn },
+  );
+  say({ to: "out", text: `The console is at ${running.url}.` });
+  await once(parentPort!, "message");
+  await running.close();
+  process.exit();
+}
+
+// A rejection ends the thread, and the parent reports it.
+void serve();

@@ -15,8 +15,8 @@ const DEFAULT_NODE_ID = "100";
 
 /** Said at the start of every controller that brokers can join. */
 export const WITHOUT_CONTROLLER =
-  "While the controller is away, reading and writing go on, but no leader is elected, no topic is " +
-  "made, no broker joins and no in-sync set changes.";
+  "While the controller is down, clients can still produce and consume, but leader " +
+  "elections, topic creation, broker registration and ISR changes are unavailable.";
 
 /** Whether --role or `process.roles` asks for a controller alone. */
 export function isController(options: StartOptions, entries: readonly ConfigEntry[]): boolean {
@@ -51,7 +51,7 @@ export async function controller(
     ...(options.port === undefined ? {} : { port: options.port }),
     restoreFrom: options.restoreFrom.map((folder) => resolve(folder)),
     configEntries: [
-      { key: "node.id", value: DEFAULT_NODE_ID, source: "the default of a controller" },
+      { key: "node.id", value: DEFAULT_NODE_ID, source: "the controller default" },
       ...entries,
     ],
     insecureListen: options.insecureListen,
@@ -61,7 +61,7 @@ export async function controller(
   const address = `${host === "127.0.0.1" ? "localhost" : host}:${port}`;
   io.out(`Naru ${version}: the controller, node ${nodeId}, listens on ${address}.`);
   io.out(WITHOUT_CONTROLLER);
-  io.out("Start brokers in other terminals, each with an id, a port and a folder of its own:");
+  io.out("Start brokers in other terminals, each with its own node ID, port and data directory:");
   const at = `start${options.secure ? " --secure" : ""} --controllers ${address}`;
   io.out(`  ${services.commandName} ${at} --node-id 1 --port 9092 --data-dir ./broker-1`);
   return untilStopped(running, services, io);

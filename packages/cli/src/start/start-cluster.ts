@@ -1,10 +1,10 @@
-import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import type { Broker } from "@naru/broker";
 import type { Io } from "../io.ts";
+import { NaruProcess } from "../local-cluster/naru-process.ts";
 import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
-import { shellWord } from "../shell-word.ts";
+import { shellLine } from "../shell-word.ts";
 import { configEntries } from "./config-entries.ts";
 import { WITHOUT_CONTROLLER } from "./controller.ts";
 import { mentionConsole, startConsole, type ConsoleClients } from "./start-console.ts";
@@ -17,9 +17,7 @@ interface Member {
   readonly name: string;
   readonly words: readonly string[];
   readonly port: number;
-  readonly child: ChildProcess;
-  /** Resolves to false when the process has ended before it served. */
-  readonly hasStarted: Promise<boolean>;
+  readonly node: NaruProcess;
   /** What a broker advertises, which it tells right after its greeting. */
   readonly listeners: Promise<Broker["advertisedListeners"]>;
 }
@@ -34,7 +32,7 @@ export async function startCluster(
   const { brokers = 1, port: first = DEFAULT_PORT, dataDir = DEFAULT_DATA_DIR } = options;
   if (brokers < 1 || first === 0) {
     io.err(
-      "--brokers needs a number from 1 on, and a --port other than 0: brokers keep their ports.",
+      "--brokers must be at least 1 and cannot be used with --port 0, because brokers need fixed ports.",
     );
     return 1;
   }
@@ -42,37 +40,38 @@ export async function startCluster(
   const begin = (name: string, port: number, own: readonly string[]): Member => {
     const place = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
     const words = ["start", ...own, "--port", String(port), ...place, ...shared];
-    const child = startProcess(
+    const node = startProcess(
       name,
       options.resetPassword && name === "broker-1" ? [...words, "--reset-password"] : words,
       io,
     );
     const listeners: Member["listeners"] = new Promise((resolve) => {
-      child.once("message", resolve).once("close", () => resolve([]));
+      node.child.once("message", resolve).once("close", () => resolve([]));
     });
-    return { name, words, port, child, hasStarted: hasStarted(child), listeners };
+    return { name, words, port, node, listeners };
   };
   const controllers: Member[] = [];
   if (options.controllers === undefined) {
     controllers.push(begin("controller", first + 1, ["--role", "controller", "--node-id", "100"]));
-    if (!(await controllers[0]!.hasStarted)) return 1;
+    if (!(await controllers[0]!.node.hasStarted)) return 1;
   }
   const at = ["--controllers", options.controllers ?? `localhost:${first + 1}`];
   const members = Array.from({ length: brokers }, (_, index) =>
     begin(`broker-${index + 1}`, first + 2 * index, [...at, "--node-id", String(index + 1)]),
   );
-  const isUp = (await Promise.all(members.map((member) => member.hasStarted))).every(Boolean);
+  const started = await startedOf(members, services, io);
+  const isUp = started.length > 0;
   if (isUp) {
-    const all = [...controllers, ...members];
+    const all = [...controllers, ...started];
     greet(all, io);
-    if (secure === undefined) invite(members, options, services, io);
-    else secure.invite(first, services, io);
-    await startConsole(options, () => consoleClients(members, secure), services, io);
+    if (secure === undefined) invite(started, options, services, io);
+    else secure.invite(started[0]!.port, services, io);
+    await startConsole(options, () => consoleClients(started, secure), services, io);
     await serve(all, services, io);
   }
-  io.err("Stopping, brokers first. A second signal ends all at once.");
-  await Promise.all(members.map(({ child }) => end(child)));
-  await Promise.all(controllers.map(({ child }) => end(child)));
+  io.err("Stopping, brokers first. Send a second signal to exit immediately.");
+  await Promise.all(members.map(({ node }) => node.stop()));
+  await Promise.all(controllers.map(({ node }) => node.stop()));
   return isUp ? 0 : 1;
 }
 
@@ -110,14 +109,34 @@ async function consoleClients(
   return secure.consoleClients(listeners.flat());
 }
 
+/** Resolves to the brokers that serve. If there are any, it explains how to repair the others. */
+async function startedOf(
+  brokers: readonly Member[],
+  services: Services,
+  io: Io,
+): Promise<Member[]> {
+  const isUp = await Promise.all(brokers.map((broker) => broker.node.hasStarted));
+  const failed = isUp.includes(true) ? brokers.filter((_, index) => !isUp[index]) : [];
+  for (const { name, words } of failed) {
+    io.err(
+      `${name} did not start, and the cluster is running without it. Fix the error above. ` +
+        "If its data directory is damaged, move the directory away. The broker then restores " +
+        "every partition that has another replica.",
+    );
+    io.err("To start it again:");
+    io.err(`  ${services.commandName} ${shellLine(words)}`);
+  }
+  return brokers.filter((_, index) => isUp[index]);
+}
+
 /** Until a signal comes, says of each process that ends how it is started again. */
 async function serve(members: readonly Member[], services: Services, io: Io): Promise<void> {
   const { stop, commandName, runtime } = services;
-  for (const { name, words, child } of members) {
-    child.once("exit", (code, signal) => {
+  for (const { name, words, node } of members) {
+    node.child.once("exit", (code, signal) => {
       if (stop.aborted) return;
-      io.err(`${name} has ended (${signal ?? `exit code ${code}`}). To start it again:`);
-      io.err(`  ${commandName} ${words.map(shellWord).join(" ")}`);
+      io.err(`${name} exited (${signal ?? `exit code ${code}`}). To start it again:`);
+      io.err(`  ${commandName} ${shellLine(words)}`);
     });
   }
   const keeper = runtime.clock.keepAlive();
@@ -138,42 +157,21 @@ function replicaSettings(brokers: number): string[] {
   ];
 }
 
-/**
- * The same command in a process of its own. It has a group of its own, so that Ctrl-C reaches this
- * process alone, and a channel, by whose end it learns that this process is gone.
- */
-function startProcess(name: string, words: readonly string[], io: Io): ChildProcess {
-  const child = spawn(process.execPath, [...process.execArgv, process.argv[1]!, ...words], {
-    stdio: ["ignore", "pipe", "pipe", "ipc"],
-    detached: true,
-  });
+/** Starts a node, and prints its log with its name as a prefix. */
+function startProcess(name: string, words: readonly string[], io: Io): NaruProcess {
+  const node = new NaruProcess(words);
   // After a second signal.
-  const kill = (): void => void child.kill("SIGKILL");
-  process.setMaxListeners(process.getMaxListeners() + 1).once("exit", kill);
-  child.stderr?.setEncoding("utf8").on("data", (text: string) => {
+  process.setMaxListeners(process.getMaxListeners() + 1).once("exit", () => void node.kill());
+  node.child.once("error", ({ message }) => io.err(`${name}: ${message}`));
+  node.child.stderr?.on("data", (text: string) => {
     for (const line of text.trimEnd().split("\n")) io.err(`${name}: ${line}`);
   });
-  return child;
-}
-
-async function hasStarted(child: ChildProcess): Promise<boolean> {
-  const ended = once(child, "close").then(() => false);
-  const greeted = once(child.stdout!, "data").then(() => true);
-  const isUp = await Promise.race([ended, greeted]);
-  child.stdout?.resume();
-  return isUp;
-}
-
-async function end(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return;
-  const ended = once(child, "exit");
-  child.kill("SIGTERM");
-  await ended;
+  return node;
 }
 
 function greet(members: readonly Member[], io: Io): void {
-  for (const { name, port, child } of members) {
-    io.out(`${name.padEnd(10)}  localhost:${port}  process ${child.pid}`);
+  for (const { name, port, node } of members) {
+    io.out(`${name.padEnd(10)}  localhost:${port}  process ${node.pid}`);
   }
   if (members.some(({ name }) => name === "controller")) io.out(WITHOUT_CONTROLLER);
 }
@@ -185,7 +183,7 @@ function invite(
   io: Io,
 ): void {
   mentionConsole(options, io);
-  io.out("Try in another terminal, and end any broker with kill -9 meanwhile:");
+  io.out("Try in another terminal (to test failover, kill -9 any broker):");
   const addresses = brokers.map(({ port }) => `localhost:${port}`);
   const at = `--bootstrap-server ${addresses.join()}`;
   io.out(`  ${commandName} topic create greetings --partitions 3 ${at}`);

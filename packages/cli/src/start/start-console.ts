@@ -1,5 +1,6 @@
 import { Worker } from "node:worker_threads";
 import type { KafkaOptions } from "@naru/client";
+import { jobUrl } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
@@ -31,7 +32,8 @@ export function wantsConsole(options: StartOptions): boolean {
 
 /** The greeting's line for those who do not know the flag. */
 export function mentionConsole(options: StartOptions, io: Io): void {
-  if (!wantsConsole(options)) io.out("With --console, a web page shows topics, records and lag.");
+  if (!wantsConsole(options))
+    io.out("Add --console to browse topics, records and lag in a web console.");
 }
 
 /**
@@ -52,14 +54,14 @@ export async function startConsole(
     port: options.consolePort ?? DEFAULT_PORT,
     isInMemory: options.memory,
   };
-  const entry = locateModule(new URL("./console-thread.job.ts", import.meta.url).href)!;
+  const entry = locateModule(jobUrl("./console-thread.job.ts", import.meta.url))!;
   const thread = new Worker(new URL(entry), { workerData });
   thread.on("message", ({ to, text }: ConsoleLine) => {
     if (!stop.aborted) io[to](text);
   });
   thread.on("error", (error: NodeJS.ErrnoException) => {
-    const next = error.code === "EADDRINUSE" ? " --console-port names another." : "";
-    io.err(`The broker runs on without the console: ${error.message}${next}`);
+    const next = error.code === "EADDRINUSE" ? " Choose another port with --console-port." : "";
+    io.err(`The console failed, but the broker is still running: ${error.message}${next}`);
   });
   stop.addEventListener("abort", () => thread.postMessage("stop", []));
 }

@@ -3,101 +3,107 @@ import { secureOptions } from "../secure/secure-options.ts";
 
 export const startDeclaration = {
   words: "start",
-  summary: "Start a broker, or a cluster of several.",
+  summary: "Start a broker or a local multi-broker cluster.",
   details:
-    "Keeps its data in Apache Kafka's own format, and stops cleanly on SIGINT and SIGTERM (twice: at once). " +
-    "It listens on this machine only, unless --secure has a --host. What " +
-    "--set says wins over the file of --config; --port, --data-dir and " +
-    "--memory win over both.",
+    "Stores data in Apache Kafka's on-disk format. SIGINT or SIGTERM starts a graceful " +
+    "shutdown, and a second signal exits immediately. By default the broker listens on " +
+    "localhost only. Use --secure with --host to accept remote clients. --set overrides " +
+    "the --config file, and --port, --data-dir and --memory override both.",
   arguments: [],
   options: [
     {
       name: "data-dir",
       kind: "text",
       value: "DIR",
-      doc: "Where the data is kept; made when missing. Default: log.dirs of the configuration, or ./naru-data.",
+      doc: "Data directory, created if missing. Default: the log.dirs property, or ./naru-data.",
     },
     {
       name: "port",
       kind: "integer",
       value: "N",
-      doc: "Listen there on localhost; 0 takes a free port. Default: listeners of the configuration, or 9092.",
+      doc: "Port to listen on at localhost. 0 selects a free port. Default: the listeners property, or 9092.",
     },
     {
       name: "brokers",
       kind: "integer",
       value: "N",
-      doc: "Start so many brokers and a controller, a process each, in folders below --data-dir.",
+      doc: "Start N brokers and one controller as separate processes, in subdirectories of --data-dir.",
     },
     {
       name: "role",
       kind: "text",
       value: "ROLE",
       choices: ["controller"],
-      doc: "Start a controller alone, for brokers elsewhere: on localhost:9093, as node 100.",
+      doc: "Start a dedicated controller. By default it is node 100 on localhost:9093.",
     },
     {
       name: "restore-from",
       kind: "list",
       value: "DIR",
-      doc: "With --role controller, after its folder was lost: a broker's folder. Repeat it for every broker.",
+      doc:
+        "With --role controller: rebuild lost controller metadata from a broker's data " +
+        "directory. Repeat for every broker.",
     },
     {
       name: "controllers",
       kind: "text",
       value: "HOST:PORT",
-      doc: "Start a broker whose controllers run elsewhere; one address is enough. With --brokers: those alone.",
+      doc:
+        "Start a broker that uses these external controllers. One address is enough. With " +
+        "--brokers, no local controller is started.",
     },
     {
       name: "node-id",
       kind: "integer",
       value: "N",
-      doc: "The number of this node in its cluster. Default: node.id of the configuration, or 1.",
+      doc: "Node ID. Default: the node.id property, or 1.",
     },
     {
       name: "memory",
       kind: "switch",
-      doc: "Keep everything in memory: nothing is left when it stops.",
+      doc: "Store all data in memory. The data is lost when the broker stops.",
     },
     {
       name: "console",
       kind: "switch",
-      doc: "Serve the web console, too: on this machine only, on a thread of its own.",
+      doc: "Also serve the web console on localhost, in a separate thread.",
     },
     {
       name: "console-port",
       kind: "integer",
       value: "N",
-      doc: "Serve the console on this port; 0 takes a free one. Default with --console: 8092.",
+      doc: "Port for the web console. 0 selects a free port. Default with --console: 8092.",
     },
     {
       name: "config",
       kind: "text",
       value: "FILE",
-      doc: "A properties file with Kafka's keys, such as Kafka's own config/server.properties.",
+      doc: "Broker properties file, such as Apache Kafka's config/server.properties.",
     },
     {
       name: "set",
       kind: "list",
       value: "KEY=VALUE",
-      doc: "One of Kafka's keys. May be repeated.",
+      doc: "Set a broker property. May be repeated.",
     },
     ...secureOptions,
     {
       name: "host",
       kind: "list",
       value: "NAME",
-      doc: "With --secure: listen on every address. Clients are told the first name; the certificate has all. May be repeated.",
+      doc:
+        "With --secure: listen on all interfaces. The first name is advertised to clients, " +
+        "and the certificate includes all names. May be repeated.",
     },
     {
       name: "reset-password",
       kind: "switch",
-      doc: "With --secure: make user admin anew, with the password in admin.properties.",
+      doc: "With --secure: recreate the admin user with the password in admin.properties.",
     },
     {
       name: "insecure-listen",
       kind: "switch",
-      doc: "Allow listeners that other machines reach without TLS, or without saying who they are.",
+      doc: "Allow non-loopback listeners without TLS or without authentication.",
     },
     {
       name: "log-level",
@@ -105,20 +111,20 @@ export const startDeclaration = {
       value: "LEVEL",
       default: "warn",
       choices: ["error", "warn", "info", "debug"],
-      doc: "How much is told on standard error.",
+      doc: "Minimum level of messages logged to standard error.",
     },
   ],
   examples: [
-    { line: "naru start", doc: "Listens on localhost:9092, keeps its data in ./naru-data." },
-    { line: "naru start --secure", doc: "With TLS, logins and permissions." },
-    { line: "naru start --memory --port 0", doc: "For a try: a free port, nothing kept." },
+    { line: "naru start", doc: "Listen on localhost:9092 and store data in ./naru-data." },
+    { line: "naru start --secure", doc: "Enable TLS, authentication and ACLs." },
+    { line: "naru start --memory --port 0", doc: "Start a temporary broker on a free port." },
     {
       line: "naru start --config server.properties --set num.partitions=6",
-      doc: "With a configuration of Apache Kafka's, and one key changed.",
+      doc: "Use an Apache Kafka configuration file and override one property.",
     },
     {
       line: "naru start --brokers 3 --data-dir ./cluster",
-      doc: "Three brokers on this machine: any one may die, and nothing acknowledged is lost.",
+      doc: "Start three local brokers. Acknowledged writes survive the failure of any one.",
     },
   ],
 } as const satisfies CommandDeclaration;

@@ -66,7 +66,7 @@ test("it says where it listens and keeps its data, what it says to try works, an
   const broker = await started("--port", "0", "--data-dir", "data");
   assert.match(
     broker.output,
-    /^Naru \d+\.\d+\.\d+ listens on 127\.0\.0\.1:\d+\.\nIts data is in .*data\.\n/,
+    /^Naru \d+\.\d+\.\d+ listens on 127\.0\.0\.1:\d+\.\nData is stored in .*data\.\n/,
   );
   const tries = broker.output.trimEnd().split("\n").slice(-3);
   const [create = [], produce = [], consume = []] = tries.map((line) =>
@@ -78,7 +78,10 @@ test("it says where it listens and keeps its data, what it says to try works, an
 
   const second = await finished(["start", "--port", "0", "--data-dir", "data"]);
   assert.equal(second.code, 1);
-  assert.match(second.output, /\.lock: held by process \d+.*, or start on another folder\.\n$/);
+  assert.match(
+    second.output,
+    /\.lock: locked by process \d+.*, or use another data directory\.\n$/,
+  );
 
   assert.equal(await stopped(broker, "SIGTERM"), 0);
   const again = await started("--port", "0", "--data-dir", "data");
@@ -125,7 +128,7 @@ test("a signal that comes during the start stops the broker once it is complete"
   const services = { ...(await processServices()), stop: stop.signal };
   const ended = start({ ...options, config: "during" }, { ...services, readText }, io);
   assert.equal(await ended, 0);
-  assert.match(lines.join("\n"), /^Stopping as soon as the start is complete.*\nNaru .* listens/);
+  assert.match(lines.join("\n"), /^Stopping as soon as startup completes.*\nNaru .* listens/);
 
   // One that came earlier leaves nothing to stop.
   lines.length = 0;
@@ -141,7 +144,7 @@ test("a signal that comes during the start stops the broker once it is complete"
 
 test("in memory nothing is left", async () => {
   const broker = await started("--memory", "--port", "0");
-  assert.match(broker.output, /Its data is in memory, and gone when it stops\./);
+  assert.match(broker.output, /Data is stored in memory and is lost when the broker stops\./);
   assert.equal(await stopped(broker, "SIGINT"), 0);
   assert.ok(!fs.existsSync(path.join(folder, "naru-data")));
 });
@@ -179,7 +182,7 @@ test("a missing file, a port in use and two places for the data are refused", as
   assert.deepEqual([taken.code, /EADDRINUSE/.test(taken.output)], [1, true]);
   await stopped(broker, "SIGTERM");
   const both = await finished(["start", "--memory", "--data-dir", "x"]);
-  assert.match(both.output, /--memory and --data-dir: found both, expected one/);
+  assert.match(both.output, /--memory and --data-dir cannot be used together/);
 });
 
 test("a signal ends a command that waits for input, and what it was given is written", async () => {
@@ -211,6 +214,6 @@ test("a consumer waits while its broker is started anew, and goes on", async () 
   const second = await started("--data-dir", "again", "--port", String(first.port));
   await finished(["produce", "t", ...at], "two\n");
   assert.deepEqual(await ended, [0, null]);
-  assert.match(reader.output(), /^one\n[^]*It is tried again\.\n[^]*it works again\.\n[^]*two\n$/);
+  assert.match(reader.output(), /^one\n[^]*Retrying\.\n[^]*recovered\.\n[^]*two\n$/);
   await stopped(second, "SIGTERM");
 });

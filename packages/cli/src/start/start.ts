@@ -58,7 +58,7 @@ async function runBroker(
   const keepsFolder = options.memory || namesFolder(entries);
   const dataDir = options.dataDir ?? (keepsFolder ? undefined : DEFAULT_DATA_DIR);
   const stopLater = (): void => {
-    io.err("Stopping as soon as the start is complete. A second signal ends it at once.");
+    io.err("Stopping as soon as startup completes. Send a second signal to exit immediately.");
   };
   if (services.stop.aborted) return 0;
   services.stop.addEventListener("abort", stopLater);
@@ -98,17 +98,17 @@ function clashOf(options: StartOptions): string | undefined {
   };
   const clash = clashes.find((flags) => flags.every((flag) => isGiven[flag]));
   if (clash !== undefined)
-    return `${clash.join(" and ")}: found both, expected one. Leave one of them out.`;
+    return `${clash.join(" and ")} cannot be used together. Remove one of them.`;
   if (
     !options.secure &&
     (options.host.length > 0 || options.resetPassword || options.secureDir !== undefined)
   ) {
-    return "--host, --reset-password and --secure-dir go with --secure. Add it, or leave them out.";
+    return "--host, --reset-password and --secure-dir require --secure.";
   }
   if (options.resetPassword && isGiven["--role"])
-    return "--reset-password is for the start of a broker.";
+    return "--reset-password can only be used when starting a broker.";
   if (options.restoreFrom.length > 0 && !isGiven["--role"]) {
-    return "--restore-from makes the folder of a controller. Add --role controller.";
+    return "--restore-from rebuilds a controller's data directory and requires --role controller.";
   }
   return undefined;
 }
@@ -123,25 +123,31 @@ function placeOf(
 
 function greet(broker: Broker, options: StartOptions, { commandName }: Services, io: Io): void {
   const where =
-    broker.dataDir === undefined ? "in memory, and gone when it stops" : `in ${broker.dataDir}`;
+    broker.dataDir === undefined
+      ? "in memory and is lost when the broker stops"
+      : `in ${broker.dataDir}`;
   const port = broker.endpoints[0]?.port ?? DEFAULT_PORT;
   const there = port === DEFAULT_PORT ? "" : ` --bootstrap-server localhost:${port}`;
   const listening = broker.endpoints.map(addressText).join(", ");
   const advertised = broker.advertisedListeners.map(addressText).join(", ");
   io.out(`Naru ${version} listens on ${listening}.`);
   if (advertised !== listening) {
-    io.out(`Clients are told to connect to ${advertised} (advertised.listeners).`);
+    io.out(`Advertised to clients as ${advertised} (advertised.listeners).`);
   }
-  io.out(`Its data is ${where}.`);
+  io.out(`Data is stored ${where}.`);
   if (broker.isUnguarded) {
-    io.out("Warning: this folder has users or ACLs, and this start checks nobody. --secure does.");
+    io.out(
+      "Warning: the data directory contains users or ACLs, but authentication is disabled. " +
+        "Start with --secure to enforce them.",
+    );
   }
   if (broker.controllerEndpoint !== undefined) {
     io.out(
-      `More brokers join with --controllers ${addressText(broker.controllerEndpoint)}. Topics that ` +
-        "exist, __consumer_offsets too, stay on this node alone until they are moved.",
+      "To add brokers, start them with --controllers " +
+        `${addressText(broker.controllerEndpoint)}. Existing topics, including ` +
+        "__consumer_offsets, stay on this node until you reassign them.",
     );
-    io.out(`The controller stops with this node. ${WITHOUT_CONTROLLER}`);
+    io.out(`Stopping this node also stops the controller. ${WITHOUT_CONTROLLER}`);
   }
   mentionConsole(options, io);
   io.out("Try in another terminal:");

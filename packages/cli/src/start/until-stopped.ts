@@ -18,7 +18,7 @@ export async function untilStopped(
     stop.addEventListener("abort", () => resolve("stopped"));
   });
   await Promise.race([stopped, running.closed]);
-  io.err("Stopping. A second signal ends it at once.");
+  io.err("Stopping. Send a second signal to exit immediately.");
   await running.close();
   return 0;
 }

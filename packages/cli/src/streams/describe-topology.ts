@@ -1,7 +1,7 @@
 import type { ConsumerRecord, Kafka } from "@naru/client";
 import { messageOf } from "@naru/runtime";
 import { repartitionBytes, topicsRead } from "@naru/streams/tools";
-import type { Io } from "../io.ts";
+import { printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { importBuilder } from "./import-builder.ts";
 import type { DescribeOptions } from "./streams-options.ts";
@@ -24,7 +24,7 @@ export async function describeTopology(
   const topology = builder.build(options);
   if (!options.optimize) {
     const text = options.mermaid ? topology.toMermaid() : topology.describe();
-    io.out(options.json ? JSON.stringify({ description: text }) : text.trimEnd());
+    printText(io, options.json ? JSON.stringify({ description: text }) : text.trimEnd());
     return 0;
   }
   const sample = await withKafka(services, options, async (kafka) => {
@@ -59,12 +59,13 @@ export async function describeTopology(
       `  naru: ${naru.text}`,
     ]),
     advice === topology.optimization
-      ? `Leave topologyOptimization at "${advice}": no other is cheaper.`
-      : `Set topologyOptimization to "${advice}". Internal topics change: first stop the ` +
-        `application and run 'naru streams reset'. It then reads its input again from the ` +
-        `start.`,
+      ? `Keep topologyOptimization at "${advice}". No other mode is cheaper.`
+      : `Set topologyOptimization to "${advice}". This changes the internal topics, so stop ` +
+        "the application and run 'naru streams reset' first. The application then " +
+        "reprocesses its input from the beginning.",
   ];
-  io.out(
+  printText(
+    io,
     options.json
       ? JSON.stringify({ records: sample.length, costs, repartitions, advice })
       : lines.join("\n"),

@@ -1,8 +1,8 @@
 import { existsSync, realpathSync } from "node:fs";
-import { createRequire, registerHooks } from "node:module";
+import nodeModule, { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
-import { messageOf } from "@naru/runtime";
 import type { StreamsBuilder } from "@naru/streams";
+import { importUserModule } from "../import-user-module.ts";
 import type { DescribeOptions } from "./streams-options.ts";
 
 type Exports = Record<string, Partial<StreamsBuilder> | null | undefined>;
@@ -24,25 +24,25 @@ export async function importBuilder({
   if (names.length > 0)
     throw new Error(`${file} exports the builders ${names.join(", ")}. Choose one with --export.`);
   throw new Error(
-    `${file} exports no such StreamsBuilder. Add: export const ${wanted ?? "builder"} = new StreamsBuilder();`,
+    `${file} does not export a matching StreamsBuilder. Add: export const ` +
+      `${wanted ?? "builder"} = new StreamsBuilder();`,
   );
 }
 
 async function importModule(file: string): Promise<Exports> {
   const own = usesCheckout(file) ? [SOURCE] : [];
-  const hooks = registerHooks({
+  // The hook matters only in a checkout. Node 20 has no `registerHooks`.
+  const hooks = nodeModule.registerHooks?.({
     resolve(specifier, context, next) {
-      if (!specifier.startsWith("@naru/")) return next(specifier, context);
+      if (!/^@?naru\//.test(specifier)) return next(specifier, context);
       const others = [...context.conditions].filter((each) => each !== SOURCE);
       return next(specifier, { ...context, conditions: [...own, ...others] });
     },
   });
   try {
-    return (await import(pathToFileURL(file).href)) as Exports;
-  } catch (cause) {
-    throw new Error(`${file} could not be imported: ${messageOf(cause)}`, { cause });
+    return await importUserModule<Exports>(file);
   } finally {
-    hooks.deregister();
+    hooks?.deregister();
   }
 }
 

@@ -1,3 +1,4 @@
+import { clusterBehind, planOffsetReset } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { stoppedApplication } from "./stopped-application.ts";
@@ -18,24 +19,21 @@ export function resetApplication(
       options,
     );
     if (!hasGroup && internalTopics.length === 0) {
-      io.err(
-        `No application is named '${application}'. 'naru group list' shows the groups that exist.`,
-      );
+      io.err(`Application '${application}' does not exist. Run 'naru group list' to list groups.`);
       return 1;
     }
     const inputs = read.filter(({ topic }) => !internalTopics.includes(topic));
     if (!dryRun) {
-      const starts = await admin.listOffsets(
-        inputs.map(({ topic, partition }) => ({ topic, partition, spec: "earliest" })),
-      );
-      await admin.alterConsumerGroupOffsets(
-        application,
-        starts.map(({ topic, partition, offset }) => ({ topic, partition, offset })),
-      );
+      const { offsets } = await planOffsetReset(clusterBehind(kafka), {
+        groupId: application,
+        partitions: inputs,
+        target: { to: "earliest" },
+      });
+      await admin.alterConsumerGroupOffsets(application, offsets);
       await admin.deleteTopics(internalTopics);
     }
     for (const topic of new Set(inputs.map((each) => each.topic)))
-      io.out(`${topic} ${dryRun ? "would" : "will"} be read from its start.`);
+      io.out(`${topic} ${dryRun ? "would" : "will"} be read from the beginning.`);
     for (const topic of internalTopics) io.out(`${topic} ${dryRun ? "would be" : "was"} deleted.`);
     return 0;
   });

@@ -27,8 +27,8 @@ export async function stoppedApplication(
   if (members.length > 0 && !force) {
     throw new Error(
       `Consumer group '${applicationId}' is still active, with members on ` +
-        `${members.map(({ host }) => host).join(", ")}. ` +
-        `Stop all instances first. Killed ones, and Java's, stay members for 45 s: --force removes them.`,
+        `${members.map(({ host }) => host).join(", ")}. Stop all instances first. Killed ` +
+        "instances and Java instances remain members for 45 s. Use --force to remove them.",
     );
   }
   if (members.length > 0 && !dryRun)

@@ -2,63 +2,71 @@ import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from ".
 
 export const describeDeclaration = {
   words: "streams describe",
-  summary: "Print a topology, or compare what the optimizers make of it.",
+  summary: "Print a topology or compare its optimization modes.",
   details:
-    "The file is imported, so its code runs: keep the topology apart from the code that starts it. " +
-    "--optimize runs the newest 1,000 records of each source topic through the test driver, without " +
-    "foreach, peek, print and processors. It writes nothing to the cluster.",
-  arguments: [{ name: "file", doc: "A module that exports a StreamsBuilder." }],
+    "The file is imported and its code runs, so define the topology separately from the " +
+    "code that starts it. --optimize runs the latest 1,000 records of each source topic " +
+    "through the test driver, skipping foreach, peek, print and processors. It does not " +
+    "write to the cluster.",
+  arguments: [{ name: "file", doc: "Module that exports a StreamsBuilder." }],
   options: [
     {
       name: "optimize",
       kind: "switch",
-      doc: "Give the reason for each repartition topic, and their bytes with none, all and naru.",
+      doc: "Explain each repartition topic, and compare the bytes repartitioned in the modes none, all and naru.",
     },
     {
       name: "topology-optimization",
       kind: "text",
       value: "VALUE",
       default: "none",
-      doc: "The application's topologyOptimization.",
+      doc: "The application's topologyOptimization setting.",
     },
-    { name: "mermaid", kind: "switch", doc: "Print a Mermaid flowchart in place of Java's text." },
+    {
+      name: "mermaid",
+      kind: "switch",
+      doc: "Print a Mermaid flowchart instead of the Kafka Streams text format.",
+    },
     {
       name: "export",
       kind: "text",
       value: "NAME",
-      doc: "The builder to take, where the file exports several.",
+      doc: "Name of the exported builder, if the file exports more than one.",
     },
     json,
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru streams describe sales.ts", doc: "Its sub-topologies, nodes and stores." },
+    { line: "naru streams describe sales.ts", doc: "Print the sub-topologies, nodes and stores." },
     {
       line: "naru streams describe sales.ts --optimize",
-      doc: "The optimization that sends the fewest bytes.",
+      doc: "Find the optimization mode that repartitions the fewest bytes.",
     },
   ],
 } as const satisfies CommandDeclaration;
 
 export const resetDeclaration = {
   words: "streams reset",
-  summary: "Make a stopped application read its input again, with empty state.",
+  summary: "Reset a stopped application so that it reprocesses its input with empty state.",
   details:
-    "It sets the offsets of all topics that the application has read to their start, and deletes its " +
-    "repartition topics and changelogs. Output topics stay. Instances empty their local " +
-    "stores at the next start.",
-  arguments: [{ name: "application", doc: "Its applicationId." }],
+    "Resets the offsets of all topics that the application has consumed to the earliest " +
+    "offset, and deletes its repartition and changelog topics. Output topics are " +
+    "unchanged. Each instance clears its local stores when it next starts.",
+  arguments: [{ name: "application", doc: "The applicationId of the application." }],
   options: [
-    { name: "dry-run", kind: "switch", doc: "Only say what would be done." },
+    { name: "dry-run", kind: "switch", doc: "Print the planned changes without applying them." },
     {
       name: "force",
       kind: "switch",
-      doc: "First remove the members that killed instances have left in the group.",
+      doc: "First remove group members left behind by killed instances.",
     },
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru streams reset sales --dry-run", doc: "The topics that would be deleted." },
+    {
+      line: "naru streams reset sales --dry-run",
+      doc: "List the topics that would be reset or deleted.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 

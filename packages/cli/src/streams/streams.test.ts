@@ -41,7 +41,10 @@ test("streams describe --optimize counts the bytes of the newest records, and ca
     "  all:  not merged, because mapValues (KSTREAM-MAPVALUES-0000000002) stands between",
     "  naru: merged with latest-repartition",
   ]);
-  assert.match(lines.at(-1)!, /^Set topologyOptimization to "naru"\. Internal topics change/);
+  assert.match(
+    lines.at(-1)!,
+    /^Set topologyOptimization to "naru"\. This changes the internal topics/,
+  );
   assert.deepEqual(effects, []);
 });
 
@@ -57,7 +60,7 @@ test("streams describe needs no source topic, and says so when it cannot count b
   assert.match(out, /^number +2 +2 +1\ntotals-repartition/m);
   assert.match(
     (await rig.naru(["streams", "describe", file, "--export", "effects"])).err,
-    /exports no such StreamsBuilder/,
+    /does not export a matching StreamsBuilder/,
   );
 });
 
@@ -73,7 +76,7 @@ test("streams reset refuses while the application runs, and spares one with a lo
   );
   assert.match(
     (await rig.line("streams reset shop")).out,
-    /^sales will be read from its start\.\n(shop-(totals|latest)-\w+ was deleted\.\n){4}$/,
+    /^sales will be read from the beginning\.\n(shop-(totals|latest)-\w+ was deleted\.\n){4}$/,
   );
   const again = await started(rig, "shop");
   assert.equal(await again.store("totals").get("a"), 2);
@@ -106,6 +109,6 @@ test("a reset keeps an input topic that is named like a changelog", async () => 
   assert.match(out, /^Deleting inferred internal topics \[\]$/m);
   assert.equal(
     (await rig.line("streams reset shop")).out,
-    `${name} will be read from its start.\n`,
+    `${name} will be read from the beginning.\n`,
   );
 });

@@ -1,13 +1,5 @@
-import { readLayout } from "../move/cluster-layout.ts";
-import {
-  beginMoves,
-  endThrottle,
-  followMoves,
-  leaderlessText,
-  type Move,
-  type Mover,
-} from "../move/moves.ts";
-import { ReplicaChooser } from "../move/replica-chooser.ts";
+import { clearUnusedThrottles, planReassignment, readLayout } from "@naru/client/tools";
+import { beginMoves, followMoves, leaderlessText, type Mover } from "../reassignment/moves.ts";
 import { noTopic } from "./no-topic.ts";
 
 /** Gives each partition of a topic, or of all topics, so many replicas. Returns the exit code. */
@@ -26,25 +18,20 @@ export async function alterReplicationFactor(
     ({ target, isMoving }) => target.length !== count || isMoving,
   );
   const stuck = unfinished.filter(({ leader }) => leader === undefined);
-  const chooser = new ReplicaChooser(layout);
-  const moves = unfinished
-    .filter(({ leader }) => leader !== undefined)
-    .map((partition): Move => {
-      const { target } = partition;
-      const targetReplicas =
-        target.length === count ? target : chooser.choose(partition, { count });
-      if (targetReplicas !== undefined) return { ...partition, targetReplicas };
-      const open = layout.brokers.filter(({ isFenced, isCordoned }) => !isFenced && !isCordoned);
-      throw new Error(
-        `--replication-factor: found ${count}, expected at most ${open.length}, the brokers that run ` +
-          "and take replicas. Nothing was moved. 'naru broker list' shows them.",
-      );
-    });
+  const { moves, unplaced } = planReassignment(layout, unfinished, { count });
+  if (unplaced.length > 0) {
+    const open = layout.brokers.filter(({ isFenced, isCordoned }) => !isFenced && !isCordoned);
+    throw new Error(
+      `--replication-factor: found ${count}, expected at most ${open.length}, the number ` +
+        "of running brokers that accept replicas. No replicas were moved. Run 'naru broker " +
+        "list' to list brokers.",
+    );
+  }
   for (const partition of stuck) io.err(leaderlessText(partition));
   await beginMoves(mover, moves);
   const exitCode = await followMoves(mover, moves);
   if (exitCode !== 0) return exitCode;
-  await endThrottle(mover, partitions);
+  if (mover.throttle !== undefined) await clearUnusedThrottles(admin, partitions);
   if (stuck.length > 0) return 1;
   io.out(
     `${name === undefined ? "Every topic" : `Topic ${name}`} has a replication factor of ${count}.`,

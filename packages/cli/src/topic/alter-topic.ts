@@ -34,13 +34,13 @@ function altersInPlace({ partitions, config, deleteConfig }: AlterOptions): bool
 function wrongFlags(options: AlterOptions): string | undefined {
   const { name, all, replicationFactor: count, throttle } = options;
   if (all === Boolean(name)) return "topic alter: expected either the name of a topic or --all.";
-  if (all && altersInPlace(options)) return "--all goes with --replication-factor alone.";
+  if (all && altersInPlace(options)) return "--all can only be used with --replication-factor.";
   if (count !== undefined) {
     return count < 1 ? `--replication-factor: found ${count}, expected at least 1.` : undefined;
   }
-  if (throttle !== undefined) return "--throttle goes with --replication-factor.";
+  if (throttle !== undefined) return "--throttle requires --replication-factor.";
   if (altersInPlace(options)) return undefined;
-  return "topic alter: nothing to alter was given. Say --partitions, --replication-factor, --config or --delete-config.";
+  return "topic alter: nothing to alter. Specify --partitions, --replication-factor, --config or --delete-config.";
 }
 
 /** The changes that move no data. */
@@ -79,5 +79,5 @@ async function alterInPlace(options: AlterOptions, services: Services, io: Io): 
 /** In the broker's words where it gave some. */
 function throwIfFailed({ name, error, message }: Outcome): void {
   if (error === "NONE") return;
-  throw new ProtocolError(error, message ?? `topic ${name}: the broker answered ${error}.`);
+  throw new ProtocolError(error, message ?? `topic ${name}: the broker returned ${error}.`);
 }

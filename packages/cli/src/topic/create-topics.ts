@@ -30,7 +30,7 @@ export async function createTopics(
     if (error === "NONE") {
       io.out(`Created topic ${name}.`);
     } else if (error === "TOPIC_ALREADY_EXISTS" && options.ifNotExists) {
-      io.out(`Topic ${name} exists.`);
+      io.out(`Topic ${name} already exists.`);
     } else {
       io.err(`topic ${name}: ${message ?? error}${hints[error] ?? ""}`);
       exitCode = 1;
@@ -40,6 +40,7 @@ export async function createTopics(
 }
 
 const hints: Readonly<Partial<Record<string, string>>> = {
-  TOPIC_ALREADY_EXISTS: " 'naru topic describe' shows it; --if-not-exists lets it be.",
-  INVALID_REPLICATION_FACTOR: " A cluster of one broker has one replica.",
+  TOPIC_ALREADY_EXISTS:
+    " Run 'naru topic describe' to inspect it, or add --if-not-exists to ignore this error.",
+  INVALID_REPLICATION_FACTOR: " A single-broker cluster supports only replication factor 1.",
 };

@@ -22,7 +22,7 @@ export async function deleteTopics(
       io.err(noTopic(name));
       exitCode = 1;
     } else {
-      io.err(`topic ${name}: ${message ?? `the broker answered ${error}.`}`);
+      io.err(`topic ${name}: ${message ?? `the broker returned ${error}.`}`);
       exitCode = 1;
     }
   }

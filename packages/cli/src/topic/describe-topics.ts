@@ -55,7 +55,7 @@ async function describe(admin: Admin, topic: TopicView): Promise<Description | s
   if (error === "UNKNOWN_TOPIC_OR_PARTITION") {
     return noTopic(name);
   }
-  if (error !== "NONE") return `topic ${name}: the broker answered ${error}.`;
+  if (error !== "NONE") return `topic ${name}: the broker returned ${error}.`;
   const [[resource], starts, ends] = await Promise.all([
     admin.describeConfigs([{ type: "topic", name }]),
     admin.listOffsets(name, "earliest"),

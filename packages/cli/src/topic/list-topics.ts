@@ -25,7 +25,7 @@ export async function listTopics(
   if (options.json) {
     io.out(JSON.stringify(topics.map(jsonOf)));
   } else if (topics.length === 0) {
-    io.err("There is no topic. 'naru topic create NAME' makes one.");
+    io.err("No topics found. Create one with 'naru topic create NAME'.");
   } else {
     for (const line of table(columns, topics)) io.out(line);
   }

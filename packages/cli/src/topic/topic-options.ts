@@ -1,12 +1,12 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
-import { throttleOption } from "../move/throttle-option.ts";
+import { throttleOption } from "../reassignment/throttle-option.ts";
 
-const names = { name: "names", isRest: true, doc: "Names of topics." } as const;
+const names = { name: "names", isRest: true, doc: "Topic names." } as const;
 const config = {
   name: "config",
   kind: "list",
   value: "KEY=VALUE",
-  doc: "A configuration of the topic, such as retention.ms=60000. May be repeated.",
+  doc: "Topic configuration, such as retention.ms=60000. May be repeated.",
 } as const;
 
 export const createDeclaration = {
@@ -18,23 +18,23 @@ export const createDeclaration = {
       name: "partitions",
       kind: "integer",
       value: "N",
-      doc: "Default: the broker's num.partitions.",
+      doc: "Number of partitions. Default: the broker's num.partitions.",
     },
     {
       name: "replication-factor",
       kind: "integer",
       value: "N",
-      doc: "Default: the broker's default.replication.factor.",
+      doc: "Replicas per partition. Default: the broker's default.replication.factor.",
     },
     config,
-    { name: "if-not-exists", kind: "switch", doc: "A topic that exists is no failure." },
+    { name: "if-not-exists", kind: "switch", doc: "Do not fail if a topic already exists." },
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru topic create orders --partitions 6", doc: "One topic." },
+    { line: "naru topic create orders --partitions 6", doc: "Create a topic with six partitions." },
     {
       line: "naru topic create events --config retention.ms=3600000",
-      doc: "Records are kept for an hour.",
+      doc: "Create a topic that retains records for one hour.",
     },
   ],
 } as const satisfies CommandDeclaration;
@@ -44,40 +44,41 @@ export const listDeclaration = {
   summary: "List topics.",
   arguments: [],
   options: [
-    { name: "internal", kind: "switch", doc: "Kafka's own topics too." },
+    { name: "internal", kind: "switch", doc: "Include internal topics." },
     json,
     ...clusterOptions,
   ],
-  examples: [{ line: "naru topic list", doc: "All topics, with their partitions." }],
+  examples: [{ line: "naru topic list", doc: "List topics and their partition counts." }],
 } as const satisfies CommandDeclaration;
 
 export const describeDeclaration = {
   words: "topic describe",
-  summary: "Describe topics: partitions, offsets and configuration.",
+  summary: "Show the partitions, offsets and configuration of topics.",
   arguments: [names],
   options: [json, ...clusterOptions],
-  examples: [{ line: "naru topic describe orders", doc: "Each partition with its offsets." }],
+  examples: [{ line: "naru topic describe orders", doc: "Show the offsets of each partition." }],
 } as const satisfies CommandDeclaration;
 
 export const alterDeclaration = {
   words: "topic alter",
-  summary: "Give a topic more partitions, another number of replicas, or another configuration.",
+  summary: "Change a topic's partition count, replication factor or configuration.",
   details:
-    "Records with a key may go to another partition once there are more. " +
-    "Replicas are placed by racks and copied while clients go on; after Ctrl-C the same line shows the move again.",
-  arguments: [{ name: "name", isOptional: true, doc: "Name of a topic." }],
+    "Adding partitions can change the partition that a key maps to. New replicas are " +
+    "placed with rack awareness and copied while the topic stays online. After Ctrl-C, run " +
+    "the command again to follow the reassignment.",
+  arguments: [{ name: "name", isOptional: true, doc: "Topic name." }],
   options: [
-    { name: "partitions", kind: "integer", value: "N", doc: "How many there shall be in all." },
+    { name: "partitions", kind: "integer", value: "N", doc: "New total number of partitions." },
     {
       name: "replication-factor",
       kind: "integer",
       value: "N",
-      doc: "How many replicas each partition shall have.",
+      doc: "New number of replicas per partition.",
     },
     {
       name: "all",
       kind: "switch",
-      doc: "With --replication-factor: every topic, internal ones too.",
+      doc: "With --replication-factor: alter all topics, including internal topics.",
     },
     throttleOption,
     config,
@@ -85,32 +86,35 @@ export const alterDeclaration = {
       name: "delete-config",
       kind: "list",
       value: "KEY",
-      doc: "Back to the broker's value. May be repeated.",
+      doc: "Remove a topic override and use the broker default. May be repeated.",
     },
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru topic alter orders --partitions 12", doc: "More partitions; never fewer." },
+    {
+      line: "naru topic alter orders --partitions 12",
+      doc: "Increase the partition count. It cannot be decreased.",
+    },
     {
       line: "naru topic alter --all --replication-factor 3",
-      doc: "Afterwards any one broker may die.",
+      doc: "Replicate every topic to three brokers.",
     },
     {
       line: "naru topic alter orders --config retention.ms=-1",
-      doc: "Keep records for ever.",
+      doc: "Retain records indefinitely.",
     },
   ],
 } as const satisfies CommandDeclaration;
 
 export const deleteDeclaration = {
   words: "topic delete",
-  summary: "Delete topics with all their records.",
+  summary: "Delete topics and all their records.",
   arguments: [names],
   options: [
-    { name: "if-exists", kind: "switch", doc: "A topic that does not exist is no failure." },
+    { name: "if-exists", kind: "switch", doc: "Do not fail if a topic does not exist." },
     ...clusterOptions,
   ],
-  examples: [{ line: "naru topic delete orders", doc: "There is no way back." }],
+  examples: [{ line: "naru topic delete orders", doc: "Delete a topic. This cannot be undone." }],
 } as const satisfies CommandDeclaration;
 
 export type CreateOptions = OptionsOf<typeof createDeclaration>;

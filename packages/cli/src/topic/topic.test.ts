@@ -36,21 +36,21 @@ test("a topic's life: create, list, describe, alter, delete", async () => {
 });
 
 const failures = [
-  ["topic create orders", /orders.*already exists.*--if-not-exists lets it be/],
-  ["topic create new --replication-factor 3", /replication factor of 3.*cluster of one broker/],
+  ["topic create orders", /orders.*already exists.*--if-not-exists to ignore/],
+  ["topic create new --replication-factor 3", /replication factor of 3.*single-broker cluster/],
   ["topic create new --config retention.ms", /--config: found 'retention\.ms', expected KEY=VALUE/],
   ["topic create new --partitions two", /--partitions <N>.*'two' is invalid.*whole number/],
   ["topic create new --config nonsense=1", /Unknown topic config name: nonsense/],
   ["topic create bad/name", /bad\/name/],
-  ["topic describe nobody orders", /No topic is named 'nobody'\. 'naru topic list'/],
-  ["topic alter orders", /nothing to alter was given\. Say --partitions/],
+  ["topic describe nobody orders", /Topic 'nobody' does not exist\. Run 'naru topic list'/],
+  ["topic alter orders", /nothing to alter\. Specify --partitions/],
   [
     "topic alter orders --partitions 1",
     /currently has 2 partition\(s\); 1 would not be an increase/,
   ],
-  ["topic alter nobody --partitions 4", /No topic is named 'nobody'/],
-  ["topic delete nobody", /No topic is named 'nobody'/],
-  ["topic list --bootstrap-server localhost:1", /none of localhost:1 answered.*Is it running\?/],
+  ["topic alter nobody --partitions 4", /Topic 'nobody' does not exist/],
+  ["topic delete nobody", /Topic 'nobody' does not exist/],
+  ["topic list --bootstrap-server localhost:1", /no bootstrap server responded \(localhost:1\)/],
   ["topic list --bootstrap-server nowhere", /bootstrap\.servers.*nowhere.*host:port/],
 ] as const;
 

@@ -15,13 +15,11 @@ export async function abortTransaction(
   const { id, partition, startOffset } = options;
   if ((id === undefined) === (partition === undefined)) {
     const found = id === undefined ? "neither" : "both";
-    io.err(`--id, --partition: found ${found}, expected one of the two.`);
+    io.err(`Specify exactly one of --id and --partition (found ${found}).`);
     return 1;
   }
   if (id !== undefined && startOffset !== undefined) {
-    io.err(
-      `--start-offset: found ${startOffset}, expected it with --partition only. Leave it out.`,
-    );
+    io.err(`--start-offset ${startOffset} can only be used with --partition.`);
     return 1;
   }
   const problem = await withCluster(services, options, async (cluster) => {
@@ -50,13 +48,13 @@ async function abortHanging(
   const [, topic = "", digits] = /^(.+):(\d+)$/.exec(word) ?? [];
   if (digits === undefined) return `--partition: found '${word}', expected TOPIC:N.`;
   if (startOffset === undefined) {
-    return "--start-offset: expected the offset that 'transaction find-hanging' shows.";
+    return "--start-offset is required with --partition. Use the offset reported by 'transaction find-hanging'.";
   }
   const where = { topic, partition: Number(digits) };
   const [view] = await admin.describeTopics([topic]);
   if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") return noTopic(topic);
   if (!view.partitions.some(({ index }) => index === where.partition)) {
-    return `--partition: found '${word}', which is not there. 'naru topic describe ${topic}' shows those that are.`;
+    return `--partition: '${word}' does not exist. Run 'naru topic describe ${topic}' to list partitions.`;
   }
   const [found] = await admin.describeProducers([where]);
   const open = found?.producers.filter((each) => each.transactionStartOffset !== undefined) ?? [];
@@ -64,12 +62,17 @@ async function abortHanging(
   if (producer === undefined) {
     const starts = open.map((each) => each.transactionStartOffset).join(", ");
     return (
-      `--start-offset: found ${startOffset}, expected ${starts === "" ? "nothing" : starts}: ` +
-      `no other transaction is open in ${nameOf(where)}.`
+      `No open transaction starts at offset ${startOffset} in ${nameOf(where)}. Start ` +
+      `offsets of open transactions: ${starts === "" ? "none" : starts}.`
     );
   }
-  const { producerId, producerEpoch, coordinatorEpoch } = producer;
-  const spec = { producerId, producerEpoch, coordinatorEpoch: Math.max(0, coordinatorEpoch) };
+  const { producerId, exactProducerId, producerEpoch, coordinatorEpoch } = producer;
+  const spec = {
+    producerId,
+    exactProducerId,
+    producerEpoch,
+    coordinatorEpoch: Math.max(0, coordinatorEpoch),
+  };
   await admin.abortTransaction({ ...where, ...spec });
   return undefined;
 }

@@ -3,6 +3,7 @@ import type { Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { withCluster, type Services } from "../services.ts";
 import { findTransaction, noTransactionalId } from "./find-transaction.ts";
+import { transactionJson } from "./transaction-json.ts";
 import type { DescribeOptions } from "./transaction-options.ts";
 
 /** `transaction describe`: 1 when one of the ids does not exist. */
@@ -17,7 +18,7 @@ export async function describeTransactions(
   });
   for (const problem of found.filter((each) => typeof each === "string")) io.err(problem);
   const described = found.filter((each) => typeof each !== "string");
-  if (options.json) io.out(JSON.stringify(described.map(jsonOf)));
+  if (options.json) io.out(transactionJson(described.map(jsonOf)));
   else for (const each of described) print(each, services, io);
   return described.length === found.length ? 0 : 1;
 }
@@ -27,11 +28,12 @@ async function describe(admin: Admin, id: string): Promise<TransactionDescriptio
 }
 
 function print(found: TransactionDescription, services: Services, io: Io): void {
-  const { producerId, producerEpoch, timeoutMs, startMs, partitions } = found;
+  const { producerEpoch, timeoutMs, startMs, partitions } = found;
+  const producerId = found.exactProducerId ?? found.producerId;
   io.out(`${found.transactionalId}  (${found.state}, coordinator: ${found.coordinatorId})`);
-  io.out(`  producer ${producerId} in epoch ${producerEpoch}, time-out ${timeoutMs} ms`);
+  io.out(`  producer ${producerId}, epoch ${producerEpoch}, timeout ${timeoutMs} ms`);
   if (partitions.length === 0) {
-    io.out("  It has nothing open.");
+    io.out("  No open transaction.");
     return;
   }
   const age = startMs === undefined ? "" : ` for ${services.runtime.clock.nowMs() - startMs} ms`;

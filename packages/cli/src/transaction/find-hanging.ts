@@ -3,6 +3,7 @@ import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import { noTopic } from "../topic/no-topic.ts";
+import { transactionJson } from "./transaction-json.ts";
 import type { FindHangingOptions } from "./transaction-options.ts";
 
 const MINUTE_MS = 60_000;
@@ -20,7 +21,7 @@ export async function findHanging(
     const { brokers } = await cluster.refresh([]);
     if (broker !== undefined && !brokers.has(broker)) {
       const known = [...brokers.keys()].join(", ");
-      return `--broker: found ${broker}, expected one of the cluster: ${known}.`;
+      return `--broker: found ${broker}, expected one of the cluster's brokers: ${known}.`;
     }
     if (topic !== undefined) {
       const [view] = await admin.describeTopics([topic]);
@@ -33,8 +34,8 @@ export async function findHanging(
     io.err(found);
     return 1;
   }
-  if (options.json) io.out(JSON.stringify(found.map(jsonOf)));
-  else if (found.length === 0) io.err("No transaction hangs.");
+  if (options.json) io.out(transactionJson(found.map(jsonOf)));
+  else if (found.length === 0) io.err("No hanging transactions found.");
   else for (const line of table(columnsAt(nowMs), found)) io.out(line);
   return 0;
 }
@@ -48,7 +49,11 @@ function columnsAt(nowMs: number): readonly Column<OpenTransaction>[] {
       isNumber: true,
       cell: ({ producer }) => producer.transactionStartOffset ?? -1,
     },
-    { title: "PRODUCER-ID", isNumber: true, cell: ({ producer }) => producer.producerId },
+    {
+      title: "PRODUCER-ID",
+      isNumber: true,
+      cell: ({ producer }) => String(producer.exactProducerId ?? producer.producerId),
+    },
     { title: "EPOCH", isNumber: true, cell: ({ producer }) => producer.producerEpoch },
     {
       title: "MINUTES",

@@ -17,5 +17,5 @@ export async function findTransaction(
 
 /** What is said of a transactional id that does not exist. */
 export function noTransactionalId(id: string): string {
-  return `No transactional id is named '${id}'. 'naru transaction list' shows those that exist.`;
+  return `Transactional ID '${id}' does not exist. Run 'naru transaction list' to list transactional IDs.`;
 }

@@ -2,12 +2,17 @@ import { Admin, type ListedTransaction } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
+import { transactionJson } from "./transaction-json.ts";
 import type { ListOptions } from "./transaction-options.ts";
 
 const columns: readonly Column<ListedTransaction>[] = [
   { title: "TRANSACTIONAL-ID", cell: ({ transactionalId }) => transactionalId },
   { title: "STATE", cell: ({ state }) => state },
-  { title: "PRODUCER-ID", isNumber: true, cell: ({ producerId }) => producerId },
+  {
+    title: "PRODUCER-ID",
+    isNumber: true,
+    cell: (each) => String(each.exactProducerId ?? each.producerId),
+  },
   { title: "COORDINATOR", isNumber: true, cell: ({ coordinatorId }) => coordinatorId },
 ];
 
@@ -34,8 +39,8 @@ export async function listTransactions(
     return 1;
   }
   const found = all.toSorted((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1));
-  if (options.json) io.out(JSON.stringify(found));
-  else if (found.length === 0) io.err("There is no such transactional id.");
+  if (options.json) io.out(transactionJson(found));
+  else if (found.length === 0) io.err("No transactional IDs found.");
   else for (const line of table(columns, found)) io.out(line);
   return 0;
 }

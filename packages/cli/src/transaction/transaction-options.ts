@@ -2,91 +2,110 @@ import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from ".
 
 export const listDeclaration = {
   words: "transaction list",
-  summary: "List transactional ids, with the state of each one's transaction.",
+  summary: "List transactional IDs and their transaction states.",
   arguments: [],
   options: [
     {
       name: "pattern",
       kind: "text",
       value: "REGEX",
-      doc: "Only ids that this regular expression matches as a whole.",
+      doc: "List only IDs that fully match this regular expression.",
     },
     {
       name: "longer-than",
       kind: "integer",
       value: "MS",
-      doc: "Only transactions that have been open for longer.",
+      doc: "List only transactions that have been open longer than this.",
     },
     json,
     ...clusterOptions,
   ],
-  examples: [{ line: "naru transaction list", doc: "All ids that the coordinators know." }],
+  examples: [
+    { line: "naru transaction list", doc: "List all transactional IDs known to the coordinators." },
+  ],
 } as const satisfies CommandDeclaration;
 
 export const describeDeclaration = {
   words: "transaction describe",
-  summary: "Describe transactional ids: producer, state, and the partitions of what is open.",
-  arguments: [{ name: "ids", isRest: true, doc: "Transactional ids." }],
+  summary: "Show the producer, state and partitions of transactions.",
+  arguments: [{ name: "ids", isRest: true, doc: "Transactional IDs." }],
   options: [json, ...clusterOptions],
-  examples: [{ line: "naru transaction describe payments-0", doc: "What it has open." }],
+  examples: [
+    {
+      line: "naru transaction describe payments-0",
+      doc: "Show the open transaction of one transactional ID.",
+    },
+  ],
 } as const satisfies CommandDeclaration;
 
 export const abortDeclaration = {
   words: "transaction abort",
-  summary: "Abort a transaction: that of a transactional id, or one that hangs in a partition.",
+  summary: "Abort a transaction by transactional ID, or a hanging transaction by partition.",
   details:
-    "With --id the coordinator aborts it and its producer is shut out. With --partition the partition ends it " +
-    "by itself: only for transactions that 'transaction find-hanging' shows, of which no coordinator knows.",
+    "With --id, the coordinator aborts the transaction and fences its producer. With " +
+    "--partition, the abort marker is written directly to the partition. Use --partition " +
+    "only for transactions reported by 'transaction find-hanging', which no coordinator " +
+    "tracks.",
   arguments: [],
   options: [
-    { name: "id", kind: "text", value: "ID", doc: "A transactional id." },
+    { name: "id", kind: "text", value: "ID", doc: "Transactional ID." },
     {
       name: "partition",
       kind: "text",
       value: "TOPIC:N",
-      doc: "A partition in which a transaction hangs.",
+      doc: "Partition that contains the hanging transaction.",
     },
     {
       name: "start-offset",
       kind: "integer",
       value: "N",
-      doc: "With --partition: where the transaction begins.",
+      doc: "With --partition: first offset of the transaction.",
     },
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru transaction abort --id payments-0", doc: "Its producer must begin anew." },
+    {
+      line: "naru transaction abort --id payments-0",
+      doc: "Abort a transaction and fence its producer.",
+    },
     {
       line: "naru transaction abort --partition orders:1 --start-offset 14",
-      doc: "Readers of committed records go on.",
+      doc: "Abort a hanging transaction to unblock read_committed consumers.",
     },
   ],
 } as const satisfies CommandDeclaration;
 
 export const findHangingDeclaration = {
   words: "transaction find-hanging",
-  summary: "Find open transactions that no coordinator will end.",
-  details: "They hold up every reader of committed records in their partition.",
+  summary: "Find open transactions that no coordinator will complete.",
+  details: "A hanging transaction blocks all read_committed consumers of its partition.",
   arguments: [],
   options: [
-    { name: "topic", kind: "text", value: "NAME", doc: "Look there only. Default: all topics." },
+    {
+      name: "topic",
+      kind: "text",
+      value: "NAME",
+      doc: "Search only this topic. Default: all topics.",
+    },
     {
       name: "broker",
       kind: "integer",
       value: "ID",
-      doc: "Look at the replicas of this broker. Default: at the leaders.",
+      doc: "Search the replicas on this broker. Default: the partition leaders.",
     },
     {
       name: "older-than",
       kind: "integer",
       value: "MINUTES",
       default: 15,
-      doc: "Younger ones may still be ended: transaction.max.timeout.ms is 15 minutes by default.",
+      doc:
+        "Minimum age to report. Newer transactions may still complete, because " +
+        "transaction.max.timeout.ms defaults to 15 minutes.",
     },
     json,
     ...clusterOptions,
   ],
-  examples: [{ line: "naru transaction find-hanging", doc: "Everywhere." }],
+  examples: [{ line: "naru transaction find-hanging", doc: "Search all topics." }],
 } as const satisfies CommandDeclaration;
 
 export type ListOptions = OptionsOf<typeof listDeclaration>;

@@ -19,8 +19,8 @@ test("an id whose producer was shut out is listed and described, with nothing op
   const described = await rig.line("transaction describe pay-0");
   const [title, producer, open] = described.out.split("\n");
   assert.equal(title, "pay-0  (Empty, coordinator: 1)");
-  assert.match(producer ?? "", /^ {2}producer \d+ in epoch 0, time-out 30000 ms$/);
-  assert.equal(open, "  It has nothing open.");
+  assert.match(producer ?? "", /^ {2}producer \d+, epoch 0, timeout 30000 ms$/);
+  assert.equal(open, "  No open transaction.");
   const [json] = JSON.parse((await rig.line("transaction describe pay-0 --json")).out);
   assert.deepEqual([json.state, json.startMs, json.partitions], ["Empty", null, []]);
 });
@@ -29,7 +29,7 @@ test("abort --id shuts the producer of an id out", async () => {
   const rig = await CommandRig.start();
   await makeId(rig, "pay-0");
   assert.deepEqual(await rig.line("transaction abort --id pay-0"), { code: 0, out: "", err: "" });
-  assert.match((await rig.line("transaction describe pay-0")).out, /in epoch 1,/);
+  assert.match((await rig.line("transaction describe pay-0")).out, /, epoch 1,/);
 });
 
 test("abort --id of an id that nobody has used makes none", async () => {
@@ -42,9 +42,9 @@ test("where nothing hangs, that is said", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create orders");
   const said = await rig.line("transaction find-hanging --topic orders --older-than 0");
-  assert.deepEqual(said, { code: 0, out: "", err: "No transaction hangs." });
+  assert.deepEqual(said, { code: 0, out: "", err: "No hanging transactions found." });
   assert.equal((await rig.line("transaction find-hanging --json")).out, "[]\n");
-  assert.equal((await rig.line("transaction list")).err, "There is no such transactional id.");
+  assert.equal((await rig.line("transaction list")).err, "No transactional IDs found.");
 });
 
 /** Kafka's tool, as it shuts a producer out, makes an id that is not there. */
@@ -56,31 +56,37 @@ async function makeId(rig: CommandRig, id: string): Promise<void> {
 const failures = [
   [
     "transaction describe nobody",
-    /No transactional id is named 'nobody'\. 'naru transaction list'/,
+    /Transactional ID 'nobody' does not exist\. Run 'naru transaction list'/,
   ],
-  ["transaction abort", /--id, --partition: found neither, expected one of the two/],
-  ["transaction abort --id a --partition t:0", /: found both, expected one of the two/],
+  ["transaction abort", /exactly one of --id and --partition \(found neither\)/],
+  [
+    "transaction abort --id a --partition t:0",
+    /exactly one of --id and --partition \(found both\)/,
+  ],
   [
     "transaction abort --id a --start-offset 3",
-    /--start-offset: found 3, expected it with --partition/,
+    /--start-offset 3 can only be used with --partition/,
   ],
   [
     "transaction abort --id nobody",
-    /No transactional id is named 'nobody'\. 'naru transaction list'/,
+    /Transactional ID 'nobody' does not exist\. Run 'naru transaction list'/,
   ],
-  ["transaction abort --partition no:0 --start-offset 3", /No topic is named 'no'\./],
+  ["transaction abort --partition no:0 --start-offset 3", /Topic 'no' does not exist\./],
   [
     "transaction abort --partition t:9 --start-offset 3",
-    /found 't:9'.*'naru topic describe t' shows/,
+    /'t:9' does not exist.*'naru topic describe t'/,
   ],
   ["transaction abort --partition t", /--partition: found 't', expected TOPIC:N/],
-  ["transaction abort --partition t:0", /--start-offset: expected the offset that/],
+  ["transaction abort --partition t:0", /--start-offset is required with --partition/],
   [
     "transaction abort --partition t:0 --start-offset 3",
-    /found 3, expected nothing: no other trans/,
+    /No open transaction starts at offset 3 in t-0/,
   ],
-  ["transaction find-hanging --topic nowhere", /No topic is named 'nowhere'/],
-  ["transaction find-hanging --broker 9", /--broker: found 9, expected one of the cluster: 1\./],
+  ["transaction find-hanging --topic nowhere", /Topic 'nowhere' does not exist/],
+  [
+    "transaction find-hanging --broker 9",
+    /--broker: found 9, expected one of the cluster's brokers: 1\./,
+  ],
   ["transaction list --pattern (", /--pattern: found '\(', expected a regular expression in RE2/],
 ] as const;
 

@@ -18,7 +18,7 @@ export async function createUser(
     const admin = kafka.admin();
     if ((await mechanismsOf(admin, user)).includes(mechanism)) {
       throw new Error(
-        `User ${user} exists. 'naru user alter ${user} --new-password' changes the password.`,
+        `User ${user} already exists. To change the password, run 'naru user alter ${user} --new-password'.`,
       );
     }
     await admin.alterUserScramCredentials([{ user, mechanism, password }]);
@@ -56,7 +56,9 @@ export async function alterUser(
 export function deleteUser(options: DeleteOptions, services: Services, io: Io): Promise<number> {
   return withKafka(services, options, async (kafka) => {
     await setPassword(kafka.admin(), options.name, null);
-    io.err(`Deleted user ${options.name}. ACLs stay: 'naru acl list ${options.name}' shows them.`);
+    io.err(
+      `Deleted user ${options.name}. The user's ACLs were kept. Run 'naru acl list ${options.name}' to list them.`,
+    );
     return 0;
   });
 }
@@ -69,7 +71,7 @@ async function setPassword(admin: Admin, user: string, password: string | null):
 }
 
 function tell(done: string, madeUp: string | undefined, io: Io): void {
-  io.err(madeUp === undefined ? done : `${done} The password is shown this once:`);
+  io.err(madeUp === undefined ? done : `${done} The password is shown only once:`);
   if (madeUp !== undefined) io.out(madeUp);
 }
 

@@ -1,10 +1,10 @@
 import { shellWord } from "../shell-word.ts";
 
-/** All that a client needs to log in. */
+/** The settings that a client needs to authenticate. */
 export interface ClientLogin {
   readonly servers: readonly string[];
   readonly hasTls: boolean;
-  /** PEM; undefined for the well-known authorities. */
+  /** The CA certificate as PEM, or undefined for the system's certificate authorities. */
   readonly ca: string | undefined;
   readonly mechanism: string;
   readonly user: string;
@@ -13,8 +13,8 @@ export interface ClientLogin {
 
 const quoted = (value: unknown): string => JSON.stringify(value);
 
-/** The lines of a login for each client, ready to paste. */
-export const clientTexts = {
+/** The authentication settings for each client, ready to paste. */
+export const clientSnippets = {
   java: (login) => {
     const { servers, ca, mechanism, user, password = "PASSWORD" } = login;
     const module = "org.apache.kafka.common.security.scram.ScramLoginModule";
@@ -54,7 +54,7 @@ export const clientTexts = {
   ],
 } as const satisfies Record<string, (login: ClientLogin) => string[]>;
 
-/** A value for a properties file, which Java reads as ISO 8859-1. */
+/** Escapes a value for a properties file, which Java reads as ISO 8859-1. */
 export function propertyValue(text: string): string {
   return text
     .replaceAll("\\", "\\\\")

@@ -14,5 +14,5 @@ export async function mechanismsOf(admin: Admin, name: string): Promise<ScramMec
 export async function findUser(admin: Admin, name: string): Promise<ScramMechanism[]> {
   const mechanisms = await mechanismsOf(admin, name);
   if (mechanisms.length > 0) return mechanisms;
-  throw new Error(`No user is named '${name}'. 'naru user list' shows those that exist.`);
+  throw new Error(`User '${name}' does not exist. Run 'naru user list' to list users.`);
 }

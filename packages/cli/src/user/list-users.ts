@@ -40,7 +40,7 @@ export async function listUsers(options: ListOptions, services: Services, io: Io
     quotas: quotas.get(name) ?? {},
   }));
   if (options.json) io.out(JSON.stringify(rows));
-  else if (rows.length === 0) io.err("There is no user. 'naru user create NAME' makes one.");
+  else if (rows.length === 0) io.err("No users found. Create one with 'naru user create NAME'.");
   else for (const line of table(columns, rows)) io.out(line);
   return 0;
 }

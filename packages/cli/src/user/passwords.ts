@@ -1,3 +1,4 @@
+import { decodeText } from "@naru/config";
 import type { Random } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
@@ -24,7 +25,7 @@ export async function readPassword(
     bytes = Buffer.concat([bytes, chunk]);
     if (bytes.length > FILE_BYTES_MAX) break;
   }
-  const password = bytes.toString().replace(/\r?\n$/, "");
+  const password = decodeText(bytes, `--password-file ${file}`).replace(/\n$/, "");
   if (/^.+$/.test(password) && bytes.length <= FILE_BYTES_MAX) return password;
   throw new Error(`--password-file ${file}: expected one line, with the password.`);
 }

@@ -1,11 +1,11 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
 
-const name = { name: "name", doc: "The user's name." } as const;
+const name = { name: "name", doc: "User name." } as const;
 const passwordFile = {
   name: "password-file",
   kind: "text",
   value: "FILE",
-  doc: "A file with the password; - is standard input.",
+  doc: "File containing the password, or - for standard input.",
 } as const;
 const mechanism = {
   name: "mechanism",
@@ -13,59 +13,73 @@ const mechanism = {
   value: "NAME",
   default: "SCRAM-SHA-512",
   choices: ["SCRAM-SHA-512", "SCRAM-SHA-256"],
-  doc: "How the user logs in.",
+  doc: "SASL mechanism.",
 } as const;
 
 export const createDeclaration = {
   words: "user create",
-  summary: "Create a user that logs in by SCRAM.",
-  details: "Without --password-file a password is made up, and printed this once.",
+  summary: "Create a SCRAM user.",
+  details: "Without --password-file, a password is generated and printed once.",
   arguments: [name],
   options: [passwordFile, mechanism, ...clusterOptions],
-  examples: [{ line: "naru user create alice", doc: "Prints her password, once." }],
+  examples: [
+    { line: "naru user create alice", doc: "Create a user and print the generated password." },
+  ],
 } as const satisfies CommandDeclaration;
 
 export const listDeclaration = {
   words: "user list",
-  summary: "List the users of SCRAM, and quotas of users.",
+  summary: "List SCRAM users and user quotas.",
   arguments: [],
   options: [json, ...clusterOptions],
-  examples: [{ line: "naru user list", doc: "Users with their quotas." }],
+  examples: [{ line: "naru user list", doc: "List all users and their quotas." }],
 } as const satisfies CommandDeclaration;
 
 export const alterDeclaration = {
   words: "user alter",
-  summary: "Give a user another password, or quotas.",
+  summary: "Change a user's password or quotas.",
   details:
-    "A quota holds on each broker, for all connections of the user together; 'none' removes it. A new password ends no connection.",
+    "Each broker applies a quota to all of the user's connections combined. The value " +
+    "'none' removes a quota. Changing the password does not close existing connections.",
   arguments: [name],
   options: [
-    { name: "new-password", kind: "switch", doc: "Make up a password, and print it." },
+    { name: "new-password", kind: "switch", doc: "Generate a new password and print it." },
     passwordFile,
     {
       name: "produce-rate",
       kind: "text",
       value: "BYTES",
-      doc: "Bytes a second, such as 10MB or 512KiB.",
+      doc: "Produce quota in bytes per second, such as 10MB or 512KiB.",
     },
-    { name: "consume-rate", kind: "text", value: "BYTES", doc: "The same for fetches." },
+    {
+      name: "consume-rate",
+      kind: "text",
+      value: "BYTES",
+      doc: "Fetch quota in bytes per second, such as 10MB or 512KiB.",
+    },
     {
       name: "request-percentage",
       kind: "text",
       value: "N",
-      doc: "The broker's time; 100 is all of it.",
+      doc: "Quota on broker request time, as a percentage. 100 is all of it.",
     },
     {
       name: "mutation-rate",
       kind: "text",
       value: "N",
-      doc: "Partitions created or deleted a second.",
+      doc: "Quota on partitions created or deleted per second.",
     },
     ...clusterOptions,
   ],
   examples: [
-    { line: "naru user alter alice --produce-rate 10MB", doc: "Slows her down beyond that." },
-    { line: "naru user alter alice --new-password", doc: "The old one is refused from now on." },
+    {
+      line: "naru user alter alice --produce-rate 10MB",
+      doc: "Throttle the user's producers to 10 MB/s.",
+    },
+    {
+      line: "naru user alter alice --new-password",
+      doc: "Replace the password. The old one is rejected immediately.",
+    },
   ],
 } as const satisfies CommandDeclaration;
 
@@ -73,18 +87,19 @@ export const deleteDeclaration = {
   words: "user delete",
   summary: "Delete a user's credentials.",
   details:
-    "Naru ends the user's connections. ACLs and quotas stay, and hold for a later user of that name.",
+    "Naru closes the user's connections. ACLs and quotas are kept, and apply to any future " +
+    "user with the same name.",
   arguments: [name],
   options: [...clusterOptions],
-  examples: [{ line: "naru user delete alice", doc: "She can no longer log in." }],
+  examples: [{ line: "naru user delete alice", doc: "Prevent alice from authenticating." }],
 } as const satisfies CommandDeclaration;
 
 export const settingsDeclaration = {
   words: "user settings",
-  summary: "Print what a client needs to log in as a user.",
+  summary: "Print the client configuration for authenticating as a user.",
   details:
-    "Address and authority are those of --command-config. The broker does " +
-    "not know the password: it is filled in only with --password-file.",
+    "The broker address and CA certificate come from --command-config. The broker does not " +
+    "store the password, so it is included only if you pass --password-file.",
   arguments: [name],
   options: [
     {
@@ -93,12 +108,14 @@ export const settingsDeclaration = {
       value: "CLIENT",
       default: "java",
       choices: ["java", "kafkajs", "python", "kcat", "naru"],
-      doc: "The client. The file for java also serves as --command-config.",
+      doc: "Client library. The java output also works as a --command-config file.",
     },
     passwordFile,
     ...clusterOptions,
   ],
-  examples: [{ line: "naru user settings alice --for kafkajs", doc: "Code to paste." }],
+  examples: [
+    { line: "naru user settings alice --for kafkajs", doc: "Print connection code for KafkaJS." },
+  ],
 } as const satisfies CommandDeclaration;
 
 export type CreateOptions = OptionsOf<typeof createDeclaration>;

@@ -1,7 +1,7 @@
-import type { Io } from "../io.ts";
+import { printText, type Io } from "../io.ts";
 import { addressText } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
-import { clientTexts } from "./client-texts.ts";
+import { clientSnippets } from "./client-snippets.ts";
 import { findUser } from "./find-user.ts";
 import { readPassword } from "./passwords.ts";
 import type { SettingsOptions } from "./user-options.ts";
@@ -21,12 +21,12 @@ export async function userSettings(
     const pems = typeof ssl === "object" && ssl.ca !== undefined ? [ssl.ca].flat() : undefined;
     const ca = pems?.map((pem) => Buffer.from(pem).toString().trim()).join("\n");
     const login = { servers, hasTls: ssl !== false, ca, mechanism, user: options.name, password };
-    for (const line of clientTexts[options.for](login)) io.out(line);
+    printText(io, clientSnippets[options.for](login).join("\n"));
     if (password === undefined) {
       io.err(
         options.for === "java"
-          ? "Write the password in place of PASSWORD."
-          : "It takes the password from KAFKA_PASSWORD.",
+          ? "Replace PASSWORD with the user's password."
+          : "This code reads the password from KAFKA_PASSWORD.",
       );
     }
     return 0;

@@ -15,7 +15,10 @@ test("a user is created once, gets quotas, and is deleted", async () => {
   await rig.line("user alter alice --produce-rate none --consume-rate none");
   await rig.line("user delete alice");
   assert.equal((await rig.line("user list --json")).out, "[]\n");
-  assert.match((await rig.line("user alter alice --new-password")).err, /No user is named/);
+  assert.match(
+    (await rig.line("user alter alice --new-password")).err,
+    /User '\w+' does not exist/,
+  );
 });
 
 test("a given password is not printed, and comes back whole from the settings for Java", async () => {

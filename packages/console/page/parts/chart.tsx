@@ -32,7 +32,7 @@ export function Chart({
   const summaries = lines.map(({ label, field }) => {
     const values = history.points.flatMap((point) => point[field] ?? []);
     const words = t(
-      "from {0} to {1}, at most {2}",
+      "from {0} to {1}, maximum {2}",
       format(values[0] ?? null),
       format(values.at(-1) ?? null),
       format(Math.max(0, ...values)),
@@ -47,7 +47,7 @@ export function Chart({
       </figcaption>
       <div ref={box} class="plot" aria-hidden="true" />
       <details onToggle={({ currentTarget }) => setListed(currentTarget.open)}>
-        <summary>{t("As a table")}</summary>
+        <summary>{t("Show as table")}</summary>
         {isListed && (
           <Table
             label={title}

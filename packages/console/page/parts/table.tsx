@@ -29,7 +29,7 @@ interface TableProps<Row> {
 export function Table<Row>(props: TableProps<Row>): VNode {
   const { label, columns, rows, keyOf, total = rows.length } = props;
   const [limit, setLimit] = useState(props.rowsAtFirst ?? ROWS_AT_FIRST);
-  if (rows.length === 0) return <p class="empty">{t(props.empty ?? "Nothing matches.")}</p>;
+  if (rows.length === 0) return <p class="empty">{t(props.empty ?? "No matches.")}</p>;
   const sort = columns.find((column) => column.sort === setting("sort"))?.sort;
   const sorted =
     sort === undefined

@@ -65,9 +65,9 @@ export function ProduceForm({
       </Field>
       <label class="check">
         <input type="checkbox" name="tombstone" />
-        {t("A tombstone: no value at all")}
+        {t("Tombstone (null value)")}
       </label>
-      <Field label="Headers, one name=value a line">
+      <Field label="Headers (one name=value per line)">
         <textarea name="headers" rows={3} spellcheck={false} defaultValue={headers ?? ""} />
       </Field>
       <div class="pair">
@@ -75,7 +75,7 @@ export function ProduceForm({
           <input name="partition" type="number" min="0" placeholder={t("Automatic")} />
         </Field>
         <Select
-          label="Key and value are"
+          label="Key and value format"
           name="encoding"
           choices={titled({ text: "Text", hex: "Hex" })}
         />

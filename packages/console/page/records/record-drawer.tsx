@@ -44,7 +44,7 @@ export function RecordDrawer(asked: RecordPlace & Formats): VNode {
                   >
                     <p>
                       {t(
-                        "The same bytes go to the same partition, and every group reads them again.",
+                        "Produces an identical record to the same partition. Every consumer group will receive it again.",
                       )}
                     </p>
                   </Form>
@@ -98,7 +98,7 @@ function DeadLetter({
     <section class="payload dead-letter">
       <h3>{t("Dead letter")}</h3>
       <dl class="facts">
-        <dt>{t("Came from")}</dt>
+        <dt>{t("Origin")}</dt>
         <dd>
           <a href={link("topics", topic, { record })}>
             {topic} {record}
@@ -115,7 +115,7 @@ function DeadLetter({
         <dt>{t("Failed with")}</dt>
         <dd>{error ?? t("Unknown")}</dd>
       </dl>
-      <small>{t("To have it tried again:")}</small>
+      <small>{t("To retry this record:")}</small>
       <CommandLine line={redrive} />
     </section>
   );

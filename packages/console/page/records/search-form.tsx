@@ -68,8 +68,8 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
         </Field>
       )}
       {choose("Partition", "partition", allOr(partitions))}
-      {choose("Key as", "keyFormat", titled(formats))}
-      {choose("Value as", "valueFormat", titled(formats))}
+      {choose("Key format", "keyFormat", titled(formats))}
+      {choose("Value format", "valueFormat", titled(formats))}
       {choose("Search by", "mode", titled(modes))}
       <div class="query">
         <input

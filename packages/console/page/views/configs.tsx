@@ -11,7 +11,7 @@ const sources: Readonly<Record<string, Text>> = {
   topicConfig: "This topic",
   dynamicBrokerConfig: "This broker",
   dynamicDefaultBrokerConfig: "The cluster",
-  staticBrokerConfig: "Set at start",
+  staticBrokerConfig: "Static broker config",
   defaultConfig: "Default",
 };
 
@@ -93,7 +93,7 @@ function Edit({ topic, row }: { topic: string; row: ConfigRow }): VNode {
           {row.source === "topicConfig" && (
             <label class="check">
               <input type="checkbox" name="reset" />
-              {t("Go back to the default")}
+              {t("Reset to default")}
             </label>
           )}
         </Form>

@@ -131,7 +131,7 @@ function History({ groupId, topics }: GroupLag): VNode {
           onChange={(topic) => adjust({ topic })}
         />
       )}
-      <Tabs name="span" label="Span of time" look="segments" current={span} choices={spanTitles} />
+      <Tabs name="span" label="Time range" look="segments" current={span} choices={spanTitles} />
     </>
   );
   return (
@@ -143,7 +143,7 @@ function History({ groupId, topics }: GroupLag): VNode {
 
 function Charts({ history }: { history: LagHistory }): VNode {
   return history.points.length < 2 ? (
-    <p class="empty">{t("Charts appear after the first looks, unless --no-history is set.")}</p>
+    <p class="empty">{t("Charts appear after the first few polls, unless --no-history is set.")}</p>
   ) : (
     <div class="charts">
       <Chart
@@ -159,7 +159,7 @@ function Charts({ history }: { history: LagHistory }): VNode {
         lines={[{ label: "Waiting", field: "waitingMs", colour: "--second-line" }]}
       />
       <Chart
-        title="Records a second"
+        title="Records per second"
         history={history}
         format={count}
         lines={[
@@ -175,7 +175,7 @@ function Charts({ history }: { history: LagHistory }): VNode {
       />
       <p class="hint">
         {t(
-          "Dashed lines mark rebalances: {0} in this time.",
+          "Dashed lines mark rebalances: {0} in this time range.",
           count(history.points.reduce((sum, { rebalances }) => sum + rebalances, 0)),
         )}
       </p>

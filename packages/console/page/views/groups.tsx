@@ -68,7 +68,7 @@ export function GroupTable({
       cell: (group) => <Sparkline {...group} />,
     },
   ];
-  const empty = setting("search") === "" ? "No consumer group reads here yet." : "Nothing matches.";
+  const empty = setting("search") === "" ? "No consumer groups yet." : "No matches.";
   return (
     <Table
       label="Groups"

@@ -38,7 +38,7 @@ function Cluster(facts: Facts): VNode {
       {troubled.length + facts.ailingTopics.length === 0 ? (
         <p class="note good all-well">
           <Icon name="check" />
-          {t("Nothing needs you: no group is in trouble, and all replicas are in sync.")}
+          {t("All consumer groups are healthy, and all replicas are in sync.")}
         </p>
       ) : (
         <Card title="Needs attention">
@@ -85,16 +85,16 @@ function FirstSteps({ bootstrapServers }: Facts): VNode {
     ["Create a topic", "naru topic create greetings --partitions 3"],
     ["Write a record", "echo hello | naru produce greetings"],
     [
-      "Read it in a group, and see that group's lag here",
+      "Consume it in a group to see the group's lag here",
       "naru consume greetings --group first --from-beginning",
     ],
   ] as const;
   return (
-    <Card title="First steps" tools={<CreateTopic />}>
+    <Card title="Getting started" tools={<CreateTopic />}>
       <div class="padded">
         <p>
           {t(
-            "The cluster runs, and has no topics yet. Any Kafka client reaches it at {0}.",
+            "The cluster is running and has no topics yet. Connect any Kafka client to {0}.",
             bootstrapServers,
           )}
         </p>

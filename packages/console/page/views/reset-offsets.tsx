@@ -8,11 +8,11 @@ import { Table, type Column } from "../parts/table.tsx";
 import { ask, change } from "../server.ts";
 
 const targets = {
-  earliest: "The beginning",
-  latest: "The end",
+  earliest: "Earliest offset",
+  latest: "Latest offset",
   time: "A time",
   offset: "An offset",
-  shift: "Forward or back",
+  shift: "Shift by",
 } as const;
 
 const columns: Column<PlannedOffset>[] = [
@@ -72,7 +72,7 @@ export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () =>
           </Field>
         )}
         {(to === "offset" || to === "shift") && (
-          <Field label={to === "offset" ? "Offset" : "Records; negative goes back"}>
+          <Field label={to === "offset" ? "Offset" : "Number of records (negative to rewind)"}>
             <input name="value" type="number" required />
           </Field>
         )}
@@ -102,7 +102,7 @@ function Plan({ plan }: { plan: readonly PlannedOffset[] }): VNode {
         />
       </div>
       <p class="note warn" role="status">
-        {t("Records that will be skipped: {0}. Read again: {1}.", moved(1), moved(-1))}
+        {t("Records to skip: {0}. Records to reprocess: {1}.", moved(1), moved(-1))}
       </p>
     </>
   );

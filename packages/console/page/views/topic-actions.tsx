@@ -33,7 +33,7 @@ export function CreateTopic(): VNode {
               <input name="replicas" type="number" min="1" placeholder={t("Default")} />
             </Field>
           </div>
-          <Field label="Configuration, one name=value a line">
+          <Field label="Configuration (one name=value per line)">
             <textarea name="configs" rows={3} placeholder="retention.ms=86400000" />
           </Field>
         </Form>
@@ -52,7 +52,7 @@ export function AddPartitions({ name, partitions }: TopicRow): VNode {
             change("addPartitions", { topic: name, partitions: field("partitions") }).then(close)
           }
         >
-          <Field label="Partitions in all">
+          <Field label="Total partitions">
             <input
               name="partitions"
               type="number"
@@ -62,7 +62,9 @@ export function AddPartitions({ name, partitions }: TopicRow): VNode {
             />
           </Field>
           <p class="note warn">
-            {t("Keys go to other partitions afterwards, and partitions cannot be removed.")}
+            {t(
+              "Existing keys may map to different partitions afterwards. Partitions cannot be removed.",
+            )}
           </p>
         </Form>
       )}
@@ -81,10 +83,10 @@ function DeleteForm({ name, records, readers }: TopicRow): VNode {
     location.hash = link("topics");
   };
   return (
-    <Form action="Delete for good" isDangerous isReady={typed === name} onSubmit={remove}>
+    <Form action="Delete permanently" isDangerous isReady={typed === name} onSubmit={remove}>
       <p class="note bad">
         {t(
-          "{0} will be gone for good. Its records: {1}. Groups that read it: {2}.",
+          "{0} will be permanently deleted. Records: {1}. Consumer groups: {2}.",
           name,
           count(records),
           readers,

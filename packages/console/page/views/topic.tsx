@@ -18,7 +18,7 @@ type Reader = TopicDetail["readers"][number];
 const tabs = {
   records: "Records",
   partitions: "Partitions",
-  readers: "Readers",
+  readers: "Consumer groups",
   configuration: "Configuration",
 } as const;
 
@@ -118,11 +118,11 @@ function Readers({ readers }: Pick<TopicDetail, "readers">): VNode {
   return (
     <div class="card">
       <Table
-        label="Readers"
+        label="Consumer groups"
         columns={readerColumns}
         rows={readers}
         keyOf={({ groupId }) => groupId}
-        empty="No consumer group reads here yet."
+        empty="No consumer groups yet."
       />
     </div>
   );

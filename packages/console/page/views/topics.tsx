@@ -25,7 +25,12 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     sort: "inPerSecond",
     cell: ({ inPerSecond }) => count(inPerSecond),
   },
-  { title: "Readers", look: "number minor", sort: "readers", cell: ({ readers }) => readers },
+  {
+    title: "Consumer groups",
+    look: "number minor",
+    sort: "readers",
+    cell: ({ readers }) => readers,
+  },
   { title: "Highest lag", look: "number", sort: "lag", cell: ({ lag }) => count(lag) },
 ];
 
@@ -72,7 +77,7 @@ export function Topics(): VNode {
               {...found}
               keyOf={({ name }) => name}
               onMore={setLimit}
-              empty={search === "" ? "There are no topics yet." : "Nothing matches."}
+              empty={search === "" ? "There are no topics yet." : "No matches."}
             />
           </div>
         )}

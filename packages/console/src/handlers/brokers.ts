@@ -1,8 +1,8 @@
 import type { BrokerRow, ConfigRow } from "../api.ts";
-import type { Call } from "../call.ts";
+import type { HandlerContext } from "../handler-context.ts";
 import { IN_TIME } from "../caller.ts";
 
-export async function brokers({ view, caller }: Call): Promise<BrokerRow[]> {
+export async function brokers({ view, caller }: HandlerContext): Promise<BrokerRow[]> {
   await caller.disks.update(view.brokers.keys());
   const partitions = view.topics().flatMap(({ logs }) => logs.map((log) => log.view));
   return Array.from(view.brokers.values(), ({ nodeId, host, port, rack }) => {
@@ -21,7 +21,7 @@ export async function brokers({ view, caller }: Call): Promise<BrokerRow[]> {
 }
 
 /** Of a topic or a broker: those that somebody has set come first. */
-export async function configs({ input, caller }: Call): Promise<ConfigRow[]> {
+export async function configs({ input, caller }: HandlerContext): Promise<ConfigRow[]> {
   const resource = { type: input.choice("type", ["topic", "broker"]), name: input.text("name") };
   const [config] = await caller.admin.describeConfigs([resource], {
     includeDocumentation: true,

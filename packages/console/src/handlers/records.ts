@@ -1,11 +1,11 @@
 import type { ProducerRecord } from "@naru/client";
 import { clusterBehind } from "@naru/client/tools";
 import { formats, type Formats, type RecordDetail, type RecordPlace } from "../api.ts";
-import type { Call } from "../call.ts";
+import type { HandlerContext } from "../handler-context.ts";
 import { IN_TIME } from "../caller.ts";
 import { refusal, type Input } from "../input.ts";
 import { fetchChunk } from "../records/fetch-chunk.ts";
-import type { Opened } from "../records/shown-record.ts";
+import type { Opened } from "../records/record-details.ts";
 
 /** The topic's own limit decides; this one only bounds the console's memory. */
 export const RECORD_BYTES_MAX = 16 * 1_048_576;
@@ -17,18 +17,18 @@ export function formatsOf(input: Input): Formats {
   };
 }
 
-export async function record(call: Call): Promise<RecordDetail> {
+export async function record(call: HandlerContext): Promise<RecordDetail> {
   const { shown, headers, raw } = await open(call);
-  const { deadLetterOf } = await import("../records/dead-letter-of.ts");
+  const { deadLetterOrigin } = await import("../records/dead-letter-origin.ts");
   const bootstrapServers = clusterBehind(call.caller.kafka).bootstrapServers;
   return {
     ...shown,
     headers,
-    deadLetter: deadLetterOf(call.input.place(), raw.headers, bootstrapServers),
+    deadLetter: deadLetterOrigin(call.input.place(), raw.headers, bootstrapServers),
   };
 }
 
-export function produce(call: Call): Promise<RecordPlace> {
+export function produce(call: HandlerContext): Promise<RecordPlace> {
   const { input } = call;
   const isHex = input.choice("encoding", ["text", "hex"]) === "hex";
   const bytesOf = (name: string): string | Buffer | null => {
@@ -36,7 +36,7 @@ export function produce(call: Call): Promise<RecordPlace> {
     if (text === null || !isHex) return text;
     const digits = text.replace(/\s/g, "");
     if (/[^\da-f]/i.test(digits) || digits.length % 2 === 1)
-      throw refusal(400, `The ${name} is no hex, expected pairs such as 00 ff.`);
+      throw refusal(400, `The ${name} is not valid hex, expected pairs such as 00 ff.`);
     return Buffer.from(digits, "hex");
   };
   return send(call, {
@@ -49,7 +49,7 @@ export function produce(call: Call): Promise<RecordPlace> {
 }
 
 /** The same bytes to the same partition, whatever the page could show of them. */
-export async function produceAgain(call: Call): Promise<RecordPlace> {
+export async function produceAgain(call: HandlerContext): Promise<RecordPlace> {
   const { topic, partition } = call.input.place();
   const {
     shown,
@@ -58,7 +58,7 @@ export async function produceAgain(call: Call): Promise<RecordPlace> {
   if (headers.length < shown.headerCount)
     throw refusal(
       400,
-      `The record has ${shown.headerCount} headers, more than the console copies.`,
+      `The record has ${shown.headerCount} headers, which is more than the console can copy.`,
     );
   return send(call, {
     topic,
@@ -69,7 +69,7 @@ export async function produceAgain(call: Call): Promise<RecordPlace> {
   });
 }
 
-async function open({ input, caller, sieves, signal }: Call): Promise<Opened> {
+async function open({ input, caller, filterWorkers, signal }: HandlerContext): Promise<Opened> {
   const place = input.place();
   const range = { partition: place.partition, low: place.offset, high: place.offset + 1 };
   const chunk = await fetchChunk(caller.kafka, { topic: place.topic, range, maxBytes: 1, signal });
@@ -81,7 +81,7 @@ async function open({ input, caller, sieves, signal }: Call): Promise<Opened> {
     keeps: "whole",
     limit: 1,
   } as const;
-  const { opened, warnings } = await (await sieves()).sift(order, chunk, signal);
+  const { opened, warnings } = await (await filterWorkers()).filter(order, chunk, signal);
   if (opened !== undefined) return opened;
   throw refusal(
     404,
@@ -90,7 +90,7 @@ async function open({ input, caller, sieves, signal }: Call): Promise<Opened> {
   );
 }
 
-async function send({ caller }: Call, sent: ProducerRecord): Promise<RecordPlace> {
+async function send({ caller }: HandlerContext, sent: ProducerRecord): Promise<RecordPlace> {
   // A producer would create a missing topic, and wait for a missing partition.
   const { length } = (await caller.admin.describeTopic(sent.topic, IN_TIME)).partitions;
   if ((sent.partition ?? 0) >= length)

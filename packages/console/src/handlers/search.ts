@@ -1,6 +1,6 @@
 import type { OffsetQuery } from "@naru/client";
 import { beginnings, type OffsetRange, type SearchEvent, type ShownRecord } from "../api.ts";
-import type { Call } from "../call.ts";
+import type { HandlerContext } from "../handler-context.ts";
 import { IN_TIME } from "../caller.ts";
 import { refusal } from "../input.ts";
 import { scan, type Scan } from "../records/scan.ts";
@@ -10,7 +10,7 @@ const PAGE_RECORDS = 50;
 const LIVE_EVERY_MS = 500;
 
 /** One page of a topic's records, or with `live` all that come until the caller goes. */
-export async function* search(call: Call): AsyncGenerator<SearchEvent> {
+export async function* search(call: HandlerContext): AsyncGenerator<SearchEvent> {
   const { input, caller, signal } = call;
   const from = input.choice("from", beginnings);
   const order = {
@@ -21,8 +21,8 @@ export async function* search(call: Call): AsyncGenerator<SearchEvent> {
     keeps: from === "newest" || from === "live" ? "last" : "first",
     limit: PAGE_RECORDS,
   } as const;
-  const parts = { order, kafka: caller.kafka, sieves: await call.sieves(), signal };
-  parts.sieves.check(order);
+  const parts = { order, kafka: caller.kafka, filterWorkers: await call.filterWorkers(), signal };
+  parts.filterWorkers.check(order);
   const rest = input.list("rest").map((each) => ({
     partition: each.integer("partition"),
     low: each.integer("low"),
@@ -31,12 +31,12 @@ export async function* search(call: Call): AsyncGenerator<SearchEvent> {
   if (rest.length > 0) return yield* scan(parts, rest);
   const { ranges, leaderless } = await rangesOf(call, from);
   if (leaderless.length > 0)
-    yield { warning: `Partitions without a leader are left out: ${leaderless.join(", ")}.` };
+    yield { warning: `Skipped partitions without a leader: ${leaderless.join(", ")}.` };
   yield* from === "live" ? follow(call, parts, ranges) : scan(parts, ranges);
 }
 
 async function rangesOf(
-  { input, caller: { admin } }: Call,
+  { input, caller: { admin } }: HandlerContext,
   from: (typeof beginnings)[number],
 ): Promise<{ ranges: OffsetRange[]; leaderless: number[] }> {
   const topic = input.text("topic");
@@ -69,7 +69,7 @@ async function rangesOf(
 
 /** Twice a second the newest page of what has come since, newest first. */
 async function* follow(
-  call: Call,
+  call: HandlerContext,
   parts: Scan,
   first: readonly OffsetRange[],
 ): AsyncGenerator<SearchEvent> {
@@ -91,7 +91,9 @@ async function* follow(
       records.push(...found);
       if (warning !== undefined) yield { warning };
       if (rest.length > 0)
-        yield { warning: "More records come than can be shown: some are skipped." };
+        yield {
+          warning: "Records are arriving faster than they can be displayed, so some are skipped.",
+        };
     }
     yield { records };
   }

@@ -1,8 +1,9 @@
 import { clusterBehind } from "@naru/client/tools";
 import type { LagView } from "@naru/monitor";
 import { MINUTE_MS } from "@naru/monitor/words";
+import { groupBy } from "@naru/runtime";
 import type { Overview, PartitionRow, TopicDetail, TopicRow } from "../api.ts";
-import type { Call } from "../call.ts";
+import type { HandlerContext } from "../handler-context.ts";
 import { IN_TIME } from "../caller.ts";
 import { refusal } from "../input.ts";
 import { groups } from "./groups.ts";
@@ -12,7 +13,7 @@ type Topic = NonNullable<ReturnType<LagView["topic"]>>;
 const OVERVIEW_ROWS = 8;
 const orders = ["name", "partitions", "records", "bytes", "inPerSecond", "readers", "lag"] as const;
 
-export function overview(call: Call): Overview {
+export function overview(call: HandlerContext): Overview {
   const { view, caller } = call;
   const all = rowsOf(call, view.topics());
   const own = all.filter(({ name }) => !isInternal(name));
@@ -37,7 +38,7 @@ export function overview(call: Call): Overview {
 }
 
 /** Searched, sorted and cut here, so that ten thousand topics never travel. */
-export async function topics(call: Call): Promise<{ total: number; rows: TopicRow[] }> {
+export async function topics(call: HandlerContext): Promise<{ total: number; rows: TopicRow[] }> {
   const { input, view, caller } = call;
   await caller.disks.update(view.brokers.keys());
   const search = input.text("search").toLowerCase();
@@ -53,11 +54,14 @@ export async function topics(call: Call): Promise<{ total: number; rows: TopicRo
   return { total: rows.length, rows: rows.slice(0, input.integer("limit")) };
 }
 
-export async function topic(call: Call): Promise<TopicDetail> {
+export async function topic(call: HandlerContext): Promise<TopicDetail> {
   const name = call.input.text("topic");
   const found = call.view.topic(name);
   if (found === undefined)
-    throw refusal(404, `No topic is named '${name}', or you lack the right DESCRIBE on it.`);
+    throw refusal(
+      404,
+      `Topic '${name}' does not exist, or you lack the DESCRIBE permission on it.`,
+    );
   await call.caller.disks.update(call.view.brokers.keys());
   return {
     row: rowsOf(call, [found])[0]!,
@@ -66,7 +70,7 @@ export async function topic(call: Call): Promise<TopicDetail> {
   };
 }
 
-export async function createTopic({ input, caller }: Call): Promise<null> {
+export async function createTopic({ input, caller }: HandlerContext): Promise<null> {
   const asked = {
     name: input.text("topic"),
     numPartitions: input.optionalInteger("partitions"),
@@ -77,7 +81,7 @@ export async function createTopic({ input, caller }: Call): Promise<null> {
   return null;
 }
 
-export async function addPartitions({ input, caller }: Call): Promise<null> {
+export async function addPartitions({ input, caller }: HandlerContext): Promise<null> {
   await caller.admin.createPartitions(
     [{ name: changeable(input.text("topic")), totalCount: input.integer("partitions") }],
     IN_TIME,
@@ -85,7 +89,7 @@ export async function addPartitions({ input, caller }: Call): Promise<null> {
   return null;
 }
 
-export async function configureTopic({ input, caller }: Call): Promise<null> {
+export async function configureTopic({ input, caller }: HandlerContext): Promise<null> {
   const [key, value] = [input.text("key"), input.textOrNull("value")];
   const change = value === null ? { delete: [key] } : { set: { [key]: value } };
   await caller.admin.incrementalAlterConfigs(
@@ -95,10 +99,10 @@ export async function configureTopic({ input, caller }: Call): Promise<null> {
   return null;
 }
 
-export async function deleteTopic({ input, caller }: Call): Promise<null> {
+export async function deleteTopic({ input, caller }: HandlerContext): Promise<null> {
   const name = changeable(input.text("topic"));
   if (input.text("typed") !== name)
-    throw refusal(400, `The name that was typed is another, expected '${name}'.`);
+    throw refusal(400, `The confirmation does not match the topic name '${name}'.`);
   await caller.admin.deleteTopic(name, IN_TIME);
   return null;
 }
@@ -108,7 +112,7 @@ function changeable(name: string): string {
   if (isInternal(name))
     throw refusal(
       403,
-      `${name} is Kafka's own: the console neither deletes it nor adds partitions.`,
+      `${name} is an internal topic. The console cannot delete it or add partitions to it.`,
     );
   return name;
 }
@@ -118,13 +122,13 @@ function isInternal(name: string): boolean {
 }
 
 function readersOf(view: LagView): Map<string, TopicDetail["readers"]> {
-  return Map.groupBy(
+  return groupBy(
     view.summaries().flatMap(({ groupId, topics }) => topics.map((each) => ({ ...each, groupId }))),
     (each) => each.topic,
   );
 }
 
-function partitionsOf({ caller, monitor }: Call, { logs }: Topic): PartitionRow[] {
+function partitionsOf({ caller, monitor }: HandlerContext, { logs }: Topic): PartitionRow[] {
   const nowMs = monitor.status.updatedMs ?? 0;
   return logs.map(
     ({ view: { index, leaderId, replicas, isr }, name, startOffset, endOffset, ends }) => ({
@@ -140,7 +144,7 @@ function partitionsOf({ caller, monitor }: Call, { logs }: Topic): PartitionRow[
   );
 }
 
-function rowsOf(call: Call, found: readonly Topic[]): TopicRow[] {
+function rowsOf(call: HandlerContext, found: readonly Topic[]): TopicRow[] {
   const readersByTopic = readersOf(call.view);
   return found.map((each) => {
     const partitions = partitionsOf(call, each);

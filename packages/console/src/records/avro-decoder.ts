@@ -42,7 +42,7 @@ class AvroBytes {
   take(length = Number(this.long())): Buffer {
     const left = this.#bytes.length - this.at;
     if (!(length >= 0 && length <= left))
-      throw new RangeError(`${length} bytes are wanted where ${left} are left`);
+      throw new RangeError(`expected ${length} bytes, but only ${left} remain`);
     return this.#bytes.subarray(this.at, (this.at += length));
   }
 
@@ -54,13 +54,13 @@ class AvroBytes {
       bits |= BigInt(byte & 0x7f) << BigInt(7 * index);
       if (byte < 0x80) return (bits >> 1n) ^ -(bits & 1n);
     }
-    throw new RangeError("a number does not end");
+    throw new RangeError("a variable-length integer is not terminated");
   }
 
   choice<T>(choices: readonly T[]): T {
     const index = Number(this.long());
     if (choices[index] === undefined)
-      throw new RangeError(`it chooses number ${index} of ${choices.length}`);
+      throw new RangeError(`index ${index} is out of range for ${choices.length} choices`);
     return choices[index];
   }
 
@@ -94,7 +94,7 @@ export function avroDecoder(texts: readonly string[]): (bytes: Buffer) => unknow
     const from = new AvroBytes(bytes);
     const value = read(from);
     if (from.at < bytes.length)
-      throw new RangeError(`${bytes.length - from.at} bytes are left over`);
+      throw new RangeError(`${bytes.length - from.at} trailing bytes remain`);
     return value;
   };
 }
@@ -102,7 +102,7 @@ export function avroDecoder(texts: readonly string[]): (bytes: Buffer) => unknow
 function compile(schema: AvroSchema, namespace: string, named: Map<string, Read>): Read {
   if (typeof schema === "string") {
     const read = named.get(`${namespace}.${schema}`) ?? named.get(schema);
-    if (read === undefined) throw new TypeError(`no type is named ${schema}`);
+    if (read === undefined) throw new TypeError(`unknown type ${schema}`);
     return read;
   }
   if (Array.isArray(schema)) {

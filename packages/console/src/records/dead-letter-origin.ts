@@ -5,8 +5,8 @@ import { bufferOf } from "./plain-formats.ts";
 
 const TEXT_LENGTH = 2_000;
 
-/** Where a record came from and why, as its headers tell; null for one that is no dead letter. */
-export function deadLetterOf(
+/** Returns a dead letter's origin and error from its headers, or null for any other record. */
+export function deadLetterOrigin(
   place: RecordPlace,
   headers: readonly RecordHeader[],
   bootstrapServers: string,

@@ -1,27 +1,27 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { expressionFaults } from "./expression-faults.ts";
+import { filterErrors } from "./filter-errors.ts";
 
 test("all unknown names of an expression are told, with their columns and the nearest names", () => {
-  assert.deepEqual(expressionFaults('record.partiton == 1 && recort.key.startWith("a")'), [
-    "Column 8: no field is named 'partiton'. Did you mean 'partition'?",
-    "Column 25: no variable is named 'recort'. Did you mean 'record'?",
-    "Column 36: no function is named 'startWith'. Did you mean 'startsWith'?",
+  assert.deepEqual(filterErrors('record.partiton == 1 && recort.key.startWith("a")'), [
+    "Column 8: unknown field 'partiton'. Did you mean 'partition'?",
+    "Column 25: unknown variable 'recort'. Did you mean 'record'?",
+    "Column 36: unknown function 'startWith'. Did you mean 'startsWith'?",
   ]);
 });
 
 test("an expression must be well formed, and give true or false", () => {
-  assert.match(expressionFaults("record.key = 1")[0]!, /^Column 12: /);
-  assert.match(expressionFaults("1 + 1")[0]!, /type int, expected true or false/);
+  assert.match(filterErrors("record.key = 1")[0]!, /^Column 12: /);
+  assert.match(filterErrors("1 + 1")[0]!, /type int, expected true or false/);
   assert.deepEqual(
-    expressionFaults("has(record.key) && record.value.items.exists(i, type(i) == string)"),
+    filterErrors("has(record.key) && record.value.items.exists(i, type(i) == string)"),
     [],
   );
 });
 
 test("each condition's fault is told, be it of syntax, of type or of a name", () => {
   const columnsOf = (expression: string): string[] =>
-    expressionFaults(expression).map((fault) => fault.split(":")[0]!);
+    filterErrors(expression).map((fault) => fault.split(":")[0]!);
   assert.deepEqual(columnsOf('record.key = "&&" && (1 + "a" == 2 || record.ofset > 1)'), [
     "Column 12",
     "Column 23",

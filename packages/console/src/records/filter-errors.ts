@@ -3,7 +3,7 @@ import { nearestKey } from "@naru/config";
 import { celEnvironment, recordFields } from "./record-filter.ts";
 
 const LENGTH_MAX = 4_000;
-/** Texts and comments, in which nothing counts; then the signs that divide an expression. */
+/** Matches strings and comments, which are skipped, and the operators that split an expression. */
 const TOKEN = /("""|'''|["'])(?:\\.|[^\\])*?\1|\/\/[^\n]*|&&|\|\||[?()[\]{}]/gs;
 const macros = ["all", "exists", "exists_one", "map", "filter", "bind"];
 const definitions = celEnvironment.getDefinitions();
@@ -13,17 +13,17 @@ const known = {
   function: [...definitions.functions.map(({ name }) => name), ...macros, "has"],
 };
 
-/** All that is wrong with a CEL expression, each with its column and the nearest known name. */
-export function expressionFaults(expression: string): string[] {
+/** Returns all errors in a CEL expression, each with its column and the closest known name. */
+export function filterErrors(expression: string): string[] {
   if (expression.length > LENGTH_MAX)
     return [`The expression has ${expression.length} characters, expected at most ${LENGTH_MAX}.`];
-  return faultsOf(expression);
+  return errorsOf(expression);
 }
 
-/** The library stops at the first fault, so each condition is checked by itself as well. */
-function faultsOf(expression: string): string[] {
+/** The CEL library stops at the first error, so each condition is also checked separately. */
+function errorsOf(expression: string): string[] {
   const { error, type } = celEnvironment.check(expression);
-  const inner = error === undefined ? [] : conditionsOf(expression).flatMap(faultsOf);
+  const inner = error === undefined ? [] : conditionsOf(expression).flatMap(errorsOf);
   if (inner.length > 0) return inner;
   const faults =
     error?.name === "ParseError"
@@ -38,7 +38,7 @@ function faultsOf(expression: string): string[] {
       ];
 }
 
-/** The operands of the outermost `&&` and `||`, each after blanks that keep its columns. */
+/** Returns the operands of the outermost `&&` and `||`, padded to keep their columns. */
 function conditionsOf(expression: string, { isBare = false } = {}): string[] {
   const part = (from: number, to: number): string => expression.slice(from, to).padStart(to);
   const signs = outerSigns(expression);
@@ -53,7 +53,7 @@ function conditionsOf(expression: string, { isBare = false } = {}): string[] {
     : [];
 }
 
-/** The tokens that no brackets enclose. */
+/** Returns the tokens outside all brackets. */
 function outerSigns(expression: string): RegExpExecArray[] {
   let depth = 0;
   return [...expression.matchAll(TOKEN)].filter(([sign]) => {
@@ -93,8 +93,9 @@ function unknown(
   const others =
     kind === "function"
       ? ""
-      : ` There are ${known.field.map((field) => `record.${field}`).join(", ")}.`;
+      : ` Available fields: ${known.field.map((field) => `record.${field}`).join(", ")}.`;
   return [
-    `Column ${at + 1}: no ${kind} is named '${name}'.${nearest === undefined ? others : ` Did you mean '${nearest}'?`}`,
+    `Column ${at + 1}: unknown ${kind} ` +
+      `'${name}'.${nearest === undefined ? others : ` Did you mean '${nearest}'?`}`,
   ];
 }

@@ -1,21 +1,21 @@
 import type { Runtime, Timer, Workers } from "@naru/runtime";
 import { refusal } from "../input.ts";
-import { expressionFaults } from "./expression-faults.ts";
+import { filterErrors } from "./filter-errors.ts";
 import type { Chunk } from "./fetch-chunk.ts";
 import { SchemaRegistry, type Schemas } from "./schema-registry.ts";
-import { sieveJob, type SieveOrder, type Sifted } from "./sieve.job.ts";
+import { filterJob, type FilterRequest, type FilterResult } from "./filter.job.ts";
 
 const THREADS = 2;
-/** For one chunk, which takes milliseconds unless a pattern backtracks without end. */
+/** The timeout for one chunk, which takes milliseconds unless a pattern backtracks endlessly. */
 const CHUNK_MS_MAX = 30_000;
-/** Threads give their memory back when nobody has read records for so long. */
+/** Idle time after which the threads exit and free their memory. */
 const IDLE_MS = 2 * CHUNK_MS_MAX;
 
 /**
- * Opens, decodes and filters records on threads. Bytes and expressions come from strangers:
- * whatever they cost, the monitor and other pages go on, and a thread that does not stop is ended.
+ * Decompresses, decodes and filters records on worker threads. Records and expressions are
+ * untrusted, so they must not block the monitor or other pages. A stuck thread is terminated.
  */
-export class Sieves {
+export class FilterWorkers {
   readonly #runtime: Runtime;
   readonly #registry: SchemaRegistry | undefined;
   #threads: Workers | undefined;
@@ -27,13 +27,13 @@ export class Sieves {
       schemaRegistry === undefined ? undefined : new SchemaRegistry(schemaRegistry, runtime.clock);
   }
 
-  /** Throws a refusal with all that is wrong with the order's expression. */
-  check({ mode, filter }: SieveOrder): void {
-    const faults = mode === "cel" && filter !== "" ? expressionFaults(filter) : [];
+  /** Throws an HTTP error that lists all errors in the filter expression. */
+  check({ mode, filter }: FilterRequest): void {
+    const faults = mode === "cel" && filter !== "" ? filterErrors(filter) : [];
     if (faults.length > 0) throw refusal(400, faults.join("\n"));
   }
 
-  async sift(order: SieveOrder, chunk: Chunk, signal: AbortSignal): Promise<Sifted> {
+  async filter(order: FilterRequest, chunk: Chunk, signal: AbortSignal): Promise<FilterResult> {
     const first = await this.#run(
       { order, chunk, schemas: this.#registry?.usedIn(order.topic) },
       signal,
@@ -51,9 +51,9 @@ export class Sieves {
   }
 
   async #run(
-    input: { order: SieveOrder; chunk: Chunk; schemas: Schemas | undefined },
+    input: { order: FilterRequest; chunk: Chunk; schemas: Schemas | undefined },
     signal: AbortSignal,
-  ): Promise<Sifted> {
+  ): Promise<FilterResult> {
     const { clock, workers } = this.#runtime;
     signal.throwIfAborted();
     this.#threads ??= workers.threads(THREADS);
@@ -62,12 +62,13 @@ export class Sieves {
     const late = new AbortController();
     const timer = clock.schedule(CHUNK_MS_MAX, () => late.abort());
     try {
-      return await this.#threads.run(sieveJob, input, [], AbortSignal.any([signal, late.signal]));
+      return await this.#threads.run(filterJob, input, [], AbortSignal.any([signal, late.signal]));
     } catch (error) {
       if (!late.signal.aborted) throw error;
       throw refusal(
         400,
-        `The search took more than ${CHUNK_MS_MAX / 1_000} s for one Fetch, and was ended. Try a simpler expression.`,
+        "The search was cancelled because filtering one fetch took more than " +
+          `${CHUNK_MS_MAX / 1_000} s. Try a simpler expression.`,
       );
     } finally {
       timer.cancel();

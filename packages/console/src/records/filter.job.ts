@@ -1,34 +1,32 @@
 import { RecordBatch, RecordReader } from "@naru/protocol";
-import { messageOf } from "@naru/runtime";
+import { jobUrl, messageOf } from "@naru/runtime";
 import type { Formats, Search, ShownRecord } from "../api.ts";
 import type { Chunk } from "./fetch-chunk.ts";
 import { RecordDecoder, type RawRecord } from "./record-decoder.ts";
 import { filterOf } from "./record-filter.ts";
 import { schemaDecoders } from "./schema-decoders.ts";
 import type { Schemas } from "./schema-registry.ts";
-import { openedRecord, shownRecord, type Opened } from "./shown-record.ts";
+import { openedRecord, shownRecord, type Opened } from "./record-details.ts";
 
 const HEADERS_MAX = 1_000;
 const WARNINGS_MAX = 3;
 
-/** Which records are wanted, and how they are read. */
-export interface SieveOrder extends Formats, Pick<Search, "topic" | "mode" | "filter"> {
-  /**
-   * The first or the last `limit` matches as lines of a list, or the first with all that it has.
-   */
+/** The filter and the formats to decode records with. */
+export interface FilterRequest extends Formats, Pick<Search, "topic" | "mode" | "filter"> {
+  /** Keep the first or last `limit` matches as list rows, or the first match with full details. */
   readonly keeps: "first" | "last" | "whole";
   readonly limit: number;
 }
 
-export interface Sifted {
-  /** By offset. */
+export interface FilterResult {
+  /** The matches, sorted by offset. */
   readonly records: ShownRecord[];
   readonly opened: Opened | undefined;
-  /** Of the first and the last record that was looked at, matching or not. */
+  /** The timestamps of the first and last scanned record, matching or not. */
   readonly firstMs: number | undefined;
   readonly lastMs: number | undefined;
   readonly warnings: readonly string[];
-  /** With these schemas another run would decode more. */
+  /** Schemas that a second run needs to decode more records. */
   readonly missingSchemaIds: readonly number[];
 }
 
@@ -38,10 +36,10 @@ export async function sift({
   chunk,
   schemas,
 }: {
-  order: SieveOrder;
+  order: FilterRequest;
   chunk: Chunk;
   schemas: Schemas | undefined;
-}): Promise<Sifted> {
+}): Promise<FilterResult> {
   const warnings = new Set<string>();
   const warn = (warning: string): void => {
     if (warnings.size < WARNINGS_MAX) warnings.add(warning);
@@ -71,7 +69,7 @@ export async function sift({
   };
 }
 
-/** A batch that is damaged, or opens to more than its budget, is told of and skipped. */
+/** Yields the records of a chunk. Reports and skips a corrupt or oversized batch. */
 function* recordsOf(
   { bytes, batches, partition, low, high }: Chunk,
   warn: (warning: string) => void,
@@ -82,7 +80,8 @@ function* recordsOf(
     try {
       if (!batch.crcIsValid)
         warn(
-          `Partition ${partition}: the batch at offset ${batch.baseOffset} has a wrong CRC, so its records may be damaged.`,
+          `Partition ${partition}: the batch at offset ${batch.baseOffset} failed its CRC ` +
+            "check, so its records may be corrupt.",
         );
       const reader = new RecordReader(batch);
       while (reader.next() && reader.offset < high) {
@@ -105,8 +104,8 @@ function* recordsOf(
   }
 }
 
-export const sieveJob = {
-  moduleUrl: new URL("./sieve.job.ts", import.meta.url).href,
+export const filterJob = {
+  moduleUrl: jobUrl("./filter.job.ts", import.meta.url),
   exportName: "sift",
   run: sift,
 };

@@ -40,13 +40,16 @@ const decoders: Readonly<Record<Exclude<Format, "registry">, (bytes: Buffer) => 
     if (bytes.length === 4 || bytes.length === 8) return decoders.integer(bytes);
     return {
       ...decoders.hex(bytes),
-      fault: text === undefined ? "It is no valid UTF-8." : "It has control characters.",
+      fault:
+        text === undefined
+          ? "The data is not valid UTF-8."
+          : "The data contains control characters.",
     };
   },
   text: (bytes) => ({
     format: "text",
     text: textOf(bytes),
-    ...(isUtf8(bytes) ? {} : { fault: "It is no valid UTF-8." }),
+    ...(isUtf8(bytes) ? {} : { fault: "The data is not valid UTF-8." }),
   }),
   json(bytes) {
     // The text stays as it is: parsing would round integers beyond 2^53.
@@ -73,7 +76,9 @@ const decoders: Readonly<Record<Exclude<Format, "registry">, (bytes: Buffer) => 
 
 function expectLength({ length }: Buffer, lengths: readonly number[]): void {
   if (!lengths.includes(length))
-    throw new RangeError(`It has ${length} bytes, expected ${lengths.join(" or ")} for a number.`);
+    throw new RangeError(
+      `The data has ${length} bytes, expected ${lengths.join(" or ")} for a number.`,
+    );
 }
 
 /** JSON in which bytes are base64, and numbers that JSON would change are text. */

@@ -76,18 +76,20 @@ export class RecordDecoder {
 
   #bySchema(bytes: Buffer): Decoded {
     if (!hasSchemaId(bytes))
-      throw new Error("It does not begin with a zero and the id of a schema.");
+      throw new Error("The data does not start with the magic byte 0 and a schema ID.");
     const id = bytes.readInt32BE(1);
     if (this.#schemas === undefined)
       throw new Error(
-        `It seems to have schema ${id}; 'naru console --schema-registry URL' reads that.`,
+        `The data appears to use schema ${id}. To decode it, run 'naru console --schema-registry URL'.`,
       );
     if (bytes.length > DECODED_BYTES_MAX)
-      throw new Error(`It has more than the ${DECODED_BYTES_MAX} bytes that are decoded.`);
+      throw new Error(`The data exceeds the decoding limit of ${DECODED_BYTES_MAX} bytes.`);
     const decode = this.#schemas.get(id);
     if (decode !== undefined) return decode(bytes.subarray(SCHEMA_PREFIX_BYTES));
     if (this.missingSchemaIds.size < MISSING_SCHEMAS_MAX) this.missingSchemaIds.add(id);
-    throw new Error(`Schema ${id} was not asked for: these records name too many schemas.`);
+    throw new Error(
+      `Schema ${id} was not fetched because these records reference too many schemas.`,
+    );
   }
 }
 

@@ -2,11 +2,11 @@ import type { RecordDetail, Shown, ShownRecord } from "../api.ts";
 import { decodePlain, type Decoded } from "./plain-formats.ts";
 import type { RawRecord, RecordDecoder } from "./record-decoder.ts";
 
-/** In characters: in a list, of one record, and of all its headers together. */
+/** Maximum characters shown: in a list, for one record, and for all its headers together. */
 const LINE_LENGTH = 300;
 const WHOLE_LENGTH = 262_144;
 
-/** One record with all that the page shows of it, and its bytes. */
+/** The full details of one record, and its bytes. */
 export interface Opened extends Pick<RecordDetail, "headers"> {
   readonly shown: ShownRecord;
   readonly raw: RawRecord;

@@ -38,7 +38,8 @@ export function filterOf(
       record.headers.length < record.headerCount
     ) {
       warn(
-        `Partition ${record.partition}: the record at offset ${record.offset} is so large that only its beginning was searched.`,
+        `Partition ${record.partition}: the record at offset ${record.offset} is too ` +
+          "large, so only its beginning was searched.",
       );
     }
     return matches(record);
@@ -91,11 +92,11 @@ function byExpression(
     try {
       const result: unknown = evaluate({ record });
       if (typeof result !== "boolean")
-        warn("The expression gives neither true nor false for some records, which are left out.");
+        warn("Skipped records for which the expression did not return true or false.");
       return result === true;
     } catch (error) {
       warn(
-        `The expression fails on some records, which are left out: ${(error as Error).message.split("\n", 1)[0]!.slice(0, 200)}`,
+        `Skipped records on which the expression failed: ${(error as Error).message.split("\n", 1)[0]!.slice(0, 200)}`,
       );
       return false;
     } finally {

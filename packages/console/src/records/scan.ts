@@ -1,8 +1,8 @@
 import type { Kafka } from "@naru/client";
 import type { OffsetRange, SearchEvent, ShownRecord } from "../api.ts";
 import { fetchChunk } from "./fetch-chunk.ts";
-import type { SieveOrder } from "./sieve.job.ts";
-import type { Sieves } from "./sieves.ts";
+import type { FilterRequest } from "./filter.job.ts";
+import type { FilterWorkers } from "./filter-workers.ts";
 
 const PARTITIONS_AT_ONCE = 4;
 const FIRST_FETCH_BYTES = 65_536;
@@ -12,9 +12,9 @@ const WINDOW_FETCHES = 3;
 
 export interface Scan {
   readonly kafka: Kafka;
-  readonly sieves: Sieves;
+  readonly filterWorkers: FilterWorkers;
   /** With `keeps: "last"` the scan goes from the newest record back. */
-  readonly order: SieveOrder;
+  readonly order: FilterRequest;
   readonly signal: AbortSignal;
 }
 
@@ -92,7 +92,7 @@ class PartitionScan {
   }
 
   async #readForwards(): Promise<readonly string[]> {
-    const { records, high, lastMs, warnings } = await this.#sift(this.#unread);
+    const { records, high, lastMs, warnings } = await this.#filter(this.#unread);
     this.found = records;
     this.#reachedMs = lastMs;
     this.#unread = { ...this.#unread, low: this.#isFull ? records.at(-1)!.offset + 1 : high };
@@ -104,7 +104,7 @@ class PartitionScan {
     const warnings: string[] = [];
     let fetchCount = 0;
     for (let low = from; low < this.#unread.high; fetchCount += 1) {
-      const sifted = await this.#sift({ ...this.#unread, low });
+      const sifted = await this.#filter({ ...this.#unread, low });
       if (low === from) this.#reachedMs = sifted.firstMs;
       this.found = [...sifted.records.reverse(), ...this.found].slice(0, this.#parts.order.limit);
       warnings.push(...sifted.warnings);
@@ -120,8 +120,10 @@ class PartitionScan {
     return this.found.length === this.#parts.order.limit;
   }
 
-  async #sift(range: OffsetRange): Promise<Awaited<ReturnType<Sieves["sift"]>> & { high: number }> {
-    const { kafka, sieves, order, signal } = this.#parts;
+  async #filter(
+    range: OffsetRange,
+  ): Promise<Awaited<ReturnType<FilterWorkers["filter"]>> & { high: number }> {
+    const { kafka, filterWorkers, order, signal } = this.#parts;
     const chunk = await fetchChunk(kafka, {
       topic: order.topic,
       range,
@@ -129,6 +131,6 @@ class PartitionScan {
       signal,
     });
     if (chunk.high < range.high) this.#fetchBytes = FETCH_BYTES_MAX;
-    return { ...(await sieves.sift(order, chunk, signal)), high: chunk.high };
+    return { ...(await filterWorkers.filter(order, chunk, signal)), high: chunk.high };
   }
 }

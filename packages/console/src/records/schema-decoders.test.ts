@@ -79,7 +79,7 @@ test("Avro that announces a billion values, or more bytes than it has, is refuse
     await decoderOf("AVRO", '"string"'),
   ];
   assert.throws(() => nulls("feffffff07"), /more than 200000 values/);
-  assert.throws(() => text("feffffff07 61"), /bytes are wanted where 1 are left/);
+  assert.throws(() => text("feffffff07 61"), /bytes, but only 1 remain/);
 });
 
 test("Protobuf finds its message by the indexes before it, with imports and well-known types", async () => {

@@ -22,7 +22,7 @@ export async function schemaDecoders(schemas: Schemas): Promise<Map<number, Sche
         decode ??= (format === "avro" ? avroDecoder : protobuf!.protobufDecoder)(schema.texts);
         return { format, text: jsonOf(decode(bytes)) };
       } catch (error) {
-        throw new Error(`It cannot be read with schema ${id}: ${messageOf(error)}.`, {
+        throw new Error(`The data cannot be decoded with schema ${id}: ${messageOf(error)}.`, {
           cause: error,
         });
       }

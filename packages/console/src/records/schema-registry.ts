@@ -52,7 +52,7 @@ export class SchemaRegistry {
           });
         } catch (error) {
           schemas.set(id, {
-            fault: `The registry does not give schema ${id}: ${messageOf(error)}`,
+            fault: `Cannot fetch schema ${id} from the registry: ${messageOf(error)}`,
           });
           this.#clock.schedule(FAULT_MS, () => schemas.delete(id));
         }
@@ -67,7 +67,7 @@ export class SchemaRegistry {
       const path = `${parts.join("/")}?deleted=true`;
       if (seen.has(path)) continue;
       if (seen.add(path).size > REFERENCES_MAX)
-        throw new Error(`it refers to more than ${REFERENCES_MAX} others.`);
+        throw new Error(`it references more than ${REFERENCES_MAX} other schemas.`);
       texts.push(...(await this.#textsOf(await this.#get(path), seen)));
     }
     return [...texts, schema];

@@ -8,10 +8,10 @@ import {
 } from "../goals/settings.ts";
 
 /** One column of a comparison. */
-export interface Contestant {
+export interface Candidate {
   readonly name: string;
   readonly settings: Settings;
-  /** Of a goal that runs without one of its settings: the goal's name, and what is changed back. */
+  /** For a goal with one setting reverted: the goal's name and the reverted setting. */
   readonly without?: {
     readonly goal: string;
     readonly setting: Setting;
@@ -19,25 +19,28 @@ export interface Contestant {
   };
 }
 
-/** Who takes turns. The baseline comes first. */
+/** The candidates of a comparison, baseline first. */
 export interface Lineup {
-  readonly contestants: readonly Contestant[];
+  readonly contestants: readonly Candidate[];
   /** Settings that are not applied, each with the reason. */
   readonly notMeasured: readonly string[];
   readonly contradictions: readonly string[];
-  /** The key of a sweep; all contestants after the baseline are its values. */
+  /** The key of a sweep. All candidates after the baseline are values of this key. */
   readonly sweptKey?: string;
 }
 
 export interface Baseline {
   readonly name: string;
-  /** How it differs from Kafka's defaults. */
+  /** The settings that differ from Kafka's defaults. */
   readonly changes: readonly Setting[];
-  /** Why a broker setting cannot take effect on this cluster; undefined where it can. */
+  /** Returns why a broker setting cannot take effect on this cluster, or undefined if it can. */
   readonly brokerObstacle: (key: string) => string | undefined;
 }
 
-/** The baseline and each order of goals; with `why`, also each goal without each of its changes. */
+/**
+ * Returns the baseline and each list of goals. With `why`, adds each goal with each of its changes
+ * reverted.
+ */
 export function goalLineup(
   baseline: Baseline,
   orders: readonly (readonly Goal[])[],
@@ -58,7 +61,7 @@ export function goalLineup(
     return { name, changes: settings.filter((setting) => obstacleOf(setting) === undefined) };
   });
   const reduced = applied.flatMap(({ name, changes }) =>
-    changes.flatMap((setting): Contestant[] => {
+    changes.flatMap((setting): Candidate[] => {
       const baselineValue = first.settings[setting.scope][setting.key] ?? setting.default;
       if (baselineValue === String(setting.value)) return [];
       // As the last layer, the baseline's value drags along what it does in the baseline.
@@ -86,7 +89,7 @@ export function goalLineup(
   };
 }
 
-/** The baseline, and the baseline with each value of one key. Throws if that can show nothing. */
+/** Returns the baseline and one candidate per value of a key. Throws if they cannot differ. */
 export function sweepLineup(baseline: Baseline, values: readonly (readonly Setting[])[]): Lineup {
   const { first, on } = baselineOf(baseline);
   const swept = values[0]![0]!;

@@ -9,7 +9,7 @@ import { reportPage } from "../report/report-page.ts";
 import { indexes } from "../statistics.ts";
 import { MB } from "../units.ts";
 import { compare } from "./comparison.ts";
-import { goalLineup } from "./contestants.ts";
+import { goalLineup } from "./candidates.ts";
 import { planOf, type Plan } from "./plan.ts";
 import { runPlan, type Findings } from "./run-plan.ts";
 import { rules } from "./verdict.ts";

@@ -1,12 +1,12 @@
 import { groupBy } from "@naru/runtime";
 import { settingText } from "../goals/combine-goals.ts";
 import type { Goal } from "../goals/goal-settings.ts";
-import type { Contestant } from "./contestants.ts";
+import type { Candidate } from "./candidates.ts";
 import type { Row } from "./rows.ts";
 import { rules, verdictText, type Verdict } from "./verdict.ts";
 
 /** What one setting changes: the goal with it, held against the goal without it. */
-interface Effect extends NonNullable<Contestant["without"]> {
+interface Effect extends NonNullable<Candidate["without"]> {
   readonly differences: readonly { readonly row: Row; readonly verdict: Verdict }[];
 }
 
@@ -18,7 +18,7 @@ const harms: Readonly<Record<Goal, string>> = {
 };
 
 /** Says which of a goal's settings made its difference. Empty unless they were left out in turn. */
-export function explain(contestants: readonly Contestant[], rows: readonly Row[]): string[] {
+export function explain(contestants: readonly Candidate[], rows: readonly Row[]): string[] {
   const effects = contestants.flatMap(({ without }, seat): Effect[] => {
     if (without === undefined) return [];
     const whole = contestants.findIndex(({ name }) => name === without.goal);

@@ -2,7 +2,7 @@ import type { FailureStage } from "../failures/failure-stage.ts";
 import { failureNames, failures, type FailureName } from "../failures/failures.ts";
 import { sum } from "../statistics.ts";
 import { countText, durationText, rateText, type Rate } from "../units.ts";
-import type { Lineup } from "./contestants.ts";
+import type { Lineup } from "./candidates.ts";
 import { ROUND_COUNT } from "./verdict.ts";
 
 const QUICK_ROUND_COUNT = 2;

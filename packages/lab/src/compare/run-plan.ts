@@ -9,7 +9,7 @@ import type { LatencyTurn } from "../speed/measure-latency.ts";
 import type { ThroughputTurn } from "../speed/measure-throughput.ts";
 import type { SpeedBench } from "../speed/speed-bench.ts";
 import { indexes, median } from "../statistics.ts";
-import type { Contestant } from "./contestants.ts";
+import type { Candidate } from "./candidates.ts";
 import type { Plan } from "./plan.ts";
 
 /** All that was measured. */
@@ -128,7 +128,7 @@ function trial(
     name,
     contestant: { settings },
     seed,
-  }: { name: FailureName; contestant: Contestant; seed: number },
+  }: { name: FailureName; contestant: Candidate; seed: number },
   { stage, signal }: Laboratory,
   { troubles }: Findings,
 ): Promise<TrialOutcome> {

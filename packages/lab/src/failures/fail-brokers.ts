@@ -1,7 +1,7 @@
 import { connect } from "../cluster/access.ts";
 import { partitionCountOf } from "../goals/settings.ts";
 import type { Scene } from "./failures.ts";
-import { GapWatch } from "./gap-watch.ts";
+import { GapTracker } from "./gap-tracker.ts";
 import { noteRead, recovered, type Trial, type TrialOutcome } from "./trial.ts";
 
 /** The failure falls anywhere between two heartbeats of a broker (broker.heartbeat.interval.ms). */
@@ -17,7 +17,7 @@ export async function failBrokers(
   const { clock } = cluster.runtime;
   const { ledger } = writer;
   await clock.after(trial.chance * HEARTBEAT_MS, signal);
-  const gaps = new GapWatch(clock, partitionCountOf(settings));
+  const gaps = new GapTracker(clock, partitionCountOf(settings));
   writer.onAcknowledged = (partition) => gaps.note(partition);
   await play(trial, script);
   const { tickCount } = ledger;

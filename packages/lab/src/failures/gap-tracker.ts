@@ -1,7 +1,7 @@
 import type { Clock } from "@naru/runtime";
 
-/** Finds the longest time in which some partition had no event, from the watch's creation on. */
-export class GapWatch {
+/** Measures the longest time in which any partition had no event. */
+export class GapTracker {
   readonly #clock: Clock;
   readonly #lastMs: Float64Array;
   #longestMs = 0;

@@ -3,7 +3,7 @@ import { connect } from "../cluster/access.ts";
 import { partitionCountOf } from "../goals/settings.ts";
 import { consume } from "../load/consume.ts";
 import { indexes, sum } from "../statistics.ts";
-import { GapWatch } from "./gap-watch.ts";
+import { GapTracker } from "./gap-tracker.ts";
 import { noteRead, recovered, RECOVERY_LIMIT_MS, type Trial, type TrialOutcome } from "./trial.ts";
 
 const MEMBER_COUNT = 3;
@@ -18,7 +18,7 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
   const { ledger } = writer;
   const partitionCount = partitionCountOf(settings);
   const groupId = await trial.topics.createGroup(settings);
-  const watch: { gaps?: GapWatch; failure?: Error } = {};
+  const watch: { gaps?: GapTracker; failure?: Error } = {};
   let members = indexes(MEMBER_COUNT).map((index) => {
     const machine = cluster.clientMachine(`consumer-${index}`);
     const kafka = connect(
@@ -53,7 +53,7 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
     const doubledBefore = ledger.audit().doubledCount;
     const victim = members.find(({ shareCount }) => shareCount() > 0) ?? members[0]!;
     members = members.filter((member) => member !== victim);
-    watch.gaps = new GapWatch(clock, partitionCount);
+    watch.gaps = new GapTracker(clock, partitionCount);
     victim.machine.kill();
     const isBack = await catchUp(ledger.tickCount);
     const gapSeconds = watch.gaps.longestSeconds;

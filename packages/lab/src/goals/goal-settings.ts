@@ -39,10 +39,9 @@ const leaderAlone = {
   value: 1,
   default: "all",
   price: {
-    durability: "Records that the followers have not copied yet are lost with their leader.",
+    durability: "Unreplicated records are lost if the leader fails.",
   },
-  dragsAlong:
-    "It turns enable.idempotence off silently, so a retry can double and reorder records.",
+  dragsAlong: "It silently disables idempotence, so retries can duplicate and reorder records.",
   source: `${paper}; KIP-679`,
 } as const;
 
@@ -53,7 +52,9 @@ const throughput = [
     value: 131_072,
     default: "16384",
     reason: "Larger batches take fewer requests for the same records, and compress better.",
-    price: { latency: "A batch fills up later, so records wait for all of linger.ms more often." },
+    price: {
+      latency: "A batch takes longer to fill, so records more often wait for all of linger.ms.",
+    },
     source: paper,
   },
   {
@@ -62,7 +63,7 @@ const throughput = [
     value: 20,
     default: "5",
     reason: "The producer gives a batch time to fill.",
-    price: { latency: "A record waits up to 20 ms when few others come." },
+    price: { latency: "A record waits up to 20 ms at low rates." },
     source: `${paper}; KIP-1030`,
   },
   {
@@ -71,12 +72,12 @@ const throughput = [
     value: "lz4",
     default: "none",
     reason: "Network, replicas and disks carry fewer bytes, and lz4 is the cheapest codec.",
-    price: { latency: "Producer and consumer spend processor time on every batch." },
+    price: { latency: "Producers and consumers spend CPU time on every batch." },
     source: paper,
   },
   {
     ...leaderAlone,
-    reason: "The leader responds without its followers, so the next batch goes sooner.",
+    reason: "The leader responds without waiting for its followers.",
   },
   {
     scope: "producer",
@@ -84,8 +85,8 @@ const throughput = [
     value: 67_108_864,
     default: "33554432",
     when: "a producer writes to 100 partitions or more",
-    reason: "Each partition holds a batch that fills and several that are on their way.",
-    price: { durability: "More unacknowledged records die with the producer's process." },
+    reason: "Each partition buffers one open batch and several in-flight batches.",
+    price: { durability: "More unacknowledged records are lost if the producer crashes." },
     source: paper,
   },
   {
@@ -93,7 +94,7 @@ const throughput = [
     key: "fetch.min.bytes",
     value: 100_000,
     default: "1",
-    reason: "The broker responds when a fetch is worth it, so there are fewer of them.",
+    reason: "The broker waits for more data, so there are fewer fetch requests.",
     price: { latency: "On a quiet topic a record waits for up to fetch.max.wait.ms." },
     source: paper,
   },
@@ -114,7 +115,7 @@ const latency = [
     key: "linger.ms",
     value: 0,
     default: "5",
-    reason: "A record leaves as soon as the connection has room.",
+    reason: "A record is sent as soon as the connection allows.",
     price: {
       throughput: "Batches are smaller. Under high load the many requests add latency, too.",
     },
@@ -131,7 +132,7 @@ const latency = [
   },
   {
     ...leaderAlone,
-    reason: "The producer hears back sooner. Consumers still wait for all in-sync replicas.",
+    reason: "The response comes sooner. Consumers still wait for all in-sync replicas.",
   },
   {
     scope: "consumer",
@@ -148,7 +149,7 @@ const latency = [
     value: 2,
     default: "1",
     reason:
-      "Consumers see a record when the followers have it, and two fetchers copy side by side.",
+      "Consumers see a record when the followers have it, and two fetchers replicate in parallel.",
     price: { throughput: "Brokers send each other more and smaller fetches." },
     source: paper,
   },
@@ -192,7 +193,7 @@ const durability = [
     key: "enable.idempotence",
     value: true,
     default: "true",
-    reason: "Retries neither double nor reorder records. Set explicitly, it makes acks=1 an error.",
+    reason: "Retries do not duplicate or reorder records. If set explicitly, acks=1 is an error.",
     price: { throughput: "At most five requests are in flight to each broker." },
     source: `${paper}; KIP-98`,
   },
@@ -201,8 +202,7 @@ const durability = [
     key: "retries",
     value: 2_147_483_647,
     default: "2147483647",
-    reason:
-      "The producer outlasts a change of leader; delivery.timeout.ms alone ends its attempts.",
+    reason: "The producer retries through a leader change, until delivery.timeout.ms.",
     price: {},
     source: `${paper}; KIP-91`,
   },
@@ -214,7 +214,7 @@ const durability = [
     reason: "The application commits an offset when the record has been processed.",
     price: { throughput: "Commits are more frequent than every five seconds." },
     dragsAlong:
-      "The application must commit by itself, or it reads everything again after a restart.",
+      "The application must commit manually, or it reprocesses everything after a restart.",
     source: paper,
   },
   {
@@ -231,15 +231,15 @@ const durability = [
     scope: "topic",
     key: "replication.factor",
     default: "1",
-    reason: "Two copies are left when a broker is lost.",
+    reason: "Two replicas remain when a broker is lost.",
   },
   {
     scope: "topic",
     key: "min.insync.replicas",
     value: 2,
     default: "1",
-    reason: "With acks=all no record is acknowledged that only one broker has.",
-    price: { availability: "Writes are refused while two of three replicas are down." },
+    reason: "With acks=all, a record is acknowledged only when two brokers have it.",
+    price: { availability: "Writes are rejected while two of three replicas are down." },
     source: paper,
   },
   {
@@ -258,9 +258,9 @@ const durability = [
     default: NEVER,
     when: "a quiet topic must survive a power cut of all its brokers",
     reason:
-      "It syncs each append (log.flush.interval.messages on brokers). Replicas in separate racks protect at a lower price.",
+      "It syncs each append (log.flush.interval.messages on brokers). Replicas in separate racks are a cheaper protection.",
     price: {
-      throughput: "The disk's syncs set the pace.",
+      throughput: "Throughput is limited by the disk's sync rate.",
       latency: "Every record waits for a sync.",
     },
     source: paper,
@@ -278,8 +278,8 @@ const durability = [
     key: "auto.create.topics.enable",
     value: false,
     default: "true",
-    reason: "A misspelt name creates no topic that nobody reads.",
-    price: { availability: "Producers fail until somebody creates their topic." },
+    reason: "A misspelled topic name is an error instead of a new topic.",
+    price: { availability: "Producers fail until their topic is created." },
     notMeasured: "the lab creates its topics itself",
     source: paper,
   },
@@ -288,7 +288,7 @@ const durability = [
     key: "broker.rack",
     value: "<its rack or zone>",
     default: "",
-    when: "brokers stand in several racks or zones",
+    when: "brokers run in several racks or zones",
     reason: "Replicas are spread over racks, so that one power cut does not reach all of them.",
     price: { latency: "Replication crosses racks." },
     notMeasured: "none of the lab's failures takes a single rack",
@@ -330,7 +330,7 @@ const availability = [
     value: 10_000,
     default: "45000",
     reason:
-      "The partitions of a dead consumer are read again after 10 s. Only group.protocol=classic takes it.",
+      "A failed consumer's partitions are reassigned after 10 s. It applies only to group.protocol=classic.",
     price: needlessRebalance,
     source: `${paper}; KIP-735`,
   },
@@ -348,7 +348,7 @@ const availability = [
     key: "min.insync.replicas",
     value: 1,
     default: "1",
-    reason: "A partition takes writes as long as one replica lives.",
+    reason: "A partition accepts writes as long as one replica is running.",
     price: { durability: "An acknowledged record may be on one broker only." },
     source: paper,
   },
@@ -378,10 +378,10 @@ const availability = [
     value: 10_000,
     default: "45000",
     when: "consumers have group.protocol=consumer",
-    reason: "The group, and no longer the client, says how long a dead consumer is waited for.",
+    reason: "With this protocol, the session timeout is a group setting.",
     price: needlessRebalance,
     dragsAlong:
-      "Brokers refuse it until they are restarted with a lower group.consumer.min.session.timeout.ms.",
+      "Brokers reject it until they are restarted with a lower group.consumer.min.session.timeout.ms.",
     source: "KIP-848",
   },
   {
@@ -402,7 +402,7 @@ export const goalSettings = { throughput, latency, durability, availability } as
 /** Advice that is still widely given, and no longer holds for Kafka 4. */
 export const agedAdvice: Readonly<Record<Goal, readonly string[]>> = {
   throughput: [
-    "retries=0 gains nothing while brokers are well. It ends idempotence, and fails records at every change of leader.",
+    "retries=0 gains nothing on a healthy cluster. It disables idempotence, and fails records at every leader change.",
   ],
   latency: [
     "linger.ms=0 was the default until Kafka 4.0. The default is 5 now, so 0 must be set (KIP-1030).",
@@ -411,6 +411,6 @@ export const agedAdvice: Readonly<Record<Goal, readonly string[]>> = {
     "max.in.flight.requests.per.connection=1 is no longer needed for order: an idempotent producer keeps it with 5.",
   ],
   availability: [
-    "Many partitions hardly slow a fail-over since KRaft. Most of its time is broker.session.timeout.ms, 9 s.",
+    "With KRaft, the partition count barely affects failover time, which is mostly broker.session.timeout.ms (9 s).",
   ],
 };

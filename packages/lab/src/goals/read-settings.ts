@@ -51,11 +51,7 @@ function entriesOf(file: SettingsFile): Entries {
   const text = file.text.replace(/^\uFEFF/, "");
   if (/\.ya?ml$/i.test(file.name)) return springEntries({ ...file, text });
   const properties = parseProperties(text);
-  if (properties.some(({ key }) => key.startsWith("spring.kafka."))) {
-    // JSON is YAML, and Spring takes keys with dots there, too.
-    const flat = Object.fromEntries(properties.map(({ key, value }) => [key, value]));
-    return springEntries({ ...file, text: JSON.stringify(flat) });
-  }
+  if (properties.some(({ key }) => key.startsWith("spring.kafka."))) return springEntries(file);
   const prefix = file.scope === undefined ? "" : `${file.scope}/`;
   const entries = properties.map(({ key, value, line }) => ({
     key: prefix + key,
@@ -70,7 +66,8 @@ const SPRING_IDENTITY =
   /bootstrap|ssl|sasl|jaas|security|auth|url|id$|^(listener|template|streams)\./i;
 
 function springEntries({ name, text, env }: SettingsFile): Entries {
-  const read = readSpringFile(text, { env });
+  // The lab measures the tuning of this one file.
+  const read = readSpringFile(text, { env, skipImports: [""] });
   const sides = (["producer", "consumer"] as const).flatMap((side) =>
     read[side].map((entry) => ({ ...entry, key: `${side}/${entry.key}` })),
   );

@@ -1,11 +1,11 @@
 import type { Load, LoadSample } from "./load.ts";
 
 const BEHIND_MS_MAX = 1_000;
-/** Consumers that receive nothing for so long are not behind: the missing records are lost. */
+/** If consumers receive nothing for this long, the missing records count as lost, not as lag. */
 const WRITE_OFF_MS = 5_000;
 
-/** Pauses producers while consumers lack records that were acknowledged more than a second ago. */
-export class Brake {
+/** Pauses producers while consumers lag more than a second behind the acknowledged records. */
+export class ProducerThrottle {
   readonly #load: Pick<Load, "pause" | "resume">;
   readonly #groupCount: number;
   #recent: LoadSample[] = [];
@@ -17,7 +17,7 @@ export class Brake {
     this.#groupCount = groupCount;
   }
 
-  /** Takes the newest sample; they should come several times a second. */
+  /** Applies the latest sample. Call it several times a second. */
   async apply(now: LoadSample): Promise<void> {
     this.#recent = [...this.#recent.filter(({ atMs }) => atMs > now.atMs - 2 * WRITE_OFF_MS), now];
     const ago = (ms: number) => this.#recent.findLast(({ atMs }) => atMs <= now.atMs - ms);

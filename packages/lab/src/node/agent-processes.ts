@@ -1,7 +1,7 @@
 import { fork } from "node:child_process";
 import * as os from "node:os";
 import { fileURLToPath } from "node:url";
-import { deferred, type Clock, type Deferred } from "@naru/runtime";
+import { jobUrl, deferred, type Clock, type Deferred } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
 import type { LoadAgent } from "../load/load-agent.ts";
 import type { Agents } from "../load/load.ts";
@@ -36,7 +36,7 @@ export function portableExecArgv(): string[] {
 }
 
 function agentProcess(originMs: number): LoadAgent & { kill(): void } {
-  const program = locateModule(new URL("./load-agent.job.ts", import.meta.url).href)!;
+  const program = locateModule(jobUrl("./load-agent.job.ts", import.meta.url))!;
   // It is detached so that Ctrl-C reaches the lab alone, which closes the load in order.
   const child = fork(fileURLToPath(program), [String(originMs)], {
     execArgv: portableExecArgv(),

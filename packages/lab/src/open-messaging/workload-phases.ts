@@ -1,5 +1,5 @@
 import { messageOf, type Clock } from "@naru/runtime";
-import { Brake } from "../load/brake.ts";
+import { ProducerThrottle } from "../load/producer-throttle.ts";
 import type { Load, LoadSample } from "../load/load.ts";
 import { GB } from "../units.ts";
 import type { DiskGuard } from "./disk-guard.ts";
@@ -37,7 +37,7 @@ export interface WorkloadParts {
 /** Leads an open load through warm-up, backlog and test, and takes a sample every 10 s. */
 export class WorkloadPhases {
   readonly #parts: WorkloadParts;
-  readonly #brake: Brake | undefined;
+  readonly #throttle: ProducerThrottle | undefined;
   readonly #periods: Period[] = [];
   #periodStart: LoadSample | undefined;
   #makeRoomAtMs = 0;
@@ -45,7 +45,8 @@ export class WorkloadPhases {
   constructor(parts: WorkloadParts) {
     const { producerRate, subscriptionsPerTopic } = parts.workload;
     this.#parts = parts;
-    this.#brake = producerRate === 0 ? new Brake(parts.load, subscriptionsPerTopic) : undefined;
+    this.#throttle =
+      producerRate === 0 ? new ProducerThrottle(parts.load, subscriptionsPerTopic) : undefined;
   }
 
   async run(): Promise<WorkloadOutcome> {
@@ -110,7 +111,7 @@ export class WorkloadPhases {
       throw new Error(
         "the brokers did not delete consumed records in time to stay within --max-bytes. Raise it.",
       );
-    await this.#brake?.apply(sample);
+    await this.#throttle?.apply(sample);
     if (sample.atMs >= this.#makeRoomAtMs) {
       this.#makeRoomAtMs = sample.atMs + MAKE_ROOM_MS;
       await guard.makeRoom(sample.acknowledged);

@@ -1,5 +1,5 @@
 import type { Comparison } from "../compare/comparison.ts";
-import type { Contestant } from "../compare/contestants.ts";
+import type { Candidate } from "../compare/candidates.ts";
 import { planFacts } from "../compare/plan.ts";
 import type { Figure, Row } from "../compare/rows.ts";
 import { verdictText } from "../compare/verdict.ts";
@@ -90,7 +90,7 @@ function rangeText(figure: Figure | undefined): string | undefined {
   return low === high ? undefined : `${low} to ${high}`;
 }
 
-function settingsTable(contestants: readonly Contestant[]): Markup {
+function settingsTable(contestants: readonly Candidate[]): Markup {
   const lines = scopes.flatMap((scope) => {
     const keys = new Set(contestants.flatMap(({ settings }) => Object.keys(settings[scope])));
     return [...keys].map((key) => {
@@ -107,7 +107,7 @@ function settingsTable(contestants: readonly Contestant[]): Markup {
 }
 
 function table(
-  contestants: readonly Contestant[],
+  contestants: readonly Candidate[],
   lines: readonly { title: Markup; cells: Markup[] }[],
 ): Markup {
   const head = contestants.map(({ name }) => markup`<th scope="col">${name}</th>`);

@@ -1,4 +1,4 @@
-import { Brake } from "../load/brake.ts";
+import { ProducerThrottle } from "../load/producer-throttle.ts";
 import type { LoadSample } from "../load/load.ts";
 import { sum } from "../statistics.ts";
 import { GB } from "../units.ts";
@@ -29,7 +29,7 @@ interface Sample extends LoadSample {
 /** Sends as fast as possible, while consumers are at most a second behind. */
 export async function measureThroughput(turn: Turn): Promise<ThroughputTurn> {
   const { load, clock, signal, turnMs, recordCountMax, isRead } = turn;
-  const brake = new Brake(load, isRead ? 1 : 0);
+  const throttle = new ProducerThrottle(load, isRead ? 1 : 0);
   const start = await sampleOf(turn);
   const samples = [start];
   await load.begin({ recordsPerSecond: Infinity, recordCountMax });
@@ -48,7 +48,7 @@ export async function measureThroughput(turn: Turn): Promise<ThroughputTurn> {
       );
     }
     samples.push(last);
-    await brake.apply(last);
+    await throttle.apply(last);
   }
 }
 

@@ -1,4 +1,5 @@
 import { murmur2 } from "@naru/protocol";
+import { escapeControls } from "@naru/runtime";
 import type { GroupSummary } from "../findings.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import { countText, durationText, english, waitingText } from "../words.ts";
@@ -25,7 +26,10 @@ export interface AlertText {
 /** Alerts that are sent together. */
 export interface AlertMessage extends Pick<MonitorSettings, "clusterName" | "publicUrl"> {
   readonly nowMs: number;
+  /** The alerts that began, changed or were resolved. */
   readonly alerts: readonly AlertText[];
+  /** The alerts that were sent earlier and are still firing. */
+  readonly unchanged?: readonly AlertText[];
 }
 
 /** Words for an alert. `failure` is why the cluster does not answer. */
@@ -37,13 +41,13 @@ export function alertText(
   const shared = { groupId, isOver, sinceMs, why: "", firstStep: "" };
   if (groupId === null) {
     const silent = { ...shared, alertname: "KafkaClusterSilent" };
-    if (isOver) return { ...silent, health: "ok", title: "Kafka answers again" };
-    const title = `Kafka ${change === "reminder" ? "still " : ""}does not answer`;
+    if (isOver) return { ...silent, health: "ok", title: "Kafka is reachable again" };
+    const title = `Kafka is ${change === "reminder" ? "still " : ""}unreachable`;
     return {
       ...silent,
       health: "unknown",
       title,
-      why: `No lag is known: ${failure}`,
+      why: `Consumer lag is unavailable: ${failure}`,
       firstStep: english.firstSteps.noAnswer!,
     };
   }
@@ -52,8 +56,8 @@ export function alertText(
     return {
       ...lagging,
       health: "unknown",
-      title: `${groupId} is no longer watched`,
-      why: "It was deleted, forgotten or muted.",
+      title: `${groupId} is no longer monitored`,
+      why: "The group was deleted, removed from the monitor or muted.",
     };
   return { ...lagging, ...groupText(summary, change) };
 }
@@ -85,23 +89,34 @@ export function slackBody(message: AlertMessage): object {
     const head = alert.isOver
       ? `:large_green_circle: *${title}* after ${lasted}`
       : `:red_circle: *${title}* since ${time} (${lasted})`;
-    const first = alert.firstStep === "" ? "" : `First: ${alert.firstStep}`;
+    const first = alert.firstStep === "" ? "" : `Next step: ${alert.firstStep}`;
     return [`${head}, cluster ${clusterName}`, forSlack(alert.why), first]
       .filter((line) => line !== "")
       .join("\n");
   });
   const more = alerts.length - paragraphs.length;
   return {
-    text: [...paragraphs, ...(more > 0 ? [`And ${more} more: 'naru lag' shows all.`] : [])].join(
-      "\n\n",
-    ),
+    text: [
+      ...paragraphs,
+      ...(more > 0 ? [`And ${more} more. Run 'naru lag' to see all groups.`] : []),
+    ].join("\n\n"),
   };
 }
 
-/** The body that Prometheus' Alertmanager posts to a webhook, version 4. */
+/** Returns the text of an alert that was sent before a restart, when its details were lost. */
+export function restoredAlertText(groupId: string | null, sinceMs: number): AlertText {
+  const reminder = { change: "reminder", groupId, sinceMs, summary: undefined } as const;
+  const text = alertText(reminder, "no broker is responding.");
+  return groupId === null ? text : { ...text, title: `${groupId} still has an alert`, why: "" };
+}
+
+/**
+ * Returns the body that Prometheus Alertmanager posts to a webhook, version 4. As there, it lists
+ * every firing alert of the cluster, and its status is `resolved` only when none is left.
+ */
 export function webhookBody(message: AlertMessage): object {
   const groupLabels = { cluster_name: message.clusterName };
-  const alerts = message.alerts.map((alert) => {
+  const alerts = [...message.alerts, ...(message.unchanged ?? [])].map((alert) => {
     // Labels are an alert's identity: the health, which changes, is an annotation.
     const labels = {
       alertname: alert.alertname,
@@ -141,9 +156,12 @@ function linkOf({ groupId }: AlertText, { publicUrl }: AlertMessage): string {
   return `${publicUrl.replace(/\/$/, "")}/${groupId === null ? "" : `#/groups/${encodeURIComponent(groupId)}`}`;
 }
 
-/** A group may be named `<!channel>`. */
+/** A group may be named `<!channel>`, or contain a line feed. */
 function forSlack(text: string): string {
-  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+  return escapeControls(text)
+    .replaceAll("&", "&amp;")
+    .replaceAll("<", "&lt;")
+    .replaceAll(">", "&gt;");
 }
 
 function commonTo(all: readonly Readonly<Record<string, string>>[]): Record<string, string> {

@@ -9,7 +9,7 @@
  */
 import { healths, isTrouble, type GroupSummary } from "../findings.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
-import type { Life } from "../watched/watched-group.ts";
+import type { Life } from "../state/group-state.ts";
 
 /** How long a health, or a worse one, must last. */
 const lastsMs = {

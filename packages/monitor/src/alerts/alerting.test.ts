@@ -5,8 +5,8 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { KEEPING_UP, ModelledGroup } from "../modelled-group.test.ts";
 import { settingsOf, type MonitorOptions } from "../monitor-options.ts";
 import { HistoryFile, IN_MEMORY } from "../node/history-file.ts";
-import { WatchedCluster } from "../watched/watched-cluster.ts";
-import { slackBody, type AlertMessage } from "./alert-message.ts";
+import { ClusterState } from "../state/cluster-state.ts";
+import { slackBody, webhookBody, type AlertMessage } from "./alert-message.ts";
 import { Alerting, type Receiver } from "./alerting.ts";
 
 /** A receiver that fails so many times first. */
@@ -30,7 +30,7 @@ async function run(
   const model = new ModelledGroup({ retentionMs: Infinity });
   model.live(1, KEEPING_UP);
   model.live(3, { in: 100, out: 0 });
-  const watched = new WatchedCluster();
+  const watched = new ClusterState();
   watched.groups.set("billing", model.group);
   const sim = simulatedRuntime({ seed: 1, startMs: model.nowMs });
   const alerting = new Alerting({
@@ -84,8 +84,8 @@ test("a message tells which group, since when, why, what to do first, and where 
     head!,
     /<https:\/\/lag.example\/#\/groups\/billing\|billing is stalled>\* since .*2027-01-15T08:04:00/,
   );
-  assert.match(why!, /^orders-0 has stood at offset 6000 .* Lag: 18,000, waiting: /);
-  assert.match(first!, /^First: Read the record at that offset/);
+  assert.match(why!, /^orders-0 has been stuck at offset 6000 .* Lag: 18,000, waiting: /);
+  assert.match(first!, /^Next step: Inspect the record at that offset/);
   const hostile = {
     ...message,
     alerts: [{ ...message.alerts[0]!, title: "<!channel>", why: "<!channel>" }],
@@ -97,7 +97,7 @@ test("a restart remembers the pace of a group that commits seldom", () => {
   const history = new HistoryFile(IN_MEMORY, { intervalMs: 10_000 });
   const toldInOneRun = (): string[] => {
     const model = new ModelledGroup();
-    const watched = new WatchedCluster();
+    const watched = new ClusterState();
     watched.groups.set("billing", model.group);
     const { clock } = simulatedRuntime({ seed: 1, startMs: model.nowMs });
     const alerting = new Alerting({
@@ -114,4 +114,58 @@ test("a restart remembers the pace of a group that commits seldom", () => {
   };
   assert.equal(toldInOneRun()[0], "began stalled");
   assert.deepEqual(toldInOneRun(), []);
+});
+
+test("the webhook reports resolved only when the last stalled group has recovered", async () => {
+  const models = {
+    billing: new ModelledGroup({ retentionMs: Infinity }),
+    shipping: new ModelledGroup({ retentionMs: Infinity }),
+  };
+  const sim = simulatedRuntime({ seed: 1, startMs: models.billing.nowMs });
+  const history = new HistoryFile(IN_MEMORY, { intervalMs: 10_000 });
+  const receiver = inbox();
+  const watched = new ClusterState();
+  // Each phase is a new run of the monitor.
+  const phase = async (minutes: number, stalled: readonly string[]): Promise<void> => {
+    const alerting = new Alerting({
+      settings: settingsOf({}),
+      receivers: [receiver],
+      clock: sim.clock,
+      logger: silentLogger,
+    });
+    alerting.keepIn(history);
+    for (let minute = 0; minute < minutes; minute += 1) {
+      for (const [groupId, model] of Object.entries(models)) {
+        const summary = model.live(1, { in: 100, out: stalled.includes(groupId) ? 0 : 10_000 });
+        watched.groups.set(
+          groupId,
+          Object.assign(model.group, { groupId, summary: { ...summary, groupId } }),
+        );
+      }
+      await sim.clock.after(60_000);
+      alerting.review(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
+    }
+    await alerting.close();
+  };
+  await sim.run(async () => {
+    await phase(1, []);
+    await phase(10, ["billing", "shipping"]);
+    await phase(5, ["shipping"]);
+    await phase(5, []);
+  });
+  const bodies = receiver.messages.map((message) =>
+    JSON.parse(JSON.stringify(webhookBody(message))),
+  );
+  const states = bodies.map(({ status, alerts }) => [
+    status,
+    ...alerts.map(
+      (alert: { status: string; labels: { group: string } }) =>
+        `${alert.labels.group} ${alert.status}`,
+    ),
+  ]);
+  assert.deepEqual(states, [
+    ["firing", "billing firing", "shipping firing"],
+    ["firing", "billing resolved", "shipping firing"],
+    ["resolved", "shipping resolved"],
+  ]);
 });

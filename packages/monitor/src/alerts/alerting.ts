@@ -1,18 +1,23 @@
-import { messageOf, type Clock, type Logger } from "@naru/runtime";
+import { exponentialBackoffMs, messageOf, type Clock, type Logger } from "@naru/runtime";
 import type { MonitorStatus } from "../findings.ts";
 import type { History } from "../history.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import { MINUTE_MS, SECOND_MS } from "../time-units.ts";
-import type { WatchedCluster } from "../watched/watched-cluster.ts";
-import type { Life } from "../watched/watched-group.ts";
-import { alertText, type AlertMessage } from "./alert-message.ts";
+import type { ClusterState } from "../state/cluster-state.ts";
+import type { Life } from "../state/group-state.ts";
+import {
+  alertText,
+  restoredAlertText,
+  type AlertMessage,
+  type AlertText,
+} from "./alert-message.ts";
 import { AlertRules, type Told } from "./alert-rules.ts";
 
 /**
  * A message that fails is tried for about an hour, so that one that is refused does not block the
  * next for ever.
  */
-const RETRY = { firstMs: SECOND_MS, longestMs: 5 * MINUTE_MS, tries: 20 };
+const RETRY = { initialMs: SECOND_MS, maxMs: 5 * MINUTE_MS, tries: 20 };
 const WAITING_MESSAGES_MAX = 100;
 const CLOSE_MS_MAX = 2 * SECOND_MS;
 
@@ -43,6 +48,8 @@ export class Alerting {
   #history: History | undefined;
   /** Of an earlier run, until their groups are found. */
   #lives = new Map<string, KeptLife>();
+  /** The last text sent for each alert that is not resolved. */
+  #firing = new Map<string | null, AlertText>();
   #livesKeptMs = 0;
   #madeCount = 0;
   #deliveredCount = 0;
@@ -68,7 +75,7 @@ export class Alerting {
   }
 
   /** A group that an earlier run saw alive can be down in this one, and keeps its pace. */
-  restoreLives({ groups, isListed }: WatchedCluster): void {
+  restoreLives({ groups, isListed }: ClusterState): void {
     for (const [groupId, { usualGapMs, ...life }] of this.#lives) {
       const group = groups.get(groupId);
       if (group === undefined) continue;
@@ -79,7 +86,7 @@ export class Alerting {
   }
 
   /** Is called after each look, and waits for no receiver. */
-  review(watched: WatchedCluster, { isUp, failure }: MonitorStatus): void {
+  review(watched: ClusterState, { isUp, failure }: MonitorStatus): void {
     const { clock, settings } = this.#parts;
     const nowMs = clock.nowMs();
     const all = [...watched.groups.values()];
@@ -100,14 +107,18 @@ export class Alerting {
       isUp ? { groups, isComplete: watched.isListed } : undefined,
       nowMs,
     );
+    if (alerts.length === 0) return;
     const { clusterName, publicUrl } = settings;
-    if (alerts.length > 0)
-      this.#send({
-        clusterName,
-        publicUrl,
-        nowMs,
-        alerts: alerts.map((alert) => alertText(alert, failure)),
-      });
+    const changed = alerts.map((alert) => alertText(alert, failure));
+    const unchanged = [...this.#rules.told]
+      .filter(([groupId]) => !changed.some((alert) => alert.groupId === groupId))
+      .map(
+        ([groupId, { sinceMs }]) =>
+          this.#firing.get(groupId) ?? restoredAlertText(groupId, sinceMs),
+      );
+    const firing = [...changed, ...unchanged].filter(({ isOver }) => !isOver);
+    this.#firing = new Map(firing.map((alert) => [alert.groupId, alert]));
+    this.#send({ clusterName, publicUrl, nowMs, alerts: changed, unchanged });
   }
 
   /**
@@ -131,7 +142,7 @@ export class Alerting {
         queue.length -= 1;
         if (!isDelivered)
           this.#parts.logger.error(
-            `${queue.receiver.name}: an alert is given up: ${message.alerts[0]!.title}.`,
+            `${queue.receiver.name}: dropped an alert that could not be delivered: ${message.alerts[0]!.title}.`,
           );
         if (!isDelivered || number <= this.#deliveredCount) return;
         this.#deliveredCount = number;
@@ -149,10 +160,8 @@ export class Alerting {
         return true;
       } catch (error) {
         if (tries === 0)
-          logger.warn(`${receiver.name}: ${messageOf(error)} The alert is tried again.`);
-        await clock
-          .after(Math.min(RETRY.longestMs, RETRY.firstMs * 2 ** tries), signal)
-          .catch(() => {});
+          logger.warn(`${receiver.name}: ${messageOf(error)} The alert will be retried.`);
+        await clock.after(exponentialBackoffMs(tries, RETRY), signal).catch(() => {});
       }
     }
     return false;

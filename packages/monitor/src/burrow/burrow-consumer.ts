@@ -1,7 +1,7 @@
 // A group in the shapes of Burrow's HTTP interface, version 3. Names with hyphens and with
 // underscores are mixed as Burrow mixes them.
 import { groupBy } from "@naru/runtime";
-import { WINDOW_COMMITS, type Position, type WindowCommit } from "../watched/position.ts";
+import { WINDOW_COMMITS, type Position, type WindowCommit } from "../state/position.ts";
 import { groupStatus, partitionStatus } from "./burrow-status.ts";
 
 interface BurrowPartition {

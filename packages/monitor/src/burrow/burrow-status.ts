@@ -1,4 +1,4 @@
-import type { WindowCommit } from "../watched/position.ts";
+import type { WindowCommit } from "../state/position.ts";
 
 /** Burrow's statuses, each worse than the one before. */
 export const burrowStatuses = ["NOTFOUND", "OK", "WARN", "ERR", "STOP", "STALL", "REWIND"] as const;

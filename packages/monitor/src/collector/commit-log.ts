@@ -7,16 +7,14 @@ import {
 } from "@naru/protocol/messages/group-records";
 import { messageOf } from "@naru/runtime";
 import { MINUTE_MS } from "../time-units.ts";
-import { OFFSETS_TOPIC } from "../watched/watched-cluster.ts";
-import type { WatchedGroup } from "../watched/watched-group.ts";
-import type { WatchedLog } from "../watched/watched-topic.ts";
+import { OFFSETS_TOPIC } from "../state/cluster-state.ts";
+import type { GroupState } from "../state/group-state.ts";
+import type { PartitionState } from "../state/topic-state.ts";
 import { byLeader, listOffsets } from "./log-offsets.ts";
-import type { Look } from "./look.ts";
+import type { Poll } from "./poll.ts";
 
 const BACK_MS = 10 * MINUTE_MS;
-/**
- * Of all partitions together. A reader that is further behind skips, and sees the newest commits.
- */
+/** Maximum backlog over all partitions. A reader that is further behind skips to recent commits. */
 const BACKLOG_RECORDS_MAX = 500_000;
 const FETCH_BYTES = 262_144;
 const FETCHES_PER_LOOK_MAX = 256;
@@ -25,28 +23,28 @@ const LAST_TYPE_READ = 3;
 
 interface Cursor {
   offset: number;
-  /** No commit since then was skipped. */
+  /** No commit after this time was skipped. */
   readonly sinceMs: number;
-  /** Whether the last look read to the end. */
+  /** Whether the last poll read to the log end. */
   isCurrent: boolean;
 }
 
-/** Follows `__consumer_offsets`, the only place that tells when a group commits and rebalances. */
+/** Reads `__consumer_offsets`, the only source for the times of commits and rebalances. */
 export class CommitLog {
-  /** Whether there are groups, and their commits may not be read. */
+  /** Whether groups exist but the monitor is not authorized to read their commits. */
   isDenied = false;
-  readonly #cursors = new WeakMap<WatchedLog, Cursor>();
+  readonly #cursors = new WeakMap<PartitionState, Cursor>();
 
-  /** Reads what was committed since the last look; at first, in the last ten minutes. */
-  async follow(look: Look): Promise<void> {
-    const { topics, groups } = look.watched;
+  /** Reads the commits since the last poll. The first poll reads the last ten minutes. */
+  async follow(poll: Poll): Promise<void> {
+    const { topics, groups } = poll.watched;
     const logs = topics.get(OFFSETS_TOPIC)?.logs ?? [];
     this.isDenied = logs.length === 0 && groups.size > 0;
-    await this.#place(look, logs);
-    await look.byBroker(
+    await this.#place(poll, logs);
+    await poll.byBroker(
       logs.filter((log) => this.#cursors.has(log)),
       byLeader,
-      (nodeId, own) => this.#read(look, nodeId, own),
+      (nodeId, own) => this.#read(poll, nodeId, own),
     );
     for (const group of groups.values()) {
       const cursor =
@@ -57,11 +55,11 @@ export class CommitLog {
     }
   }
 
-  async #place(look: Look, logs: readonly WatchedLog[]): Promise<void> {
-    const { nowMs } = look.moment;
+  async #place(poll: Poll, logs: readonly PartitionState[]): Promise<void> {
+    const { nowMs } = poll.moment;
     const sinceMs = Math.max(0, nowMs - BACK_MS);
     const unplaced = logs.filter((log) => !this.#cursors.has(log) && log.endOffset !== null);
-    await listOffsets(look, unplaced, { timestamp: sinceMs }, (log, offset) => {
+    await listOffsets(poll, unplaced, { timestamp: sinceMs }, (log, offset) => {
       this.#cursors.set(log, {
         offset: offset < 0 ? log.endOffset! : offset,
         sinceMs,
@@ -78,7 +76,7 @@ export class CommitLog {
     }
   }
 
-  async #read(look: Look, nodeId: number, logs: readonly WatchedLog[]): Promise<void> {
+  async #read(poll: Poll, nodeId: number, logs: readonly PartitionState[]): Promise<void> {
     let open = logs;
     for (let count = 0; count < FETCHES_PER_LOOK_MAX && open.length > 0; count += 1) {
       const places = open.map((log) => ({
@@ -92,25 +90,25 @@ export class CommitLog {
         partitionMaxBytes: FETCH_BYTES,
         isCommitted: true,
       };
-      const next: WatchedLog[] = [];
-      for (const fetched of (await look.ask(nodeId, fetchBatchesCall, request)) ?? []) {
+      const next: PartitionState[] = [];
+      for (const fetched of (await poll.ask(nodeId, fetchBatchesCall, request)) ?? []) {
         const log = open.find(({ view }) => view.index === fetched.partition);
-        if (log !== undefined && (await this.#take(look, log, fetched))) next.push(log);
+        if (log !== undefined && (await this.#take(poll, log, fetched))) next.push(log);
       }
       open = next;
     }
   }
 
-  /** Returns whether the partition has more. */
-  async #take(look: Look, log: WatchedLog, fetched: FetchedBatches): Promise<boolean> {
+  /** Returns whether the partition has more records. */
+  async #take(poll: Poll, log: PartitionState, fetched: FetchedBatches): Promise<boolean> {
     if (fetched.error === "TOPIC_AUTHORIZATION_FAILED") this.isDenied = true;
     if (fetched.error === "OFFSET_OUT_OF_RANGE") this.#cursors.delete(log);
     if (fetched.error !== "NONE") return false;
     const cursor = this.#cursors.get(log)!;
     for (const batch of fetched.batches) {
-      if (!batch.isControl && !fetched.aborted.has(batch)) replayBatch(look, batch);
+      if (!batch.isControl && !fetched.aborted.has(batch)) replayBatch(poll, batch);
       cursor.offset = batch.nextOffset;
-      await look.worked(batch.count);
+      await poll.worked(batch.count);
     }
     const hasMore = cursor.offset < fetched.lastStableOffset;
     // A transaction that was open at the last look already hides the commits after it.
@@ -119,26 +117,26 @@ export class CommitLog {
   }
 }
 
-function replayBatch(look: Look, batch: RecordBatch): void {
-  const { nowMs } = look.moment;
+function replayBatch(poll: Poll, batch: RecordBatch): void {
+  const { nowMs } = poll.moment;
   try {
     const reader = new RecordReader(batch);
     while (reader.next()) {
       const { key, value } = reader;
       if (key === null || value === null || groupRecordTypeId(key) > LAST_TYPE_READ) continue;
-      replay(look, decodeGroupRecord(key, value), {
+      replay(poll, decodeGroupRecord(key, value), {
         timeMs: Math.min(reader.timestamp, nowMs),
         nowMs,
       });
     }
   } catch (error) {
     // A newer broker's records cost the times of some commits; OffsetFetch still tells the offsets.
-    look.cluster.logger.debug(`${OFFSETS_TOPIC}: a batch is skipped. ${messageOf(error)}`);
+    poll.cluster.logger.debug(`${OFFSETS_TOPIC}: skipped a batch. ${messageOf(error)}`);
   }
 }
 
 function replay(
-  { watched }: Look,
+  { watched }: Poll,
   record: GroupRecord,
   { timeMs, nowMs }: { timeMs: number; nowMs: number },
 ): void {
@@ -158,7 +156,7 @@ function replay(
 }
 
 function takeEpoch(
-  group: WatchedGroup | undefined,
+  group: GroupState | undefined,
   { epoch, timeMs }: { epoch: number; timeMs: number },
 ): void {
   if (group === undefined) return;

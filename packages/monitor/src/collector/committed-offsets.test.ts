@@ -3,10 +3,10 @@ import { test } from "node:test";
 import type { Cluster } from "@naru/client/tools";
 import { Reader } from "@naru/protocol";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { WatchedCluster } from "../watched/watched-cluster.ts";
-import { WatchedGroup } from "../watched/watched-group.ts";
+import { ClusterState } from "../state/cluster-state.ts";
+import { GroupState } from "../state/group-state.ts";
 import { readCommittedOffsets } from "./committed-offsets.ts";
-import { Look } from "./look.ts";
+import { Poll } from "./poll.ts";
 
 // Our own broker refuses such a commit, so the coordinator is scripted.
 test("a group with an offset beyond 2^53 hides no other group, and its broker is not away", async () => {
@@ -20,11 +20,11 @@ test("a group with an offset beyond 2^53 hides no other group, and its broker is
       new Reader(new Uint8Array(8).fill(0x7f)).int64("committedOffset");
     return { groups: groups.map(({ groupId }) => ({ groupId, errorCode: 0, topics: [] })) };
   };
-  const watched = new WatchedCluster();
+  const watched = new ClusterState();
   for (const id of ["huge", "plain"])
-    watched.groups.set(id, Object.assign(new WatchedGroup(id, 0), { coordinatorId: 1 }));
+    watched.groups.set(id, Object.assign(new GroupState(id, 0), { coordinatorId: 1 }));
   const cluster = { runtime, requestNode } as unknown as Cluster;
-  const look = new Look({
+  const look = new Poll({
     cluster,
     watched,
     signal: new AbortController().signal,

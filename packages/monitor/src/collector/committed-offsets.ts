@@ -1,17 +1,17 @@
 import { offsetFetchCall } from "@naru/client/tools";
 import type { OffsetFetchResponse } from "@naru/protocol/messages/offset-fetch";
-import { trendStepMs } from "../rules/moment.ts";
-import type { Position } from "../watched/position.ts";
-import type { WatchedGroup } from "../watched/watched-group.ts";
+import { trendStepMs } from "../rules/evaluation-context.ts";
+import type { Position } from "../state/position.ts";
+import type { GroupState } from "../state/group-state.ts";
 import { byCoordinator } from "./group-listing.ts";
-import type { Look } from "./look.ts";
+import type { Poll } from "./poll.ts";
 
-/** Learns what every group has committed. */
-export async function readCommittedOffsets(look: Look): Promise<void> {
-  const read = async (nodeId: number, own: WatchedGroup[]): Promise<void> => {
+/** Fetches the committed offsets of every group. */
+export async function readCommittedOffsets(poll: Poll): Promise<void> {
+  const read = async (nodeId: number, own: GroupState[]): Promise<void> => {
     const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
-    const response = await look.ask(nodeId, offsetFetchCall, { groups });
-    if (response === undefined && own.length > 1 && !look.isAway(nodeId)) {
+    const response = await poll.ask(nodeId, offsetFetchCall, { groups });
+    if (response === undefined && own.length > 1 && !poll.isAway(nodeId)) {
       // An offset beyond 2^53, which anybody may commit, makes the whole response unreadable.
       for (const group of own) await read(nodeId, [group]);
       return;
@@ -19,19 +19,19 @@ export async function readCommittedOffsets(look: Look): Promise<void> {
     for (const group of own) {
       const told = response?.groups.find(({ groupId }) => groupId === group.groupId);
       group.isAnswered =
-        told !== undefined && look.isGranted(told.errorCode, "DESCRIBE on group", group.groupId);
-      if (group.isAnswered) dropOthers(look, group, take(look, group, told!));
+        told !== undefined && poll.isGranted(told.errorCode, "DESCRIBE on group", group.groupId);
+      if (group.isAnswered) dropOthers(poll, group, take(poll, group, told!));
     }
   };
-  await look.byBroker(look.watched.groups.values(), byCoordinator, read);
+  await poll.byBroker(poll.watched.groups.values(), byCoordinator, read);
 }
 
 function take(
-  look: Look,
-  group: WatchedGroup,
+  poll: Poll,
+  group: GroupState,
   told: OffsetFetchResponse["groups"][number],
 ): Position[] {
-  const { moment } = look;
+  const { moment } = poll;
   const pace = {
     stepMs: trendStepMs(moment),
     intervalMs: moment.intervalMs,
@@ -39,10 +39,10 @@ function take(
   };
   const positions: Position[] = [];
   for (const { name, partitions } of told.topics) {
-    const logs = look.watched.topics.get(name)?.logs ?? [];
+    const logs = poll.watched.topics.get(name)?.logs ?? [];
     for (const { partitionIndex, committedOffset: offset, metadata } of partitions) {
       const log = logs[partitionIndex];
-      if (log === undefined) look.isMetadataStale = true;
+      if (log === undefined) poll.isMetadataStale = true;
       if (log === undefined || offset < 0) continue;
       const position = group.positionIn(log);
       // The partition is new to the group, so it is not known yet who holds it.
@@ -54,10 +54,8 @@ function take(
   return positions;
 }
 
-/**
- * Offsets expire and are deleted, also with their topic. A member's partition stays without one.
- */
-function dropOthers({ watched }: Look, group: WatchedGroup, committed: readonly Position[]): void {
+/** Drops positions whose offsets expired or were deleted, unless a member owns the partition. */
+function dropOthers({ watched }: Poll, group: GroupState, committed: readonly Position[]): void {
   if (committed.length === group.positions.size) return;
   const kept = new Set(committed);
   for (const [log, position] of group.positions) {

@@ -6,9 +6,9 @@ import {
   type GroupMember,
 } from "@naru/client/tools";
 import { isDecodeError } from "@naru/protocol";
-import type { WatchedGroup } from "../watched/watched-group.ts";
+import type { GroupState } from "../state/group-state.ts";
 import { byCoordinator } from "./group-listing.ts";
-import type { Look } from "./look.ts";
+import type { Poll } from "./poll.ts";
 
 interface Described {
   readonly groupId: string;
@@ -16,35 +16,35 @@ interface Described {
   readonly groupState: string;
 }
 
-/** Learns the members of these groups, of both protocols, and which partitions each holds. */
-export async function readMembers(look: Look, groups: readonly WatchedGroup[]): Promise<void> {
+/** Fetches the members of these groups and their assignments, for both group protocols. */
+export async function readMembers(poll: Poll, groups: readonly GroupState[]): Promise<void> {
   const take = (
     { groupId, errorCode, groupState }: Described,
     members: readonly GroupMember[],
   ): void => {
-    const group = look.watched.groups.get(groupId);
-    if (group === undefined || !look.isGranted(errorCode, "DESCRIBE on group", groupId)) return;
+    const group = poll.watched.groups.get(groupId);
+    if (group === undefined || !poll.isGranted(errorCode, "DESCRIBE on group", groupId)) return;
     group.state = groupState;
-    assign(look, group, members);
+    assign(poll, group, members);
   };
-  for (const group of groups) if (!group.hasMembers) assign(look, group, []);
+  for (const group of groups) if (!group.hasMembers) assign(poll, group, []);
   const joined = groups.filter(({ hasMembers }) => hasMembers);
-  await look.byBroker(
+  await poll.byBroker(
     joined.filter(({ type }) => type === "consumer"),
     byCoordinator,
     async (nodeId, own) => {
-      const response = await look.ask(nodeId, consumerGroupDescribeCall, {
+      const response = await poll.ask(nodeId, consumerGroupDescribeCall, {
         includeAuthorizedOperations: false,
         groupIds: own.map(({ groupId }) => groupId),
       });
       for (const group of response?.groups ?? []) take(group, group.members.map(consumerMemberOf));
     },
   );
-  await look.byBroker(
+  await poll.byBroker(
     joined.filter(({ type }) => type === "classic" || type === ""),
     byCoordinator,
     async (nodeId, own) => {
-      const response = await look.ask(nodeId, describeGroupsCall, {
+      const response = await poll.ask(nodeId, describeGroupsCall, {
         groups: own.map(({ groupId }) => groupId),
       });
       for (const group of response?.groups ?? []) take(group, readableMembersOf(group));
@@ -52,7 +52,7 @@ export async function readMembers(look: Look, groups: readonly WatchedGroup[]): 
   );
 }
 
-/** An assignment is bytes that a client wrote: where they are no assignment, none is known. */
+/** Clients write the assignment bytes. Invalid bytes count as an unknown assignment. */
 function readableMembersOf(group: Parameters<typeof classicMembersOf>[0]): GroupMember[] {
   try {
     return classicMembersOf(group);
@@ -62,14 +62,14 @@ function readableMembersOf(group: Parameters<typeof classicMembersOf>[0]): Group
   }
 }
 
-function assign(look: Look, group: WatchedGroup, described: readonly GroupMember[]): void {
+function assign(poll: Poll, group: GroupState, described: readonly GroupMember[]): void {
   const before = new Map(group.members.map((member) => [member.memberId, member]));
   const isSame =
     described.length === before.size && described.every(({ memberId }) => before.has(memberId));
   // `__consumer_offsets` tells of every rebalance; without it, other members show that there was
   // one.
   if (!isSame && group.followedSinceMs === undefined && group.summary !== undefined)
-    group.rebalanced(look.moment.nowMs);
+    group.rebalanced(poll.moment.nowMs);
   for (const position of group.positions.values()) position.member = null;
   group.hasChanged = false;
   group.isAssigned =
@@ -78,7 +78,7 @@ function assign(look: Look, group: WatchedGroup, described: readonly GroupMember
     const member = before.get(memberId) ?? { memberId, clientId, host };
     for (const { topic, partitions } of assignment) {
       for (const partition of partitions) {
-        const log = look.watched.log(topic, partition);
+        const log = poll.watched.log(topic, partition);
         if (log !== undefined) group.positionIn(log).member = member;
       }
     }

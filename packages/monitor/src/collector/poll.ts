@@ -3,43 +3,43 @@ import type { ApiCall } from "@naru/connection";
 import { errorByCode, isDecodeError, TimeoutError } from "@naru/protocol";
 import { groupBy, toError } from "@naru/runtime";
 import type { Notice } from "../findings.ts";
-import type { Moment } from "../rules/moment.ts";
-import type { WatchedCluster } from "../watched/watched-cluster.ts";
+import type { EvaluationContext } from "../rules/evaluation-context.ts";
+import type { ClusterState } from "../state/cluster-state.ts";
 
-/** How long a broker may take over one request before it is left out of this look. */
-export const ANSWER_MS_MAX = 8_000;
-/** How many positions are worked through before the event loop gets a turn. */
+/** The request timeout after which a broker is excluded from the current poll. */
+export const REQUEST_TIMEOUT_MS = 8_000;
+/** The number of positions processed before yielding to the event loop. */
 const POSITIONS_PER_TURN = 2_000;
 
-export interface LookParts extends Omit<Moment, "nowMs"> {
+export interface PollParts extends Omit<EvaluationContext, "nowMs"> {
   readonly cluster: Cluster;
-  readonly watched: WatchedCluster;
+  readonly watched: ClusterState;
   readonly signal: AbortSignal;
-  /** Is told of a missing right, such as `READ on topic orders`. */
+  /** Called with a missing ACL, such as `READ on topic orders`. */
   readonly onDenied: (right: string) => void;
 }
 
 /**
- * One round of requests. Nothing is tried again, for the next look comes soon. A broker that is
- * away is not asked again in this look, so it delays the others by one time-out at most.
+ * One round of requests. Nothing is retried, because the next poll follows soon. An unreachable
+ * broker is skipped for the rest of the poll, so it delays the others by at most one timeout.
  */
-export class Look {
+export class Poll {
   readonly cluster: Cluster;
-  readonly watched: WatchedCluster;
+  readonly watched: ClusterState;
   /** Brokers that failed, by node id. */
   readonly failures = new Map<number, Error>();
-  /** Whether an answer has shown that topics or leaders have changed. */
+  /** Whether a response showed that topics or leaders have changed. */
   isMetadataStale = false;
-  readonly #parts: LookParts;
+  readonly #parts: PollParts;
   #workCount = 0;
 
-  constructor(parts: LookParts) {
+  constructor(parts: PollParts) {
     this.cluster = parts.cluster;
     this.watched = parts.watched;
     this.#parts = parts;
   }
 
-  get moment(): Moment {
+  get moment(): EvaluationContext {
     const { intervalMs, lateAfterMs } = this.#parts;
     return { nowMs: this.cluster.runtime.clock.nowMs(), intervalMs, lateAfterMs };
   }
@@ -51,14 +51,14 @@ export class Look {
     }));
   }
 
-  /** A broker that lacks an API, or gives one answer that cannot be read, is still there. */
+  /** Whether a broker is unreachable. An unsupported API or an invalid response does not count. */
   isAway(nodeId: number): boolean {
     const failure: (Error & { code?: string }) | undefined = this.failures.get(nodeId);
     if (failure === undefined) return nodeId < 0;
     return failure.code !== "UNSUPPORTED_VERSION" && !isDecodeError(failure);
   }
 
-  /** A broker's response; undefined when it fails or has failed. */
+  /** Returns a broker's response, or undefined if the broker fails or has already failed. */
   async ask<Request, Response>(
     nodeId: number,
     call: ApiCall<Request, Response>,
@@ -67,7 +67,7 @@ export class Look {
     this.#parts.signal.throwIfAborted();
     if (this.isAway(nodeId)) return undefined;
     try {
-      return await this.inTime(this.cluster.requestNode(nodeId, call, request));
+      return await this.withTimeout(this.cluster.requestNode(nodeId, call, request));
     } catch (error) {
       this.#parts.signal.throwIfAborted();
       this.failures.set(nodeId, toError(error));
@@ -75,17 +75,17 @@ export class Look {
     }
   }
 
-  /** Rejects when the answer takes too long, or the monitor closes. */
-  inTime<T>(answer: Promise<T>): Promise<T> {
+  /** Rejects when the response takes too long, or when the monitor closes. */
+  withTimeout<T>(answer: Promise<T>): Promise<T> {
     const done = new AbortController();
     const signal = AbortSignal.any([done.signal, this.#parts.signal]);
-    const late = this.cluster.runtime.clock.after(ANSWER_MS_MAX, signal).then(() => {
-      throw new TimeoutError(`no answer came within ${ANSWER_MS_MAX / 1_000} s.`);
+    const late = this.cluster.runtime.clock.after(REQUEST_TIMEOUT_MS, signal).then(() => {
+      throw new TimeoutError(`no response within ${REQUEST_TIMEOUT_MS / 1_000} s.`);
     });
     return Promise.race([answer, late]).finally(() => done.abort(null));
   }
 
-  /** Hands each broker its items, at most `size` at a time; all brokers are asked side by side. */
+  /** Processes each broker's items in chunks of at most `size`, with all brokers in parallel. */
   async byBroker<Item>(
     items: Iterable<Item>,
     { brokerOf, size }: { readonly brokerOf: (item: Item) => number; readonly size: number },
@@ -97,9 +97,7 @@ export class Look {
     await Promise.all(each);
   }
 
-  /**
-   * Whether an error code is NONE. If it is a refusal, `right` on `resource` is noted as missing.
-   */
+  /** Returns whether an error code is NONE. Reports an authorization failure as a missing ACL. */
   isGranted(errorCode: number, right: string, resource: string): boolean {
     if (errorCode === 0) return true;
     if (errorByCode(errorCode).endsWith("AUTHORIZATION_FAILED"))
@@ -107,7 +105,7 @@ export class Look {
     return false;
   }
 
-  /** Counts work, and lets the event loop have a turn when there was much. */
+  /** Counts processed positions, and periodically yields to the event loop. */
   async worked(positionCount: number): Promise<void> {
     this.#workCount += positionCount + 1;
     if (this.#workCount < POSITIONS_PER_TURN) return;

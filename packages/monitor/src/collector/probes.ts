@@ -1,19 +1,19 @@
 import { fetchBatchesCall, type FetchedBatches } from "@naru/client/tools";
 import { codeOf, type RecordBatch } from "@naru/protocol";
 import { groupBy } from "@naru/runtime";
-import { oldestUnreadOffset } from "../rules/waiting-time.ts";
-import type { Position, Probe } from "../watched/position.ts";
-import type { WatchedLog } from "../watched/watched-topic.ts";
-import type { Look } from "./look.ts";
+import { oldestUnreadOffset } from "../rules/time-lag.ts";
+import type { Position, Probe } from "../state/position.ts";
+import type { PartitionState } from "../state/topic-state.ts";
+import type { Poll } from "./poll.ts";
 
-/** Room for a dozen markers. Only a Fetch's first partition may answer with more (KIP-74). */
+/** Enough for a dozen markers. Only the first partition of a Fetch may return more (KIP-74). */
 const PARTITION_BYTES = 1_024;
 const PARTITIONS_PER_FETCH = 200;
 const COMPACTED_AGAIN_MS = 300_000;
-/** A record of an open transaction may yet be aborted. */
-const UNSTABLE_AGAIN_LOOKS = 3;
+/** A record of an open transaction is probed again, because it may still be aborted. */
+const UNSTABLE_RETRY_POLLS = 3;
 
-/** Whether no Fetch has found the position's oldest unread record yet. */
+/** Returns whether no Fetch has found the position's oldest unconsumed record yet. */
 export function isUnprobed(position: Position, nowMs: number): boolean {
   const { log } = position;
   const probe = nowMs > (position.probe?.goodUntilMs ?? Infinity) ? undefined : position.probe;
@@ -25,41 +25,45 @@ export function isUnprobed(position: Position, nowMs: number): boolean {
 }
 
 /**
- * Fetches at the oldest unread offset of these positions, in their order, to learn whether a record
- * lies there and how old it is. Aborted records count as none, like markers.
- * Returns the topics that may not be read.
+ * Fetches at the oldest unconsumed offset of each position, in order, to find whether a record
+ * exists there and how old it is. Aborted records and markers do not count. Returns the topics that
+ * the monitor is not authorized to read.
  */
 export async function probe(
-  look: Look,
+  poll: Poll,
   positions: readonly Position[],
   fetchCount: number,
 ): Promise<Set<string>> {
-  const { denied, unstable } = await fetchAt(look, positions, { fetchCount, isCommitted: true });
-  await fetchAt(look, unstable, { fetchCount, isCommitted: false });
+  const { denied, unstable } = await fetchAt(poll, positions, { fetchCount, isCommitted: true });
+  await fetchAt(poll, unstable, { fetchCount, isCommitted: false });
   return denied;
 }
 
 /**
- * Each broker gets at most `fetchCount` requests, and each costs it one whole batch at most.
+ * Sends each broker at most `fetchCount` requests, each of which reads at most one whole batch.
  * `unstable` are the positions that an open transaction hides from `read_committed`.
  */
 async function fetchAt(
-  look: Look,
+  poll: Poll,
   positions: readonly Position[],
   { fetchCount, isCommitted }: { fetchCount: number; isCommitted: boolean },
 ): Promise<{ denied: Set<string>; unstable: Position[] }> {
   const denied = new Set<string>();
   const unstable: Position[] = [];
-  const takeStable = (all: Position[], fetched: FetchedBatches, first: WatchedLog): Position[] => {
+  const takeStable = (
+    all: Position[],
+    fetched: FetchedBatches,
+    first: PartitionState,
+  ): Position[] => {
     const isHidden = (each: Position): boolean =>
       isCommitted && oldestUnreadOffset(each) >= fetched.lastStableOffset;
     if (!isHidden(all[0]!))
-      return take(all, fetched, { ...look.moment, isCommitted, isFirst: all[0]!.log === first });
+      return take(all, fetched, { ...poll.moment, isCommitted, isFirst: all[0]!.log === first });
     unstable.push(...all.filter(isHidden));
     return all.filter((each) => !isHidden(each));
   };
   const byLeader = { brokerOf: ({ log }: Position) => log.view.leaderId, size: Infinity };
-  await look.byBroker(positions, byLeader, async (nodeId, own) => {
+  await poll.byBroker(positions, byLeader, async (nodeId, own) => {
     const waiting = groupBy(own.slice(0, fetchCount * PARTITIONS_PER_FETCH), ({ log }) => log);
     for (let count = 0; count < fetchCount && waiting.size > 0; count += 1) {
       const logs = [...waiting.keys()].slice(0, PARTITIONS_PER_FETCH);
@@ -74,9 +78,9 @@ async function fetchAt(
         partitionMaxBytes: PARTITION_BYTES,
         maxBytes: 4_096 * PARTITION_BYTES,
       };
-      for (const fetched of (await look.ask(nodeId, fetchBatchesCall, request)) ?? []) {
-        const log = look.watched.log(fetched.topic, fetched.partition)!;
-        const isRead = look.isGranted(codeOf(fetched.error), "READ on topic", fetched.topic);
+      for (const fetched of (await poll.ask(nodeId, fetchBatchesCall, request)) ?? []) {
+        const log = poll.watched.log(fetched.topic, fetched.partition)!;
+        const isRead = poll.isGranted(codeOf(fetched.error), "READ on topic", fetched.topic);
         if (fetched.error === "TOPIC_AUTHORIZATION_FAILED") denied.add(fetched.topic);
         const left = isRead ? takeStable(waiting.get(log)!, fetched, logs[0]!) : [];
         // To the back, so that all get their turn.
@@ -88,7 +92,7 @@ async function fetchAt(
   return { denied, unstable };
 }
 
-/** Tells all that stand where the first of these positions does; returns those that still wait. */
+/** Applies the result to all positions at the first one's offset. Returns the remaining ones. */
 function take(
   positions: Position[],
   fetched: FetchedBatches,
@@ -97,7 +101,7 @@ function take(
     isCommitted,
     nowMs,
     intervalMs,
-  }: Look["moment"] & { isFirst: boolean; isCommitted: boolean },
+  }: Poll["moment"] & { isFirst: boolean; isCommitted: boolean },
 ): Position[] {
   const { log } = positions[0]!;
   const offset = oldestUnreadOffset(positions[0]!);
@@ -107,7 +111,7 @@ function take(
     if (!log.topic.limits.compacts || !isCommitted) return [];
   }
   const stableMs = log.topic.limits.compacts ? COMPACTED_AGAIN_MS : Infinity;
-  const goodUntilMs = nowMs + (isCommitted ? stableMs : UNSTABLE_AGAIN_LOOKS * intervalMs);
+  const goodUntilMs = nowMs + (isCommitted ? stableMs : UNSTABLE_RETRY_POLLS * intervalMs);
   const found = { ...firstRecord(log, offset, fetched), goodUntilMs };
   for (const position of positions) {
     if (oldestUnreadOffset(position) !== offset) continue;
@@ -119,7 +123,7 @@ function take(
 }
 
 function firstRecord(
-  log: WatchedLog,
+  log: PartitionState,
   offset: number,
   { batches, aborted, lastStableOffset }: FetchedBatches,
 ): Omit<Probe, "offset"> {
@@ -134,7 +138,7 @@ function firstRecord(
   };
 }
 
-/** By the header alone: between the first and the largest timestamp. */
+/** Estimates a timestamp from the batch header: between the first and the maximum timestamp. */
 function timestampAt(batch: RecordBatch, offset: number): number {
   const { baseTimestamp, maxTimestamp, baseOffset, lastOffsetDelta } = batch;
   if (batch.timestampType === "LogAppendTime" || batch.hasDeleteHorizon || baseTimestamp < 0)

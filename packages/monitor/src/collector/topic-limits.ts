@@ -1,8 +1,8 @@
 import { describeConfigsCall, describeLogDirsCall } from "@naru/client/tools";
 import { groupBy } from "@naru/runtime";
-import type { TopicLimits, WatchedTopic } from "../watched/watched-topic.ts";
+import type { TopicLimits, TopicState } from "../state/topic-state.ts";
 import { byLeader } from "./log-offsets.ts";
-import type { Look } from "./look.ts";
+import type { Poll } from "./poll.ts";
 
 const TOPIC_RESOURCE = 2;
 const configurationKeys = [
@@ -12,25 +12,25 @@ const configurationKeys = [
   "min.insync.replicas",
 ];
 const byFirstLeader = {
-  brokerOf: ({ logs }: WatchedTopic): number =>
+  brokerOf: ({ logs }: TopicState): number =>
     logs.find(({ endOffset }) => endOffset !== null)?.view.leaderId ?? -1,
   size: 200,
 };
 
-/** Learns how long and how much these topics keep. */
-export async function readTopicLimits(look: Look, topics: readonly WatchedTopic[]): Promise<void> {
-  await look.byBroker(topics, byFirstLeader, async (nodeId, own) => {
+/** Fetches the retention settings of these topics. */
+export async function readTopicLimits(poll: Poll, topics: readonly TopicState[]): Promise<void> {
+  await poll.byBroker(topics, byFirstLeader, async (nodeId, own) => {
     const resources = own.map(({ name }) => ({
       resourceType: TOPIC_RESOURCE,
       resourceName: name,
       configurationKeys,
     }));
-    const response = await look.ask(nodeId, describeConfigsCall, { resources });
+    const response = await poll.ask(nodeId, describeConfigsCall, { resources });
     for (const { resourceName, errorCode, configs } of response?.results ?? []) {
-      const topic = look.watched.topics.get(resourceName);
+      const topic = poll.watched.topics.get(resourceName);
       if (
         topic === undefined ||
-        !look.isGranted(errorCode, "DESCRIBE_CONFIGS on topic", resourceName)
+        !poll.isGranted(errorCode, "DESCRIBE_CONFIGS on topic", resourceName)
       )
         continue;
       topic.limits = limitsOf(new Map(configs.map(({ name, value }) => [name, value])));
@@ -53,22 +53,22 @@ function limitsOf(values: ReadonlyMap<string, string | null>): TopicLimits {
   };
 }
 
-/** Learns how large records are, in those of these topics that have `retention.bytes`. */
-export async function readRecordSizes(look: Look, topics: readonly WatchedTopic[]): Promise<void> {
+/** Estimates the record size of each topic that has `retention.bytes`. */
+export async function readRecordSizes(poll: Poll, topics: readonly TopicState[]): Promise<void> {
   const bounded = topics
     .filter(({ limits }) => limits.retentionBytes < Infinity)
     .flatMap(({ logs }) => logs);
-  await look.byBroker(bounded, byLeader, async (nodeId, own) => {
+  await poll.byBroker(bounded, byLeader, async (nodeId, own) => {
     const asked = Array.from(
       groupBy(own, ({ topic }) => topic.name),
       ([topic, logs]) => ({ topic, partitions: logs.map(({ view }) => view.index) }),
     );
-    const response = await look.ask(nodeId, describeLogDirsCall, { topics: asked });
-    if (response === undefined || !look.isGranted(response.errorCode, "DESCRIBE on", "the cluster"))
+    const response = await poll.ask(nodeId, describeLogDirsCall, { topics: asked });
+    if (response === undefined || !poll.isGranted(response.errorCode, "DESCRIBE on", "the cluster"))
       return;
     for (const { name, partitions } of response.results.flatMap((folder) => folder.topics)) {
       for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
-        const log = look.watched.log(name, partitionIndex);
+        const log = poll.watched.log(name, partitionIndex);
         if (log === undefined || isFutureKey) continue;
         const records = (log.endOffset ?? 0) - log.startOffset;
         if (records > 0 && partitionSize > 0) log.bytesPerRecord = partitionSize / records;

@@ -26,7 +26,7 @@ function lagFamilies<Thing>(
   return families(source, tagsOf, {
     "kafka.consumer_lag": ["Lag in records.", (thing) => figuresOf(thing).lag],
     "kafka.estimated_consumer_lag": [
-      "Waiting time in seconds.",
+      "Age of the oldest unconsumed record, in seconds.",
       (thing) => seconds(figuresOf(thing).waitingMs),
     ],
   });
@@ -64,13 +64,14 @@ const byDetail: Readonly<Record<Detail, readonly Family[]>> = {
 
 /** The last look as datagrams of DogStatsD. */
 export function* dogStatsdDatagrams(view: LagView, detail: Detail): Generator<string> {
+  const cluster = view.clusterId === null ? {} : { kafka_cluster_id: view.clusterId };
   let lines: string[] = [];
   let bytes = 0;
   for (const family of byDetail[detail]) {
     for (const [labels, value] of family.samples(view)) {
       // The format cannot escape its separators, and Datadog keeps 200 characters of a tag.
-      const tags = Object.entries(labels).map(([key, tag]) =>
-        `${key}:${tag}`.replace(/[|,#\s]/g, "_").slice(0, 200),
+      const tags = Object.entries({ ...labels, ...cluster }).map(([key, tag]) =>
+        `${key}:${tag}`.replace(/[|,#\s\p{Cc}]/gu, "_").slice(0, 200),
       );
       const line = `${family.name}:${value}|g|#${tags.join(",")}`;
       const lineBytes = Buffer.byteLength(line) + 1;

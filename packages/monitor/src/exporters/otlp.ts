@@ -30,7 +30,10 @@ const all = [
     "kafka.partition.current_offset": ["High watermark.", ({ endOffset }) => endOffset],
     "kafka.partition.oldest_offset": ["Log start offset.", startOffsetOf],
     "kafka.partition.replicas": ["Replicas.", ({ view }) => view.replicas.length],
-    "kafka.partition.replicas_in_sync": ["Replicas in sync.", ({ view }) => view.isr.length],
+    "kafka.partition.replicas_in_sync": [
+      "Number of in-sync replicas.",
+      ({ view }) => view.isr.length,
+    ],
   }),
   ...families(eachGroup, ({ groupId }) => ({ group: groupId }), {
     "kafka.consumer_group.members": ["Members of a group.", ({ memberCount }) => memberCount],

@@ -1,7 +1,7 @@
 // The series of `/metrics`. Names and labels of the two best known exporters are theirs exactly, so
 // that their dashboards and alert rules work unchanged.
 import { healths, type PartitionLag } from "../findings.ts";
-import type { WatchedLog } from "../watched/watched-topic.ts";
+import type { PartitionState } from "../state/topic-state.ts";
 import {
   eachGroup,
   eachGroupPartition,
@@ -22,7 +22,7 @@ import {
 /** kafka_exporter's value for a partition without a commit, in a topic that has one elsewhere. */
 const NO_COMMIT = -1;
 
-function uncommittedLogs({ positions }: GroupTopic): WatchedLog[] {
+function uncommittedLogs({ positions }: GroupTopic): PartitionState[] {
   const { logs } = positions[0]!.log.topic;
   if (logs.length === positions.length) return [];
   const committed = new Set(positions.map(({ log }) => log));
@@ -71,18 +71,21 @@ export const kafkaExporterFamilies: readonly Family[] = [
   ...families(eachLog, logLabels, {
     kafka_topic_partition_current_offset: ["High watermark.", ({ endOffset }) => endOffset],
     kafka_topic_partition_oldest_offset: ["Log start offset.", startOffsetOf],
-    kafka_topic_partition_in_sync_replica: ["Replicas in sync.", ({ view }) => view.isr.length],
+    kafka_topic_partition_in_sync_replica: [
+      "Number of in-sync replicas.",
+      ({ view }) => view.isr.length,
+    ],
     kafka_topic_partition_leader: [
-      "Node id of the leader; absent without one.",
+      "Node ID of the leader. Absent if the partition has no leader.",
       ({ view }) => (view.leaderId < 0 ? null : view.leaderId),
     ],
     kafka_topic_partition_leader_is_preferred: [
-      "1 if the first replica leads.",
+      "1 if the preferred replica is the leader.",
       ({ view }) => Number(view.leaderId === view.replicas[0]),
     ],
     kafka_topic_partition_replicas: ["Replicas.", ({ view }) => view.replicas.length],
     kafka_topic_partition_under_replicated_partition: [
-      "1 if a replica is not in sync.",
+      "1 if the partition is under-replicated.",
       ({ view }) => Number(view.isr.length < view.replicas.length),
     ],
   }),
@@ -95,10 +98,13 @@ export const kafkaExporterFamilies: readonly Family[] = [
     }),
     {
       kafka_consumergroup_current_offset: [
-        "Committed offset; -1 without a commit.",
+        "Committed offset, or -1 if there is none.",
         ({ found }) => found.committedOffset,
       ],
-      kafka_consumergroup_lag: ["Lag in records; -1 without a commit.", ({ found }) => found.lag],
+      kafka_consumergroup_lag: [
+        "Lag in records, or -1 if there is no committed offset.",
+        ({ found }) => found.lag,
+      ],
     },
   ),
   ...families(
@@ -142,7 +148,7 @@ export const namedClusterFamilies: readonly Family[] = [
       kafka_consumergroup_group_offset: ["Committed offset.", ({ found }) => found.committedOffset],
       kafka_consumergroup_group_lag: ["Lag in records.", ({ found }) => found.lag],
       kafka_consumergroup_group_lag_seconds: [
-        "How long the oldest unread record has waited.",
+        "Age of the oldest unconsumed record.",
         ({ found }) => seconds(found.waitingMs),
       ],
     },
@@ -163,24 +169,24 @@ export const namedClusterFamilies: readonly Family[] = [
   ),
   ...families(eachGroup, ({ groupId }) => ({ group: groupId }), {
     kafka_consumergroup_group_max_lag_seconds: [
-      "Longest waiting time of a group's partitions.",
+      "Age of the oldest unconsumed record across a group's partitions.",
       ({ waitingMs }) => seconds(waitingMs),
     ],
     kafka_consumergroup_group_sum_lag: ["Lag of a group.", ({ lag }) => lag],
     naru_group_trend_records_per_second: [
-      "How fast the lag grows; negative while it shrinks.",
+      "Rate of change of the lag. Negative while the lag is shrinking.",
       ({ recordsPerSecond: rates }) => rates && rates.in - rates.out,
     ],
     naru_group_caught_up_in_seconds: [
-      "When the lag is gone; absent when not in sight.",
+      "Estimated time until the group catches up. Absent if it is not catching up.",
       ({ caughtUpInMs }) => seconds(caughtUpInMs),
     ],
     naru_group_first_loss_in_seconds: [
-      "When an unread record can first be deleted; absent when not in sight.",
+      "Estimated time until retention can delete an unconsumed record. Absent if no loss is forecast.",
       ({ firstLossInMs }) => seconds(firstLossInMs),
     ],
     naru_group_lost_records_total: [
-      "Records that were deleted unread.",
+      "Records deleted before they were consumed.",
       ({ lostRecords }) => lostRecords,
     ],
   }),
@@ -193,7 +199,7 @@ export const namedClusterFamilies: readonly Family[] = [
     ({ summary, health }) => ({ group: summary.groupId, health }),
     {
       naru_group_health: [
-        "1 at the health that a group has, 0 at the others.",
+        "1 for the group's current health state, 0 for the other states.",
         ({ summary, health }) => Number(summary.health === health),
       ],
     },

@@ -19,13 +19,13 @@ export function* prometheusText(
 ): Generator<string> {
   const named = `cluster_name="${clusterName}"`;
   const own = families(wholeCluster, () => ({}), {
-    naru_up: ["1 if a broker answered at the last look.", () => Number(status.isUp)],
+    naru_up: ["1 if a broker responded to the last poll.", () => Number(status.isUp)],
     naru_last_update_timestamp_seconds: [
-      "The last look that was answered.",
+      "Time of the last successful poll.",
       () => seconds(status.updatedMs),
     ],
     kafka_consumergroup_poll_time_ms: [
-      "How long the last look took.",
+      "Duration of the last poll.",
       () => (status.isUp ? status.lookMs : null),
     ],
   });

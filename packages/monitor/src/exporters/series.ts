@@ -3,8 +3,8 @@ import { groupBy } from "@naru/runtime";
 import type { GroupSummary, PartitionLag, TopicLag } from "../findings.ts";
 import type { LagView } from "../lag-view.ts";
 import type { Detail } from "../monitor-options.ts";
-import type { Position } from "../watched/position.ts";
-import type { WatchedLog, WatchedTopic } from "../watched/watched-topic.ts";
+import type { Position } from "../state/position.ts";
+import type { PartitionState, TopicState } from "../state/topic-state.ts";
 
 export type Labels = Readonly<Record<string, string | number>>;
 
@@ -57,13 +57,13 @@ export function seconds(ms: number | null): number | null {
 }
 
 /** Null for a partition whose leader did not answer: the last one that was told is old. */
-export function startOffsetOf(log: WatchedLog): number | null {
+export function startOffsetOf(log: PartitionState): number | null {
   return log.endOffset === null ? null : log.startOffset;
 }
 
 export const wholeCluster: Source<LagView> = { detail: "group", things: (view) => [view] };
-export const eachTopic: Source<WatchedTopic> = { detail: "topic", things: (view) => view.topics() };
-export const eachLog: Source<WatchedLog> = {
+export const eachTopic: Source<TopicState> = { detail: "topic", things: (view) => view.topics() };
+export const eachLog: Source<PartitionState> = {
   detail: "partition",
   things: (view) => view.topics().flatMap(({ logs }) => logs),
 };
@@ -72,7 +72,7 @@ export const eachGroup: Source<GroupSummary> = {
   things: (view) => view.summaries(),
 };
 
-export function logLabels({ topic, view }: WatchedLog): Labels {
+export function logLabels({ topic, view }: PartitionState): Labels {
   return { topic: topic.name, partition: view.index };
 }
 

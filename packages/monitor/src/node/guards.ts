@@ -30,13 +30,13 @@ export function browserGuard(publicUrl: string | undefined): MiddlewareHandler {
       isIP(name.replace(/^\[|\]$/g, "")) === 0
     ) {
       return c.text(
-        "The Host header names another host, expected localhost, an IP address or the host of --public-url.\n",
+        "Invalid Host header: expected localhost, an IP address or the host of --public-url.\n",
         403,
       );
     }
     if (!["GET", "HEAD"].includes(c.req.method) && !isOwnRequest(c, published)) {
       return c.text(
-        `A request that changes something needs the header ${OWN_HEADER} and the console's own origin.\n`,
+        `Requests that make changes require the ${OWN_HEADER} header and must come from the console's origin.\n`,
         403,
       );
     }

@@ -107,7 +107,7 @@ export class HistoryFile implements History {
 
   #claim(): void {
     const folder = path.dirname(path.resolve(this.#file));
-    if (isInDataFolder(folder)) throw new Error("it lies in a broker's data folder");
+    if (isInDataFolder(folder)) throw new Error("it is inside a broker's data directory");
     fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
     this.#lock = new this.#sqlite!.DatabaseSync(`${this.#file}.lock`);
     try {

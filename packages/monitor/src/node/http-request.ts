@@ -1,3 +1,4 @@
+import { unescape } from "node:querystring";
 import { isError, messageOf, type Clock } from "@naru/runtime";
 
 const ANSWER_MS_MAX = 10_000;
@@ -16,7 +17,7 @@ export interface HttpRequest {
 export async function httpRequest({ url, body, clock, signal }: HttpRequest): Promise<string> {
   const late = new AbortController();
   const timer = clock.schedule(ANSWER_MS_MAX, () =>
-    late.abort(new Error(`no answer came within ${ANSWER_MS_MAX / 1_000} s`)),
+    late.abort(new Error(`no response within ${ANSWER_MS_MAX / 1_000} s`)),
   );
   try {
     const { address, headers } = withoutLogin(url);
@@ -32,7 +33,8 @@ export async function httpRequest({ url, body, clock, signal }: HttpRequest): Pr
       signal: AbortSignal.any(signal === undefined ? [late.signal] : [late.signal, signal]),
     });
     const text = await textOf(response);
-    if (!response.ok) throw new Error(`it answered with status ${response.status}, expected 200`);
+    if (!response.ok)
+      throw new Error(`the server returned status ${response.status}, expected 200`);
     return text;
   } catch (error) {
     throw new Error(`${reasonOf(error)}.`, { cause: error });
@@ -43,7 +45,8 @@ export async function httpRequest({ url, body, clock, signal }: HttpRequest): Pr
 
 function withoutLogin(url: string): { address: URL; headers: Record<string, string> } {
   const address = new URL(url);
-  const login = decodeURIComponent(`${address.username}:${address.password}`);
+  // Unlike `decodeURIComponent`, this keeps a `%` that is not followed by two hex digits.
+  const login = unescape(`${address.username}:${address.password}`);
   address.username = "";
   address.password = "";
   return {
@@ -59,7 +62,7 @@ async function textOf({ body }: Response): Promise<string> {
   for await (const chunk of (body ?? []) as AsyncIterable<Uint8Array>) {
     bytes += chunk.length;
     if (bytes > ANSWER_BYTES_MAX)
-      throw new Error(`its answer has more than ${ANSWER_BYTES_MAX} bytes`);
+      throw new Error(`the response is larger than ${ANSWER_BYTES_MAX} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString();

@@ -5,6 +5,7 @@ import { getRequestListener } from "@hono/node-server";
 import { ConfigError, type ConfigProblem } from "@naru/config";
 import { messageOf, type Clock } from "@naru/runtime";
 import { Hono, type Context } from "hono";
+import { html } from "hono/html";
 import { prometheusText } from "../exporters/prometheus.ts";
 import type { Sight } from "../lag-view.ts";
 import { addressOf } from "../monitor-options.ts";
@@ -13,39 +14,39 @@ import { burrowRoutes, unknownPath, type Admitted } from "./burrow-routes.ts";
 import { bearerOf, browserGuard, isSameSecret } from "./guards.ts";
 
 const DEFAULT_LISTEN = "localhost:8092";
-/** Nothing slows down guessing, so a token must be too long to guess. */
+/** Authentication attempts are not rate limited, so a token must be too long to guess. */
 const TOKEN_LENGTH_MIN = 16;
 const CONNECTIONS_MAX = 512;
 
 export interface ServerOptions {
-  /** `HOST:PORT`; port 0 takes a free one. Default: `localhost:8092`. */
+  /** Listen address as `HOST:PORT`. Port 0 selects a free port. Default: `localhost:8092`. */
   readonly listen?: string | undefined;
-  /** Every request must bring it as a bearer token. At least 16 characters. */
+  /** Bearer token required on every request. At least 16 characters. */
   readonly token?: string | undefined;
-  /** Allows an address beyond loopback without a token. */
+  /** Allows a non-loopback address without a token. */
   readonly insecureListen?: boolean | undefined;
-  /** Forbids all that changes something. */
+  /** Rejects all requests that make changes. */
   readonly readOnly?: boolean | undefined;
 }
 
-/** What the console adds to the monitor's server. */
+/** Hooks that the console adds to the monitor's HTTP server. */
 export interface ServerExtension {
   readonly routes: Hono;
   /**
-   * Takes the place of the check of the token. Returns what the caller may see, or undefined to
-   * refuse.
+   * Replaces the token check. Returns what the caller is authorized to see, or undefined to reject
+   * the request.
    */
   readonly admit: (c: Context) => Promise<{ readonly sight: Sight | undefined } | undefined>;
 }
 
 export interface MonitorServer extends AsyncDisposable {
-  /** `http://localhost:8092` */
+  /** Base URL, such as `http://localhost:8092`. */
   readonly url: string;
-  /** Ends all connections. The monitor goes on. */
+  /** Closes the server and its connections. The monitor keeps running. */
   close(): Promise<void>;
 }
 
-/** All that is wrong with these options. */
+/** Returns all validation errors in the server options. */
 export function serverProblemsOf({
   listen = DEFAULT_LISTEN,
   token,
@@ -63,21 +64,23 @@ export function serverProblemsOf({
     token === undefined &&
     insecureListen !== true
   ) {
-    const problem = `--listen is ${listen}, which other machines reach. Add --token-file, or --insecure-listen to let everybody in.`;
+    const problem =
+      `--listen ${listen} is reachable from other machines. Add --token-file, or use ` +
+      "--insecure-listen to allow unauthenticated access.";
     problems.push({ key: "listen", problem });
   }
   if (token !== undefined && (token.length < TOKEN_LENGTH_MIN || /[^!-~]/.test(token))) {
     const problem =
-      `The token is too short or has blanks, expected one word of ${TOKEN_LENGTH_MIN} or more ` +
-      `ASCII characters. 'openssl rand -hex 16' makes one.`;
+      `The token is too short or contains whitespace, expected ${TOKEN_LENGTH_MIN} or more ` +
+      "ASCII characters. Generate one with 'openssl rand -hex 16'.";
     problems.push({ key: "token", problem });
   }
   return problems;
 }
 
 /**
- * Serves `/metrics` and Burrow's paths from a monitor's last look. Throws a ConfigError for wrong
- * options, and an error with Node's `code`, such as EADDRINUSE, when it cannot listen.
+ * Serves `/metrics` and the Burrow API from a monitor's last poll. Throws a ConfigError for
+ * invalid options, or an error with a Node.js `code` such as EADDRINUSE if it cannot listen.
  */
 export async function serveMonitor(
   monitor: Monitor,
@@ -95,7 +98,7 @@ export async function serveMonitor(
   server.maxConnections = CONNECTIONS_MAX;
   await once(server.listen(port, host === "localhost" ? "127.0.0.1" : host), "listening").catch(
     (cause: NodeJS.ErrnoException) => {
-      const why = cause.code === "EADDRINUSE" ? "the port is taken" : cause.message;
+      const why = cause.code === "EADDRINUSE" ? "the port is already in use" : cause.message;
       throw Object.assign(new Error(`cannot listen on ${listen}: ${why}.`, { cause }), {
         code: cause.code,
       });
@@ -110,7 +113,7 @@ export async function serveMonitor(
   return { url, close, [Symbol.asyncDispose]: close };
 }
 
-/** The routes without a socket. */
+/** Creates the HTTP routes without listening on a socket. */
 export function monitorApp(
   monitor: Monitor,
   { token, readOnly = false }: ServerOptions,
@@ -126,10 +129,19 @@ export function monitorApp(
     monitor.status.isUp ? c.text("READY") : c.text("STARTING", 503),
   );
   if (extension !== undefined) app.route("/", extension.routes);
+  app.get("*", (c, next) => {
+    const isBrowser = c.req.header("accept")?.includes("text/html") === true;
+    if (!isBrowser || /^\/(metrics|v3)(\/|$)/.test(c.req.path)) return next();
+    const home = extension === undefined ? "metrics" : "";
+    return c.html(
+      notFoundPage(`${monitor.settings.publicUrl?.replace(/\/$/, "") ?? ""}/${home}`),
+      404,
+    );
+  });
   app.use(async (c, next) => {
     const admitted = await (extension?.admit ?? byToken)(c);
     if (admitted === undefined)
-      return c.text("The request has no valid login.\n", 401, { "www-authenticate": "Bearer" });
+      return c.text("Authentication is required.\n", 401, { "www-authenticate": "Bearer" });
     c.set("sight", admitted.sight);
     return next();
   });
@@ -142,13 +154,23 @@ export function monitorApp(
   app.route("/v3", burrowRoutes(monitor, { readOnly }));
   app.notFound(unknownPath);
   app.onError((error, c) => {
-    monitor.logger.error(`a request has failed: ${messageOf(error)}`);
-    return c.text("The request has failed; the log says why.\n", 500);
+    monitor.logger.error(`request failed: ${messageOf(error)}`);
+    return c.text("The request failed. See the server log for details.\n", 500);
   });
   return app;
 }
 
-/** One piece in each turn of the event loop, so that other requests are served meanwhile. */
+function notFoundPage(home: string): ReturnType<typeof html> {
+  return html`<!doctype html>
+    <html lang="en">
+      <meta charset="utf-8" />
+      <title>Page not found - Naru</title>
+      <h1>Page not found</h1>
+      <p><a href="${home}">Go to the start page</a></p>
+    </html>`;
+}
+
+/** Yields one chunk per event-loop iteration, so that other requests are not blocked. */
 async function* inTurns(pieces: Iterable<string>, clock: Clock): AsyncGenerator<Uint8Array> {
   for (const piece of pieces) {
     yield Buffer.from(piece);

@@ -8,7 +8,7 @@ import type { LagView } from "../lag-view.ts";
 import { addressOf, type MonitorSettings } from "../monitor-options.ts";
 import { httpRequest } from "./http-request.ts";
 
-/** An agent's receive buffer holds about a hundred; what comes faster than it reads is lost. */
+/** An agent's receive buffer holds about a hundred datagrams, and drops any beyond that. */
 const DATAGRAMS_PER_TURN = 16;
 
 interface Push {
@@ -19,10 +19,11 @@ interface Push {
 }
 
 /**
- * A function that sends a look to Datadog and to OTLP, as far as the settings name them. A look is
- * skipped while the one before is on its way, and of a run of failures the first is logged.
+ * Returns a function that pushes the metrics of a poll to Datadog and OTLP, if configured. A poll
+ * is skipped while the previous push is in flight. Only the first of consecutive failures is
+ * logged.
  */
-export function pushes(
+export function metricsPusher(
   settings: MonitorSettings,
   clock: Clock,
   logger: Logger,
@@ -43,7 +44,7 @@ export function pushes(
     target.isBusy = true;
     const failure = await target.send({ view, settings, clock, signal }).catch(messageOf);
     if (failure !== undefined && !target.isFailing && !signal.aborted)
-      logger.warn(`${target.name} gets no metrics: ${failure}`);
+      logger.warn(`cannot send metrics to ${target.name}: ${failure}`);
     target.isFailing = failure !== undefined;
     target.isBusy = false;
   };

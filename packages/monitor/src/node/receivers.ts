@@ -36,10 +36,12 @@ async function runProgram(program: string, input: object, signal: AbortSignal): 
   child.stdin.on("error", () => {});
   child.stdin.end(`${JSON.stringify(input)}\n`);
   const [code, ending] = await once(child, "exit").catch((error: unknown) => {
-    throw new Error(`it could not be run (${messageOf(error)}).`, { cause: error });
+    throw new Error(`the program could not be started (${messageOf(error)}).`, { cause: error });
   });
   if (code !== 0)
-    throw new Error(`it ended with ${code === null ? ending : `exit code ${code}`}, expected 0.`);
+    throw new Error(
+      `the program exited with ${code === null ? ending : `exit code ${code}`}, expected 0.`,
+    );
 }
 
 /**
@@ -58,7 +60,7 @@ export function sendTestAlert(
     sinceMs: nowMs,
     health: "ok",
     title: "This is a test of Naru's alerts",
-    why: "Nothing is wrong.",
+    why: "No action is needed.",
     firstStep: "",
   };
   return Promise.all(

@@ -2,19 +2,19 @@ import { clusterBehind, Kafka, type KafkaOptions } from "@naru/client/tools";
 import { settingsOf, type MonitorOptions } from "../monitor-options.ts";
 import { Monitor } from "../monitor.ts";
 import { HistoryFile } from "./history-file.ts";
-import { pushes } from "./pushes.ts";
+import { metricsPusher } from "./push-metrics.ts";
 import { openReceiver } from "./receivers.ts";
-import { historyFileOf } from "./state-folder.ts";
+import { historyFileOf } from "./state-directory.ts";
 
 /**
- * Starts to watch the lag of every group of a Kafka cluster, 3.0 or newer:
+ * Starts monitoring the lag of every consumer group in a cluster (Kafka 3.0 or later):
  *
  *     await using monitor = await startMonitor({ bootstrapServers: "localhost:9092" });
  *     monitor.group("email-send-group")?.health;
  *
- * Resolves after the first look, also when no broker answered: `monitor.status` tells, and the
- * monitor tries on. It keeps the process alive until it is closed. Throws a ConfigError for wrong
- * options.
+ * Resolves after the first poll. If no broker responds, `monitor.status` reports the failure and
+ * the monitor keeps retrying. The monitor keeps the process alive until it is closed. Throws a
+ * ConfigError for invalid options.
  */
 export async function startMonitor(
   client: Kafka | KafkaOptions,
@@ -33,7 +33,7 @@ export async function startMonitor(
       const file = history === true ? historyFileOf(clusterId, cluster.bootstrapServers) : history;
       return typeof file === "string" ? new HistoryFile(file, { intervalMs }) : undefined;
     },
-    afterLook: pushes(settings, clock, settings.logger ?? kafka.logger),
+    afterLook: metricsPusher(settings, clock, settings.logger ?? kafka.logger),
     release: () => (kafka === client ? Promise.resolve() : kafka.close()),
   });
   await monitor.nextLook();

@@ -4,8 +4,8 @@ import * as os from "node:os";
 import * as path from "node:path";
 
 /**
- * The history file of a cluster in the user's state folder. The id that was last found at an
- * address is noted there, so that a monitor that starts during an outage finds its history and its
+ * Returns a cluster's history file in the user's state directory. The cluster id last seen at each
+ * address is stored there, so that a monitor that starts during an outage finds its history and
  * alerts.
  */
 export function historyFileOf(
@@ -36,13 +36,13 @@ function stateFolder(): string {
   const named = process.env["XDG_STATE_HOME"] || process.env["LOCALAPPDATA"];
   if (named) return named;
   return path.join(
-    homeFolder(),
+    homeDirectory(),
     process.platform === "darwin" ? "Library/Application Support" : ".local/state",
   );
 }
 
-/** A container's user often has none. */
-function homeFolder(): string {
+/** A container's user often has no home directory. */
+function homeDirectory(): string {
   try {
     return os.homedir();
   } catch {

@@ -1,8 +1,8 @@
 import { groupBy } from "@naru/runtime";
 import { isTrouble, worstFirst, type Cause, type LagFigures, type Member } from "../findings.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
-import type { Position } from "../watched/position.ts";
-import type { WatchedGroup } from "../watched/watched-group.ts";
+import type { Position } from "../state/position.ts";
+import type { GroupState } from "../state/group-state.ts";
 import { isLeftOver, lostRecordsOf, patienceMs } from "./health.ts";
 
 const REBALANCES_WITHIN_MS = 10 * MINUTE_MS;
@@ -14,7 +14,7 @@ const SLOW_SHARE = 0.8;
 const RECREATED_TOLD_MS = HOUR_MS;
 
 interface Case {
-  readonly group: WatchedGroup;
+  readonly group: GroupState;
   readonly figures: LagFigures;
   /** Those that count for the group's health. */
   readonly positions: readonly Position[];
@@ -43,6 +43,14 @@ const recordsLost: Rule = ({ positions }) => {
 
 const noMembers: Rule = ({ group, figures, nowMs }, worst) =>
   !group.hasMembers && nowMs - worst.committedMs > pauseMsMax(worst)
+    ? { kind: "noMembers", waitingMs: figures.waitingMs ?? 0 }
+    : undefined;
+
+/** A group that has just stopped is still within the limits of `ok`, but it does not keep up. */
+const justStopped: Rule = ({ group, figures, positions, nowMs }) =>
+  !group.hasMembers &&
+  (figures.unread ?? 0) > 0 &&
+  positions.every((each) => nowMs - each.committedMs > patienceMs(each, 0))
     ? { kind: "noMembers", waitingMs: figures.waitingMs ?? 0 }
     : undefined;
 
@@ -173,7 +181,7 @@ const rules = {
   ],
   unknown: [unanswered, topicRecreated, rebalances, noCommit],
   catchingUp: [rates],
-  ok: [fewInSync, topicRecreated, beyondEnd, rebalances, idleMembers, onlyMarkers],
+  ok: [fewInSync, topicRecreated, beyondEnd, justStopped, rebalances, idleMembers, onlyMarkers],
   abandoned: [otherTopics, noMembers],
 } as const satisfies Record<string, readonly Rule[]>;
 

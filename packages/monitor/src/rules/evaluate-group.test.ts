@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.test.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
-import { judgeGroup } from "./judge-group.ts";
+import { evaluateGroup } from "./evaluate-group.ts";
 
 function assertNear(found: number | null, expected: number, tolerance: number): void {
   assert.ok(
@@ -25,7 +25,7 @@ for (const isFollowed of [true, false]) {
       assertNear(behind.firstLossInMs, 880 * MINUTE_MS, 88 * MINUTE_MS);
       assert.match(
         behind.reason,
-        /^120 records\/s arrive, 90 are committed\. At this rate .* deleted unread in 14 h/,
+        /^120 records\/s are produced and 90 records\/s are committed\. .* records in 14 h/,
       );
       const better = model.live(25, { in: 120, out: 140, commitEverySeconds });
       assert.equal(better.health, "catchingUp");
@@ -72,9 +72,9 @@ test("a stalled group's reason tells whether it commits, where that can be seen"
     assert.deepEqual([health, recordsPerSecond], ["stalled", { in: 100, out: 0 }]);
     return reason.split("; ")[1]!;
   };
-  assert.equal(reasonOf(true, 5), "c0 (10.0.0.1) commits that offset again and again.");
-  assert.equal(reasonOf(true, Infinity), "c0 (10.0.0.1) commits nothing.");
-  assert.equal(reasonOf(false, 5), "c0 (10.0.0.1) holds it.");
+  assert.equal(reasonOf(true, 5), "c0 (10.0.0.1) keeps committing the same offset.");
+  assert.equal(reasonOf(true, Infinity), "c0 (10.0.0.1) is not committing.");
+  assert.equal(reasonOf(false, 5), "c0 (10.0.0.1) is assigned to it.");
 });
 
 test("a commit that changes only its metadata is a move", () => {
@@ -101,7 +101,7 @@ test("the reason names a hot partition, a slow member, idle members and too few 
   });
   assert.match(
     three().live(9, { in: 50, out: [99, 99, 20] }).reason,
-    /^Member c2 .* commits 20 records\/s a partition, the others 50\./,
+    /^Member c2 .* commits 20 records\/s per partition, while the others commit 50\./,
   );
   assert.deepEqual(three().live(9, { in: 50, out: 20, members: 5 }).cause, {
     kind: "idleMembers",
@@ -140,7 +140,7 @@ test("a group that is down for three days is abandoned, also while it loses reco
   model.live(1, GONE);
   model.topic.logs[0]!.startOffset = 9_000;
   const healthAfter = (days: number): string => {
-    judgeGroup(model.group, {
+    evaluateGroup(model.group, {
       nowMs: model.nowMs + days * DAY_MS,
       intervalMs: 10_000,
       lateAfterMs: 60_000,
@@ -161,4 +161,14 @@ test("two good minutes after long growth are no recovery yet", () => {
   const model = new ModelledGroup();
   model.live(20, { in: 100, out: 70, commitEverySeconds: 60 });
   assert.equal(model.live(2, { in: 100, out: 130, commitEverySeconds: 60 }).health, "behind");
+});
+
+test("a group without members whose records wait is not said to keep up", () => {
+  const model = new ModelledGroup();
+  assert.equal(model.live(5, KEEPING_UP).reason, "The group is keeping up.");
+  const stopped = model.live(0.5, GONE);
+  assert.deepEqual([stopped.health, stopped.cause.kind], ["ok", "noMembers"]);
+  // Flink commits without being a member.
+  const flink = new ModelledGroup().live(20, { ...KEEPING_UP, members: 0, commitEverySeconds: 60 });
+  assert.equal(flink.cause.kind, "keepsUp");
 });

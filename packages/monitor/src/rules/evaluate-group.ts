@@ -1,17 +1,17 @@
 import { HOUR_MS } from "../time-units.ts";
-import type { Position } from "../watched/position.ts";
-import type { WatchedGroup } from "../watched/watched-group.ts";
+import type { Position } from "../state/position.ts";
+import type { GroupState } from "../state/group-state.ts";
 import { judgePosition, lostRecordsOf, patienceMs } from "./health.ts";
-import type { Moment } from "./moment.ts";
+import type { EvaluationContext } from "./evaluation-context.ts";
 import { summarize } from "./summary.ts";
 
 const RECENT_LAGS = 30;
 
-/** Records that arrived and were committed since the look before, by topic. */
+/** Records produced and committed since the previous poll, by topic. */
 export type Progress = Map<string, { in: number; out: number }>;
 
-/** Judges a group after a look, and leaves the findings in its positions and its summary. */
-export function judgeGroup(group: WatchedGroup, moment: Moment): Progress {
+/** Evaluates a group after a poll, and stores the results in its positions and its summary. */
+export function evaluateGroup(group: GroupState, moment: EvaluationContext): Progress {
   const positions = [...group.positions.values()].filter(({ isForgotten }) => !isForgotten);
   const progress: Progress = new Map();
   if (positions.length === 0 && group.positions.size > 0) {
@@ -38,9 +38,9 @@ export function judgeGroup(group: WatchedGroup, moment: Moment): Progress {
 }
 
 function noteLife(
-  group: WatchedGroup,
+  group: GroupState,
   positions: readonly Position[],
-  { nowMs, intervalMs }: Moment,
+  { nowMs, intervalMs }: EvaluationContext,
 ): void {
   if (group.isAnswered && group.hasMembers) group.wasAlive(nowMs, 3 * intervalMs);
   for (const position of positions) {

@@ -1,6 +1,6 @@
 import type { LagFigures } from "../findings.ts";
 import { DAY_MS } from "../time-units.ts";
-import type { WatchedLog } from "../watched/watched-topic.ts";
+import type { PartitionState } from "../state/topic-state.ts";
 
 /** Rates that differ by less than this share are equal: looks and commits jitter. */
 const RATE_NOISE = 0.01;
@@ -25,7 +25,7 @@ export function caughtUpInMs(unread: number, rates: Rates | null): number | null
 /**
  * When retention may first delete an unread record. Kafka deletes whole segments, so often later.
  */
-export function firstLossInMs(backlog: Backlog, log: WatchedLog): number | null {
+export function firstLossInMs(backlog: Backlog, log: PartitionState): number | null {
   const { deletes, retentionMs, retentionBytes } = log.topic.limits;
   if (!deletes) return null;
   const keptRecords =

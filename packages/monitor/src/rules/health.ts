@@ -1,11 +1,11 @@
 import type { Health, LagFigures } from "../findings.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
-import { unknownFigures, type Position } from "../watched/position.ts";
-import type { WatchedGroup } from "../watched/watched-group.ts";
+import { unknownFigures, type Position } from "../state/position.ts";
+import type { GroupState } from "../state/group-state.ts";
 import { caughtUpInMs, firstLossInMs } from "./forecast.ts";
-import type { Moment } from "./moment.ts";
+import type { EvaluationContext } from "./evaluation-context.ts";
 import { ratesOf } from "./trend.ts";
-import { oldestUnreadOffset, waitingTime } from "./waiting-time.ts";
+import { oldestUnreadOffset, timeLag } from "./time-lag.ts";
 
 export const STANDSTILL_AFTER_MS = 2 * MINUTE_MS;
 export const ABANDONED_AFTER_MS = 3 * DAY_MS;
@@ -23,7 +23,7 @@ export function lostRecordsOf({ log, nextRecordOffset }: Position): number {
 }
 
 /** Whether the group's members read other partitions now, and nobody commits for this one. */
-export function isLeftOver(position: Position, group: WatchedGroup, nowMs: number): boolean {
+export function isLeftOver(position: Position, group: GroupState, nowMs: number): boolean {
   return (
     group.isAssigned &&
     position.member === null &&
@@ -32,15 +32,19 @@ export function isLeftOver(position: Position, group: WatchedGroup, nowMs: numbe
 }
 
 /** Whether the group has no members and has not committed for longer than is usual. */
-export function isSilent(position: Position, group: WatchedGroup, nowMs: number): boolean {
+export function isSilent(position: Position, group: GroupState, nowMs: number): boolean {
   return !group.hasMembers && nowMs - (group.life?.untilMs ?? 0) > patienceMs(position);
 }
 
 /** Lag, waiting time, trend, forecast and health of one group in one partition. */
-export function judgePosition(position: Position, group: WatchedGroup, moment: Moment): LagFigures {
+export function judgePosition(
+  position: Position,
+  group: GroupState,
+  moment: EvaluationContext,
+): LagFigures {
   const { offset, log } = position;
   if (offset === null || log.endOffset === null || !group.isAnswered) return unknownFigures;
-  const waiting = waitingTime(position, moment.nowMs);
+  const waiting = timeLag(position, moment.nowMs);
   const unread = Math.max(0, log.endOffset - oldestUnreadOffset(position));
   const rates = ratesOf(position, moment);
   const found = {
@@ -68,9 +72,9 @@ type Known = LagFigures & { readonly unread: number; readonly waitingMs: number 
 
 function paceOf(
   position: Position,
-  group: WatchedGroup,
+  group: GroupState,
   found: Known,
-  { nowMs, lateAfterMs }: Moment,
+  { nowMs, lateAfterMs }: EvaluationContext,
 ): Health {
   const limitMs = patienceMs(position);
   if (found.waitingMs > limitMs) {
@@ -82,7 +86,7 @@ function paceOf(
 }
 
 /** Flink has no members: it is stalled, and not down, as long as it commits. */
-function standstillOf(position: Position, group: WatchedGroup, nowMs: number): Health {
+function standstillOf(position: Position, group: GroupState, nowMs: number): Health {
   return group.hasMembers || nowMs - position.committedMs <= patienceMs(position)
     ? "stalled"
     : "down";
@@ -98,8 +102,8 @@ function withForecast(found: Known, { log }: Position): LagFigures {
 
 function isAbandoned(
   position: Position,
-  group: WatchedGroup,
-  { nowMs, waitingMs }: Moment & { waitingMs: number },
+  group: GroupState,
+  { nowMs, waitingMs }: EvaluationContext & { waitingMs: number },
 ): boolean {
   if (!isSilent(position, group, nowMs)) return false;
   if (waitingMs <= STANDSTILL_AFTER_MS && lostRecordsOf(position) === 0) return false;

@@ -1,14 +1,14 @@
 import { groupBy } from "@naru/runtime";
 import { healths, type GroupSummary, type LagFigures } from "../findings.ts";
-import { unknownFigures, type Position } from "../watched/position.ts";
-import type { WatchedGroup } from "../watched/watched-group.ts";
+import { unknownFigures, type Position } from "../state/position.ts";
+import type { GroupState } from "../state/group-state.ts";
 import { reasonText } from "../words.ts";
 import { causeOf } from "./cause.ts";
 import { caughtUpInMs } from "./forecast.ts";
 
 /** A group by what was found at these of its positions. It has no `recentLags` yet. */
 export function summarize(
-  group: WatchedGroup,
+  group: GroupState,
   positions: readonly Position[],
   nowMs: number,
 ): GroupSummary {
@@ -33,7 +33,7 @@ export function summarize(
 }
 
 /** Partitions without a commit and abandoned ones count only where there are no others. */
-function counting(group: WatchedGroup, positions: readonly Position[]): readonly Position[] {
+function counting(group: GroupState, positions: readonly Position[]): readonly Position[] {
   const committed = positions.filter(({ found }) => found.committedOffset !== null);
   if (committed.length === 0) return positions;
   const abandoned = committed.filter(({ found }) => found.health === "abandoned");
@@ -43,7 +43,7 @@ function counting(group: WatchedGroup, positions: readonly Position[]): readonly
   return committed.filter(({ found }) => found.health !== "abandoned");
 }
 
-function figuresOf(group: WatchedGroup, positions: readonly Position[]): LagFigures {
+function figuresOf(group: GroupState, positions: readonly Position[]): LagFigures {
   const all = positions.map(({ found }) => found);
   const counted = counting(group, positions).map(({ found }) => found);
   const unread = fold(all, (each) => each.unread, add);

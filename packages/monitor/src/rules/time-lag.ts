@@ -1,16 +1,16 @@
-import type { Position } from "../watched/position.ts";
+import type { Position } from "../state/position.ts";
 
-/** The offset of the oldest unread record that is still in the log. */
+/** Returns the offset of the oldest unconsumed record that is still in the log. */
 export function oldestUnreadOffset({ offset, probe, log }: Position): number {
   const from = Math.max(offset ?? 0, log.startOffset);
   return probe !== undefined && probe.offset <= from ? Math.max(from, probe.recordOffset) : from;
 }
 
 /**
- * How long the oldest unread record has lain there: by the monitor's own observations, else by the
- * record's timestamp, else at least as long as is certain.
+ * Returns the age of the oldest unconsumed record. Uses the monitor's own observations, then the
+ * record's timestamp, then a known lower bound.
  */
-export function waitingTime(position: Position, nowMs: number): { ms: number; isLonger: boolean } {
+export function timeLag(position: Position, nowMs: number): { ms: number; isLonger: boolean } {
   const { log, probe } = position;
   const offset = oldestUnreadOffset(position);
   if (offset >= (log.endOffset ?? 0)) return { ms: 0, isLonger: false };

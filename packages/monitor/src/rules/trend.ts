@@ -1,6 +1,6 @@
 import type { LagFigures } from "../findings.ts";
-import { OFFSET, TIME, TREND_STEPS, type Position } from "../watched/position.ts";
-import { trendStepMs, type Moment } from "./moment.ts";
+import { OFFSET, TIME, TREND_STEPS, type Position } from "../state/position.ts";
+import { trendStepMs, type EvaluationContext } from "./evaluation-context.ts";
 
 /** Lag that has fallen in so many steps in a row has turned: the time before no longer counts. */
 const TURNING_STEPS = 3;
@@ -11,7 +11,10 @@ const TURNING_STEPS = 3;
  * Both are measured over the same span, which goes from one commit to another. So the saw-tooth
  * that lag has between commits is no trend, however seldom or often the group commits.
  */
-export function ratesOf(position: Position, moment: Moment): LagFigures["recordsPerSecond"] {
+export function ratesOf(
+  position: Position,
+  moment: EvaluationContext,
+): LagFigures["recordsPerSecond"] {
   const { moves, log, usualGapMs } = position;
   const { nowMs, intervalMs } = moment;
   const isFirstLook = position.found.committedOffset === null;

@@ -1,30 +1,30 @@
 import type { BrokerView, ClusterView, TopicView } from "@naru/client";
-import type { WatchedGroup } from "./watched-group.ts";
-import { unknownLimits, WatchedLog, type WatchedTopic } from "./watched-topic.ts";
+import type { GroupState } from "./group-state.ts";
+import { unknownLimits, PartitionState, type TopicState } from "./topic-state.ts";
 
 export const OFFSETS_TOPIC = "__consumer_offsets";
 const DELETED_TOPICS_KEPT = 1_000;
 
-/** All that the monitor remembers. `looking` fills it, `rules` judge it, exporters read it. */
-export class WatchedCluster {
+/** The monitor's state. `collector` fills it, `rules` evaluate it, and exporters read it. */
+export class ClusterState {
   clusterId: string | null = null;
   brokers: ReadonlyMap<number, BrokerView> = new Map();
-  readonly topics = new Map<string, WatchedTopic>();
-  readonly groups = new Map<string, WatchedGroup>();
-  /** Whether every coordinator listed its groups at the last look. */
+  readonly topics = new Map<string, TopicState>();
+  readonly groups = new Map<string, GroupState>();
+  /** Whether every coordinator listed its groups in the last poll. */
   isListed = false;
-  /** The last topics that went, by name. */
+  /** The most recently deleted topics, by name. */
   readonly #deleted = new Map<string, string>();
 
-  get logs(): WatchedLog[] {
+  get logs(): PartitionState[] {
     return [...this.topics.values()].flatMap(({ logs }) => logs);
   }
 
-  log(topic: string, partition: number): WatchedLog | undefined {
+  log(topic: string, partition: number): PartitionState | undefined {
     return this.topics.get(topic)?.logs[partition];
   }
 
-  /** Takes the metadata of all topics. */
+  /** Applies the metadata of all topics. */
   update(view: ClusterView, nowMs: number): void {
     // Another cluster answers at the same address, as after the restart of a broker in memory.
     if (view.clusterId !== this.clusterId) {
@@ -42,12 +42,12 @@ export class WatchedCluster {
     for (const described of view.topics.values()) {
       const topic = this.topics.get(described.name) ?? this.#add(described, nowMs);
       for (const partition of described.partitions) {
-        (topic.logs[partition.index] ??= new WatchedLog(topic, partition)).view = partition;
+        (topic.logs[partition.index] ??= new PartitionState(topic, partition)).view = partition;
       }
     }
   }
 
-  #add({ name, topicId }: TopicView, nowMs: number): WatchedTopic {
+  #add({ name, topicId }: TopicView, nowMs: number): TopicState {
     const recreatedMs = (this.#deleted.get(name) ?? topicId) === topicId ? undefined : nowMs;
     const topic = { name, topicId, recreatedMs, logs: [], limits: unknownLimits };
     this.topics.set(name, topic);

@@ -2,28 +2,28 @@ import { Rows } from "./rows.ts";
 
 const TIME = 0;
 const OFFSET = 1;
-/** How far, in ms, the line from the row before may be from the rows that were dropped between. */
+/** The interpolation error, in ms, of the rows that were dropped before this row. */
 const ERROR = 2;
 const ROWS_MAX = 72;
 const SHAPE = { columns: 3, capacity: ROWS_MAX };
-/** Burrow's rules ask for the last ten as they were seen. */
+/** Burrow's rules need the last ten observations unchanged. */
 const RECENT_ROWS = 10;
 
 /**
- * A partition's end offset over time, as the monitor saw it. Nothing is ever extrapolated.
+ * The observed end offsets of a partition over time. Nothing is extrapolated.
  *
- * When the table is full, the row goes that its neighbours predict best: steady traffic and silence
- * take two rows however long they last. If every row matters, the oldest goes.
+ * A full table drops the row that its neighbours predict best, so steady traffic and silence take
+ * two rows however long they last. If every row matters, the oldest is dropped.
  */
 export class EndOffsets {
   readonly #rows = new Rows(SHAPE);
 
-  /** The time of the oldest observation; undefined without one. */
+  /** The time of the oldest observation, or undefined if there is none. */
   get sinceMs(): number | undefined {
     return this.#rows.length === 0 ? undefined : this.#rows.at(0, TIME);
   }
 
-  /** The last ten, oldest first. */
+  /** The last ten end offsets, oldest first. */
   get recent(): number[] {
     const length = Math.min(RECENT_ROWS, this.#rows.length);
     return Array.from({ length }, (_, index) => this.#rows.at(index - length, OFFSET));
@@ -38,14 +38,16 @@ export class EndOffsets {
     rows.push(timeMs, offset, 0);
   }
 
-  /** When the record at an offset arrived; undefined outside of the observations. */
+  /** Returns when the record at an offset arrived, or undefined outside the observed range. */
   arrivalMs(offset: number): number | undefined {
     const after = this.#rows.firstAbove(OFFSET, offset);
     if (after === 0 || after === this.#rows.length) return undefined;
     return this.#timeBetween(after - 1, after, offset + 1);
   }
 
-  /** The end offset at a time; outside of the observations, the nearest of them. */
+  /**
+   * Returns the end offset at a time. Outside the observed range, returns the nearest observation.
+   */
   at(timeMs: number): number {
     const rows = this.#rows;
     const after = rows.firstAbove(TIME, timeMs);
@@ -56,7 +58,7 @@ export class EndOffsets {
     return rows.at(before, OFFSET) + share * (rows.at(after, OFFSET) - rows.at(before, OFFSET));
   }
 
-  /** Records a second in the observed part of a span; 0 when none of it was observed. */
+  /** Returns the records per second in the observed part of a span, or 0 if none was observed. */
   perSecond(fromMs: number, toMs: number): number {
     const rows = this.#rows;
     if (rows.length === 0) return 0;

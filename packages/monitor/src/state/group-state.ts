@@ -1,49 +1,49 @@
 import type { GroupSummary, Member } from "../findings.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import { Position } from "./position.ts";
-import type { WatchedLog } from "./watched-topic.ts";
+import type { PartitionState } from "./topic-state.ts";
 
-/** A pause up to this long, as for a deployment, does not end a group's life. */
+/** A pause up to this long, such as a deployment, does not end a group's active period. */
 const PAUSE_MS_MAX = 10 * MINUTE_MS;
 const REBALANCES_KEPT = 100;
 
-/** A span in which a group had members or committed. */
+/** A period in which a group had members or committed offsets. */
 export interface Life {
   readonly fromMs: number;
   readonly untilMs: number;
 }
 
-/** What is known of one group. */
-export class WatchedGroup {
+/** The monitor's state for one group. */
+export class GroupState {
   readonly groupId: string;
   readonly firstSeenMs: number;
-  readonly positions = new Map<WatchedLog, Position>();
-  /** The broker that listed it at the last look; undefined when none did. */
+  readonly positions = new Map<PartitionState, Position>();
+  /** The broker that listed the group in the last poll, or undefined if none did. */
   coordinatorId: number | undefined;
   /** `classic`, `consumer` or `streams`; empty from brokers before Kafka 3.8. */
   type = "";
   state = "";
   members: readonly Member[] = [];
-  /** Whether members must be asked for before their time, since they have changed. */
+  /** Whether the members have changed and must be fetched ahead of schedule. */
   hasChanged = true;
-  /** Whether the group is stable and it is known who holds what. */
+  /** Whether the group is stable and its assignment is known. */
   isAssigned = false;
-  /** Whether its offsets were told at the last look. */
+  /** Whether the last poll returned the group's offsets. */
   isAnswered = false;
-  /** Since when all its commits are read from `__consumer_offsets`; undefined if they are not. */
+  /** Since when all commits are read from `__consumer_offsets`, or undefined if they are not. */
   followedSinceMs: number | undefined;
-  /** Complete listings in a row that lacked it. */
+  /** The number of consecutive complete listings that lacked the group. */
   missedCount = 0;
   /** Its generation or epoch in `__consumer_offsets`. */
   epoch: number | undefined;
   /** The times of the last rebalances. */
   readonly rebalancesMs: number[] = [];
-  /** Rebalances that history has not been told of. */
+  /** Rebalances that are not yet recorded in the history. */
   newRebalances = 0;
-  /** The last one; undefined for a group that was never seen alive. */
+  /** The latest active period, or undefined if the group was never seen active. */
   life: Life | undefined;
   lostRecords = 0;
-  /** Of the last look; undefined before it, and while the group is forgotten. */
+  /** The result of the last poll. undefined before the first, and while the group is forgotten. */
   summary: GroupSummary | undefined;
 
   constructor(groupId: string, nowMs: number) {
@@ -55,7 +55,7 @@ export class WatchedGroup {
     return this.state !== "Empty" && this.state !== "Dead";
   }
 
-  /** The longest of its positions'. */
+  /** The longest usual commit interval of the group's positions. */
   get usualGapMs(): number {
     let longestMs = 0;
     for (const { usualGapMs } of this.positions.values())
@@ -63,8 +63,8 @@ export class WatchedGroup {
     return longestMs;
   }
 
-  /** The group's position in a partition, made when it is first asked for. */
-  positionIn(log: WatchedLog): Position {
+  /** Returns the group's position in a partition, and creates it on first use. */
+  positionIn(log: PartitionState): Position {
     let position = this.positions.get(log);
     if (position === undefined) {
       position = new Position(log);
@@ -78,7 +78,7 @@ export class WatchedGroup {
     if (this.summary !== undefined) this.newRebalances += 1;
   }
 
-  /** Notes a sign of life. Up to `pauseMs` after the last one it is the same life. */
+  /** Records activity. Within `pauseMs` of the previous activity, it extends the same period. */
   wasAlive(timeMs: number, pauseMs: number): void {
     const { life } = this;
     if (life !== undefined && timeMs <= life.untilMs) return;

@@ -1,7 +1,7 @@
 import type { LagFigures, Member, PartitionLag } from "../findings.ts";
 import { SECOND_MS } from "../time-units.ts";
 import { Rows } from "./rows.ts";
-import type { WatchedLog } from "./watched-topic.ts";
+import type { PartitionState } from "./topic-state.ts";
 
 /** Columns of `moves`, and the first two of the commits. */
 export const TIME = 0;
@@ -11,7 +11,7 @@ const OBSERVED = 3;
 
 /** Burrow's `intervals`. */
 export const WINDOW_COMMITS = 10;
-/** How many steps a trend looks back. */
+/** The number of steps that a trend covers. */
 export const TREND_STEPS = 10;
 const MOVES = { columns: 2, capacity: TREND_STEPS + 2 };
 const COMMITS = { columns: 4, capacity: WINDOW_COMMITS };
@@ -21,7 +21,7 @@ export interface WindowCommit {
   readonly offset: number;
   readonly timestamp: number;
   readonly observedAt: number;
-  /** By the end offset that was known when the commit was read. */
+  /** Based on the end offset that was known when the commit was read. */
   readonly lag: number | null;
 }
 
@@ -34,11 +34,11 @@ export interface Commit {
 /** What a Fetch found at an offset. */
 export interface Probe {
   readonly offset: number;
-  /** No record lies from `offset` to before this one. */
+  /** The log has no record from `offset` up to this offset, exclusive. */
   readonly recordOffset: number;
-  /** Of that record; -1 when it has none, undefined when no record was reached. */
+  /** The record's timestamp: -1 if it has none, undefined if no record was reached. */
   readonly timestampMs: number | undefined;
-  /** Compaction or an abort may take the record: after this time it is looked for again. */
+  /** When to probe again, because compaction or an abort may remove the record. */
   readonly goodUntilMs?: number;
 }
 
@@ -53,26 +53,26 @@ export const unknownFigures: LagFigures = {
   firstLossInMs: null,
 };
 
-/** Where one group stands in one partition, and how it came there. Times are ms since 1970. */
+/** A group's position in one partition, and its history. Times are in ms since the epoch. */
 export class Position {
-  readonly log: WatchedLog;
-  /** What the last look found. It is overwritten in place, so copy it to keep it. */
+  readonly log: PartitionState;
+  /** The result of the last poll. It is overwritten in place, so copy it to keep it. */
   readonly found: { -readonly [Key in keyof PartitionLag]: PartitionLag[Key] };
-  /** The newest move, and before it moves that are at least a trend's step apart. */
+  /** The latest offset change, and earlier changes that are at least a trend step apart. */
   readonly moves = new Rows(MOVES);
-  /** As the coordinator told it; null without a commit. */
+  /** The committed offset that the coordinator returned, or null without a commit. */
   offset: number | null = null;
   member: Member | null = null;
-  /** Offset and metadata have not changed since then. */
+  /** When the offset or its metadata last changed. */
   movedMs = 0;
-  /** The last commit that was seen to happen; 0 before one. */
+  /** The time of the last observed commit, or 0 if there was none. */
   committedMs = 0;
-  /** The last look that found nothing unread. */
+  /** The time of the last poll that found no lag. */
   caughtUpMs = 0;
   /** Lost records below this offset are counted already. */
   lostBelow = 0;
   probe: Probe | undefined;
-  /** By Burrow's DELETE, until the next commit. */
+  /** Set by Burrow's DELETE endpoint, until the next commit. */
   isForgotten = false;
   readonly #commits = new Rows(COMMITS);
   #metadata = "";
@@ -82,7 +82,7 @@ export class Position {
   #secondGapMs = 0;
   #thirdGapMs = 0;
 
-  constructor(log: WatchedLog) {
+  constructor(log: PartitionState) {
     this.log = log;
     this.found = {
       topic: log.topic.name,
@@ -102,13 +102,17 @@ export class Position {
     };
   }
 
-  /** The median of the last three gaps between commits: one outage does not change it. */
+  /**
+   * The median of the last three intervals between commits, so that one outage does not change it.
+   */
   get usualGapMs(): number {
     const [a, b, c] = [this.#lastGapMs, this.#secondGapMs, this.#thirdGapMs];
     return Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
   }
 
-  /** The committed offset, or the first record after it where markers or a gap are known to lie. */
+  /**
+   * The committed offset, or the next record's offset if markers or a gap are known to follow it.
+   */
   get nextRecordOffset(): number {
     const { probe } = this;
     const offset = this.offset ?? 0;
@@ -128,13 +132,13 @@ export class Position {
     }));
   }
 
-  /** Takes an earlier run's usual gap in place of the gaps that this run has not seen yet. */
+  /** Uses the commit interval from an earlier run for intervals that this run has not seen yet. */
   presumeGap(gapMs: number): void {
     this.#lastGapMs ||= gapMs;
     this.#secondGapMs ||= gapMs;
   }
 
-  /** Takes a commit that was seen to happen, also one that repeats the last. */
+  /** Records an observed commit, even one that repeats the previous offset. */
   committed(commit: Commit, nowMs: number): void {
     const { timeMs } = commit;
     if (timeMs < this.committedMs) return;
@@ -153,8 +157,8 @@ export class Position {
   }
 
   /**
-   * Takes what the coordinator says at a look. `followedSinceMs`: since when `committed` is told of
-   * every commit; without that, each change counts as a commit.
+   * Records the offset that the coordinator returned in a poll. `followedSinceMs` is the time since
+   * which `committed` has received every commit. Without it, each change counts as a commit.
    */
   seen(
     now: Commit,
@@ -180,8 +184,8 @@ export class Position {
   }
 
   /**
-   * An empty log that starts one after the commit has most likely lost a marker to retention,
-   * before the monitor could look. That must not wake anybody at each start.
+   * An empty log that starts one offset after the commit has most likely lost only a marker to
+   * retention, before the monitor started. That must not raise an alert at each startup.
    */
   #presumeMarker(offset: number): void {
     const { startOffset, endOffset } = this.log;
@@ -189,7 +193,7 @@ export class Position {
     this.probe = { offset, recordOffset: startOffset, timestampMs: undefined };
   }
 
-  /** Keeps what a look has found, in the objects that are there: old garbage is collected late. */
+  /** Stores a poll's result in the existing objects, since old-generation garbage is freed late. */
   judged(figures: LagFigures): void {
     const { found } = this;
     const [kept, rates] = [found.recordsPerSecond, figures.recordsPerSecond];

@@ -1,4 +1,4 @@
-/** 64 KiB. A slab is freed when the last of its tables is. */
+/** 64 KiB. A slab is freed together with its last table. */
 const SLAB_NUMBERS = 16_384;
 /** An origin is a multiple of this, so that 32 bits reach every safe integer. */
 const ORIGIN_UNIT = 2 ** 24;
@@ -7,7 +7,7 @@ interface Shape {
   readonly capacity: number;
 }
 
-/** Holds tables of one shape, so that no table needs fields for its own. */
+/** Holds tables of one shape, so that each table need not store its shape. */
 interface Slab extends Shape {
   readonly numbers: Int32Array;
   usedCount: number;
@@ -16,14 +16,14 @@ interface Slab extends Shape {
 const openSlabs = new WeakMap<Shape, Slab>();
 
 /**
- * A small table of integers, oldest row first, that drops its oldest row when it is full. A large
- * cluster has 200,000 of them, so they share slabs outside the heap that the collector walks.
+ * A small table of integers, oldest row first, that drops its oldest row when full. A large cluster
+ * has 200,000 of them, so they share slabs outside the garbage-collected heap.
  *
  *   ┌─────────┬───────┬───────┬─ ─ ─
- *   │ origins │ row 0 │ row 1 │        32 bits a cell: its distance from its column's origin
+ *   │ origins │ row 0 │ row 1 │        32 bits per cell: the distance from its column's origin
  *   └─────────┴───────┴───────┴─ ─ ─
  *
- * Rows that are further than 2^31 from the newest (24 days, or two billion records) may be dropped.
+ * Rows more than 2^31 from the newest (24 days, or two billion records) may be dropped.
  */
 export class Rows {
   length = 0;
@@ -69,7 +69,7 @@ export class Rows {
   }
 
   /**
-   * The first row with more than `value` in a column that never falls; `length` if there is none.
+   * Returns the first row above `value` in a non-decreasing column, or `length` if there is none.
    */
   firstAbove(column: number, value: number): number {
     let low = 0;

@@ -1,7 +1,7 @@
 import type { PartitionView } from "@naru/client";
 import { EndOffsets } from "./end-offsets.ts";
 
-/** The keys of a topic's configuration that the rules need. Infinity stands for no limit. */
+/** The topic configuration that the rules need. Infinity means no limit. */
 export interface TopicLimits {
   readonly deletes: boolean;
   readonly compacts: boolean;
@@ -10,7 +10,7 @@ export interface TopicLimits {
   readonly minInSyncReplicas: number;
 }
 
-/** The limits of a topic whose configuration is not known: nothing is foreseen. */
+/** The limits of a topic whose configuration is unknown. No data loss is forecast. */
 export const unknownLimits: TopicLimits = {
   deletes: true,
   compacts: false,
@@ -19,35 +19,33 @@ export const unknownLimits: TopicLimits = {
   minInSyncReplicas: 1,
 };
 
-/** One topic of one id: a topic that is deleted and made anew is another one. */
-export interface WatchedTopic {
+/** The monitor's state for one topic id. A recreated topic has a new state. */
+export interface TopicState {
   readonly name: string;
   readonly topicId: string;
-  /** When it was seen to take the place of a topic of the same name. */
+  /** When the topic was seen to replace a topic of the same name. */
   readonly recreatedMs: number | undefined;
   /** By partition. */
-  readonly logs: WatchedLog[];
+  readonly logs: PartitionState[];
   limits: TopicLimits;
 }
 
-/** What is known of one partition, whoever reads it. */
-export class WatchedLog {
-  readonly topic: WatchedTopic;
+/** The monitor's state for one partition, shared by all groups. */
+export class PartitionState {
+  readonly topic: TopicState;
   readonly ends = new EndOffsets();
   view: PartitionView;
   startOffset = 0;
-  /** The high watermark; null when the leader did not tell it at the last look. */
+  /** The high watermark, or null if the leader did not return it in the last poll. */
   endOffset: number | null = null;
-  /**
-   * From before the first observation, newest first: all records below `offset` precede `timeMs`.
-   */
+  /** Bounds for unobserved records, newest first: all records below `offset` precede `timeMs`. */
   readonly marks: { readonly timeMs: number; readonly offset: number }[] = [];
-  /** On disk, on average. */
+  /** The average size on disk. */
   bytesPerRecord: number | undefined;
-  /** The first open transaction, where a group stands still. */
+  /** The first open transaction, if it blocks a group. */
   openTransaction: { readonly offset: number; readonly owner: string | null } | undefined;
 
-  constructor(topic: WatchedTopic, view: PartitionView) {
+  constructor(topic: TopicState, view: PartitionView) {
     this.topic = topic;
     this.view = view;
   }

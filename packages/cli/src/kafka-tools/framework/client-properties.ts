@@ -1,16 +1,16 @@
-// The properties that the console tools hand to their client, from a file and from flags.
+// The properties that the console tools pass to their client, from a file and from flags.
 import type { KafkaOptions } from "@naru/client";
 import { parseProperties } from "@naru/config";
-import { settingsOfEntries } from "../command-config.ts";
-import type { Io } from "../io.ts";
-import type { Services } from "../services.ts";
+import { settingsOfEntries } from "../../command-config.ts";
+import type { Io } from "../../io.ts";
+import type { Services } from "../../services.ts";
 import { UsageError } from "./given-flags.ts";
 import { bareFailure } from "./tool.ts";
 
-/** Values by key; of a key that was given more than once the last one counts. */
+/** Values by key. If a key is repeated, the last value wins. */
 export type Properties = ReadonlyMap<string, string>;
 
-/** Words `key=value`; as in Kafka's tools a word without the sign is a key without a value. */
+/** Parses `key=value` arguments. As in Kafka's tools, a bare key has an empty value. */
 export function wordProperties(words: readonly string[]): Properties {
   return new Map(
     words.map((word) => {
@@ -20,7 +20,7 @@ export function wordProperties(words: readonly string[]): Properties {
   );
 }
 
-/** The properties in a file; none without one. */
+/** Reads the properties in a file. Returns none if no file is given. */
 export async function fileProperties(
   file: string | undefined,
   services: Services,
@@ -36,7 +36,7 @@ export async function fileProperties(
   }
 }
 
-/** What the properties set for the client of a tool; what they set without effect is told. */
+/** Converts properties to client settings, and warns about properties that have no effect. */
 export function clientSettings(
   properties: Properties,
   side: "producer" | "consumer",

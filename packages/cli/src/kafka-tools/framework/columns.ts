@@ -1,4 +1,4 @@
-/** Lines of columns, one blank between them; each as wide as said, or as its widest cell. */
+/** Formats rows as space-separated columns, each of a given width or as wide as its widest cell. */
 export function columns(
   rows: readonly (readonly string[])[],
   leastWidths: readonly (number | undefined)[],

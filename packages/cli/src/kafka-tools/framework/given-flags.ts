@@ -1,6 +1,6 @@
 import type { Flag } from "./flag.ts";
 
-/** A mistake in the words: its sentence, and whether the usage follows. */
+/** A usage error, with whether the help is printed after its message. */
 export class UsageError extends Error {
   readonly showsUsage: boolean;
 
@@ -10,12 +10,12 @@ export class UsageError extends Error {
   }
 }
 
-/** What was given, flag by flag. Values are read when asked for, as in Kafka's tool. */
+/** The parsed flags. As in Kafka's tools, a value is converted only when it is read. */
 export class GivenFlags<Name extends string> {
   readonly #given = new Map<string, string[]>();
   readonly #order: string[] = [];
 
-  /** Reads `--flag value`, `--flag=value`, and the same with one dash; passes over other words. */
+  /** Parses `--flag value` and `--flag=value`, also with one dash. Ignores other arguments. */
   constructor(flags: Readonly<Record<Name, Flag>>, words: readonly string[]) {
     const table: Readonly<Record<string, Flag>> = flags;
     const queue = [...words];
@@ -38,7 +38,7 @@ export class GivenFlags<Name extends string> {
     return this.#given.has(name);
   }
 
-  /** The flags as they came, one for each time. */
+  /** The flag names in command-line order, including repetitions. */
   get order(): readonly string[] {
     return this.#order;
   }
@@ -67,7 +67,7 @@ export class GivenFlags<Name extends string> {
 
 const INT32_MAX = 2_147_483_647;
 
-/** The value of a flag, taken from the words after it; undefined where it may stand without. */
+/** Takes a flag's value from the next argument. Returns undefined for an omitted optional value. */
 function valueOf(
   { name, flag }: { readonly name: string; readonly flag: Flag },
   afterEquals: readonly string[],

@@ -46,7 +46,7 @@ const fields: Readonly<Record<string, Field>> = {
   },
 };
 
-/** Local time by a pattern of Java's SimpleDateFormat. Throws for an unknown letter. */
+/** Formats local time with a pattern of Java's SimpleDateFormat. Throws for an unknown letter. */
 export function javaDateFormat(pattern: string): (ms: number) => string {
   const format = (ms: number): string =>
     pattern.replaceAll(/'([^']*)'|([a-zA-Z])\2*/g, (run, quoted?: string, letter: string = "") => {

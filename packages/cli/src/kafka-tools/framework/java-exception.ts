@@ -22,22 +22,22 @@ const exceptions: Readonly<Partial<Record<ErrorName, readonly [name: string, mes
   INVALID_GROUP_ID: ["InvalidGroupIdException", "The group id is invalid."],
 };
 
-/** The default sentence of an error. */
+/** Returns Kafka's default message for an error. */
 export function javaMessage(error: ErrorName): string {
   return exceptions[error]?.[1] ?? error;
 }
 
-/** Class and sentence; the broker's own words where there are some. */
+/** Formats an error as a Java exception, with the broker's message if there is one. */
 export function javaException(error: ErrorName, message = javaMessage(error)): string {
   return `org.apache.kafka.common.errors.${exceptions[error]?.[0] ?? classOf(error)}: ${message}`;
 }
 
-/** The same as Java tells it of an answer that was waited for. */
+/** Formats an error as the ExecutionException that a Java future throws. */
 export function javaExecutionException(error: ErrorName, message?: string): string {
   return `java.util.concurrent.ExecutionException: ${javaException(error, message)}`;
 }
 
-/** REBALANCE_IN_PROGRESS is RebalanceInProgressException: so are most of them named. */
+/** Derives the class name: REBALANCE_IN_PROGRESS is RebalanceInProgressException. */
 function classOf(error: ErrorName): string {
   const words = error.split("_").map((word) => word.slice(0, 1) + word.slice(1).toLowerCase());
   return `${words.join("")}Exception`;

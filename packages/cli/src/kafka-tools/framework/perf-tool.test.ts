@@ -1,8 +1,8 @@
-// The figures of the three measuring tools, in virtual time. The conformance suite look-alike-perf
+// The figures of the three measuring tools, in virtual time. The conformance suite perf-tool-parity
 // holds their lines against those of Kafka's own.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../../command-rig.test.ts";
 
 const THERE = "--bootstrap-server localhost:9092 --topic load";
 

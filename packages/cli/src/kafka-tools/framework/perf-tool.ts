@@ -1,8 +1,8 @@
-// What the look-alikes of Kafka's three measuring tools share.
+// Code shared by the three performance test tools.
 import type { Kafka } from "@naru/client";
 import type { Random } from "@naru/runtime";
-import type { Io } from "../io.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import type { Services } from "../../services.ts";
 import { clientSettings, type Properties } from "./client-properties.ts";
 import type { GivenFlags } from "./given-flags.ts";
 import { withUsage } from "./tool.ts";
@@ -10,7 +10,7 @@ import { withUsage } from "./tool.ts";
 const LETTER_A = 65;
 const LETTER_COUNT = 26;
 
-/** A client with a Java client's properties, `bootstrap.servers` among them. */
+/** Creates a client from Java client properties, including `bootstrap.servers`. */
 export function clientOf(
   properties: Properties,
   side: "producer" | "consumer",

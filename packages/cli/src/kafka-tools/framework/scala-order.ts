@@ -1,17 +1,19 @@
 import { javaStringHash } from "@naru/protocol";
 
-/** The order of Scala's immutable sets and maps: up to four as they came, more by their hashes. */
+/**
+ * Returns the iteration order of Scala's immutable sets: insertion up to four keys, then by hash.
+ */
 export function scalaOrder(keys: readonly string[]): string[] {
   const distinct = [...new Set(keys)];
   return distinct.length <= SMALL_SET ? distinct : trieOrder(distinct, 0);
 }
 
-/** So many elements Scala's sets and maps keep in fields of their own. */
+/** The number of elements that Scala's sets and maps store without hashing. */
 export const SMALL_SET = 4;
 const BITS_A_LEVEL = 5;
 const HASH_BITS = 32;
 
-/** A node of the trie gives back what ends in it, then its children, each by 5 bits of the hash. */
+/** A trie node yields its own keys, then its children, each ordered by 5 bits of the hash. */
 function trieOrder(keys: readonly string[], shift: number): string[] {
   if (shift >= HASH_BITS) return [...keys];
   const children = new Map<number, string[]>();

@@ -1,27 +1,27 @@
-// What the look-alikes of Kafka's tools have in common.
+// Code shared by the kafka-* tools: running, usage errors and exit codes.
 import type { KafkaOptions } from "@naru/client";
-import { failureText } from "../failure.ts";
-import type { Io } from "../io.ts";
-import { settingsIn, type Services } from "../services.ts";
+import { failureText } from "../../failure.ts";
+import type { Io } from "../../io.ts";
+import { settingsIn, type Services } from "../../services.ts";
 import type { Flag } from "./flag.ts";
 import { GivenFlags, UsageError } from "./given-flags.ts";
 import { usage } from "./usage.ts";
 
-/** The release whose tools these look like. */
+/** The Apache Kafka release whose tools these match. */
 export const KAFKA_VERSION = "4.3.1";
 
-/** What a tool says of itself, with what it takes. */
+/** The description and flags of a tool. */
 interface Tool<Name extends string> {
   readonly flags: Readonly<Record<Name | "help" | "version", Flag>>;
-  /** The sentence over its help. */
+  /** The description above the help. */
   readonly about: string;
-  /** The same where no words were given; a tool without it runs. */
+  /** The description printed when there are no arguments. A tool without it runs instead. */
   readonly aboutWithoutWords?: string;
 }
 
 /**
- * Runs a tool, or tells its help or its version. A mistake in the words is told on standard error,
- * with the help as Kafka does.
+ * Runs a tool, or prints its help or version. As in Kafka, a usage error is printed on standard
+ * error, followed by the help.
  */
 export async function runTool<Name extends string>(
   { flags, about, aboutWithoutWords }: Tool<Name>,
@@ -45,7 +45,7 @@ export async function runTool<Name extends string>(
   }
 }
 
-/** A mistake after which the help follows. */
+/** Returns a usage error that is followed by the help. */
 export function withUsage(message: string): UsageError {
   return new UsageError(message, { showsUsage: true });
 }
@@ -66,7 +66,7 @@ export async function settingsOf(
   }
 }
 
-/** Runs what Kafka's tool ends with a stack trace and exit code 1 where it fails: ours says why. */
+/** Prints the error and returns 1 if `run` fails. Kafka's tools print a stack trace instead. */
 export async function orFailure(io: Pick<Io, "err">, run: () => Promise<number>): Promise<number> {
   try {
     return await run();
@@ -77,13 +77,13 @@ export async function orFailure(io: Pick<Io, "err">, run: () => Promise<number>)
   }
 }
 
-/** How a tool ends: as a process does that a signal ended, when one did; else well. */
+/** Returns the shell's exit code for the signal that stopped the tool, or 0. */
 export function exitCodeOfStop({ stop }: Services): number {
   if (!stop.aborted) return 0;
   return stop.reason === "SIGTERM" ? 143 : 130;
 }
 
-/** What a failure says, without our name before it. */
+/** Returns a failure's message without the command name. */
 export function bareFailure(error: unknown): string {
   return failureText(error).replace(/^naru: /, "");
 }

@@ -3,7 +3,7 @@ import type { Flag } from "./flag.ts";
 const OPTION_WIDTH = 41;
 const LINE_WIDTH = 80;
 
-/** The help: every flag with its meaning, in two columns. */
+/** Formats the help: every flag and its description, in two columns. */
 export function usage(flags: Readonly<Record<string, Flag>>): string[] {
   const lines = [
     `${"Option".padEnd(OPTION_WIDTH)}Description`,
@@ -22,7 +22,7 @@ export function usage(flags: Readonly<Record<string, Flag>>): string[] {
   return lines;
 }
 
-/** Words in lines of at most `width`; all but the first are indented. */
+/** Wraps text at `width`, and indents all lines but the first. */
 function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = "";

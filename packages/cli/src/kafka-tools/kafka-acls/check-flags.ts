@@ -1,4 +1,4 @@
-import { withUsage } from "../kafka-tool/tool.ts";
+import { withUsage } from "../framework/tool.ts";
 import type { flags, Given } from "./flags.ts";
 
 type Name = keyof typeof flags;
@@ -13,7 +13,7 @@ const clashes: readonly (readonly [Name, readonly Name[]])[] = [
   ["consumer", notWithRoles],
 ];
 
-/** Kafka's sentences for flags that are missing, in its order. */
+/** Kafka's messages for missing flags, in the order in which it checks them. */
 const mistakes: readonly (readonly [
   isMade: (has: (name: Name) => boolean) => boolean,
   text: string,
@@ -55,7 +55,7 @@ const mistakes: readonly (readonly [
   ],
 ];
 
-/** Throws for the first mistake in the flags. */
+/** Throws for the first invalid flag. */
 export function checkFlags(given: Given): void {
   const made = mistakes.find(([isMade]) => isMade((name) => given.has(name)));
   if (made !== undefined) throw withUsage(made[1]);

@@ -1,15 +1,15 @@
 // The flags of Kafka 4.3's kafka-acls, declared once.
-import { commandConfig, helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
     value: "String: server to connect to",
-    doc: "The brokers to connect to, by comma.",
+    doc: "Comma-separated brokers to connect to.",
   },
   "bootstrap-controller": {
     value: "String: controller to connect to",
-    doc: "Controllers, in place of brokers.",
+    doc: "Controllers to connect to, instead of brokers.",
   },
   "command-config": commandConfig,
   add: { doc: "Add ACLs." },
@@ -32,7 +32,7 @@ export const flags = {
   },
   "resource-pattern-type": {
     value: "ANY|MATCH|LITERAL|PREFIXED",
-    doc: "How names are meant. ANY and MATCH are for --list and --remove. Default: LITERAL.",
+    doc: "Resource pattern type. ANY and MATCH apply to --list and --remove. Default: LITERAL.",
   },
   operation: {
     value: "String",
@@ -40,9 +40,12 @@ export const flags = {
   },
   "allow-principal": {
     value: "String: allow-principal",
-    doc: "Who is allowed, such as User:alice.",
+    doc: "Principal to allow, such as User:alice.",
   },
-  "deny-principal": { value: "String: deny-principal", doc: "Who is denied, whatever allows it." },
+  "deny-principal": {
+    value: "String: deny-principal",
+    doc: "Principal to deny. Overrides any allow ACL.",
+  },
   "allow-host": {
     value: "String: allow-host",
     doc: "An IP address of --allow-principal. Default: all.",
@@ -51,13 +54,17 @@ export const flags = {
     value: "String: deny-host",
     doc: "An IP address of --deny-principal. Default: all.",
   },
-  principal: { value: "String: principal", isOptional: true, doc: "Whose ACLs are listed." },
+  principal: {
+    value: "String: principal",
+    isOptional: true,
+    doc: "List only the ACLs of this principal.",
+  },
   producer: {
     doc: "WRITE, DESCRIBE and CREATE on the topics; WRITE and DESCRIBE on transactional ids.",
   },
   idempotent: { doc: "With --producer: IDEMPOTENT_WRITE on the cluster, too." },
   consumer: { doc: "READ and DESCRIBE on the topics, and READ on the groups." },
-  force: { doc: "Remove without asking." },
+  force: { doc: "Skip the confirmation prompt." },
   ...helpAndVersion,
 } as const satisfies Record<string, Flag>;
 

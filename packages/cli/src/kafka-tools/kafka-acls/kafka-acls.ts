@@ -1,13 +1,19 @@
 import type { AclBinding } from "@naru/client";
 import { PublicAdmin } from "@naru/client/tools";
 import { groupBy } from "@naru/runtime";
-import { kafkaName } from "../acl/acl-names.ts";
-import type { Io } from "../io.ts";
+import { kafkaName } from "../../acl/acl-names.ts";
+import { printText, type Io } from "../../io.ts";
 import { textLines } from "../kafka-console-producer/text-lines.ts";
-import { UsageError } from "../kafka-tool/given-flags.ts";
-import { bareFailure, runTool, settingsOf, withUsage } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
-import { askedAcls, patternsOf, principalsOf, type Entry, type Pattern } from "./asked-acls.ts";
+import { UsageError } from "../framework/given-flags.ts";
+import { bareFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
+import {
+  requestedAcls,
+  patternsOf,
+  principalsOf,
+  type Entry,
+  type Pattern,
+} from "./requested-acls.ts";
 import { checkFlags } from "./check-flags.ts";
 import { flags, type Given } from "./flags.ts";
 
@@ -39,7 +45,7 @@ export function kafkaAcls(words: readonly string[], services: Services, io: Io):
 }
 
 async function add(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
-  for (const { pattern, entries } of askedAcls(given)) {
+  for (const { pattern, entries } of requestedAcls(given)) {
     const { patternType } = pattern;
     if (patternType !== "literal" && patternType !== "prefixed") {
       throw withUsage(
@@ -57,7 +63,10 @@ async function add(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
     }
     const missing = entries.filter((entry) => !existing.has(entryText(entry)));
     if (missing.length === 0) continue;
-    io.out(`Adding ACLs for resource \`${resourceText(pattern)}\`: \n ${entryLines(missing)}`);
+    printText(
+      io,
+      `Adding ACLs for resource \`${resourceText(pattern)}\`: \n ${entryLines(missing)}`,
+    );
     await admin.createAcls(missing.map((entry) => ({ ...pattern, patternType, ...entry })));
   }
 }
@@ -66,13 +75,14 @@ async function remove(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
   const answers = (async function* () {
     for await (const lines of textLines(io.input)) yield* lines;
   })();
-  for (const { pattern, entries } of askedAcls(given)) {
+  for (const { pattern, entries } of requestedAcls(given)) {
     if (!given.has("force")) {
       const what =
         entries.length === 0
           ? "delete all ACLs for"
           : `remove ACLs: \n ${entryLines(entries)} from`;
-      io.out(
+      printText(
+        io,
         `Are you sure you want to ${what} resource filter \`${resourceText(pattern)}\`? (y/n)`,
       );
       const answer = await answers.next();
@@ -91,7 +101,7 @@ async function list(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
   const all = (await Promise.all(filters.map((filter) => admin.describeAcls(filter)))).flat();
   const print = (acls: readonly AclBinding[]): void => {
     for (const [resource, entries] of groupBy(acls, resourceText))
-      io.out(`Current ACLs for resource \`${resource}\`:\n${entryLines(entries)}`);
+      printText(io, `Current ACLs for resource \`${resource}\`:\n${entryLines(entries)}`);
   };
   const principals = principalsOf(given, "principal");
   if (principals.length === 0) print(all);
@@ -112,7 +122,7 @@ function entryText({ principal, host, operation, permissionType }: Entry): strin
   return `(principal=${principal}, host=${host}, operation=${kafkaName(operation)}, permissionType=${kafkaName(permissionType)})`;
 }
 
-/** Sorted. Kafka's order is that of hashes which change from one Java process to the next. */
+/** Formats entries in sorted order. Kafka's order depends on hashes that differ between runs. */
 function entryLines(entries: readonly Entry[]): string {
   return [...new Set(entries.map((entry) => `\t${entryText(entry)}\n`))].toSorted().join("");
 }

@@ -7,11 +7,11 @@ import {
   roles,
   type Operation,
   type ResourceType,
-} from "../acl/acl-names.ts";
-import { withUsage } from "../kafka-tool/tool.ts";
+} from "../../acl/acl-names.ts";
+import { withUsage } from "../framework/tool.ts";
 import type { flags, Given } from "./flags.ts";
 
-/** A resource as the flags name it. Without a pattern type it is ANY. */
+/** A resource pattern from the flags. The pattern type defaults to ANY. */
 export type Pattern = Pick<AclBinding, "resourceType" | "resourceName"> &
   Pick<AclBindingFilter, "patternType">;
 export type Entry = Omit<AclBinding, keyof Pattern>;
@@ -24,7 +24,7 @@ const resourceFlags = [
   ["user-principal", "user"],
 ] as const;
 
-/** The resources that the flags name. */
+/** Returns the resource patterns that the flags name. */
 export function patternsOf(given: Given): Pattern[] {
   const word = (given.text("resource-pattern-type") ?? "literal").toLowerCase();
   const patternType = (["literal", "prefixed", "match"] as const).find((type) => type === word);
@@ -41,8 +41,8 @@ export function patternsOf(given: Given): Pattern[] {
   return patterns;
 }
 
-/** Each resource with the entries to add to it or to remove from it. */
-export function askedAcls(given: Given): { pattern: Pattern; entries: Entry[] }[] {
+/** Returns each resource with the entries to add or remove. */
+export function requestedAcls(given: Given): { pattern: Pattern; entries: Entry[] }[] {
   const patterns = patternsOf(given);
   if (patterns.length === 0) {
     throw withUsage(

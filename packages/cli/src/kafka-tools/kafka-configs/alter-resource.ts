@@ -1,10 +1,10 @@
 import type { Admin } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
-import { javaMessage } from "../kafka-tool/java-exception.ts";
+import { javaMessage } from "../framework/java-exception.ts";
 import type { ChangedConfigs } from "./changed-configs.ts";
 import { configsOf, resourceTypes, type ResourceType } from "./resources.ts";
 
-/** --alter of a resource. Whether the keys and values are right is the broker's to say. */
+/** Runs --alter for a resource. The broker validates the keys and values. */
 export async function alterResource(
   admin: Admin,
   { type, name }: { readonly type: ResourceType; readonly name: string },
@@ -20,7 +20,7 @@ export async function alterResource(
   if (error !== "NONE") throw new ProtocolError(error, message ?? javaMessage(error));
 }
 
-/** A logger that does not exist is refused before anything is changed. */
+/** Rejects unknown loggers before anything is changed. */
 async function checkLoggers(
   admin: Admin,
   broker: string,

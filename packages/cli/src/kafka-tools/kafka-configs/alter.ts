@@ -1,13 +1,13 @@
 import type { Admin } from "@naru/client/tools";
-import type { Io } from "../io.ts";
-import { scalaOrder, SMALL_SET } from "../kafka-tool/scala-order.ts";
+import type { Io } from "../../io.ts";
+import { scalaOrder, SMALL_SET } from "../framework/scala-order.ts";
 import { alterResource } from "./alter-resource.ts";
 import type { ChangedConfigs } from "./changed-configs.ts";
 import { singular, type EntityType } from "./entities.ts";
 import { alterQuotas, isClientQuota, isIpQuota, type QuotaOwner } from "./quotas.ts";
 import { alterScram, isScram } from "./scram.ts";
 
-/** --alter: one entity, or one user's client. */
+/** Runs --alter for one entity, or for one client of a user. */
 export async function alter(
   admin: Admin,
   { types, names }: QuotaOwner,
@@ -33,7 +33,7 @@ export async function alter(
   );
 }
 
-/** Quotas of users and clients, or the credentials of a user: not both at once. */
+/** Alters either the quotas of users and clients, or a user's credentials. */
 async function alterUserOrClient(
   admin: Admin,
   { types, names }: QuotaOwner,
@@ -79,7 +79,7 @@ function setText(keys: readonly string[], name = "Set"): string {
   return `${name}(${keys.join(", ")})`;
 }
 
-/** Two sets that were put together, where Scala tells a large one from a small one. */
+/** Formats the union of two sets. Scala prints large and small sets differently. */
 function union(keys: readonly string[]): string {
   return setText(scalaOrder(keys), keys.length > SMALL_SET ? "HashSet" : "Set");
 }

@@ -1,10 +1,10 @@
 import { parseProperties } from "@naru/config";
 import { stringKeyOrder } from "@naru/protocol";
-import { scalaOrder } from "../kafka-tool/scala-order.ts";
-import type { Services } from "../services.ts";
+import { scalaOrder } from "../framework/scala-order.ts";
+import type { Services } from "../../services.ts";
 import type { Given } from "./flags.ts";
 
-/** What --alter is to do, in the order in which Kafka's tool sends it. */
+/** The changes of --alter, in the order in which Kafka's tool sends them. */
 export interface ChangedConfigs {
   readonly added: ReadonlyMap<string, string>;
   readonly deleted: readonly string[];
@@ -33,7 +33,7 @@ export async function changedConfigs(given: Given, services: Services): Promise<
   };
 }
 
-/** Only where no bracket is open: [compact,delete] is one value. */
+/** Matches commas outside brackets: [compact,delete] is one value. */
 const commas = /,(?=[^\]]*(?:\[|$))/;
 const equals = /\s*=\s*(?=[^\]]*(?:\[|$))/;
 

@@ -1,18 +1,18 @@
 import { isIP } from "node:net";
 import { lookup } from "node:dns/promises";
-import { withUsage } from "../kafka-tool/tool.ts";
+import { withUsage } from "../framework/tool.ts";
 import { entityTypes, hasShortFlag, namesIn, typesIn, type EntityType } from "./entities.ts";
 import type { FlagName, Given } from "./flags.ts";
 
-/** What the flags ask for, once they fit together. */
+/** The request that valid flags describe. */
 export interface Asked {
   readonly action: "alter" | "describe";
-  /** One, or users and clients. */
+  /** One type, or users and clients together. */
   readonly types: readonly EntityType[];
   readonly names: readonly string[];
 }
 
-/** What was asked for. Throws what Kafka's tool says of flags that do not fit. */
+/** Returns the request. Throws Kafka's message for conflicting flags. */
 export async function checkFlags(given: Given): Promise<Asked> {
   if (given.has("alter") === given.has("describe")) {
     throw withUsage("Command must include exactly one action: --describe, --alter");
@@ -106,7 +106,7 @@ async function isHost(name: string): Promise<boolean> {
   );
 }
 
-/** Of these there are defaults. */
+/** The entity types that have a default entity. */
 const withDefaults: readonly EntityType[] = ["users", "clients", "brokers", "ips"];
 
 function checkDescribe(given: Given, types: readonly EntityType[], names: readonly string[]): void {

@@ -1,13 +1,13 @@
 import type { Admin, Cluster } from "@naru/client/tools";
-import type { Io } from "../io.ts";
+import type { Io } from "../../io.ts";
 import { stringKeyOrder } from "@naru/protocol";
-import { scalaOrder } from "../kafka-tool/scala-order.ts";
+import { scalaOrder } from "../framework/scala-order.ts";
 import { singular } from "./entities.ts";
 import { checkTopicName, configSources, configsOf, type ResourceType } from "./resources.ts";
 
 interface Question {
   readonly type: ResourceType;
-  /** All that there are when undefined. */
+  /** undefined selects all resources of the type. */
   readonly name: string | undefined;
   readonly isAll: boolean;
 }
@@ -61,7 +61,7 @@ async function exists(
   return name === "" || (await namesOf(type, from)).includes(name);
 }
 
-/** What there is of a type, in the order of Kafka's tool. */
+/** Returns the resource names of a type, in the order of Kafka's tool. */
 async function namesOf(
   type: ResourceType,
   { admin, cluster }: { readonly admin: Admin; readonly cluster: Cluster },

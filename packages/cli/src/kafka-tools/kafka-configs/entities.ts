@@ -1,6 +1,6 @@
 import type { FlagName, Given } from "./flags.ts";
 
-/** What can be configured, in the order in which Kafka's tool names it. */
+/** The configurable entity types, in the order in which Kafka's tool lists them. */
 export const entityTypes = [
   "topics",
   "clients",
@@ -32,18 +32,18 @@ const ofDefaults: Short = [
   ["ip-defaults", "ips"],
 ];
 
-/** Whether a flag such as --topic stands for type and name. */
+/** Returns whether a flag such as --topic gives both the type and the name. */
 export function hasShortFlag(given: Given): boolean {
   return [...withName, ...ofDefaults].some(([flag]) => given.has(flag));
 }
 
-/** The types as they were given, right or wrong. */
+/** Returns the entity types from the flags, without validating them. */
 export function typesIn(given: Given): string[] {
   const short = [...withName, ...ofDefaults].filter(([flag]) => given.has(flag));
   return [...given.all("entity-type"), ...short.map(([, type]) => type)];
 }
 
-/** The names as they were given; "" stands for the default. */
+/** Returns the entity names from the flags. "" is the default entity. */
 export function namesIn(given: Given): string[] {
   const names = [...given.all("entity-name")];
   const long = given.order.flatMap((flag) => {
@@ -57,7 +57,7 @@ export function namesIn(given: Given): string[] {
   ];
 }
 
-/** One of a type: the topic of topics. */
+/** Returns the singular of a type: `topic` for `topics`. */
 export function singular(type: string): string {
   return type.slice(0, -1);
 }

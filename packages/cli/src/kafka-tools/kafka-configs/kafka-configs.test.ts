@@ -2,7 +2,7 @@
 // Method: what its kafka-configs printed for the same flags, captured from a real one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type Said } from "../command-rig.test.ts";
+import { CommandRig, type Said } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 

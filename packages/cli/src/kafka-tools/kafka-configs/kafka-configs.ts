@@ -1,12 +1,12 @@
 import { Admin, type Cluster } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
-import type { Io } from "../io.ts";
-import { UsageError } from "../kafka-tool/given-flags.ts";
-import { javaExecutionException } from "../kafka-tool/java-exception.ts";
-import { bareFailure, runTool, settingsOf } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import { UsageError } from "../framework/given-flags.ts";
+import { javaExecutionException } from "../framework/java-exception.ts";
+import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import { alter } from "./alter.ts";
-import { naming } from "./broker-answer.ts";
+import { naming } from "./unsupported-api.ts";
 import { changedConfigs } from "./changed-configs.ts";
 import { checkFlags, type Asked } from "./check-flags.ts";
 import { describeResources } from "./describe-resources.ts";
@@ -20,8 +20,8 @@ const about =
 const tool = { flags, about, aboutWithoutWords: about };
 
 /**
- * Apache Kafka's kafka-configs: its flags, its lines, its sentences, its exit codes. What fails is
- * told on standard error: of wrong words the sentence, of the rest the exception's first line.
+ * Apache Kafka's kafka-configs, with the same flags, output and exit codes. Errors go to standard
+ * error: the message of a usage error, or the first line of any other exception.
  */
 export function kafkaConfigs(
   words: readonly string[],

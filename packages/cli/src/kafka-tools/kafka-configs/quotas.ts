@@ -1,18 +1,18 @@
 import type { Admin, ClientQuota, ClientQuotaEntity } from "@naru/client/tools";
 import { hashMapOrder, javaStringHash } from "@naru/protocol";
 import { formatDouble } from "@naru/config";
-import type { Io } from "../io.ts";
-import { naming } from "./broker-answer.ts";
+import type { Io } from "../../io.ts";
+import { naming } from "./unsupported-api.ts";
 import type { ChangedConfigs } from "./changed-configs.ts";
 import type { EntityType } from "./entities.ts";
 
-/** Whom quotas are for: the types of users, clients and ips, and their names as given. */
+/** The entity of a quota: its types (users, clients, ips) and names. */
 export interface QuotaOwner {
   readonly types: readonly EntityType[];
   readonly names: readonly string[];
 }
 
-/** The parts of a quota's entity: their wire names, and how Kafka's tool calls them. */
+/** The wire name of each entity type, by its name in Kafka's tool. */
 const parts = { users: "user", clients: "client-id", ips: "ip" } as const;
 const titles = [
   ["user", "user-principal"],
@@ -33,12 +33,12 @@ export function isClientQuota(key: string): boolean {
   return clientKeys.has(key);
 }
 
-/** Whether a key is a quota of addresses. */
+/** Whether a key is a quota of IP addresses. */
 export function isIpQuota(key: string): boolean {
   return ipKeys.has(key);
 }
 
-/** --describe of users, clients and ips: a line for each that has quotas. */
+/** Runs --describe for users, clients and ips. Prints a line for each entity with quotas. */
 export async function describeQuotas(admin: Admin, owner: QuotaOwner, io: Io): Promise<void> {
   for (const { entity, quotas } of await quotasOf(admin, owner)) {
     const who = titles.flatMap(([part, title]) => {
@@ -52,7 +52,7 @@ export async function describeQuotas(admin: Admin, owner: QuotaOwner, io: Io): P
   }
 }
 
-/** --alter of quotas. A quota that is not set cannot be deleted. */
+/** Runs --alter for quotas. A quota that is not set cannot be deleted. */
 export async function alterQuotas(
   admin: Admin,
   { types, names }: QuotaOwner,
@@ -97,7 +97,7 @@ function quotaValue(key: string, text: string): number {
   throw new Error(`Cannot parse quota configuration value for ${key}: ${text}`);
 }
 
-/** As Java hashes the map of an entity's parts, inside an array. */
+/** Returns Java's hash code for an array that contains the entity's map. */
 function entityHash(entity: ClientQuotaEntity): number {
   let hash = 0;
   for (const [part, name] of Object.entries(entity)) {

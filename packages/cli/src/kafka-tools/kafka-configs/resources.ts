@@ -1,9 +1,9 @@
 import type { Admin, ConfigResource, ResourceConfigs } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
-import { javaMessage } from "../kafka-tool/java-exception.ts";
+import { javaMessage } from "../framework/java-exception.ts";
 import type { EntityType } from "./entities.ts";
 
-/** The types that are described and altered as resources; the others have quotas. */
+/** The entity types that are configuration resources. The other types have quotas. */
 export const resourceTypes = {
   topics: "topic",
   brokers: "broker",
@@ -13,7 +13,7 @@ export const resourceTypes = {
 } as const satisfies Partial<Record<EntityType, ConfigResource["type"]>>;
 export type ResourceType = keyof typeof resourceTypes;
 
-/** Kafka's names of where a value comes from, by DescribeConfigs' number. */
+/** Kafka's names of configuration sources, indexed by their number in DescribeConfigs. */
 export const configSources = [
   "UNKNOWN",
   "DYNAMIC_TOPIC_CONFIG",
@@ -28,7 +28,7 @@ export const configSources = [
 
 type Configs = ResourceConfigs["configs"];
 
-/** The configurations of a resource by name: those set on it, or all. */
+/** Returns a resource's configuration by key: its own overrides, or all keys. */
 export async function configsOf(
   admin: Admin,
   type: ResourceType,
@@ -47,14 +47,14 @@ export async function configsOf(
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Throws when no topic may be called so. */
+/** Throws if the topic name is invalid. */
 export async function checkTopicName(name: string): Promise<void> {
   const { invalidTopicName } = await import("@naru/broker");
   const problem = invalidTopicName(name);
   if (problem !== undefined) throw new Error(problem);
 }
 
-/** Where a value that was set on the resource itself says that it comes from. */
+/** Returns the configuration source of a value that was set on the resource itself. */
 function ownSource(type: ResourceType, name: string): string | undefined {
   if (type === "brokers" && name === "") return "DYNAMIC_DEFAULT_BROKER_CONFIG";
   return ownSources[type];

@@ -4,9 +4,9 @@ import {
   type UserScramCredentialAlteration,
 } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
-import type { Io } from "../io.ts";
-import { javaException, javaMessage } from "../kafka-tool/java-exception.ts";
-import { naming } from "./broker-answer.ts";
+import type { Io } from "../../io.ts";
+import { javaException, javaMessage } from "../framework/java-exception.ts";
+import { naming } from "./unsupported-api.ts";
 import type { ChangedConfigs } from "./changed-configs.ts";
 
 type ScramMechanism = keyof typeof scramMechanisms;
@@ -19,7 +19,7 @@ export function isScram(key: string): key is ScramMechanism {
   return Object.hasOwn(scramMechanisms, key);
 }
 
-/** --describe of users: a line for each that has credentials, or for these. */
+/** Runs --describe for these users, or for all users with SCRAM credentials. */
 export async function describeScram(admin: Admin, users: readonly string[], io: Io): Promise<void> {
   const asked = admin.describeScramCredentials(users.length === 0 ? undefined : users);
   const described = await naming("DescribeUserScramCredentials", asked);
@@ -40,7 +40,7 @@ export async function describeScram(admin: Admin, users: readonly string[], io: 
   }
 }
 
-/** --alter of a user's credentials. The password is salted here and goes nowhere. */
+/** Runs --alter for a user's credentials. The password is salted locally and never sent. */
 export async function alterScram(
   admin: Admin,
   user: string,

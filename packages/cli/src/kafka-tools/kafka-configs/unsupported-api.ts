@@ -1,6 +1,6 @@
 import { ProtocolError } from "@naru/protocol";
 
-/** Names the API when the broker does not serve it, as Kafka's client does. */
+/** Adds the API's name to an unsupported-version error, as Kafka's client does. */
 export async function naming<Answer>(api: string, answer: Promise<Answer>): Promise<Answer> {
   try {
     return await answer;

@@ -1,17 +1,17 @@
 import type { KafkaOptions } from "@naru/client";
-import type { Io } from "../io.ts";
+import type { Io } from "../../io.ts";
 import {
   clientSettings,
   fileProperties,
   wordProperties,
   type Properties,
-} from "../kafka-tool/client-properties.ts";
-import { UsageError } from "../kafka-tool/given-flags.ts";
-import { withUsage } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+} from "../framework/client-properties.ts";
+import { UsageError } from "../framework/given-flags.ts";
+import { withUsage } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import type { FlagName, Given } from "./flags.ts";
 
-/** Throws what Kafka's tool says of flags that do not fit. */
+/** Throws Kafka's message for conflicting flags. */
 export function checkFlags(given: Given): void {
   if (given.has("topic") === given.has("include")) {
     throw withUsage("Exactly one of the following arguments is required: [topic], [include]");
@@ -40,7 +40,7 @@ export function checkFlags(given: Given): void {
   }
 }
 
-/** The name that was given, the old one with Kafka's word of warning. */
+/** Returns the flag name that was used. A deprecated name prints Kafka's warning. */
 export function oldOrNew(
   given: Given,
   [older, newer]: readonly [FlagName, FlagName],
@@ -53,7 +53,7 @@ export function oldOrNew(
   return older;
 }
 
-/** The consumer's properties as the user gave them. */
+/** Returns the consumer properties that the user supplied. */
 export async function givenProperties(
   given: Given,
   services: Services,
@@ -67,7 +67,7 @@ export async function givenProperties(
   return new Map([...inFile, ...inWords]);
 }
 
-/** The group may be named in three places, but only one group. */
+/** Throws unless the three places that can name a group agree. */
 function checkGroup(given: Given, places: readonly Properties[]): void {
   const named = [given.text("group"), ...places.map((each) => each.get("group.id"))];
   const groups = [...new Set(named.filter((name) => name !== undefined))];
@@ -111,7 +111,7 @@ export function settingsOfConsumer(
   return clientSettings(all, "consumer", io);
 }
 
-/** Where --partition begins. */
+/** Returns the start offset for --partition. */
 export function startOffset(given: Given): "earliest" | "latest" | number {
   const word = given.text("offset");
   if (word === undefined) return given.has("from-beginning") ? "earliest" : "latest";

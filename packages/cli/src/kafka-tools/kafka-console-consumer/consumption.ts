@@ -1,24 +1,24 @@
 import type { Consumer, ConsumerRecord } from "@naru/client";
 import { toError } from "@naru/runtime";
-import { readRecords, type ReadingEnds } from "../consume/read-records.ts";
-import type { Io } from "../io.ts";
-import { bareFailure } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import { readRecords, type ReadingEnds } from "../../consume/read-records.ts";
+import type { Io } from "../../io.ts";
+import { bareFailure } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import type { MessageFormatter } from "./message-formatter.ts";
 
 export interface ConsumptionOptions {
   readonly consumer: Consumer;
   readonly formatter: MessageFormatter;
-  /** -1: no end. */
+  /** -1 means no limit. */
   readonly maxMessages: number;
-  /** Infinity: for ever. */
+  /** Infinity means no timeout. */
   readonly timeoutMs: number;
   readonly skipsFaults: boolean;
   readonly services: Services;
   readonly io: Io;
 }
 
-/** One run: what is read is written, until an end that was asked for, a stop, or a failure. */
+/** One run of the tool. Prints records until a limit is reached, a signal arrives or it fails. */
 export class Consumption {
   readonly #options: ConsumptionOptions;
   #count = 0;
@@ -28,7 +28,7 @@ export class Consumption {
     this.#options = options;
   }
 
-  /** Throws only what a record did that cannot be written; all else is told and ends it well. */
+  /** Throws only if a record cannot be formatted. Other errors are printed and end the run. */
   async run(): Promise<void> {
     const { consumer, io } = this.#options;
     const reason = await this.#read();
@@ -41,7 +41,7 @@ export class Consumption {
     if (this.#fault !== undefined) throw this.#fault;
   }
 
-  /** Reads to the end; returns what Kafka's tool calls an error, such as that nothing came. */
+  /** Reads to the end. Returns the error that Kafka's tool would log, such as a timeout. */
   async #read(): Promise<string | undefined> {
     const { consumer, maxMessages, timeoutMs, services, io } = this.#options;
     const ends: ReadingEnds = {
@@ -58,7 +58,7 @@ export class Consumption {
     }
   }
 
-  /** Writes records up to the first that cannot be; that one counts, as in Kafka's tool. */
+  /** Prints records until one cannot be formatted. As in Kafka's tool, that record is counted. */
   async #write(records: readonly ConsumerRecord[]): Promise<number> {
     const { consumer, formatter, skipsFaults, io } = this.#options;
     const parts: Uint8Array[] = [];

@@ -1,8 +1,8 @@
-// Records of the coordinators' own topics as JSON, in the words of Kafka's formatters:
+// Formats records of the coordinators' internal topics as JSON, like Kafka's formatters:
 //
 //   {"key":{"type":1,"data":{...}},"value":{"version":4,"data":{...}}}
 //
-// one after the other with nothing between them; a tombstone's value is null.
+// Records are printed without a separator. A tombstone's value is null.
 import type { ConsumerRecord } from "@naru/client";
 import { ZERO_UUID } from "@naru/protocol";
 import {
@@ -20,7 +20,7 @@ import type { MessageFormatter } from "./message-formatter.ts";
 type RecordOf<Type extends GroupRecord["type"]> = Extract<GroupRecord, { type: Type }>;
 type ValueOf<Type extends GroupRecord["type"]> = NonNullable<RecordOf<Type>["value"]>;
 
-/** What is printed of each topic, by the type that a key begins with. */
+/** The record types that each formatter prints, by the type at the start of the key. */
 const printed = {
   offsets: new Set([0, 1]),
   groups: new Set([2]),
@@ -29,7 +29,7 @@ const printed = {
 
 const NOTHING = new Uint8Array(0);
 
-/** The formatter of offsets, of classic groups, or of transactions; other records print nothing. */
+/** Returns the formatter for offsets, classic groups or transactions. It skips other records. */
 export function coordinatorFormatter(kind: keyof typeof printed): MessageFormatter {
   const isTransactions = kind === "transactions";
   const typeOf = isTransactions ? transactionRecordTypeId : groupRecordTypeId;
@@ -59,7 +59,7 @@ function jsonOf({ typeId, key, version, ...rest }: GroupRecord | TransactionReco
   };
 }
 
-/** The fields that the value has in its version; undefined for a tombstone. */
+/** Returns the fields of the value's version, or undefined for a tombstone. */
 function valueData(record: GroupRecord | TransactionRecord): object | undefined {
   const { value, version } = record;
   if (value === null || version === null) return undefined;

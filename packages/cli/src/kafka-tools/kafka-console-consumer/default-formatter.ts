@@ -1,5 +1,5 @@
 import type { ConsumerRecord } from "@naru/client";
-import type { Properties } from "../kafka-tool/client-properties.ts";
+import type { Properties } from "../framework/client-properties.ts";
 import { deserializerOf, type Deserializer } from "./deserializers.ts";
 import type { MessageFormatter } from "./message-formatter.ts";
 
@@ -7,8 +7,8 @@ import type { MessageFormatter } from "./message-formatter.ts";
 type Column = (record: ConsumerRecord) => Uint8Array[];
 
 /**
- * Kafka's DefaultMessageFormatter: the columns that were asked for with the key separator between
- * them, and the line separator at the end. Bytes go out as they are.
+ * Kafka's DefaultMessageFormatter. Prints the requested columns joined by the key separator,
+ * followed by the line separator. Bytes are written unchanged.
  */
 export function defaultFormatter(properties: Properties): MessageFormatter {
   const columns = columnsOf(properties);

@@ -1,7 +1,7 @@
-// Kafka's deserializers, as far as its console consumer can show what they make: as text.
+// Kafka's deserializers, reduced to the text that its console consumer prints.
 import { javaDouble, javaFloat } from "./java-numbers.ts";
 
-/** Bytes as the text of what they stand for; throws when they stand for nothing. */
+/** Converts bytes to text. Throws if the bytes are invalid. */
 export type Deserializer = (bytes: Uint8Array) => string;
 
 const PACKAGE = "org.apache.kafka.common.serialization.";
@@ -32,7 +32,7 @@ const deserializers: Readonly<Record<string, Deserializer>> = {
   },
 };
 
-/** One of Kafka's by its class name; a string says why there is none. */
+/** Returns a deserializer by its Java class name, or an error message. */
 export function deserializerOf(key: string, className: string): Deserializer | string {
   const name = className.startsWith(PACKAGE) ? className.slice(PACKAGE.length) : "";
   const known = Object.hasOwn(deserializers, name) ? deserializers[name] : undefined;

@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-console-consumer, declared once.
-import { helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
@@ -10,29 +10,32 @@ export const flags = {
   topic: { value: "String: topic", doc: "The topic to read." },
   include: {
     value: "String: regular expression",
-    doc: "Read all topics whose whole name it matches; Kafka's own topics are left out.",
+    doc: "Regular expression of topics to consume. Excludes internal topics.",
   },
   partition: {
     value: "Integer: partition",
-    doc: "Read this partition only, without a group: from its end, if --offset does not say otherwise.",
+    doc: "Consume only this partition, without a group. Starts at --offset.",
   },
   offset: {
     value: "String: consume offset",
-    doc: "With --partition: where to begin, an offset, 'earliest' or 'latest' (the default).",
+    doc: "With --partition: the start offset, 'earliest' or 'latest' (the default).",
   },
   "from-beginning": {
-    doc: "Begin with the earliest record where the group has no offset; without it at the end.",
+    doc: "Start at the earliest offset if the group has no committed offset.",
   },
-  "max-messages": { value: "Integer: num_messages", doc: "End after so many records." },
-  "timeout-ms": { value: "Long: timeout_ms", doc: "End when no record has come for so long." },
+  "max-messages": { value: "Integer: num_messages", doc: "Exit after this many records." },
+  "timeout-ms": {
+    value: "Long: timeout_ms",
+    doc: "Exit if no record arrives for this many milliseconds.",
+  },
   group: { value: "String: consumer group id", doc: "The group to join. Default: a new one." },
   "isolation-level": {
     value: "String",
-    doc: "read_committed leaves out what was not committed; read_uncommitted, the default, does not.",
+    doc: "read_committed or read_uncommitted (the default).",
   },
   formatter: {
     value: "String: class",
-    doc: "How records are written, by the name of Kafka's class. Default: DefaultMessageFormatter.",
+    doc: "Name of a Kafka formatter class. Default: DefaultMessageFormatter.",
   },
   "formatter-property": {
     value: "String: prop",
@@ -45,24 +48,24 @@ export const flags = {
   property: { value: "String: prop", doc: "(DEPRECATED) The same as --formatter-property." },
   "formatter-config": {
     value: "String: config file",
-    doc: "A properties file with settings of the formatter; those of --formatter-property go over it.",
+    doc: "Formatter properties file. --formatter-property overrides it.",
   },
   "key-deserializer": {
     value: "String: deserializer for keys",
-    doc: "What keys are, by the name of one of Kafka's deserializers.",
+    doc: "Name of a Kafka deserializer class for keys.",
   },
   "value-deserializer": {
     value: "String: deserializer for values",
-    doc: "What values are, by the name of one of Kafka's deserializers.",
+    doc: "Name of a Kafka deserializer class for values.",
   },
-  "skip-message-on-error": { doc: "Pass over a record that cannot be written; do not end." },
+  "skip-message-on-error": { doc: "Skip a record that cannot be formatted, instead of exiting." },
   "command-property": {
     value: "String: consumer_prop",
     doc: "A setting of the consumer, as key=value. May be repeated.",
   },
   "command-config": {
     value: "String: config file",
-    doc: "A properties file with settings of the consumer; those of --command-property go over it.",
+    doc: "Consumer properties file. --command-property overrides it.",
   },
   "consumer-property": {
     value: "String: consumer_prop",

@@ -1,5 +1,5 @@
-import type { Properties } from "../kafka-tool/client-properties.ts";
-import { withUsage } from "../kafka-tool/tool.ts";
+import type { Properties } from "../framework/client-properties.ts";
+import { withUsage } from "../framework/tool.ts";
 import { coordinatorFormatter } from "./coordinator-formatter.ts";
 import { defaultFormatter } from "./default-formatter.ts";
 import type { MessageFormatter } from "./message-formatter.ts";
@@ -18,7 +18,7 @@ const formatters: Readonly<Record<string, (properties: Properties) => MessageFor
   TransactionLogMessageFormatter: () => coordinatorFormatter("transactions"),
 };
 
-/** The formatter of this class name; what is none is told with the usage, as Kafka does. */
+/** Returns a formatter by its Java class name. As in Kafka, an unknown name is a usage error. */
 export function formatterOf(className: string, properties: Properties): MessageFormatter {
   const name = className.startsWith(PACKAGE) ? className.slice(PACKAGE.length) : "";
   const known = Object.hasOwn(formatters, name) ? formatters[name] : undefined;

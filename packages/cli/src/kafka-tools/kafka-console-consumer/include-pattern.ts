@@ -1,7 +1,7 @@
-/** Java's syntax that JavaScript reads in another way, or not at all. */
+/** Java syntax that JavaScript interprets differently or does not support. */
 const ONLY_IN_JAVA = /\\[AGHNQRXZhpz]|[*+?}]\+|\(\?(?:[a-z]+|>)|&&/i;
 
-/** A Java pattern that must match a whole name; throws on what JavaScript cannot say. */
+/** Compiles a Java pattern that must match a whole name. Throws for Java-only syntax. */
 export function includePattern(text: string): RegExp {
   const [, flags = "", rest = text] = /^\(\?(i)\)(.*)$/.exec(text) ?? [];
   const foreign = ONLY_IN_JAVA.exec(rest)?.[0];

@@ -8,7 +8,7 @@ export function javaDouble(value: number): string {
   return decimal(value, (exact) => exact.toExponential());
 }
 
-/** Float.toString: the fewest digits that are this float and no other. */
+/** Float.toString: the fewest digits that identify this float. */
 export function javaFloat(value: number): string {
   return decimal(value, (exact) => {
     for (let digits = 0; digits < 8; digits += 1) {

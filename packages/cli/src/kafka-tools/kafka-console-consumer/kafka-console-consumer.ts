@@ -1,12 +1,8 @@
 import { Consumer, type Cluster, type KafkaOptions } from "@naru/client/tools";
-import type { Io } from "../io.ts";
-import {
-  fileProperties,
-  wordProperties,
-  type Properties,
-} from "../kafka-tool/client-properties.ts";
-import { exitCodeOfStop, orFailure, runTool, withUsage } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
+import { exitCodeOfStop, orFailure, runTool, withUsage } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import {
   checkFlags,
   givenProperties,
@@ -19,7 +15,7 @@ import { flags, type Given } from "./flags.ts";
 import { DEFAULT_FORMATTER, formatterOf } from "./formatters.ts";
 import { includePattern } from "./include-pattern.ts";
 
-/** Said of every group that speaks the classic protocol. */
+/** Printed for every group that uses the classic protocol. */
 const CONSUMER_PROTOCOL_NOTE =
   "The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. " +
   "See https://kafka.apache.org/documentation/#consumer_rebalance_protocol";
@@ -28,8 +24,9 @@ const about = "This tool helps to read data from Kafka topics and outputs it to 
 const tool = { flags, about, aboutWithoutWords: about };
 
 /**
- * Apache Kafka's kafka-console-consumer: records on standard output, all else on standard error. A
- * time-out, a stop and a broker that refuses end it with 0; a record that cannot be read with 1.
+ * Apache Kafka's kafka-console-consumer. Records go to standard output, and everything else to
+ * standard error. It exits with 0 after a timeout, a signal or a broker error, and with 1 for a
+ * record that cannot be deserialized.
  */
 export function kafkaConsoleConsumer(
   words: readonly string[],
@@ -95,7 +92,7 @@ interface Call {
   readonly offset: ReturnType<typeof startOffset>;
 }
 
-/** A member of a group, or with --partition a consumer by itself. */
+/** Creates a group member, or a standalone consumer for --partition. */
 async function consumerOf(cluster: Cluster, { given, settings, offset }: Call): Promise<Consumer> {
   const topic = given.text("topic");
   const partition = given.integer("partition");

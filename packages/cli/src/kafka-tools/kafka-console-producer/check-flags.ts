@@ -1,23 +1,19 @@
-import type { Io } from "../io.ts";
-import {
-  fileProperties,
-  wordProperties,
-  type Properties,
-} from "../kafka-tool/client-properties.ts";
-import { withUsage } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
+import { withUsage } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import type { FlagName, Given } from "./flags.ts";
 
 const LINE_READER = "org.apache.kafka.tools.LineMessageReader";
 
-/** Old names with their new ones, in the order in which Kafka's tool speaks of them. */
+/** Deprecated flags and their replacements, in the order in which Kafka's tool checks them. */
 const pairs = [
   ["producer.config", "command-config"],
   ["producer-property", "command-property"],
   ["property", "reader-property"],
 ] as const satisfies readonly (readonly [FlagName, FlagName])[];
 
-/** Throws what Kafka's tool says of flags that do not fit; tells of old names. */
+/** Throws Kafka's message for conflicting flags, and warns about deprecated flags. */
 export function checkFlags(given: Given, io: Pick<Io, "out">): void {
   if (!given.has("topic")) throw withUsage('Missing required argument "[topic]"');
   for (const [older, newer] of pairs) {
@@ -49,7 +45,7 @@ function checkServer(servers: string | undefined): void {
   if (!isFine) throw withUsage("Please provide valid host:port like host1:9091,host2:9092\n");
 }
 
-/** Properties from the file and the words of a flag, whichever its name. */
+/** Returns the properties from a file and a flag, under either of the flag's names. */
 export async function propertiesOf(
   given: Given,
   names: { readonly files: readonly FlagName[]; readonly words: readonly FlagName[] },

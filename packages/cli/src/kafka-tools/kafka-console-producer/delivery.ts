@@ -1,17 +1,18 @@
 import type { Producer, ProducerRecord } from "@naru/client";
-import type { Io } from "../io.ts";
-import { bareFailure } from "../kafka-tool/tool.ts";
+import { deferred } from "@naru/runtime";
+import type { Io } from "../../io.ts";
+import { bareFailure } from "../framework/tool.ts";
 
-/** What a record takes beside its key and value, about. */
+/** The approximate memory of a record, excluding its key and value. */
 const RECORD_BYTES = 64;
 
-/** Records on their way. Sending waits while they take more than half of the producer's memory. */
+/** Tracks records in flight. Sending waits while they use over half of the producer's buffer. */
 export class Delivery {
   readonly #producer: Producer;
   readonly #io: Pick<Io, "err">;
   readonly #bytesMax: number;
   #bytes = 0;
-  #room = Promise.withResolvers<void>();
+  #room = deferred<void>();
 
   constructor(producer: Producer, bufferMemory: number, io: Pick<Io, "err">) {
     this.#producer = producer;
@@ -19,7 +20,7 @@ export class Delivery {
     this.#bytesMax = bufferMemory / 2;
   }
 
-  /** Sends, and tells of a failure when it comes: the next records go on. */
+  /** Sends a record without waiting for it. A failure is printed and does not stop the tool. */
   async send(record: ProducerRecord): Promise<void> {
     while (this.#bytes > this.#bytesMax) await this.#room.promise;
     const bytes = sizeOf(record.key) + sizeOf(record.value) + RECORD_BYTES;
@@ -36,7 +37,7 @@ export class Delivery {
     );
   }
 
-  /** Sends one, and waits for it: throws when it fails. */
+  /** Sends a record and waits for its acknowledgement. Throws if it fails. */
   async sendAndWait(record: ProducerRecord): Promise<void> {
     const sent = this.#producer.send(record);
     // Nothing comes after it until it is there: it need not wait for company.
@@ -46,7 +47,7 @@ export class Delivery {
   #settled(bytes: number): void {
     this.#bytes -= bytes;
     this.#room.resolve();
-    this.#room = Promise.withResolvers();
+    this.#room = deferred<void>();
   }
 }
 

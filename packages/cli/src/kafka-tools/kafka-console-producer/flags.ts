@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-console-producer, declared once.
-import { helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
@@ -8,31 +8,31 @@ export const flags = {
     doc: "REQUIRED: the Kafka servers to connect to, as HOST1:PORT1,HOST2:PORT2.",
   },
   topic: { value: "String: topic", doc: "REQUIRED: the topic to write to." },
-  sync: { doc: "Write one record after the other, and end with 1 when one fails." },
+  sync: { doc: "Send one record at a time, and exit with code 1 if one fails." },
   "compression-codec": {
     value: "String: compression-codec",
     isOptional: true,
-    doc: "none, gzip, snappy, lz4 or zstd; gzip when it stands without a value. Default: none.",
+    doc: "none (the default), gzip, snappy, lz4 or zstd. Without a value: gzip.",
   },
   "batch-size": {
     value: "Integer: size",
-    doc: "batch.size: bytes at which a batch is full. Default: 16384.",
+    doc: "batch.size: maximum batch size in bytes. Default: 16384.",
   },
   "max-partition-memory-bytes": {
     value: "Integer: memory in bytes per partition",
-    doc: "(DEPRECATED) The same as --batch-size, and goes over it.",
+    doc: "(DEPRECATED) The same as --batch-size, and overrides it.",
   },
   "message-send-max-retries": {
     value: "Integer",
-    doc: "retries: attempts beside the first one. Default: 3.",
+    doc: "retries: maximum number of retries. Default: 3.",
   },
   "retry-backoff-ms": {
     value: "Long",
-    doc: "retry.backoff.ms: the wait before the second attempt. Default: 100.",
+    doc: "retry.backoff.ms: delay before the first retry. Default: 100.",
   },
   timeout: {
     value: "Long: timeout_ms",
-    doc: "linger.ms: how long a batch waits for company. Default: 1000.",
+    doc: "linger.ms: maximum wait for a batch to fill. Default: 1000.",
   },
   "request-required-acks": {
     value: "String: request required acks",
@@ -40,27 +40,27 @@ export const flags = {
   },
   "request-timeout-ms": {
     value: "Integer: request timeout ms",
-    doc: "request.timeout.ms: how long an answer may take. Default: 1500.",
+    doc: "request.timeout.ms: maximum wait for a response. Default: 1500.",
   },
   "metadata-expiry-ms": {
     value: "Long: metadata expiration interval",
-    doc: "metadata.max.age.ms: metadata older than this is asked for again. Default: 300000.",
+    doc: "metadata.max.age.ms: metadata refresh interval. Default: 300000.",
   },
   "max-block-ms": {
     value: "Long: max block on send",
-    doc: "max.block.ms: how long a record may wait for metadata and for room. Default: 60000.",
+    doc: "max.block.ms: maximum wait for metadata or buffer space. Default: 60000.",
   },
   "max-memory-bytes": {
     value: "Long: total memory in bytes",
-    doc: "buffer.memory: what all records that wait may take. Default: 33554432.",
+    doc: "buffer.memory: maximum bytes buffered. Default: 33554432.",
   },
   "socket-buffer-size": {
     value: "Integer: size",
-    doc: "send.buffer.bytes: has no effect, for Node leaves it to the system.",
+    doc: "send.buffer.bytes: has no effect. The operating system sets the size.",
   },
   "line-reader": {
     value: "String: reader_class",
-    doc: "What reads the lines: org.apache.kafka.tools.LineMessageReader, and no other.",
+    doc: "Only org.apache.kafka.tools.LineMessageReader is supported.",
   },
   "reader-property": {
     value: "String: prop",
@@ -72,7 +72,7 @@ export const flags = {
   property: { value: "String: prop", doc: "(DEPRECATED) The same as --reader-property." },
   "reader-config": {
     value: "String: config file",
-    doc: "A properties file with settings of the reader; those of --reader-property go over it.",
+    doc: "Reader properties file. --reader-property overrides it.",
   },
   "command-property": {
     value: "String: producer_prop",
@@ -80,7 +80,7 @@ export const flags = {
   },
   "command-config": {
     value: "String: config file",
-    doc: "A properties file with settings of the producer; those of --command-property go over it.",
+    doc: "Producer properties file. --command-property overrides it.",
   },
   "producer-property": {
     value: "String: producer_prop",

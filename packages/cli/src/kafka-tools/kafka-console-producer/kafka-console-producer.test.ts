@@ -1,7 +1,7 @@
 // Method: what Apache Kafka 4.3.1's kafka-console-producer wrote and printed for the same input.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type Said } from "../command-rig.test.ts";
+import { CommandRig, type Said } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 

@@ -1,9 +1,9 @@
 import { Producer, type KafkaOptions, type ProducerRecord } from "@naru/client/tools";
-import type { Io } from "../io.ts";
-import { clientSettings } from "../kafka-tool/client-properties.ts";
-import { exitCodeOfStop, orFailure, runTool } from "../kafka-tool/tool.ts";
-import { untilStopped } from "../produce/until-stopped.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import { clientSettings } from "../framework/client-properties.ts";
+import { exitCodeOfStop, orFailure, runTool } from "../framework/tool.ts";
+import { untilStopped } from "../../produce/until-stopped.ts";
+import type { Services } from "../../services.ts";
 import { checkFlags, propertiesOf } from "./check-flags.ts";
 import { Delivery } from "./delivery.ts";
 import { flags, type Given } from "./flags.ts";
@@ -15,8 +15,8 @@ const about = "This tool helps to read data from standard input and publish it t
 const tool = { flags, about, aboutWithoutWords: about };
 
 /**
- * Apache Kafka's kafka-console-producer: a record for each line of standard input. A record that
- * fails is told and the exit code is 0 all the same; with --sync, and for a wrong line, it is 1.
+ * Apache Kafka's kafka-console-producer: sends one record per line of standard input. A failed
+ * record is printed, and the exit code stays 0. With --sync, or for an invalid line, it is 1.
  */
 export function kafkaConsoleProducer(
   words: readonly string[],
@@ -87,7 +87,7 @@ async function deliver(
   }
 }
 
-/** A record for each line, with a prompt before it where a person types. */
+/** Sends one record per line, and prints a prompt if the input is a terminal. */
 async function* recordsOf(
   toRecord: ReturnType<typeof lineReader>,
   services: Services,

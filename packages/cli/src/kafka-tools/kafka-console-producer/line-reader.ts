@@ -1,7 +1,7 @@
 import type { ProducerRecord } from "@naru/client";
-import type { Properties } from "../kafka-tool/client-properties.ts";
+import type { Properties } from "../framework/client-properties.ts";
 
-/** Makes a record of a line; throws when the line is not as the properties say. */
+/** Parses a line into a record. Throws if the line does not match the reader properties. */
 export type LineReader = (line: string, lineNumber: number) => ProducerRecord;
 
 interface Format {
@@ -16,7 +16,7 @@ interface Format {
   readonly nullMarker: string | undefined;
 }
 
-/** Kafka's LineMessageReader: headers and a delimiter, key and separator, if asked for; a value. */
+/** Kafka's LineMessageReader: optional headers and key, each with its separator, then a value. */
 export function lineReader(topic: string, properties: Properties): LineReader {
   const format = formatOf(properties);
   checkSeparators(format);

@@ -1,7 +1,7 @@
-import type { Properties } from "../kafka-tool/client-properties.ts";
+import type { Properties } from "../framework/client-properties.ts";
 import type { FlagName, Given } from "./flags.ts";
 
-/** A flag, its key, and the value where neither is given; null leaves it to the client. */
+/** A flag, its property, and its default. A null default leaves the choice to the client. */
 const merged: readonly (readonly [FlagName, string, string | null])[] = [
   ["timeout", "linger.ms", "1000"],
   ["request-required-acks", "acks", "-1"],
@@ -16,7 +16,7 @@ const merged: readonly (readonly [FlagName, string, string | null])[] = [
   ["max-block-ms", "max.block.ms", "60000"],
 ];
 
-/** The properties with what the flags put over them. */
+/** Returns the properties, overridden by the flags. */
 export function mergedProperties(given: Given, properties: Properties): Properties {
   const all = new Map(properties);
   // Kafka's tool has no other way to say this than its flag.

@@ -1,13 +1,15 @@
+import { toUtf8 } from "@naru/config";
+
 /**
- * Lines of text as Java's readLine gives them: ended by a line feed, a carriage return, or both.
- * What is no UTF-8 becomes U+FFFD, as there.
+ * Splits text into lines like Java's readLine: at a line feed, a carriage return, or both. Invalid
+ * UTF-8 becomes U+FFFD. Unlike Java, it honours a byte order mark.
  */
 export async function* textLines(
   input: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<readonly string[]> {
   const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
   let rest = "";
-  /** The piece before ended in a carriage return: a line feed now belongs to it. */
+  /** Whether the previous chunk ended in a carriage return, so that a line feed is skipped. */
   let isAfterReturn = false;
   const linesOf = (text: string): string[] => {
     const fresh = isAfterReturn && text.startsWith("\n") ? text.slice(1) : text;
@@ -16,7 +18,7 @@ export async function* textLines(
     rest = lines.pop() ?? "";
     return lines;
   };
-  for await (const bytes of input) {
+  for await (const bytes of toUtf8(input)) {
     const lines = linesOf(decoder.decode(bytes, { stream: true }));
     if (lines.length > 0) yield lines;
   }

@@ -1,8 +1,8 @@
-import type { Io } from "../io.ts";
-import { UsageError } from "../kafka-tool/given-flags.ts";
-import { withUsage } from "../kafka-tool/tool.ts";
+import type { Io } from "../../io.ts";
+import { UsageError } from "../framework/given-flags.ts";
+import { withUsage } from "../framework/tool.ts";
 import { flags, selectors, type FlagName, type Given } from "./flags.ts";
-import type { Flag } from "../kafka-tool/flag.ts";
+import type { Flag } from "../framework/flag.ts";
 
 const actions = [
   "list",
@@ -19,7 +19,7 @@ const EXECUTE_IS_MISSING =
   "will require either --dry-run or --execute to be specified. You should add the --dry-run option " +
   "explicitly if you are scripting this command and want to keep the current default behavior without prompting.";
 
-/** The action that was asked for. Throws what Kafka's tool says of flags that do not fit. */
+/** Returns the requested action. Throws Kafka's message for conflicting flags. */
 export function checkFlags(given: Given, io: Pick<Io, "err">): Action {
   checkAvailable(given);
   if (!given.has("bootstrap-server") && !given.has("validate-regex")) {
@@ -97,7 +97,7 @@ const CLASH_ORDER: readonly (typeof selectors)[number][] = [
   "from-file",
 ];
 
-/** Flags that name groups or topics do not go with actions that take all or none of them. */
+/** Rejects group and topic flags for actions that apply to all groups or topics, or to none. */
 function checkClashes(given: Given): void {
   if (given.has("group")) {
     for (const other of ["all-groups", "list"] as const) {

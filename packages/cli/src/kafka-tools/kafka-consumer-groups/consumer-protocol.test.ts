@@ -8,7 +8,7 @@ import {
   decodeConsumerGroupHeartbeatResponse,
   encodeConsumerGroupHeartbeatRequest,
 } from "@naru/protocol/messages/consumer-group-heartbeat";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../../command-rig.test.ts";
 
 const heartbeat = {
   api: apis.ConsumerGroupHeartbeat,

@@ -1,13 +1,17 @@
-import type { Admin, PartitionOutcome, TopicPartition } from "@naru/client/tools";
+import {
+  comparePartitions,
+  type Admin,
+  type PartitionOutcome,
+  type TopicPartition,
+} from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
-import { sorted } from "../group/group-lag.ts";
-import type { Io } from "../io.ts";
-import { columns } from "../kafka-tool/columns.ts";
-import { javaException, javaMessage } from "../kafka-tool/java-exception.ts";
+import type { Io } from "../../io.ts";
+import { columns } from "../framework/columns.ts";
+import { javaException, javaMessage } from "../framework/java-exception.ts";
 import type { Given } from "./flags.ts";
 import { topicArgument } from "./topic-argument.ts";
 
-/** --delete-offsets: a line for each partition, with what became of it. */
+/** Runs --delete-offsets, and prints the outcome for each partition. */
 export async function deleteOffsets(admin: Admin, given: Given, io: Io): Promise<void> {
   const groupId = given.text("group") ?? "";
   const { partitions, unknown } = await placesOf(admin, given.all("topic"));
@@ -28,7 +32,7 @@ export async function deleteOffsets(admin: Admin, given: Given, io: Io): Promise
     io.out("");
     io.out(`Error: ${javaMessage(error.code)}`);
   }
-  const all = sorted([...outcomes, ...unknown]);
+  const all = [...outcomes, ...unknown].toSorted(comparePartitions);
   const rows = all.map(({ topic, partition, error }) => [
     topic,
     partition < 0 ? "-" : String(partition),
@@ -42,7 +46,7 @@ export async function deleteOffsets(admin: Admin, given: Given, io: Io): Promise
 
 interface Places {
   readonly partitions: readonly TopicPartition[];
-  /** Topics that do not exist, as partition -1: the group is not asked about them. */
+  /** Returns missing topics as partition -1. They are not sent to the coordinator. */
   readonly unknown: readonly PartitionOutcome[];
 }
 
@@ -57,5 +61,5 @@ async function placesOf(admin: Admin, words: readonly string[]): Promise<Places>
     const indexes = named ?? view?.partitions.map(({ index }) => index) ?? [];
     partitions.push(...indexes.map((partition) => ({ topic, partition })));
   }
-  return { partitions: sorted(partitions), unknown };
+  return { partitions: partitions.toSorted(comparePartitions), unknown };
 }

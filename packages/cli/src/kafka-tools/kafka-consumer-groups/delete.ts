@@ -1,10 +1,10 @@
 import type { Admin } from "@naru/client/tools";
-import type { Io } from "../io.ts";
-import { javaException } from "../kafka-tool/java-exception.ts";
+import type { Io } from "../../io.ts";
+import { javaException } from "../framework/java-exception.ts";
 import type { Given } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 
-/** --delete: what could not be deleted is told with its reason. */
+/** Runs --delete, and prints the reason for each group that could not be deleted. */
 export async function deleteGroups(admin: Admin, given: Given, io: Io): Promise<void> {
   const groupIds = given.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)

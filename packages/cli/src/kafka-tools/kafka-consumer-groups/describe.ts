@@ -1,7 +1,7 @@
 import type { Admin, GroupDescription, GroupMember } from "@naru/client/tools";
-import { lagRows, partitionCount, type LagRow } from "../group/group-lag.ts";
-import type { Io } from "../io.ts";
-import { columns } from "../kafka-tool/columns.ts";
+import { lagRows, partitionCount, type LagRow } from "../../group/group-lag.ts";
+import type { Io } from "../../io.ts";
+import { columns } from "../framework/columns.ts";
 import type { Given } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 

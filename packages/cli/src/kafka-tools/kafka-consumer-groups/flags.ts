@@ -1,8 +1,8 @@
 // The flags of Kafka 4.3's kafka-consumer-groups, declared once.
-import { commandConfig, helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
-/** The ways to say where a reset goes, in the order in which Kafka names them. */
+/** The flags that select a reset target, in the order in which Kafka lists them. */
 export const selectors = [
   "to-datetime",
   "from-file",
@@ -21,13 +21,14 @@ export const flags = {
   },
   "command-config": commandConfig,
   list: { doc: "List the consumer groups." },
-  describe: { doc: "Describe groups: their offsets and how far they lag behind." },
+  describe: { doc: "Show the offsets and lag of groups." },
   delete: { doc: "Delete groups with all their offsets." },
   "delete-offsets": { doc: "Delete the offsets of one group for topics that it does not read." },
   "reset-offsets": {
     doc:
-      "Set the offsets of groups without members. Says what it would do with --dry-run (the default), " +
-      "does it with --execute. Takes one of the selectors --to-... , --shift-by, --by-duration and " +
+      "Set the offsets of groups without members. Previews with --dry-run (the default), " +
+      "and commits with --execute. Takes one of the selectors --to-... , --shift-by, " +
+      "--by-duration and " +
       "--from-file, and --topic or --all-topics.",
   },
   group: { value: "String: consumer group", doc: "The group. May be repeated." },
@@ -36,28 +37,37 @@ export const flags = {
     value: "String: topic",
     doc: "A topic, or some of its partitions: orders:0,1. May be repeated.",
   },
-  "all-topics": { doc: "With --reset-offsets: all topics that the group has offsets of." },
-  "dry-run": { doc: "With --reset-offsets: only show what would be done." },
-  execute: { doc: "With --reset-offsets: do it." },
+  "all-topics": { doc: "With --reset-offsets: all topics with committed offsets." },
+  "dry-run": { doc: "With --reset-offsets: show the new offsets without committing them." },
+  execute: { doc: "With --reset-offsets: commit the new offsets." },
   export: { doc: "With --reset-offsets: print the plan as CSV." },
-  "to-offset": { value: "Long: offset", doc: "To this offset, or the nearest that there is." },
-  "from-file": { value: "String: path to CSV file", doc: "To the offsets of an exported plan." },
+  "to-offset": {
+    value: "Long: offset",
+    doc: "Reset to this offset, or to the nearest available one.",
+  },
+  "from-file": {
+    value: "String: path to CSV file",
+    doc: "Reset to the offsets in an exported CSV file.",
+  },
   "to-datetime": {
     value: "String: datetime",
-    doc: "To the first record of a time: 'YYYY-MM-DDThh:mm:ss.sss', with a zone if it is not ours.",
+    doc: "Reset to a time, as 'YYYY-MM-DDThh:mm:ss.sss' with an optional zone.",
   },
-  "by-duration": { value: "String: duration", doc: "To a time ago, as 'PnDTnHnMnS'." },
-  "to-earliest": { doc: "To the earliest record." },
-  "to-latest": { doc: "To the end." },
-  "to-current": { doc: "To where the group is; to the end where it has no offset." },
-  "shift-by": { value: "Long: number-of-offsets", doc: "Further by so many, or back." },
-  timeout: { value: "Long: timeout (ms)", doc: "How long an answer may take." },
+  "by-duration": { value: "String: duration", doc: "Reset to this long ago, as 'PnDTnHnMnS'." },
+  "to-earliest": { doc: "Reset to the earliest offset." },
+  "to-latest": { doc: "Reset to the latest offset." },
+  "to-current": { doc: "Reset to the committed offset, or to the end if there is none." },
+  "shift-by": {
+    value: "Long: number-of-offsets",
+    doc: "Shift the offsets by this number, which may be negative.",
+  },
+  timeout: { value: "Long: timeout (ms)", doc: "Request timeout in milliseconds." },
   "validate-regex": {
     value: "String: regex",
-    doc: "Say whether consumers of the consumer protocol can subscribe to it. Needs no server.",
+    doc: "Check that a regular expression is valid for the consumer protocol.",
   },
   members: { onlyWith: ["describe"], doc: "Describe the members." },
-  offsets: { onlyWith: ["describe"], doc: "Describe the offsets; so it does by default." },
+  offsets: { onlyWith: ["describe"], doc: "Describe the offsets. This is the default." },
   verbose: { onlyWith: ["describe"], doc: "Describe with more columns." },
   state: {
     value: "String",

@@ -2,7 +2,7 @@
 // Method: what its kafka-consumer-groups printed for the same flags, captured from a real one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type Said } from "../command-rig.test.ts";
+import { CommandRig, type Said } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 
@@ -280,3 +280,12 @@ for (const [regex, verdict] of [
     assert.deepEqual(said, { code: 0, out, err: "" });
   });
 }
+
+test("a topic in --from-file that does not exist is reported at once", async () => {
+  const rig = await CommandRig.start();
+  rig.files.set("plan", "Orders,0,1\n");
+  const startMs = rig.sim.clock.nowMs();
+  const { out } = await run(rig, "--reset-offsets --group g --from-file plan --dry-run");
+  assert.match(out, /The partitions "Orders-0" do not exist/);
+  assert.ok(rig.sim.clock.nowMs() - startMs < 5_000);
+});

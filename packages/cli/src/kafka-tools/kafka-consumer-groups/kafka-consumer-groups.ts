@@ -1,10 +1,10 @@
 import { Admin } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
-import type { Io } from "../io.ts";
-import { UsageError } from "../kafka-tool/given-flags.ts";
-import { javaException } from "../kafka-tool/java-exception.ts";
-import { bareFailure, runTool, settingsOf } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import { UsageError } from "../framework/given-flags.ts";
+import { javaException } from "../framework/java-exception.ts";
+import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import { checkFlags, type Action } from "./check-flags.ts";
 import { deleteGroups } from "./delete.ts";
 import { deleteOffsets } from "./delete-offsets.ts";
@@ -21,8 +21,8 @@ const tool = {
 };
 
 /**
- * Apache Kafka's kafka-consumer-groups: its flags, columns and sentences. As there a failure is
- * told on standard output and the exit code is 0 all the same; mistakes in the words give 1.
+ * Apache Kafka's kafka-consumer-groups, with the same flags and output. As in Kafka, a failure is
+ * printed on standard output with exit code 0. A usage error exits with 1.
  */
 export function kafkaConsumerGroups(
   words: readonly string[],
@@ -49,7 +49,7 @@ async function run(given: Given, services: Services, io: Io): Promise<number> {
   return 0;
 }
 
-/** By the rules of the coordinator, which compiles such expressions. */
+/** Validates with the coordinator's rules, since the coordinator compiles the expression. */
 async function validity(regex: string): Promise<string> {
   const { compilePattern } = await import("@naru/broker");
   const compiled = compilePattern(regex);
@@ -85,7 +85,7 @@ async function act(
       case "delete-offsets":
         return await deleteOffsets(admin, given, io);
       case "reset-offsets":
-        return await resetOffsets(admin, { given, services }, io);
+        return await resetOffsets(admin, { cluster, given, services }, io);
     }
   } finally {
     cluster.close();

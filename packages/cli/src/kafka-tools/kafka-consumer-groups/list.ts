@@ -1,7 +1,7 @@
 import type { Admin, ListedGroup } from "@naru/client/tools";
-import type { Io } from "../io.ts";
-import { columns } from "../kafka-tool/columns.ts";
-import { withUsage } from "../kafka-tool/tool.ts";
+import type { Io } from "../../io.ts";
+import { columns } from "../framework/columns.ts";
+import { withUsage } from "../framework/tool.ts";
 import type { Given } from "./flags.ts";
 
 const STATES = [
@@ -15,7 +15,7 @@ const STATES = [
 ];
 const TYPES = ["Consumer", "Classic"];
 
-/** --list: bare names, or columns when states or types were asked for. */
+/** Runs --list. Prints names, or columns if states or types were requested. */
 export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
   const states = named(given.text("state"), STATES, { list: "state list", all: "states" });
   const types = named(given.text("type"), TYPES, { list: "types list", all: "types" });
@@ -39,7 +39,7 @@ export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
   for (const line of columns(rows, [widest + 10, 20, 20])) io.out(line);
 }
 
-/** Groups of consumers, those that only ever committed among them. */
+/** Returns the consumer groups, including those that only commit offsets. */
 export async function consumerGroups(
   admin: Admin,
   options: { readonly states?: readonly string[]; readonly types?: readonly string[] } = {},
@@ -48,12 +48,12 @@ export async function consumerGroups(
   return groups.filter(({ protocolType }) => protocolType === "" || protocolType === "consumer");
 }
 
-/** `classic` as the tools print it. */
+/** Formats a group type such as `classic` as the tools print it. */
 export function capitalized(word: string): string {
   return word.slice(0, 1).toUpperCase() + word.slice(1);
 }
 
-/** Names by comma, in any case. */
+/** Parses a comma-separated list of names, ignoring case. */
 function named(
   text: string | undefined,
   known: readonly string[],

@@ -1,33 +1,34 @@
-import type { Admin, TopicPartition } from "@naru/client/tools";
-import { noGroupError } from "../group/known-errors.ts";
 import {
   NothingToShiftError,
-  planReset,
+  planOffsetReset,
+  type Admin,
+  type Cluster,
   type NewOffset,
   type ResetPlan,
-  type ResetQuestion,
-  type Target,
-} from "../group/reset-plan.ts";
-import { logTime } from "../group/times.ts";
-import type { Io } from "../io.ts";
-import { columns } from "../kafka-tool/columns.ts";
-import { javaException } from "../kafka-tool/java-exception.ts";
-import { withUsage } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+  type ResetRequest,
+  type ResetTarget,
+  type TopicPartition,
+} from "@naru/client/tools";
+import { noGroupError } from "../../group/known-errors.ts";
+import { logTime } from "../../group/times.ts";
+import { printText, type Io } from "../../io.ts";
+import { columns } from "../framework/columns.ts";
+import { javaException } from "../framework/java-exception.ts";
+import { withUsage } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import { selectors, type Given } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
-import { planOfFile } from "./plan-of-file.ts";
+import { formatOffsets, parseOffsets, type GroupPlan } from "./offsets-csv.ts";
 import { targetOf } from "./reset-target.ts";
 import { namedPartitions } from "./topic-argument.ts";
 
 interface Call {
+  readonly cluster: Cluster;
   readonly given: Given;
   readonly services: Services;
 }
 
-type GroupPlan = readonly [groupId: string, offsets: readonly NewOffset[]];
-
-/** --reset-offsets: plans for every group, does it with --execute, and shows the plan. */
+/** Runs --reset-offsets: prints a plan for each group, and applies it with --execute. */
 export async function resetOffsets(admin: Admin, call: Call, io: Io): Promise<void> {
   const { given } = call;
   const groupIds = given.has("all-groups")
@@ -48,15 +49,17 @@ export async function resetOffsets(admin: Admin, call: Call, io: Io): Promise<vo
     plans.push([groupId, []]);
   }
   if (given.has("export")) {
-    for (const line of csvLines(plans, given.all("group").length === 1)) io.out(line);
-    io.out("");
+    const csv = formatOffsets(plans, { hasGroups: given.all("group").length !== 1 });
+    // A file must have the exact names, and a terminal must not interpret them.
+    if (io.isPrompted) printText(io, csv);
+    else await io.write(Buffer.from(`${csv}\n`));
     return;
   }
   io.out("");
   for (const line of tableLines(plans)) io.out(line);
 }
 
-/** A group that does not exist yet can be given offsets as one that is empty. */
+/** Returns a group's state. A missing group can be reset like an empty one. */
 async function stateOf(admin: Admin, groupId: string): Promise<string> {
   try {
     const [group] = await admin.describeGroups([groupId]);
@@ -69,7 +72,7 @@ async function stateOf(admin: Admin, groupId: string): Promise<string> {
 
 async function resetGroup(
   admin: Admin,
-  { given, services, groupId }: Call & { readonly groupId: string },
+  { cluster, given, services, groupId }: Call & { readonly groupId: string },
   io: Io,
 ): Promise<readonly NewOffset[]> {
   const partitions = await partitionsOf(admin, groupId, given);
@@ -79,7 +82,7 @@ async function resetGroup(
     io.out(`Error: No reset plan for group ${groupId} found`);
     return [];
   }
-  const { offsets, notes } = await planned(admin, { groupId, partitions, target });
+  const { offsets, notes } = await planned(cluster, { groupId, partitions, target });
   for (const { isWarning, text } of notes) {
     if (isWarning)
       io.err(
@@ -94,10 +97,10 @@ async function resetGroup(
   return offsets;
 }
 
-/** A shift from nowhere is a mistake in the words, to Kafka's tool. */
-async function planned(admin: Admin, question: ResetQuestion): Promise<ResetPlan> {
+/** Kafka's tool treats a shift without a committed offset as a usage error. */
+async function planned(cluster: Cluster, request: ResetRequest): Promise<ResetPlan> {
   try {
-    return await planReset(admin, question);
+    return await planOffsetReset(cluster, request);
   } catch (error) {
     if (error instanceof NothingToShiftError) throw withUsage(error.message);
     throw error;
@@ -120,10 +123,13 @@ async function resolvedTarget(
   given: Given,
   services: Services,
   groupId: string,
-): Promise<Target | undefined> {
+): Promise<ResetTarget | undefined> {
   const file = given.text("from-file");
   if (file !== undefined) {
-    const plan = planOfFile(await services.readText(file), given.all("group"));
+    const plan = parseOffsets(
+      { name: file, text: await services.readText(file) },
+      given.all("group"),
+    );
     const offsets = plan.get(groupId);
     return offsets === undefined ? undefined : { to: "offsets", offsets };
   }
@@ -131,15 +137,6 @@ async function resolvedTarget(
   if (target !== undefined) return target;
   const names = selectors.map((name) => `[${name}]`).join(", ");
   throw withUsage(`Option '[reset-offsets]' requires one of the following scenarios: [${names}]`);
-}
-
-function csvLines(plans: readonly GroupPlan[], isOneGroup: boolean): string[] {
-  return plans.flatMap(([groupId, offsets]) =>
-    offsets.map(({ topic, partition, offset }) => {
-      const cells = [topic, partition, offset].join(",");
-      return isOneGroup ? cells : `${groupId},${cells}`;
-    }),
-  );
 }
 
 function tableLines(plans: readonly GroupPlan[]): string[] {

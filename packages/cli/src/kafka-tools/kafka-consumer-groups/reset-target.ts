@@ -1,9 +1,9 @@
-import type { Target } from "../group/reset-plan.ts";
-import { durationMs, timeMs } from "../group/times.ts";
+import type { ResetTarget } from "@naru/client/tools";
+import { durationMs, timeMs } from "../../group/times.ts";
 import type { Given } from "./flags.ts";
 
-/** Where the flags say that offsets go; undefined when none does. */
-export function targetOf(given: Given, nowMs: number): Target | undefined {
+/** Returns the reset target that the flags select, or undefined if there is none. */
+export function targetOf(given: Given, nowMs: number): ResetTarget | undefined {
   const offset = given.integer("to-offset", Number.MAX_SAFE_INTEGER);
   if (offset !== undefined) return { to: "offset", offset };
   for (const to of ["earliest", "latest", "current"] as const) {
@@ -18,7 +18,7 @@ export function targetOf(given: Given, nowMs: number): Target | undefined {
 function timestamp(given: Given, nowMs: number): number | undefined {
   const datetime = given.text("to-datetime");
   if (datetime !== undefined) {
-    const ms = timeMs(datetime);
+    const ms = datetime.includes("T") ? timeMs(datetime) : undefined;
     if (ms !== undefined) return ms;
     const reason = datetime.includes("T")
       ? `Unparseable date: "${datetime}"`

@@ -1,7 +1,6 @@
-import type { Admin, TopicPartition } from "@naru/client/tools";
-import { sorted } from "../group/group-lag.ts";
-import { javaException, javaMessage } from "../kafka-tool/java-exception.ts";
-import { withUsage } from "../kafka-tool/tool.ts";
+import { comparePartitions, type Admin, type TopicPartition } from "@naru/client/tools";
+import { javaException, javaMessage } from "../framework/java-exception.ts";
+import { withUsage } from "../framework/tool.ts";
 
 /** The partitions that --topic names: all of `orders`, or those of `orders:0,1`. */
 export async function namedPartitions(
@@ -28,7 +27,7 @@ export async function namedPartitions(
     }
   }
   if (missing.length > 0) throw new Error(`The partitions "${missing.join(",")}" do not exist`);
-  return sorted([...places.values()]);
+  return [...places.values()].toSorted(comparePartitions);
 }
 
 /** `orders`, or `orders:0,1` */

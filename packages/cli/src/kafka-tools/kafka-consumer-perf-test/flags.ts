@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-consumer-perf-test, declared once.
-import { helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
@@ -20,7 +20,7 @@ export const flags = {
     value: "Integer: size",
     doc: "receive.buffer.bytes, which does not apply: the operating system decides.",
   },
-  "from-latest": { doc: "Begin at the end where the group has no offset." },
+  "from-latest": { doc: "Start at the latest offset if the group has no committed offset." },
   "command-property": {
     value: "String: prop1=val1",
     doc: "A setting of the consumer; it wins over the file's.",
@@ -33,7 +33,7 @@ export const flags = {
   timeout: {
     value: "Long: milliseconds",
     isOptional: true,
-    doc: "End when no record has come for so long (10000).",
+    doc: "Exit if no record arrives for this many milliseconds (10000).",
   },
   "show-detailed-stats": { doc: "Print a line for each interval, and no summary." },
   "reporting-interval": { value: "Long: interval_ms", doc: "The length of an interval (5000)." },
@@ -41,7 +41,7 @@ export const flags = {
     value: "String: date format",
     doc: "A pattern of SimpleDateFormat (yyyy-MM-dd HH:mm:ss:SSS).",
   },
-  "hide-header": { doc: "Leave out the names of the columns." },
+  "hide-header": { doc: "Omit the header line." },
   "print-metrics": { doc: "Print the consumer's metrics at the end." },
   ...helpAndVersion,
 } as const satisfies Record<string, Flag>;

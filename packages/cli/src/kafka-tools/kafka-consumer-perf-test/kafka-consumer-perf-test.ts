@@ -1,15 +1,11 @@
 import type { Consumer, Kafka } from "@naru/client";
 import { MB } from "@naru/lab/tools";
-import type { Io } from "../io.ts";
-import {
-  fileProperties,
-  wordProperties,
-  type Properties,
-} from "../kafka-tool/client-properties.ts";
-import { javaDateFormat } from "../kafka-tool/java-date-format.ts";
-import { clientOf, metricLines, requireFlags } from "../kafka-tool/perf-tool.ts";
-import { exitCodeOfStop, orFailure, runTool, withUsage } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
+import { javaDateFormat } from "../framework/java-date-format.ts";
+import { clientOf, metricLines, requireFlags } from "../framework/perf-tool.ts";
+import { exitCodeOfStop, orFailure, runTool, withUsage } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import { flags, type Given } from "./flags.ts";
 
 const about = "Measures how fast a consumer reads.";

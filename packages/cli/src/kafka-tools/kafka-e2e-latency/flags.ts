@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-e2e-latency, declared once.
-import { commandConfig, helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
@@ -9,7 +9,7 @@ export const flags = {
   },
   topic: {
     value: "String: topic-name",
-    doc: "REQUIRED: a topic that nobody else writes to; it is created if need be.",
+    doc: "REQUIRED: a topic without other producers. It is created if missing.",
   },
   "num-records": {
     value: "Integer: count",

@@ -1,14 +1,14 @@
 import type { Consumer, Kafka, ProducerRecord } from "@naru/client";
 import { Histogram, indexes, ledPartitions } from "@naru/lab/tools";
 import type { Random } from "@naru/runtime";
-import type { Io } from "../io.ts";
-import { randomLetters, requireFlags } from "../kafka-tool/perf-tool.ts";
-import { exitCodeOfStop, orFailure, runTool, settingsOf, withUsage } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import { randomLetters, requireFlags } from "../framework/perf-tool.ts";
+import { exitCodeOfStop, orFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import { flags, type Given } from "./flags.ts";
 
 const about = "Measures the time from sending a record to receiving it, one record at a time.";
-/** In the order of the older form, which had no flags. */
+/** The flags in the order of the tool's older, positional arguments. */
 const required = [
   "bootstrap-server",
   "topic",

@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-get-offsets, declared once.
-import { helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
@@ -9,21 +9,19 @@ export const flags = {
   },
   "topic-partitions": {
     value: "String: topic1:1,topic2:0-3,topic3,topic4:5-,topic5:-3",
-    doc:
-      "Topics (regular expressions) with a partition, or a range whose upper end is not in it; " +
-      "all of a topic without.",
+    doc: "Topic patterns, each with an optional partition or end-exclusive range.",
   },
   topic: { value: "String: topic", doc: "The topic; it may be a regular expression." },
-  partitions: { value: "String: partition ids", doc: "Only these partitions, by comma." },
+  partitions: { value: "String: partition ids", doc: "Comma-separated partitions to include." },
   time: {
     value: "String: <timestamp> / -1 or latest / -2 or earliest / -3 or max-timestamp",
     doc: "Offsets of this time; the latest by default. Nothing is printed where there is no record.",
   },
   "command-config": {
     value: "String: config file",
-    doc: "A properties file with settings for the connection.",
+    doc: "Client properties file.",
   },
-  "exclude-internal-topics": { doc: "Leave out Kafka's own topics." },
+  "exclude-internal-topics": { doc: "Exclude internal topics." },
   ...helpAndVersion,
 } as const satisfies Record<string, Flag>;
 

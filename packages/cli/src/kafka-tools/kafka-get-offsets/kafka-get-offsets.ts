@@ -1,7 +1,7 @@
 import { Admin, type Cluster, type OffsetSpec } from "@naru/client/tools";
-import type { Io } from "../io.ts";
-import { bareFailure, runTool, settingsOf, withUsage } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import { bareFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import { flags, type Given } from "./flags.ts";
 import { partitionFilter, type PartitionFilter } from "./partition-filter.ts";
 

@@ -1,10 +1,10 @@
 import { topicFilter } from "../kafka-topics/topic-filter.ts";
 import type { Given } from "./flags.ts";
 
-/** Whether a partition is asked for. */
+/** Returns whether a partition is selected. */
 export type PartitionFilter = (topic: string, partition: number) => boolean;
 
-/** What --topic-partitions, or --topic and --partitions, ask for. */
+/** Returns the filter for --topic-partitions, or for --topic and --partitions. */
 export function partitionFilter(given: Given): PartitionFilter {
   const rules = given.text("topic-partitions");
   if (rules !== undefined) {

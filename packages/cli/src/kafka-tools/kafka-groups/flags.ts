@@ -1,8 +1,8 @@
 // The flags of Kafka 4.3's kafka-groups, declared once.
-import { commandConfig, helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
-/** Short ways to say what kind of groups is meant: one at most. */
+/** Mutually exclusive shortcuts that select a type of group. */
 export const kinds = ["consumer", "share", "streams"] as const;
 
 export const flags = {

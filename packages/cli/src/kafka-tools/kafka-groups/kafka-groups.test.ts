@@ -1,7 +1,7 @@
 // Method: what Apache Kafka 4.3.1's kafka-groups printed for the same flags.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../../command-rig.test.ts";
 
 const HEADER = "GROUP                TYPE                 PROTOCOL            \n";
 const GROUP = "g                    Classic                                   \n";

@@ -1,9 +1,9 @@
 import { Admin, type ListedGroup } from "@naru/client/tools";
-import type { Io } from "../io.ts";
+import type { Io } from "../../io.ts";
 import { capitalized } from "../kafka-consumer-groups/list.ts";
-import { columns } from "../kafka-tool/columns.ts";
-import { bareFailure, runTool, settingsOf, withUsage } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import { columns } from "../framework/columns.ts";
+import { bareFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import { flags, kinds, type Given } from "./flags.ts";
 
 const tool = { flags, about: "This tool helps to list groups of all types." };
@@ -37,7 +37,7 @@ async function run(given: Given, services: Services, io: Io): Promise<number> {
 
 const TYPES = ["classic", "consumer", "share", "streams"];
 
-/** The one filter that was given; all groups without it. */
+/** Returns the filter from the flags. Without one, all groups match. */
 function groupFilter(given: Given): (group: ListedGroup) => boolean {
   const asked = kinds.filter((kind) => given.has(kind));
   const hasType = given.has("group-type") || given.has("protocol");
@@ -67,7 +67,9 @@ function filterName(given: Given): string {
   return given.has("group-type") ? "group-type" : "protocol";
 }
 
-/** Every column as wide as the longest group; rows end with one blank more than the header. */
+/**
+ * Every column is as wide as the longest group id. Rows end with one more space than the header.
+ */
 function lines(groups: readonly ListedGroup[]): string[] {
   const widest = Math.max(20, ...groups.map(({ groupId }) => groupId.length));
   const widths = [widest, widest, widest];

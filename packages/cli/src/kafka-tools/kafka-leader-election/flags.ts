@@ -1,11 +1,11 @@
 // The flags of Kafka 4.3's kafka-leader-election, declared once.
-import { commandConfig, helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
     value: "String: host:port",
-    doc: "REQUIRED: the servers to connect to, by comma.",
+    doc: "REQUIRED: comma-separated servers to connect to.",
   },
   "election-type": {
     value: "[PREFERRED,UNCLEAN]: election type",

@@ -1,20 +1,17 @@
 import { Admin, type Cluster, type ElectionType } from "@naru/client/tools";
 import type { ErrorName } from "@naru/protocol";
-import type { Io } from "../io.ts";
-import { javaException } from "../kafka-tool/java-exception.ts";
-import { orFailure, runTool, settingsOf } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
-import { askedPartitions } from "./asked-partitions.ts";
+import type { Io } from "../../io.ts";
+import { javaException } from "../framework/java-exception.ts";
+import { orFailure, runTool, settingsOf } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
+import { requestedPartitions } from "./requested-partitions.ts";
 import { flags, type Given } from "./flags.ts";
 
 const about =
   "This tool attempts to elect a new leader for a set of topic partitions. " +
   "The type of elections supported are preferred replicas and unclean replicas.";
 
-/**
- * Apache Kafka's kafka-leader-election: brings leaders home, or lets a replica lead that lacks
- * records.
- */
+/** Apache Kafka's kafka-leader-election: runs preferred and unclean leader elections. */
 export function kafkaLeaderElection(
   words: readonly string[],
   services: Services,
@@ -31,7 +28,7 @@ async function run(
   const { services, io } = world;
   checkFlags(given);
   const type = electionType(given.text("election-type")!);
-  const partitions = await askedPartitions(given, services);
+  const partitions = await requestedPartitions(given, services);
   if (given.has("admin.config")) {
     io.out(
       "Option --admin.config has been deprecated and will be removed in a future version. " +

@@ -1,9 +1,9 @@
 import type { TopicPartition } from "@naru/client";
-import type { Services } from "../services.ts";
+import type { Services } from "../../services.ts";
 import type { Given } from "./flags.ts";
 
-/** The partitions that the flags name; undefined for all. Throws what Kafka's tool says of them. */
-export async function askedPartitions(
+/** Returns the partitions that the flags name, or undefined for all. Throws Kafka's messages. */
+export async function requestedPartitions(
   given: Given,
   services: Services,
 ): Promise<readonly TopicPartition[] | undefined> {

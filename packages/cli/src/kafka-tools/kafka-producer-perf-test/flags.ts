@@ -1,16 +1,19 @@
 // The flags of Kafka 4.3's kafka-producer-perf-test, declared once.
-import type { Flag } from "../kafka-tool/flag.ts";
-import { GivenFlags } from "../kafka-tool/given-flags.ts";
+import type { Flag } from "../framework/flag.ts";
+import { GivenFlags } from "../framework/given-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
     value: "BOOTSTRAP-SERVER",
     doc: "The servers to connect to; wins over bootstrap.servers.",
   },
-  topic: { value: "TOPIC", doc: "REQUIRED: where the records go." },
+  topic: { value: "TOPIC", doc: "REQUIRED: the topic to produce to." },
   "num-records": { value: "NUM-RECORDS", doc: "REQUIRED: how many records are sent." },
-  throughput: { value: "THROUGHPUT", doc: "REQUIRED: records a second at most; -1 for no limit." },
-  "record-size": { value: "RECORD-SIZE", doc: "Each value is so many random letters." },
+  throughput: {
+    value: "THROUGHPUT",
+    doc: "REQUIRED: maximum records per second, or -1 for no limit.",
+  },
+  "record-size": { value: "RECORD-SIZE", doc: "Record size in bytes. Values are random letters." },
   "payload-file": { value: "PAYLOAD-FILE", doc: "Each value is a random line of this file." },
   "payload-delimiter": {
     value: "PAYLOAD-DELIMITER",
@@ -38,19 +41,19 @@ export const flags = {
   },
   "warmup-records": {
     value: "WARMUP-RECORDS",
-    doc: "Print a second summary without so many first records.",
+    doc: "Number of warm-up records to exclude from a second summary.",
   },
   "reporting-interval": {
     value: "INTERVAL-MS",
     doc: "Milliseconds between two lines of progress (5000).",
   },
-  help: { doc: "Print this." },
+  help: { doc: "Print this help." },
 } as const satisfies Record<string, Flag>;
 
 type Name = keyof typeof flags;
 export type Given = GivenFlags<Name>;
 
-/** Reads the words; throws with Kafka's sentence for the first mistake. */
+/** Parses the arguments. Throws Kafka's message for the first error. */
 export function readFlags(words: readonly string[]): Given {
   const given = new GivenFlags(flags, withRepeatedFlags(words));
   const missing = (["topic", "num-records", "throughput"] as const).find(

@@ -1,17 +1,13 @@
 import { resolve } from "node:path";
 import { randomUuid } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
-import type { Io } from "../io.ts";
-import {
-  fileProperties,
-  wordProperties,
-  type Properties,
-} from "../kafka-tool/client-properties.ts";
-import { UsageError } from "../kafka-tool/given-flags.ts";
-import { clientOf, metricLines, randomLetters } from "../kafka-tool/perf-tool.ts";
-import { bareFailure, exitCodeOfStop } from "../kafka-tool/tool.ts";
-import { usage } from "../kafka-tool/usage.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
+import { UsageError } from "../framework/given-flags.ts";
+import { clientOf, metricLines, randomLetters } from "../framework/perf-tool.ts";
+import { bareFailure, exitCodeOfStop } from "../framework/tool.ts";
+import { usage } from "../framework/usage.ts";
+import type { Services } from "../../services.ts";
 import { flags, readFlags, renamedFlags, type Given } from "./flags.ts";
 import { PerfRun, type PerfPlan } from "./perf-run.ts";
 
@@ -110,7 +106,8 @@ async function valuesOf(given: Given, services: Services, io: Io): Promise<PerfP
   if (file === undefined) return (index) => Buffer.from(String(index));
   io.out(`Reading payloads from: ${resolve(file)}`);
   const texts = (await services.readText(file)).split(
-    new RegExp(given.text("payload-delimiter") ?? "\n"),
+    // Line endings in the file have been converted to line feeds.
+    new RegExp((given.text("payload-delimiter") ?? "\n").replaceAll(/\\r\\n|\r\n/g, "\n")),
   );
   if (texts.at(-1) === "") texts.pop();
   if (texts.length === 0) throw new Error("File does not exist or empty file provided.");

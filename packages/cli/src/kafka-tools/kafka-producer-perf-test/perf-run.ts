@@ -1,11 +1,11 @@
 import type { Producer } from "@naru/client";
 import { messageOf, type Clock } from "@naru/runtime";
-import type { Io } from "../io.ts";
+import type { Io } from "../../io.ts";
 import { SendStats } from "./send-stats.ts";
 
-/** After so many bytes the event loop gets a turn, to send requests and read responses. */
+/** The bytes after which the tool yields to the event loop, to send requests and read responses. */
 const SLICE_BYTES = 128 * 1_024;
-/** What a record counts for beside its value, so that tiny ones do not pile up by the million. */
+/** The overhead counted per record, so that tiny records cannot accumulate by the million. */
 const RECORD_OVERHEAD_BYTES = 64;
 const ERROR_LINES_MAX = 100;
 

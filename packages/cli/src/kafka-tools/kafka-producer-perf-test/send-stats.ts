@@ -1,6 +1,6 @@
 import { Histogram, MB } from "@naru/lab/tools";
 
-/** Acknowledged records since some moment, in the lines of Kafka's tool. */
+/** Statistics of the records acknowledged in a period, formatted as in Kafka's tool. */
 export class SendStats {
   readonly fromMs: number;
   readonly #latencies = new Histogram();

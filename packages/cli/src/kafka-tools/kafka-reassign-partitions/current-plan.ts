@@ -1,10 +1,9 @@
 import type { Admin } from "@naru/client";
-import { javaException } from "../kafka-tool/java-exception.ts";
-import { readPartitions, type PlacedPartition } from "../move/cluster-layout.ts";
-import { runningBrokers } from "../move/throttles.ts";
+import { readPartitions, type PlacedPartition, runningBrokers } from "@naru/client/tools";
+import { javaException } from "../framework/java-exception.ts";
 import { planText, topicsOf, type Assignment } from "./plan.ts";
 
-/** The partitions of these topics. Throws when a topic is unknown. */
+/** Returns the partitions of these topics. Throws if a topic is unknown. */
 export async function partitionsOf(
   admin: Admin,
   topics: readonly string[],
@@ -16,9 +15,7 @@ export async function partitionsOf(
   throw new Error(javaException("UNKNOWN_TOPIC_OR_PARTITION", `Topic ${missing} not found.`));
 }
 
-/**
- * The plan that leads back to where these partitions are now, with the folders of their replicas.
- */
+/** Formats the current assignment and log directories as a rollback plan. */
 export async function currentPlanText(
   admin: Admin,
   partitions: readonly Assignment[],

@@ -1,20 +1,19 @@
 import {
+  copyOf,
+  LOG_DIR_RATE,
   PartialFailureError,
+  runningBrokers,
+  setOnBrokers,
+  setThrottles,
+  type Copy,
   type NewPartitionReassignment,
   type PartitionReassignment,
   type ReplicaLogDir,
 } from "@naru/client/tools";
 import { isProtocolError } from "@naru/protocol";
-import { javaException } from "../kafka-tool/java-exception.ts";
-import {
-  copyOf,
-  LOG_DIR_RATE,
-  runningBrokers,
-  setOnBrokers,
-  setThrottles,
-  type Copy,
-} from "../move/throttles.ts";
-import { nameOf } from "../name-of.ts";
+import { printText } from "../../io.ts";
+import { javaException } from "../framework/java-exception.ts";
+import { nameOf } from "../../name-of.ts";
 import { currentPlanText, partitionsOf } from "./current-plan.ts";
 import {
   duplicatesIn,
@@ -62,7 +61,10 @@ export async function execute(tool: Reassigner): Promise<void> {
     );
   }
   const current = names.map((name) => found.get(name)!);
-  io.out(`Current partition replica assignment\n\n${await currentPlanText(admin, current)}\n`);
+  printText(
+    io,
+    `Current partition replica assignment\n\n${await currentPlanText(admin, current)}\n`,
+  );
   io.out("Save this to use as the --reassignment-json-file option during rollback");
   const copies = current.map((each, index) => copyOf(each, partitions[index]!.replicas));
   await throttle(tool, plan, withOthers(copies, underWay));
@@ -126,7 +128,7 @@ function checkPlan({ partitions }: Plan): void {
   );
 }
 
-/** A throttle covers the moves of earlier plans, too. */
+/** A throttle also covers reassignments that are already in progress. */
 function withOthers(copies: readonly Copy[], underWay: readonly PartitionReassignment[]): Copy[] {
   const others = underWay.map((move) =>
     copyOf({ ...move, adding: move.addingReplicas }, move.addingReplicas),
@@ -157,7 +159,7 @@ async function throttle(
   }
 }
 
-/** A line for each partition that the controller has refused. */
+/** Submits reassignments, and returns a message for each one that the controller rejects. */
 async function reassign(
   { admin, given }: Reassigner,
   moves: readonly NewPartitionReassignment[],
@@ -169,7 +171,7 @@ async function reassign(
   return Array.from(failures.values(), ({ message }) => message);
 }
 
-/** A broker can move a replica between its folders only once it has heard of that replica. */
+/** Retries, because a broker can move a replica between log directories only once it has it. */
 async function moveLogDirs(
   { admin, given, services, io }: Reassigner,
   replicas: readonly ReplicaLogDir[],
@@ -197,7 +199,7 @@ async function moveLogDirs(
   }
 }
 
-/** The errors of a call for many items, by their index. */
+/** Returns the errors of a batched call by item index. */
 async function failuresOf(call: Promise<void>): Promise<ReadonlyMap<number, Error>> {
   try {
     await call;

@@ -1,20 +1,20 @@
 // The flags of Kafka 4.3's kafka-reassign-partitions, declared once.
-import { commandConfig, helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
-import { withUsage } from "../kafka-tool/tool.ts";
+import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
+import { withUsage } from "../framework/tool.ts";
 
 export const flags = {
-  "bootstrap-server": { value: "String: host:port", doc: "The brokers to connect to, by comma." },
+  "bootstrap-server": { value: "String: host:port", doc: "Comma-separated brokers to connect to." },
   "bootstrap-controller": {
     value: "String: host:port",
     onlyWith: ["cancel", "list"],
     doc: "A controller, in place of --bootstrap-server.",
   },
   generate: { doc: "Print a plan that spreads topics over brokers. Nothing is moved." },
-  execute: { doc: "Begin the moves of a plan." },
-  verify: { doc: "Say how far a plan is. Throttles are taken off once nothing moves." },
-  cancel: { doc: "Call off the moves of a plan." },
-  list: { doc: "List the moves that are under way." },
+  execute: { doc: "Start the reassignments in a plan." },
+  verify: { doc: "Show a plan's progress, and remove the throttles when it is complete." },
+  cancel: { doc: "Cancel the reassignments in a plan." },
+  list: { doc: "List the reassignments in progress." },
   "reassignment-json-file": {
     value: "String: file",
     onlyWith: ["execute", "verify", "cancel"],
@@ -35,22 +35,26 @@ export const flags = {
   "disable-rack-aware": { onlyWith: ["generate"], doc: "Plan as if no broker had a rack." },
   additional: {
     onlyWith: ["execute"],
-    doc: "Go ahead while other moves are under way, or change their throttle.",
+    doc: "Run while other reassignments are in progress, or change their throttle.",
   },
-  throttle: { value: "Long: bytes", onlyWith: ["execute"], doc: "Bytes a second between brokers." },
+  throttle: {
+    value: "Long: bytes",
+    onlyWith: ["execute"],
+    doc: "Throttle between brokers, in bytes per second.",
+  },
   "replica-alter-log-dirs-throttle": {
     value: "Long: bytes",
     onlyWith: ["execute"],
-    doc: "Bytes a second between the folders of one broker.",
+    doc: "Throttle between a broker's log directories, in bytes per second.",
   },
   timeout: {
     value: "Long: ms",
     onlyWith: ["execute", "cancel"],
-    doc: "How long to wait for moves between folders to begin. Default: 10000.",
+    doc: "Maximum wait for log directory moves to start. Default: 10000.",
   },
   "disallow-replication-factor-change": {
     onlyWith: ["execute"],
-    doc: "Refuse moves that change the number of replicas.",
+    doc: "Reject reassignments that change the replication factor.",
   },
   "preserve-throttles": { onlyWith: ["verify", "cancel"], doc: "Leave the throttles as they are." },
   "command-config": commandConfig,

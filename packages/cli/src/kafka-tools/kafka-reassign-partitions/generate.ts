@@ -1,5 +1,6 @@
 import { placeReplicas } from "@naru/broker/tools";
 import { groupBy } from "@naru/runtime";
+import { printText } from "../../io.ts";
 import { currentPlanText, partitionsOf } from "./current-plan.ts";
 import { duplicatesIn, entriesIn, planText, type Reassigner } from "./plan.ts";
 
@@ -20,7 +21,7 @@ export async function generate(tool: Reassigner): Promise<void> {
     if (typeof placed === "string") throw new Error(placed);
     return placed.map((replicas, partition) => ({ topic, partition, replicas }));
   });
-  io.out(`Current partition replica assignment\n${await currentPlanText(admin, current)}\n`);
+  printText(io, `Current partition replica assignment\n${await currentPlanText(admin, current)}\n`);
   io.out("Proposed partition reassignment configuration");
   io.out(planText({ partitions: proposed, logDirs: [] }));
 }

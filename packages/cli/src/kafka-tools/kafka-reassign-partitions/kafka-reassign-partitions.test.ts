@@ -1,7 +1,7 @@
 // The suite side-by-side holds every sentence against Kafka's own tool, under Kafka's controller.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 const PLAN = "--reassignment-json-file plan.json";

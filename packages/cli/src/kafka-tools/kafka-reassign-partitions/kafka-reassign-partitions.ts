@@ -1,7 +1,7 @@
 import { PublicAdmin } from "@naru/client/tools";
-import type { Io } from "../io.ts";
-import { bareFailure, runTool, settingsOf } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import { printText, type Io } from "../../io.ts";
+import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import { cancel, execute } from "./execute.ts";
 import { actionOf, flags } from "./flags.ts";
 import { generate } from "./generate.ts";
@@ -27,7 +27,7 @@ export function kafkaReassignPartitions(
       await action({ admin: new PublicAdmin(cluster), given, services, io });
       return 0;
     } catch (error) {
-      io.out(error instanceof TerseError ? error.message : `Error: ${bareFailure(error)}`);
+      printText(io, error instanceof TerseError ? error.message : `Error: ${bareFailure(error)}`);
       return 1;
     } finally {
       cluster.close();

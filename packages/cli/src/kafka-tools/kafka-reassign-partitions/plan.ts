@@ -1,11 +1,12 @@
 import type { Admin, ReplicaLogDir, TopicPartition } from "@naru/client";
-import { groupBy } from "@naru/runtime";
-import type { Io } from "../io.ts";
-import { nameOf } from "../name-of.ts";
-import type { Services } from "../services.ts";
+import { groupBy, messageOf } from "@naru/runtime";
+import { comparePartitions } from "@naru/client/tools";
+import type { Io } from "../../io.ts";
+import { nameOf } from "../../name-of.ts";
+import type { Services } from "../../services.ts";
 import type { Given } from "./flags.ts";
 
-/** What each mode of the tool works with. */
+/** The context of each action of the tool. */
 export interface Reassigner {
   readonly admin: Admin;
   readonly given: Given;
@@ -13,7 +14,7 @@ export interface Reassigner {
   readonly io: Io;
 }
 
-/** A failure whose sentence Kafka's tool prints without "Error: ". */
+/** A failure whose message Kafka's tool prints without "Error: ". */
 export class TerseError extends Error {}
 
 export interface Assignment extends TopicPartition {
@@ -31,7 +32,7 @@ const ANY_LOG_DIR = "any";
 export async function readPlan(tool: Reassigner): Promise<Plan> {
   const entries = (await entriesIn(tool, "reassignment-json-file", "partitions"))
     .map(assignmentIn)
-    .toSorted(byPartition);
+    .toSorted(comparePartitions);
   const logDirs = entries.flatMap(({ topic, partition, replicas, logDirs }) =>
     logDirs.map((logDir, index) => ({ topic, partition, brokerId: replicas[index]!, logDir })),
   );
@@ -43,7 +44,7 @@ export async function readPlan(tool: Reassigner): Promise<Plan> {
   };
 }
 
-/** The list under `key` in the JSON file that a flag names. */
+/** Reads the list under `key` in the JSON file that a flag names. */
 export async function entriesIn(
   { given, services }: Reassigner,
   flag: "reassignment-json-file" | "topics-to-move-json-file",
@@ -57,7 +58,9 @@ export async function entriesIn(
   try {
     data = { ...(JSON.parse(text) as object) };
   } catch (cause) {
-    throw new Error("The input string is not a valid JSON", { cause });
+    throw new Error(`The input string is not a valid JSON. ${file}: ${messageOf(cause)}`, {
+      cause,
+    });
   }
   const { version = 1, [key]: entries = [] } = data;
   if (version !== 1)
@@ -93,7 +96,7 @@ function isInteger(value: unknown): value is number {
   return Number.isInteger(value);
 }
 
-/** A plan as its file has it. */
+/** Formats a plan as the JSON of --reassignment-json-file. */
 export function planText({ partitions, logDirs }: Plan): string {
   const paths = new Map(logDirs.map((replica) => [replicaName(replica), replica.logDir]));
   const entries = partitions.map(({ topic, partition, replicas }) => ({
@@ -107,11 +110,6 @@ export function planText({ partitions, logDirs }: Plan): string {
   return JSON.stringify({ version: 1, partitions: entries });
 }
 
-export function byPartition(a: TopicPartition, b: TopicPartition): number {
-  if (a.topic === b.topic) return a.partition - b.partition;
-  return a.topic < b.topic ? -1 : 1;
-}
-
 export function replicaName(replica: Omit<ReplicaLogDir, "logDir">): string {
   return `${nameOf(replica)}-${replica.brokerId}`;
 }
@@ -120,14 +118,14 @@ export function topicsOf(partitions: readonly TopicPartition[]): string[] {
   return [...new Set(partitions.map(({ topic }) => topic))];
 }
 
-/** The items that a list has more than once. */
+/** Returns the items that occur more than once. */
 export function duplicatesIn<Item>(items: readonly Item[]): Item[] {
   return [...groupBy(items, (item) => item)]
     .filter(([, same]) => same.length > 1)
     .map(([item]) => item);
 }
 
-/** The ending of a noun for so many things. */
+/** Returns the plural suffix for the length of a list. */
 export function plural({ length }: readonly unknown[]): string {
   return length === 1 ? "" : "s";
 }

@@ -1,9 +1,15 @@
 import type { ReplicaLogDirInfo } from "@naru/client";
-import { readPartitions, type PlacedPartition } from "../move/cluster-layout.ts";
-import { clearBrokerThrottles, clearTopicThrottles, runningBrokers } from "../move/throttles.ts";
-import { nameOf } from "../name-of.ts";
 import {
-  byPartition,
+  clearBrokerThrottles,
+  clearTopicThrottles,
+  comparePartitions,
+  readPartitions,
+  runningBrokers,
+  type PlacedPartition,
+} from "@naru/client/tools";
+import { printText } from "../../io.ts";
+import { nameOf } from "../../name-of.ts";
+import {
   plural,
   readPlan,
   replicaName,
@@ -15,7 +21,7 @@ import {
 
 /** --list */
 export async function list({ admin, io }: Reassigner): Promise<void> {
-  const moves = (await admin.listPartitionReassignments()).toSorted(byPartition);
+  const moves = (await admin.listPartitionReassignments()).toSorted(comparePartitions);
   io.out(
     moves.length === 0 ? "No partition reassignments found." : "Current partition reassignments:",
   );
@@ -30,7 +36,7 @@ export async function list({ admin, io }: Reassigner): Promise<void> {
   }
 }
 
-/** --verify: throttles stay while anything in the cluster moves, in this plan or another. */
+/** Runs --verify. Throttles are kept while any reassignment in the cluster is in progress. */
 export async function verify(tool: Reassigner): Promise<void> {
   const { admin, io } = tool;
   const plan = await readPlan(tool);
@@ -40,7 +46,8 @@ export async function verify(tool: Reassigner): Promise<void> {
   io.out("Status of partition reassignment:");
   for (const wanted of plan.partitions) io.out(partitionState(wanted, byName.get(nameOf(wanted))));
   const replicas = await admin.describeReplicaLogDirs(plan.logDirs);
-  io.out(
+  printText(
+    io,
     replicas.map((replica, index) => replicaState(replica, plan.logDirs[index]!.logDir)).join("\n"),
   );
   const areSettled = replicas.every(
@@ -49,7 +56,7 @@ export async function verify(tool: Reassigner): Promise<void> {
   if (moves.length === 0 && areSettled) await clearThrottles(tool, plan);
 }
 
-/** Takes the throttles off all running brokers and the plan's topics, unless they are to stay. */
+/** Removes the throttles of all running brokers and of the plan's topics, unless preserved. */
 export async function clearThrottles({ admin, given, io }: Reassigner, plan: Plan): Promise<void> {
   if (given.has("preserve-throttles")) return;
   if (given.has("bootstrap-controller")) {

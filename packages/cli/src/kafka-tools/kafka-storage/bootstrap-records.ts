@@ -3,7 +3,7 @@ import type { ScramUpsertion } from "@naru/broker/tools";
 import type { Runtime } from "@naru/runtime";
 import type { Given } from "./flags.ts";
 
-/** The level that each feature has in a new folder, from a metadata.version on. */
+/** The default level of each feature in a new log directory, by metadata.version. */
 const featureDefaults = [
   { name: "eligible.leader.replicas.version", level: 1, since: 26 },
   { name: "group.version", level: 1, since: 25 },
@@ -50,7 +50,7 @@ export function featuresOf(given: Given): { name: string; level: number }[] {
   return [...levels].filter(([, level]) => level > 0).map(([name, level]) => ({ name, level }));
 }
 
-/** The user of one --add-scram. No error repeats the word, which has a password in it. */
+/** Parses one --add-scram. Errors never repeat the argument, which contains a password. */
 export async function scramUserOf(
   word: string,
   { crypto, random }: Runtime,

@@ -1,13 +1,15 @@
 import type { Voter } from "@naru/broker/tools";
 import type { ConfigEntry } from "@naru/config";
-import { listenersOf, listOf } from "../secure/secure-entries.ts";
+import { listenersOf, listOf } from "../../secure/secure-entries.ts";
 import type { Given } from "./flags.ts";
 
 const quorumFlags = ["standalone", "initial-controllers", "no-initial-controllers"] as const;
 const FLAGS_TEXT = "--standalone, --initial-controllers, or --no-initial-controllers";
 
-/** The voters that a new folder names (KIP-853); none for a static quorum, or one that exists. */
-export function firstVoters(
+/**
+ * Returns the initial voters of a new directory (KIP-853). A static or existing quorum has none.
+ */
+export function initialVoters(
   given: Given,
   entries: readonly ConfigEntry[],
   own: Omit<Voter, "endpoints">,

@@ -4,29 +4,29 @@ import { formatFolder, readIdentity, type ScramUpsertion } from "@naru/broker/to
 import type { ConfigEntry } from "@naru/config";
 import { randomUuid } from "@naru/protocol";
 import type { Runtime } from "@naru/runtime";
-import type { Io } from "../io.ts";
-import { fileProperties } from "../kafka-tool/client-properties.ts";
-import { orFailure, runTool, withUsage } from "../kafka-tool/tool.ts";
-import { listOf } from "../secure/secure-entries.ts";
-import type { Services } from "../services.ts";
-import { featuresOf, scramUserOf } from "./first-records.ts";
-import { firstVoters } from "./first-voters.ts";
+import { printText, type Io } from "../../io.ts";
+import { fileProperties } from "../framework/client-properties.ts";
+import { orFailure, runTool, withUsage } from "../framework/tool.ts";
+import { listOf } from "../../secure/secure-entries.ts";
+import type { Services } from "../../services.ts";
+import { featuresOf, scramUserOf } from "./bootstrap-records.ts";
+import { initialVoters } from "./initial-voters.ts";
 import { flags, shortFlags, type Given } from "./flags.ts";
 
 const about = "usage: kafka-storage {info,format,random-uuid} ...";
 /** Kafka's default for `log.dir`. */
 const DEFAULT_FOLDER = "/tmp/kafka-logs";
 
-/** What a server.properties says of a node's folders. */
+/** The storage settings of a node's server.properties. */
 interface StorageConfig {
-  /** Sorted. Naru serves one; Apache Kafka may have several. */
+  /** Sorted. Naru supports one log directory, and Apache Kafka supports several. */
   readonly folders: readonly string[];
   readonly metadataFolder: string;
   readonly nodeId: number;
   readonly entries: readonly ConfigEntry[];
 }
 
-/** Apache Kafka's kafka-storage: formats a data folder, or says whose it is. */
+/** Apache Kafka's kafka-storage: formats or describes a log directory. */
 export function kafkaStorage(
   words: readonly string[],
   services: Services,
@@ -74,7 +74,7 @@ async function configOf(given: Given, services: Services): Promise<StorageConfig
 function info({ folders }: StorageConfig, runtime: Runtime, io: Io): number {
   const list = (lines: readonly string[], [one, many]: readonly [string, string]): void => {
     if (lines.length > 0)
-      io.out(`Found ${lines.length === 1 ? one : many}:\n  ${lines.join("\n  ")}\n`);
+      printText(io, `Found ${lines.length === 1 ? one : many}:\n  ${lines.join("\n  ")}\n`);
   };
   const found = folders.filter((folder) => runtime.disk.stat(folder) !== undefined);
   const identities = folders.map((folder) => readIdentity(runtime, folder));
@@ -91,7 +91,8 @@ function info({ folders }: StorageConfig, runtime: Runtime, io: Io): number {
   });
   list(found, ["log directory", "log directories"]);
   if (first !== undefined) {
-    io.out(
+    printText(
+      io,
       `Found metadata: {cluster.id=${first.clusterId}, directory.id=${first.directoryId}, node.id=${first.nodeId}, version=1}\n`,
     );
   }
@@ -107,7 +108,7 @@ async function format(
 ): Promise<void> {
   const { nodeId, entries } = config;
   const clusterId = required(given, "cluster-id");
-  const quorum = firstVoters(given, entries, {
+  const quorum = initialVoters(given, entries, {
     voterId: nodeId,
     voterDirectoryId: randomUuid(runtime.random),
   });
@@ -132,7 +133,7 @@ async function format(
   }
 }
 
-/** Throws for a formatted folder, unless it is of this cluster and --ignore-formatted is given. */
+/** Throws for a formatted directory, unless it belongs to this cluster and is to be ignored. */
 function isNew(folder: string, given: Given, runtime: Runtime): boolean {
   const present = readIdentity(runtime, folder);
   if (present === undefined) return true;

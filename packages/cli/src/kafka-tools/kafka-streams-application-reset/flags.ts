@@ -1,8 +1,8 @@
 // The flags of Kafka 4.3's kafka-streams-application-reset, declared once.
-import { commandConfig, helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
-/** The ways to say where the offsets of input topics go: one at most. */
+/** The mutually exclusive flags that select the reset target of input topics. */
 export const targets = [
   "to-offset",
   "to-datetime",
@@ -21,10 +21,10 @@ export const flags = {
   },
   "command-config": commandConfig,
   "config-file": { value: "String: file name", doc: "The older name of --command-config." },
-  "input-topics": { value: "String: list", doc: "Topics, by comma, whose offsets are reset." },
+  "input-topics": { value: "String: list", doc: "Comma-separated topics whose offsets are reset." },
   "intermediate-topics": {
     value: "String: list",
-    doc: "Topics, by comma, that are skipped to their ends. Deprecated.",
+    doc: "Comma-separated topics to skip to the end. Deprecated.",
   },
   "internal-topics": {
     value: "String: list",
@@ -32,7 +32,7 @@ export const flags = {
   },
   "to-offset": { value: "Long", doc: "Reset to this offset." },
   "to-datetime": { value: "String", doc: "Reset to this time: YYYY-MM-DDThh:mm:ss.sss." },
-  "by-duration": { value: "String", doc: "Reset to so long ago: PnDTnHnMnS." },
+  "by-duration": { value: "String", doc: "Reset to this long ago: PnDTnHnMnS." },
   "to-earliest": { doc: "Reset to the start. This is the default." },
   "to-latest": { doc: "Reset to the end." },
   "from-file": {
@@ -41,10 +41,10 @@ export const flags = {
   },
   "shift-by": {
     value: "Long: number-of-offsets",
-    doc: "Move the offsets by so much; it may be negative.",
+    doc: "Shift the offsets by this number, which may be negative.",
   },
-  force: { doc: "Remove the members of the group first. Stop all instances before." },
-  "dry-run": { doc: "Only say what would be done." },
+  force: { doc: "Remove remaining group members. Stop all instances first." },
+  "dry-run": { doc: "Print the changes without applying them." },
   ...helpAndVersion,
 } as const satisfies Record<string, Flag>;
 

@@ -1,13 +1,18 @@
 import type { Admin } from "@naru/client";
-import { Admin as ToolAdmin } from "@naru/client/tools";
-import { planReset, type NewOffset, type Target } from "../group/reset-plan.ts";
-import type { Io } from "../io.ts";
-import { planOfFile } from "../kafka-consumer-groups/plan-of-file.ts";
+import {
+  clusterBehind,
+  planOffsetReset,
+  type Cluster,
+  type NewOffset,
+  type ResetTarget,
+} from "@naru/client/tools";
+import type { Io } from "../../io.ts";
+import { parseOffsets } from "../kafka-consumer-groups/offsets-csv.ts";
 import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
-import { orFailure, runTool, withUsage } from "../kafka-tool/tool.ts";
-import { withCluster, withKafka, type Services } from "../services.ts";
-import { stoppedApplication } from "../streams/stopped-application.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
+import { orFailure, runTool, withUsage } from "../framework/tool.ts";
+import { withKafka, type Services } from "../../services.ts";
+import { stoppedApplication } from "../../streams/stopped-application.ts";
 import { flags, targets, type Given } from "./flags.ts";
 
 const about =
@@ -18,6 +23,7 @@ interface Call {
   readonly given: Given;
   readonly groupId: string;
   readonly admin: Admin;
+  readonly cluster: Cluster;
   readonly services: Services;
   readonly io: Io;
 }
@@ -37,7 +43,14 @@ export function kafkaStreamsApplicationReset(
     const failures = { err: (line: string) => io.err(`ERROR: ${line}`) };
     return orFailure(failures, () =>
       withKafka(services, clusterOf(given), (kafka) =>
-        reset({ given, groupId, admin: kafka.admin(), services, io }),
+        reset({
+          given,
+          groupId,
+          admin: kafka.admin(),
+          cluster: clusterBehind(kafka),
+          services,
+          io,
+        }),
       ),
     );
   });
@@ -103,22 +116,20 @@ async function moveOffsets(call: Call, existing: readonly string[]): Promise<voi
 }
 
 async function plan(
-  { given, groupId, admin, services, io }: Call,
+  { groupId, admin, cluster, io }: Call,
   topics: readonly string[],
-  target: Target,
+  target: ResetTarget,
 ): Promise<NewOffset[]> {
   if (topics.length === 0) return [];
   const partitions = (await admin.describeTopics(topics)).flatMap(
     ({ name: topic, partitions: all }) => all.map(({ partition }) => ({ topic, partition })),
   );
-  const { offsets, notes } = await withCluster(services, clusterOf(given), (cluster) =>
-    planReset(new ToolAdmin(cluster), { groupId, partitions, target }),
-  );
+  const { offsets, notes } = await planOffsetReset(cluster, { groupId, partitions, target });
   for (const { text } of notes) io.out(text);
   return offsets.filter(({ topic }) => topics.includes(topic));
 }
 
-async function inputTarget({ given, groupId, services }: Call): Promise<Target> {
+async function inputTarget({ given, groupId, services }: Call): Promise<ResetTarget> {
   const file = given.text("from-file");
   if (file === undefined)
     return (
@@ -126,7 +137,9 @@ async function inputTarget({ given, groupId, services }: Call): Promise<Target> 
     );
   return {
     to: "offsets",
-    offsets: planOfFile(await services.readText(file), [groupId]).get(groupId) ?? [],
+    offsets:
+      parseOffsets({ name: file, text: await services.readText(file) }, [groupId]).get(groupId) ??
+      [],
   };
 }
 

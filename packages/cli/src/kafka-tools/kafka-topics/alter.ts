@@ -4,7 +4,7 @@ import type { GivenTopicFlags } from "./flags.ts";
 import { replicaAssignment } from "./replica-assignment.ts";
 import { matchingTopics, mustExist } from "./topic-filter.ts";
 
-/** --alter: more partitions for every topic that matches. Says nothing when it is done. */
+/** Runs --alter: adds partitions to every matching topic. Prints nothing on success. */
 export async function alter(admin: Admin, given: GivenTopicFlags): Promise<void> {
   const topics = await matchingTopics(admin, given);
   mustExist(topics, given);

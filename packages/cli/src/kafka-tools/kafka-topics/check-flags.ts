@@ -1,4 +1,4 @@
-import type { Io } from "../io.ts";
+import type { Io } from "../../io.ts";
 import {
   flags,
   type Action,
@@ -6,8 +6,8 @@ import {
   type GivenTopicFlags,
   type TopicFlag,
 } from "./flags.ts";
-import { UsageError } from "../kafka-tool/given-flags.ts";
-import { withUsage } from "../kafka-tool/tool.ts";
+import { UsageError } from "../framework/given-flags.ts";
+import { withUsage } from "../framework/tool.ts";
 
 const actions: readonly Action[] = ["create", "list", "describe", "alter", "delete"];
 const reports = [
@@ -18,8 +18,8 @@ const reports = [
 ] as const satisfies readonly FlagName[];
 
 /**
- * The one action that was asked for, and what there is to note about the flags. Throws what Kafka's
- * tool says of flags that do not fit.
+ * Returns the requested action, and prints warnings about the flags. Throws Kafka's message for
+ * conflicting flags.
  */
 export function checkFlags(given: GivenTopicFlags, io: Pick<Io, "out" | "err">): Action {
   const asked = actions.filter((action) => given.has(action));

@@ -1,5 +1,5 @@
 import type { Admin, NewTopic } from "@naru/client/tools";
-import type { Io } from "../io.ts";
+import type { Io } from "../../io.ts";
 import { outcomeError } from "./outcome-error.ts";
 import type { GivenTopicFlags } from "./flags.ts";
 import { replicaAssignment } from "./replica-assignment.ts";

@@ -3,7 +3,7 @@ import { outcomeError } from "./outcome-error.ts";
 import type { GivenTopicFlags } from "./flags.ts";
 import { matchingTopics, mustExist } from "./topic-filter.ts";
 
-/** --delete: every topic that matches. Says nothing when it is done. */
+/** Runs --delete for every matching topic. Prints nothing on success. */
 export async function deleteMatching(admin: Admin, given: GivenTopicFlags): Promise<void> {
   const topics = await matchingTopics(admin, given);
   mustExist(topics, given);

@@ -6,17 +6,17 @@ import type {
   ResourceConfigs,
 } from "@naru/client/tools";
 import { isUuid, ZERO_UUID } from "@naru/protocol";
-import type { Io } from "../io.ts";
+import type { Io } from "../../io.ts";
 import type { GivenTopicFlags } from "./flags.ts";
 import { matchingTopics, mustExist } from "./topic-filter.ts";
 
-/** DescribeConfigs' number for a value that nobody has set. */
+/** The DescribeConfigs source of a default value. */
 const DEFAULT_CONFIG = 5;
 
 interface Described {
   readonly name: string;
   readonly topicId: string;
-  /** undefined for eligible leaders: the broker was not asked. */
+  /** The eligible leaders are undefined if they were not requested. */
   readonly partitions: readonly (Omit<
     PartitionDescription,
     "eligibleLeaders" | "lastKnownEligibleLeaders"
@@ -24,7 +24,7 @@ interface Described {
     Partial<PartitionDescription>)[];
 }
 
-/** What the describing of a topic looks at. */
+/** The inputs for describing a topic. */
 interface Surroundings {
   readonly given: GivenTopicFlags;
   readonly liveBrokers: ReadonlySet<number>;
@@ -32,7 +32,7 @@ interface Surroundings {
   readonly io: Io;
 }
 
-/** What the describing of a partition looks at. */
+/** The inputs for describing a partition. */
 interface Circumstances {
   readonly given: GivenTopicFlags;
   readonly liveBrokers: ReadonlySet<number>;

@@ -1,15 +1,15 @@
-// The flags of Kafka 4.3's kafka-topics, declared once: reading, checks and help come from here.
-import { commandConfig, helpAndVersion, type Flag } from "../kafka-tool/flag.ts";
-import type { GivenFlags } from "../kafka-tool/given-flags.ts";
+// The flags of Kafka 4.3's kafka-topics. Parsing, validation and help are derived from this table.
+import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
+import type { GivenFlags } from "../framework/given-flags.ts";
 
 export type Action = "create" | "list" | "describe" | "alter" | "delete";
 
 export interface TopicFlag extends Flag {
-  /** The actions that it goes with; all when left out. */
+  /** The actions that accept the flag. Default: all. */
   readonly actions?: readonly Action[];
 }
 
-/** In the order in which Kafka looks for those that do not go together. */
+/** In the order in which Kafka checks for conflicts. */
 export const flags = {
   "bootstrap-server": {
     value: "String: server to connect to",
@@ -20,12 +20,12 @@ export const flags = {
   create: { doc: "Create a topic." },
   delete: { doc: "Delete topics." },
   alter: {
-    doc: "Give topics more partitions. Their configurations are changed with kafka-configs.",
+    doc: "Add partitions to topics. Use kafka-configs to change their configuration.",
   },
   describe: { doc: "Describe topics and their partitions." },
   topic: {
     value: "String: topic",
-    doc: "The topic; but for --create it may be a regular expression.",
+    doc: "Topic name. A regular expression is allowed, except with --create.",
   },
   "topic-id": { value: "String: topic-id", doc: "The id of the topic to describe." },
   config: {
@@ -37,46 +37,44 @@ export const flags = {
   partitions: {
     value: "Integer: # of partitions",
     actions: ["create", "alter"],
-    doc:
-      "How many partitions there shall be. With --create the default is the broker's. Records with a key " +
-      "may go elsewhere once there are more.",
+    doc: "Total partition count. Default: the broker's. An increase remaps keys.",
   },
   "replication-factor": {
     value: "Integer: replication factor",
     actions: ["create"],
-    doc: "How many replicas each partition has. The default is the broker's.",
+    doc: "Replicas per partition. Default: the broker's.",
   },
   "replica-assignment": {
     value: "String: broker_id_for_part1_replica1 : broker_id_for_part1_replica2 , ...",
     actions: ["create", "alter"],
-    doc: "The brokers of each partition, by hand.",
+    doc: "Manual assignment of brokers to partitions.",
   },
   "under-replicated-partitions": {
     actions: ["describe"],
-    doc: "Only partitions with fewer in-sync replicas than replicas.",
+    doc: "Show only under-replicated partitions.",
   },
   "under-min-isr-partitions": {
     actions: ["describe"],
-    doc: "Only partitions with fewer in-sync replicas than the least.",
+    doc: "Show only partitions with fewer than min.insync.replicas in sync.",
   },
   "at-min-isr-partitions": {
     actions: ["describe"],
-    doc: "Only partitions with just the least number of in-sync replicas.",
+    doc: "Show only partitions with exactly min.insync.replicas in sync.",
   },
   "unavailable-partitions": { actions: ["describe"], doc: "Only partitions without a leader." },
   "topics-with-overrides": {
     actions: ["describe"],
-    doc: "Only topics with configurations of their own, without partitions.",
+    doc: "Show only topics with configuration overrides, and omit partitions.",
   },
   "if-exists": {
     actions: ["alter", "delete", "describe"],
-    doc: "A topic that does not exist is no failure.",
+    doc: "Do not fail if the topic does not exist.",
   },
-  "if-not-exists": { actions: ["create"], doc: "A topic that exists is no failure." },
-  "exclude-internal": { actions: ["list", "describe"], doc: "Leave out Kafka's own topics." },
+  "if-not-exists": { actions: ["create"], doc: "Do not fail if the topic already exists." },
+  "exclude-internal": { actions: ["list", "describe"], doc: "Exclude internal topics." },
   "partition-size-limit-per-response": {
     value: "Integer: maximum number of partitions per response",
-    doc: "How many partitions one answer to --describe may have.",
+    doc: "Maximum number of partitions per response for --describe.",
   },
   ...helpAndVersion,
 } as const satisfies Record<string, TopicFlag>;

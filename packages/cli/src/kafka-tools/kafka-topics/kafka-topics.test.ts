@@ -2,7 +2,7 @@
 // Method: what its kafka-topics printed for the same flags, captured from a real one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type Said } from "../command-rig.test.ts";
+import { CommandRig, type Said } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 
@@ -201,5 +201,8 @@ test("when nobody answers it fails soon, in a sentence", async () => {
   const rig = await CommandRig.start();
   const { code, out } = await rig.kafkaTopics("--list --bootstrap-server localhost:1");
   assert.equal(code, 1);
-  assert.match(out, /^Error while executing topic command : none of localhost:1 answered/);
+  assert.match(
+    out,
+    /^Error while executing topic command : no bootstrap server responded \(localhost:1\)/,
+  );
 });

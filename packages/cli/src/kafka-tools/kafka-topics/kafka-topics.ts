@@ -1,7 +1,7 @@
 import { Admin, type Cluster } from "@naru/client/tools";
-import type { Io } from "../io.ts";
-import { bareFailure, runTool, settingsOf } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import { printText, type Io } from "../../io.ts";
+import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import { alter } from "./alter.ts";
 import { checkFlags } from "./check-flags.ts";
 import { create } from "./create.ts";
@@ -17,8 +17,8 @@ const tool = {
 };
 
 /**
- * Apache Kafka's kafka-topics: its flags, its columns, its sentences, its exit codes. What it says
- * of failures stands on standard output, as there; mistakes in the words on standard error.
+ * Apache Kafka's kafka-topics, with the same flags, output and exit codes. As in Kafka, failures go
+ * to standard output and usage errors to standard error.
  */
 export function kafkaTopics(words: readonly string[], services: Services, io: Io): Promise<number> {
   return runTool(tool, { words, io }, (given) => run(given, services, io));
@@ -63,5 +63,5 @@ async function act(
 async function list(admin: Admin, given: GivenTopicFlags, io: Io): Promise<void> {
   const topics = await matchingTopics(admin, given);
   // An empty line when there is none, as in Kafka's tool.
-  io.out(topics.map(({ name }) => name).join("\n"));
+  printText(io, topics.map(({ name }) => name).join("\n"));
 }

@@ -1,7 +1,7 @@
 import type { Admin, TopicView } from "@naru/client/tools";
 import type { GivenTopicFlags } from "./flags.ts";
 
-/** The topics that --topic names or matches, sorted; all when it is left out. */
+/** Returns the sorted topics that --topic names or matches, or all topics without it. */
 export async function matchingTopics(admin: Admin, given: GivenTopicFlags): Promise<TopicView[]> {
   const pattern = given.text("topic");
   const isWanted = pattern === undefined ? () => true : topicFilter(pattern);
@@ -26,7 +26,7 @@ export function topicFilter(pattern: string): (name: string) => boolean {
   }
 }
 
-/** Fails as Kafka's tool does when nothing was found where something was named. */
+/** Throws Kafka's error if a named topic was not found. */
 export function mustExist(found: readonly unknown[], given: GivenTopicFlags): void {
   const name = given.text("topic");
   if (found.length === 0 && name !== undefined && !given.has("if-exists")) {

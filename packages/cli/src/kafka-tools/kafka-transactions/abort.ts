@@ -1,10 +1,10 @@
 import type { AbortTransactionSpec, Admin, TopicPartition } from "@naru/client/tools";
 import type { ProtocolError } from "@naru/protocol";
-import { nameOf } from "../name-of.ts";
+import { nameOf } from "../../name-of.ts";
 import type { Given } from "./parse.ts";
 import { Failure, orFail } from "./report.ts";
 
-/** `abort`: prints nothing when it worked. */
+/** Runs `abort`. Prints nothing on success. */
 export async function abort(admin: Admin, given: Given): Promise<void> {
   const where = { topic: given.text("topic") ?? "", partition: given.number("partition") ?? 0 };
   const startOffset = given.number("start-offset");
@@ -13,7 +13,7 @@ export async function abort(admin: Admin, given: Given): Promise<void> {
       ? specOfFlags(where, given)
       : await specOfPartition(admin, where, startOffset);
   const text =
-    `AbortTransactionSpec(topicPartition=${nameOf(where)}, producerId=${spec.producerId}, ` +
+    `AbortTransactionSpec(topicPartition=${nameOf(where)}, producerId=${spec.exactProducerId ?? spec.producerId}, ` +
     `producerEpoch=${spec.producerEpoch}, coordinatorEpoch=${spec.coordinatorEpoch})`;
   await orFail(
     `Failed to abort transaction ${text}`,
@@ -56,9 +56,15 @@ async function specOfPartition(
       `Could not find any open transactions starting at offset ${startOffset} on partition ${nameOf(where)}`,
     );
   }
-  const { producerId, producerEpoch, coordinatorEpoch } = producer;
+  const { producerId, exactProducerId, producerEpoch, coordinatorEpoch } = producer;
   // Without a marker before it there is no epoch yet: 0 is one that no coordinator is below.
-  return { ...where, producerId, producerEpoch, coordinatorEpoch: Math.max(0, coordinatorEpoch) };
+  return {
+    ...where,
+    producerId,
+    exactProducerId,
+    producerEpoch,
+    coordinatorEpoch: Math.max(0, coordinatorEpoch),
+  };
 }
 
 function reasonOf({ code }: ProtocolError, { coordinatorEpoch }: AbortTransactionSpec): string {

@@ -1,7 +1,7 @@
 import type { Admin, TopicPartition } from "@naru/client/tools";
 import { hashMapOrder, javaStringHash } from "@naru/protocol";
-import type { Io } from "../io.ts";
-import { nameOf } from "../name-of.ts";
+import type { Io } from "../../io.ts";
+import { nameOf } from "../../name-of.ts";
 import type { Given } from "./parse.ts";
 import { orFail, printRows } from "./report.ts";
 
@@ -27,7 +27,7 @@ export async function describe(
   const row = [
     String(found.coordinatorId),
     id,
-    String(found.producerId),
+    String(found.exactProducerId ?? found.producerId),
     String(found.producerEpoch),
     found.state,
     String(found.timeoutMs),
@@ -55,7 +55,7 @@ function javaHash({ topic, partition }: TopicPartition): number {
   return (Math.imul(31, 31 + partition) + javaStringHash(topic)) | 0;
 }
 
-/** `describe-producers`: what a replica remembers of the producers of a partition. */
+/** Runs `describe-producers`: prints a replica's producer state for a partition. */
 export async function describeProducers(admin: Admin, given: Given, io: Io): Promise<void> {
   const where = { topic: given.text("topic") ?? "", partition: given.number("partition") ?? 0 };
   const brokerId = given.number("broker-id");
@@ -67,7 +67,7 @@ export async function describeProducers(admin: Admin, given: Given, io: Io): Pro
   const rows = found
     .flatMap(({ producers }) => producers)
     .map((producer) => [
-      String(producer.producerId),
+      String(producer.exactProducerId ?? producer.producerId),
       String(producer.producerEpoch),
       String(producer.coordinatorEpoch),
       String(producer.lastSequence),

@@ -1,5 +1,5 @@
 import type { Admin } from "@naru/client/tools";
-import type { Io } from "../io.ts";
+import type { Io } from "../../io.ts";
 import type { Given } from "./parse.ts";
 import { Failure, orFail, printRows } from "./report.ts";
 
@@ -35,7 +35,7 @@ export async function findHanging(
   const rows = hanging.map(({ topic: name, partition: index, producer }) => [
     name,
     String(index),
-    String(producer.producerId),
+    String(producer.exactProducerId ?? producer.producerId),
     String(producer.producerEpoch),
     String(producer.coordinatorEpoch),
     String(producer.transactionStartOffset ?? -1),

@@ -1,7 +1,7 @@
 // Method: what Apache Kafka 4.3.1's kafka-transactions printed for the same words.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 const PRODUCERS =

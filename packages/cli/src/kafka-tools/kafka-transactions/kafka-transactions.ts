@@ -1,8 +1,8 @@
 import { Admin } from "@naru/client/tools";
-import type { Io } from "../io.ts";
-import { UsageError } from "../kafka-tool/given-flags.ts";
-import { bareFailure, KAFKA_VERSION, settingsOf } from "../kafka-tool/tool.ts";
-import type { Services } from "../services.ts";
+import type { Io } from "../../io.ts";
+import { UsageError } from "../framework/given-flags.ts";
+import { bareFailure, KAFKA_VERSION, settingsOf } from "../framework/tool.ts";
+import type { Services } from "../../services.ts";
 import { abort } from "./abort.ts";
 import { describe, describeProducers } from "./describe.ts";
 import { findHanging } from "./find-hanging.ts";
@@ -11,10 +11,10 @@ import { parse, type Given } from "./parse.ts";
 import { Failure, orFail, told } from "./report.ts";
 import type { SubcommandName } from "./subcommands.ts";
 
-/** The release's commit, which Kafka's tool tells beside its version. */
+/** The commit of the Kafka release, which the tool prints after its version. */
 const KAFKA_COMMIT = "26b251a451ce941d";
 
-/** Apache Kafka's kafka-transactions: what fails is told on standard error, with exit code 1. */
+/** Apache Kafka's kafka-transactions. Failures go to standard error, with exit code 1. */
 export async function kafkaTransactions(
   words: readonly string[],
   services: Services,

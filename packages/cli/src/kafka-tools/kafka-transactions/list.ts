@@ -1,5 +1,5 @@
 import type { Admin } from "@naru/client/tools";
-import type { Io } from "../io.ts";
+import type { Io } from "../../io.ts";
 import type { Given } from "./parse.ts";
 import { orFail, printRows } from "./report.ts";
 
@@ -16,11 +16,13 @@ export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
       }),
     ({ message }) => message.replace(/\.$/, ""),
   );
-  const rows = listed.map(({ transactionalId, coordinatorId, producerId, state }) => [
-    transactionalId,
-    String(coordinatorId),
-    String(producerId),
-    state,
-  ]);
+  const rows = listed.map(
+    ({ transactionalId, coordinatorId, producerId, exactProducerId, state }) => [
+      transactionalId,
+      String(coordinatorId),
+      String(exactProducerId ?? producerId),
+      state,
+    ],
+  );
   printRows(["TransactionalId", "Coordinator", "ProducerId", "TransactionState"], rows, io);
 }

@@ -7,7 +7,7 @@ import {
 
 type Values = ReadonlyMap<string, string | number>;
 
-/** What the words ask for; a wrong word comes with the usage of the parser that met it. */
+/** The parsed command line. An error includes the usage of the parser that found it. */
 export type Invocation =
   | { readonly kind: "run"; readonly name: SubcommandName; readonly values: Given }
   | { readonly kind: "help"; readonly lines: readonly string[] }
@@ -78,7 +78,7 @@ function parseSubcommand(
   return { kind: "run", name, values: new Given(values) };
 }
 
-/** Takes flags from the front; a string says what is wrong, or asks for help or the version. */
+/** Consumes leading flags. Returns a string for an error, or for a help or version request. */
 function takeFlags(
   queue: string[],
   flags: Readonly<Record<string, TransactionsFlag>>,

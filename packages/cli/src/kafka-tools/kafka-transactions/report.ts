@@ -1,12 +1,12 @@
 import { ProtocolError } from "@naru/protocol";
-import type { Io } from "../io.ts";
-import { javaMessage } from "../kafka-tool/java-exception.ts";
-import { bareFailure } from "../kafka-tool/tool.ts";
+import type { Io } from "../../io.ts";
+import { javaMessage } from "../framework/java-exception.ts";
+import { bareFailure } from "../framework/tool.ts";
 
-/** What ends the tool with exit code 1 and a sentence on standard error. */
+/** An error that is printed on standard error and exits with code 1. */
 export class Failure extends Error {}
 
-/** Runs `attempt`; a failure is told after `what`, as Kafka's tool does. */
+/** Runs `attempt`. As in Kafka's tool, a failure's message is prefixed with `what`. */
 export async function orFail<T>(
   what: string,
   attempt: () => Promise<T>,
@@ -20,12 +20,12 @@ export async function orFail<T>(
   }
 }
 
-/** A failure and its reason, in the form of Kafka's tool. */
+/** Formats a failure and its reason as Kafka's tool does. */
 export function told(what: string, reason: string): string {
   return `${what}: ${reason}. Enable debug logging for additional detail.`;
 }
 
-/** Rows under their titles: every column as wide as its widest cell, a tab after each. */
+/** Prints a table. Each column is as wide as its widest cell and is followed by a tab. */
 export function printRows(
   titles: readonly string[],
   rows: readonly (readonly string[])[],

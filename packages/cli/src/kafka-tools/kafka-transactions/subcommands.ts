@@ -1,6 +1,6 @@
 // The subcommands of Kafka 4.3's kafka-transactions with their flags, declared once.
 
-/** One flag: its values, and whether it must be there. */
+/** The definition of a flag: its values, and whether it is required. */
 export interface TransactionsFlag {
   readonly kind: "text" | "Integer" | "Long" | "Short";
   readonly isRequired?: boolean;
@@ -16,9 +16,9 @@ export const globalFlags = {
   "bootstrap-server": {
     kind: "text",
     isRequired: true,
-    doc: "The Kafka servers to connect to, as host:port; several by comma.",
+    doc: "Comma-separated servers to connect to, as host:port.",
   },
-  "command-config": { kind: "text", doc: "A properties file with settings for the connection." },
+  "command-config": { kind: "text", doc: "Client properties file." },
 } as const satisfies Record<string, TransactionsFlag>;
 
 const topic = { kind: "text", isRequired: true, doc: "The topic." } as const;
@@ -34,7 +34,7 @@ export const subcommands = {
     flags: {
       "duration-filter": {
         kind: "Long",
-        doc: "Only transactions that run for longer than so many milliseconds; all when it is negative.",
+        doc: "Minimum duration in milliseconds. A negative value lists all.",
       },
       "transactional-id-pattern": {
         kind: "text",
@@ -49,22 +49,22 @@ export const subcommands = {
     },
   },
   "describe-producers": {
-    doc: "Describe the producers that a partition remembers.",
+    doc: "Describe the active producers of a partition.",
     flags: {
       "broker-id": {
         kind: "Integer",
-        doc: "As this broker's replica knows them, not the leader's.",
+        doc: "Query this broker's replica instead of the leader.",
       },
       topic,
       partition,
     },
   },
   abort: {
-    doc: "Abort a transaction that hangs in a partition, past its coordinator.",
+    doc: "Abort a hanging transaction, bypassing its coordinator.",
     flags: {
       topic,
       partition,
-      "start-offset": { kind: "Long", doc: "Where the transaction begins: that is enough." },
+      "start-offset": { kind: "Long", doc: "First offset of the transaction." },
       "producer-id": { kind: "Long", doc: "For brokers before 3.0: the producer's id." },
       "producer-epoch": { kind: "Short", doc: "For brokers before 3.0: the producer's epoch." },
       "coordinator-epoch": {
@@ -74,19 +74,19 @@ export const subcommands = {
     },
   },
   "find-hanging": {
-    doc: "Find transactions that no coordinator will end.",
+    doc: "Find hanging transactions.",
     flags: {
-      "broker-id": { kind: "Integer", doc: "Look at the replicas of this broker." },
+      "broker-id": { kind: "Integer", doc: "Search the replicas on this broker." },
       "max-transaction-timeout": {
         kind: "Integer",
-        doc: "Only transactions older than so many minutes. Default: 15.",
+        doc: "Minimum transaction age in minutes. Default: 15.",
       },
-      topic: { kind: "text", doc: "Look at this topic." },
-      partition: { kind: "Integer", doc: "Look at this partition of the topic." },
+      topic: { kind: "text", doc: "Search only this topic." },
+      partition: { kind: "Integer", doc: "Search only this partition of the topic." },
     },
   },
   forceTerminateTransaction: {
-    doc: "Abort what the producer of a transactional id has open, and shut it out.",
+    doc: "Abort a transactional id's open transaction, and fence its producer.",
     flags: {
       transactionalId: { kind: "text", isRequired: true, doc: "The transactional id." },
     },

@@ -1,0 +1,108 @@
+import type { Admin } from "@naru/client";
+import {
+  copyOf,
+  readLayout,
+  setThrottles,
+  startReassignment,
+  type ClusterLayout,
+  type Move,
+  type PlacedPartition,
+} from "@naru/client/tools";
+import type { Io } from "../io.ts";
+import { exitCodeOfStop } from "../kafka-tools/framework/tool.ts";
+import { nameOf } from "../name-of.ts";
+import { inUnits } from "../progress.ts";
+import type { Services } from "../services.ts";
+
+const POLL_INTERVAL_MS = 500;
+/** Progress is logged to a file every ten seconds, and to a terminal at each poll. */
+const POLLS_PER_LINE = 20;
+/** A broker may learn that a reassignment completed some time after the controller. */
+const LATE_POLLS_MAX = 20;
+
+/** The context of a command that reassigns partitions. */
+export interface Mover {
+  readonly admin: Admin;
+  readonly services: Services;
+  readonly io: Io;
+  /** --throttle, in bytes per second. */
+  readonly throttle: number | undefined;
+}
+
+/** Sets the throttle, and starts the reassignment. */
+export async function beginMoves(
+  { admin, throttle, io }: Mover,
+  moves: readonly Move[],
+): Promise<void> {
+  if (throttle !== undefined) {
+    if (throttle < 1)
+      throw new Error(`--throttle: found ${throttle}, expected at least 1 byte per second.`);
+    await setThrottles(
+      admin,
+      moves.map((move) => copyOf(move, move.targetReplicas)),
+      throttle,
+    );
+  }
+  await startReassignment(admin, moves);
+  if (moves.length > 0) io.err(`Moving ${partitionsText(moves.length)}.`);
+}
+
+/** Prints progress until the reassignment ends. Returns 0 if all targets were reached. */
+export async function followMoves(mover: Mover, moves: readonly Move[]): Promise<number> {
+  const { admin, services, io } = mover;
+  const targets = new Map(moves.map((move) => [nameOf(move), move.targetReplicas.join()]));
+  for (let polls = 1, latePolls = 0; !services.stop.aborted; polls += 1) {
+    const layout = await readLayout(admin);
+    const ours = layout.partitions.filter((each) => targets.has(nameOf(each)));
+    const moving = ours.filter(({ isMoving }) => isMoving);
+    const elsewhere = ours.filter((each) => each.replicas.join() !== targets.get(nameOf(each)));
+    if (moving.length > 0) {
+      const text = `${ours.length - moving.length} of ${partitionsText(ours.length)} moved${restText(layout, moving)}`;
+      io.progress(text);
+      if (!io.isWatched && polls % POLLS_PER_LINE === 0) io.err(text);
+    } else if (elsewhere.length === 0) {
+      if (ours.length > 0) io.err(`Moved ${partitionsText(ours.length)}.`);
+      return 0;
+    } else if (latePolls++ === LATE_POLLS_MAX) {
+      io.err(
+        `Another client cancelled or changed the reassignment of ${elsewhere.map(nameOf).join(", ")}.`,
+      );
+      return 1;
+    }
+    await services.runtime.clock.after(POLL_INTERVAL_MS);
+  }
+  io.err(
+    "The reassignment continues in the background. Run the same command to follow its progress.",
+  );
+  return exitCodeOfStop(services);
+}
+
+/** Formats the bytes left to copy, and the required brokers that are down. */
+function restText({ brokers }: ClusterLayout, moving: readonly PlacedPartition[]): string {
+  const sizes = new Map(brokers.map((broker) => [broker.nodeId, broker.sizes]));
+  const down = new Set<number>();
+  let bytes = 0;
+  for (const partition of moving) {
+    const { leader = -1, target, replicas, isr } = partition;
+    const bytesOn = (id: number): number => sizes.get(id)?.get(nameOf(partition)) ?? 0;
+    for (const id of leader < 0 ? replicas : target.filter((each) => !isr.includes(each))) {
+      bytes += Math.max(0, bytesOn(leader) - bytesOn(id));
+      if (sizes.get(id) === undefined) down.add(id);
+    }
+  }
+  return `, ${inUnits(bytes)} to copy.${[...down].map((id) => ` Broker ${id} is down.`).join("")}`;
+}
+
+/** Returns the error message for a partition that cannot be copied because it has no leader. */
+export function leaderlessText(partition: PlacedPartition): string {
+  const { replicas } = partition;
+  const where =
+    replicas.length === 1
+      ? `its only replica is on broker ${replicas.join()}, which is down. Start that broker`
+      : `none of the brokers ${replicas.join(", ")} can become its leader. Start the offline brokers`;
+  return `Cannot move ${nameOf(partition)}: ${where}, or delete the topic.`;
+}
+
+export function partitionsText(count: number): string {
+  return `${count} partition${count === 1 ? "" : "s"}`;
+}

@@ -1,0 +1,60 @@
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { startBroker } from "@naru/broker";
+import { Kafka } from "@naru/client";
+import { startConsole } from "@naru/console";
+import { ConsoleClient } from "@naru/harness/console/console-client";
+import { silentLogger } from "@naru/runtime";
+
+const broker = await startBroker({ memory: true, config: { "offsets.topic.num.partitions": 1 } });
+const kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, logger: silentLogger });
+const admin = kafka.admin();
+await admin.createTopic({ name: "orders", numPartitions: 2 });
+const producer = kafka.producer();
+for (const timestamp of [1_000, 2_000, 3_000, 4_000])
+  await producer.send({ topic: "orders", partition: 0, value: "order", timestamp });
+await admin.deleteRecords([{ topic: "orders", partition: 0, beforeOffset: 1 }]);
+await admin.alterConsumerGroupOffsets("shop", [{ topic: "orders", partition: 0, offset: 2 }]);
+const running = await startConsole(kafka, { listen: "localhost:0" });
+const page = new ConsoleClient(running.url);
+after(async () => {
+  for (const each of [running, kafka, broker]) await each[Symbol.asyncDispose]();
+});
+
+test("a shift that includes a partition without a committed offset is rejected", async () => {
+  for (const topic of ["", "orders"]) {
+    const response = await page.get(`/api/resetPlan?group=shop&topic=${topic}&to=shift&value=1`);
+    assert.equal(response.status, 400);
+    assert.match(await response.text(), /orders-1 since there is no current committed offset/);
+  }
+});
+
+test("a shift of only the committed partition is planned", async () => {
+  const plan = await page.ask("resetPlan", {
+    group: "shop",
+    partition: "0",
+    to: "shift",
+    value: 1,
+  });
+  assert.deepEqual(plan, [
+    { topic: "orders", partition: 0, committed: 2, endOffset: 4, offset: 3 },
+  ]);
+});
+
+for (const [to, value, expected] of [
+  ["earliest", 0, 1],
+  ["latest", 0, 4],
+  ["offset", 0, 1],
+  ["offset", 99, 4],
+  ["time", 2_500, 2],
+  ["time", 9_000, 4],
+  ["time", -1, 1],
+] as const) {
+  test(`a reset to ${to} ${value} stays within each partition`, async () => {
+    const plan = await page.ask("resetPlan", { group: "shop", to, value });
+    assert.deepEqual(
+      plan.map(({ offset }) => offset),
+      [expected, 0],
+    );
+  });
+}

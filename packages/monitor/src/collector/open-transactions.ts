@@ -1,0 +1,46 @@
+import { Admin } from "@naru/client/tools";
+import type { Position } from "../state/position.ts";
+import type { PartitionState } from "../state/topic-state.ts";
+import { LATEST, listOffsets } from "./log-offsets.ts";
+import type { Poll } from "./poll.ts";
+
+const OWNERS_PER_LOOK_MAX = 10;
+
+/** Finds out whether an open transaction blocks these positions, and which producer owns it. */
+export async function readOpenTransactions(
+  poll: Poll,
+  standing: readonly Position[],
+): Promise<void> {
+  const stable = new Map<PartitionState, number>();
+  const asked = new Set([
+    ...standing.map(({ log }) => log),
+    ...poll.watched.logs.filter((log) => log.openTransaction !== undefined),
+  ]);
+  await listOffsets(poll, asked, { timestamp: LATEST, isCommitted: true }, (log, offset) => {
+    if (log.openTransaction?.offset === offset) return;
+    log.openTransaction = undefined;
+    if (offset < (log.endOffset ?? 0)) stable.set(log, offset);
+  });
+  const holding = new Set(
+    standing.filter((each) => stable.get(each.log) === each.nextRecordOffset).map(({ log }) => log),
+  );
+  const named = [...holding].slice(0, OWNERS_PER_LOOK_MAX).map(async (log) => {
+    const offset = stable.get(log)!;
+    log.openTransaction = { offset, owner: await ownerOf(poll, log, offset) };
+  });
+  await Promise.all(named);
+}
+
+/** Returns the transactional id, the producer id or null, depending on the monitor's ACLs. */
+async function ownerOf(poll: Poll, log: PartitionState, offset: number): Promise<string | null> {
+  const admin = new Admin(poll.cluster);
+  const place = { topic: log.topic.name, partition: log.view.index };
+  const [described] = await poll.withTimeout(admin.describeProducers([place])).catch(() => []);
+  const producer = described?.producers.find((each) => each.transactionStartOffset === offset);
+  const producerId = producer?.exactProducerId ?? producer?.producerId;
+  if (producerId === undefined) return null;
+  const [listed] = await poll
+    .withTimeout(admin.listTransactions({ producerIds: [producerId] }))
+    .catch(() => []);
+  return listed?.transactionalId ?? `producer ${producerId}`;
+}
