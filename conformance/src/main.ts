@@ -1,24 +1,23 @@
 /**
- * Tests our broker with other people's clients and tools, and compares it with Apache Kafka.
+ * Tests Naru with third-party clients and tools, and compares it with Apache Kafka.
  *
- * Each suite is a list of checks; what a machine lacks is said and skipped. Against apache-kafka
- * the same suites show that they ask for nothing that Kafka does not do. Exit code 1 when a check
- * fails or nothing ran.
+ * Each suite is a list of checks. A check is skipped if a prerequisite is missing. Running a suite
+ * against apache-kafka verifies that it expects only Kafka's behaviour. The exit code is 1 if a
+ * check fails or none ran.
  */
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
-import { makeFolders } from "./golden/make-folders.ts";
-import { kafkaTarget } from "./kafka/server.ts";
-import { clients } from "./members/clients.ts";
-import { naruTarget } from "./naru/broker.ts";
-import { removeAllFolders } from "./runner/folders.ts";
+import { kafkaTarget } from "@naru/harness/apache-kafka/server";
+import { naruTarget } from "@naru/harness/brokers/naru";
+import type { Target } from "@naru/harness/brokers/target";
+import { endAllProcesses } from "@naru/harness/processes";
+import { removeAllFolders } from "@naru/harness/temp-directories";
+import { makeFolders } from "./storage/write-golden-directories.ts";
+import { clients } from "./consumer-groups/members/clients.ts";
 import { runInJobs, serveAsJob } from "./runner/jobs.ts";
-import { endAllProcesses } from "./runner/processes.ts";
 import { runSuite, type Tally } from "./runner/runner.ts";
-import { seedOfRun } from "./runner/seed.ts";
 import type { Suite } from "./runner/suite.ts";
-import type { Target } from "./runner/target.ts";
-import { suites } from "./suites/all.ts";
+import { suites } from "./suites.ts";
 
 /** A job with its Java processes takes up to 3 GB. It waits for a third of its time. */
 const JOB_COUNT_MAX = 4;
@@ -134,22 +133,12 @@ async function runSuites(target: Target, values: ReturnType<typeof parsed>): Pro
   return sum("failed") === 0 && sum("passed") > 0 ? 0 : 1;
 }
 
-/**
- * The time limits of a suite are those of a machine of its own. One that fails beside others runs
- * again alone, with the same seed, and that run counts. The first failure is named all the same.
- */
+/** Runs suites in parallel. A failed suite is never retried, because that would hide races. */
 async function runBeside(chosen: readonly Suite[], jobCount: number): Promise<Tally[]> {
-  // Two jobs must not bring the same thing at the same time.
+  // Two jobs must not download the same thing at the same time.
   await prepare(chosen);
-  process.env["NARU_CONFORMANCE_SEED"] = String(seedOfRun());
   const program = [import.meta.filename, ...process.argv.slice(2), "--job"] as const;
-  const beside = await runInJobs(chosen, { jobCount, program });
-  const failed = chosen.filter(({ name }) => beside.get(name)?.failed !== 0);
-  const alone = await runInJobs(failed, { jobCount: 1, program });
-  for (const failure of [...beside.values()].flatMap(({ failures }) => failures)) {
-    console.log(`failed beside other suites, and ran again alone: ${failure}`);
-  }
-  return [...new Map([...beside, ...alone]).values()];
+  return [...(await runInJobs(chosen, { jobCount, program })).values()];
 }
 
 function cleanUp(): void {

@@ -1,6 +1,6 @@
 // Runs topologies in Kafka's own TopologyTestDriver. Each line of input is a trial as JSON (see
-// src/streams/trial.ts); each line of output has its description and the records of every topic.
-// src/streams/build-steps.ts has the same functions.
+// random-topologies/trial.ts); each line of output has its description and the records of every topic.
+// build-steps.ts has the same functions.
 import com.fasterxml.jackson.databind.*;
 import java.io.*;
 import java.time.*;

@@ -2,8 +2,8 @@ import { once } from "node:events";
 import * as net from "node:net";
 
 /**
- * Ports lie below those that systems take for outgoing connections: a broker that starts again must
- * find its port free. A process owns a block of them as long as it listens on the block's first.
+ * The range is below the ephemeral ports, so that a restarted broker finds its port free. A process
+ * reserves a block of ports by listening on the block's first port.
  */
 const FIRST = 10_000;
 const LAST = 19_999;
@@ -11,7 +11,7 @@ const BLOCK_COUNT = 100;
 
 const ports = ownPorts();
 
-/** A port of loopback that is free now, and that neither this run nor another has given out. */
+/** Returns a free loopback port that no concurrent run has allocated. */
 export async function freePort(): Promise<number> {
   return (await ports.next()).value;
 }
@@ -29,7 +29,7 @@ async function* ownPorts(): AsyncGenerator<number, never> {
   throw new Error(`ports ${FIRST} to ${LAST} are all taken. End other runs first.`);
 }
 
-/** undefined when somebody else listens there. */
+/** Returns undefined if the port is in use. */
 async function listenOn(port: number): Promise<net.Server | undefined> {
   const server = net.createServer().listen(port, "127.0.0.1").unref();
   return once(server, "listening").then(

@@ -1,27 +1,32 @@
 import * as fs from "node:fs";
-import { apacheKafkaMissing, olderKafkaVersion } from "../kafka/installation.ts";
+import { apacheKafkaMissing, olderKafkaVersion } from "./apache-kafka/installation.ts";
 import { hasCommand } from "./processes.ts";
-import type { Need } from "./suite.ts";
 
-/** A command on the path. */
+/** A prerequisite of a test, such as an installed program. */
+export interface Need {
+  /** Returns the reason why the prerequisite is unavailable, or undefined if it is available. */
+  readonly missing: () => Promise<string | undefined>;
+}
+
+/** Requires a command on the PATH. */
 export function command(name: string): Need {
   return {
     missing: async () => ((await hasCommand(name)) ? undefined : `there is no ${name}`),
   };
 }
 
-/** Apache Kafka's jars, which Maven brings when they are not there yet. */
+/** Requires Apache Kafka's jars, which Maven downloads on first use. */
 export const apacheKafka: Need = { missing: () => apacheKafkaMissing() };
 
-/** Those of the last version before 4.0. */
+/** Requires the jars of the last version before 4.0. */
 export const olderApacheKafka: Need = { missing: () => apacheKafkaMissing(olderKafkaVersion) };
 
-/** Linux's /proc, where the memory of a process can be read. */
+/** Requires Linux's /proc, to read the memory usage of a process. */
 export const procFiles: Need = {
   missing: async () => (fs.existsSync("/proc/self/status") ? undefined : "there is no /proc"),
 };
 
-/** The right to mount a small disk. */
+/** Requires root, to mount a small file system. */
 export const root: Need = {
   missing: async () =>
     process.getuid?.() === 0 ? undefined : "only root can mount a small disk to fill",

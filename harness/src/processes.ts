@@ -1,13 +1,13 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 
-/** How a process ended. */
+/** The exit code or signal of a process. */
 export interface Exit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
 }
 
-/** What a process that has ended wrote. */
+/** The exit status and output of a finished process. */
 export interface Finished extends Exit {
   readonly stdout: string;
   readonly stderr: string;
@@ -18,17 +18,17 @@ export interface RunOptions {
   readonly limitMs?: number;
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
-  /** Called with each line of output as it comes, for a process that goes on for long. */
+  /** Called with each line of output as it arrives. */
   readonly onLine?: (line: string, stream: "stdout" | "stderr") => void;
 }
 
 const RUN_LIMIT_MS = 60_000;
-/** Of what a process writes, at most this much is kept. */
+/** Maximum bytes of output that are kept per stream. */
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
 const living = new Set<RunningProcess>();
 
-/** A process that goes on while the suite talks to it. Its limit ends it by SIGKILL. */
+/** A running child process. It is killed with SIGKILL when `limitMs` elapses. */
 export class RunningProcess {
   readonly exited: Promise<Exit>;
   readonly #child: ChildProcess;
@@ -81,12 +81,12 @@ export class RunningProcess {
     return Buffer.concat(this.#err).toString("utf8");
   }
 
-  /** All it wrote, for a message about a failure. */
+  /** Standard output followed by standard error, for failure messages. */
   get output(): string {
     return `${this.stdout}${this.stderr}`;
   }
 
-  /** Line `index` of standard output once it is whole; throws when the process ends first. */
+  /** Waits for line `index` of standard output. Throws if the process exits first. */
   async line(index: number): Promise<string> {
     for (;;) {
       const lines = this.stdout.split("\n");
@@ -137,7 +137,7 @@ function readLines(
   });
 }
 
-/** Runs a command to its end, which comes by SIGKILL at the limit. Never throws. */
+/** Runs a command to completion, or kills it at the timeout. Never throws. */
 export async function run(
   command: string,
   words: readonly string[],
@@ -150,7 +150,7 @@ export async function run(
   return { ...exit, stdout: running.stdout, stderr: running.stderr };
 }
 
-/** Runs a command that must succeed; its standard output. */
+/** Runs a command and returns its standard output. Throws if the command fails. */
 export async function output(
   command: string,
   words: readonly string[],
@@ -161,7 +161,7 @@ export async function output(
   return finished.stdout;
 }
 
-/** Says what was run and what came of it. */
+/** Formats a failed command with its exit status and last lines of output. */
 export function describeFailure(
   command: string,
   words: readonly string[],
@@ -173,23 +173,23 @@ export function describeFailure(
 
 const LINES_SHOWN = 25;
 
-/** The end of a long text. */
+/** Returns the last lines of a text. */
 export function lastLines(text: string, count: number = LINES_SHOWN): string {
   const lines = text.trimEnd().split("\n");
   return lines.length === 1 && lines[0] === "" ? "" : `${lines.slice(-count).join("\n")}\n`;
 }
 
-/** Ends, by their ids, the processes that this run started and that still live. */
+/** Kills all child processes of this run that are still running. */
 export function endAllProcesses(): void {
   for (const running of living) running.signal("SIGKILL");
 }
 
-/** Whether the command can be started at all. */
+/** Returns whether a command is on the PATH. */
 export async function hasCommand(name: string): Promise<boolean> {
   return (await run("sh", ["-c", `command -v ${name}`])).code === 0;
 }
 
-/** The memory that a process holds, in bytes (Linux). */
+/** Returns the resident set size of a process in bytes (Linux only). */
 export async function residentBytes(pid: number): Promise<number> {
   const status = await output("cat", [`/proc/${pid}/status`]);
   const kilobytes = /VmRSS:\s+(\d+) kB/.exec(status)?.[1];

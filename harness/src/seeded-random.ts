@@ -1,12 +1,12 @@
-/** Random numbers from a seed: one seed gives one sequence of requests. (mulberry32) */
-export class Dice {
+/** A seeded pseudorandom number generator (mulberry32). */
+export class SeededRandom {
   #state: number;
 
   constructor(seed: number) {
     this.#state = seed >>> 0;
   }
 
-  /** From 0 to 1, 1 excluded. */
+  /** Returns a number in [0, 1). */
   next(): number {
     this.#state = (this.#state + 0x6d2b_79f5) >>> 0;
     let mixed = this.#state;
@@ -15,12 +15,12 @@ export class Dice {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 0x1_0000_0000;
   }
 
-  /** From 0 to `count` - 1. */
+  /** Returns an integer from 0 to `count` - 1. */
   below(count: number): number {
     return Math.floor(this.next() * count);
   }
 
-  /** Both ends included. */
+  /** Returns an integer from `first` to `last`, inclusive. */
   between(first: number, last: number): number {
     return first + this.below(last - first + 1);
   }
@@ -29,7 +29,7 @@ export class Dice {
     return items[this.below(items.length)]!;
   }
 
-  /** Some of them, in an order of chance, none twice. */
+  /** Returns up to `count` distinct items in random order. */
   some<Item>(items: readonly Item[], count: number): Item[] {
     const left = [...items];
     const chosen: Item[] = [];

@@ -3,7 +3,7 @@ import * as timers from "node:timers/promises";
 const STEP_MS = 25;
 
 /**
- * Repeats `attempt` until it returns a value. Throws its last error when the time limit is over.
+ * Polls `attempt` until it returns a value. Throws at the timeout, with the last error as cause.
  */
 export async function until<T>(
   what: string,
@@ -27,10 +27,10 @@ export async function until<T>(
   }
 }
 
-/** Ends the waiting at once: what is waited for cannot come any more. */
+/** Makes `until` fail immediately, because the condition can no longer become true. */
 export class HopelessError extends Error {}
 
-/** Gives what `promise` gives, or throws when that takes longer than the limit. */
+/** Returns the result of `promise`, or throws at the timeout. */
 export async function within<T>(what: string, limitMs: number, promise: Promise<T>): Promise<T> {
   const { promise: late, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(() => {

@@ -16,7 +16,7 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Kafka's own client in the trials of src/security/login-trial.ts: one a line, and its outcome. */
+/** Kafka's own client in the trials of src/security/reauthentication.ts: one a line, and its outcome. */
 public final class Login {
     private record Token(String value, Set<String> scope, long lifetimeMs, String principalName, Long startTimeMs)
         implements OAuthBearerToken {}

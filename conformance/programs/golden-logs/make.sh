@@ -2,14 +2,14 @@
 # Makes the partition folders in packages/broker/src/log/testdata/golden: written by a real Apache Kafka,
 # small, without Kafka's preallocated zeros (it is stopped cleanly).
 #
-#   KAFKA="command" conformance/golden-folders/make.sh
+#   KAFKA="command" conformance/programs/golden-logs/make.sh
 #
 # `command start DIR --set key=value ...` must run one KRaft node on a data folder in the foreground and
 # stop it cleanly on SIGTERM; `command tool NAME ...` one of Kafka's command-line tools.
 set -euo pipefail
 
 : "${KAFKA:?a command that runs Apache Kafka 4.3.1}"
-target=$(cd "$(dirname "$0")/../.." && pwd)/packages/broker/src/log/testdata/golden
+target=$(cd "$(dirname "$0")/../../.." && pwd)/packages/broker/src/log/testdata/golden
 work=$(mktemp -d)
 port=29392
 server="--bootstrap-server 127.0.0.1:$port"

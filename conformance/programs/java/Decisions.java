@@ -25,7 +25,7 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 
 /**
  * Asks Kafka's StandardAuthorizer and its mapping of certificates. Reads one step a line, with tabs
- * between its words, and answers each with a line. The other half is src/security/random-acls.ts.
+ * between its words, and answers each with a line. The other half is random-acls.ts.
  */
 public final class Decisions {
     private record Caller(KafkaPrincipal principal, InetAddress clientAddress, String listenerName,

@@ -5,7 +5,7 @@ import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 /**
  * Places keys as Kafka's producer does, and prints a digest of their partitions for each number of
  * partitions: {@code Partitions <number of keys> <partitions> ...}. The other half, with the same keys,
- * is src/client/random-keys.ts.
+ * is src/clients/naru/random-keys.ts.
  */
 public final class Partitions {
     private static int state = 1;

@@ -6,7 +6,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * Sends numbered records of one size, some with keys:
  * {@code Spread <server> <topic> <partitioner.class> <batch.size> <records> <records a flush> <records a key>}.
- * The other half, which sends the same, is src/client/spread.ts.
+ * The other half, which sends the same, is partition-distribution.ts.
  */
 public final class Spread {
     public static void main(String[] words) {

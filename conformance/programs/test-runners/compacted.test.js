@@ -1,7 +1,7 @@
 // Goal: native codecs and the jobs of worker threads are found from the package's CommonJS form.
 // Method: batches for a compacted topic are opened to see their keys, a large one on a thread.
 const { randomBytes } = require("node:crypto");
-const { startBroker } = require("@naru/broker");
+const { startBroker } = require("naru/broker");
 const { CompressionCodecs, CompressionTypes, Kafka } = require("kafkajs");
 const snappy = require("snappy");
 

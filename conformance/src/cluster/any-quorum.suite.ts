@@ -1,17 +1,17 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
-import { apacheKafkaMissing, kafkaVersion } from "../kafka/installation.ts";
-import { KafkaTools } from "../kafka/tools.ts";
-import { naruCommand } from "../naru/broker.ts";
-import { segmentsOf } from "../quorum/equal-replicas.ts";
-import { eventually, MixedNodes, PATIENCE_MS, valuesOf } from "../quorum/mixed-nodes.ts";
-import { interrupt, quorumPort, Terminals } from "../quorum/terminals.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { freePort } from "../runner/ports.ts";
-import { output } from "../runner/processes.ts";
+import { apacheKafkaMissing, kafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { eventually, MixedNodes, PATIENCE_MS, valuesOf } from "@naru/harness/brokers/mixed-nodes";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { freePort } from "@naru/harness/ports";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { createTopic } from "@naru/harness/wire/topic";
+import { segmentsOf } from "./equal-replicas.ts";
+import { interrupt, quorumPort, CliSession } from "./cli-session.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { createTopic } from "../wire/topic.ts";
 
 const OLDER_VERSIONS = ["4.0.2", "4.1.2", "4.2.1"];
 /** The second broker is only there to be refused. */
@@ -19,7 +19,7 @@ const TWO_BROKERS = { controllers: 1, brokers: 2 };
 
 export const anyQuorum: Suite = {
   name: "any-quorum",
-  about: "a broker of ours registers with quorums that Apache Kafka 4.0 to 4.3 formatted",
+  about: "a Naru broker registers with quorums formatted by Apache Kafka 4.0 to 4.3",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 10 * PATIENCE_MS,
@@ -89,7 +89,7 @@ async function runsUnder(version: string): Promise<void> {
   const missing = await apacheKafkaMissing(version);
   if (missing !== undefined) throw new SkipError(missing);
   for (const from of ["--from ./naru-data", "--host localhost"]) {
-    await using naru = new Terminals(version);
+    await using naru = new CliSession(version);
     const port = await quorumPort();
     const at = `--bootstrap-server localhost:${port - 1}`;
     if (from.startsWith("--from")) await interrupt(await naru.start(`start --port ${port - 1}`));

@@ -1,16 +1,21 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
-import { freePort } from "../runner/ports.ts";
+import {
+  eventually,
+  valuesOf,
+  type MixedNodes,
+  createEverywhere,
+  untilMetadataArrived,
+} from "@naru/harness/brokers/mixed-nodes";
+import { freePort } from "@naru/harness/ports";
 import { equalReplicas } from "./equal-replicas.ts";
-import { eventually, valuesOf, type MixedNodes } from "./mixed-nodes.ts";
-import { createEverywhere, untilMetadataArrived } from "./mixed-replication.ts";
 
-export type Mishaps = Readonly<Record<string, (nodes: MixedNodes) => Promise<void>>>;
+export type IncidentContext = Readonly<Record<string, (nodes: MixedNodes) => Promise<void>>>;
 
 export const ORDERS = { topic: "orders", partition: 0 };
 
 /** They begin with the brokers 1, 2 and 3. In the end 3 is dead, and 4 runs at its address. */
-export const brokerMishaps: Mishaps = {
+export const brokerIncidents: IncidentContext = {
   // confluentinc/librdkafka#1223
   "a record that is larger than a follower's fetch is copied": async (nodes) => {
     await createEverywhere(nodes, "large", [

@@ -3,15 +3,15 @@ import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import * as net from "node:net";
 import * as path from "node:path";
-import { javaWords, librariesFolder } from "../kafka/installation.ts";
-import { naruCommand } from "../naru/broker.ts";
-import { newFolder } from "../runner/folders.ts";
-import { lastLines, output, run, RunningProcess, type RunOptions } from "../runner/processes.ts";
-import { HopelessError, until } from "../runner/waiting.ts";
-import { PATIENCE_MS } from "./mixed-nodes.ts";
+import { javaWords, librariesFolder } from "@naru/harness/apache-kafka/installation";
+import { PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { lastLines, output, run, RunningProcess, type RunOptions } from "@naru/harness/processes";
+import { newFolder } from "@naru/harness/temp-directories";
+import { HopelessError, until } from "@naru/harness/waiting";
 
 /** Lines of `naru` as a person types them, in one working folder, with KAFKA_HOME set. */
-export class Terminals implements AsyncDisposable {
+export class CliSession implements AsyncDisposable {
   readonly folder = newFolder("terminals");
   readonly #running: RunningProcess[] = [];
   readonly #options: RunOptions;

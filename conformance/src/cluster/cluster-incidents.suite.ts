@@ -1,7 +1,7 @@
-import { brokerMishaps } from "../quorum/broker-mishaps.ts";
-import { MixedNodes, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
-import { moveMishaps } from "../quorum/move-mishaps.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { MixedNodes, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { brokerIncidents } from "./broker-incidents.ts";
+import { reassignmentIncidents } from "./reassignment-incidents.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const settings = {
@@ -14,9 +14,10 @@ const settings = {
 };
 
 /** Each check repeats a public bug report. They share one cluster, and build on each other. */
-export const clusterMishaps: Suite = {
-  name: "cluster-mishaps",
-  about: "what operators have reported of brokers that go, change their address, or hold up a move",
+export const clusterIncidents: Suite = {
+  name: "cluster-incidents",
+  about:
+    "incidents that operators reported: lost brokers, changed addresses and stalled reassignments",
   targets: bothTargets,
   needs: [apacheKafka],
   limitMs: 3 * PATIENCE_MS,
@@ -29,7 +30,7 @@ export const clusterMishaps: Suite = {
       settings,
     });
     await Promise.all([1, 2, 3].map((id) => nodes.start(id, kind)));
-    for (const [name, story] of Object.entries({ ...brokerMishaps, ...moveMishaps })) {
+    for (const [name, story] of Object.entries({ ...brokerIncidents, ...reassignmentIncidents })) {
       await check(name, () => story(nodes));
     }
   },

@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { copyUnderKills, makeNumbers, type Mortal } from "../exactly-once/copy-under-kills.ts";
-import { confluentKafka } from "../members/installs.ts";
-import { Links } from "../naru/links.ts";
-import { BROKERS, MortalCluster } from "../naru/mortal-cluster.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { seedOfRun } from "../runner/seed.ts";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import { seedOfRun } from "@naru/harness/seed";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { copyUnderKills, makeNumbers, type Restartable } from "../transactions/copy-under-kills.ts";
+import { confluentKafka } from "../runner/toolchains.ts";
+import { NetworkProxy } from "./network-proxy.ts";
+import { BROKERS, RestartableCluster } from "./restartable-cluster.ts";
 import type { Suite } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
-import { WireConnection } from "../wire/connection.ts";
 
 const records = { some: 100_000, all: 500_000 } as const;
 const kills = { some: 9, all: 90 } as const;
@@ -41,8 +41,8 @@ export const clusterKills: Suite = {
     const size = isLong ? "all" : "some";
     const seed = seedOfRun();
     note(`seed ${seed}`);
-    using links = new Links();
-    await using cluster = await MortalCluster.start({
+    using links = new NetworkProxy();
+    await using cluster = await RestartableCluster.start({
       folder: path.join(folder, "cluster"),
       settings,
       links,
@@ -67,15 +67,15 @@ export const clusterKills: Suite = {
 };
 
 /** Kills the brokers in turn. Before two of eight kills, another broker is stopped or cut off. */
-class Faults implements Mortal {
+class Faults implements Restartable {
   readonly bootstrap: string;
   kills = 0;
   stops = 0;
   cuts = 0;
-  readonly #cluster: MortalCluster;
-  readonly #links: Links;
+  readonly #cluster: RestartableCluster;
+  readonly #links: NetworkProxy;
 
-  constructor(cluster: MortalCluster, links: Links) {
+  constructor(cluster: RestartableCluster, links: NetworkProxy) {
     this.bootstrap = cluster.bootstrap;
     this.#cluster = cluster;
     this.#links = links;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { eventually, untilInSync, type MixedNodes } from "./mixed-nodes.ts";
+import { eventually, untilInSync, type MixedNodes } from "@naru/harness/brokers/mixed-nodes";
 
 /** The segment files of a replica, oldest first. */
 export function segmentsOf(nodes: MixedNodes, id: number, partition: string): string[] {

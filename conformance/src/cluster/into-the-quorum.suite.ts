@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
-import { JavaLoad } from "../quorum/java-load.ts";
-import { eventually, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
-import { interrupt, kill, pidOf, quorumPort, Terminals } from "../quorum/terminals.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { eventually, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { JavaLoad } from "./java-load.ts";
+import { interrupt, kill, pidOf, quorumPort, CliSession } from "./cli-session.ts";
 import type { Suite, SuiteContext } from "../runner/suite.ts";
 
 const METADATA = "__cluster_metadata-0";
@@ -13,7 +13,7 @@ const METADATA = "__cluster_metadata-0";
 /** The lines of docs/operating/cluster.md, with other ports. */
 export const intoTheQuorum: Suite = {
   name: "into-the-quorum",
-  about: "a node under load moves into Apache Kafka's quorum and grows to three brokers",
+  about: "a node under load migrates to an Apache Kafka quorum and grows to three brokers",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 10 * PATIENCE_MS,
@@ -21,7 +21,7 @@ export const intoTheQuorum: Suite = {
   async run(context) {
     const { check, isLong, note } = context;
     await check("without Java and Kafka the command names both", async () => {
-      await using naru = new Terminals();
+      await using naru = new CliSession();
       const said = await naru.refused("quorum start", { KAFKA_HOME: "", JAVA_HOME: naru.folder });
       assert.match(said, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);
       assert.deepEqual(fs.readdirSync(naru.folder), []);
@@ -39,7 +39,7 @@ export const intoTheQuorum: Suite = {
 };
 
 async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
-  await using naru = new Terminals();
+  await using naru = new CliSession();
   const port = await quorumPort();
   const bootstrapServers = [port - 1, port + 1, port + 3].map((each) => `localhost:${each}`).join();
   const at = `--bootstrap-server ${bootstrapServers}`;
@@ -50,7 +50,7 @@ async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
   await naru.run(`topic create orders --partitions 3 ${at}`);
   using load = new JavaLoad(bootstrapServers, "orders", ["classic"]);
   await load.goesOn();
-  assert.match(await naru.refused(move), /\.lock: held by/);
+  assert.match(await naru.refused(move), /\.lock: locked by/);
   await interrupt(node);
   assert.match(await naru.refused(`${alone} ${controllers}`), /naru quorum start --from/);
   const quorum = await naru.start(move);
@@ -95,7 +95,7 @@ async function hasSafeSettings(bootstrapServers: string): Promise<void> {
 
 /** Method: the command is killed as soon as the files show a step, and is then typed again. */
 async function killedAtEachStep(): Promise<void> {
-  await using naru = new Terminals();
+  await using naru = new CliSession();
   const port = await quorumPort();
   const [alone, at] = [`start --port ${port - 1}`, `--bootstrap-server localhost:${port - 1}`];
   const move = `quorum start --from ./naru-data --port ${port}`;
@@ -136,7 +136,7 @@ async function killedAtEachStep(): Promise<void> {
 }
 
 async function fromOwnController({ note }: SuiteContext): Promise<void> {
-  await using naru = new Terminals();
+  await using naru = new CliSession();
   const port = await quorumPort();
   const bootstrap = `localhost:${port - 1}`;
   const three = `start --brokers 3 --data-dir ./cluster --port ${port - 1}`;
@@ -146,9 +146,7 @@ async function fromOwnController({ note }: SuiteContext): Promise<void> {
   await load.goesOn();
   load.takeLongestGapMs();
   process.kill(pidOf(cluster, "controller"), "SIGTERM");
-  await eventually("the controller's end", () =>
-    assert.match(cluster.stderr, /controller has ended/),
-  );
+  await eventually("the controller's end", () => assert.match(cluster.stderr, /controller exited/));
   await naru.start("quorum start --from ./cluster");
   assert.deepEqual((await naru.quorum(`localhost:${port}`)).voters, [100, 101, 102]);
   await naru.run(`topic create later --bootstrap-server ${bootstrap}`);
@@ -162,7 +160,7 @@ async function fromOwnController({ note }: SuiteContext): Promise<void> {
 
 /** Three addresses of loopback stand for the machines, which start at the same time. */
 async function onThreeMachines(): Promise<void> {
-  await using naru = new Terminals();
+  await using naru = new CliSession();
   const port = await quorumPort();
   const a = `127.0.0.1:${port}`;
   const on = (machine: number): string =>
@@ -181,7 +179,7 @@ async function onThreeMachines(): Promise<void> {
   );
   assert.match(
     await naru.refused(`quorum remove 101 --controllers ${a}`),
-    /1 of 2 voters would run/,
+    /1 of the 2 remaining voters are running/,
   );
   await naru.run(`quorum remove 102 --controllers ${a}`);
   await naru.start(`${on(4)} --join ${a}`);

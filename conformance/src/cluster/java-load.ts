@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
-import { javaWords } from "../kafka/installation.ts";
-import { newFolder } from "../runner/folders.ts";
-import { RunningProcess } from "../runner/processes.ts";
-import { eventually, PATIENCE_MS, writeProperties } from "./mixed-nodes.ts";
+import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { eventually, PATIENCE_MS, writeProperties } from "@naru/harness/brokers/mixed-nodes";
+import { RunningProcess } from "@naru/harness/processes";
+import { newFolder } from "@naru/harness/temp-directories";
 
 /** A line of Kafka's verifiable producer or consumer. */
 interface Event {

@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import * as timers from "node:timers/promises";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { Dice } from "../differential/dice.ts";
-import { CommittedReader } from "../exactly-once/committed-reader.ts";
-import { BROKERS, MortalCluster } from "../naru/mortal-cluster.ts";
-import { command } from "../runner/needs.ts";
-import { seedOfRun } from "../runner/seed.ts";
+import { command } from "@naru/harness/prerequisites";
+import { seedOfRun } from "@naru/harness/seed";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import { until } from "@naru/harness/waiting";
+import { CommittedReader } from "../transactions/committed-reader.ts";
+import { BROKERS, RestartableCluster } from "./restartable-cluster.ts";
 import type { Suite } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
 
 const PARTITIONS = [0, 1, 2];
 const PAUSE_MS = 50;
@@ -25,9 +25,9 @@ export const manyKills: Suite = {
   checkLimitMs: LIMIT_MS,
   async run({ check, note, isLong }) {
     const seed = seedOfRun();
-    const dice = new Dice(seed);
+    const dice = new SeededRandom(seed);
     note(`seed ${seed}`);
-    await using cluster = await MortalCluster.start();
+    await using cluster = await RestartableCluster.start();
     await using kafka = new Kafka({ bootstrapServers: cluster.bootstrap, logger: silentLogger });
     await kafka.admin().createTopic({ name: "numbers", numPartitions: PARTITIONS.length });
     const producer = kafka.producer();

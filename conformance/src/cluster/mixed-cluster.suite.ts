@@ -4,16 +4,15 @@ import * as path from "node:path";
 import { startController, type Controller } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { javaWords } from "../kafka/installation.ts";
-import { startNaru } from "../naru/broker.ts";
-import { startBrokerProcess } from "../runner/broker-process.ts";
-import { newFolder } from "../runner/folders.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { freePort } from "../runner/ports.ts";
-import { output } from "../runner/processes.ts";
+import { formatStorage, kafkaNodeArguments } from "@naru/harness/apache-kafka/launcher";
+import { startBrokerProcess } from "@naru/harness/brokers/broker-process";
+import { startNaru } from "@naru/harness/brokers/naru";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { freePort } from "@naru/harness/ports";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { newFolder } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
 
 const LIMIT_MS = 60_000;
 const RECORDS = 1_000;
@@ -21,7 +20,7 @@ const RECORDS = 1_000;
 /** Naru's controller, with a broker of ours and one of Apache Kafka beside each other. */
 export const mixedCluster: Suite = {
   name: "mixed-cluster",
-  about: "a broker of Apache Kafka joins our controller, leads and follows next to ours",
+  about: "an Apache Kafka broker joins Naru's controller, as leader and as follower",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 400_000,
@@ -115,9 +114,7 @@ async function formatTheirs({
   };
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
   fs.writeFileSync(properties, lines.join(""));
-  const words = ["format", `--cluster-id=${clusterId}`, "--config", properties];
-  const format = javaWords(["kafka.tools.StorageTool", ...words], {});
-  await output("java", format, { limitMs: LIMIT_MS });
-  const start = javaWords(["kafka.Kafka", properties], { heap: "-Xms256M -Xmx1G" });
+  await formatStorage(properties, { clusterId });
+  const start = kafkaNodeArguments(properties, { heap: "-Xms256M -Xmx1G" });
   return () => startBrokerProcess({ command: "java", words: start, port, folder });
 }

@@ -1,16 +1,21 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
 import {
+  eventually,
+  MixedNodes,
+  PATIENCE_MS,
+  untilInSync,
+} from "@naru/harness/brokers/mixed-nodes";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import { seedOfRun } from "@naru/harness/seed";
+import {
   copyUnderKills,
   makeNumbers,
   TARGETS,
-  type Mortal,
-} from "../exactly-once/copy-under-kills.ts";
-import { confluentKafka } from "../members/installs.ts";
-import { equalReplicas } from "../quorum/equal-replicas.ts";
-import { eventually, MixedNodes, PATIENCE_MS, untilInSync } from "../quorum/mixed-nodes.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { seedOfRun } from "../runner/seed.ts";
+  type Restartable,
+} from "../transactions/copy-under-kills.ts";
+import { confluentKafka } from "../runner/toolchains.ts";
+import { equalReplicas } from "./equal-replicas.ts";
 import { bothTargets, SkipError, type Suite } from "../runner/suite.ts";
 
 const RECORDS = 100_000;
@@ -23,7 +28,7 @@ const settings = {
 /** With `--target apache-kafka` all four brokers are Java's: what fails there is not our fault. */
 export const mixedKills: Suite = {
   name: "mixed-kills",
-  about: "100,000 records copied in transactions on two Java brokers and two of ours, under faults",
+  about: "100,000 records copied in transactions on two Java and two Naru brokers, under faults",
   targets: bothTargets,
   needs: [apacheKafka, confluentKafka, command("kcat")],
   limitMs: 8 * PATIENCE_MS,
@@ -48,7 +53,7 @@ export const mixedKills: Suite = {
 };
 
 /** In turn: kill -9 and SIGSTOP of a broker of each kind, and the loss of the quorum's leader. */
-function faultsOf(nodes: MixedNodes, note: (text: string) => void): Mortal {
+function faultsOf(nodes: MixedNodes, note: (text: string) => void): Restartable {
   const kill = async (id: number): Promise<void> => {
     note(`kill -9 of broker ${id} (${nodes.kinds.get(id)})`);
     await nodes.end(id, "SIGKILL");

@@ -1,12 +1,18 @@
-// Brokers 1 and 3 are Java's, 2 and 4 ours. Each topic here has a partition that Java leads and we
-// follow, and one the other way round.
+// Brokers 1 and 3 are Apache Kafka, and brokers 2 and 4 are Naru. Each topic has one partition that
+// Kafka leads and Naru follows, and one with the roles reversed.
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
-import type { KafkaTools } from "../kafka/tools.ts";
-import { run } from "../runner/processes.ts";
+import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import {
+  createEverywhere,
+  eventually,
+  untilInSync,
+  untilMetadataArrived,
+  type MixedNodes,
+} from "@naru/harness/brokers/mixed-nodes";
+import { run } from "@naru/harness/processes";
 import type { Check } from "../runner/suite.ts";
 import { equalReplicas, segmentsOf } from "./equal-replicas.ts";
-import { eventually, untilInSync, type MixedNodes } from "./mixed-nodes.ts";
 
 const BOTH_WAYS = [
   [1, 2],
@@ -73,29 +79,6 @@ export async function mixedReplication(
   await check("compacted replicas have the same records, also those that are copied later", () =>
     compaction(nodes, tools),
   );
-}
-
-/** Creates a topic, and waits until every broker knows it. */
-export async function createEverywhere(
-  nodes: MixedNodes,
-  name: string,
-  replicasAssignments: readonly (readonly number[])[],
-  configs: Readonly<Record<string, string>> = {},
-): Promise<void> {
-  await nodes.admin.createTopic({ name, replicasAssignments, configs });
-  await untilMetadataArrived(nodes);
-}
-
-/** Waits until every running broker has applied the metadata that is committed now. */
-export async function untilMetadataArrived(nodes: MixedNodes): Promise<void> {
-  const { highWatermark } = await nodes.admin.describeMetadataQuorum();
-  for (const nodeId of nodes.brokerIds.filter(
-    (id) => nodes.kinds.has(id) && nodes.process(id).isRunning,
-  )) {
-    await eventually(`metadata on broker ${nodeId}`, async () => {
-      assert.ok((await nodes.admin.describeFeatures({ nodeId })).epoch >= highWatermark - 1);
-    });
-  }
 }
 
 async function nearestReplica(nodes: MixedNodes): Promise<void> {

@@ -13,7 +13,7 @@ interface Link {
  * Proxies between the nodes of a cluster, which can be cut as a cable can: bytes wait, and nobody
  * is told. The calling node is known by its client id, `broker-N...`.
  */
-export class Links implements Disposable {
+export class NetworkProxy implements Disposable {
   readonly #servers: net.Server[] = [];
   readonly #links = new Set<Link>();
   #cutOff: number | undefined;

@@ -1,4 +1,4 @@
-import { clusterTarget } from "../naru/mortal-cluster.ts";
+import { clusterTarget } from "./restartable-cluster.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
 
 const LIMIT_MS = 600_000;

@@ -1,12 +1,16 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import type { ToolName } from "../kafka/tools.ts";
-import { newFolder } from "../runner/folders.ts";
-import type { Finished } from "../runner/processes.ts";
-import { inNoOrder, withoutNumbers } from "../same-output/plainly.ts";
-import { eventually, type MixedNodes } from "./mixed-nodes.ts";
-import { createEverywhere, untilMetadataArrived } from "./mixed-replication.ts";
+import type { ToolName } from "@naru/harness/apache-kafka/tools";
+import {
+  eventually,
+  type MixedNodes,
+  createEverywhere,
+  untilMetadataArrived,
+} from "@naru/harness/brokers/mixed-nodes";
+import type { Finished } from "@naru/harness/processes";
+import { newFolder } from "@naru/harness/temp-directories";
+import { inNoOrder, withoutNumbers } from "../kafka-tools/output/normalize-output.ts";
 
 export type RunTool = (tool: ToolName, words: readonly string[]) => Promise<Finished>;
 type Step = readonly [tool: ToolName, line: string, plain?: (text: string) => string];

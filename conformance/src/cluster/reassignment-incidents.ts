@@ -1,12 +1,17 @@
 import assert from "node:assert/strict";
-import { naruCommand } from "../naru/broker.ts";
-import { output } from "../runner/processes.ts";
-import { hasLog, readInGroup, untilPlaced, type Mishaps } from "./broker-mishaps.ts";
-import { eventually, valuesOf, type MixedNodes } from "./mixed-nodes.ts";
-import { createEverywhere, untilMetadataArrived } from "./mixed-replication.ts";
+import {
+  eventually,
+  valuesOf,
+  type MixedNodes,
+  createEverywhere,
+  untilMetadataArrived,
+} from "@naru/harness/brokers/mixed-nodes";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { output } from "@naru/harness/processes";
+import { hasLog, readInGroup, untilPlaced, type IncidentContext } from "./broker-incidents.ts";
 
-/** They go on where `brokerMishaps` end: broker 3 is dead, so a move to it never completes. */
-export const moveMishaps: Mishaps = {
+/** They go on where `brokerIncidents` end: broker 3 is dead, so a move to it never completes. */
+export const reassignmentIncidents: IncidentContext = {
   // linkedin/kafka#14
   "a topic that is deleted during its move takes the move along": async (nodes) => {
     await stuckMove(nodes, "deleted");

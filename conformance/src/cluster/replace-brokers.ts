@@ -1,5 +1,10 @@
+import {
+  eventually,
+  untilInSync,
+  type Kind,
+  type MixedNodes,
+} from "@naru/harness/brokers/mixed-nodes";
 import type { JavaLoad } from "./java-load.ts";
-import { eventually, untilInSync, type Kind, type MixedNodes } from "./mixed-nodes.ts";
 
 /**
  * Stops one broker after the other, and starts this kind on its folder. Returns the longest gap

@@ -1,8 +1,8 @@
-import { equalReplicas } from "../quorum/equal-replicas.ts";
-import { JavaLoad } from "../quorum/java-load.ts";
-import { MixedNodes, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
-import { replaceBrokers } from "../quorum/replace-brokers.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { MixedNodes, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { equalReplicas } from "./equal-replicas.ts";
+import { JavaLoad } from "./java-load.ts";
+import { replaceBrokers } from "./replace-brokers.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
 
 const rounds = [

@@ -1,11 +1,11 @@
 import * as path from "node:path";
-import { startBrokerProcess } from "../runner/broker-process.ts";
-import { newFolder } from "../runner/folders.ts";
-import { freePort } from "../runner/ports.ts";
-import { RunningProcess } from "../runner/processes.ts";
-import type { RunningBroker, StartOptions, Target } from "../runner/target.ts";
-import { naruCommand } from "./broker.ts";
-import type { Links } from "./links.ts";
+import { startBrokerProcess } from "@naru/harness/brokers/broker-process";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import type { RunningBroker, StartOptions, Target } from "@naru/harness/brokers/target";
+import { freePort } from "@naru/harness/ports";
+import { RunningProcess } from "@naru/harness/processes";
+import { newFolder } from "@naru/harness/temp-directories";
+import type { NetworkProxy } from "./network-proxy.ts";
 
 export const BROKERS = [1, 2, 3];
 export const CONTROLLER = 100;
@@ -14,7 +14,7 @@ type Settings = Readonly<Record<string, string>>;
 
 export interface ClusterOptions extends StartOptions {
   /** The nodes reach each other through these. Clients go straight to the brokers. */
-  readonly links?: Links;
+  readonly links?: NetworkProxy;
 }
 
 /** How a node is started, each time. */
@@ -27,7 +27,7 @@ interface Place {
 const replicated: Settings = { "default.replication.factor": "3", "min.insync.replicas": "2" };
 
 /** A controller and three brokers, each a process of its own, as one starts them by hand. */
-export class MortalCluster implements AsyncDisposable {
+export class RestartableCluster implements AsyncDisposable {
   readonly bootstrap: string;
   readonly controller: RunningProcess;
   readonly #places: readonly Place[];
@@ -40,7 +40,7 @@ export class MortalCluster implements AsyncDisposable {
   }
 
   /** `port` is that of broker 1. */
-  static async start(options: ClusterOptions = {}): Promise<MortalCluster> {
+  static async start(options: ClusterOptions = {}): Promise<RestartableCluster> {
     const { folder = newFolder("cluster"), links } = options;
     const place = async (
       nodeId: number,
@@ -79,7 +79,10 @@ export class MortalCluster implements AsyncDisposable {
       const port = (nodeId === 1 ? options.port : undefined) ?? (await freePort());
       places.push(await place(nodeId, "BROKERS", ofBrokers, port));
     }
-    const cluster = new MortalCluster(new RunningProcess(naruCommand, controller.words), places);
+    const cluster = new RestartableCluster(
+      new RunningProcess(naruCommand, controller.words),
+      places,
+    );
     await Promise.all(BROKERS.map((nodeId) => cluster.startBroker(nodeId)));
     return cluster;
   }
@@ -115,7 +118,7 @@ export const clusterTarget: Target = {
   brokerIds: BROKERS,
   async start(options = {}) {
     const { folder = newFolder("cluster") } = options;
-    const cluster = await MortalCluster.start({ ...options, folder });
+    const cluster = await RestartableCluster.start({ ...options, folder });
     const kill = (): Promise<void> => cluster.end("kill");
     return {
       ...cluster.broker(1),

@@ -1,19 +1,20 @@
 import assert from "node:assert/strict";
-import { KafkaTools } from "../kafka/tools.ts";
-import { naruCommand } from "../naru/broker.ts";
-import { equalReplicas } from "../quorum/equal-replicas.ts";
-import { JavaLoad } from "../quorum/java-load.ts";
-import { eventually, MixedNodes, PATIENCE_MS } from "../quorum/mixed-nodes.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import {
+  eventually,
+  MixedNodes,
+  PATIENCE_MS,
   createEverywhere,
-  mixedReplication,
-  truncation,
   untilMetadataArrived,
-} from "../quorum/mixed-replication.ts";
-import { operatorSession, type RunTool } from "../quorum/operator-session.ts";
-import { replaceBrokers } from "../quorum/replace-brokers.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { output, run } from "../runner/processes.ts";
+} from "@naru/harness/brokers/mixed-nodes";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import { output, run } from "@naru/harness/processes";
+import { equalReplicas } from "./equal-replicas.ts";
+import { JavaLoad } from "./java-load.ts";
+import { mixedReplication, truncation } from "./mixed-replication.ts";
+import { operatorSession, type RunTool } from "./operator-session.ts";
+import { replaceBrokers } from "./replace-brokers.ts";
 import type { Suite } from "../runner/suite.ts";
 
 const settings = {
@@ -26,7 +27,8 @@ const settings = {
 
 export const sideBySide: Suite = {
   name: "side-by-side",
-  about: "Java brokers and ours under Kafka's controller: the same output of tools, the same logs",
+  about:
+    "Java and Naru brokers under Kafka's controller have the same tool output and the same logs",
   targets: ["naru"],
   needs: [apacheKafka, command("kcat")],
   limitMs: 8 * PATIENCE_MS,

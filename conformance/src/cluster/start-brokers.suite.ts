@@ -1,18 +1,19 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { naruCommand, repository } from "../naru/broker.ts";
-import { freePort } from "../runner/ports.ts";
-import { output, RunningProcess } from "../runner/processes.ts";
+import { naruCommand, repository } from "@naru/harness/brokers/naru";
+import { freePort } from "@naru/harness/ports";
+import { output, RunningProcess } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
 
 const LIMIT_MS = 45_000;
 
 /** The commands of docs/operating/cluster.md, as a person types them. */
 export const startBrokers: Suite = {
   name: "start-brokers",
-  about: "naru start --brokers 3: a kill, the printed line, leaders home, a lost controller",
+  about:
+    "naru start --brokers 3: a broker kill and restart, preferred leaders, and a lost controller",
   targets: ["naru"],
   needs: [],
   async run({ check, folder }) {
@@ -59,13 +60,16 @@ export const startBrokers: Suite = {
         await stop(again);
       },
     );
-    await check("a second cluster on the same folder ends with an error", async () => {
-      assert.equal((await new RunningProcess(naruCommand, words).exited).code, 1);
-    });
+    await check("a second cluster on the same folder ends with an error", () =>
+      assertRefused(words),
+    );
     await check("Ctrl-C stops all", async () => {
       await stop(cluster);
       for (const pid of pids) assert.throws(() => process.kill(pid, 0), { code: "ESRCH" });
     });
+    await check("two brokers serve when the third cannot start, and the printed repair works", () =>
+      repairThird(words, folder, () => untilDescribed("--under-replicated-partitions", /^$/)),
+    );
     await check(
       "a lost controller is restored from the brokers, and the record is there",
       async () => {
@@ -82,6 +86,27 @@ export const startBrokers: Suite = {
     );
   },
 };
+
+async function assertRefused(words: readonly string[]): Promise<void> {
+  assert.equal((await new RunningProcess(naruCommand, words).exited).code, 1);
+}
+
+async function repairThird(
+  words: readonly string[],
+  folder: string,
+  untilInSync: () => Promise<unknown>,
+): Promise<void> {
+  fs.writeFileSync(`${folder}/broker-3/meta.properties`, "damaged");
+  const rest = new RunningProcess(naruCommand, words);
+  assert.equal((await pidsOf(rest)).length, 3);
+  const [, line] = await said(rest, /broker-3 did not start.*\nTo start it again:\n\s+\S+ (.*)\n/);
+  fs.renameSync(`${folder}/broker-3`, `${folder}/damaged`);
+  const again = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
+  await said(again, /listens on/);
+  await untilInSync();
+  await stop(again);
+  await stop(rest);
+}
 
 function placeOf(port: number, folder: string): string[] {
   return ["--port", String(port), "--data-dir", folder];

@@ -1,14 +1,14 @@
+import type { RunningBroker } from "@naru/harness/brokers/target";
 import {
   type Client,
   kafkaJsClient,
   movingClients,
   naruClients,
   rangeClients,
-} from "../members/clients.ts";
-import { needClients } from "../members/each-client.ts";
-import { GroupTrial, quickGroups } from "../members/trial.ts";
+} from "./members/clients.ts";
+import { needClients } from "./members/each-client.ts";
+import { GroupUnderLoad, quickGroups } from "./members/group-under-load.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
 
 const PARTITIONS = 6;
 
@@ -26,6 +26,7 @@ export const clientGroups: Suite = {
   about: "@naru/client in groups with Java's consumer and KafkaJS: joining, leaving, killed",
   targets: bothTargets,
   needs: [],
+  limitMs: 400_000,
   checkLimitMs: 150_000,
   async run({ target, check }) {
     await using broker = await target.start({ settings: quickGroups });
@@ -44,7 +45,7 @@ async function meet(
   { name, ours, other }: { readonly name: string; readonly ours: Client; readonly other: Client },
 ): Promise<void> {
   const options = { name, partitions: PARTITIONS, assignor: ours.assignor };
-  await using trial = await GroupTrial.open(broker, options);
+  await using trial = await GroupUnderLoad.open(broker, options);
   const first = trial.join(ours, "first", 2);
   await trial.stable("ours alone");
   const second = trial.join(other, "second", 1);

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { Consumer as PlatformaticConsumer } from "@platformatic/kafka";
 import kafkaJs, { type Kafka } from "kafkajs";
-import { KafkaTools } from "../kafka/tools.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { output } from "../runner/processes.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, produce, textRecord } from "@naru/harness/wire/topic";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { batchOf, createTopic, produce, textRecord } from "../wire/topic.ts";
 
 const TOPIC = "orders";
 const PARTITIONS = 4;

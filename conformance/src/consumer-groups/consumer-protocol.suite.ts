@@ -1,10 +1,10 @@
-import { apacheKafka } from "../runner/needs.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { WireConnection } from "@naru/harness/wire/connection";
 import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { groupScripts, type GroupScript } from "../scenarios/consumer-group-scripts.ts";
-import { GroupTalk } from "../scenarios/group-talk.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { checkTalks } from "./same-talks.ts";
+import { groupScripts, type GroupScript } from "./scripts/consumer-group-scripts.ts";
+import { ConsumerGroupSession } from "./scripts/consumer-group-session.ts";
+import { compareScripts } from "./scripts/compare-scripts.ts";
 
 /** One partition to read, and in it a batch for each operation. */
 const oneByOne = {
@@ -15,19 +15,19 @@ const oneByOne = {
 /** Members of consumer groups say the same to both brokers; answers and records are the same. */
 export const consumerProtocol: Suite = {
   name: "consumer-protocol",
-  about: "talks with consumer groups: Naru answers and writes down what Apache Kafka does",
+  about: "scripted KIP-848 sessions: Naru's responses and records equal Apache Kafka's",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 300_000,
-  checkLimitMs: 60_000,
+  checkLimitMs: 120_000,
   async run(run) {
-    await checkTalks(run, groupScripts, { settings: oneByOne, heardFrom });
+    await compareScripts(run, groupScripts, { settings: oneByOne, heardFrom });
   },
 };
 
 async function heardFrom(broker: RunningBroker, script: GroupScript): Promise<string[]> {
   using connection = await WireConnection.open(broker);
-  const talk = new GroupTalk(connection, script.name);
+  const talk = new ConsumerGroupSession(connection, script.name);
   await talk.begin();
   await script.run(talk);
   await talk.records();

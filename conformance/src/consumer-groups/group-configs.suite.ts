@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { KafkaTools } from "../kafka/tools.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { until } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { groupCalls } from "@naru/harness/wire/group-calls";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { groupCalls } from "../wire/group-calls.ts";
 
 const WAIT_MS = 20_000;
 const session = "consumer.session.timeout.ms";

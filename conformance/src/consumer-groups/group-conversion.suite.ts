@@ -1,26 +1,26 @@
 import assert from "node:assert/strict";
-import { kafkaTarget } from "../kafka/server.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { kafkaTarget } from "@naru/harness/apache-kafka/server";
+import type { RunningBroker, Target } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { WireConnection } from "@naru/harness/wire/connection";
 import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker, Target } from "../runner/target.ts";
-import { mixedScripts, twoLives, type MixedScript } from "../scenarios/conversion-scripts.ts";
-import { differences } from "../scenarios/line-differences.ts";
-import { MixedTalk } from "../scenarios/mixed-talk.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { checkTalks } from "./same-talks.ts";
+import { mixedScripts, twoLives, type MixedScript } from "./scripts/conversion-scripts.ts";
+import { differences } from "./scripts/line-differences.ts";
+import { MixedProtocolSession } from "./scripts/mixed-protocol-session.ts";
+import { compareScripts } from "./scripts/compare-scripts.ts";
 
 const onePartition = { "offsets.topic.num.partitions": "1" };
 
 /** Members of both protocols in one group say the same to both brokers. */
 export const groupConversion: Suite = {
   name: "group-conversion",
-  about: "a group is converted and back: Naru answers and writes down what Apache Kafka does",
+  about: "a group converts between protocols: Naru's responses and records equal Apache Kafka's",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 300_000,
   checkLimitMs: 60_000,
   async run({ target, check }) {
-    await checkTalks({ target, check }, mixedScripts, { settings: onePartition, heardFrom });
+    await compareScripts({ target, check }, mixedScripts, { settings: onePartition, heardFrom });
     await check("a folder that changes hands: the group goes on as it was", () => swap(target));
   },
 };
@@ -28,7 +28,7 @@ export const groupConversion: Suite = {
 async function heardFrom(broker: RunningBroker, script: MixedScript): Promise<string[]> {
   using connection = await WireConnection.open(broker);
   using aside = await WireConnection.open(broker);
-  const talk = new MixedTalk(script.name, connection, aside);
+  const talk = new MixedProtocolSession(script.name, connection, aside);
   await talk.begin();
   await script.run(talk);
   await talk.records();
@@ -48,7 +48,7 @@ async function heardFromTwo(first: Target, second: Target): Promise<string[]> {
   const settings = { ...onePartition, ...twoLives.settings };
   await using before = await first.start({ settings });
   using connection = await WireConnection.open(before);
-  const talk = new MixedTalk(twoLives.name, connection, connection);
+  const talk = new MixedProtocolSession(twoLives.name, connection, connection);
   await talk.begin();
   await twoLives.before(talk);
   await before.stop();

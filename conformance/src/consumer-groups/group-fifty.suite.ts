@@ -1,8 +1,8 @@
-import { type Client, clients } from "../members/clients.ts";
-import { eachClient } from "../members/each-client.ts";
-import { GroupTrial, quickGroups } from "../members/trial.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { type Client, clients } from "./members/clients.ts";
+import { eachClient } from "./members/each-client.ts";
+import { GroupUnderLoad, quickGroups } from "./members/group-under-load.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
 
 /** Not a multiple of the members: some have one more than others. */
 const PARTITIONS = 60;
@@ -16,6 +16,7 @@ export const groupFifty: Suite = {
   about: "fifty members of every client divide 60 partitions; half of them are killed",
   targets: bothTargets,
   needs: [],
+  runsAlone: true,
   limitMs: 500_000,
   checkLimitMs: 180_000,
   async run(context) {
@@ -26,7 +27,7 @@ export const groupFifty: Suite = {
 
 async function divide(broker: RunningBroker, client: Client, name: string): Promise<void> {
   const options = { name, partitions: PARTITIONS, assignor: client.assignor };
-  await using trial = await GroupTrial.open(broker, options);
+  await using trial = await GroupUnderLoad.open(broker, options);
   trial.join(client, "a", MEMBERS / 2);
   const others = trial.join(client, "b", MEMBERS / 2);
   await trial.stable("fifty members");

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { type Client, clients } from "../members/clients.ts";
-import { type Division, stickyAssignors } from "../members/division.ts";
-import { eachClient } from "../members/each-client.ts";
-import { GroupTrial, quickGroups } from "../members/trial.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { type Client, clients } from "./members/clients.ts";
+import { type Division, stickyAssignors } from "./members/assignment-checks.ts";
+import { eachClient } from "./members/each-client.ts";
+import { GroupUnderLoad, quickGroups } from "./members/group-under-load.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
 
 const PARTITIONS = 7;
 /** Most of a life is waiting for sessions to end. */
@@ -26,7 +26,7 @@ export const groupLife: Suite = {
 
 async function live(broker: RunningBroker, client: Client, name: string): Promise<void> {
   const options = { name, partitions: PARTITIONS, assignor: client.assignor };
-  await using trial = await GroupTrial.open(broker, options);
+  await using trial = await GroupUnderLoad.open(broker, options);
   trial.join(client, "a", 1);
   const alone = await trial.stable("one member");
   const second = trial.join(client, "b", 1);

@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { batchesIn, readRecords } from "@naru/protocol";
-import { startNaru } from "../naru/broker.ts";
+import { startNaru } from "@naru/harness/brokers/naru";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { createTopic } from "@naru/harness/wire/topic";
 import type { Suite, SuiteContext } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { createTopic } from "../wire/topic.ts";
 
 const TOPIC = "orders";
 const PARTITIONS = 200;
@@ -35,7 +35,7 @@ const settings = {
 /** A million offset commits: how long they load, what cleaning leaves of them. */
 export const groupLoad: Suite = {
   name: "group-load",
-  about: "a million offset commits, loaded as they are, cleaned, and loaded again",
+  about: "a million offset commits are loaded, compacted and loaded again",
   targets: ["naru"],
   needs: [],
   limitMs: 240_000,

@@ -1,8 +1,8 @@
-import { type Client, movingClients, rangeClients } from "../members/clients.ts";
-import { needClients } from "../members/each-client.ts";
-import { GroupTrial, quickGroups } from "../members/trial.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { type Client, movingClients, rangeClients } from "./members/clients.ts";
+import { needClients } from "./members/each-client.ts";
+import { GroupUnderLoad, quickGroups } from "./members/group-under-load.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
 
 const PARTITIONS = 10;
 
@@ -12,6 +12,7 @@ export const groupMixed: Suite = {
   about: "Java, librdkafka and franz-go members in one group, and both protocols in one",
   targets: bothTargets,
   needs: [],
+  limitMs: 400_000,
   checkLimitMs: 150_000,
   async run({ target, check }) {
     await using broker = await target.start({ settings: quickGroups });
@@ -37,7 +38,7 @@ async function mix(
   name: string,
   clients: readonly [Client, ...Client[]],
 ): Promise<void> {
-  await using trial = await GroupTrial.open(broker, {
+  await using trial = await GroupUnderLoad.open(broker, {
     name,
     partitions: PARTITIONS,
     assignor: "range",
@@ -60,7 +61,7 @@ async function mix(
 async function move(broker: RunningBroker): Promise<void> {
   const { classic, consumer, confluent } = movingClients;
   const options = { name: "moving", partitions: PARTITIONS, assignor: classic.assignor };
-  await using trial = await GroupTrial.open(broker, options);
+  await using trial = await GroupUnderLoad.open(broker, options);
   const old = trial.join(classic, "old", 2);
   await trial.stable("classic");
   const first = trial.join(consumer, "first", 2);

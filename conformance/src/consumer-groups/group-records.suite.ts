@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { coordinatorPartition } from "@naru/protocol";
 import { decodeGroupRecord, type GroupRecord } from "@naru/protocol/messages/group-records";
 import kafkaJs from "kafkajs";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { createTopic, readAll } from "@naru/harness/wire/topic";
 import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { createTopic, readAll } from "../wire/topic.ts";
 
 const TOPIC = "orders";
 const PARTITIONS = 4;
@@ -14,7 +14,7 @@ const OFFSETS_PARTITIONS = 5;
 /** What a session of a classic group leaves in `__consumer_offsets`. */
 export const groupRecords: Suite = {
   name: "group-records",
-  about: "the records that the session of a member writes",
+  about: "the records that a member's session writes to __consumer_offsets",
   targets: bothTargets,
   needs: [],
   async run({ target, check }) {

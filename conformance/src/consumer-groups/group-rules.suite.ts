@@ -1,4 +1,7 @@
 import assert from "node:assert/strict";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { seedOfRun } from "@naru/harness/seed";
+import { SeededRandom } from "@naru/harness/seeded-random";
 import { servedAssignors } from "../../../packages/broker/src/coordinator/group/consumer/assignors.ts";
 import type {
   GroupToAssign,
@@ -6,13 +9,10 @@ import type {
 } from "../../../packages/broker/src/coordinator/group/consumer/assignor.ts";
 import { metadataHash } from "../../../packages/broker/src/coordinator/group/consumer/metadata-hash.ts";
 import { compilePattern } from "../../../packages/broker/src/coordinator/name-pattern.ts";
-import { Dice } from "../differential/dice.ts";
-import { askKafka } from "../kafka/group-rules.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { seedOfRun } from "../runner/seed.ts";
+import { askKafka } from "./java-group-rules.ts";
 import type { Check, Suite } from "../runner/suite.ts";
-import { namesToMatch, patterns } from "../scenarios/patterns.ts";
-import { RandomGroup } from "../scenarios/random-groups.ts";
+import { namesToMatch, patterns } from "./random-patterns.ts";
+import { RandomGroup } from "./random-groups.ts";
 
 const GROUP_COUNT = 400;
 const TURN_COUNT = 8;
@@ -21,7 +21,7 @@ const HASH_COUNT = 500;
 /** Our rules of consumer groups against the classes in Kafka's jars. */
 export const groupRules: Suite = {
   name: "group-rules",
-  about: "assignors, metadata hashes and subscribed patterns answer as Kafka's own classes",
+  about: "assignors, metadata hashes and subscription patterns match Kafka's classes",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 300_000,
@@ -51,7 +51,7 @@ async function checkAssignors(check: Check, seed: number): Promise<void> {
  */
 async function compareAssignments(name: string, seed: number): Promise<void> {
   const assignor = servedAssignors.get(name)!;
-  const dice = new Dice(seed);
+  const dice = new SeededRandom(seed);
   const groups = Array.from({ length: GROUP_COUNT }, () => new RandomGroup(dice));
   const orders = await askKafka(groups.map(({ topicIds }) => ({ kind: "order", ids: topicIds })));
   const questions: object[] = [];
@@ -103,7 +103,7 @@ function lists(target: PartitionsByTopic): Record<string, number[]> {
 }
 
 async function compareHashes(seed: number): Promise<void> {
-  const dice = new Dice(seed);
+  const dice = new SeededRandom(seed);
   const cases = Array.from({ length: HASH_COUNT }, () =>
     Array.from({ length: dice.below(dice.chance(0.1) ? 200 : 6) }, (_, index) => ({
       id: Buffer.from(Array.from({ length: 16 }, () => dice.below(256))).toString("base64url"),

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import kafkaJs from "kafkajs";
-import { startKafka } from "../kafka/server.ts";
-import { startNaru } from "../naru/broker.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import { startNaru } from "@naru/harness/brokers/naru";
+import type { RunningBroker, StartOptions } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { until } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, produce, textRecord } from "@naru/harness/wire/topic";
 import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker, StartOptions } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { batchOf, createTopic, produce, textRecord } from "../wire/topic.ts";
 
 const TOPIC = "orders";
 const GROUP = "swapped";
@@ -20,7 +20,7 @@ type Start = (options: StartOptions) => Promise<RunningBroker>;
 /** One folder, three brokers one after the other, and a group that goes on where it was. */
 export const groupSwap: Suite = {
   name: "group-swap",
-  about: "a group goes on where it was: on Naru, then Apache Kafka on the folder, then Naru",
+  about: "a group resumes when its data directory moves from Naru to Apache Kafka and back",
   targets: ["naru"],
   needs: [apacheKafka],
   checkLimitMs: 90_000,

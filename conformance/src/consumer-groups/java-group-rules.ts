@@ -1,5 +1,6 @@
-import { output } from "../runner/processes.ts";
-import { groupRulesFile, javaWords } from "./installation.ts";
+import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { output } from "@naru/harness/processes";
+import { groupRulesFile } from "../runner/java-programs.ts";
 
 const LIMIT_MS = 120_000;
 

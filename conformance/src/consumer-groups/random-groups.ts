@@ -1,21 +1,21 @@
+import type { SeededRandom } from "@naru/harness/seeded-random";
 import type {
   GroupToAssign,
   MemberToAssign,
   PartitionsByTopic,
 } from "../../../packages/broker/src/coordinator/group/consumer/assignor.ts";
-import type { Dice } from "../differential/dice.ts";
 
 const CHANGES = ["join", "leave", "subscribe", "grow", "nothing"] as const;
 
 /** A group as it comes to be: each turn changes something, and what was assigned is its target. */
 export class RandomGroup {
   readonly isHomogeneous: boolean;
-  readonly #dice: Dice;
+  readonly #dice: SeededRandom;
   readonly #topics = new Map<string, number>();
   readonly #members = new Map<string, MemberToAssign>();
   #joined = 0;
 
-  constructor(dice: Dice) {
+  constructor(dice: SeededRandom) {
     this.#dice = dice;
     this.isHomogeneous = dice.chance(0.5);
     for (let count = dice.between(1, 5); count > 0; count -= 1) {

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import kafkaJs from "kafkajs";
-import { javaWords } from "../kafka/installation.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { RunningProcess } from "../runner/processes.ts";
+import { javaWords } from "@naru/harness/apache-kafka/installation";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import { RunningProcess } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { groupCalls } from "@naru/harness/wire/group-calls";
+import { batchOf, createTopic, nameOf, produce, textRecord } from "@naru/harness/wire/topic";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { groupCalls } from "../wire/group-calls.ts";
-import { batchOf, createTopic, nameOf, produce, textRecord } from "../wire/topic.ts";
 
 const TOPIC = "orders";
 const GROUP = "email-send-group";

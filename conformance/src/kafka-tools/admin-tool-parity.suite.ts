@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { KafkaTools } from "../kafka/tools.ts";
-import { repository } from "../naru/broker.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { run } from "../runner/processes.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { repository } from "@naru/harness/brokers/naru";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { run } from "@naru/harness/processes";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import { checkConfigs } from "./look-alike-configs.ts";
+import { checkConfigs } from "./parity/configs-tool.ts";
 
 const script = path.join(repository, "bin", "kafka-topics.sh");
 
@@ -28,9 +28,9 @@ const questions: readonly (readonly [string, string])[] = [
 ];
 
 /** The scripts in bin stand where people had Kafka's own. */
-export const lookAlike: Suite = {
-  name: "look-alike",
-  about: "bin/kafka-topics.sh and bin/kafka-configs.sh print what Kafka's own tools print",
+export const adminToolParity: Suite = {
+  name: "admin-tool-parity",
+  about: "kafka-topics.sh and kafka-configs.sh print the same output as Kafka's tools",
   targets: bothTargets,
   needs: [apacheKafka],
   async run({ target, check }) {

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import { startKafka } from "../kafka/server.ts";
-import type { KafkaTools } from "../kafka/tools.ts";
-import { startNaru } from "../naru/broker.ts";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { startNaru } from "@naru/harness/brokers/naru";
+import type { RunningBroker } from "@naru/harness/brokers/target";
 import type { Check } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
 
 const REFUSED = "The update failed for all features since the following feature had an error: ";
 const ELR = "eligible.leader.replicas.version";

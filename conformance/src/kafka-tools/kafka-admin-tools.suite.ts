@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { KafkaTools } from "../kafka/tools.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, produce, textRecord } from "@naru/harness/wire/topic";
 import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { checkFeatures } from "./admin-features.ts";
-import { batchOf, createTopic, produce, textRecord } from "../wire/topic.ts";
+import { checkFeatures } from "./features-checks.ts";
 
 interface Tooled {
   readonly check: Check;

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { KafkaTools } from "../kafka/tools.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { createTopic } from "@naru/harness/wire/topic";
 import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { createTopic } from "../wire/topic.ts";
 
 const codecs = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 

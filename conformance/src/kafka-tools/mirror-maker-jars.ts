@@ -1,8 +1,13 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { lastLines, run, RunningProcess } from "../runner/processes.ts";
-import type { Need } from "../runner/suite.ts";
-import { apacheKafkaMissing, cacheFolder, javaWords, kafkaVersion } from "./installation.ts";
+import {
+  apacheKafkaMissing,
+  cacheFolder,
+  javaWords,
+  kafkaVersion,
+} from "@naru/harness/apache-kafka/installation";
+import type { Need } from "@naru/harness/prerequisites";
+import { lastLines, run, RunningProcess } from "@naru/harness/processes";
 
 const jars = path.join(cacheFolder, kafkaVersion, "mirror");
 const names = ["connect-mirror", "connect-mirror-client"] as const;

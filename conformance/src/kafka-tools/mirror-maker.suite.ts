@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { mirrorMaker, startMirrorMaker } from "../kafka/mirror-maker.ts";
-import { within, until } from "../runner/waiting.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { within, until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, produce, readAll, textRecord } from "@naru/harness/wire/topic";
+import { mirrorMaker, startMirrorMaker } from "./mirror-maker-jars.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { calls } from "../wire/calls.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { batchOf, createTopic, produce, readAll, textRecord } from "../wire/topic.ts";
 
 const RECORDS = 100;
 const COPY_LIMIT_MS = 60_000;

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { BothTools } from "../look-alike/both-tools.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { BothTools } from "./parity/both-tools.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const settings = {
@@ -22,10 +22,9 @@ function plain(stdout: string): string {
 }
 
 /** Scripts that parse the lines of Kafka's measuring tools can parse ours. */
-export const lookAlikePerf: Suite = {
-  name: "look-alike-perf",
-  about:
-    "kafka-producer-perf-test.sh, kafka-consumer-perf-test.sh and kafka-e2e-latency.sh print what Kafka's own do",
+export const perfToolParity: Suite = {
+  name: "perf-tool-parity",
+  about: "the producer, consumer and end-to-end performance tools print the same output as Kafka's",
   targets: bothTargets,
   needs: [apacheKafka],
   limitMs: 400_000,

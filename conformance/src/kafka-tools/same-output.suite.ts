@@ -1,20 +1,21 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { kafkaTarget } from "../kafka/server.ts";
-import { makeTransactions } from "../look-alike/open-transactions.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { kafkaTarget } from "@naru/harness/apache-kafka/server";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { makeTransactions } from "./parity/open-transactions.ts";
 import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { checkDumps } from "../same-output/dumps.ts";
-import { FourWays } from "../same-output/four-ways.ts";
+import { checkDumps } from "./output/dumps.ts";
+import { OutputComparison } from "./output/compare-output.ts";
 import {
   deleteQuestions,
   groupQuestions,
   groupSettings,
   makeGroups,
   resetQuestions,
-} from "../same-output/groups.ts";
-import { inNoOrder } from "../same-output/plainly.ts";
+} from "./output/groups.ts";
+import { inNoOrder } from "./output/normalize-output.ts";
 import {
   clusterQuestions,
   configQuestions,
@@ -25,8 +26,7 @@ import {
   recordQuestions,
   topicQuestions,
   transactionQuestionsOfBoth,
-} from "../same-output/questions.ts";
-import { WireConnection } from "../wire/connection.ts";
+} from "./output/commands.ts";
 
 const settings = {
   ...groupSettings,
@@ -58,7 +58,7 @@ const questions: readonly Question[] = [
 /** The output of Kafka's tools, which is what people see of a broker. */
 export const sameOutput: Suite = {
   name: "same-output",
-  about: "Kafka's own tools print the same of Naru as of Apache Kafka, and so do those in bin",
+  about: "Kafka's tools and those in bin/ print the same output for Naru and for Apache Kafka",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 400_000,
@@ -70,7 +70,7 @@ export const sameOutput: Suite = {
       for (const made of await Promise.all([naru, kafka].map(fill))) open.use(made);
       writeFiles(folder);
     });
-    using ways = new FourWays(naru, kafka);
+    using ways = new OutputComparison(naru, kafka);
     for (const [tool, words, asking] of questions) {
       await check(`${tool} ${words}`, () =>
         ways.ask(tool, split(words.replace("FOLDER", folder)), asking),

@@ -1,9 +1,9 @@
-import { BothTools } from "../look-alike/both-tools.ts";
-import { makeTransactions } from "../look-alike/open-transactions.ts";
-import { compareTransactions } from "../look-alike/transactions.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { BothTools } from "./parity/both-tools.ts";
+import { makeTransactions } from "./parity/open-transactions.ts";
+import { compareTransactions } from "./parity/transactions.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import { WireConnection } from "../wire/connection.ts";
 
 const settings = {
   // A transaction comes to hang where brokers do not verify what a producer sends.
@@ -12,9 +12,9 @@ const settings = {
 };
 
 /** bin/kafka-transactions.sh stands where people had Kafka's own. */
-export const lookAlikeTransactions: Suite = {
-  name: "look-alike-transactions",
-  about: "kafka-transactions.sh prints what Kafka's own kafka-transactions prints",
+export const transactionsToolParity: Suite = {
+  name: "transactions-tool-parity",
+  about: "kafka-transactions.sh prints the same output as Kafka's tool",
   targets: bothTargets,
   needs: [apacheKafka],
   limitMs: 240_000,

@@ -33,16 +33,17 @@ export function guideTests(): TestFile[] {
 
 /** A test of ours in Jest, for what no page shows. */
 export function ownTest(name: "client.test.js" | "compacted.test.js"): TestFile {
-  const text = fs.readFileSync(path.join(root, "conformance/test-runners", name), "utf8");
+  const text = fs.readFileSync(path.join(root, "conformance/programs/test-runners", name), "utf8");
   return { name, text, runner: jestCommonJs };
 }
 
 /** The README's example inside tests: in memory, on a folder, and with fake timers. */
 export function readmeTest(runner: TestRunner): TestFile {
   const readme = fs.readFileSync(path.join(root, "README.md"), "utf8");
-  const example = /^```ts\n((?:import .*\n)+)\n(.*?)^```$/ms.exec(readme);
+  const example = /^```ts\n((?:import [^\n]*\n)+)\n(.*?)^```$/ms.exec(readme);
   if (example === null) throw new Error("README.md: found no example with imports.");
   const [, imports = "", body = ""] = example;
+  const [opening = "", closing = ""] = body.split(/(?=await kafka\.close)/);
   const allImports = `${imports}import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as os from "node:os";
@@ -52,11 +53,12 @@ ${runner.imports}
   const isCommonJs = runner === jestCommonJs;
   const text = `${isCommonJs ? toRequire(allImports) : allImports}
 async function example(options, holdTimers = () => {}) {
-${body.replace("{ memory: true }", "options")}
+${opening.replace("{ memory: true }", "options")}
   holdTimers();
   const sent = await kafka.producer().send({ topic: "greetings", value: "again" });
   assert.equal(sent.offset, 1);
   await (await startBroker({ memory: true })).close();
+  ${closing}
   ${runner.realTimers};
 }
 
@@ -72,6 +74,7 @@ test("with fake timers", () => example({ memory: true }, () => ${runner.fakeTime
   return { name, text, runner };
 }
 
-function toRequire(imports: string): string {
+/** Converts single-line `import` statements to `require` calls. */
+export function toRequire(imports: string): string {
   return imports.replaceAll(/^import (?:\* as )?(.+) from (".+");.*$/gm, "const $1 = require($2);");
 }

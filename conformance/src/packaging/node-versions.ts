@@ -1,13 +1,13 @@
-/** Versions of Node and npm, as npm brings them: `node-versions/package.json` names them. */
+/** The runtimes and package managers that `node-versions/package.json` names. */
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "../kafka/installation.ts";
-import { once } from "../members/installs.ts";
-import type { Need } from "../runner/suite.ts";
+import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import type { Need } from "@naru/harness/prerequisites";
+import { once } from "../runner/toolchains.ts";
 import { npmProject } from "./npm-project.ts";
 
 /** What comes with the suite: the list of versions, and the program that each runs. */
-export const nodeVersionsSource = path.join(import.meta.dirname, "../../node-versions");
+export const nodeVersionsSource = path.join(import.meta.dirname, "../../programs/node-versions");
 const folder = path.join(cacheFolder, "node-versions");
 
 export const nodeVersions: Need = once(async () => {
@@ -24,4 +24,8 @@ export function nodeProgram(major: number): string {
 
 export function npmProgram(major: number): string {
   return path.join(folder, "node_modules", `npm-${major}`, "bin", "npm-cli.js");
+}
+
+export function otherProgram(name: "bun" | "deno" | "pnpm"): string {
+  return path.join(folder, "node_modules", name, name === "bun" ? "bin" : "", name);
 }

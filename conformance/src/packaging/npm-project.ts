@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { once, step } from "../members/installs.ts";
-import type { Need } from "../runner/suite.ts";
+import type { Need } from "@naru/harness/prerequisites";
+import { once, step } from "../runner/toolchains.ts";
 
 export const npmQuietly = ["--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
 

@@ -3,18 +3,18 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { build } from "esbuild";
 import example from "../../../examples/nestjs-kafkajs/package.json" with { type: "json" };
-import { scriptedMsk } from "../from-kafkajs/scripted-msk.ts";
-import { writeTypePrograms } from "../from-kafkajs/type-programs.ts";
-import { cacheFolder } from "../kafka/installation.ts";
-import { repository } from "../naru/broker.ts";
-import { nodeProgram, nodeVersions } from "../packed/node-versions.ts";
-import { npmProject, npmQuietly } from "../packed/npm-project.ts";
-import { pack, testRunners, toolFile } from "../packed/project.ts";
-import { output } from "../runner/processes.ts";
+import { scriptedMsk } from "../clients/kafkajs-drop-in/scripted-msk.ts";
+import { writeTypePrograms } from "../clients/kafkajs-drop-in/type-programs.ts";
+import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { repository } from "@naru/harness/brokers/naru";
+import { nodeProgram, nodeVersions } from "./node-versions.ts";
+import { npmProject, npmQuietly } from "./npm-project.ts";
+import { pack, testRunners, toolFile } from "./project.ts";
+import { output } from "@naru/harness/processes";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
 
 const LIMIT_MS = 180_000;
-const source = path.join(repository, "conformance/kafkajs-company");
+const source = path.join(repository, "conformance/programs/kafkajs-dependents");
 const exampleFolder = path.join(repository, "examples/nestjs-kafkajs");
 /** CommonJS, with NestJS 11, TypeScript 4.9 and the libraries. */
 const older = path.join(cacheFolder, "kafkajs-company");

@@ -1,11 +1,10 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { packedProject, testRunners, toolFile } from "../packed/project.ts";
-import { output } from "../runner/processes.ts";
+import naru from "../../../package.json" with { type: "json" };
+import { packedProject, testRunners, toolFile } from "./project.ts";
+import { output } from "@naru/harness/processes";
 import type { Suite } from "../runner/suite.ts";
 
-/** One file of each kind of module, the same in both. */
-const consumers = ["import.mts", "require.cts"];
 const consumerText = `import { startBroker, type Broker } from "@naru/broker";
 import { Kafka, serdes, topic } from "@naru/client";
 import { fromProperties } from "@naru/client/config";
@@ -24,6 +23,17 @@ export async function start(): Promise<string> {
 }
 `;
 
+/** `naru/nestjs` is left to the suite `nestjs`, because it needs other compiler options. */
+const everySubpath = Object.keys(naru.exports)
+  .filter((subpath) => !/nestjs|package\.json/.test(subpath))
+  .map((subpath, index) => `export * as entry${index} from "naru${subpath.slice(1)}";\n`);
+
+/** Each is compiled as an ES module and as CommonJS. */
+const consumerTexts = {
+  scoped: consumerText,
+  naru: consumerText.replaceAll("@naru/", "naru/") + everySubpath.join(""),
+};
+
 /** Only Naru's own ES modules import these, so they need no CommonJS form. */
 const internalEntries = ["./tools", "./parts", "./node"];
 
@@ -37,8 +47,9 @@ export const packedPackages: Suite = {
   limitMs: 900_000,
   checkLimitMs: 600_000,
   async run({ check }) {
-    const { folder, packages } = await packedProject();
-    for (const { name, tarball } of packages) {
+    const { folder, packages, tarballOf } = await packedProject();
+    for (const name of packages) {
+      const tarball = tarballOf(name);
       await check(`publint finds nothing in ${name}`, async () => {
         await output(process.execPath, [
           toolFile("publint/src/cli.js"),
@@ -54,7 +65,12 @@ export const packedPackages: Suite = {
       });
     }
     await check("the types of both forms compile, without skipLibCheck", async () => {
-      for (const name of consumers) fs.writeFileSync(path.join(folder, name), consumerText);
+      const consumers = Object.entries(consumerTexts).flatMap(([stem, text]) =>
+        [".mts", ".cts"].map((ending) => {
+          fs.writeFileSync(path.join(folder, stem + ending), text);
+          return stem + ending;
+        }),
+      );
       const options =
         "--noEmit --strict --module node16 --target es2022 --lib es2024,esnext.disposable";
       const words = [toolFile("typescript/bin/tsc"), ...options.split(" "), "--types", "node"];

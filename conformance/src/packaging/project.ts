@@ -1,16 +1,16 @@
-/** The packed packages, installed into an empty folder as a user's project has them. */
+/** Installs the packed packages into an empty project, as a user would. */
 import * as fs from "node:fs";
 import * as path from "node:path";
 import conformance from "../../package.json" with { type: "json" };
 import { manifestsOf } from "../../../tools/tidy/manifests.ts";
 import { readTree } from "../../../tools/tidy/tree.ts";
-import { cacheFolder } from "../kafka/installation.ts";
-import { output } from "../runner/processes.ts";
-import type { Need } from "../runner/suite.ts";
+import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { output } from "@naru/harness/processes";
+import type { Need } from "@naru/harness/prerequisites";
 import { npmProject, npmQuietly } from "./npm-project.ts";
 
 const root = path.join(import.meta.dirname, "..", "..", "..");
-const toolsManifest = path.join(root, "conformance/test-runners/package.json");
+const toolsManifest = path.join(root, "conformance/programs/test-runners/package.json");
 /** The project lies below the tools, where Node finds them and npm leaves them alone. */
 const toolsFolder = path.join(cacheFolder, "test-runners");
 const PACK_LIMIT_MS = 400_000;
@@ -28,8 +28,9 @@ export interface PackedProject {
   readonly folder: string;
   /** What npm packed. */
   readonly files: readonly string[];
-  /** The packages that `require` can load, with the file that npm packed. */
-  readonly packages: readonly { readonly name: string; readonly tarball: string }[];
+  /** The names of the packages that `require` can load. */
+  readonly packages: readonly string[];
+  readonly tarballOf: (name: string) => string;
 }
 
 /** The version that `@naru/nestjs` is developed with. */
@@ -50,7 +51,7 @@ export function packedProject(): Promise<PackedProject> {
   return made;
 }
 
-/** Packs these packages, or all that `require` can load, and returns the files. */
+/** Packs these packages, or all of them, and returns the files. */
 export async function pack(folder: string, names: readonly string[] = []): Promise<string[]> {
   const words = [path.join(root, "tools/pack.mjs"), "--to", folder, ...names];
   const files = await output(process.execPath, words, { cwd: root, limitMs: PACK_LIMIT_MS });
@@ -73,9 +74,7 @@ async function make(): Promise<PackedProject> {
   const files = await pack(tarballs);
   const folder = await install("project", [...files, ...nestPackages(ownNestVersion)]);
   const required = manifestsOf(readTree(root)).filter((each) => each.commonJsEntries.length > 0);
-  const packages = required.map(({ name, version }) => ({
-    name,
-    tarball: path.join(tarballs, `${name.replace("@", "").replace("/", "-")}-${version}.tgz`),
-  }));
-  return { folder, files, packages };
+  const tarballOf = (name: string): string =>
+    path.join(tarballs, `${name.replace("@", "").replace("/", "-")}-${conformance.version}.tgz`);
+  return { folder, files, packages: required.map(({ name }) => name), tarballOf };
 }

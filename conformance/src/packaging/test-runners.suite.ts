@@ -1,9 +1,9 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { guideTests, ownTest, readmeTest, type TestFile } from "../packed/documented-tests.ts";
-import { packedProject, testRunners as need } from "../packed/project.ts";
-import { testRunnerKinds } from "../packed/test-runner.ts";
-import { output } from "../runner/processes.ts";
+import { output } from "@naru/harness/processes";
+import { guideTests, ownTest, readmeTest, type TestFile } from "./documented-tests.ts";
+import { packedProject, testRunners as need } from "./project.ts";
+import { testRunnerKinds } from "./test-runner.ts";
 import type { Suite } from "../runner/suite.ts";
 
 const RUN_LIMIT_MS = 120_000;

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
+import { librariesFolder } from "@naru/harness/apache-kafka/installation";
+import { apacheKafka } from "@naru/harness/prerequisites";
 import {
   compareWithKafka,
   readKafkaDefinitions,
 } from "../../../packages/protocol/codegen/check-against-kafka.ts";
-import { librariesFolder } from "../kafka/installation.ts";
-import { apacheKafka } from "../runner/needs.ts";
 import type { Suite } from "../runner/suite.ts";
 
 const DEFINITIONS_MIN = 270;

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import * as timers from "node:timers/promises";
-import { procFiles } from "../runner/needs.ts";
-import { residentBytes } from "../runner/processes.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { procFiles } from "@naru/harness/prerequisites";
+import { residentBytes } from "@naru/harness/processes";
+import { until, within } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import { requestFrame, WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, produce, readAll, textRecord } from "@naru/harness/wire/topic";
 import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { until, within } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
-import { requestFrame, WireConnection } from "../wire/connection.ts";
-import { NumberWriter } from "../wire/load.ts";
-import { batchOf, createTopic, produce, readAll, textRecord } from "../wire/topic.ts";
+import { NumberWriter } from "../storage/acknowledged-load.ts";
 
 const IDLE_CONNECTIONS = 100;
 const QUICK_CONNECTIONS = 2_000;
@@ -20,9 +20,9 @@ const GROWTH_BYTES_MAX = 64 * 1024 * 1024;
 const CLOSE_MS_MAX = 5_000;
 
 /** Misbehaving clients: others are still served, and memory does not grow. */
-export const badCompany: Suite = {
-  name: "bad-company",
-  about: "idle, halting, lying and noisy connections: others are served, memory stays flat",
+export const misbehavingConnections: Suite = {
+  name: "misbehaving-connections",
+  about: "idle, stalled, malformed and flooding connections do not block others or grow memory",
   targets: bothTargets,
   needs: [procFiles],
   async run({ target, check, note }) {

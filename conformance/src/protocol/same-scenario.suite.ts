@@ -1,20 +1,20 @@
 import assert from "node:assert/strict";
-import { kafkaTarget } from "../kafka/server.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { kafkaTarget } from "@naru/harness/apache-kafka/server";
+import type { RunningBroker, Target } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { calls } from "@naru/harness/wire/calls";
+import { WireConnection } from "@naru/harness/wire/connection";
 import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker, Target } from "../runner/target.ts";
-import { askQuotas } from "../scenarios/client-quotas.ts";
-import { askCluster } from "../scenarios/cluster.ts";
-import { knownDifferences } from "../scenarios/known-differences.ts";
-import { askLoggers } from "../scenarios/loggers.ts";
-import { askPlacement } from "../scenarios/placement.ts";
-import { askProduce } from "../scenarios/produce.ts";
-import { askReading } from "../scenarios/read.ts";
-import { askCredentials } from "../scenarios/scram-credentials.ts";
-import { askSecurity } from "../scenarios/security.ts";
-import { calls } from "../wire/calls.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { type Responses, Scenario } from "../wire/scenario.ts";
+import { askQuotas } from "./scenarios/client-quotas.ts";
+import { askCluster } from "./scenarios/cluster.ts";
+import { knownDifferences } from "./scenarios/known-differences.ts";
+import { askLoggers } from "./scenarios/loggers.ts";
+import { askPlacement } from "./scenarios/placement.ts";
+import { askProduce } from "./scenarios/produce.ts";
+import { askReading } from "./scenarios/read.ts";
+import { askCredentials } from "./scenarios/scram-credentials.ts";
+import { askSecurity } from "./scenarios/security.ts";
+import { type Responses, Scenario } from "./scenarios/scenario.ts";
 
 const scenarios = {
   produce: askProduce,
@@ -30,7 +30,7 @@ const scenarios = {
 /** One list of questions, asked of Naru and of Apache Kafka: the responses are the same. */
 export const sameScenario: Suite = {
   name: "same-scenario",
-  about: "the same questions, right and wrong, get the same answers from Apache Kafka and Naru",
+  about: "valid and invalid requests get the same responses from Naru and Apache Kafka",
   targets: ["naru"],
   needs: [apacheKafka],
   async run({ target, check, note }) {

@@ -1,16 +1,15 @@
-import { randomBytes } from "node:crypto";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { javaWords } from "../kafka/installation.ts";
-import { naruCommand } from "../naru/broker.ts";
-import { writeProperties } from "../quorum/mixed-nodes.ts";
-import { startBrokerProcess } from "../runner/broker-process.ts";
-import { newFolder, removeFolder } from "../runner/folders.ts";
-import { freePort } from "../runner/ports.ts";
-import { output, RunningProcess } from "../runner/processes.ts";
-import type { RunningBroker, TargetName } from "../runner/target.ts";
-import { TestKeys } from "../security/test-keys.ts";
+import { formatStorage, kafkaNodeArguments, randomUuid } from "@naru/harness/apache-kafka/launcher";
+import { startBrokerProcess } from "@naru/harness/brokers/broker-process";
+import { writeProperties } from "@naru/harness/brokers/mixed-nodes";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import type { RunningBroker, TargetName } from "@naru/harness/brokers/target";
+import { freePort } from "@naru/harness/ports";
+import { RunningProcess } from "@naru/harness/processes";
+import { TestKeys } from "@naru/harness/security/test-keys";
+import { newFolder, removeFolder } from "@naru/harness/temp-directories";
 
 type Settings = Readonly<Record<string, string | number | boolean>>;
 type Protocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
@@ -112,13 +111,12 @@ export class ArrangedBrokers implements AsyncDisposable {
   async #startAll(): Promise<void> {
     const { nodeIds } = this.#arrangement;
     const all = nodeIds.length === 1 ? nodeIds : [CONTROLLER_ID, ...nodeIds];
-    const clusterId = randomBytes(16).toString("base64url");
+    const clusterId = randomUuid();
     for (const id of all) {
       const file = writeProperties(`${this.#dataDir(id)}.properties`, this.#settingsOf(id));
       if (this.kind === "naru") continue;
       const voters = id === all[0] ? "--standalone" : "--no-initial-controllers";
-      const format = ["format", voters, `--cluster-id=${clusterId}`, "--config", file];
-      await output("java", javaWords(["kafka.tools.StorageTool", ...format]));
+      await formatStorage(file, { clusterId, flags: [voters] });
     }
     if (nodeIds.length > 1) {
       const [command, ...words] = this.#commandOf(CONTROLLER_ID);
@@ -142,7 +140,7 @@ export class ArrangedBrokers implements AsyncDisposable {
     const file = `${this.#dataDir(nodeId)}.properties`;
     return this.kind === "naru"
       ? [naruCommand, "start", "--config", file]
-      : ["java", ...javaWords(["kafka.Kafka", file], { heap: "-Xmx1G" })];
+      : ["java", ...kafkaNodeArguments(file, { heap: "-Xmx1G" })];
   }
 
   #dataDir(nodeId: number): string {

@@ -1,10 +1,10 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "../kafka/installation.ts";
-import { once } from "../members/installs.ts";
-import { bringJars } from "../runner/jars.ts";
-import { hasCommand, output, type RunOptions } from "../runner/processes.ts";
-import type { Need } from "../runner/suite.ts";
+import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { downloadJars } from "@naru/harness/apache-kafka/maven";
+import type { Need } from "@naru/harness/prerequisites";
+import { hasCommand, output, type RunOptions } from "@naru/harness/processes";
+import { once } from "../runner/toolchains.ts";
 
 const BUILD_LIMIT_MS = 900_000;
 
@@ -65,5 +65,5 @@ export function pythonIn(folder: string): string {
 export function broughtJars(name: string): Brought {
   const libraries = path.join(cacheFolder, "report-card", name, "libs");
   const pom = path.join(cardFolder, name, "pom.xml");
-  return { folder: libraries, ...once(() => bringJars({ name, pom, libraries })) };
+  return { folder: libraries, ...once(() => downloadJars({ name, pom, libraries })) };
 }

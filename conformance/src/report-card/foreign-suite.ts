@@ -1,4 +1,4 @@
-import type { Need } from "../runner/suite.ts";
+import type { Need } from "@naru/harness/prerequisites";
 import type { ArrangedBrokers, Arrangement } from "./arranged-brokers.ts";
 
 export type Outcome = "passed" | "failed" | "skipped";

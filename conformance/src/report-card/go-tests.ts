@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { run } from "../runner/processes.ts";
-import type { Need } from "../runner/suite.ts";
+import type { Need } from "@naru/harness/prerequisites";
+import { run } from "@naru/harness/processes";
 import { type Brought, brought, build } from "./brought.ts";
 import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./foreign-suite.ts";
 

@@ -2,12 +2,12 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { parseArgs } from "node:util";
-import { cacheFolder } from "../kafka/installation.ts";
-import { repository } from "../naru/broker.ts";
-import { removeAllFolders } from "../runner/folders.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { endAllProcesses } from "../runner/processes.ts";
-import type { Need } from "../runner/suite.ts";
+import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { repository } from "@naru/harness/brokers/naru";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import type { Need } from "@naru/harness/prerequisites";
+import { endAllProcesses } from "@naru/harness/processes";
+import { removeAllFolders } from "@naru/harness/temp-directories";
 import type { ForeignSuite } from "./foreign-suite.ts";
 import {
   type ClientResult,
@@ -20,17 +20,19 @@ import { Progress } from "./progress.ts";
 import { readResult, writeResult } from "./results.ts";
 import { runForeignSuite } from "./run-suite.ts";
 import { allSuites } from "./suites/all.ts";
-import { losses, type Verdicts } from "./verdicts.ts";
+import { Tally } from "./tally.ts";
+import { losses, strictLosses, type Verdicts } from "./verdicts.ts";
 
 const names = [...allSuites, ...otherBrokers].map(({ name }) => name);
 const USAGE = `Usage: npm run report-card -- [SUITE]... [options]
 
 Runs the suites (all, if none is named) and writes ${PAGE}.
 A run that was stopped goes on where it was. Exit code 1 if a result is worse than the committed
-one, which then stays.
+one, which then stays. With CI=true, a missing prerequisite also causes exit code 1.
 
   --only PATTERN  only the tests with such a name; nothing is written
-  --ci            the tests that CI runs; nothing is written
+  --ci            the tests that CI runs; a new failure counts even if a rerun passes;
+                  nothing is written
   --anew          forgets a run that was stopped
 
 Suites:
@@ -40,9 +42,11 @@ interface Choice {
   /** Set when only a part of the tests runs. */
   readonly only: RegExp | undefined;
   readonly resumes: boolean;
+  /** Whether a new failure counts even if the test passes when it is rerun. */
+  readonly isStrict: boolean;
 }
 
-const tally = { passed: 0, skipped: 0, losses: [] as string[] };
+const tally = new Tally();
 
 function parsed() {
   return parseArgs({
@@ -63,7 +67,8 @@ async function judgeAll({ values, positionals }: ReturnType<typeof parsed>): Pro
   for (const suite of allSuites.filter(isChosen)) {
     if (values.ci && suite.inCi === undefined) continue;
     const only = values.ci ? suite.inCi : pattern;
-    await judgeSuite(suite, { only, resumes: !values.anew && only === undefined });
+    const resumes = !values.anew && only === undefined;
+    await judgeSuite(suite, { only, resumes, isStrict: values.ci });
   }
   if (!values.ci && pattern === undefined) {
     for (const broker of otherBrokers.filter(isChosen)) await judgeClient(broker);
@@ -75,19 +80,20 @@ async function judgeAll({ values, positionals }: ReturnType<typeof parsed>): Pro
 function sumUp(): number {
   for (const loss of tally.losses) console.log(`worse than before: ${loss}`);
   console.log(`${tally.passed} passed, ${tally.losses.length} failed, ${tally.skipped} skipped`);
-  return tally.losses.length === 0 && tally.passed + tally.skipped > 0 ? 0 : 1;
+  return tally.exitCode;
 }
 
-async function judgeSuite(suite: ForeignSuite, { only, resumes }: Choice): Promise<void> {
+async function judgeSuite(suite: ForeignSuite, { only, resumes, isStrict }: Choice): Promise<void> {
   if (await isSkipped(suite.name, [apacheKafka, ...suite.needs])) return;
   const tests = (await suite.listTests()).filter((test) => only?.test(test) ?? true);
   const folder = path.join(cacheFolder, "report-card", "runs", suite.name);
   const now = await runForeignSuite(suite, tests, new Progress(folder, { resumes }));
   const { passed, skipped, ...others } = now;
   console.log(`  ${passed.length} passed on Naru, ${skipped.length} skipped themselves;`, others);
-  tally.passed += passed.length + now.wavering.length;
+  tally.passed += passed.length + (isStrict ? 0 : now.wavering.length);
   const before = readResult<Verdicts>(suite.name);
-  const worse = before === undefined ? [] : losses(before, now);
+  const compare = isStrict ? strictLosses : losses;
+  const worse = before === undefined ? [] : compare(before, now);
   tally.losses.push(...worse.map((loss) => `${suite.name}: ${loss}`));
   if (only === undefined && worse.length === 0) writeResult(suite.name, now);
 }
@@ -109,7 +115,7 @@ async function isSkipped(name: string, needs: readonly Need[]): Promise<boolean>
     const missing = await need.missing();
     if (missing === undefined) continue;
     console.log(`  SKIPPED: ${missing}`);
-    tally.skipped += 1;
+    tally.skip(name, missing);
     return true;
   }
   return false;

@@ -2,24 +2,24 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { inspect } from "node:util";
-import { clientScenarios } from "../client/scenarios.ts";
-import { apacheKafkaMissing, kafkaVersion, olderKafkaVersion } from "../kafka/installation.ts";
-import { startKafka } from "../kafka/server.ts";
-import { confluentKafka, pythonCommand } from "../members/installs.ts";
-import { RunningProcess } from "../runner/processes.ts";
-import type { Need } from "../runner/suite.ts";
-import { within } from "../runner/waiting.ts";
+import {
+  apacheKafkaMissing,
+  kafkaVersion,
+  olderKafkaVersion,
+} from "@naru/harness/apache-kafka/installation";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import type { Need } from "@naru/harness/prerequisites";
+import { RunningProcess } from "@naru/harness/processes";
+import { within } from "@naru/harness/waiting";
+import { clientScenarios } from "../clients/naru/scenarios.ts";
+import { confluentKafka, pythonCommand } from "../runner/toolchains.ts";
 import { brought, build, cardFolder } from "./brought.ts";
 
 const SCENARIO_LIMIT_MS = 20_000;
 const TRIES_MAX = 10;
 const KFAKE_VERSION = "v0.0.0-20260918054303-01f206a7e32c";
-const NEEDS_4_1 = "ListConfigResources came with Apache Kafka 4.1.";
-const ANSWERS_OTHERWISE = "It answers an admin request otherwise than Apache Kafka.";
-const IDS_TOO_LARGE =
-  "**A limit of our client:** kfake gives out producer ids beyond 2^53, which it refuses " +
-  "([decision 0004](../decisions/0004-int64-is-a-number.md)). " +
-  "Only a producer without idempotence can write there.";
+const NEEDS_4_1 = "ListConfigResources was added in Apache Kafka 4.1.";
+const ANSWERS_OTHERWISE = "Its response to an admin request differs from Apache Kafka's.";
 
 type Scenario = (typeof clientScenarios)[number];
 
@@ -88,20 +88,13 @@ export const otherBrokers: readonly OtherBroker[] = [
   apacheKafkaOf("4.0.2", { "listed by type": NEEDS_4_1 }),
   apacheKafkaOf(olderKafkaVersion, {
     "listed by type": NEEDS_4_1,
-    "can be set": "transaction.version came with Apache Kafka 4.0.",
+    "can be set": "transaction.version was added in Apache Kafka 4.0.",
   }),
   {
     name: "client-on-kfake",
     title: "kfake of franz-go (2026-09-18)",
     need: kfake,
-    reasons: {
-      "admin: of several": ANSWERS_OTHERWISE,
-      "admin: single keys": ANSWERS_OTHERWISE,
-      "admin: a group's offsets": ANSWERS_OTHERWISE,
-      "admin: ACLs": ANSWERS_OTHERWISE,
-      "admin: elections": ANSWERS_OTHERWISE,
-      "": IDS_TOO_LARGE,
-    },
+    reasons: { "admin: ": ANSWERS_OTHERWISE },
     start: () => startProgram(path.join(kfake.folder, "brokers")),
   },
   {
@@ -110,9 +103,9 @@ export const otherBrokers: readonly OtherBroker[] = [
     need: confluentKafka,
     reasons: {
       "transaction.version":
-        "It has no features to set and no controller, shows aborted records, fences no producer, and writes markers without a CRC.",
+        "It has no feature levels or controller, returns aborted records, does not fence producers, and writes markers without a CRC.",
       "was polled":
-        "It names version 6 of JoinGroup and cannot read it, so no classic group forms.",
+        "It advertises JoinGroup version 6 but cannot parse it, so classic groups cannot form.",
       "": "The scenario needs a controller or admin requests, which it lacks.",
     },
     start: () =>

@@ -1,8 +1,8 @@
 import { inspect } from "node:util";
-import { kafkaTarget } from "../kafka/server.ts";
-import { naruTarget } from "../naru/broker.ts";
+import { kafkaTarget } from "@naru/harness/apache-kafka/server";
+import { naruTarget } from "@naru/harness/brokers/naru";
+import { within } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
-import { within } from "../runner/waiting.ts";
 import type { ArrangedBrokers } from "./arranged-brokers.ts";
 import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./foreign-suite.ts";
 

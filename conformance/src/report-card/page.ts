@@ -1,4 +1,4 @@
-import { kafkaVersion } from "../kafka/installation.ts";
+import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { describeArrangement } from "./arranged-brokers.ts";
 import type { ForeignSuite } from "./foreign-suite.ts";
 import { type ClientResult, otherBrokers } from "./other-brokers.ts";
@@ -20,7 +20,24 @@ interface Row
   readonly skippedCount: number;
 }
 
-const BY_HAND = "its repository, and were run by hand: no package holds them";
+/** Failure counts of the flaky tests, from repeated manual runs on both brokers. */
+interface RepeatedRuns {
+  readonly method: string;
+  readonly findings: readonly string[];
+  readonly tests: readonly {
+    readonly suite: string;
+    readonly name: string;
+    readonly naru: FailureCount;
+    readonly apacheKafka: FailureCount;
+  }[];
+}
+
+interface FailureCount {
+  readonly failures: number;
+  readonly runs: number;
+}
+
+const BY_HAND = "its repository and were run manually because no package contains them";
 
 /** The page, from the committed results. */
 export function reportCardPage(): string {
@@ -31,28 +48,28 @@ export function reportCardPage(): string {
   const sum = (count: (row: Row) => number): string =>
     rows.reduce((all, row) => all + count(row), 0).toLocaleString("en");
   const failedCount = sum((row) => row.failedOnNaruAlone.length);
-  return `# The report card
+  return `# Compatibility report card
 
 <!-- Written by \`npm run report-card\` from conformance/report-card/results. -->
 
-**${failedCount} of ${sum(runCount)} tests of other projects fail on Naru alone.**
+**${failedCount} of ${sum(runCount)} tests from other projects fail only on Naru.**
 
-Each suite is a project's own, run against Naru's broker. A test that fails runs again alone on new
-brokers; if it passes there, it *wavers*. If it fails again, it runs on Apache Kafka ${kafkaVersion}
-with the same \`server.properties\`: what fails on both is a fault of the test or its surroundings.
-Subtests count singly. Files of tests that never reach a broker are not run; tests without a broker
-in the other files count. [How to run it](../../conformance/README.md#the-report-card).
+Each project's own test suite runs against Naru's broker. A failed test is rerun by itself on new
+brokers. If it then passes, it is *flaky*. If it fails again, it runs on Apache Kafka
+${kafkaVersion} with the same \`server.properties\`. A failure on both is attributed to
+the test or its environment. Subtests are counted individually. Files that never use a broker are
+not run, but other such tests count. [How to run it](../../conformance/README.md#the-report-card).
 
 ${table(
   [
     "suite",
     "version",
-    "arrangement",
+    "setup",
     "date",
-    "**failed on Naru alone**",
+    "**failed only on Naru**",
     "run",
     "passed",
-    "wavered",
+    "flaky",
     "failed on both",
     "skipped",
   ],
@@ -60,7 +77,7 @@ ${table(
     row.title,
     row.version,
     row.arrangement,
-    row.source === BY_HAND ? `${row.date}, by hand` : row.date,
+    row.source === BY_HAND ? `${row.date}, manual run` : row.date,
     `**${row.failedOnNaruAlone.length}**`,
     runCount(row),
     row.passedCount,
@@ -70,24 +87,25 @@ ${table(
   ]),
 )}
 
-${rows.map(details).join("\n")}
-KafkaJS's tests with \`@naru/kafkajs\` in KafkaJS's place have
-[a page of their own](kafkajs-suite.md).
+${[repeatedRuns(), ...rows.map(details)].join("\n")}
+KafkaJS's tests with \`@naru/kafkajs\` in KafkaJS's place are reported on
+[a separate page](kafkajs-suite.md).
 
-## Whole programs
+## Applications and frameworks
 
 ${ownCases(programs, "program")}
 
 ## Public bug reports
 
-Faults that people have reported of other brokers and clients, in issues and pull requests, each
-replayed on Naru. All of them are tests of \`npm run conformance\`.
+Bugs reported against other brokers and clients in issues and pull requests, each replayed as a
+test on Naru. These tests are part of \`npm run conformance\`.
 
-${ownCases(reportedBugs, "behaviour, and its report")}
+${ownCases(reportedBugs, "expected behavior (bug report)")}
 
 ## Our client on other brokers
 
-The scenarios of \`@naru/client\` (producer, consumer, transactions, admin) that it passes on Naru.
+The scenarios of \`@naru/client\` (producer, consumer, transactions, admin) that pass on Naru,
+run against other brokers.
 
 ${clientTable()}
 `;
@@ -109,11 +127,11 @@ function details(row: Row): string {
     names.length === 0 ? [] : [`${label}: ${names.map((name) => `\`${name}\``).join(", ")}.`];
   const points = [
     ...[...byReason(row.failedOnNaruAlone, row.reasons)].map(
-      ([reason, names]) => `${listed("**Failed on Naru alone**", names)[0]} ${reason}`,
+      ([reason, names]) => `${listed("**Failed only on Naru**", names)[0]} ${reason}`,
     ),
-    ...listed("Wavered", row.wavering),
+    ...listed("Flaky", row.wavering),
     ...listed("Failed on both", row.failedOnBoth),
-    ...row.leftOut.map((sentence) => `Left out: ${sentence}`),
+    ...row.leftOut.map((sentence) => `Not covered: ${sentence}`),
   ];
   return `### ${row.title}, ${row.arrangement}
 
@@ -128,14 +146,37 @@ function byReason(names: readonly string[], reasons: Row["reasons"] = {}) {
   return Map.groupBy(names, reasonOf);
 }
 
+function repeatedRuns(): string {
+  const result = readResult<RepeatedRuns>("repeated-runs");
+  if (result === undefined) return "";
+  const cell = ({ failures, runs }: FailureCount): string =>
+    runs === 0 ? "no complete run" : `${failures} of ${runs}`;
+  const counts = table(
+    ["suite", "test", "failed on Naru", "failed on Apache Kafka"],
+    result.tests.map((row) => [
+      row.suite,
+      `\`${row.name}\``,
+      cell(row.naru),
+      cell(row.apacheKafka),
+    ]),
+  );
+  return `### Flaky tests, repeated on both brokers
+
+Measured on ${result.date}. ${result.method}
+
+${counts}
+
+${result.findings.map((finding) => `- ${finding}\n`).join("")}`;
+}
+
 /** Scenarios of our own are named one by one. */
 function ownCases(suite: ForeignSuite, heading: string): string {
   const result = readResult<Verdicts>(suite.name);
   if (result === undefined) return "Not run yet.";
   const outcomes = {
-    "**failed on Naru alone**": result.failedOnNaruAlone,
+    "**failed only on Naru**": result.failedOnNaruAlone,
     "failed on both": result.failedOnBoth,
-    wavered: result.wavering,
+    flaky: result.wavering,
     passed: result.passed,
   };
   return table(
@@ -153,7 +194,7 @@ function clientTable(): string {
       const why = [...byReason(result.failed, reasons)].map(
         ([reason, names]) => `${reason} (${names.length})`,
       );
-      const wavered = (result.wavering ?? []).map((scenario) => `Wavered: "${scenario}".`);
+      const wavered = (result.wavering ?? []).map((scenario) => `Flaky: "${scenario}".`);
       const notes = [...why, ...wavered].join(" ");
       return [[title, result.date, result.passed, result.failed.length, notes]];
     }),

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isDue, losses, rounds, type Runs, verdictsOf } from "./verdicts.ts";
+import { isDue, losses, rounds, type Runs, strictLosses, verdictsOf } from "./verdicts.ts";
 
 const dueRounds = (runs: Runs): string[] => rounds.filter((round) => isDue(round, runs));
 const nothing = verdictsOf([]);
@@ -49,4 +49,33 @@ test("a new failure and a new skip are losses; a known failure and a wavering te
     "a fails on Naru alone, and did not before.",
     "b skips itself, and passed before.",
   ]);
+});
+
+test("in CI, a case that passed before and fails its first run is a loss, whatever follows", () => {
+  const before = { ...nothing, passed: ["a", "b", "c", "d"] };
+  const naru = { a: "failed", b: "failed", c: "failed", d: "passed" } as const;
+  const runs: Runs = {
+    naru,
+    "naru-again": { ...naru, b: "passed" },
+    "apache-kafka": { ...naru, a: "passed" },
+  };
+  assert.deepEqual(strictLosses(before, verdictsOf([runs])), [
+    "a fails on Naru alone, and did not before.",
+    "b failed on its first run and passed on its second.",
+    "c fails on Naru and on Apache Kafka, and did not before.",
+  ]);
+});
+
+test("in CI, a test that crashes before it reports its cases is a loss even if a rerun passes", () => {
+  const before = { ...nothing, passed: ["file::a"] };
+  const runs: Runs = { naru: { file: "failed" }, "naru-again": { "file::a": "passed" } };
+  assert.deepEqual(strictLosses(before, verdictsOf([runs])), [
+    "file failed on its first run and passed on its second.",
+  ]);
+});
+
+test("in CI, the failures in the committed result are not losses", () => {
+  const before = { ...nothing, wavering: ["a"], failedOnBoth: ["b"], failedOnNaruAlone: ["c"] };
+  assert.deepEqual(strictLosses(before, before), []);
+  assert.deepEqual(strictLosses(before, { ...nothing, wavering: ["b", "c"] }), []);
 });

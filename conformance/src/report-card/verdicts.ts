@@ -61,6 +61,21 @@ export function losses(before: Verdicts, now: Verdicts): string[] {
   ];
 }
 
+/** Like `losses`, but every new failure counts, whatever the outcome of its reruns. */
+export function strictLosses(before: Verdicts, now: Verdicts): string[] {
+  const known = new Set([...before.wavering, ...before.failedOnBoth, ...before.failedOnNaruAlone]);
+  const isNew = (name: string): boolean => !known.has(name);
+  return [
+    ...losses(before, now),
+    ...now.wavering
+      .filter(isNew)
+      .map((name) => `${name} failed on its first run and passed on its second.`),
+    ...now.failedOnBoth
+      .filter(isNew)
+      .map((name) => `${name} fails on Naru and on Apache Kafka, and did not before.`),
+  ];
+}
+
 function casesThat(outcome: Outcome, cases: Cases = {}): string[] {
   return Object.keys(cases)
     .filter((name) => cases[name] === outcome)

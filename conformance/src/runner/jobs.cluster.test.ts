@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { after, test } from "node:test";
-import { removeAllFolders } from "./folders.ts";
+import { removeAllFolders } from "@naru/harness/temp-directories";
 import { runInJobs } from "./jobs.ts";
 
 const program = [path.join(import.meta.dirname, "testdata/job.ts")] as const;
@@ -18,6 +18,12 @@ test("suites that build the packages run in one job, and others beside them", as
   assert.equal(jobs.size, 3);
   assert.equal(jobs.get("a"), jobs.get("b"));
   assert.notEqual(jobs.get("a"), jobs.get("c"));
+});
+
+test("a suite that must run alone starts after all others have finished", async () => {
+  const suites = [{ name: "alone", runsAlone: true }, { name: "a" }, { name: "b" }, { name: "c" }];
+  const tallies = await runInJobs(suites, { jobCount: 2, program });
+  assert.equal([...tallies.keys()].at(-1), "alone");
 });
 
 test("a suite that ends its process has failed, and the next one runs", async () => {

@@ -1,11 +1,11 @@
 /**
- * Suites beside each other. A job is a process that runs one suite after the other, as it is told;
- * what a suite prints is shown in one piece when it has ended.
+ * Runs suites in parallel. A job is a child process that runs its assigned suites one at a time. A
+ * suite's output is printed in one piece when the suite finishes.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { newFolder } from "./folders.ts";
+import { newFolder } from "@naru/harness/temp-directories";
 import type { Tally } from "./runner.ts";
 import type { Suite } from "./suite.ts";
 
@@ -17,11 +17,13 @@ interface JobsOptions {
 
 /** Runs the suites, and returns the tally of each by its name. */
 export async function runInJobs(
-  suites: readonly Pick<Suite, "name" | "buildsPackages">[],
+  suites: readonly Pick<Suite, "name" | "buildsPackages" | "runsAlone">[],
   { jobCount, program }: JobsOptions,
 ): Promise<Map<string, Tally>> {
-  const building = suites.filter(({ buildsPackages }) => buildsPackages === true);
-  const others = suites.filter((suite) => !building.includes(suite));
+  const alone = suites.filter(({ runsAlone }) => runsAlone === true);
+  const shared = suites.filter((suite) => !alone.includes(suite));
+  const building = shared.filter(({ buildsPackages }) => buildsPackages === true);
+  const others = shared.filter((suite) => !building.includes(suite));
   const tallies = new Map<string, Tally>();
   const work = async (own: typeof building): Promise<void> => {
     let job: Job | undefined;
@@ -36,6 +38,7 @@ export async function runInJobs(
   await Promise.all(
     Array.from({ length: jobCount }, (_, index) => work(index === 0 ? building : [])),
   );
+  await work(alone);
   return tallies;
 }
 

@@ -1,8 +1,9 @@
-import { endAllProcesses } from "./processes.ts";
-import { newFolder, removeFolder } from "./folders.ts";
+import type { Target } from "@naru/harness/brokers/target";
+import { endAllProcesses } from "@naru/harness/processes";
+import { newFolder, removeFolder } from "@naru/harness/temp-directories";
+import { within } from "@naru/harness/waiting";
+import { maySkip } from "./allowed-skips.ts";
 import { type Check, SkipError, type Suite } from "./suite.ts";
-import type { Target } from "./target.ts";
-import { within } from "./waiting.ts";
 
 /** The results of the checks so far. */
 export interface Tally {
@@ -91,6 +92,10 @@ class SuiteRun {
 }
 
 function skip(tally: Tally, name: string, reason: string): void {
+  if (!maySkip(reason)) {
+    fail(tally, name, `It cannot run: ${reason}. CI accepts only the skips in allowed-skips.ts.`);
+    return;
+  }
   tally.skipped += 1;
   console.log(`  SKIPPED  ${name}: ${reason}`);
 }
@@ -107,7 +112,7 @@ function textOf(error: unknown): string {
     return `${textOf(error.suppressed)}\nand while cleaning up: ${textOf(error.error)}`;
   }
   const cause = error.cause === undefined ? "" : `\nbecause: ${textOf(error.cause)}`;
-  const places = (error.stack ?? "").split("\n").filter((line) => line.includes("/suites/"));
+  const places = (error.stack ?? "").split("\n").filter((line) => line.includes(".suite.ts"));
   return `${error.message}\n${places.slice(0, 2).join("\n")}${cause}`;
 }
 

@@ -1,9 +1,5 @@
-import type { Target, TargetName } from "./target.ts";
-
-/** Something that must be on the machine; undefined, or why a suite is skipped. */
-export interface Need {
-  readonly missing: () => Promise<string | undefined>;
-}
+import type { Target, TargetName } from "@naru/harness/brokers/target";
+import type { Need } from "@naru/harness/prerequisites";
 
 /** One named statement of behaviour, in a time limit. A failure ends it, not the suite. */
 export type Check = (name: string, body: () => Promise<void> | void) => Promise<void>;
@@ -28,6 +24,8 @@ export interface Suite {
   readonly needs: readonly Need[];
   /** It writes or reads `dist` of the packages: no two such suites run at the same time. */
   readonly buildsPackages?: boolean;
+  /** Its timeouts are too short for a busy machine, so no other suite runs at the same time. */
+  readonly runsAlone?: boolean;
   /** How long all of it may take. */
   readonly limitMs?: number;
   /** How long one check may take. */

@@ -1,11 +1,17 @@
-/** What the members of other languages need, brought once: compiled or installed to the cache. */
+/**
+ * Compiles or installs the Java, Python and Go test programs and their dependencies into the cache.
+ */
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { apacheKafkaMissing, cacheFolder, librariesFolder } from "../kafka/installation.ts";
-import { hasCommand, lastLines, run } from "../runner/processes.ts";
-import type { Need } from "../runner/suite.ts";
+import {
+  apacheKafkaMissing,
+  cacheFolder,
+  librariesFolder,
+} from "@naru/harness/apache-kafka/installation";
+import type { Need } from "@naru/harness/prerequisites";
+import { hasCommand, lastLines, run } from "@naru/harness/processes";
 
-const here = path.join(import.meta.dirname, "..", "..", "members");
+const here = path.join(import.meta.dirname, "../../programs/group-members");
 const BUILD_LIMIT_MS = 240_000;
 
 /** The program that Go builds of `members/franz-go`. */

@@ -8,11 +8,11 @@ import { apis } from "@naru/protocol";
 import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
 import type { TlsOptions } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
-import { KafkaTools } from "../kafka/tools.ts";
-import { alice, SESSION_MS, startSecuredKafka, type SecuredKafka } from "../login/secured-kafka.ts";
-import { repository } from "../naru/broker.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { type Finished, run } from "../runner/processes.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { repository } from "@naru/harness/brokers/naru";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import { type Finished, run } from "@naru/harness/processes";
+import { alice, SESSION_MS, startSecuredKafka, type SecuredKafka } from "./secured-kafka.ts";
 import type { Check, Suite } from "../runner/suite.ts";
 
 const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
@@ -31,7 +31,7 @@ interface Login {
 export const clientLogin: Suite = {
   name: "client-login",
   about:
-    "our connection is let in by Apache Kafka with TLS and each SASL mechanism, or told why not",
+    "Naru's client authenticates to Apache Kafka with TLS and each SASL mechanism, or reports why not",
   targets: ["naru"],
   needs: [apacheKafka, command("keytool")],
   async run({ check, folder }) {
@@ -182,14 +182,18 @@ async function checkTls(check: Check, kafka: SecuredKafka): Promise<void> {
     letIn({ port: sslPort, tls: { ca, ...identity } }),
   );
   const refusals: readonly (readonly [string, Login, RegExp])[] = [
-    ["no certificate of one's own", { port: sslPort, tls: { ca } }, /asks for a certificate/],
-    ["an unknown authority", { port: saslSslPort, tls: {} }, /authority that is not trusted/],
+    [
+      "no certificate of one's own",
+      { port: sslPort, tls: { ca } },
+      /requires a trusted client certificate/,
+    ],
+    ["an unknown authority", { port: saslSslPort, tls: {} }, /untrusted certificate authority/],
     [
       "a wrong host name",
       { port: saslSslPort, tls: { ca, servername: "broker.example" } },
       /broker\.example/,
     ],
-    ["no TLS where the port speaks it", { port: saslSslPort }, /this port speaks TLS/],
+    ["no TLS where the port speaks it", { port: saslSslPort }, /this port uses TLS/],
   ];
   for (const [what, login, message] of refusals) {
     await check(`${what}: an error at once that says so`, async () => {

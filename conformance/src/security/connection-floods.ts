@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
-import { residentBytes } from "../runner/processes.ts";
+import { residentBytes } from "@naru/harness/processes";
+import { PASSWORD, placeOf, type SecuredBroker } from "@naru/harness/security/secured-broker";
+import type { TestKeys } from "@naru/harness/security/test-keys";
+import { WireConnection } from "@naru/harness/wire/connection";
 import type { SuiteContext } from "../runner/suite.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { PASSWORD, placeOf, type SecuredBroker } from "./secured-broker.ts";
-import type { TestKeys } from "./test-keys.ts";
 
 const MIB = 1_048_576;
 

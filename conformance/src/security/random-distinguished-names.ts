@@ -1,7 +1,7 @@
+import type { SeededRandom } from "@naru/harness/seeded-random";
 import { distinguishedName } from "../../../packages/broker/src/security/distinguished-name.ts";
 import { principalMapping } from "../../../packages/broker/src/security/principal-mapping.ts";
-import type { Dice } from "../differential/dice.ts";
-import type { Step } from "./random-acls.ts";
+import type { Step } from "../../../packages/broker/test/security/random-acls.ts";
 
 /** CN twice, OU, O, C, L, ST, STREET, serial number, DC, UID, e-mail. */
 const oids = [
@@ -31,7 +31,7 @@ const rules = [
 ];
 
 /** A random name of a certificate: as it is, and after random mapping rules. */
-export function nameSteps(dice: Dice): Step[] {
+export function nameSteps(dice: SeededRandom): Step[] {
   const attribute = (): Buffer => {
     const text = Array.from({ length: dice.between(1, 7) }, () => dice.pick(signs)).join("");
     // UTF8String; of plain text also PrintableString, IA5String and OCTET STRING.

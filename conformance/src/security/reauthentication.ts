@@ -1,5 +1,5 @@
 import { messageOf } from "@naru/runtime";
-import { output } from "../runner/processes.ts";
+import { output } from "@naru/harness/processes";
 
 /**
  * One client logs in over TLS and sends `count` records, a tenth of a second apart. It sends one

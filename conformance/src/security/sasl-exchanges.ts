@@ -1,11 +1,11 @@
 import type { SaslHandshakeResponse } from "@naru/protocol/messages/sasl-handshake";
-import { PASSWORD } from "./secured-broker.ts";
-import type { Talk } from "./talk.ts";
+import type { RawSession } from "@naru/harness/security/raw-session";
+import { PASSWORD } from "@naru/harness/security/secured-broker";
 
 const USER = "viewer";
 const greeting = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
 
-type LoginTalk = (talk: Talk) => Promise<unknown>;
+type LoginTalk = (talk: RawSession) => Promise<unknown>;
 
 const saying =
   (mechanism: string, ...messages: string[]): LoginTalk =>
@@ -16,12 +16,12 @@ const saying =
   };
 
 const scram =
-  (...words: Parameters<Talk["scram"]>): LoginTalk =>
+  (...words: Parameters<RawSession["scram"]>): LoginTalk =>
   async (talk) =>
     (await talk.scram(...words)).outcome;
 
 /** Conversations on a new connection. Sessions of PLAIN have an end, those of SCRAM have none. */
-export const loginTalks: Readonly<Record<string, LoginTalk>> = {
+export const saslExchanges: Readonly<Record<string, LoginTalk>> = {
   "no login": async () => "",
   "ApiVersions twice": async (talk) => [
     await talk.errorsOf("ApiVersions", greeting),

@@ -4,29 +4,29 @@ import path from "node:path";
 import timers from "node:timers/promises";
 import { Kafka } from "@naru/client";
 import { fromProperties } from "@naru/client/config";
-
 import { openConnection, type PasswordLogin } from "@naru/connection";
 import { errorByCode } from "@naru/protocol";
 import { silentLogger, type TlsOptions } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
-import { SecureFolder } from "../../../packages/cli/src/secure/secure-folder.ts";
-import { ConsoleClient } from "../console/console-client.ts";
-import { javaWords } from "../kafka/installation.ts";
-import { naruCommand } from "../naru/broker.ts";
-import { newFolder } from "../runner/folders.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { freePort } from "../runner/ports.ts";
-import { output, RunningProcess, lastLines } from "../runner/processes.ts";
+import { kafkaNodeArguments } from "@naru/harness/apache-kafka/launcher";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { ConsoleClient } from "@naru/harness/console/console-client";
+import { freePort } from "@naru/harness/ports";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { output, RunningProcess, lastLines } from "@naru/harness/processes";
+import { newFolder } from "@naru/harness/temp-directories";
+import { HopelessError, until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import { SecureFolder } from "../../../packages/cli/src/secure/secure-directory.ts";
 import type { Suite } from "../runner/suite.ts";
-import { HopelessError, until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
 
 const LIMIT_MS = 120_000;
 
 /** `naru start --secure` as its greeting says, and Apache Kafka on the same two folders. */
 export const secureStart: Suite = {
   name: "secure-start",
-  about: "users, ACLs and quotas of 'naru start --secure' go to Apache Kafka and come back",
+  about:
+    "the users, ACLs and quotas of 'naru start --secure' survive a move to Apache Kafka and back",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 450_000,
@@ -39,9 +39,9 @@ export const secureStart: Suite = {
     await check("Apache Kafka starts with the same file, and keeps to users and ACLs", () =>
       visitKafka(site),
     );
-    await check("a start without --secure warns that it checks nobody", async () => {
+    await check("a start without --secure warns that authentication is disabled", async () => {
       await using open = await site.start("--port 0");
-      assert.match(open.child.stdout, /checks nobody/);
+      assert.match(open.child.stdout, /authentication is disabled/);
     });
     await check("an ordinary start leaves the password of admin as it was changed", async () => {
       await using _naru = await site.start("--secure");
@@ -102,7 +102,7 @@ class Site {
 
   /** Resolves when the cluster has this many brokers. */
   startKafka(properties: string, brokerCount: number): Promise<Started> {
-    return started(new RunningProcess("java", javaWords(["kafka.Kafka", properties])), async () => {
+    return started(new RunningProcess("java", kafkaNodeArguments(properties)), async () => {
       // Each look is a TLS handshake and a login, which Java should not have to compete with.
       await timers.setTimeout(500);
       await using kafka = this.client("admin");

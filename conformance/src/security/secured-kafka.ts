@@ -1,9 +1,9 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { oldestFormat, startKafka } from "../kafka/server.ts";
-import { freePort } from "../runner/ports.ts";
-import { output } from "../runner/processes.ts";
-import type { RunningBroker } from "../runner/target.ts";
+import { oldestFormat, startKafka } from "@naru/harness/apache-kafka/server";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { freePort } from "@naru/harness/ports";
+import { output } from "@naru/harness/processes";
 
 /** A user that every mechanism knows. */
 export const alice = { username: "alice", password: "wonderland" };

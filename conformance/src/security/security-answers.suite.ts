@@ -1,23 +1,28 @@
 import assert from "node:assert/strict";
 import { apis } from "@naru/protocol";
 import { nodeRuntime } from "@naru/runtime/node";
-import { acceptedBy } from "../differential/accepted.ts";
-import { describe, differencesOf, type Difference } from "../differential/difference.ts";
-import { leavesOf, type Leaves } from "../differential/plain-response.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { RawSession, type ApiName } from "@naru/harness/security/raw-session";
+import {
+  grant,
+  PASSWORD,
+  startSecured,
+  type SecuredBroker,
+} from "@naru/harness/security/secured-broker";
+import { TestKeys } from "@naru/harness/security/test-keys";
+import { until, within } from "@naru/harness/waiting";
+import { acceptedBy } from "../protocol/differential/accepted-differences.ts";
+import { describe, differencesOf, type Difference } from "../protocol/differential/difference.ts";
+import { leavesOf, type Leaves } from "../protocol/differential/normalize-response.ts";
 import type { Suite } from "../runner/suite.ts";
-import { until, within } from "../runner/waiting.ts";
-import { loginTalks } from "../security/login-talks.ts";
-import { checkSameTools, untilApplied } from "../security/same-tools.ts";
+import { saslExchanges } from "./sasl-exchanges.ts";
+import { checkSameTools, untilApplied } from "./tool-comparison.ts";
 import {
   GROUP,
   sampleRequests,
   TRANSACTIONAL_ID,
   type SampleTopic,
-} from "../security/sample-requests.ts";
-import { grant, PASSWORD, startSecured, type SecuredBroker } from "../security/secured-broker.ts";
-import { Talk, type ApiName } from "../security/talk.ts";
-import { TestKeys } from "../security/test-keys.ts";
+} from "../../../packages/broker/test/security/sample-requests.ts";
 
 const { network } = nodeRuntime();
 const users = ["nobody", "viewer", "worker", "member", "denied", "prefixed", "local"];
@@ -46,7 +51,7 @@ type Answers = Map<string, Pick<Difference, "api" | "version" | "request"> & { l
 /** The same requests, as seven users, to our broker and to Apache Kafka. */
 export const securityAnswers: Suite = {
   name: "security-answers",
-  about: "refusals, omissions, logins and the tools for them are those of Apache Kafka",
+  about: "authorization errors, filtered responses, SASL exchanges and tools match Apache Kafka's",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 450_000,
@@ -85,7 +90,7 @@ async function furnish(secured: SecuredBroker): Promise<SampleTopic[]> {
     GROUP,
     names.map((topic) => ({ topic, partition: 0, offset: 0 })),
   );
-  using talk = await Talk.open(network, secured.broker.bootstrap);
+  using talk = await RawSession.open(network, secured.broker.bootstrap);
   const id = { transactionalId: TRANSACTIONAL_ID, transactionTimeoutMs: 900_000 };
   await until("an open transaction", 60_000, async () => {
     await talk.ask("FindCoordinator", { keyType: 1, coordinatorKeys: [TRANSACTIONAL_ID] });
@@ -122,7 +127,7 @@ async function askEveryApi(secured: SecuredBroker, isLong: boolean): Promise<Ans
   });
   const answers: Answers = new Map();
   for (const user of users) {
-    using talk = await Talk.open(network, secured.addresses.SASL_PLAINTEXT);
+    using talk = await RawSession.open(network, secured.addresses.SASL_PLAINTEXT);
     assert.equal(await talk.plain(user, PASSWORD), "");
     for (const [index, question] of asked.entries()) {
       const { api, request, version } = question;
@@ -138,8 +143,8 @@ async function askEveryApi(secured: SecuredBroker, isLong: boolean): Promise<Ans
 
 async function logIn({ addresses }: SecuredBroker): Promise<Answers> {
   const answers: Answers = new Map();
-  for (const [name, converse] of Object.entries(loginTalks)) {
-    using talk = await Talk.open(network, addresses.SASL_PLAINTEXT);
+  for (const [name, converse] of Object.entries(saslExchanges)) {
+    using talk = await RawSession.open(network, addresses.SASL_PLAINTEXT);
     const said = JSON.stringify([await converse(talk), await talk.probe(), await talk.probe()]);
     answers.set(`security, ${name}`, {
       api: "Login",

@@ -5,21 +5,21 @@ import {
   decodeSaslHandshakeResponse,
   encodeSaslHandshakeRequest,
 } from "@naru/protocol/messages/sasl-handshake";
-import { procFiles } from "../runner/needs.ts";
-import type { Suite } from "../runner/suite.ts";
-import { checkFloods } from "../security/floods.ts";
-import { loginClients, type LoginClient } from "../security/login-clients.ts";
-import type { LoginTrial } from "../security/login-trial.ts";
+import { procFiles } from "@naru/harness/prerequisites";
 import {
   grant,
   PASSWORD,
   placeOf,
   startSecured,
   type SecuredBroker,
-} from "../security/secured-broker.ts";
-import { TestKeys } from "../security/test-keys.ts";
-import { call, calls } from "../wire/calls.ts";
-import { WireConnection } from "../wire/connection.ts";
+} from "@naru/harness/security/secured-broker";
+import { TestKeys } from "@naru/harness/security/test-keys";
+import { call, calls } from "@naru/harness/wire/calls";
+import { WireConnection } from "@naru/harness/wire/connection";
+import type { Suite } from "../runner/suite.ts";
+import { checkFloods } from "./connection-floods.ts";
+import { loginClients, type LoginClient } from "./third-party-clients.ts";
+import type { LoginTrial } from "./reauthentication.ts";
 
 const mechanisms = ["SSL", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"] as const;
 const NO_LOGIN = /authenticat|login failed|oauth/i;
@@ -32,7 +32,7 @@ interface Case extends Partial<LoginTrial> {
 export const securityClients: Suite = {
   name: "security-clients",
   about:
-    "other people's clients work over TLS by each mechanism, and are told clearly when refused",
+    "third-party clients work over TLS with each mechanism, and get clear errors when rejected",
   targets: ["naru"],
   needs: [],
   limitMs: 450_000,
@@ -158,5 +158,5 @@ async function longTraffic(clients: readonly LoginClient[], keys: TestKeys): Pro
     ),
   ).finally(() => clearInterval(renewals));
   assert.ok(fs.readFileSync(audit, "utf8").split('"login"').length > 12 * renewing.length);
-  assert.doesNotMatch(secured.broker.output(), /keeps its certificates/);
+  assert.doesNotMatch(secured.broker.output(), /is keeping its current certificates/);
 }

@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import path from "node:path";
-import { Dice } from "../differential/dice.ts";
-import { javaWords } from "../kafka/installation.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { output } from "../runner/processes.ts";
-import { seedOfRun } from "../runner/seed.ts";
+import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { seedOfRun } from "@naru/harness/seed";
+import { SeededRandom } from "@naru/harness/seeded-random";
 import type { Suite } from "../runner/suite.ts";
-import { aclSteps, type Step } from "../security/random-acls.ts";
-import { nameSteps } from "../security/random-names.ts";
+import { aclSteps, type Step } from "../../../packages/broker/test/security/random-acls.ts";
+import { nameSteps } from "./random-distinguished-names.ts";
 
-const program = path.join(import.meta.dirname, "..", "..", "apache-kafka", "Decisions.java");
+const program = path.join(import.meta.dirname, "../../programs/java/Decisions.java");
 
 /** Our authorizer and our names of certificates against the classes of Kafka and Java. */
 export const securityDecisions: Suite = {
@@ -21,7 +21,7 @@ export const securityDecisions: Suite = {
   async run({ check, note }) {
     const seed = seedOfRun();
     note(`seed ${seed}`);
-    const dice = new Dice(seed);
+    const dice = new SeededRandom(seed);
     const questions = Array.from({ length: 100 }, () => [...aclSteps(dice)]).flat();
     const names = Array.from({ length: 1_000 }, () => nameSteps(dice)).flat();
     const input = [...questions, ...names].map(({ words }) => `${words.join("\t")}\n`).join("");

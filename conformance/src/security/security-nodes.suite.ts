@@ -4,16 +4,16 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { javaWords } from "../kafka/installation.ts";
-import { naruCommand, repository } from "../naru/broker.ts";
-import { startBrokerProcess } from "../runner/broker-process.ts";
-import { newFolder } from "../runner/folders.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { freePort } from "../runner/ports.ts";
-import { output } from "../runner/processes.ts";
+import { kafkaNodeArguments } from "@naru/harness/apache-kafka/launcher";
+import { startBrokerProcess } from "@naru/harness/brokers/broker-process";
+import { naruCommand, repository } from "@naru/harness/brokers/naru";
+import type { RunningBroker, TargetName } from "@naru/harness/brokers/target";
+import { freePort } from "@naru/harness/ports";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { TestKeys } from "@naru/harness/security/test-keys";
+import { newFolder } from "@naru/harness/temp-directories";
 import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker, TargetName } from "../runner/target.ts";
-import { TestKeys } from "../security/test-keys.ts";
 
 const MODULES = "org.apache.kafka.common.security";
 const OAUTH = `${MODULES}.oauthbearer.OAuthBearer`;
@@ -27,7 +27,7 @@ const logins = {
 } as const;
 type Mechanism = keyof typeof logins;
 
-interface Pair {
+interface BrokerPair {
   readonly keys: TestKeys;
   readonly mechanism: Mechanism;
   readonly controller: TargetName;
@@ -37,7 +37,7 @@ interface Pair {
 /** A node of ours and one of Apache Kafka. Only the long form has every mechanism and both ways. */
 export const securityNodes: Suite = {
   name: "security-nodes",
-  about: "brokers and controllers, ours and Java's, log in to each other by each mechanism",
+  about: "Naru and Java brokers and controllers authenticate to each other with each mechanism",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 600_000,
@@ -57,7 +57,7 @@ export const securityNodes: Suite = {
 };
 
 /** Each broker leads one partition, and a record is acknowledged only when the other has it. */
-async function replicate(pair: Pair): Promise<void> {
+async function replicate(pair: BrokerPair): Promise<void> {
   const audit = pair.keys.write("audit.jsonl", "");
   await using _first = await startNode(pair.controller, pair);
   await using second = await startNode(pair.controller === "naru" ? "apache-kafka" : "naru", pair);
@@ -69,7 +69,7 @@ async function replicate(pair: Pair): Promise<void> {
   assert.match(fs.readFileSync(audit, "utf8"), new RegExp(login));
 }
 
-async function startNode(target: TargetName, pair: Pair): Promise<RunningBroker> {
+async function startNode(target: TargetName, pair: BrokerPair): Promise<RunningBroker> {
   const [folder, port] = [newFolder(target), await freePort()];
   const hasController = target === pair.controller;
   const controller = `127.0.0.1:${pair.controllerPort}`;
@@ -105,13 +105,13 @@ async function startNode(target: TargetName, pair: Pair): Promise<RunningBroker>
   const allowed = `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=${urls.join()}`;
   return startBrokerProcess({
     command: "java",
-    words: javaWords([allowed, "kafka.Kafka", file]),
+    words: kafkaNodeArguments(file, { jvmFlags: [allowed] }),
     port,
     folder,
   });
 }
 
-function securityOf({ keys, mechanism }: Pair): Record<string, string> {
+function securityOf({ keys, mechanism }: BrokerPair): Record<string, string> {
   const protocol = mechanism === "SSL" ? "SSL" : "SASL_SSL";
   const protocols = `PLAINTEXT:PLAINTEXT,INTERNAL:${protocol},CONTROLLER:${protocol}`;
   const common = {

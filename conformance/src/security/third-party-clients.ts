@@ -2,18 +2,16 @@ import assert from "node:assert/strict";
 import fs from "node:fs";
 import path from "node:path";
 import timers from "node:timers/promises";
-
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import * as platformatic from "@platformatic/kafka";
 import kafkajs from "kafkajs";
-
-import { cacheFolder, javaWords } from "../kafka/installation.ts";
-import { confluentKafka, franzGo, once, pythonCommand, step } from "../members/installs.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { output } from "../runner/processes.ts";
-import type { Need } from "../runner/suite.ts";
-import { inProcess, inProgram, type LoginTrial, type RunTrials } from "./login-trial.ts";
+import { cacheFolder, javaWords } from "@naru/harness/apache-kafka/installation";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import type { Need } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { confluentKafka, franzGo, once, pythonCommand, step } from "../runner/toolchains.ts";
+import { inProcess, inProgram, type LoginTrial, type RunTrials } from "./reauthentication.ts";
 
 export interface LoginClient {
   readonly name: string;
@@ -23,7 +21,6 @@ export interface LoginClient {
   readonly isKcat?: true;
 }
 
-const root = path.join(import.meta.dirname, "..", "..");
 const goProgram = path.join(cacheFolder, "franz-go-login");
 
 export const loginClients: readonly LoginClient[] = [
@@ -31,20 +28,28 @@ export const loginClients: readonly LoginClient[] = [
     name: "Java",
     need: apacheKafka,
     run: inProgram("java", () =>
-      javaWords([path.join(root, "logins", "Login.java")], { logLevel: "OFF" }),
+      javaWords([path.join(import.meta.dirname, "../../programs/authentication/Login.java")], {
+        logLevel: "OFF",
+      }),
     ),
   },
   {
     name: "confluent-kafka",
     need: confluentKafka,
-    run: inProgram(pythonCommand, () => [path.join(root, "logins", "login.py")]),
+    run: inProgram(pythonCommand, () => [
+      path.join(import.meta.dirname, "../../programs/authentication/login.py"),
+    ]),
   },
   {
     name: "franz-go",
     need: once(
       async () =>
         (await franzGo.missing()) ??
-        step("go", ["build", "-o", goProgram, "./login"], path.join(root, "members", "franz-go")),
+        step(
+          "go",
+          ["build", "-o", goProgram, "./login"],
+          path.join(import.meta.dirname, "../../programs/group-members/franz-go"),
+        ),
     ),
     run: inProgram(goProgram, () => []),
   },

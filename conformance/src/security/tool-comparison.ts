@@ -4,14 +4,14 @@ import path from "node:path";
 import { startBroker } from "@naru/broker";
 import { readNodes } from "@naru/broker/tools";
 import { nodeRuntime } from "@naru/runtime/node";
-import { KafkaTools, type ToolName } from "../kafka/tools.ts";
-import { repository } from "../naru/broker.ts";
-import { newFolder } from "../runner/folders.ts";
-import { run, type Finished } from "../runner/processes.ts";
+import { KafkaTools, type ToolName } from "@naru/harness/apache-kafka/tools";
+import { repository } from "@naru/harness/brokers/naru";
+import { run, type Finished } from "@naru/harness/processes";
+import { RawSession } from "@naru/harness/security/raw-session";
+import type { SecuredBroker } from "@naru/harness/security/secured-broker";
+import { newFolder } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
 import type { Check } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
-import type { SecuredBroker } from "./secured-broker.ts";
-import { Talk } from "./talk.ts";
 
 /** One after the other. Together they leave the brokers as they were. */
 const lines: readonly (readonly [tool: ToolName, line: string])[] = [
@@ -117,7 +117,7 @@ async function storageLife(runTool: RunTool): Promise<string> {
     `${FORMAT} -s -g`,
   ]);
   await using broker = await startBroker({ dataDir: path.join(folder, "data"), security: {} });
-  using talk = await Talk.open(nodeRuntime().network, broker.bootstrapServers);
+  using talk = await RawSession.open(nodeRuntime().network, broker.bootstrapServers);
   assert.equal((await talk.scram("first", "pw")).outcome, "in");
   return said.replace(/directory\.id=[\w-]+/, "");
 }

@@ -1,8 +1,14 @@
 import assert from "node:assert/strict";
 import * as timers from "node:timers/promises";
 import type { RecordToWrite } from "@naru/protocol";
-import { type Address, WireConnection } from "./connection.ts";
-import { batchOf, newProducer, type PartitionName, produce, readAll } from "./topic.ts";
+import { type Address, WireConnection } from "@naru/harness/wire/connection";
+import {
+  batchOf,
+  newProducer,
+  type PartitionName,
+  produce,
+  readAll,
+} from "@naru/harness/wire/topic";
 
 const BATCH_RECORDS = 5;
 const PAUSE_MS = 20;

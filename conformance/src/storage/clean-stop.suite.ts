@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { until } from "../runner/waiting.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { until } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { createTopic } from "@naru/harness/wire/topic";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { NumberWriter } from "../wire/load.ts";
-import { createTopic } from "../wire/topic.ts";
+import { NumberWriter } from "./acknowledged-load.ts";
 
 const ROUNDS = 3;
 const NUMBERS_MIN = 200;
@@ -17,7 +17,8 @@ const NUMBERS_MIN = 200;
  */
 export const cleanStop: Suite = {
   name: "clean-stop",
-  about: "SIGTERM under load writes the marker, and the next start recovers nothing",
+  about:
+    "SIGTERM under load writes the clean shutdown marker, and the next start needs no recovery",
   targets: bothTargets,
   needs: [],
   async run({ target, check, folder }) {

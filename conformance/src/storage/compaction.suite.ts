@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { startKafka } from "../kafka/server.ts";
-import { KafkaTools } from "../kafka/tools.ts";
-import { startNaru } from "../naru/broker.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { startNaru } from "@naru/harness/brokers/naru";
+import type { RunningBroker, StartOptions } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { until } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker, StartOptions } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
 
 const KEYS = 200;
 const RECORDS = 8_000;

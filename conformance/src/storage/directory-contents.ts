@@ -1,9 +1,9 @@
 import { batchesIn } from "@naru/protocol";
 import type { FetchResponsePartitionData } from "@naru/protocol/messages/fetch";
-import { calls } from "../wire/calls.ts";
-import type { WireConnection } from "../wire/connection.ts";
-import { lineOf } from "../wire/filling.ts";
-import { offsetAt, type PartitionName, readAll } from "../wire/topic.ts";
+import { calls } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { offsetAt, type PartitionName, readAll } from "@naru/harness/wire/topic";
+import { lineOf } from "./sample-batches.ts";
 
 const EARLIEST = -2;
 const FETCH_BYTES = 1_000_000;

@@ -1,10 +1,10 @@
-import { contentsOf } from "../golden/contents.ts";
-import type { KafkaTools } from "../kafka/tools.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { offsetAt } from "../wire/topic.ts";
-import { lastStableOffset } from "../wire/transactions.ts";
+import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { until } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { offsetAt } from "@naru/harness/wire/topic";
+import { lastStableOffset } from "@naru/harness/wire/transactions";
+import { contentsOf } from "./directory-contents.ts";
 
 const LATEST = -1;
 const paid = { topic: "paid", partition: 0 };

@@ -1,11 +1,10 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { root } from "../runner/needs.ts";
-import { lastLines, run } from "../runner/processes.ts";
-import { SkipError, type Suite } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
-import { WireConnection } from "../wire/connection.ts";
+import { root } from "@naru/harness/prerequisites";
+import { lastLines, run } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
 import {
   batchOf,
   createTopic,
@@ -13,7 +12,8 @@ import {
   produce,
   readAll,
   textRecord,
-} from "../wire/topic.ts";
+} from "@naru/harness/wire/topic";
+import { SkipError, type Suite } from "../runner/suite.ts";
 
 const DISK = "24m";
 const BALLAST_BYTES = 4 * 1024 * 1024;
@@ -22,7 +22,8 @@ const at: PartitionName = { topic: "filling", partition: 0 };
 /** A small disk of our own runs full. Apache Kafka stops there, so only Naru is judged. */
 export const diskFull: Suite = {
   name: "disk-full",
-  about: "a full disk answers error 56, keeps the log, serves reads, and takes writes again",
+  about:
+    "a full disk returns error 56, keeps the log, serves reads, and later accepts writes again",
   targets: ["naru"],
   needs: [root],
   async run({ target, check, folder }) {

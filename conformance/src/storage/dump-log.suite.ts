@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { KafkaTools } from "../kafka/tools.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import type { Target } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, produce, textRecord } from "@naru/harness/wire/topic";
 import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
-import type { Target } from "../runner/target.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { fill } from "../wire/filling.ts";
-import { batchOf, produce, textRecord } from "../wire/topic.ts";
+import { fill } from "./sample-batches.ts";
 
 /** Files of one kind anywhere below a folder. */
 function filesEnding(folder: string, ending: string): string[] {

@@ -1,17 +1,17 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { factsOf } from "../filled/facts.ts";
-import { kafkaTarget } from "../kafka/server.ts";
-import { KafkaTools } from "../kafka/tools.ts";
-import { confluentKafka, pythonCommand } from "../members/installs.ts";
-import { naruTarget } from "../naru/broker.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { output } from "../runner/processes.ts";
+import { kafkaTarget } from "@naru/harness/apache-kafka/server";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { naruTarget } from "@naru/harness/brokers/naru";
+import type { RunningBroker, Target } from "@naru/harness/brokers/target";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { factsOf } from "./directory-facts.ts";
+import { confluentKafka, pythonCommand } from "../runner/toolchains.ts";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
-import type { RunningBroker, Target } from "../runner/target.ts";
 
-const filler = path.join(import.meta.dirname, "..", "..", "transactions", "filler.py");
+const filler = path.join(import.meta.dirname, "../../programs/transactions/filler.py");
 /** Longer than Apache Kafka takes to start after a kill. */
 const TRANSACTION_TIMEOUT_MS = 20_000;
 const FACTS_LIMIT_MS = 60_000;
@@ -35,7 +35,7 @@ type End = (typeof ends)[number];
 /** One filling on either broker; the folder is then opened by both. All four say the same. */
 export const filledFolder: Suite = {
   name: "filled-folder",
-  about: "a folder filled on one broker says the same on the other: records, offsets, transactions",
+  about: "a data directory has the same records, offsets and transactions on both brokers",
   targets: bothTargets,
   needs: [apacheKafka, confluentKafka, command("kcat")],
   limitMs: 400_000,

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
-import { startKafka } from "../kafka/server.ts";
-import { spawnNaru, startNaru } from "../naru/broker.ts";
-import { apacheKafka } from "../runner/needs.ts";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import { spawnNaru, startNaru } from "@naru/harness/brokers/naru";
+import type { RunningBroker, StartOptions } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { within } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
 import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker, StartOptions } from "../runner/target.ts";
-import { within } from "../runner/waiting.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { append, checkFilling, fill, type Filling } from "../wire/filling.ts";
+import { append, checkFilling, fill, type Filling } from "./sample-batches.ts";
 
 type Start = (options: StartOptions) => Promise<RunningBroker>;
 type End = "stop" | "kill";
@@ -22,7 +22,7 @@ const REFUSAL_LIMIT_MS = 10_000;
 /** One folder, now ours, now Apache Kafka's: each goes on where the other stopped. */
 export const folderSwap: Suite = {
   name: "folder-swap",
-  about: "Apache Kafka starts on a folder that Naru wrote, and Naru on what it leaves",
+  about: "Apache Kafka starts on Naru's data directory, and Naru starts on it afterwards",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 240_000,

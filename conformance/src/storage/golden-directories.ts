@@ -1,5 +1,5 @@
 import * as path from "node:path";
-import { oldestFormat } from "../kafka/server.ts";
+import { oldestFormat } from "@naru/harness/apache-kafka/server";
 
 /** A folder that Apache Kafka wrote, with what it holds as text beside it. */
 export interface GoldenFolder {

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { contentsOf } from "../golden/contents.ts";
-import { expectedFileOf, goldenFolders, pathOf } from "../golden/folders.ts";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { contentsOf } from "./directory-contents.ts";
+import { expectedFileOf, goldenFolders, pathOf } from "./golden-directories.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import { WireConnection } from "../wire/connection.ts";
 
 /** Kafka aborts a transaction that is open for too long; the folder shall stay as it is. */
 const keepsTransactions = {
@@ -14,7 +14,7 @@ const keepsTransactions = {
 /** Folders that Apache Kafka wrote, kept in this repository. `main.ts --make-golden` makes them. */
 export const golden: Suite = {
   name: "golden",
-  about: "folders written by Apache Kafka open, and their records read back as written",
+  about: "data directories written by Apache Kafka open with all their records",
   targets: bothTargets,
   needs: [],
   async run({ target, check, folder }) {

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import * as timers from "node:timers/promises";
-import { spawnNaru } from "../naru/broker.ts";
+import { spawnNaru } from "@naru/harness/brokers/naru";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { createTopic } from "@naru/harness/wire/topic";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { NumberWriter } from "../wire/load.ts";
-import { createTopic } from "../wire/topic.ts";
+import { NumberWriter } from "./acknowledged-load.ts";
 
 /** Apache Kafka takes 12 s to start after a kill, until its own old session has run out. */
 const rounds = { naru: 6, "apache-kafka": 2 } as const;

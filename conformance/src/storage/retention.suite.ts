@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import * as timers from "node:timers/promises";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, produce } from "@naru/harness/wire/topic";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { batchOf, createTopic, produce } from "../wire/topic.ts";
 
 const RETENTION_MS = 2000;
 const CHECK_INTERVAL_MS = 1000;
@@ -29,7 +29,7 @@ const segments = { "segment.bytes": "4194304", "file.delete.delay.ms": "1000" };
 /** Retention keeps up with a produce load, beside a cleaner that has work all the time. */
 export const retention: Suite = {
   name: "retention",
-  about: "under half of the load it can take, with cleaning on, expired segments go in time",
+  about: "expired segments are deleted on time at half the maximum load, with compaction enabled",
   targets: bothTargets,
   needs: [],
   async run({ target, check, note }) {

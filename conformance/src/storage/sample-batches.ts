@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { CompressionType, LogRecord } from "@naru/protocol";
-import { calls } from "./calls.ts";
-import type { WireConnection } from "./connection.ts";
+import { calls } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
 import {
   batchOf,
   createTopic,
@@ -10,7 +10,7 @@ import {
   type PartitionName,
   produce,
   readAll,
-} from "./topic.ts";
+} from "@naru/harness/wire/topic";
 
 /** A record before it has an offset. */
 type RecordToFill = Omit<LogRecord, "offset">;

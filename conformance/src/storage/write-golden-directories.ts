@@ -1,14 +1,15 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { apacheKafkaMissing, javaWords, transactionsFile } from "../kafka/installation.ts";
-import { startKafka } from "../kafka/server.ts";
-import { newFolder } from "../runner/folders.ts";
-import { output } from "../runner/processes.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { fill } from "../wire/filling.ts";
-import { batchOf, createTopic, produce, textRecord } from "../wire/topic.ts";
-import { contentsOf } from "./contents.ts";
-import { expectedFileOf, goldenFolders, type GoldenFolder, pathOf } from "./folders.ts";
+import { apacheKafkaMissing, javaWords } from "@naru/harness/apache-kafka/installation";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import { output } from "@naru/harness/processes";
+import { newFolder } from "@naru/harness/temp-directories";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, produce, textRecord } from "@naru/harness/wire/topic";
+import { transactionsFile } from "../runner/java-programs.ts";
+import { fill } from "./sample-batches.ts";
+import { contentsOf } from "./directory-contents.ts";
+import { expectedFileOf, goldenFolders, type GoldenFolder, pathOf } from "./golden-directories.ts";
 
 /** Zeros left at the end of an index that Kafka had made for more entries: some, not 10 MiB. */
 const ZEROS_KEPT = 1_200;

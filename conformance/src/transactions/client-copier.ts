@@ -1,15 +1,15 @@
-// Copies a topic to another with our own client, a transaction for each batch that it reads:
+// Copies one topic to another with Naru's client, in one transaction per consumed batch.
 //
 //   client-copier.ts SERVERS FROM TO TRANSACTIONAL_ID TIMEOUT_MS SEED
 //
-// Each record goes to the partition that it had. One batch in ten fails on purpose, and is read
-// again. Ends with 0 when all is copied that FROM held at the start.
+// Records keep their partition. One batch in ten fails on purpose and is consumed again. Exits with
+// code 0 after copying all records that FROM had at startup.
 import { Kafka } from "@naru/client";
-import { Dice } from "../differential/dice.ts";
+import { SeededRandom } from "@naru/harness/seeded-random";
 
 const [bootstrapServers = "", source = "", target = "", transactionalId = "", timeout, seed] =
   process.argv.slice(2);
-const dice = new Dice(Number(seed));
+const dice = new SeededRandom(Number(seed));
 
 class OnPurpose extends Error {}
 

@@ -1,4 +1,4 @@
-import { RunningProcess } from "../runner/processes.ts";
+import { RunningProcess } from "@naru/harness/processes";
 
 /**
  * Reads a topic with kcat, read_committed, from its beginning on for as long as it lives.

@@ -1,7 +1,7 @@
 import * as path from "node:path";
-import { javaWords } from "../kafka/installation.ts";
-import { pythonCommand } from "../members/installs.ts";
-import { lastLines, RunningProcess } from "../runner/processes.ts";
+import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { lastLines, RunningProcess } from "@naru/harness/processes";
+import { pythonCommand } from "../runner/toolchains.ts";
 
 /** What a program copies. */
 export interface CopyWork {
@@ -18,7 +18,7 @@ const FAILURES_MAX = 40;
 const JAVA_RECORDS = 300;
 const LIBRDKAFKA_RECORDS = 1_000;
 
-const pythonProgram = path.join(import.meta.dirname, "..", "..", "transactions", "copier.py");
+const pythonProgram = path.join(import.meta.dirname, "../../programs/transactions/copier.py");
 
 const clientProgram = path.join(import.meta.dirname, "client-copier.ts");
 

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import * as timers from "node:timers/promises";
 import { Kafka } from "@naru/client";
-import { Dice } from "../differential/dice.ts";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import { until } from "@naru/harness/waiting";
 import type { SuiteContext } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
 import { CommittedReader } from "./committed-reader.ts";
 import {
   clientCopier,
@@ -21,7 +21,7 @@ const KILLS_MIN = 2;
 const READ_LIMIT_MS = 30_000;
 
 /** A broker, or several, whose processes are killed and started again. */
-export interface Mortal {
+export interface Restartable {
   readonly bootstrap: string;
   readonly kills: number;
   killAndStart(): Promise<void>;
@@ -43,7 +43,7 @@ export interface KillingPlan {
  */
 export async function copyUnderKills(
   { note }: Pick<SuiteContext, "note">,
-  broker: Mortal,
+  broker: Restartable,
   { seed, records, killsMax, transactionTimeoutMs, kafkaJsTarget }: KillingPlan,
 ): Promise<void> {
   const work = { bootstrap: broker.bootstrap, source: SOURCE, transactionTimeoutMs, seed };
@@ -60,7 +60,7 @@ export async function copyUnderKills(
     clientCopier({ ...work, target: "by-naru" }, 1),
     ...more.map((target) => kafkaJsCopier({ ...work, target })),
   ];
-  await killAround(broker, copiers, { kills: killsMax, dice: new Dice(seed) });
+  await killAround(broker, copiers, { kills: killsMax, dice: new SeededRandom(seed) });
   for (const reader of outputs) {
     await until("all records, read_committed", READ_LIMIT_MS, () =>
       reader.count >= records || reader.fault !== undefined ? true : undefined,
@@ -76,9 +76,9 @@ export async function copyUnderKills(
 
 /** Kills now a broker, now a copier, now both, until all is copied. */
 async function killAround(
-  broker: Mortal,
+  broker: Restartable,
   copiers: readonly Copier[],
-  { kills, dice }: { kills: number; dice: Dice },
+  { kills, dice }: { kills: number; dice: SeededRandom },
 ): Promise<void> {
   const done = Promise.all(copiers.map((copier) => copier.done));
   done.catch(() => undefined);

@@ -1,5 +1,5 @@
 import * as path from "node:path";
-import type { KafkaTools } from "../kafka/tools.ts";
+import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
 
 /** The partitions of a folder that a session with transactions writes to. */
 export type DumpedPartition = "__transaction_state-0" | "__consumer_offsets-0" | "paid-0";

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { copyUnderKills, PARTITIONS, SOURCE, TARGETS } from "../exactly-once/copy-under-kills.ts";
-import { confluentKafka } from "../members/installs.ts";
-import { MortalBroker } from "../runner/mortal-broker.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { seedOfRun } from "../runner/seed.ts";
+import { RestartableBroker } from "@naru/harness/brokers/restartable-broker";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import { seedOfRun } from "@naru/harness/seed";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, produce, readAll, textRecord } from "@naru/harness/wire/topic";
+import { copyUnderKills, PARTITIONS, SOURCE, TARGETS } from "./copy-under-kills.ts";
+import { confluentKafka } from "../runner/toolchains.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { batchOf, createTopic, produce, readAll, textRecord } from "../wire/topic.ts";
 
 const recordsOf = { some: 100_000, all: 500_000 } as const;
 const BATCH_RECORDS = 1_000;
@@ -35,7 +35,7 @@ export const exactlyOnce: Suite = {
     const records = recordsOf[isLong ? "all" : "some"];
     const seed = seedOfRun();
     note(`seed ${seed}`);
-    await using broker = await MortalBroker.start(target, {
+    await using broker = await RestartableBroker.start(target, {
       folder: path.join(folder, "data"),
       settings,
     });
@@ -64,7 +64,7 @@ export const exactlyOnce: Suite = {
 };
 
 /** The input: in each partition the numbers from 0 on. */
-async function makeNumbers(broker: MortalBroker, records: number): Promise<void> {
+async function makeNumbers(broker: RestartableBroker, records: number): Promise<void> {
   using connection = await WireConnection.open(broker.current);
   for (const topic of [SOURCE, ...TARGETS]) {
     await createTopic(connection, topic, { partitions: PARTITIONS });

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
-import { KafkaTools } from "../kafka/tools.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { output } from "../runner/processes.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, offsetAt, produce, textRecord } from "@naru/harness/wire/topic";
+import { lastStableOffset, transactionalProducer } from "@naru/harness/wire/transactions";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { batchOf, createTopic, offsetAt, produce, textRecord } from "../wire/topic.ts";
-import { lastStableOffset, transactionalProducer } from "../wire/transactions.ts";
 
 const at = { topic: "payments", partition: 0 };
 const LATEST = -1;
@@ -18,7 +18,7 @@ const HOUR_MS = 3_600_000;
  */
 export const hangingTransaction: Suite = {
   name: "hanging-transaction",
-  about: "a transaction that its coordinator does not know: found and ended by kafka-transactions",
+  about: "kafka-transactions finds and aborts a transaction that its coordinator does not know",
   targets: bothTargets,
   needs: [apacheKafka, command("kcat")],
   async run({ target, check }) {

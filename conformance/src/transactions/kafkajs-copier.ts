@@ -1,9 +1,9 @@
-// Copies a topic to another with KafkaJS, a transaction for each batch that it reads:
+// Copies one topic to another with KafkaJS, in one transaction per consumed batch.
 //
 //   kafkajs-copier.ts SERVERS FROM TO TIMEOUT_MS
 //
-// Ends with 0 when all is copied that FROM held at the start, and with 1 at any error: its next
-// life aborts the open transaction.
+// Exits with code 0 after copying all records that FROM had at startup, and with code 1 on any
+// error. The next run aborts the open transaction.
 import kafkaJs, { type Batch } from "kafkajs";
 
 const [servers = "", source = "", target = "", timeout] = process.argv.slice(2);

@@ -1,19 +1,16 @@
 import * as path from "node:path";
-import { javaWords } from "../kafka/installation.ts";
-import { startNaruInMemory } from "../naru/broker.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { output } from "../runner/processes.ts";
+import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { startNaruInMemory } from "@naru/harness/brokers/naru";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { createTopic } from "@naru/harness/wire/topic";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { createTopic } from "../wire/topic.ts";
 
 const program = path.join(
   import.meta.dirname,
-  "..",
-  "..",
-  "transactions",
-  "ShortTransactions.java",
+  "../../programs/transactions/ShortTransactions.java",
 );
 const counts = {
   short: { aborts: 100, commits: 300 },

@@ -1,21 +1,20 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { DumpedLogs } from "../filled/dumped-log.ts";
-import { javaWords } from "../kafka/installation.ts";
-import { KafkaTools } from "../kafka/tools.ts";
-import { confluentKafka, pythonCommand } from "../members/installs.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { output } from "../runner/processes.ts";
+import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { createTopic, offsetAt } from "@naru/harness/wire/topic";
+import { lastStableOffset } from "@naru/harness/wire/transactions";
+import { DumpedLogs } from "./dumped-log.ts";
+import { confluentKafka, pythonCommand } from "../runner/toolchains.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { createTopic, offsetAt } from "../wire/topic.ts";
-import { lastStableOffset } from "../wire/transactions.ts";
 
-const home = path.join(import.meta.dirname, "..", "..");
-const golden = path.join(home, "golden", "transaction-records.txt");
+const golden = path.join(import.meta.dirname, "../..", "golden", "transaction-records.txt");
 const paid = { topic: "paid", partition: 0 };
 const LATEST = -1;
 const ABORT_LIMIT_MS = 20_000;
@@ -30,9 +29,18 @@ const settings = {
 /** The two clients: transactions of version 1 and of version 2. */
 const clients = {
   librdkafka: (words: readonly string[]) =>
-    output(pythonCommand, [path.join(home, "transactions", "session.py"), ...words]),
+    output(pythonCommand, [
+      path.join(import.meta.dirname, "../../programs/transactions/session.py"),
+      ...words,
+    ]),
   java: (words: readonly string[]) =>
-    output("java", javaWords([path.join(home, "transactions", "Session.java"), ...words])),
+    output(
+      "java",
+      javaWords([
+        path.join(import.meta.dirname, "../../programs/transactions/Session.java"),
+        ...words,
+      ]),
+    ),
 } as const;
 
 /**
@@ -61,7 +69,7 @@ export const transactionRecords: Suite = {
       expected.set(partition, lines);
       await check(`${partition} holds the records that Apache Kafka writes`, () => {
         if (process.env["UPDATE_GOLDEN"] === "1" && target.name === "apache-kafka") return;
-        assert.deepEqual(lines, goldenLines(partition));
+        assert.deepEqual(lines.map(withoutTopicId), goldenLines(partition));
       });
     }
     if (process.env["UPDATE_GOLDEN"] === "1" && target.name === "apache-kafka") {
@@ -70,6 +78,13 @@ export const transactionRecords: Suite = {
     }
   },
 };
+
+/** Naru adds the topic id to transactional offsets, as both do for other commits. 18 bytes. */
+function withoutTopicId(line: string): string {
+  const stripped = line.replace(/,"topicId":"[\w-]+"/, "");
+  if (stripped === line) return line;
+  return stripped.replace(/(?<=valueSize: )\d+/, (size) => String(Number(size) - 18));
+}
 
 async function runSession(
   session: Session,

@@ -1,21 +1,21 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { startKafka } from "../kafka/server.ts";
-import { startNaru } from "../naru/broker.ts";
-import { apacheKafka, command } from "../runner/needs.ts";
-import { output } from "../runner/processes.ts";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import { startNaru } from "@naru/harness/brokers/naru";
+import type { RunningBroker, StartOptions } from "@naru/harness/brokers/target";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { createTopic, offsetAt, type PartitionName } from "@naru/harness/wire/topic";
+import { lastStableOffset } from "@naru/harness/wire/transactions";
 import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker, StartOptions } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { createTopic, offsetAt, type PartitionName } from "../wire/topic.ts";
-import { lastStableOffset } from "../wire/transactions.ts";
 import {
   TransactionalWriter,
   findCoordinator,
   stableOffset,
   transactionState,
-} from "../wire/transactional-writer.ts";
+} from "./transactional-writer.ts";
 
 type Start = (options: StartOptions) => Promise<RunningBroker>;
 
@@ -33,7 +33,7 @@ const settings = {
 /** One folder, three brokers one after the other, each with transactions that it cannot end. */
 export const transactionSwap: Suite = {
   name: "transaction-swap",
-  about: "transactions open or decided when a broker ends are ended by the next on its folder",
+  about: "the next broker on a data directory completes open and prepared transactions",
   targets: ["naru"],
   needs: [apacheKafka, command("kcat")],
   limitMs: 400_000,

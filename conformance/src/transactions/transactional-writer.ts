@@ -1,9 +1,9 @@
 import { errorByCode } from "@naru/protocol";
-import { transactionCalls } from "../differential/transaction-calls.ts";
-import { until } from "../runner/waiting.ts";
-import { calls } from "./calls.ts";
-import type { WireConnection } from "./connection.ts";
-import { batchOf, textRecord, type PartitionName } from "./topic.ts";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, textRecord, type PartitionName } from "@naru/harness/wire/topic";
+import { transactionCalls } from "../protocol/differential/transaction-calls.ts";
 
 const GROUP = 0;
 const TRANSACTION = 1;

@@ -1,18 +1,15 @@
-import { randomBytes } from "node:crypto";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { startBrokerProcess } from "../runner/broker-process.ts";
-import { freePort } from "../runner/ports.ts";
-import { output } from "../runner/processes.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { javaWords } from "./installation.ts";
+import { startBrokerProcess } from "../brokers/broker-process.ts";
+import { freePort } from "../ports.ts";
+import type { RunningBroker } from "../brokers/target.ts";
+import { formatStorage, kafkaNodeArguments, randomUuid } from "./launcher.ts";
 
-const FORMAT_LIMIT_MS = 60_000;
 const HEAP = "-Xms128M -Xmx384M";
 
 /**
- * Three nodes of Apache Kafka. The first is broker and controller and lives as long as the cluster;
- * the others are brokers, and may be killed and started again.
+ * A three-node Apache Kafka cluster. Node 1 is both broker and controller, and runs until the
+ * cluster is disposed. The other brokers can be killed and restarted.
  */
 export class KafkaCluster implements AsyncDisposable {
   readonly #properties: readonly string[];
@@ -26,12 +23,12 @@ export class KafkaCluster implements AsyncDisposable {
     this.#ports = at.ports;
   }
 
-  /** Starts three nodes in folders below `folder`; `settings` are for all of them. */
+  /** Starts three nodes with data directories under `folder`. `settings` apply to every node. */
   static async start(
     folder: string,
     settings: Readonly<Record<string, string>> = {},
   ): Promise<KafkaCluster> {
-    const clusterId = randomBytes(16).toString("base64url");
+    const clusterId = randomUuid();
     const controllerPort = await freePort();
     const at = { properties: [] as string[], folders: [] as string[], ports: [] as number[] };
     for (const nodeId of [1, 2, 3]) {
@@ -42,10 +39,7 @@ export class KafkaCluster implements AsyncDisposable {
       const lines = Object.entries(all).map(([key, value]) => `${key}=${value}\n`);
       fs.writeFileSync(file, lines.join(""));
       const kind = nodeId === 1 ? "--standalone" : "--no-initial-controllers";
-      const words = ["format", kind, `--cluster-id=${clusterId}`, "--config", file];
-      await output("java", javaWords(["kafka.tools.StorageTool", ...words]), {
-        limitMs: FORMAT_LIMIT_MS,
-      });
+      await formatStorage(file, { clusterId, flags: [kind] });
       at.properties.push(file);
       at.folders.push(data);
       at.ports.push(port);
@@ -61,12 +55,12 @@ export class KafkaCluster implements AsyncDisposable {
 
   async startNode(nodeId: number): Promise<void> {
     const index = nodeId - 1;
-    const words = javaWords(["kafka.Kafka", this.#properties[index]!], { heap: HEAP });
+    const words = kafkaNodeArguments(this.#properties[index]!, { heap: HEAP });
     const [port, folder] = [this.#ports[index]!, this.#folders[index]!];
     this.#nodes[index] = await startBrokerProcess({ command: "java", words, port, folder });
   }
 
-  /** SIGKILL. */
+  /** Kills a node with SIGKILL. */
   async killNode(nodeId: number): Promise<void> {
     await this.#nodes[nodeId - 1]?.kill();
     this.#nodes[nodeId - 1] = undefined;

@@ -1,22 +1,22 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { hasCommand, lastLines, run } from "./processes.ts";
+import { hasCommand, lastLines, run } from "../processes.ts";
 
 const INSTALL_LIMIT_MS = 420_000;
 
-/** Java libraries that Maven brings. */
+/** A set of Java libraries that Maven downloads. */
 interface Jars {
-  /** What they are, with the version. */
+  /** Name and version, for messages. */
   readonly name: string;
-  /** Names the libraries, and copies them to the folder of its property `libraries`. */
+  /** Path of a POM that copies its dependencies to the directory in its `libraries` property. */
   readonly pom: string;
   readonly libraries: string;
-  /** More words for Maven, such as a property of the pom. */
+  /** Additional Maven arguments, such as POM properties. */
   readonly options?: readonly string[];
 }
 
-/** Brings jars unless they are there; undefined when they are, else the reason why not. */
-export async function bringJars({
+/** Downloads the jars unless they are cached. Returns the reason if they are unavailable. */
+export async function downloadJars({
   name,
   pom,
   libraries,

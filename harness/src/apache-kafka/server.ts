@@ -1,26 +1,22 @@
-import { randomBytes } from "node:crypto";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { newFolder } from "../runner/folders.ts";
-import { freePort } from "../runner/ports.ts";
-import { output } from "../runner/processes.ts";
-import { startBrokerProcess } from "../runner/broker-process.ts";
-import type { RunningBroker, StartOptions, Target } from "../runner/target.ts";
-import { javaWords } from "./installation.ts";
+import { newFolder } from "../temp-directories.ts";
+import { freePort } from "../ports.ts";
+import { startBrokerProcess } from "../brokers/broker-process.ts";
+import type { RunningBroker, StartOptions, Target } from "../brokers/target.ts";
+import { formatStorage, kafkaNodeArguments, randomUuid } from "./launcher.ts";
 
 export interface KafkaStartOptions extends StartOptions {
-  /** Words for `kafka-storage format` on a new folder, beside those that are always needed. */
+  /** Additional flags of `kafka-storage format`, used if the directory is not formatted. */
   readonly format?: readonly string[];
-  /** Of Apache Kafka: the one that the pom names when left out. */
+  /** Apache Kafka version. Default: the version in pom.xml. */
   readonly version?: string;
 }
 
-/** metadata.version 25: what every Apache Kafka 4.x opens, and what our own new folders have. */
+/** Selects metadata.version 25, which every Apache Kafka 4.x opens and Naru uses by default. */
 export const oldestFormat = ["--release-version", "4.0-IV3"];
 
-const FORMAT_LIMIT_MS = 30_000;
-
-/** One node of Apache Kafka, broker and controller in one. */
+/** Starts one Apache Kafka node that is both broker and controller. */
 export async function startKafka(options: KafkaStartOptions = {}): Promise<RunningBroker> {
   const folder = options.folder ?? newFolder("apache-kafka");
   const port = options.port ?? (await freePort());
@@ -33,24 +29,15 @@ export async function startKafka(options: KafkaStartOptions = {}): Promise<Runni
       .join(""),
   );
   if (!fs.existsSync(path.join(folder, "meta.properties"))) {
-    await formatFolder(properties, options);
+    const { format = oldestFormat, version } = options;
+    const flags = ["--standalone", ...format];
+    await formatStorage(properties, { clusterId: randomUuid(), flags, version });
   }
-  const words = javaWords(["kafka.Kafka", properties], {
+  const words = kafkaNodeArguments(properties, {
     heap: "-Xms256M -Xmx1G",
     version: options.version,
   });
   return startBrokerProcess({ command: "java", words, port, folder });
-}
-
-async function formatFolder(
-  properties: string,
-  { format = oldestFormat, version }: KafkaStartOptions,
-): Promise<void> {
-  // In one word with its name: an id may begin with a minus.
-  const clusterId = randomBytes(16).toString("base64url");
-  const words = ["format", "--standalone", `--cluster-id=${clusterId}`, "--config", properties];
-  const all = javaWords(["kafka.tools.StorageTool", ...words, ...format], { version });
-  await output("java", all, { limitMs: FORMAT_LIMIT_MS });
 }
 
 function kafkaSettings(

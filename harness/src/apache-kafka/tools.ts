@@ -1,8 +1,8 @@
-import { type Finished, run, RunningProcess } from "../runner/processes.ts";
-import { within } from "../runner/waiting.ts";
+import { type Finished, run, RunningProcess } from "../processes.ts";
+import { within } from "../waiting.ts";
 import { driverFile, javaWords } from "./installation.ts";
 
-/** Kafka's command line tools by the names of their scripts. */
+/** Main classes of Kafka's command-line tools, by script name. */
 const toolClasses = {
   "kafka-topics": "org.apache.kafka.tools.TopicCommand",
   "kafka-configs": "kafka.admin.ConfigCommand",
@@ -35,30 +35,30 @@ export type ToolName = keyof typeof toolClasses;
 
 const TOOL_LIMIT_MS = 45_000;
 
-/** Runs Kafka's tools one after another in one Java process; Tools.java is its other half. */
+/** Runs Kafka's tools sequentially in one Java process, through Tools.java. */
 export class KafkaTools implements Disposable {
   #driver: RunningProcess | undefined;
   #responsesRead = 0;
   #last: Promise<unknown> = Promise.resolve();
 
-  /** Runs a tool to its end. Never throws for what the tool itself does. */
+  /** Runs a tool to completion. Does not throw if the tool fails. */
   async run(tool: ToolName, words: readonly string[], input = ""): Promise<Finished> {
     return this.runClass(toolClasses[tool], words, input);
   }
 
-  /** As `run`, in a Java process of its own: for a tool that ends its process by itself. */
+  /** Runs a tool in a separate Java process, for tools that call System.exit. */
   async runAlone(tool: ToolName, words: readonly string[]): Promise<Finished> {
     return run("java", javaWords([toolClasses[tool], ...words], { logLevel: "ERROR" }));
   }
 
-  /** As `run`, for any class that has a main method. */
+  /** Runs any class that has a main method. */
   async runClass(name: string, words: readonly string[], input = ""): Promise<Finished> {
     const turn = this.#last.then(() => this.#call(name, words, input));
     this.#last = turn.catch(() => undefined);
     return turn;
   }
 
-  /** Runs a tool that must succeed; its standard output. */
+  /** Runs a tool and returns its standard output. Throws if the tool fails. */
   async output(tool: ToolName, words: readonly string[], input = ""): Promise<string> {
     const finished = await this.run(tool, words, input);
     if (finished.code === 0) return finished.stdout;
@@ -101,7 +101,7 @@ export class KafkaTools implements Disposable {
   }
 }
 
-/** The sign in front keeps an empty word a word. */
+/** Encodes an argument. The prefix preserves empty arguments. */
 function encoded(text: string): string {
   return `=${Buffer.from(text).toString("base64")}`;
 }

@@ -1,7 +1,7 @@
-import { untilServing } from "../wire/serving.ts";
-import { lastLines, RunningProcess } from "./processes.ts";
+import { untilServing } from "../wire/readiness.ts";
+import { lastLines, RunningProcess } from "../processes.ts";
 import type { RunningBroker } from "./target.ts";
-import { within } from "./waiting.ts";
+import { within } from "../waiting.ts";
 
 export interface BrokerProcess {
   readonly command: string;
@@ -11,10 +11,10 @@ export interface BrokerProcess {
 }
 
 const STOP_LIMIT_MS = 30_000;
-/** 128 and the number of SIGTERM: how Java ends after a clean stop. */
+/** Exit code of Java after a clean shutdown: 128 plus the number of SIGTERM. */
 const ENDED_BY_SIGTERM = 143;
 
-/** Starts a broker's process and waits until it answers. */
+/** Starts a broker process and waits until it responds to requests. */
 export async function startBrokerProcess(options: BrokerProcess): Promise<RunningBroker> {
   const { port, folder } = options;
   const child = new RunningProcess(options.command, options.words);

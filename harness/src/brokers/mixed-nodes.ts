@@ -1,36 +1,36 @@
-import { randomBytes } from "node:crypto";
+import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { Kafka, type Admin } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { javaWords } from "../kafka/installation.ts";
-import { naruCommand } from "../naru/broker.ts";
-import { newFolder } from "../runner/folders.ts";
-import { freePort } from "../runner/ports.ts";
-import { lastLines, output, RunningProcess } from "../runner/processes.ts";
-import { HopelessError, until, within } from "../runner/waiting.ts";
+import { formatStorage, kafkaNodeArguments, randomUuid } from "../apache-kafka/launcher.ts";
+import { naruCommand } from "./naru.ts";
+import { newFolder } from "../temp-directories.ts";
+import { freePort } from "../ports.ts";
+import { lastLines, RunningProcess } from "../processes.ts";
+import { HopelessError, until, within } from "../waiting.ts";
 
-/** Every wait of these suites. Many Java processes share the machine. */
+/** Timeout of every wait. It is long because many Java processes share the machine. */
 export const PATIENCE_MS = 180_000;
-/** The words of `kafka-storage format` for a cluster that Naru brokers can join. */
+/** Flags of `kafka-storage format` for a cluster that Naru brokers can join. */
 const JOINABLE = ["--feature", "share.version=0", "--feature", "streams.version=0"];
 
 export type Kind = "java" | "naru";
 type Settings = Readonly<Record<string, string | number>>;
 
 export interface NodesOptions {
-  /** Controllers, with ids from 100 on. */
+  /** Number of controllers. Their ids start at 100. */
   readonly controllers: number;
-  /** "naru" runs our controller, of which there is one. Default: "java". */
+  /** "naru" runs Naru's controller, which must be the only one. Default: "java". */
   readonly controllerKind?: Kind;
-  /** Brokers, with ids from 1 on, each in a rack of its own. */
+  /** Number of brokers. Their ids start at 1, and each has its own rack. */
   readonly brokers: number;
   readonly version?: string;
-  /** kraft.version 0: the voters stand in the settings. */
+  /** Uses a static quorum (kraft.version 0), with the voters in the configuration. */
   readonly isStatic?: boolean;
   readonly format?: readonly string[];
   readonly settings?: Settings;
-  /** The words after `java` for a node. Default: a JVM that starts fast, and is slow afterwards. */
+  /** Returns the arguments of `java` for a node. Default: a JVM that is tuned for fast startup. */
   readonly server?: (propertiesFile: string) => string[];
 }
 
@@ -44,7 +44,7 @@ const commonSettings: Settings = {
   "initial.broker.registration.timeout.ms": PATIENCE_MS,
 };
 
-/** A quorum of Apache Kafka with brokers. Either kind runs on a broker's folder and properties. */
+/** A KRaft cluster in which each node can run as Apache Kafka or as Naru on the same files. */
 export class MixedNodes implements AsyncDisposable {
   readonly controllerIds: readonly number[];
   readonly brokerIds: readonly number[];
@@ -61,7 +61,7 @@ export class MixedNodes implements AsyncDisposable {
     this.brokerIds = Array.from({ length: options.brokers }, (_, index) => 1 + index);
   }
 
-  /** Formats all folders, and launches the controllers. */
+  /** Formats all data directories and launches the controllers. */
   static async create(options: NodesOptions): Promise<MixedNodes> {
     const nodes = new MixedNodes(options);
     for (const id of [...nodes.controllerIds, ...nodes.brokerIds])
@@ -103,13 +103,13 @@ export class MixedNodes implements AsyncDisposable {
     return this.#running.get(id)!;
   }
 
-  /** Rewrites the properties of a stopped node: with more keys, or at another address. */
+  /** Rewrites the properties of a stopped node, with additional keys or another port. */
   configure(id: number, { port, set }: { readonly port?: number; readonly set?: Settings }): void {
     if (port !== undefined) this.#ports.set(id, port);
     writeProperties(`${this.dataDir(id)}.properties`, { ...this.#settingsOf(id), ...set });
   }
 
-  /** Starts a node's process, of the kind that it had before unless another is given. */
+  /** Starts a node's process. `kind` defaults to the node's previous kind. */
   launch(
     id: number,
     kind = this.kinds.get(id) ?? "java",
@@ -119,17 +119,14 @@ export class MixedNodes implements AsyncDisposable {
     const { version, server } = this.#options;
     const child =
       kind === "java"
-        ? new RunningProcess(
-            "java",
-            server?.(file) ?? javaWords(["kafka.Kafka", file], { version }),
-          )
+        ? new RunningProcess("java", server?.(file) ?? kafkaNodeArguments(file, { version }))
         : new RunningProcess(naruCommand, ["start", "--config", file, ...flags]);
     this.kinds.set(id, kind);
     this.#running.set(id, child);
     return child;
   }
 
-  /** Launches a broker, and waits until it serves. */
+  /** Launches a broker and waits until it serves requests. */
   async start(id: number, kind?: Kind, flags?: readonly string[]): Promise<void> {
     const child = this.launch(id, kind, flags);
     await using own = new Kafka({ bootstrapServers: this.address(id), logger: silentLogger });
@@ -155,26 +152,18 @@ export class MixedNodes implements AsyncDisposable {
     for (const child of this.#running.values()) await child.exited;
   }
 
-  /** Kafka's tool formats the first controller. The others differ only in meta.properties. */
+  /** Formats the first controller with Kafka's tool, and derives the other directories from it. */
   async #format(): Promise<void> {
     const { version, isStatic = false, format = JOINABLE } = this.#options;
-    const newId = (): string => randomBytes(16).toString("base64url");
-    const clusterId = newId();
-    const directories = new Map(Array.from(this.#ports.keys(), (id) => [id, newId()]));
+    const clusterId = randomUuid();
+    const directories = new Map(Array.from(this.#ports.keys(), (id) => [id, randomUuid()]));
     for (const id of directories.keys()) this.configure(id, {});
     const first = this.dataDir(100);
     const voters = this.controllerIds.map(
       (id) => `${id}@${this.address(id)}:${directories.get(id)}`,
     );
-    const words = [
-      "format",
-      `--cluster-id=${clusterId}`,
-      "--config",
-      `${first}.properties`,
-      ...format,
-    ];
-    if (!isStatic) words.push("--initial-controllers", voters.join());
-    await output("java", javaWords(["kafka.tools.StorageTool", ...words], { version }));
+    const flags = isStatic ? format : [...format, "--initial-controllers", voters.join()];
+    await formatStorage(`${first}.properties`, { clusterId, flags, version });
     for (const [id, directoryId] of directories) {
       if (id > 100) fs.cpSync(first, this.dataDir(id), { recursive: true });
       const meta = {
@@ -233,7 +222,7 @@ export function writeProperties(
   return file;
 }
 
-/** Waits until every partition has a leader, and all its replicas in sync. */
+/** Waits until every partition has a leader and a full ISR. */
 export async function untilInSync(admin: Admin): Promise<void> {
   await until("all replicas in sync", PATIENCE_MS, async () => {
     const names = (await admin.listTopics({ listInternal: true })).map(({ name }) => name);
@@ -255,10 +244,33 @@ export async function eventually(what: string, assertions: () => unknown): Promi
   });
 }
 
-/** The values of a topic, as text. */
+/** Returns all record values of a topic as text. */
 export async function valuesOf({ kafka }: MixedNodes, topic: string): Promise<string[]> {
   await using consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
   const values = [];
   for await (const { value } of consumer.records({ until: "end" })) values.push(String(value));
   return values;
+}
+
+/** Creates a topic and waits until every broker has its metadata. */
+export async function createEverywhere(
+  nodes: MixedNodes,
+  name: string,
+  replicasAssignments: readonly (readonly number[])[],
+  configs: Readonly<Record<string, string>> = {},
+): Promise<void> {
+  await nodes.admin.createTopic({ name, replicasAssignments, configs });
+  await untilMetadataArrived(nodes);
+}
+
+/** Waits until every running broker has applied the metadata that is committed now. */
+export async function untilMetadataArrived(nodes: MixedNodes): Promise<void> {
+  const { highWatermark } = await nodes.admin.describeMetadataQuorum();
+  for (const nodeId of nodes.brokerIds.filter(
+    (id) => nodes.kinds.has(id) && nodes.process(id).isRunning,
+  )) {
+    await eventually(`metadata on broker ${nodeId}`, async () => {
+      assert.ok((await nodes.admin.describeFeatures({ nodeId })).epoch >= highWatermark - 1);
+    });
+  }
 }

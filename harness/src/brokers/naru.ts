@@ -1,17 +1,17 @@
 import * as path from "node:path";
-import { newFolder } from "../runner/folders.ts";
-import { freePort } from "../runner/ports.ts";
-import { startBrokerProcess } from "../runner/broker-process.ts";
-import { RunningProcess } from "../runner/processes.ts";
-import type { RunningBroker, StartOptions, Target } from "../runner/target.ts";
+import { newFolder } from "../temp-directories.ts";
+import { freePort } from "../ports.ts";
+import { startBrokerProcess } from "./broker-process.ts";
+import { RunningProcess } from "../processes.ts";
+import type { RunningBroker, StartOptions, Target } from "./target.ts";
 
 /** The root of the checkout. */
 export const repository = path.join(import.meta.dirname, "..", "..", "..");
 
-/** The command as a checkout has it. */
+/** Path of the `naru` command in the checkout. */
 export const naruCommand = path.join(repository, "bin", "naru");
 
-/** Our broker as users run it: `naru start` on a folder, in a process of its own. */
+/** Runs `naru start` as a child process and waits until it responds to requests. */
 export async function startNaru(options: StartOptions = {}): Promise<RunningBroker> {
   const folder = options.folder ?? newFolder("naru");
   const port = options.port ?? (await freePort());
@@ -19,14 +19,14 @@ export async function startNaru(options: StartOptions = {}): Promise<RunningBrok
   return startBrokerProcess({ command: naruCommand, words, port, folder });
 }
 
-/** The same with its data in memory. */
+/** Starts Naru as a child process with in-memory storage. */
 export async function startNaruInMemory(): Promise<RunningBroker> {
   const port = await freePort();
   const words = ["start", "--memory", "--port", String(port)];
   return startBrokerProcess({ command: naruCommand, words, port, folder: "" });
 }
 
-/** As `startNaru`, without waiting for anything. */
+/** Runs `naru start` without waiting for it to become ready. */
 export async function spawnNaru(options: { folder: string }): Promise<RunningProcess> {
   return new RunningProcess(naruCommand, startWords(options.folder, await freePort()));
 }

@@ -1,8 +1,8 @@
-import { freePort } from "./ports.ts";
+import { freePort } from "../ports.ts";
 import type { RunningBroker, StartOptions, Target } from "./target.ts";
 
-/** A broker that is killed and started again, on one folder and one port, while clients go on. */
-export class MortalBroker implements AsyncDisposable {
+/** A broker that can be killed and restarted with the same data directory and port. */
+export class RestartableBroker implements AsyncDisposable {
   readonly bootstrap: string;
   readonly folder: string;
   kills = 0;
@@ -21,17 +21,17 @@ export class MortalBroker implements AsyncDisposable {
   static async start(
     target: Target,
     options: StartOptions & { readonly folder: string },
-  ): Promise<MortalBroker> {
+  ): Promise<RestartableBroker> {
     const fixed = { ...options, port: await freePort() };
-    return new MortalBroker(target, fixed, await target.start(fixed));
+    return new RestartableBroker(target, fixed, await target.start(fixed));
   }
 
-  /** The one that runs now. */
+  /** The running broker process. */
   get current(): RunningBroker {
     return this.#running;
   }
 
-  /** SIGKILL; resolves when its successor answers. */
+  /** Sends SIGKILL, restarts the broker, and resolves when it responds to requests. */
   async killAndStart(): Promise<void> {
     await this.#running.kill();
     this.kills += 1;

@@ -1,16 +1,16 @@
-/** The brokers that a suite can be held against. */
+/** The broker implementations that a suite can run against. */
 export type TargetName = "naru" | "apache-kafka";
 
 export interface StartOptions {
-  /** Where the data is; a new folder of the target's own when left out. */
+  /** Data directory. Default: a new temporary directory. */
   readonly folder?: string;
-  /** Keys of server.properties. */
+  /** Broker configuration, as in server.properties. */
   readonly settings?: Readonly<Record<string, string>>;
-  /** A free one when left out; given, so that clients find a broker again after its kill. */
+  /** Default: a free port. Set it so that clients can reconnect after a restart. */
   readonly port?: number;
 }
 
-/** A broker that runs as a process of its own. */
+/** A broker that runs as a child process. */
 export interface RunningBroker extends AsyncDisposable {
   readonly host: string;
   readonly port: number;
@@ -18,19 +18,19 @@ export interface RunningBroker extends AsyncDisposable {
   readonly bootstrap: string;
   readonly folder: string;
   readonly pid: number;
-  /** All that it has printed so far. */
+  /** Returns the output of the process so far. */
   readonly output: () => string;
-  /** Resolves when the process has ended, however that came about. */
+  /** Resolves when the process exits for any reason. */
   readonly exited: Promise<void>;
-  /** SIGTERM, and waits for a clean end; throws when the end is not clean. */
+  /** Sends SIGTERM and waits for the exit. Throws if the shutdown is not clean. */
   stop(): Promise<void>;
-  /** SIGKILL, and waits for the end. */
+  /** Sends SIGKILL and waits for the exit. */
   kill(): Promise<void>;
 }
 
 export interface Target {
   readonly name: TargetName;
-  /** Of a cluster; left out for broker 1 alone. */
+  /** The broker ids of a cluster. Omitted for a single broker with id 1. */
   readonly brokerIds?: readonly number[];
   start(options?: StartOptions): Promise<RunningBroker>;
 }

@@ -8,15 +8,15 @@ import type {
   ShownRecord,
 } from "../../../packages/console/src/api.ts";
 
-/** A whole page of a search. */
+/** One page of search results. */
 export interface SearchPage extends Pick<Search, "rest"> {
   readonly records: readonly ShownRecord[];
   readonly values: readonly (string | undefined)[];
-  /** Warnings and the error, a line each. */
+  /** Warnings and the error, one per line. */
   readonly said: string;
 }
 
-/** Asks a console's server as its page does. */
+/** An HTTP client that sends the same requests as the console's page. */
 export class ConsoleClient {
   readonly url: string;
   readonly #headers: Record<string, string>;

@@ -2,7 +2,7 @@ import type { Kafka } from "@naru/client";
 
 const AT_ONCE = 250;
 
-/** Topics `topic-0` and so on. */
+/** Creates the topics `topic-0`, `topic-1` and so on. */
 export async function createManyTopics(
   kafka: Kafka,
   { count, numPartitions = 1 }: { count: number; numPartitions?: number },
@@ -15,7 +15,7 @@ export async function createManyTopics(
     await kafka.admin().createTopics(topics.splice(0, AT_ONCE), { timeoutMs: 300_000 });
 }
 
-/** A topic `visits` of JSON records, 110 bytes each. Only number 777 is from Seoul. */
+/** Fills the topic `visits` with 110-byte JSON records. Only record 777 is from Seoul. */
 export async function writeVisits(kafka: Kafka, count: number): Promise<void> {
   await kafka.admin().createTopic({ name: "visits", numPartitions: 4 });
   await using producer = kafka.producer({ batchSize: 131_072 });

@@ -1,21 +1,19 @@
 import * as path from "node:path";
-import { cacheFolder } from "../kafka/installation.ts";
-import { bringJars } from "../runner/jars.ts";
-import { output } from "../runner/processes.ts";
-import type { Need } from "../runner/suite.ts";
+import { cacheFolder } from "../apache-kafka/installation.ts";
+import { downloadJars } from "../apache-kafka/maven.ts";
+import { output } from "../processes.ts";
+import type { Need } from "../prerequisites.ts";
 
 const sources = path.join(import.meta.dirname, "..", "..", "kafka-streams");
 const libraries = path.join(cacheFolder, "kafka-streams", "libs");
 
-/** Kafka Streams and its test driver, which Maven brings when they are not there yet. */
+/** Requires Kafka Streams and its test driver, which Maven downloads on first use. */
 export const javaStreams: Need = {
   missing: () =>
-    bringJars({ name: "Kafka Streams", pom: path.join(sources, "pom.xml"), libraries }),
+    downloadJars({ name: "Kafka Streams", pom: path.join(sources, "pom.xml"), libraries }),
 };
 
-/**
- * Compiles a program of `conformance/kafka-streams` into a folder. Gives the words after `java`.
- */
+/** Compiles a program in `harness/kafka-streams`, and returns the arguments of `java` for it. */
 export async function compiledProgram(
   name: "Topologies" | "Shop",
   folder: string,
@@ -33,5 +31,5 @@ export async function compiledProgram(
   return ["-cp", classPath, name];
 }
 
-/** Options for a Java process that lives for seconds. */
+/** JVM flags for a short-lived process. */
 export const QUICK_START = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"];

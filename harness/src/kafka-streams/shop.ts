@@ -47,7 +47,7 @@ export function wholeShop(): StreamsBuilder {
   return builder;
 }
 
-/** Whether an application has committed all records of so many partitions. */
+/** Returns whether an application has committed all records of the given number of partitions. */
 export async function hasCaughtUp(
   admin: Admin,
   applicationId: string,

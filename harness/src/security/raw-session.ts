@@ -1,4 +1,4 @@
-// Bare conversations with a broker, over a real or a simulated network.
+// Sends raw requests and SASL messages to a broker, over a real or a simulated network.
 import { createHash, createHmac, pbkdf2Sync } from "node:crypto";
 
 import { apis, errorByCode, type Reader, type Writer } from "@naru/protocol";
@@ -10,19 +10,19 @@ import { WireClient } from "../../../packages/broker/test/wire-client.ts";
 
 export type ApiName = keyof typeof apis;
 
-/** One connection that sends any request by the name of its API. */
-export class Talk implements Disposable {
+/** A connection that sends any request by API name. */
+export class RawSession implements Disposable {
   readonly client: WireClient;
 
   private constructor(client: WireClient) {
     this.client = client;
   }
 
-  static async open(network: Network, address: string): Promise<Talk> {
-    return new Talk(await WireClient.connect(network, address));
+  static async open(network: Network, address: string): Promise<RawSession> {
+    return new RawSession(await WireClient.connect(network, address));
   }
 
-  /** Rejects when the broker closes the connection instead. */
+  /** Sends a request. Rejects if the broker closes the connection. */
   ask<Response = object>(name: ApiName, request: object, version?: number): Promise<Response> {
     const [asking, answering] = ["Request", "Response"].map((kind) =>
       allMessages.find((message) => message.name === name + kind)!,
@@ -36,7 +36,7 @@ export class Talk implements Disposable {
     return this.client.call(codec, request, version);
   }
 
-  /** The errors anywhere in a response, each once; "NONE" without any, or "closed". */
+  /** Returns the distinct error names in the response, "NONE" if there are none, or "closed". */
   async errorsOf(name: ApiName, request: object, version?: number): Promise<string> {
     const response = await this.ask(name, request, version).catch(() => undefined);
     if (response === undefined) return "closed";
@@ -50,7 +50,7 @@ export class Talk implements Disposable {
     return this.errorsOf("SaslHandshake", { mechanism });
   }
 
-  /** One message of SASL: the server's, or its error, or "closed". */
+  /** Sends one SASL message. Returns the server's message, its error, or "closed". */
   say(message: string): Promise<string> {
     return this.ask<SaslAuthenticateResponse>("SaslAuthenticate", {
       authBytes: Buffer.from(message),
@@ -63,13 +63,15 @@ export class Talk implements Disposable {
     );
   }
 
-  /** A whole login by PLAIN; "" when it succeeds. */
+  /** Authenticates with PLAIN. Returns "" on success. */
   async plain(user: string, password: string): Promise<string> {
     const error = await this.handshake("PLAIN");
     return error === "NONE" ? this.say(`\0${user}\0${password}`) : error;
   }
 
-  /** A whole login by SCRAM-SHA-256, with its messages. `nonceOf` can falsify the last one. */
+  /**
+   * Authenticates with SCRAM-SHA-256 and returns the messages. `nonceOf` can alter the last one.
+   */
   async scram(
     user: string,
     password: string,
@@ -103,7 +105,7 @@ export class Talk implements Disposable {
     return { first, challenge, last, outcome: (await this.say(last)).replace(/^v=.*/, "in") };
   }
 
-  /** "NONE" while the broker serves this connection, else "closed". */
+  /** Returns "NONE" if the broker still serves this connection, or "closed". */
   probe(): Promise<string> {
     return this.errorsOf("Metadata", { topics: [] });
   }

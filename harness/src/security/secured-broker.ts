@@ -1,22 +1,22 @@
 import { Kafka, type AclBinding } from "@naru/client";
-import { startKafka } from "../kafka/server.ts";
-import { naruCommand } from "../naru/broker.ts";
-import { startBrokerProcess } from "../runner/broker-process.ts";
-import { newFolder } from "../runner/folders.ts";
-import { freePort } from "../runner/ports.ts";
-import type { RunningBroker, TargetName } from "../runner/target.ts";
+import { startKafka } from "../apache-kafka/server.ts";
+import { naruCommand } from "../brokers/naru.ts";
+import { startBrokerProcess } from "../brokers/broker-process.ts";
+import { newFolder } from "../temp-directories.ts";
+import { freePort } from "../ports.ts";
+import type { RunningBroker, TargetName } from "../brokers/target.ts";
 import type { Address } from "../wire/connection.ts";
 import type { TestKeys } from "./test-keys.ts";
 
-/** With signs that clients have got wrong: SCRAM escapes `,` and `=` in names, not in passwords. */
+/** Has characters that clients mishandle. SCRAM escapes `,` and `=` in names, not in passwords. */
 export const PASSWORD = "won,der=land^`<@%*$";
-/** A name that SCRAM has to escape. */
+/** A user name that SCRAM must escape. */
 export const ODD_NAME = "a,b=c";
 
 const protocols = ["PLAINTEXT", "SASL_PLAINTEXT", "SASL_SSL", "SSL"] as const;
 const modules = "org.apache.kafka.common.security";
 
-/** A broker with ACLs and a listener of each protocol. On PLAINTEXT everybody is a superuser. */
+/** A broker with ACLs and a listener for each protocol. PLAINTEXT clients are superusers. */
 export interface SecuredBroker extends AsyncDisposable {
   readonly broker: RunningBroker;
   readonly addresses: Readonly<Record<(typeof protocols)[number], string>>;
@@ -26,12 +26,12 @@ export interface SecuredBroker extends AsyncDisposable {
 
 export interface SecuredOptions {
   readonly keys: TestKeys;
-  /** They log in by PLAIN and by both SCRAMs, with `PASSWORD`. */
+  /** Users that can authenticate with `PASSWORD`, by PLAIN or either SCRAM mechanism. */
   readonly users: readonly string[];
   readonly settings?: Readonly<Record<string, string>>;
 }
 
-/** Starts ours or Apache Kafka, from the same settings. */
+/** Starts Naru or Apache Kafka with the same security configuration. */
 export async function startSecured(
   target: TargetName,
   options: SecuredOptions,
@@ -129,7 +129,7 @@ function securitySettings({ keys, users, settings }: SecuredOptions): Record<str
   };
 }
 
-/** Host and port of one of its addresses. */
+/** Parses the host and port of a listener address. */
 export function placeOf(address: string): Address {
   return { host: "127.0.0.1", port: Number(address.split(":")[1]) };
 }

@@ -10,10 +10,12 @@ import {
   type CertifiedKey,
 } from "../../../packages/cli/src/secure/certificates.ts";
 
+export { makeCertificate };
+
 export const ISSUER = "https://issuer.example";
 export const AUDIENCE = "kafka";
 
-/** An authority, a server's certificate and a token issuer, with their files in one folder. */
+/** A certificate authority, a server certificate and a token issuer, with their files. */
 export class TestKeys {
   readonly authority: CertifiedKey;
   readonly signer = generateKeyPairSync("ec", { namedCurve: "P-256" });
@@ -38,7 +40,7 @@ export class TestKeys {
     return keys;
   }
 
-  /** The keys of a broker that uses all of it. */
+  /** The broker configuration that uses these files. */
   get settings(): Record<string, string> {
     return {
       "ssl.keystore.type": "PEM",
@@ -55,14 +57,14 @@ export class TestKeys {
     return path.join(this.#folder, name);
   }
 
-  /** Replaces a file at once, and returns its path. */
+  /** Replaces a file atomically and returns its path. */
   write(name: string, content: string | Uint8Array): string {
     fs.writeFileSync(this.fileOf("part"), content);
     fs.renameSync(this.fileOf("part"), this.fileOf(name));
     return this.fileOf(name);
   }
 
-  /** A key and its certificate for loopback, in one PEM. */
+  /** Returns a private key and its loopback certificate in one PEM text. */
   async identity(subject: string, other: Partial<CertificateRequest> = {}): Promise<string> {
     const { key, certificate } = await makeCertificate({
       subject,
@@ -78,7 +80,7 @@ export class TestKeys {
     this.write("server.pem", await this.identity("CN=naru", other));
   }
 
-  /** A token of alice that is valid for an hour, unless the claims say otherwise. */
+  /** Returns a token for alice that is valid for an hour, unless `claims` override that. */
   token(claims: object = {}, header: object = {}): string {
     const seconds = Math.floor(Date.now() / 1_000);
     const parts = [

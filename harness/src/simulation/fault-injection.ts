@@ -5,9 +5,9 @@ import {
   type SimulatedNode,
   type SimulatedRuntime,
 } from "@naru/runtime/simulated";
-import { BROKER, clientOn, startBrokerOn } from "./simulated-cluster.ts";
+import { BROKER, clientOn, startBrokerOn } from "./simulated-broker.ts";
 
-/** How often a fault takes the broker's power, or a client's cable; the others cut connections. */
+/** Probabilities of a broker power loss and a client outage. Other faults close connections. */
 const POWER_LOSS_SHARE = 0.1;
 const CABLE_SHARE = 0.4;
 const OFF_MS_MAX = 500;
@@ -15,23 +15,23 @@ const UNPLUGGED_MS_MAX = 6_000;
 
 export interface FaultyWorldOptions {
   readonly seed: number;
-  /** Of transaction.version. */
+  /** The level of transaction.version. */
   readonly level: 1 | 2;
-  /** Between two faults. */
+  /** Time between faults. */
   readonly pauseMsMax: number;
-  /** How long a client's process lives. */
+  /** Lifetime of a client process. */
   readonly lifeMsMax: number;
-  /** Nothing fails, and processes end by themselves alone. */
+  /** Disables faults and process kills. */
   readonly isPeaceful?: boolean;
 }
 
-/** A broker and its clients on simulated machines, where everything fails now and then. */
+/** A broker and its clients on simulated machines, with randomly injected faults. */
 export class FaultyWorld {
   readonly chance: SimulatedRandom;
-  /** A client that nothing happens to, but that its broker may be away. */
+  /** A client that is affected only by broker outages. */
   readonly kafka: Kafka;
   powerLosses = 0;
-  /** Clients' processes so far. */
+  /** Number of client processes started so far. */
   processCount = 0;
   readonly #options: FaultyWorldOptions;
   readonly #sim: SimulatedRuntime;
@@ -47,7 +47,7 @@ export class FaultyWorld {
     this.kafka = clientOn(this.#sim.node("observer"));
   }
 
-  /** Prepares in peace, works under faults, and looks at the outcome in peace. */
+  /** Runs the setup and the verification without faults, and the work between them with faults. */
   run(story: {
     readonly prepare: () => Promise<unknown>;
     readonly work: () => Promise<unknown>;
@@ -68,7 +68,7 @@ export class FaultyWorld {
     return this.#sim.run(all());
   }
 
-  /** Runs a program, and starts it again after each kill, until it returns true. */
+  /** Runs a program, and restarts it after each kill until it returns true. */
   async repeat(program: (kafka: Kafka) => Promise<boolean>): Promise<void> {
     for (let isDone = false; !isDone;) {
       this.processCount += 1;

@@ -7,11 +7,11 @@ import {
   type SimulatedRuntime,
 } from "@naru/runtime/simulated";
 
-/** Where clients find the broker: it runs on the machine of that name. */
+/** Host name of the broker's simulated machine. */
 export const BROKER = "broker";
 const PORT = 9092;
 
-/** Starts Naru's broker on a machine, with what its disk holds already. */
+/** Starts Naru's broker on a simulated machine, with the data that is already on its disk. */
 export function startBrokerOn(
   machine: SimulatedNode,
   config: BrokerOptions["config"] = {},
@@ -27,14 +27,14 @@ export function startBrokerOn(
   });
 }
 
-/** A client on a machine of its own. */
+/** Creates a client on a simulated machine. */
 export function clientOn(machine: SimulatedNode, logger: Logger = silentLogger): Kafka {
   const bootstrapServers = `${BROKER}:${PORT}`;
   const options = { runtime: machine, logger, requestTimeoutMs: 2_000 };
   return new Kafka({ ...options, bootstrapServers });
 }
 
-/** Runs a program in a world of its own, where a broker has a topic "t". */
+/** Runs a program in a new simulation, with a broker that has a topic "t". */
 export async function besideBroker(
   numPartitions: number,
   program: (sim: SimulatedRuntime, kafka: Kafka) => Promise<void>,

@@ -23,7 +23,7 @@ import * as renewToken from "@naru/protocol/messages/renew-delegation-token";
 import * as unregister from "@naru/protocol/messages/unregister-broker";
 import { call } from "./calls.ts";
 
-/** The calls of operators: about the cluster, where replicas are, permissions and quotas. */
+/** Admin APIs for the cluster, replica placement, ACLs and quotas. */
 export const adminCalls = {
   describeAcls: call(
     apis.DescribeAcls,

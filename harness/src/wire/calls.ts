@@ -56,7 +56,7 @@ import {
 import { decodeProduceResponse, encodeProduceRequest } from "@naru/protocol/messages/produce";
 import type { Call } from "./connection.ts";
 
-/** One API with its two codecs. */
+/** Pairs an API with its request encoder and response decoder. */
 export function call<Draft, Response>(
   api: Call<Draft, Response>["api"],
   encode: Call<Draft, Response>["encode"],
@@ -65,7 +65,7 @@ export function call<Draft, Response>(
   return { api, encode, decode };
 }
 
-/** The calls that the suites make themselves, beside other people's clients. */
+/** The APIs that tests call directly, without a client library. */
 export const calls = {
   produce: call(apis.Produce, encodeProduceRequest, decodeProduceResponse),
   fetch: call(apis.Fetch, encodeFetchRequest, decodeFetchResponse),

@@ -7,9 +7,9 @@ import {
   responseHeaderVersion,
   Writer,
 } from "@naru/protocol";
-import { within } from "../runner/waiting.ts";
+import { within } from "../waiting.ts";
 
-/** One API with the two codecs that a client needs. */
+/** An API with its request encoder and response decoder. */
 export interface Call<Draft, Response> {
   readonly api: ApiDefinition;
   readonly encode: (writer: Writer, draft: Draft, version: number) => void;
@@ -24,7 +24,7 @@ export interface Address {
 const ANSWER_LIMIT_MS = 15_000;
 const LENGTH_BYTES = 4;
 
-/** A bare connection, which sends any bytes, valid or not. */
+/** A raw connection that can send valid or invalid bytes. */
 export class WireConnection implements Disposable {
   readonly socket: net.Socket;
   /** Resolves when the broker has closed the connection. */
@@ -64,7 +64,7 @@ export class WireConnection implements Disposable {
     this.socket.write(bytes);
   }
 
-  /** The next frame without its length; undefined when the connection ends before it. */
+  /** Returns the next frame without its length, or undefined if the connection closes first. */
   async frame(): Promise<Buffer | undefined> {
     for (;;) {
       const bytes = this.#received;
@@ -82,7 +82,7 @@ export class WireConnection implements Disposable {
     }
   }
 
-  /** Sends a request and gives its response; undefined when the broker closed the connection. */
+  /** Sends a request. Returns the response, or undefined if the broker closes the connection. */
   async ask<Draft, Response>(
     call: Call<Draft, Response>,
     version: number,
@@ -103,7 +103,7 @@ export class WireConnection implements Disposable {
     return call.decode(reader, version);
   }
 
-  /** As `ask`, where a closed connection is a failure. */
+  /** Sends a request like `ask`, but throws if the broker closes the connection. */
   async response<Draft, Response>(
     call: Call<Draft, Response>,
     version: number,
@@ -123,7 +123,7 @@ export class WireConnection implements Disposable {
   }
 }
 
-/** A whole request as bytes, its length in front. */
+/** Encodes a request as a length-prefixed frame. */
 export function requestFrame<Draft, Response>(
   call: Call<Draft, Response>,
   version: number,

@@ -1,4 +1,6 @@
-/** What members of the classic protocol tell each other inside JoinGroup and SyncGroup. */
+/**
+ * Subscriptions and assignments of the classic protocol, as embedded in JoinGroup and SyncGroup.
+ */
 import { Reader, Writer } from "@naru/protocol";
 import {
   decodeConsumerProtocolAssignment,
@@ -23,7 +25,7 @@ export function subscriptionBytes(
   return writer.toBytes();
 }
 
-/** `userData` is what an assignor keeps there for itself. */
+/** Encodes an assignment. `userData` is opaque data of the assignor. */
 export function assignmentBytes(
   assignedPartitions: readonly NamedPartitions[],
   userData?: string,

@@ -50,7 +50,7 @@ import {
 } from "@naru/protocol/messages/sync-group";
 import { call } from "./calls.ts";
 
-/** The calls of groups and of their members. */
+/** The group coordinator's APIs. */
 export const groupCalls = {
   findCoordinator: call(
     apis.FindCoordinator,

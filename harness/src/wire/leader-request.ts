@@ -1,9 +1,7 @@
 import { calls } from "./calls.ts";
 import { WireConnection } from "./connection.ts";
 
-/**
- * Asks on this connection; when its broker is not the leader, once more at the one that it names.
- */
+/** Sends a request, and retries it once on the leader if this broker is not the leader. */
 export async function askLeader<Answer extends { readonly error: string } | undefined>(
   connection: WireConnection,
   at: { readonly topic: string; readonly partition: number },

@@ -1,12 +1,12 @@
-import { lastLines, type RunningProcess } from "../runner/processes.ts";
-import { HopelessError, until } from "../runner/waiting.ts";
+import { lastLines, type RunningProcess } from "../processes.ts";
+import { HopelessError, until } from "../waiting.ts";
 import { calls } from "./calls.ts";
 import { type Address, WireConnection } from "./connection.ts";
 
 const START_LIMIT_MS = 45_000;
 const METADATA_VERSION = 8;
 
-/** Waits until the broker names itself in its metadata; throws when its process has ended. */
+/** Waits until the broker appears in its own metadata. Throws if its process exits. */
 export async function untilServing(address: Address, child: RunningProcess): Promise<void> {
   try {
     await until("an answering broker", START_LIMIT_MS, async () => {

@@ -7,18 +7,18 @@ import {
   RecordBatchBuilder,
   type RecordToWrite,
 } from "@naru/protocol";
-import { until } from "../runner/waiting.ts";
-import { askLeader } from "./ask-leader.ts";
+import { until } from "../waiting.ts";
+import { askLeader } from "./leader-request.ts";
 import { calls } from "./calls.ts";
 import type { WireConnection } from "./connection.ts";
 
-/** A partition by names. */
+/** A topic partition. */
 export interface PartitionName {
   readonly topic: string;
   readonly partition: number;
 }
 
-/** What came of one produced batch. */
+/** The result of producing one batch. */
 export interface Appended {
   readonly error: string;
   readonly baseOffset: number;
@@ -26,15 +26,15 @@ export interface Appended {
 }
 
 const PRODUCE_VERSION = 9;
-/** The last version that only leaders serve. A follower's high watermark may be behind. */
+/** The last version that only leaders serve. A follower's high watermark can lag. */
 const FETCH_VERSION = 10;
 const TIMEOUT_MS = 10_000;
 const FETCH_BYTES = 8 * 1024 * 1024;
 
-/** Many records here have old timestamps: kept by time, they would be gone while a suite runs. */
+/** Disables time-based retention, because many test records have old timestamps. */
 const keptForEver = { "retention.ms": "-1" };
 
-/** Creates a topic and waits for its leaders; throws when it cannot. */
+/** Creates a topic and waits for its leaders. Throws on failure. */
 export async function createTopic(
   connection: WireConnection,
   name: string,
@@ -60,7 +60,7 @@ export async function createTopic(
   await untilLed(connection, name, topic.numPartitions);
 }
 
-/** Waits until every partition has a leader: the controller's response comes before that. */
+/** Waits until every partition has a leader, which can be after the controller's response. */
 export async function untilLed(
   connection: WireConnection,
   name: string,
@@ -73,14 +73,14 @@ export async function untilLed(
   });
 }
 
-/** One batch of these records. */
+/** Encodes records as one batch. */
 export function batchOf(records: readonly RecordToWrite[], options: BatchOptions = {}): Uint8Array {
   const builder = new RecordBatchBuilder().begin(options);
   for (const record of records) builder.append(record);
   return builder.build();
 }
 
-/** A record of text. */
+/** Creates a record with a text value. */
 export function textRecord(key: string | null, value: string | null, timestamp = 1): RecordToWrite {
   return {
     timestamp,
@@ -93,7 +93,7 @@ function utf8(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
-/** Appends bytes as they are; undefined when the broker closed the connection instead. */
+/** Produces raw bytes. Returns undefined if the broker closes the connection. */
 export async function produce(
   connection: WireConnection,
   at: PartitionName,
@@ -115,12 +115,12 @@ export async function produce(
   });
 }
 
-/** The name of an error code, as Kafka spells it. */
+/** Returns Kafka's name for an error code. */
 export function nameOf(code: number): string {
   return errorByCode(code);
 }
 
-/** All records of a partition from an offset to its end, control batches left out. */
+/** Returns the records of a partition from an offset to the end, without control batches. */
 export async function readAll(
   connection: WireConnection,
   at: PartitionName,
@@ -142,7 +142,7 @@ export async function readAll(
   }
 }
 
-/** What one fetch of one partition gives, as bytes. */
+/** Fetches one partition once and returns the raw batches. */
 export async function fetchBytes(
   connection: WireConnection,
   at: PartitionName,
@@ -170,7 +170,7 @@ export async function fetchBytes(
   };
 }
 
-/** A producer id of one's own. A broker that has no ids yet says to ask again. */
+/** Allocates a producer id, and retries while the broker has no id block yet. */
 export function newProducer(
   connection: WireConnection,
 ): Promise<{ producerId: number; producerEpoch: number }> {
@@ -181,7 +181,7 @@ export function newProducer(
   });
 }
 
-/** The first or last offset, or that of a time. Right after its start a broker may not lead yet. */
+/** Looks up the earliest, latest or timestamp offset. Retries until the broker is the leader. */
 export function offsetAt(
   connection: WireConnection,
   at: PartitionName,

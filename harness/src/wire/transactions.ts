@@ -3,7 +3,7 @@ import {
   decodeFindCoordinatorResponse,
   encodeFindCoordinatorRequest,
 } from "@naru/protocol/messages/find-coordinator";
-import { until } from "../runner/waiting.ts";
+import { until } from "../waiting.ts";
 import { calls } from "./calls.ts";
 import type { Call, WireConnection } from "./connection.ts";
 import type { PartitionName } from "./topic.ts";
@@ -22,7 +22,7 @@ const findCoordinator: Call<
   decode: decodeFindCoordinatorResponse,
 };
 
-/** The producer id of a transactional id; it has no transaction then. */
+/** Initializes a transactional id and returns its producer id, with no transaction open. */
 export function transactionalProducer(
   connection: WireConnection,
   transactionalId: string,
@@ -40,7 +40,7 @@ export function transactionalProducer(
   });
 }
 
-/** The offset up to which read_committed reads. */
+/** Returns the last stable offset, up to which read_committed consumers read. */
 export async function lastStableOffset(
   connection: WireConnection,
   at: PartitionName,

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { repository } from "../naru/broker.ts";
-import { describeFailure, run } from "../runner/processes.ts";
-import { bothTargets, type Suite } from "../runner/suite.ts";
+import { repository } from "@naru/harness/brokers/naru";
+import { describeFailure, run } from "@naru/harness/processes";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const example = path.join(repository, "examples", "flights", "src", "main.ts");
 const LIMIT_MS = 120_000;

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import * as timers from "node:timers/promises";
-import { Dice } from "../differential/dice.ts";
-import { repository } from "../naru/broker.ts";
-import { MortalBroker } from "../runner/mortal-broker.ts";
-import { describeFailure, run, RunningProcess } from "../runner/processes.ts";
-import { seedOfRun } from "../runner/seed.ts";
-import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
+import { repository } from "@naru/harness/brokers/naru";
+import { RestartableBroker } from "@naru/harness/brokers/restartable-broker";
+import { describeFailure, run, RunningProcess } from "@naru/harness/processes";
+import { seedOfRun } from "@naru/harness/seed";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import { until } from "@naru/harness/waiting";
+import { bothTargets, type Suite, type SuiteContext } from "../../runner/suite.ts";
 
 const example = path.join(repository, "examples", "orders-and-payments", "src", "main.ts");
 const RESULT = /^Each of \d+ paid orders was shipped once\.$/m;
@@ -20,7 +20,7 @@ const brokerKills = { naru: 5, "apache-kafka": 2 } as const;
 /** The example runs as its header says, and also when it is the broker that is killed. */
 export const ordersAndPayments: Suite = {
   name: "orders-and-payments",
-  about: "examples/orders-and-payments: each paid order shipped once, all killed at will",
+  about: "examples/orders-and-payments: each paid order is shipped once, under random kills",
   targets: bothTargets,
   needs: [],
   limitMs: 330_000,
@@ -41,27 +41,27 @@ export const ordersAndPayments: Suite = {
       await using broker = await startBroker(context, "second");
       const program = new RunningProcess(process.execPath, wordsFor(broker, 1));
       const kills = brokerKills[context.target.name];
-      await killBroker(broker, program, { kills, dice: new Dice(seed) });
+      await killBroker(broker, program, { kills, dice: new SeededRandom(seed) });
       note(`${RESULT.exec(program.stdout)![0]} The broker was killed ${broker.kills} times.`);
     });
   },
 };
 
-function startBroker({ target, folder }: SuiteContext, name: string): Promise<MortalBroker> {
+function startBroker({ target, folder }: SuiteContext, name: string): Promise<RestartableBroker> {
   // So that nobody waits for instances that were killed.
   const settings = {
     "group.initial.rebalance.delay.ms": "0",
     "group.min.session.timeout.ms": "500",
     "transaction.abort.timed.out.transaction.cleanup.interval.ms": "500",
   };
-  return MortalBroker.start(target, { folder: path.join(folder, name), settings });
+  return RestartableBroker.start(target, { folder: path.join(folder, name), settings });
 }
 
 /** Kills while orders are shipped for the first time, and waits for the program's own end. */
 async function killBroker(
-  broker: MortalBroker,
+  broker: RestartableBroker,
   program: RunningProcess,
-  { kills, dice }: { kills: number; dice: Dice },
+  { kills, dice }: { kills: number; dice: SeededRandom },
 ): Promise<void> {
   // A CreateTopics that is sent again after a kill finds its own topics, and the example ends.
   await until(
@@ -80,7 +80,7 @@ async function killBroker(
   if (exit.code !== 0) throw new Error(describeFailure("node", [], { ...exit, stdout, stderr }));
 }
 
-function wordsFor(broker: MortalBroker, kills: number): string[] {
+function wordsFor(broker: RestartableBroker, kills: number): string[] {
   const options = { "bootstrap-server": broker.bootstrap, "session-timeout-ms": 1_500, kills };
   const words = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]);
   return ["--conditions=@naru/source", example, ...words];

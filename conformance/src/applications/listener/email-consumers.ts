@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { RunningProcess } from "../runner/processes.ts";
+import { RunningProcess } from "@naru/harness/processes";
 import { librariesOf, springKafkaFolder, type SpringBootVersion } from "./spring-kafka.ts";
 
 /** What somebody did with an email: a try of it, or its end as a dead letter. */

@@ -1,10 +1,10 @@
 import { startBroker } from "@naru/broker";
 import { Kafka, type ConsumerKeyOptions } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { listenerScenarios } from "../listener/scenarios.ts";
-import { Stage } from "../listener/stage.ts";
-import { transactionScenarios } from "../listener/transaction-scenarios.ts";
-import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
+import { listenerScenarios } from "../../../../packages/listener/test/scenarios.ts";
+import { Stage } from "../../../../packages/listener/test/scenario-context.ts";
+import { transactionScenarios } from "../../../../packages/listener/test/transaction-scenarios.ts";
+import { bothTargets, type Check, type Suite } from "../../runner/suite.ts";
 
 /** The shortest that a busy machine keeps: a handler that takes `LONG_MS` outlasts them. */
 const LIMIT_MS = 6_000;
@@ -30,7 +30,7 @@ const memberships: Readonly<Record<string, ConsumerKeyOptions>> = {
 /** Our listeners: the same scenarios on every broker. */
 export const listener: Suite = {
   name: "listener",
-  about: "@naru/listener: what users miss elsewhere, on Naru in memory and on disk, and on Kafka",
+  about: "@naru/listener scenarios on Naru in memory and on disk, and on Apache Kafka",
   targets: bothTargets,
   needs: [],
   async run({ target, check }) {

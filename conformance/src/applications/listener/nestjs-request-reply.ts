@@ -10,7 +10,7 @@ import {
   type KafkaOptions,
 } from "@nestjs/microservices";
 import { lastValueFrom } from "rxjs";
-import { until } from "../runner/waiting.ts";
+import { until } from "@naru/harness/waiting";
 
 const REPLIES = "to-naru.reply";
 const JOIN_LIMIT_MS = 30_000;

@@ -2,6 +2,8 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
+import { output, RunningProcess } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
 import {
   install,
   nestPackages,
@@ -9,13 +11,11 @@ import {
   packedProject,
   testRunners,
   toolFile,
-} from "../packed/project.ts";
-import { jestCommonJs } from "../packed/test-runner.ts";
-import { output, RunningProcess } from "../runner/processes.ts";
-import { bothTargets, type Suite } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
+} from "../../packaging/project.ts";
+import { jestCommonJs } from "../../packaging/test-runner.ts";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
 
-const source = path.join(import.meta.dirname, "../../nestjs");
+const source = path.join(import.meta.dirname, "../../../../packages/nestjs/test/apps");
 const LIMIT_MS = 60_000;
 const EMAILS = 200;
 
@@ -48,27 +48,38 @@ export const nestjs: Suite = {
   checkLimitMs: 600_000,
   async run({ target, check }) {
     for (const { version, type, make } of projects) {
-      const folder = path.join(await make(), "application");
-      await check(`the types fit NestJS ${version}`, () => compile(folder, type));
-      await check(`NestJS ${version} ends on SIGTERM, and what was done is committed`, async () => {
-        await using broker = await target.start();
-        await endsCommitted(folder, broker.bootstrap);
-      });
-      if (type === "module") continue;
-      await check(`NestJS ${version} runs in Jest`, async () => {
-        fs.copyFileSync(path.join(source, "email.test.js"), path.join(folder, "email.test.js"));
-        await output(process.execPath, jestCommonJs.words("email.test.js"), { cwd: folder });
-      });
+      const installed = await make();
+      for (const prefix of ["naru/", "@naru/"]) {
+        const folder = path.join(
+          installed,
+          prefix === "naru/" ? "application" : "scoped-application",
+        );
+        const title = `NestJS ${version} with ${prefix}nestjs`;
+        copyApplication(folder, prefix);
+        await check(`${title} compiles`, () => compile(folder, type));
+        await check(`${title} ends on SIGTERM, and what was done is committed`, async () => {
+          await using broker = await target.start();
+          await endsCommitted(folder, broker.bootstrap);
+        });
+        if (type === "module") continue;
+        await check(`${title} runs in Jest`, async () => {
+          await output(process.execPath, jestCommonJs.words("email.test.js"), { cwd: folder });
+        });
+      }
     }
   },
 };
 
-async function compile(folder: string, type: string): Promise<void> {
+function copyApplication(folder: string, prefix: string): void {
   fs.mkdirSync(folder, { recursive: true });
-  fs.writeFileSync(path.join(folder, "package.json"), JSON.stringify({ type }));
-  for (const name of ["email-app.ts", "main.ts"]) {
-    fs.copyFileSync(path.join(source, name), path.join(folder, name));
+  for (const name of ["email-app.ts", "main.ts", "email.test.js"]) {
+    const text = fs.readFileSync(path.join(source, name), "utf8");
+    fs.writeFileSync(path.join(folder, name), text.replaceAll('"@naru/', `"${prefix}`));
   }
+}
+
+async function compile(folder: string, type: string): Promise<void> {
+  fs.writeFileSync(path.join(folder, "package.json"), JSON.stringify({ type }));
   const options =
     "--strict --module node16 --target es2022 --lib es2024,esnext.disposable --types node";
   const decorators = ["--experimentalDecorators", "--emitDecoratorMetadata", "--skipLibCheck"];

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { Kafka, serdes } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
-import { startNest } from "../request-and-reply/nest.ts";
-import { startSpring } from "../request-and-reply/spring.ts";
-import { bothTargets, type Suite } from "../runner/suite.ts";
-import { springKafka } from "../spring/spring-kafka.ts";
+import { startNest } from "./nestjs-request-reply.ts";
+import { startSpring } from "./spring-request-reply.ts";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
+import { springKafka } from "./spring-kafka.ts";
 
 const TOPICS = ["to-naru", "to-naru.reply", "to-nest", "to-spring", "spring-replies"];
 /** Java starts meanwhile. */

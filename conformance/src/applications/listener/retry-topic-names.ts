@@ -1,12 +1,12 @@
 import * as path from "node:path";
 import type { RetryableTopicOptions } from "@naru/listener";
-import { topicChain } from "../../../packages/listener/src/retry-topics/topic-chain.ts";
-import type { Dice } from "../differential/dice.ts";
-import { run } from "../runner/processes.ts";
+import { run } from "@naru/harness/processes";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { topicChain } from "../../../../packages/listener/src/retry-topics/topic-chain.ts";
 import { librariesOf, springKafkaFolder, type SpringBootVersion } from "./spring-kafka.ts";
 
 /** Settings of chance; without `isBounded` some have no longest delay, as Spring 4 reads them. */
-export function randomSettings(dice: Dice, isBounded: boolean): RetryableTopicOptions {
+export function randomSettings(dice: SeededRandom, isBounded: boolean): RetryableTopicOptions {
   const delay = dice.between(1, dice.pick([3, 100, 5_000]));
   const multiplier = dice.pick([0, 1, 1.1, 1.5, 2, 2.7, 3, 10]);
   const maxDelay =

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
 import { deadLetters, KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
-import { until } from "../runner/waiting.ts";
+import { until } from "@naru/harness/waiting";
 import { startEmailConsumer, type EmailFate } from "./email-consumers.ts";
 
 const EMAIL_COUNT = 600;

@@ -1,14 +1,14 @@
 import * as path from "node:path";
-import { cacheFolder } from "../kafka/installation.ts";
-import { bringJars } from "../runner/jars.ts";
-import type { Need } from "../runner/suite.ts";
+import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { downloadJars } from "@naru/harness/apache-kafka/maven";
+import type { Need } from "@naru/harness/prerequisites";
 
 /** Spring Boot 3 brings Spring Kafka 3.3, Spring Boot 4 brings 4.1. */
 export type SpringBootVersion = 3 | 4;
 export const springBootVersions: readonly SpringBootVersion[] = [3, 4];
 
 /** Java programs, and the pom. */
-export const springKafkaFolder = path.join(import.meta.dirname, "..", "..", "spring-kafka");
+export const springKafkaFolder = path.join(import.meta.dirname, "../../../programs/spring-kafka");
 
 export function librariesOf(version: SpringBootVersion): string {
   return path.join(cacheFolder, `spring-kafka-${version}`, "libs");
@@ -18,7 +18,7 @@ export function librariesOf(version: SpringBootVersion): string {
 export const springKafka: Need = {
   async missing() {
     for (const version of springBootVersions) {
-      const missing = await bringJars({
+      const missing = await downloadJars({
         name: `Spring Boot ${version} with Spring Kafka`,
         pom: path.join(springKafkaFolder, "pom.xml"),
         libraries: librariesOf(version),

@@ -1,6 +1,6 @@
 import * as path from "node:path";
-import { RunningProcess } from "../runner/processes.ts";
-import { librariesOf, springKafkaFolder } from "../spring/spring-kafka.ts";
+import { RunningProcess } from "@naru/harness/processes";
+import { librariesOf, springKafkaFolder } from "./spring-kafka.ts";
 
 /** Spring as both sides of a conversation. */
 export interface SpringSide extends AsyncDisposable {

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { Dice } from "../differential/dice.ts";
-import { seedOfRun } from "../runner/seed.ts";
-import { bothTargets, type Suite } from "../runner/suite.ts";
-import { namesOf, randomSettings, springNamesOf } from "../spring/retry-topic-names.ts";
-import { SharedEmails } from "../spring/shared-emails.ts";
-import { springBootVersions, springKafka } from "../spring/spring-kafka.ts";
+import { seedOfRun } from "@naru/harness/seed";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
+import { namesOf, randomSettings, springNamesOf } from "./retry-topic-names.ts";
+import { SharedEmails } from "./shared-emails.ts";
+import { springBootVersions, springKafka } from "./spring-kafka.ts";
 
 const SETTING_COUNT = 1_000;
 
@@ -21,7 +21,7 @@ export const springRetryTopics: Suite = {
       await check(
         `names of ${SETTING_COUNT} random settings, as in Spring Boot ${version}`,
         async () => {
-          const dice = new Dice(seed);
+          const dice = new SeededRandom(seed);
           const settings = Array.from({ length: SETTING_COUNT }, () =>
             randomSettings(dice, version === 3),
           );

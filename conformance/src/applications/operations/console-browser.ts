@@ -1,16 +1,9 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import axe from "axe-core";
-import { chromium, type Browser, type Locator, type Page } from "playwright-core";
-import { output } from "../runner/processes.ts";
+import type { Browser, Locator, Page } from "playwright-core";
 
 const WAIT_MS = 90_000;
-
-/** The machine's own Chromium, without a window. */
-export async function launchChromium(): Promise<Browser> {
-  const executablePath = (await output("sh", ["-c", "command -v chromium"])).trim();
-  return chromium.launch({ executablePath, args: ["--disable-gpu"] });
-}
 
 /**
  * Somebody at the console, who finds things by their roles and names as a screen reader tells them.

@@ -1,9 +1,9 @@
-// What a person does at the console, in this order, on one cluster that is empty at first.
+// User workflows in the console. They run in order on one cluster, which starts empty.
 import assert from "node:assert/strict";
 import type { Kafka } from "@naru/client";
-import { LagStage } from "../monitor/lag-stage.ts";
-import type { Visitor } from "./browser.ts";
-import { createManyTopics, writeVisits } from "./haystacks.ts";
+import { createManyTopics, writeVisits } from "@naru/harness/console/sample-data";
+import { LagFixture } from "../../../../packages/monitor/test/lag-fixture.ts";
+import type { Visitor } from "./console-browser.ts";
 
 const MARKUP = "<img src=x onerror=alert(1)>";
 
@@ -34,9 +34,9 @@ export const visits: Readonly<
     await visitor.sees("1 h 30 min");
     await visitor.audit("configuration");
     await visitor.press("button", "Delete the topic");
-    assert.ok(await visitor.find("button", "Delete for good").isDisabled());
+    assert.ok(await visitor.find("button", "Delete permanently").isDisabled());
     await visitor.find("textbox", "Type the topic's name").fill("draft");
-    await visitor.press("button", "Delete for good");
+    await visitor.press("button", "Delete permanently");
     await visitor.sees("There are no topics yet.");
     assert.deepEqual(await kafka.admin().listTopics(), []);
   },
@@ -55,7 +55,7 @@ export const visits: Readonly<
     await visitor.audit("records");
     await visitor.choose("Search by", "Expression");
     await visitor.search('record.valeu.city == "Seoul"');
-    await visitor.sees("Column 8: no field is named 'valeu'");
+    await visitor.sees("Column 8: unknown field 'valeu'");
     await visitor.search('record.value.city == "Seoul"');
     await visitor.page.reload();
     await visitor.sees('{"id":777,');
@@ -71,7 +71,7 @@ export const visits: Readonly<
     await visitor.press("button", "Produce a record");
     await visitor.find("textbox", "Value").fill('{"id":9007199254740993}');
     await visitor
-      .find("textbox", "Headers, one name=value a line")
+      .find("textbox", "Headers (one name=value per line)")
       .fill("kafka_dlt-original-topic=mail\nkafka_dlt-exception-message=mailbox is full");
     await visitor.audit("produce");
     await visitor.press("button", "Produce");
@@ -97,23 +97,23 @@ export const visits: Readonly<
     visitor,
     kafka,
   ) {
-    const stage = new LagStage(kafka, "billing");
+    const stage = new LagFixture(kafka, "billing");
     await stage.create();
     await stage.commit(0);
     await visitor.open("groups/billing");
-    await visitor.sees("from 0 to 0, at most 0");
+    await visitor.sees("from 0 to 0, maximum 0");
     await stage.write(1_200);
-    await visitor.sees("from 0 to 1,200, at most 1,200");
+    await visitor.sees("from 0 to 1,200, maximum 1,200");
     await stage.commit(900);
-    await visitor.sees("from 0 to 300, at most 1,200");
-    await visitor.page.getByText("As a table").first().press("Enter");
+    await visitor.sees("from 0 to 300, maximum 1,200");
+    await visitor.page.getByText("Show as table").first().press("Enter");
     await visitor.audit("group");
     const member = await stage.join();
     await visitor.press("button", "Reset offsets");
     await visitor.sees("Stop its consumers first.");
     await member.close();
     await visitor.press("button", "Preview");
-    await visitor.sees("Read again: 900.");
+    await visitor.sees("Records to reprocess: 900.");
     await visitor.audit("reset");
     const committed = async (): Promise<number> =>
       (await stage.admin.listConsumerGroupOffsets("billing"))[0]!.offset;
@@ -152,7 +152,7 @@ export const visits: Readonly<
     await visitor.open("brokers");
     await visitor.press("link", "Broker 1");
     await visitor.search("group.initial");
-    await visitor.sees("Set at start");
+    await visitor.sees("Static broker config");
     await visitor.audit("broker");
   },
 };

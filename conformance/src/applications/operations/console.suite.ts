@@ -2,15 +2,17 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { launchChromium, Visitor } from "../console/browser.ts";
-import { ConsoleClient } from "../console/console-client.ts";
-import { findTopicAmongMany, visits } from "../console/visits.ts";
-import { serve, WAIT_MS } from "../monitor/judges.ts";
-import { naruCommand } from "../naru/broker.ts";
-import { command } from "../runner/needs.ts";
-import { RunningProcess } from "../runner/processes.ts";
-import { bothTargets, type Suite } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { launchChromium } from "@naru/harness/console/chromium";
+import { ConsoleClient } from "@naru/harness/console/console-client";
+import { serve } from "@naru/harness/http-process";
+import { command } from "@naru/harness/prerequisites";
+import { RunningProcess } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
+import { Visitor } from "./console-browser.ts";
+import { findTopicAmongMany, visits } from "./console-scenarios.ts";
+import { WAIT_MS } from "./metrics-backends.ts";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const TOKEN = "a-token-of-some-length";
 const settings = { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.partitions": "3" };
@@ -18,7 +20,7 @@ const settings = { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.p
 export const consoleSuite: Suite = {
   name: "console",
   about:
-    "the web console in Chromium, judged by axe-core; with --all, 10,000 topics and a million records",
+    "the web console in Chromium, checked by axe-core; with --all, 10,000 topics and a million records",
   targets: bothTargets,
   needs: [command("chromium")],
   limitMs: 1_200_000,
@@ -44,7 +46,7 @@ export const consoleSuite: Suite = {
     await check("a person logs in with the token", async () => {
       await visitor.open("");
       await logIn(visitor, "wrong");
-      await visitor.sees("The login is wrong.");
+      await visitor.sees("Invalid credentials.");
       await visitor.audit("login");
       await logIn(visitor, TOKEN);
       await visitor.sees("Connected");
@@ -62,7 +64,7 @@ export const consoleSuite: Suite = {
     await check("without its broker the console shows the last data with its age", async () => {
       await visitor.open("");
       await broker.stop();
-      for (const text of [/What you see is .* old/, "billing"]) await visitor.sees(text);
+      for (const text of [/This data is .* old/, "billing"]) await visitor.sees(text);
       await visitor.audit("outage");
     });
     await using again = await target.start({ settings, folder: broker.folder, port: broker.port });
@@ -111,7 +113,7 @@ async function startsWithConsole(): Promise<void> {
   await until(
     "the refusal",
     WAIT_MS,
-    () => /runs on without the console: .* taken/.exec(second.stderr)?.[0],
+    () => /the broker is still running: .* in use/.exec(second.stderr)?.[0],
   );
   for (const each of [first, second]) {
     assert.ok(each.isRunning);

@@ -4,7 +4,7 @@ import * as path from "node:path";
 /** Our dashboard and alert rules. */
 export const monitoringFolder = path.join(
   import.meta.dirname,
-  "../../../docs/operating/monitoring",
+  "../../../../docs/operating/monitoring",
 );
 
 const TOPICS = '{instance="$instance",topic=~"$topic"}';

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { repository } from "../naru/broker.ts";
-import { run, RunningProcess } from "../runner/processes.ts";
-import { bothTargets, type Suite } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
+import { repository } from "@naru/harness/brokers/naru";
+import { run, RunningProcess } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const naru = path.join(repository, "bin", "naru");
 const LIMIT_MS = 240_000;

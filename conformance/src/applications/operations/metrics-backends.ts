@@ -1,45 +1,13 @@
-// Other people's programs that read what the monitor exports.
+// Starts third-party programs that consume the monitor's metrics and alerts.
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "../kafka/installation.ts";
-import { openTelemetryProto } from "../members/installs.ts";
-import { freePort } from "../runner/ports.ts";
-import { output, RunningProcess } from "../runner/processes.ts";
-import { HopelessError, until } from "../runner/waiting.ts";
+import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { serve, type Served } from "@naru/harness/http-process";
+import { output } from "@naru/harness/processes";
+import { openTelemetryProto } from "../../runner/toolchains.ts";
 
 export const WAIT_MS = 50_000;
 const BUILD_MS = 600_000;
-
-export interface Served extends AsyncDisposable {
-  readonly url: string;
-  readonly process: RunningProcess;
-}
-
-/**
- * A program that serves HTTP at the address that follows `words`; resolves when `readyPath`
- * answers.
- */
-export async function serve(
-  command: string,
-  words: readonly string[],
-  readyPath: string,
-): Promise<Served> {
-  const address = `127.0.0.1:${await freePort()}`;
-  const running = new RunningProcess(command, [...words, address]);
-  const url = `http://${address}`;
-  await until(`${command} is ready`, WAIT_MS, async () => {
-    if (!running.isRunning) throw new HopelessError(running.output);
-    return (await fetch(url + readyPath)).ok || undefined;
-  });
-  return {
-    url,
-    process: running,
-    async [Symbol.asyncDispose]() {
-      running.signal("SIGTERM");
-      await running.exited;
-    },
-  };
-}
 
 /** JSON is YAML. */
 function configFlag(folder: string, name: string, config: object): string {

@@ -6,23 +6,23 @@ import * as path from "node:path";
 import { text } from "node:stream/consumers";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { openTelemetryProto } from "../members/installs.ts";
-import { dashboardQueries, monitoringFolder } from "../monitor/dashboard-queries.ts";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { serve } from "@naru/harness/http-process";
+import { freePort } from "@naru/harness/ports";
+import { command } from "@naru/harness/prerequisites";
+import { output, run } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
+import { openTelemetryProto } from "../../runner/toolchains.ts";
+import { dashboardQueries, monitoringFolder } from "./dashboard-queries.ts";
 import {
   readOtlp,
-  serve,
   startAlertmanager,
   startPrometheus,
   startStatsdExporter,
   WAIT_MS,
-} from "../monitor/judges.ts";
-import { LagStage } from "../monitor/lag-stage.ts";
-import { naruCommand } from "../naru/broker.ts";
-import { command } from "../runner/needs.ts";
-import { freePort } from "../runner/ports.ts";
-import { output, run } from "../runner/processes.ts";
-import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
+} from "./metrics-backends.ts";
+import { LagFixture } from "../../../../packages/monitor/test/lag-fixture.ts";
+import { bothTargets, type Suite, type SuiteContext } from "../../runner/suite.ts";
 
 const TOKEN = "a-token-of-some-length";
 /** With every character that one of the formats gives a meaning. */
@@ -91,7 +91,10 @@ export const monitorExporters: Suite = {
 
 /** `orders` is eight behind, of which three are gone; the other groups have read all. */
 async function loseRecords(bootstrapServers: string): Promise<void> {
-  await using stage = new LagStage(new Kafka({ bootstrapServers, logger: silentLogger }), "orders");
+  await using stage = new LagFixture(
+    new Kafka({ bootstrapServers, logger: silentLogger }),
+    "orders",
+  );
   await stage.create(2);
   await stage.write(10);
   await stage.commit(2);
@@ -199,8 +202,8 @@ async function checkStatsd(udpPort: number): Promise<void> {
       : undefined;
   });
   assert.match(
-    metrics,
-    /^kafka_consumer_lag\{consumer_group="orders",partition="0",topic="orders"\} 8$/m,
+    metrics.replaceAll(/kafka_cluster_id="[\w-]+"/g, "ID"),
+    /^kafka_consumer_lag\{consumer_group="orders",ID,partition="0",topic="orders"\} 8$/m,
   );
   assert.doesNotMatch(metrics, /^statsd_exporter_(sample|tag)_errors_total.* [1-9]/m);
 }

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
 import { startMonitor } from "@naru/monitor";
 import { silentLogger } from "@naru/runtime";
-import { KafkaTools } from "../kafka/tools.ts";
-import { lagScenarios } from "../monitor/lag-scenarios.ts";
-import { LagStage } from "../monitor/lag-stage.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { bothTargets, type Suite } from "../runner/suite.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { lagScenarios } from "../../../../packages/monitor/test/lag-scenarios.ts";
+import { LagFixture } from "../../../../packages/monitor/test/lag-fixture.ts";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const settings = {
   "group.initial.rebalance.delay.ms": "0",
@@ -17,7 +17,7 @@ const settings = {
 export const monitor: Suite = {
   name: "monitor",
   about:
-    "@naru/monitor: live groups that keep up, slow down, stop, stall and rewind; LAG as Kafka's tool has it",
+    "@naru/monitor on groups that keep up, slow down, stop, stall and rewind; lag matches Kafka's tool",
   targets: bothTargets,
   needs: [apacheKafka],
   async run({ target, check }) {
@@ -28,7 +28,7 @@ export const monitor: Suite = {
     for (const some of Map.groupBy(scenarios, ([, [name]]) => name.startsWith("Burrow")).values()) {
       const checks = some.map(([index, [name, scenario]]) =>
         check(name, async () => {
-          await using stage = new LagStage(new Kafka(client), `stage-${index}`, {
+          await using stage = new LagFixture(new Kafka(client), `stage-${index}`, {
             intervalMs: 400,
           });
           await scenario(stage);

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { repository } from "../naru/broker.ts";
-import { MortalCluster } from "../naru/mortal-cluster.ts";
-import { output } from "../runner/processes.ts";
-import { bothTargets, type Suite } from "../runner/suite.ts";
+import { repository } from "@naru/harness/brokers/naru";
+import { output } from "@naru/harness/processes";
+import { RestartableCluster } from "../../cluster/restartable-cluster.ts";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const example = path.join(repository, "examples", "orders-and-payments-streams", "src", "main.ts");
 const LIMIT_MS = 900_000;
@@ -27,7 +27,7 @@ export const streamsKills: Suite = {
       };
       await using brokers =
         isLong && target.name === "naru"
-          ? await MortalCluster.start({ folder, settings: replicated })
+          ? await RestartableCluster.start({ folder, settings: replicated })
           : await target.start({ settings });
       const size = isLong ? ["--orders", "200000", "--kills", "15"] : ["--kills", "3"];
       const words = [

@@ -4,15 +4,19 @@ import { Kafka, topic, type Admin } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { KafkaStreams } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
-import { startKafka } from "../kafka/server.ts";
-import { KafkaTools } from "../kafka/tools.ts";
-import { repository } from "../naru/broker.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { output, RunningProcess } from "../runner/processes.ts";
-import type { Suite } from "../runner/suite.ts";
-import { HopelessError, until } from "../runner/waiting.ts";
-import { compiledProgram, javaStreams, QUICK_START } from "../streams/java-streams.ts";
-import { hasCaughtUp, wholeShop } from "../streams/shop.ts";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { repository } from "@naru/harness/brokers/naru";
+import {
+  compiledProgram,
+  javaStreams,
+  QUICK_START,
+} from "@naru/harness/kafka-streams/java-programs";
+import { hasCaughtUp, wholeShop } from "@naru/harness/kafka-streams/shop";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { output, RunningProcess } from "@naru/harness/processes";
+import { HopelessError, until } from "@naru/harness/waiting";
+import type { Suite } from "../../runner/suite.ts";
 
 const inputs = ["lines", "clicks", "orders", "payments"];
 const outputs = ["word-counts", "window-counts", "session-counts", "shipments"];

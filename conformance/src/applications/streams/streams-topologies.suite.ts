@@ -1,13 +1,28 @@
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
-import { Dice } from "../differential/dice.ts";
-import { output } from "../runner/processes.ts";
-import { seedsOfTest } from "../runner/seed.ts";
-import type { Suite } from "../runner/suite.ts";
-import { compiledProgram, javaStreams, QUICK_START } from "../streams/java-streams.ts";
-import { KEY_CHANGES, losesTopicBelow, PROCESS_VALUES } from "../streams/merge-checks.ts";
-import { comparable, ourOutcome, type Outcome } from "../streams/outcome.ts";
-import { randomTrial, type Trial } from "../streams/trial.ts";
+import {
+  compiledProgram,
+  javaStreams,
+  QUICK_START,
+} from "@naru/harness/kafka-streams/java-programs";
+import { output } from "@naru/harness/processes";
+import { seedsOfTest } from "@naru/harness/seed";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import type { Suite } from "../../runner/suite.ts";
+import {
+  KEY_CHANGES,
+  losesTopicBelow,
+  PROCESS_VALUES,
+} from "../../../../packages/streams/test/random-topologies/merge-checks.ts";
+import {
+  comparable,
+  ourOutcome,
+  type Outcome,
+} from "../../../../packages/streams/test/random-topologies/outcome.ts";
+import {
+  randomTrial,
+  type Trial,
+} from "../../../../packages/streams/test/random-topologies/trial.ts";
 
 const LIMIT_MS = 3_000_000;
 const parts = ["reuse.ktable.source.topics", "merge.repartition.topics", "single.store.self.join"];
@@ -57,7 +72,7 @@ interface Run {
 }
 
 function runsOf(seed: number, { isLong }: { isLong: boolean }): Run[] {
-  const plain = randomTrial(new Dice(seed));
+  const plain = randomTrial(new SeededRandom(seed));
   const none = ourOutcome(plain);
   const runs = ["none", "all", ...parts].map((optimization, index) => {
     const trial = { ...plain, optimization };

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { differences } from "../from-kafkajs/differences.ts";
-import { rollingChange } from "../from-kafkajs/rolling-change.ts";
-import type { Notes, Side } from "../from-kafkajs/stage.ts";
-import { output } from "../runner/processes.ts";
-import { bothTargets, type Suite } from "../runner/suite.ts";
+import { output } from "@naru/harness/processes";
+import { differences } from "./differences.ts";
+import { rollingMigration } from "./rolling-migration.ts";
+import type { Notes, Side } from "./program-context.ts";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
 
-const program = path.join(import.meta.dirname, "../from-kafkajs/run-programs.ts");
+const program = path.join(import.meta.dirname, "run-programs.ts");
 const LIMIT_MS = 300_000;
 
 const settings = {
@@ -25,10 +25,12 @@ export const fromKafkajs: Suite = {
   needs: [],
   limitMs: 2 * LIMIT_MS,
   checkLimitMs: LIMIT_MS,
+  // KafkaJS has races of its own on a busy machine.
+  runsAlone: true,
   async run({ target, check, note }) {
     await using broker = await target.start({ settings });
     await check("six members change to ours and back, and no record is passed over", async () => {
-      const { records, calls } = await rollingChange(broker.bootstrap);
+      const { records, calls } = await rollingMigration(broker.bootstrap);
       note(`${records} records in ${calls} calls of handlers`);
     });
     const [kafkajs, ours] = await Promise.all([
@@ -39,35 +41,22 @@ export const fromKafkajs: Suite = {
       ...Object.keys(ours),
       ...differences.map((each) => each.program),
     ])) {
-      await check(title, async () => {
-        const expected = unlisted(title, "ours", ours[title]);
-        try {
-          assert.deepEqual(expected, unlisted(title, "kafkajs", kafkajs[title]));
-        } catch {
-          // KafkaJS has races of its own on a busy machine. It alone gets a second run.
-          note(`KafkaJS runs again: ${title}`);
-          const again = await notesOf("kafkajs", broker.bootstrap, title);
-          assert.deepEqual(expected, unlisted(title, "kafkajs", again[title]));
-        }
+      await check(title, () => {
+        assert.deepEqual(
+          unlisted(title, "ours", ours[title]),
+          unlisted(title, "kafkajs", kafkajs[title]),
+        );
       });
     }
   },
 };
 
 /** A program that has failed has its stack in place of notes. */
-async function notesOf(
-  side: Side,
-  bootstrap: string,
-  ...only: string[]
-): Promise<Record<string, Notes | string>> {
+async function notesOf(side: Side, bootstrap: string): Promise<Record<string, Notes | string>> {
   return JSON.parse(
-    await output(
-      process.execPath,
-      ["--conditions=@naru/source", program, side, bootstrap, ...only],
-      {
-        limitMs: LIMIT_MS,
-      },
-    ),
+    await output(process.execPath, ["--conditions=@naru/source", program, side, bootstrap], {
+      limitMs: LIMIT_MS,
+    }),
   );
 }
 

@@ -1,6 +1,6 @@
 import * as net from "node:net";
 import type * as KafkaJs from "@naru/kafkajs";
-import { until, within } from "../runner/waiting.ts";
+import { until, within } from "@naru/harness/waiting";
 
 export type Side = "kafkajs" | "ours";
 /** The observations of one program, by their names. */
@@ -133,27 +133,6 @@ export function socketFactory({ host, port, onConnect }: KafkaJs.ISocketFactoryA
   const socket = net.connect({ host, port }, onConnect);
   socket.end = () => socket.destroy();
   return socket;
-}
-
-/** The payloads of a consumer's events, as they come. */
-export function payloads<Key extends keyof KafkaJs.ConsumerPayloads>(
-  consumer: KafkaJs.Consumer,
-  key: Key,
-): KafkaJs.ConsumerPayloads[Key][] {
-  const all: KafkaJs.ConsumerPayloads[Key][] = [];
-  consumer.on(consumer.events[key], ({ payload }: { payload: unknown }) =>
-    all.push(payload as never),
-  );
-  return all;
-}
-
-/** The result of a call, or its error. */
-export async function outcome(call: () => unknown): Promise<unknown> {
-  try {
-    return await call();
-  } catch (error) {
-    return error;
-  }
 }
 
 /** The fields of an object with their types, for values that differ from run to run. */

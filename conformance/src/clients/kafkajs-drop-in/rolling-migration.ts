@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import * as timers from "node:timers/promises";
 import * as ours from "@naru/kafkajs";
 import real from "kafkajs";
-import { until } from "../runner/waiting.ts";
-import { socketFactory } from "./stage.ts";
+import { until } from "@naru/harness/waiting";
+import { socketFactory } from "./program-context.ts";
 
 const MEMBERS = 6;
 const PARTITIONS = 12;
@@ -20,7 +20,7 @@ interface Member {
  * Replaces six members of KafkaJS by ours, one by one and under load, and back again. Resolves to
  * the number of records, and of calls of handlers.
  */
-export async function rollingChange(
+export async function rollingMigration(
   bootstrap: string,
 ): Promise<{ records: number; calls: number }> {
   const group = new Group(bootstrap);

@@ -1,11 +1,11 @@
-// Runs all programs with one package, and prints their notes as JSON. It is a process of its own,
-// because some of them leave KafkaJS hanging.
+// Runs all programs with one package, and prints their observations as JSON. It runs as a separate
+// process because some programs leave KafkaJS hanging.
 //
 //   node --conditions=@naru/source run-programs.ts SIDE BOOTSTRAP [TITLE]
 import * as ours from "@naru/kafkajs";
 import real from "kafkajs";
 import { programs } from "./programs/all.ts";
-import { Stage, type Side } from "./stage.ts";
+import { Stage, type Side } from "./program-context.ts";
 
 const AT_ONCE = 6;
 const ERROR_FIELDS = [
@@ -23,17 +23,15 @@ const ERROR_FIELDS = [
   "partitions",
 ];
 
-const [side, bootstrap, only] = process.argv.slice(2) as [Side, string, string?];
+const [side, bootstrap] = process.argv.slice(2) as [Side, string];
 const prefix = crypto.randomUUID().slice(0, 8);
 const kafkajs = side === "ours" ? ours : (real as unknown as typeof ours);
 // All names have one length, and so have all bytes that hold them.
-const all = Object.entries(programs)
-  .filter(([title]) => title === (only ?? title))
-  .map(([title, program], index) => ({
-    title,
-    program,
-    name: `${prefix}-program-${100 + index}`,
-  }));
+const all = Object.entries(programs).map(([title, program], index) => ({
+  title,
+  program,
+  name: `${prefix}-program-${100 + index}`,
+}));
 
 const admin = new ours.Kafka({ brokers: [bootstrap], connectionTimeout: 30_000 }).admin();
 await admin.createTopics({

@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
-import { assignorNamed } from "../../../packages/client/src/consumer/group/assignors/assignors.ts";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { seedOfRun } from "@naru/harness/seed";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import { assignorNamed } from "../../../../packages/client/src/consumer/group/assignors/assignors.ts";
 import type {
   GroupAssignment,
   GroupToAssign,
-} from "../../../packages/client/src/consumer/group/assignors/partition-assignor.ts";
-import { Dice } from "../differential/dice.ts";
-import { askKafka } from "../kafka/group-rules.ts";
-import { clientAssignorsFile } from "../kafka/installation.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { seedOfRun } from "../runner/seed.ts";
-import type { Suite } from "../runner/suite.ts";
-import { RandomClientGroup } from "../scenarios/random-client-groups.ts";
+} from "../../../../packages/client/src/consumer/group/assignors/partition-assignor.ts";
+import { askKafka } from "../../consumer-groups/java-group-rules.ts";
+import { clientAssignorsFile } from "../../runner/java-programs.ts";
+import type { Suite } from "../../runner/suite.ts";
+import { RandomClientGroup } from "./random-groups.ts";
 
 const GROUP_COUNT = 150;
 const TURN_COUNT = 6;
@@ -24,7 +24,7 @@ const assignors = [
 /** The assignors of our client against the classes in Kafka's jars. */
 export const clientAssignors: Suite = {
   name: "client-assignors",
-  about: "the client's assignors divide partitions as Kafka's own classes",
+  about: "the client's assignors produce the same assignments as Kafka's classes",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 300_000,
@@ -42,7 +42,7 @@ export const clientAssignors: Suite = {
 
 async function compareAssignments(name: string, seed: number): Promise<void> {
   const assignor = assignorNamed(name)!;
-  const dice = new Dice(seed);
+  const dice = new SeededRandom(seed);
   const questions: object[] = [];
   const groups: GroupToAssign[] = [];
   const ours: Shares[] = [];

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
-import { commonConfigs } from "../../../packages/client/src/options/common-configs.ts";
-import { consumerConfigs } from "../../../packages/client/src/options/consumer-configs.ts";
-import { producerConfigs } from "../../../packages/client/src/options/producer-configs.ts";
-import { kafkaConfigs, type KafkaConfig } from "../kafka/config-reference.ts";
-import { KafkaTools } from "../kafka/tools.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import type { Suite } from "../runner/suite.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { commonConfigs } from "../../../../packages/client/src/options/common-configs.ts";
+import { consumerConfigs } from "../../../../packages/client/src/options/consumer-configs.ts";
+import { producerConfigs } from "../../../../packages/client/src/options/producer-configs.ts";
+import { kafkaConfigs, type KafkaConfig } from "./config-reference.ts";
+import type { Suite } from "../../runner/suite.ts";
 
 interface Client {
   readonly name: string;

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import * as diagnosticsChannel from "node:diagnostics_channel";
 import * as timers from "node:timers/promises";
 import { Kafka, type ConsumerRecord } from "@naru/client";
-import { KafkaCluster } from "../kafka/cluster.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import type { Suite } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
+import { KafkaCluster } from "@naru/harness/apache-kafka/cluster";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { until } from "@naru/harness/waiting";
+import type { Suite } from "../../runner/suite.ts";
 
 const PARTITION_COUNT = 6;
 const RECORD_COUNT = { some: 20_000, all: 100_000 } as const;
@@ -15,7 +15,8 @@ const LIMIT_MS = { some: 240_000, all: 900_000 } as const;
 /** Our client goes on while brokers of Apache Kafka are killed. */
 export const clientFailover: Suite = {
   name: "client-failover",
-  about: "three nodes of Apache Kafka, killed in turn under our producer, groups and transactions",
+  about:
+    "Naru's producer, groups and transactions while three Apache Kafka nodes are killed in turn",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: LIMIT_MS.all,

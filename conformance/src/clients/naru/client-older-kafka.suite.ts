@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
-import { clientScenarios } from "../client/scenarios.ts";
-import { olderKafkaVersion } from "../kafka/installation.ts";
-import { startKafka } from "../kafka/server.ts";
-import { naruClients } from "../members/clients.ts";
-import { GroupTrial, quickGroups } from "../members/trial.ts";
-import { olderApacheKafka } from "../runner/needs.ts";
-import type { Suite } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
+import { olderKafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { olderApacheKafka } from "@naru/harness/prerequisites";
+import { clientScenarios } from "./scenarios.ts";
+import { naruClients } from "../../consumer-groups/members/clients.ts";
+import { GroupUnderLoad, quickGroups } from "../../consumer-groups/members/group-under-load.ts";
+import type { Suite } from "../../runner/suite.ts";
 
 /** Our own client with a broker that is older than it: they speak the versions that both know. */
 export const clientOlderKafka: Suite = {
@@ -37,7 +37,7 @@ export const clientOlderKafka: Suite = {
 async function shareTopic(broker: RunningBroker): Promise<void> {
   const client = naruClients.cooperative;
   const options = { name: "shared", partitions: 6, assignor: client.assignor };
-  await using trial = await GroupTrial.open(broker, options);
+  await using trial = await GroupUnderLoad.open(broker, options);
   const first = trial.join(client, "first", 2);
   await trial.stable("two are there");
   trial.join(client, "second", 1);

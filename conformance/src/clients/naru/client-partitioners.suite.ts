@@ -3,12 +3,13 @@ import { createHash } from "node:crypto";
 import * as path from "node:path";
 import { partitioners, type PartitionerName } from "@naru/client";
 import { nodeRuntime } from "@naru/runtime/node";
-import { randomKeys } from "../client/random-keys.ts";
-import { javaWords, partitionsFile } from "../kafka/installation.ts";
-import { confluentKafka, pythonCommand } from "../members/installs.ts";
-import { apacheKafka } from "../runner/needs.ts";
-import { output } from "../runner/processes.ts";
-import type { Suite } from "../runner/suite.ts";
+import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import { randomKeys } from "./random-keys.ts";
+import { partitionsFile } from "../../runner/java-programs.ts";
+import { confluentKafka, pythonCommand } from "../../runner/toolchains.ts";
+import type { Suite } from "../../runner/suite.ts";
 
 const KEY_COUNT = 1_000_000;
 const PARTITION_COUNTS = [3, 6, 7, 12, 64] as const;
@@ -27,7 +28,7 @@ const librdkafkas: readonly (readonly [PartitionerName, string])[] = [
 /** Keys go where other clients put them: else a key's records would stand in two partitions. */
 export const clientPartitioners: Suite = {
   name: "client-partitioners",
-  about: "a million keys go where Java's producer puts them, others where librdkafka does",
+  about: "a million keys are partitioned as by the Java producer, and others as by librdkafka",
   targets: ["naru"],
   needs: [apacheKafka, confluentKafka],
   limitMs: 2 * LIMIT_MS,
@@ -60,7 +61,7 @@ async function compareWithLibrdkafka(name: PartitionerName, theirs: string): Pro
   // Without random: an empty key counts as none for `consistent`, and goes to partition 0.
   const keys = randomKeys(LIBRDKAFKA_KEY_COUNT).filter((key) => key.length > 0);
   const input = keys.map((key) => `${Buffer.from(key).toString("hex")}\n`).join("");
-  const file = path.join(import.meta.dirname, "../../members/partitions.py");
+  const file = path.join(import.meta.dirname, "../../../programs/group-members/partitions.py");
   const said = await output(pythonCommand, [file, theirs], { input, limitMs: LIMIT_MS });
   const ours = places(name, keys, LIBRDKAFKA_PARTITION_COUNT);
   assert.deepEqual(ours, said.trimEnd().split("\n").map(Number));

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
+import { olderKafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { olderApacheKafka } from "@naru/harness/prerequisites";
+import { WireConnection } from "@naru/harness/wire/connection";
 import {
   batchesOf,
   NEVER,
@@ -9,11 +12,8 @@ import {
   sendWithOurs,
   type Sending,
   type SentBatch,
-} from "../client/spread.ts";
-import { olderKafkaVersion } from "../kafka/installation.ts";
-import { olderApacheKafka } from "../runner/needs.ts";
-import type { Suite } from "../runner/suite.ts";
-import { WireConnection } from "../wire/connection.ts";
+} from "./partition-distribution.ts";
+import type { Suite } from "../../runner/suite.ts";
 
 const PARTITION_COUNT = 3;
 /** Of an even share of the records, and of the number of batches: both depend on chance. */

@@ -1,6 +1,6 @@
 import { startBroker } from "@naru/broker";
-import { clientScenarios } from "../client/scenarios.ts";
-import { bothTargets, type Suite } from "../runner/suite.ts";
+import { clientScenarios } from "./scenarios.ts";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 /** Kafka needs an authorizer to keep ACLs; clients without a login are super users. */
 const withAcls = {

@@ -1,4 +1,4 @@
-import type { KafkaTools } from "./tools.ts";
+import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
 
 /** What Kafka's own reference says of a key. */
 export interface KafkaConfig {

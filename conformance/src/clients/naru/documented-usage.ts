@@ -1,4 +1,4 @@
-// The interface that users write against: it compiles as it stands, and wrong types do not.
+// Typical uses of the client API. The compiler must accept them and reject the wrong types.
 import { readFile } from "node:fs/promises";
 import { Kafka, mskIamToken, serdes, topic, type Producer } from "@naru/client";
 import { fromSpring } from "@naru/client/config";

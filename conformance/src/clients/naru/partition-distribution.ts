@@ -1,10 +1,10 @@
 import * as path from "node:path";
 import type { Kafka } from "@naru/client";
 import { batchesIn, readRecords } from "@naru/protocol";
-import { javaWords, olderKafkaVersion } from "../kafka/installation.ts";
-import { output } from "../runner/processes.ts";
-import type { WireConnection } from "../wire/connection.ts";
-import { fetchBytes } from "../wire/topic.ts";
+import { javaWords, olderKafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { output } from "@naru/harness/processes";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { fetchBytes } from "@naru/harness/wire/topic";
 
 /** Numbered records of one size, and when the batches are emptied. */
 export interface Sending {
@@ -21,7 +21,7 @@ export const NEVER = 2 ** 31 - 1;
 export const RECORD_COUNT = 20_000;
 const BATCH_SIZE = 1_000;
 const LIMIT_MS = 60_000;
-const program = path.join(import.meta.dirname, "../../apache-kafka/Spread.java");
+const program = path.join(import.meta.dirname, "../../../programs/java/Spread.java");
 const javaClasses = {
   sticky: "org.apache.kafka.clients.producer.internals.DefaultPartitioner",
   uniformSticky: "org.apache.kafka.clients.producer.UniformStickyPartitioner",

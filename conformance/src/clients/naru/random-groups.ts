@@ -1,11 +1,11 @@
+import type { SeededRandom } from "@naru/harness/seeded-random";
 import type {
   GroupAssignment,
   GroupToAssign,
   PartitionAssignor,
   SubscribedMember,
-} from "../../../packages/client/src/consumer/group/assignors/partition-assignor.ts";
-import type { TopicPartition } from "../../../packages/client/src/consumer/topic-partition.ts";
-import type { Dice } from "../differential/dice.ts";
+} from "../../../../packages/client/src/consumer/group/assignors/partition-assignor.ts";
+import type { TopicPartition } from "../../../../packages/client/src/consumer/topic-partition.ts";
 
 interface Member {
   readonly memberId: string;
@@ -19,7 +19,7 @@ const RACKS = ["r1", "r2", "r3"];
 
 /** A classic group as it comes to be: each turn assigns, and changes something. */
 export class RandomClientGroup {
-  readonly #dice: Dice;
+  readonly #dice: SeededRandom;
   readonly #assignor: PartitionAssignor;
   readonly #hasRacks: boolean;
   readonly #isMixed: boolean;
@@ -28,7 +28,7 @@ export class RandomClientGroup {
   #generationId = 0;
   #joined = 0;
 
-  constructor(dice: Dice, assignor: PartitionAssignor) {
+  constructor(dice: SeededRandom, assignor: PartitionAssignor) {
     this.#dice = dice;
     this.#assignor = assignor;
     this.#hasRacks = dice.chance(0.4);

@@ -1,4 +1,6 @@
-/** Keys of bytes: most short, some empty, some long. The same as those of Partitions.java. */
+/**
+ * Generates the same random keys as Partitions.java. Most are short, and some are empty or long.
+ */
 export function randomKeys(count: number): Uint8Array[] {
   let state = 1;
   const next = (): number => {

@@ -1,9 +1,8 @@
-// What users of other clients have reported, each as a program. The reports are named by their
-// repository and number.
+// Reproductions of bugs that were reported against other clients, named by repository and number.
 import assert from "node:assert/strict";
 import { Kafka, type Consumer } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { until } from "../runner/waiting.ts";
+import { until } from "@naru/harness/waiting";
 import type { ClientScenario } from "./scenario.ts";
 
 const LIMIT_MS = 30_000;

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { Kafka, type ConsumerRecord, type ProducerOptions } from "@naru/client";
 import { adminScenarios } from "./admin-scenarios.ts";
-import { produceAndConsume } from "./interface.ts";
+import { produceAndConsume } from "./documented-usage.ts";
 import { reportedScenarios } from "./reported-scenarios.ts";
 import type { ClientScenario } from "./scenario.ts";
-import { transactionScenarios } from "./transactions.ts";
+import { transactionScenarios } from "./transaction-scenarios.ts";
 
 const codecs = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 

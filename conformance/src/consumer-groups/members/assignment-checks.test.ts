@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Assignor, divisionFault } from "./division.ts";
+import { type Assignor, assignmentViolation } from "./assignment-checks.ts";
 
 function fault(assignor: Assignor, ...owned: number[][]): string | undefined {
   const division = new Map(owned.map((partitions, index) => [`m${index}`, partitions]));
-  return divisionFault(division, assignor, 5);
+  return assignmentViolation(division, assignor, 5);
 }
 
 test("a partition without an owner, or with two, is a fault", () => {

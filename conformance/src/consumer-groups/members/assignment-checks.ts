@@ -8,7 +8,7 @@ export type Assignor = "range" | "roundrobin" | "uniform" | "cooperative-sticky"
 export const stickyAssignors: ReadonlySet<Assignor> = new Set(["uniform", "cooperative-sticky"]);
 
 /** The error in a division; undefined when it is as the assignor promises. */
-export function divisionFault(
+export function assignmentViolation(
   division: Division,
   assignor: Assignor,
   partitions: number,

@@ -1,8 +1,8 @@
 import * as path from "node:path";
-import { javaWords } from "../kafka/installation.ts";
-import { command } from "../runner/needs.ts";
-import type { Need } from "../runner/suite.ts";
-import type { Assignor } from "./division.ts";
+import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { command } from "@naru/harness/prerequisites";
+import type { Need } from "@naru/harness/prerequisites";
+import type { Assignor } from "./assignment-checks.ts";
 import {
   confluentKafka,
   franzGo,
@@ -11,7 +11,7 @@ import {
   javaMember,
   pythonCommand,
   pythonProgram,
-} from "./installs.ts";
+} from "../../runner/toolchains.ts";
 import { type MemberOptions, wordsOf } from "./member-program.ts";
 
 /** A client as a member of a group: how its program is started. */

@@ -1,15 +1,15 @@
 import * as timers from "node:timers/promises";
-import { until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
-import { type Address, WireConnection } from "../wire/connection.ts";
-import type { PartitionName } from "../wire/topic.ts";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import { type Address, WireConnection } from "@naru/harness/wire/connection";
+import type { PartitionName } from "@naru/harness/wire/topic";
 
 const FIND_LIMIT_MS = 30_000;
 const PAUSE_MS = 250;
 const OFFSET_FETCH_VERSION = 7;
 
 /** Looks at a group's committed offsets again and again: they must never go back. */
-export class CommitWatch {
+export class CommitMonitor {
   /** What went back, and what ended the watch. */
   readonly faults: string[] = [];
   readonly committed: number[];
@@ -28,13 +28,13 @@ export class CommitWatch {
     this.committed = Array.from({ length: options.partitions }, () => 0);
   }
 
-  static async start(address: Address, options: WatchOptions): Promise<CommitWatch> {
+  static async start(address: Address, options: WatchOptions): Promise<CommitMonitor> {
     using first = await WireConnection.open(address);
     const coordinator = await until("the group's coordinator", FIND_LIMIT_MS, async () => {
       const found = await first.response(calls.findCoordinator, 3, { key: options.group });
       return found.errorCode === 0 ? found : undefined;
     });
-    const watch = new CommitWatch(await WireConnection.open(coordinator), options);
+    const watch = new CommitMonitor(await WireConnection.open(coordinator), options);
     watch.#running = watch.#run().catch((error: unknown) => watch.faults.push(String(error)));
     return watch;
   }

@@ -1,4 +1,4 @@
-import { SkipError, type SuiteContext } from "../runner/suite.ts";
+import { SkipError, type SuiteContext } from "../../runner/suite.ts";
 import type { Client } from "./clients.ts";
 
 /** Skips a check that needs these clients where one of them cannot be had. */

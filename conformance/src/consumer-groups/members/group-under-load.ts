@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import type { RunningBroker } from "../runner/target.ts";
-import { until } from "../runner/waiting.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { until } from "@naru/harness/waiting";
 import type { Client } from "./clients.ts";
-import { CommitWatch } from "./commit-watch.ts";
-import { Crew } from "./crew.ts";
-import { type Assignor, type Division, divisionFault } from "./division.ts";
+import { CommitMonitor } from "./commit-monitor.ts";
+import { MemberProcesses } from "./member-processes.ts";
+import { type Assignor, type Division, assignmentViolation } from "./assignment-checks.ts";
 import { GroupLedger } from "./ledger.ts";
 import { TopicWriter } from "./writer.ts";
 
@@ -35,19 +35,19 @@ export interface TrialOptions {
 }
 
 /** One group on trial: records are written all the time while members come and go. */
-export class GroupTrial implements AsyncDisposable {
+export class GroupUnderLoad implements AsyncDisposable {
   readonly #broker: RunningBroker;
   readonly #options: TrialOptions;
   readonly #ledger: GroupLedger;
   readonly #writer: TopicWriter;
-  readonly #watch: CommitWatch;
-  readonly #crews = new Set<Crew>();
-  readonly #present = new Set<Crew>();
+  readonly #watch: CommitMonitor;
+  readonly #crews = new Set<MemberProcesses>();
+  readonly #present = new Set<MemberProcesses>();
 
   private constructor(
     broker: RunningBroker,
     options: TrialOptions,
-    parts: { ledger: GroupLedger; writer: TopicWriter; watch: CommitWatch },
+    parts: { ledger: GroupLedger; writer: TopicWriter; watch: CommitMonitor },
   ) {
     this.#broker = broker;
     this.#options = options;
@@ -56,7 +56,7 @@ export class GroupTrial implements AsyncDisposable {
     this.#watch = parts.watch;
   }
 
-  static async open(broker: RunningBroker, options: TrialOptions): Promise<GroupTrial> {
+  static async open(broker: RunningBroker, options: TrialOptions): Promise<GroupUnderLoad> {
     const { name, partitions } = options;
     const ledger = new GroupLedger(partitions);
     const writer = await TopicWriter.start(broker, name, partitions);
@@ -65,13 +65,13 @@ export class GroupTrial implements AsyncDisposable {
       ledger.take({ at, member: "the broker", event: "committed", partition, offset });
     };
     const watching = { group: name, topic: name, partitions, onCommit };
-    const watch = await CommitWatch.start(broker, watching);
-    return new GroupTrial(broker, options, { ledger, writer, watch });
+    const watch = await CommitMonitor.start(broker, watching);
+    return new GroupUnderLoad(broker, options, { ledger, writer, watch });
   }
 
   /** Members that start now. */
-  join(client: Client, name: string, members: number): Crew {
-    const crew = new Crew(
+  join(client: Client, name: string, members: number): MemberProcesses {
+    const crew = new MemberProcesses(
       client,
       {
         bootstrap: this.#broker.bootstrap,
@@ -91,7 +91,7 @@ export class GroupTrial implements AsyncDisposable {
     return crew;
   }
 
-  async leave(crew: Crew): Promise<void> {
+  async leave(crew: MemberProcesses): Promise<void> {
     if (crew.client.isKcat === true) {
       await this.#writer.pause();
       await this.#allRead();
@@ -101,18 +101,18 @@ export class GroupTrial implements AsyncDisposable {
     this.#writer.goOn();
   }
 
-  async kill(crew: Crew): Promise<void> {
+  async kill(crew: MemberProcesses): Promise<void> {
     this.#present.delete(crew);
     await crew.kill();
   }
 
   /** These members hang, and the broker must remove them. */
-  pause(crew: Crew): void {
+  pause(crew: MemberProcesses): void {
     this.#present.delete(crew);
     crew.pause();
   }
 
-  goOn(crew: Crew): void {
+  goOn(crew: MemberProcesses): void {
     crew.goOn();
     this.#present.add(crew);
   }
@@ -126,7 +126,7 @@ export class GroupTrial implements AsyncDisposable {
     const members = [...this.#present].flatMap((crew) => crew.members);
     const { division, from, to } = await until(when, STABLE_MS, async () => {
       const found = this.#ledger.division(members);
-      const fault = divisionFault(found, assignor, partitions);
+      const fault = assignmentViolation(found, assignor, partitions);
       if (fault !== undefined) throw new Error(`${fault}\n${this.#said()}`);
       const { changes } = this.#ledger;
       const start = [...this.#writer.ends];

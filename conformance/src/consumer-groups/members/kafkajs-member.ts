@@ -1,4 +1,4 @@
-/** Members of a group by KafkaJS; `member-program.ts` says what goes in and out. */
+/** Runs group members with KafkaJS. `member-program.ts` defines the input and output. */
 import kafkaJs, { type Consumer } from "kafkajs";
 import { inputEnded, optionsOf, Voice } from "./member-program.ts";
 

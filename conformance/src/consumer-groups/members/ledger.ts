@@ -1,16 +1,16 @@
 /**
- * Collects the events of the members of one group, and checks them:
+ * Collects the events of a group's members, and verifies that:
  *
- *   every record is read by somebody;
- *   what a member reads of a partition, from its assignment on, has no gap;
- *   it begins at or after every commit that was answered before the assignment (none is lost),
- *   and not after the last offset that anybody read and could have committed (none is skipped).
+ *   - every record is consumed;
+ *   - a member consumes an assigned partition without gaps;
+ *   - a member starts at or after every commit that was acknowledged before its assignment, and
+ *     no later than the last offset that any member consumed and could have committed.
  *
- * The times of the lines order what two processes said: a commit is said after it was answered and
- * a record before it is committed, so a late line does not cause a false fault.
+ * Timestamps order the events of different processes. A commit is logged after its response, and a
+ * record is logged before its commit, so delayed output cannot cause a false failure.
  */
 import assert from "node:assert/strict";
-import type { Division } from "./division.ts";
+import type { Division } from "./assignment-checks.ts";
 import type { MemberEvent } from "./member-program.ts";
 
 /** Keeps what the members of one group said. */

@@ -1,10 +1,10 @@
-import { RunningProcess } from "../runner/processes.ts";
+import { RunningProcess } from "@naru/harness/processes";
 import type { Client } from "./clients.ts";
 import type { GroupLedger } from "./ledger.ts";
 import type { MemberEvent, MemberOptions } from "./member-program.ts";
 
 /** Members that come and go together: one process, or with kcat one each. */
-export class Crew {
+export class MemberProcesses {
   readonly client: Client;
   readonly members: readonly string[];
   readonly #processes: readonly RunningProcess[];

@@ -1,10 +1,10 @@
 /**
- * The input and output of every member program, whatever its client and its language.
+ * The input and output of every member program, in any language.
  *
- * A program gets words `key=value` (MemberOptions), runs that many members of one group in one
- * process, and prints each event (MemberEvent) as one line of JSON, in the order of happening:
- * records before the commit that covers them, what was revoked before what is read after it.
- * When its input ends, its members leave the group and it ends.
+ * A program takes `key=value` arguments (MemberOptions) and runs the requested number of members of
+ * one group. It prints each event (MemberEvent) as a line of JSON, in order: records before the
+ * commit that covers them, and a revocation before any later records. When standard input closes,
+ * the members leave the group and the program exits.
  */
 import { performance } from "node:perf_hooks";
 

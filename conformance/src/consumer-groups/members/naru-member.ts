@@ -1,4 +1,4 @@
-/** Members of a group by @naru/client; `member-program.ts` says what goes in and out. */
+/** Runs group members with @naru/client. `member-program.ts` defines the input and output. */
 import { Kafka, type Consumer, type PartitionAssignor } from "@naru/client";
 import { inputEnded, optionsOf, Voice } from "./member-program.ts";
 

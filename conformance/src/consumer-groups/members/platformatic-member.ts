@@ -1,4 +1,6 @@
-/** Members of a group by @platformatic/kafka; `member-program.ts` says what goes in and out. */
+/**
+ * Runs group members with @platformatic/kafka. `member-program.ts` defines the input and output.
+ */
 import { Consumer } from "@platformatic/kafka";
 import { inputEnded, optionsOf, Voice } from "./member-program.ts";
 

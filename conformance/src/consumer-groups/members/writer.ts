@@ -1,8 +1,8 @@
 import * as timers from "node:timers/promises";
 import { Kafka, type Producer } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { WireConnection, type Address } from "../wire/connection.ts";
-import { createTopic } from "../wire/topic.ts";
+import { WireConnection, type Address } from "@naru/harness/wire/connection";
+import { createTopic } from "@naru/harness/wire/topic";
 
 const PAUSE_MS = 100;
 const VALUES = ["0", "1", "2"];

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { kafkaTarget } from "../kafka/server.ts";
-import type { SuiteContext } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { differences } from "../scenarios/line-differences.ts";
+import { kafkaTarget } from "@naru/harness/apache-kafka/server";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import type { SuiteContext } from "../../runner/suite.ts";
+import { differences } from "./line-differences.ts";
 
 /** A talk that is held with both brokers. */
 interface Script {
@@ -12,7 +12,7 @@ interface Script {
 }
 
 /** One check for each script: the responses of the target are those of Apache Kafka. */
-export async function checkTalks<S extends Script>(
+export async function compareScripts<S extends Script>(
   { target, check }: Pick<SuiteContext, "target" | "check">,
   scripts: readonly S[],
   how: {

@@ -1,11 +1,11 @@
-import type { GroupTalk } from "./group-talk.ts";
+import type { ConsumerGroupSession } from "./consumer-group-session.ts";
 
 /** One talk with a consumer group. It is the same on every run, but for ids and times. */
 export interface GroupScript {
   readonly name: string;
   /** Keys of server.properties that it needs; scripts with the same share a broker. */
   readonly settings: Readonly<Record<string, string>>;
-  run(talk: GroupTalk): Promise<void>;
+  run(talk: ConsumerGroupSession): Promise<void>;
 }
 
 /** Every change is a new assignment at once. */
@@ -22,7 +22,7 @@ const shortLives = {
 const small = { ...atOnce, "group.consumer.max.size": "2" };
 
 /** A join, and as many heartbeats as a member needs to have all that it is to have. */
-const settle = async (talk: GroupTalk, ...names: readonly string[]): Promise<void> => {
+const settle = async (talk: ConsumerGroupSession, ...names: readonly string[]): Promise<void> => {
   for (let round = 0; round < 3; round += 1) for (const name of names) await talk.beat(name);
 };
 

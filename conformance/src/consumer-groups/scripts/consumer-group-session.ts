@@ -1,10 +1,10 @@
 import * as timers from "node:timers/promises";
 import type { ConsumerGroupHeartbeatRequestDraft as Heartbeat } from "@naru/protocol/messages/consumer-group-heartbeat";
-import { until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
-import type { WireConnection } from "../wire/connection.ts";
-import { groupCalls } from "../wire/group-calls.ts";
-import { createTopic, nameOf } from "../wire/topic.ts";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { groupCalls } from "@naru/harness/wire/group-calls";
+import { createTopic, nameOf } from "@naru/harness/wire/topic";
 import { groupRecords } from "./group-records.ts";
 
 const TIMEOUT_MS = 10_000;
@@ -31,7 +31,7 @@ interface Member {
 /**
  * A conversation with the coordinator of one group. Its responses are noted without ids and times.
  */
-export class GroupTalk {
+export class ConsumerGroupSession {
   readonly heard: string[] = [];
   readonly groupId: string;
   #connection: WireConnection;

@@ -1,10 +1,10 @@
-import type { MixedTalk } from "./mixed-talk.ts";
+import type { MixedProtocolSession } from "./mixed-protocol-session.ts";
 
 /** One talk with a group that members of both protocols join. */
 export interface MixedScript {
   readonly name: string;
   readonly settings: Readonly<Record<string, string>>;
-  run(talk: MixedTalk): Promise<void>;
+  run(talk: MixedProtocolSession): Promise<void>;
 }
 
 const atOnce = {
@@ -17,7 +17,7 @@ const policy = (value: string): Record<string, string> => ({
 });
 
 /** A classic group of one that has all. */
-async function classicGroup(talk: MixedTalk): Promise<void> {
+async function classicGroup(talk: MixedProtocolSession): Promise<void> {
   await talk.create("orders", 3);
   await talk.joinClassicAs("a");
   await talk.sync("a", { a: "orders:0,1,2" });
@@ -225,7 +225,7 @@ function forbidden(value: string): MixedScript {
 export const twoLives = {
   name: "two-lives",
   settings: atOnce,
-  async before(talk: MixedTalk): Promise<void> {
+  async before(talk: MixedProtocolSession): Promise<void> {
     await classicGroup(talk);
     await talk.join("x", { topics: ["orders"] });
     await talk.heartbeat("a");
@@ -233,7 +233,7 @@ export const twoLives = {
     await talk.sync("a");
     await talk.describe();
   },
-  async after(talk: MixedTalk): Promise<void> {
+  async after(talk: MixedProtocolSession): Promise<void> {
     await talk.describe();
     await talk.heartbeat("a");
     await talk.beat("x");

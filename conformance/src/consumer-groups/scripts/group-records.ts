@@ -1,7 +1,7 @@
 import { batchesIn, readRecords } from "@naru/protocol";
 import { decodeGroupRecord } from "@naru/protocol/messages/group-records";
-import type { WireConnection } from "../wire/connection.ts";
-import { fetchBytes } from "../wire/topic.ts";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { fetchBytes } from "@naru/harness/wire/topic";
 
 /** What differs from run to run, each with what is told in its place. */
 const veiled: Readonly<Record<string, (value: unknown) => unknown>> = {

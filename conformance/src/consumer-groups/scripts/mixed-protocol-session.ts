@@ -5,13 +5,17 @@ import {
   decodeSyncGroupResponse,
   encodeSyncGroupRequest,
 } from "@naru/protocol/messages/sync-group";
-import { call } from "../wire/calls.ts";
-import type { WireConnection } from "../wire/connection.ts";
-import { assignmentBytes, assignmentText, subscriptionBytes } from "../wire/embedded-protocol.ts";
-import { groupCalls } from "../wire/group-calls.ts";
-import { nameOf } from "../wire/topic.ts";
+import { call } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import {
+  assignmentBytes,
+  assignmentText,
+  subscriptionBytes,
+} from "@naru/harness/wire/embedded-protocol";
+import { groupCalls } from "@naru/harness/wire/group-calls";
+import { nameOf } from "@naru/harness/wire/topic";
 import { groupRecords } from "./group-records.ts";
-import { GroupTalk } from "./group-talk.ts";
+import { ConsumerGroupSession } from "./consumer-group-session.ts";
 
 const SYNC_VERSION = 5;
 const HEARTBEAT_VERSION = 4;
@@ -44,7 +48,7 @@ const usualWishes = {
 } as const satisfies ClassicWishes;
 
 /** A talk that members of the classic protocol take part in, too. Brokers give them their ids. */
-export class MixedTalk extends GroupTalk {
+export class MixedProtocolSession extends ConsumerGroupSession {
   #connection: WireConnection;
   /** For a request that waits while others go on. */
   readonly #aside: WireConnection;

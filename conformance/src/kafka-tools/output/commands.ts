@@ -1,7 +1,7 @@
-import type { ToolName } from "../kafka/tools.ts";
-import { questions as transactionQuestions } from "../look-alike/transactions.ts";
-import type { Asking } from "./four-ways.ts";
-import { inNoOrder, withoutIds, withoutNumbers } from "./plainly.ts";
+import type { ToolName } from "@naru/harness/apache-kafka/tools";
+import { questions as transactionQuestions } from "../parity/transactions.ts";
+import type { Asking } from "./compare-output.ts";
+import { inNoOrder, withoutIds, withoutNumbers } from "./normalize-output.ts";
 
 export type Question = readonly [tool: ToolName, words: string, asking?: Asking];
 

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import * as path from "node:path";
-import { BothTools } from "../look-alike/both-tools.ts";
-import type { ToolName } from "../kafka/tools.ts";
-import { repository } from "../naru/broker.ts";
-import type { Finished } from "../runner/processes.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { plainly } from "./plainly.ts";
+import type { ToolName } from "@naru/harness/apache-kafka/tools";
+import { repository } from "@naru/harness/brokers/naru";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import type { Finished } from "@naru/harness/processes";
+import { BothTools } from "../parity/both-tools.ts";
+import { plainly } from "./normalize-output.ts";
 
 /** What a tool gets beside its arguments, and which part of its output is compared. */
 export interface Asking {
@@ -32,7 +32,7 @@ interface Told {
  * All outputs must be the same. `%` in a word is `k` for Kafka's tool and `n` for ours: what one
  * changes, the other has not seen.
  */
-export class FourWays implements Disposable {
+export class OutputComparison implements Disposable {
   readonly #naru: BothTools;
   readonly #kafka: BothTools;
 

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { KafkaTools } from "../kafka/tools.ts";
-import type { Check } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
+import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import type { Check } from "../../runner/suite.ts";
 import { groups } from "./groups.ts";
-import { plainly, withoutIds } from "./plainly.ts";
+import { plainly, withoutIds } from "./normalize-output.ts";
 
 /** The partitions of coordinators, how they are read, and whose records are compared. */
 const dumps = [

@@ -1,7 +1,7 @@
-import { MixedTalk } from "../scenarios/mixed-talk.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { batchOf, produce, textRecord } from "../wire/topic.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, produce, textRecord } from "@naru/harness/wire/topic";
+import { MixedProtocolSession } from "../../consumer-groups/scripts/mixed-protocol-session.ts";
 
 /** Nobody here sends heartbeats while tools are asked. */
 const LONG_MS = 1_200_000;
@@ -20,7 +20,7 @@ export const groupSettings: Readonly<Record<string, string>> = {
 const committed = { "orders-0": 1, "orders-1": 2, "orders-2": 4 };
 
 /** How each group comes to be, by name. Each has a topic `orders` of its own. */
-export const groups: Readonly<Record<string, (talk: MixedTalk) => Promise<void>>> = {
+export const groups: Readonly<Record<string, (talk: MixedProtocolSession) => Promise<void>>> = {
   simple: (talk) => talk.commit("", committed),
   "classic-empty": async (talk) => {
     await aloneInClassic(talk);
@@ -86,7 +86,7 @@ export async function makeGroups(broker: RunningBroker): Promise<Disposable> {
     names.map(async (groupId) => {
       const connection = open.use(await WireConnection.open(broker));
       const aside = open.use(await WireConnection.open(broker));
-      const talk = new MixedTalk(groupId, connection, aside);
+      const talk = new MixedProtocolSession(groupId, connection, aside);
       await talk.begin();
       await talk.create("orders", 3);
       const topic = talk.topic("orders");
@@ -99,7 +99,7 @@ export async function makeGroups(broker: RunningBroker): Promise<Disposable> {
   return open;
 }
 
-async function aloneInClassic(talk: MixedTalk, instanceId?: string): Promise<void> {
+async function aloneInClassic(talk: MixedProtocolSession, instanceId?: string): Promise<void> {
   const wishes = instanceId === undefined ? classic : { ...classic, instanceId };
   await talk.joinClassicAs("a", wishes);
   await talk.sync("a", { a: "orders:0,1,2" });

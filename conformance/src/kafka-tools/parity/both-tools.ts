@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { KafkaTools, type ToolName } from "../kafka/tools.ts";
-import { repository } from "../naru/broker.ts";
-import { type Finished, run } from "../runner/processes.ts";
-import type { RunningBroker } from "../runner/target.ts";
+import { KafkaTools, type ToolName } from "@naru/harness/apache-kafka/tools";
+import { repository } from "@naru/harness/brokers/naru";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { type Finished, run } from "@naru/harness/processes";
 
 const LIMIT_MS = 30_000;
 

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import type { KafkaTools } from "../kafka/tools.ts";
-import { repository } from "../naru/broker.ts";
-import { type Finished, run } from "../runner/processes.ts";
-import type { Check } from "../runner/suite.ts";
+import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { repository } from "@naru/harness/brokers/naru";
+import { type Finished, run } from "@naru/harness/processes";
+import type { Check } from "../../runner/suite.ts";
 
 const script = path.join(repository, "bin", "kafka-configs.sh");
 

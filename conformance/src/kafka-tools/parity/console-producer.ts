@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import type { Check } from "../runner/suite.ts";
-import { until } from "../runner/waiting.ts";
-import { WireConnection } from "../wire/connection.ts";
-import { lineOf } from "../wire/filling.ts";
-import { createTopic, readAll } from "../wire/topic.ts";
+import { until } from "@naru/harness/waiting";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { createTopic, readAll } from "@naru/harness/wire/topic";
+import type { Check } from "../../runner/suite.ts";
+import { lineOf } from "../../storage/sample-batches.ts";
 import type { BothTools } from "./both-tools.ts";
 
 const TOOL = "kafka-console-producer";

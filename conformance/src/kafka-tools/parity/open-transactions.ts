@@ -4,9 +4,15 @@ import {
   decodeAddPartitionsToTxnResponse,
   encodeAddPartitionsToTxnRequest,
 } from "@naru/protocol/messages/add-partitions-to-txn";
-import type { Call, WireConnection } from "../wire/connection.ts";
-import { batchOf, createTopic, produce, textRecord, type PartitionName } from "../wire/topic.ts";
-import { transactionalProducer } from "../wire/transactions.ts";
+import type { Call, WireConnection } from "@naru/harness/wire/connection";
+import {
+  batchOf,
+  createTopic,
+  produce,
+  textRecord,
+  type PartitionName,
+} from "@naru/harness/wire/topic";
+import { transactionalProducer } from "@naru/harness/wire/transactions";
 
 const addPartitions: Call<
   Parameters<typeof encodeAddPartitionsToTxnRequest>[1],

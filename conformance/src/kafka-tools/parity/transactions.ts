@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { Check } from "../runner/suite.ts";
+import type { Check } from "../../runner/suite.ts";
 import type { BothTools } from "./both-tools.ts";
 
 const TOOL = "kafka-transactions";

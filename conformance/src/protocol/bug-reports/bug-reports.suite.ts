@@ -1,12 +1,12 @@
-import { cleaningStories } from "../bug-reports/cleaning.ts";
-import { limitStories } from "../bug-reports/limits.ts";
-import { oddInputStories } from "../bug-reports/odd-input.ts";
-import { restartStories } from "../bug-reports/restarts.ts";
-import type { RestartStory, Stage, Story } from "../bug-reports/story.ts";
-import { timeStories } from "../bug-reports/times.ts";
-import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
-import type { RunningBroker } from "../runner/target.ts";
-import { WireConnection } from "../wire/connection.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { cleaningStories } from "./cleaning.ts";
+import { limitStories } from "./limits.ts";
+import { unusualRequestStories } from "./unusual-requests.ts";
+import { restartStories } from "./restarts.ts";
+import type { RestartStory, Stage, Story } from "./reproduction.ts";
+import { timeStories } from "./timestamps.ts";
+import { bothTargets, type Suite, type SuiteContext } from "../../runner/suite.ts";
 
 const settings = {
   "log.initial.task.delay.ms": "0",
@@ -23,13 +23,19 @@ const restartSettings = { ...settings, "log.cleaner.backoff.ms": "3600000" };
 /** What people have reported of other brokers and clients, one check for each report. */
 export const bugReports: Suite = {
   name: "bug-reports",
-  about: "public bug reports about times, limits, odd input, cleaning and restarts, replayed",
+  about:
+    "reproductions of public bug reports about timestamps, limits, unusual requests, compaction and restarts",
   targets: bothTargets,
   needs: [],
   limitMs: 400_000,
   async run(context) {
     await using first = await context.target.start({ settings });
-    for (const story of [...timeStories, ...limitStories, ...oddInputStories, ...cleaningStories]) {
+    for (const story of [
+      ...timeStories,
+      ...limitStories,
+      ...unusualRequestStories,
+      ...cleaningStories,
+    ]) {
       await context.check(nameOf(story), () => onStage(first, story.run));
     }
     await using second = await acrossRestart(context, first, "stop");

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { RecordBatch } from "@naru/protocol";
-import { until } from "../runner/waiting.ts";
-import { batchOf, produce, readAll, textRecord } from "../wire/topic.ts";
+import { until } from "@naru/harness/waiting";
+import { batchOf, produce, readAll, textRecord } from "@naru/harness/wire/topic";
 import { configValue, everyBroker, setConfig, topicResource } from "./config-steps.ts";
-import { LIMIT_MS, type Story } from "./story.ts";
+import { LIMIT_MS, type Story } from "./reproduction.ts";
 import { append, batchAt, newPartition, offsetsIn, untilOffsets } from "./topic-steps.ts";
 
 const HOUR_MS = 3_600_000;

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
-import { until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
-import type { WireConnection } from "../wire/connection.ts";
-import { nameOf } from "../wire/topic.ts";
-import { LIMIT_MS } from "./story.ts";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { nameOf } from "@naru/harness/wire/topic";
+import { LIMIT_MS } from "./reproduction.ts";
 
 interface Resource {
   readonly resourceType: number;

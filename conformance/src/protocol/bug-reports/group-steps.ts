@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import type { JoinGroupRequestDraft } from "@naru/protocol/messages/join-group";
-import { until } from "../runner/waiting.ts";
-import type { WireConnection } from "../wire/connection.ts";
-import { groupCalls } from "../wire/group-calls.ts";
-import { nameOf, type PartitionName } from "../wire/topic.ts";
-import { findCoordinator, stableOffset } from "../wire/transactional-writer.ts";
-import { LIMIT_MS } from "./story.ts";
+import { until } from "@naru/harness/waiting";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { groupCalls } from "@naru/harness/wire/group-calls";
+import { nameOf, type PartitionName } from "@naru/harness/wire/topic";
+import { findCoordinator, stableOffset } from "../../transactions/transactional-writer.ts";
+import { LIMIT_MS } from "./reproduction.ts";
 
 /** A member of a classic group in one generation. */
 export interface Member {

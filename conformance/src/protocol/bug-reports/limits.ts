@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
+import { calls } from "@naru/harness/wire/calls";
+import { createTopic, nameOf, newProducer, produce } from "@naru/harness/wire/topic";
+import { transactionalProducer } from "@naru/harness/wire/transactions";
 import { transactionCalls } from "../differential/transaction-calls.ts";
-import { calls } from "../wire/calls.ts";
-import { createTopic, nameOf, newProducer, produce } from "../wire/topic.ts";
-import { transactionalProducer } from "../wire/transactions.ts";
 import { alterConfig, configValue, setConfig, topicResource } from "./config-steps.ts";
 import { committedOffset, join, sync } from "./group-steps.ts";
-import { LIMIT_MS, type Story } from "./story.ts";
+import { LIMIT_MS, type Story } from "./reproduction.ts";
 import { append, batchAt, deleteTopic, newPartition, offsetsIn } from "./topic-steps.ts";
 import { topicNames } from "./topic-steps.ts";
 
@@ -106,7 +106,7 @@ export const limitStories: readonly Story[] = [
     },
   },
   {
-    behaviour: "a producer's sequence goes on at 0 after 2^31 - 1",
+    behaviour: "a producer's sequence continues at 0 after 2^31 - 1",
     report: "redpanda-data/redpanda#4854",
     async run({ connection }) {
       const at = await newPartition(connection, "wrapping");

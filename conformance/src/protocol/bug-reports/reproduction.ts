@@ -1,5 +1,5 @@
-import type { RunningBroker } from "../runner/target.ts";
-import type { WireConnection } from "../wire/connection.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import type { WireConnection } from "@naru/harness/wire/connection";
 
 /** The broker of a story, and a connection that is the story's own. */
 export interface Stage {

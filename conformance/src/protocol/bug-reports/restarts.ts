@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { groupCalls } from "../wire/group-calls.ts";
-import { nameOf, offsetAt, readAll, type PartitionName } from "../wire/topic.ts";
+import { groupCalls } from "@naru/harness/wire/group-calls";
+import { nameOf, offsetAt, readAll, type PartitionName } from "@naru/harness/wire/topic";
 import { eagerlyCompacted } from "./cleaning.ts";
 import { everyBroker, setConfig } from "./config-steps.ts";
 import { commit, committedOffset, join, sync } from "./group-steps.ts";
-import type { RestartStory } from "./story.ts";
+import type { RestartStory } from "./reproduction.ts";
 import { append, batchAt, deleteRecords, deleteTopic, EARLIEST, LATEST } from "./topic-steps.ts";
 import { newPartition, offsetsIn, topicNames, untilOffsets } from "./topic-steps.ts";
 
@@ -101,7 +101,7 @@ export const restartStories: readonly RestartStory[] = [
     },
   },
   {
-    behaviour: "a partition whose segment files were removed goes on at its log start offset",
+    behaviour: "a partition whose segment files were removed resumes at its log start offset",
     report: "apache/kafka#6652",
     ending: "stop",
     async before({ connection }) {

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { RecordBatch, type CompressionType, type Writer } from "@naru/protocol";
-import { calls } from "../wire/calls.ts";
-import type { WireConnection } from "../wire/connection.ts";
-import { nameOf, offsetAt, type PartitionName } from "../wire/topic.ts";
-import { TransactionalWriter } from "../wire/transactional-writer.ts";
-import type { Story } from "./story.ts";
+import { calls } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { nameOf, offsetAt, type PartitionName } from "@naru/harness/wire/topic";
+import { TransactionalWriter } from "../../transactions/transactional-writer.ts";
+import type { Story } from "./reproduction.ts";
 import { append, batchAt, deleteRecords, MAX_TIMESTAMP, newPartition } from "./topic-steps.ts";
 
 const codecs: readonly CompressionType[] = ["none", "gzip", "snappy", "lz4", "zstd"];

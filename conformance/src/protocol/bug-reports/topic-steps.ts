@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import type { BatchOptions } from "@naru/protocol";
-import { until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
-import type { WireConnection } from "../wire/connection.ts";
-import { batchOf, createTopic, nameOf, offsetAt, produce } from "../wire/topic.ts";
-import { readAll, textRecord, type PartitionName } from "../wire/topic.ts";
-import { LIMIT_MS } from "./story.ts";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, nameOf, offsetAt, produce } from "@naru/harness/wire/topic";
+import { readAll, textRecord, type PartitionName } from "@naru/harness/wire/topic";
+import { LIMIT_MS } from "./reproduction.ts";
 
 /** The times by which ListOffsets is asked for something other than a time. */
 export const LATEST = -1;

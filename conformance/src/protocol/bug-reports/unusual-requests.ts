@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { Reader, Writer } from "@naru/protocol";
-import { groupCalls } from "../wire/group-calls.ts";
-import { nameOf } from "../wire/topic.ts";
+import { groupCalls } from "@naru/harness/wire/group-calls";
+import { nameOf } from "@naru/harness/wire/topic";
 import { commit, committedOffset, joinRequest } from "./group-steps.ts";
-import type { Story } from "./story.ts";
+import type { Story } from "./reproduction.ts";
 import { newPartition } from "./topic-steps.ts";
 
 /** Reports about requests that are legal, though few clients send them. */
-export const oddInputStories: readonly Story[] = [
+export const unusualRequestStories: readonly Story[] = [
   {
     behaviour: "a group with an empty id commits, fetches and is described",
     report: "apache/kafka#4851",

@@ -1,8 +1,8 @@
 import { ZERO_UUID } from "@naru/protocol";
-import { calls } from "../wire/calls.ts";
-import { adminCalls } from "../wire/admin-calls.ts";
-import type { Dice } from "./dice.ts";
-import type { Pair } from "./pair.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { adminCalls } from "@naru/harness/wire/admin-calls";
+import { calls } from "@naru/harness/wire/calls";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Place, Scenario } from "./scenario.ts";
 
 const STEPS = 50;
@@ -42,13 +42,13 @@ const configValues: Readonly<Record<string, readonly (string | null)[]>> = {
 };
 
 class Operator {
-  readonly #pair: Pair;
-  readonly #dice: Dice;
+  readonly #pair: BrokerPair;
+  readonly #dice: SeededRandom;
   readonly #prefix: string;
   /** Topics that there may be. */
   readonly #names: readonly string[];
 
-  constructor(pair: Pair, dice: Dice, place: Place) {
+  constructor(pair: BrokerPair, dice: SeededRandom, place: Place) {
     this.#pair = pair;
     this.#dice = dice;
     this.#prefix = place.topic;

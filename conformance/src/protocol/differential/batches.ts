@@ -4,8 +4,8 @@ import {
   RecordBatch,
   type RecordToWrite,
 } from "@naru/protocol";
-import { batchOf } from "../wire/topic.ts";
-import type { Dice } from "./dice.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { batchOf } from "@naru/harness/wire/topic";
 
 /** The contents of a batch, before it gets the producer id of one of the brokers. */
 export interface BatchPlan {
@@ -28,7 +28,7 @@ export interface RecordChoices {
 }
 
 /** Records whose times go up and down. */
-export function randomRecords(dice: Dice, choices: RecordChoices): RecordToWrite[] {
+export function randomRecords(dice: SeededRandom, choices: RecordChoices): RecordToWrite[] {
   const { count, timeMs, spreadMs = 1_000, valueBytesMax = 60 } = choices;
   return Array.from({ length: count }, (_, index) => ({
     timestamp: timeMs + dice.between(-spreadMs, spreadMs),

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import { startKafka } from "../kafka/server.ts";
-import { startNaru } from "../naru/broker.ts";
-import type { RunningBroker, StartOptions } from "../runner/target.ts";
-import type { Call } from "../wire/connection.ts";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import { startNaru } from "@naru/harness/brokers/naru";
+import type { RunningBroker, StartOptions } from "@naru/harness/brokers/target";
+import type { Call } from "@naru/harness/wire/connection";
 import { BrokerSide } from "./broker-side.ts";
 import { type Difference, differencesOf } from "./difference.ts";
 
@@ -12,13 +12,13 @@ const kafkaSettings = { "group.consumer.assignor.offload.enable": "false" };
 /** The fields of a request: the same for both brokers, or with each broker's own ids. */
 export type DraftFor<Draft> = Draft | ((side: BrokerSide) => Draft);
 
-export interface PairOptions {
+export interface BrokerPairOptions {
   readonly settings?: Readonly<Record<string, string>>;
   readonly folders?: { readonly naru: string; readonly kafka: string };
 }
 
 /** Our broker and Apache Kafka, which get the same requests. */
-export class Pair implements AsyncDisposable {
+export class BrokerPair implements AsyncDisposable {
   readonly naru: BrokerSide;
   readonly kafka: BrokerSide;
   readonly differences: Difference[] = [];
@@ -32,17 +32,20 @@ export class Pair implements AsyncDisposable {
     this.kafka = kafka;
   }
 
-  static async start(options: PairOptions = {}): Promise<Pair> {
+  static async start(options: BrokerPairOptions = {}): Promise<BrokerPair> {
     const settings = options.settings ?? {};
     const [naru, kafka] = await Promise.all([
       startNaru(startOptions(settings, options.folders?.naru)),
       startKafka(startOptions({ ...settings, ...kafkaSettings }, options.folders?.kafka)),
     ]);
-    return Pair.of(naru, kafka);
+    return BrokerPair.of(naru, kafka);
   }
 
-  static async of(naru: RunningBroker, kafka: RunningBroker): Promise<Pair> {
-    return new Pair(await BrokerSide.open("naru", naru), await BrokerSide.open("kafka", kafka));
+  static async of(naru: RunningBroker, kafka: RunningBroker): Promise<BrokerPair> {
+    return new BrokerPair(
+      await BrokerSide.open("naru", naru),
+      await BrokerSide.open("kafka", kafka),
+    );
   }
 
   get sides(): readonly [BrokerSide, BrokerSide] {

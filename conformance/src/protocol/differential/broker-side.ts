@@ -1,9 +1,9 @@
-import type { RunningBroker } from "../runner/target.ts";
-import { until, within } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
-import { type Call, requestFrame, WireConnection } from "../wire/connection.ts";
-import { newProducer, untilLed } from "../wire/topic.ts";
-import { type Leaves, leavesOf, type OwnNames } from "./plain-response.ts";
+import type { RunningBroker } from "@naru/harness/brokers/target";
+import { until, within } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import { type Call, requestFrame, WireConnection } from "@naru/harness/wire/connection";
+import { newProducer, untilLed } from "@naru/harness/wire/topic";
+import { type Leaves, leavesOf, type OwnNames } from "./normalize-response.ts";
 
 const METADATA_WITH_IDS = 12;
 const LATEST = -1;

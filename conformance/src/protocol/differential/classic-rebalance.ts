@@ -2,11 +2,11 @@ import { setTimeout as pause } from "node:timers/promises";
 import { Writer, errorByCode } from "@naru/protocol";
 import { encodeConsumerProtocolAssignment } from "@naru/protocol/messages/consumer-protocol-assignment";
 import { encodeConsumerProtocolSubscription } from "@naru/protocol/messages/consumer-protocol-subscription";
-import { within } from "../runner/waiting.ts";
-import { groupCalls } from "../wire/group-calls.ts";
+import { within } from "@naru/harness/waiting";
+import { groupCalls } from "@naru/harness/wire/group-calls";
 import type { BrokerSide } from "./broker-side.ts";
 import type { GroupMember } from "./group-member.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 
 const JOIN_VERSION = 9;
 const SYNC_VERSION = 5;
@@ -47,7 +47,7 @@ export function joinRequest(
  * first topic, by their order. The results of both brokers are compared.
  */
 export async function rebalanceClassic(
-  pair: Pair,
+  pair: BrokerPair,
   members: readonly GroupMember[],
   topics: readonly string[],
 ): Promise<{ joined: GroupMember[]; isStuck: boolean }> {

@@ -1,10 +1,10 @@
 import { ONE_UUID } from "@naru/protocol";
-import { calls } from "../wire/calls.ts";
-import { adminCalls } from "../wire/admin-calls.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { adminCalls } from "@naru/harness/wire/admin-calls";
+import { calls } from "@naru/harness/wire/calls";
 import type { BrokerSide } from "./broker-side.ts";
 import { createCommonTopic } from "./common-topic.ts";
-import type { Dice } from "./dice.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
 
 const STEPS = 40;
@@ -40,7 +40,11 @@ interface Topics {
   readonly strange: readonly string[];
 }
 
-async function metadata(pair: Pair, dice: Dice, { names, strange }: Topics): Promise<void> {
+async function metadata(
+  pair: BrokerPair,
+  dice: SeededRandom,
+  { names, strange }: Topics,
+): Promise<void> {
   const version = dice.between(0, 13);
   // The oldest versions always create what is missing, and Kafka takes its time about it.
   const others = version < FIRST_METADATA_WITH_AUTO_CREATION ? strange.slice(0, -1) : strange;
@@ -67,8 +71,8 @@ async function metadata(pair: Pair, dice: Dice, { names, strange }: Topics): Pro
 }
 
 async function describeTopicPartitions(
-  pair: Pair,
-  dice: Dice,
+  pair: BrokerPair,
+  dice: SeededRandom,
   { names, strange }: Topics,
 ): Promise<void> {
   const asked = [...dice.some(names, dice.between(1, 3)), ...dice.some(strange, dice.below(2))];
@@ -83,7 +87,7 @@ async function describeTopicPartitions(
   });
 }
 
-async function describeCluster(pair: Pair, dice: Dice): Promise<void> {
+async function describeCluster(pair: BrokerPair, dice: SeededRandom): Promise<void> {
   const version = dice.between(0, 2);
   await pair.ask(adminCalls.describeCluster, version, {
     includeClusterAuthorizedOperations: dice.chance(0.5),
@@ -92,21 +96,25 @@ async function describeCluster(pair: Pair, dice: Dice): Promise<void> {
   });
 }
 
-async function listConfigResources(pair: Pair, dice: Dice): Promise<void> {
+async function listConfigResources(pair: BrokerPair, dice: SeededRandom): Promise<void> {
   // All topics would be those of all sequences, which both have.
   const version = dice.between(0, 1);
   const resourceTypes = dice.some([4, 8, 16, 32, 2, 99], dice.between(1, 2));
   await pair.ask(adminCalls.listConfigResources, version, version === 0 ? {} : { resourceTypes });
 }
 
-async function describeLogDirs(pair: Pair, dice: Dice, names: readonly string[]): Promise<void> {
+async function describeLogDirs(
+  pair: BrokerPair,
+  dice: SeededRandom,
+  names: readonly string[],
+): Promise<void> {
   const topics = [{ topic: dice.pick([...names, "nowhere"]), partitions: [0, 7] }];
   await pair.ask(adminCalls.describeLogDirs, dice.between(1, 4), { topics });
 }
 
 async function describeProducersOf(
-  pair: Pair,
-  dice: Dice,
+  pair: BrokerPair,
+  dice: SeededRandom,
   { names, strange }: Topics,
 ): Promise<void> {
   const topics = dice

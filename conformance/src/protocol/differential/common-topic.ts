@@ -1,5 +1,5 @@
-import { calls } from "../wire/calls.ts";
-import type { Pair } from "./pair.ts";
+import { calls } from "@naru/harness/wire/calls";
+import type { BrokerPair } from "./broker-pair.ts";
 
 const CREATE_VERSION = 7;
 const TIMEOUT_MS = 10_000;
@@ -11,7 +11,7 @@ export interface CommonTopic {
 }
 
 /** A topic of both brokers; comes back when both lead it. */
-export async function createCommonTopic(pair: Pair, topic: CommonTopic): Promise<void> {
+export async function createCommonTopic(pair: BrokerPair, topic: CommonTopic): Promise<void> {
   const partitions = topic.partitions ?? 1;
   const configs = Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value }));
   await pair.ask(calls.createTopics, CREATE_VERSION, {

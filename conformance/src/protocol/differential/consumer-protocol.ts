@@ -1,12 +1,12 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { until } from "../runner/waiting.ts";
-import { groupCalls } from "../wire/group-calls.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { until } from "@naru/harness/waiting";
+import { groupCalls } from "@naru/harness/wire/group-calls";
 import type { BrokerSide } from "./broker-side.ts";
 import { joinRequest, rebalanceClassic } from "./classic-rebalance.ts";
 import { createCommonTopic } from "./common-topic.ts";
-import type { Dice } from "./dice.ts";
 import { GroupMember, type OwnedTopic } from "./group-member.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
 import { GROUP, untilCoordinated } from "./transactional-ids.ts";
 
@@ -33,15 +33,15 @@ export const consumerProtocol: Scenario = {
 };
 
 class GroupRun {
-  readonly #pair: Pair;
-  readonly #dice: Dice;
+  readonly #pair: BrokerPair;
+  readonly #dice: SeededRandom;
   readonly #topics: readonly string[];
   readonly #groups: readonly string[];
   #members: GroupMember[] = [];
   /** Whether a member of a classic group waits for others, so that the result depends on timing. */
   isStuck = false;
 
-  constructor(pair: Pair, dice: Dice, name: string) {
+  constructor(pair: BrokerPair, dice: SeededRandom, name: string) {
     this.#pair = pair;
     this.#dice = dice;
     this.#topics = [`${name}-t0`, `${name}-t1`];

@@ -1,9 +1,9 @@
-import { until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
 import type { BrokerSide } from "./broker-side.ts";
 import { createCommonTopic } from "./common-topic.ts";
-import type { Dice } from "./dice.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
 import { transactionCalls } from "./transaction-calls.ts";
 import { setTransactionLevel } from "./transaction-level.ts";
@@ -50,14 +50,18 @@ interface Identity {
 }
 
 class CoordinationRun {
-  readonly #pair: Pair;
-  readonly #dice: Dice;
+  readonly #pair: BrokerPair;
+  readonly #dice: SeededRandom;
   readonly #topic: string;
   /** Of transaction.version. */
   readonly #level: number;
   readonly #ids: Owned[];
 
-  constructor(pair: Pair, dice: Dice, { topic, level }: { topic: string; level: number }) {
+  constructor(
+    pair: BrokerPair,
+    dice: SeededRandom,
+    { topic, level }: { topic: string; level: number },
+  ) {
     this.#pair = pair;
     this.#dice = dice;
     this.#topic = topic;

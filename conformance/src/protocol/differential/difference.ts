@@ -1,4 +1,4 @@
-import type { Leaves } from "./plain-response.ts";
+import type { Leaves } from "./normalize-response.ts";
 
 /** One value that differs in the responses of both brokers. */
 export interface Difference extends LeafDifference {

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { apacheKafka } from "../runner/needs.ts";
-import type { Suite, SuiteContext } from "../runner/suite.ts";
-import { accepted, acceptedBy, met } from "./accepted.ts";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import type { Suite, SuiteContext } from "../../runner/suite.ts";
+import { accepted, acceptedBy, met } from "./accepted-differences.ts";
 import { consumerProtocol } from "./consumer-protocol.ts";
 import { type Difference, describe } from "./difference.ts";
-import { Pair } from "./pair.ts";
+import { BrokerPair } from "./broker-pair.ts";
 import { RestartRun } from "./restart.ts";
 import { brokerSettings, runSeed, scenarios } from "./scenarios.ts";
 import { transactions } from "./transactions.ts";
@@ -29,7 +29,8 @@ const FAILURES_SHOWN_MAX = 5;
 /** Seeded sequences of requests to our broker and to Apache Kafka: same responses, or a reason. */
 export const differential: Suite = {
   name: "differential",
-  about: "our broker and Apache Kafka, asked the same, answer the same but for what is listed",
+  about:
+    "random requests get the same responses from Naru and Apache Kafka, except for listed differences",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 600_000,
@@ -47,7 +48,7 @@ export const differential: Suite = {
 };
 
 async function compareResponses({ check, note }: SuiteContext): Promise<void> {
-  await using pair = await Pair.start({ settings: brokerSettings });
+  await using pair = await BrokerPair.start({ settings: brokerSettings });
   for (const scenario of scenarios) {
     const count = seedCounts[scenario.name]!;
     await check(`${count} sequences of ${scenario.name}`, async () => {
@@ -62,7 +63,7 @@ async function compareResponses({ check, note }: SuiteContext): Promise<void> {
 /** Without verification, a producer can write in a transaction that no coordinator knows. */
 async function compareUnverified({ check }: SuiteContext): Promise<void> {
   const settings = { ...brokerSettings, "transaction.partition.verification.enable": "false" };
-  await using pair = await Pair.start({ settings });
+  await using pair = await BrokerPair.start({ settings });
   await check("3 sequences of transactions without verification", async () => {
     for (let seed = 101; seed <= 103; seed += 1) await runSeed(pair, transactions, seed);
     judge(pair.differences);
@@ -77,7 +78,7 @@ async function comparePolicies({ check }: SuiteContext): Promise<void> {
     [160, "downgrade"],
   ] as const) {
     const settings = { ...brokerSettings, "group.consumer.migration.policy": policy };
-    await using pair = await Pair.start({ settings });
+    await using pair = await BrokerPair.start({ settings });
     await check(`2 sequences of consumer-protocol, conversion ${policy}`, async () => {
       for (let seed = first; seed < first + 2; seed += 1) {
         await runSeed(pair, consumerProtocol, seed);

@@ -6,11 +6,11 @@
  * Prints each difference that is not accepted (with --all: also the accepted), each kind once.
  */
 import { parseArgs } from "node:util";
-import { newFolder, removeAllFolders } from "../runner/folders.ts";
-import { endAllProcesses } from "../runner/processes.ts";
-import { acceptedBy } from "./accepted.ts";
+import { endAllProcesses } from "@naru/harness/processes";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { acceptedBy } from "./accepted-differences.ts";
 import { describe, type Difference } from "./difference.ts";
-import { Pair } from "./pair.ts";
+import { BrokerPair } from "./broker-pair.ts";
 import { RestartRun } from "./restart.ts";
 import { brokerSettings, runSeed, scenarios } from "./scenarios.ts";
 
@@ -29,7 +29,7 @@ async function main(): Promise<void> {
   if (values.restart) return report(await restarted(Number(values.first)), values);
   const set = values.set.map((each) => each.split("=") as [string, string]);
   const settings = { ...brokerSettings, ...Object.fromEntries(set) };
-  await using pair = await Pair.start({ settings });
+  await using pair = await BrokerPair.start({ settings });
   const first = Number(values.first);
   for (const scenario of scenarios) {
     if (values.scenario.length > 0 && !values.scenario.includes(scenario.name)) continue;

@@ -1,9 +1,9 @@
-import { calls } from "../wire/calls.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { calls } from "@naru/harness/wire/calls";
 import { build, codecs, randomRecords } from "./batches.ts";
 import type { BrokerSide } from "./broker-side.ts";
 import { createCommonTopic } from "./common-topic.ts";
-import type { Dice } from "./dice.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Place, Scenario } from "./scenario.ts";
 
 const PARTITIONS = 3;
@@ -31,14 +31,14 @@ interface Session {
 }
 
 class Readers {
-  readonly #pair: Pair;
-  readonly #dice: Dice;
+  readonly #pair: BrokerPair;
+  readonly #dice: SeededRandom;
   readonly #topics: readonly string[];
   readonly #sessions = new Map<string, Session>();
   /** About where each partition ends. */
   readonly #ends = new Map<string, number>();
 
-  constructor(pair: Pair, dice: Dice, place: Place) {
+  constructor(pair: BrokerPair, dice: SeededRandom, place: Place) {
     this.#pair = pair;
     this.#dice = dice;
     this.#topics = [`${place.topic}-a`, `${place.topic}-b`];

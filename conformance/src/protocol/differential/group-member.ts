@@ -1,5 +1,5 @@
+import { WireConnection } from "@naru/harness/wire/connection";
 import type { BrokerSide } from "./broker-side.ts";
-import { WireConnection } from "../wire/connection.ts";
 
 export interface OwnedTopic {
   readonly topicId: string;

@@ -1,10 +1,10 @@
-import { calls } from "../wire/calls.ts";
-import { adminCalls } from "../wire/admin-calls.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { adminCalls } from "@naru/harness/wire/admin-calls";
+import { calls } from "@naru/harness/wire/calls";
 import { type BatchPlan, build, codecs, randomRecords } from "./batches.ts";
 import type { BrokerSide } from "./broker-side.ts";
 import { createCommonTopic } from "./common-topic.ts";
-import type { Dice } from "./dice.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Place, Scenario } from "./scenario.ts";
 
 const PARTITIONS = 3;
@@ -38,15 +38,15 @@ export const idempotence: Scenario = {
 /** A sequence of produced batches that can go on after the brokers were started again. */
 export class ProducerSequence {
   /** Whom it goes on with; the sides must know the same producers and topics. */
-  pair: Pair;
-  readonly #dice: Dice;
+  pair: BrokerPair;
+  readonly #dice: SeededRandom;
   readonly #topic: string;
   readonly #tracks = new Map<string, Track>();
   readonly #sent: Sent[] = [];
   readonly #timeMs = Date.now();
   #firstProducer = 0;
 
-  constructor(pair: Pair, dice: Dice, place: Place) {
+  constructor(pair: BrokerPair, dice: SeededRandom, place: Place) {
     this.pair = pair;
     this.#dice = dice;
     this.#topic = place.topic;
@@ -161,7 +161,7 @@ export class ProducerSequence {
 }
 
 /** What the partitions of a topic remember of their producers. */
-export async function describeProducers(pair: Pair, topic: string): Promise<void> {
+export async function describeProducers(pair: BrokerPair, topic: string): Promise<void> {
   const partitionIndexes = Array.from({ length: PARTITIONS }, (_, index) => index);
   await pair.ask(adminCalls.describeProducers, 0, { topics: [{ name: topic, partitionIndexes }] });
 }

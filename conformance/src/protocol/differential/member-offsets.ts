@@ -1,10 +1,10 @@
-import { until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
-import { groupCalls } from "../wire/group-calls.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import { groupCalls } from "@naru/harness/wire/group-calls";
 import type { BrokerSide } from "./broker-side.ts";
 import { createCommonTopic } from "./common-topic.ts";
-import type { Dice } from "./dice.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
 import { transactionCalls } from "./transaction-calls.ts";
 import { GROUP, TRANSACTION, untilCoordinated, untilSettled } from "./transactional-ids.ts";
@@ -37,12 +37,12 @@ interface Member {
 }
 
 class MemberRun {
-  readonly #pair: Pair;
-  readonly #dice: Dice;
+  readonly #pair: BrokerPair;
+  readonly #dice: SeededRandom;
   readonly #topic: string;
   readonly #members: Member[] = [];
 
-  constructor(pair: Pair, dice: Dice, topic: string) {
+  constructor(pair: BrokerPair, dice: SeededRandom, topic: string) {
     this.#pair = pair;
     this.#dice = dice;
     this.#topic = topic;

@@ -1,8 +1,8 @@
-import { calls } from "../wire/calls.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { calls } from "@naru/harness/wire/calls";
 import { build, codecs, randomRecords } from "./batches.ts";
 import { createCommonTopic } from "./common-topic.ts";
-import type { Dice } from "./dice.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
 
 const BATCHES = 30;
@@ -40,7 +40,11 @@ interface Filled {
   readonly startMs: number;
 }
 
-async function append(pair: Pair, dice: Dice, { name, startMs }: Filled): Promise<void> {
+async function append(
+  pair: BrokerPair,
+  dice: SeededRandom,
+  { name, startMs }: Filled,
+): Promise<void> {
   const timeMs = startMs + dice.between(0, 1_000);
   const count = dice.between(1, 8);
   const spreadMs = dice.pick([0, 5, 300]);
@@ -56,14 +60,18 @@ async function append(pair: Pair, dice: Dice, { name, startMs }: Filled): Promis
   });
 }
 
-async function deleteRecords(pair: Pair, dice: Dice, name: string): Promise<void> {
+async function deleteRecords(pair: BrokerPair, dice: SeededRandom, name: string): Promise<void> {
   const partitions = [{ partitionIndex: 0, offset: dice.between(0, 60) }];
   const topics = [{ name, partitions }];
   await pair.ask(calls.deleteRecords, 2, { topics, timeoutMs: TIMEOUT_MS });
   pair.step("after DeleteRecords");
 }
 
-async function listOffsets(pair: Pair, dice: Dice, { name, startMs }: Filled): Promise<void> {
+async function listOffsets(
+  pair: BrokerPair,
+  dice: SeededRandom,
+  { name, startMs }: Filled,
+): Promise<void> {
   const version = dice.between(1, 11);
   const asked = dice.some([0, 1, 2], dice.chance(0.8) ? 1 : 2);
   if (dice.chance(0.05)) asked.push(asked[0]!);
@@ -82,7 +90,11 @@ async function listOffsets(pair: Pair, dice: Dice, { name, startMs }: Filled): P
   });
 }
 
-async function offsetForLeaderEpoch(pair: Pair, dice: Dice, name: string): Promise<void> {
+async function offsetForLeaderEpoch(
+  pair: BrokerPair,
+  dice: SeededRandom,
+  name: string,
+): Promise<void> {
   const version = dice.between(2, 4);
   await pair.ask(calls.offsetForLeaderEpoch, version, {
     ...(version >= 3 ? { replicaId: -1 } : {}),

@@ -1,9 +1,9 @@
-import { calls } from "../wire/calls.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { calls } from "@naru/harness/wire/calls";
 import { type BatchPlan, build, codecs, randomRecords, withCrc } from "./batches.ts";
 import type { BrokerSide } from "./broker-side.ts";
 import { createCommonTopic } from "./common-topic.ts";
-import type { Dice } from "./dice.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
 import { compareBatches } from "./whole-partition.ts";
 
@@ -50,13 +50,13 @@ interface Piece {
 }
 
 interface Run {
-  readonly dice: Dice;
+  readonly dice: SeededRandom;
   readonly names: readonly string[];
   /** Topics into which one took a batch that the other did not: not compared any further. */
   readonly parted: Set<string>;
 }
 
-async function produceOnce(pair: Pair, { dice, names, parted }: Run): Promise<void> {
+async function produceOnce(pair: BrokerPair, { dice, names, parted }: Run): Promise<void> {
   const version = dice.between(3, 13);
   const pieces = piecesFor(dice, names);
   pair.step(pieces.map(({ topic, what }) => `${topic} ${what}`).join(", "));
@@ -87,7 +87,7 @@ async function produceOnce(pair: Pair, { dice, names, parted }: Run): Promise<vo
  * One or two topics. What makes Apache Kafka fail the whole request, whichever partition it is in,
  * is sent alone: magic, length and codec.
  */
-function piecesFor(dice: Dice, names: readonly string[]): Piece[] {
+function piecesFor(dice: SeededRandom, names: readonly string[]): Piece[] {
   if (dice.chance(0.8)) return [pieceFor(dice, dice.pick(names))];
   const pieces = dice.some(names, 2).map((topic) => pieceFor(dice, topic));
   const alone = pieces.find(({ what }) => /field at (8|16) |codec/.test(what));
@@ -95,14 +95,14 @@ function piecesFor(dice: Dice, names: readonly string[]): Piece[] {
   return pieces[0]!.topic === pieces[1]?.topic ? [pieces[0]!] : pieces;
 }
 
-function pieceFor(dice: Dice, name: string): Piece {
+function pieceFor(dice: SeededRandom, name: string): Piece {
   const topic = dice.chance(0.03) ? dice.pick(["no such topic", "not-there", ""]) : name;
   const partition = dice.chance(0.03) ? dice.pick([1, -1, 7]) : 0;
   return { topic, partition, ...recordsFor(dice) };
 }
 
 /** Null records are left out: Apache Kafka 4.3.1 never answers them. */
-function recordsFor(dice: Dice): { records: Uint8Array; what: string } {
+function recordsFor(dice: SeededRandom): { records: Uint8Array; what: string } {
   if (dice.chance(0.03)) return { records: new Uint8Array(dice.pick([0, 5])), what: "nothing" };
   const plan = planFor(dice);
   const records = build(plan);
@@ -132,7 +132,7 @@ function recordsFor(dice: Dice): { records: Uint8Array; what: string } {
   return { records: withCrc(withCodec(records, codec)), what: `${name} as codec ${codec}` };
 }
 
-function planFor(dice: Dice): BatchPlan {
+function planFor(dice: SeededRandom): BatchPlan {
   const nowMs = Date.now();
   const timeMs = dice.pick([
     nowMs,
@@ -176,7 +176,7 @@ const fields = [
 ] as const;
 const ATTRIBUTES_AT = 21;
 
-function damaged(dice: Dice, bytes: Uint8Array): { records: Uint8Array; what: string } {
+function damaged(dice: SeededRandom, bytes: Uint8Array): { records: Uint8Array; what: string } {
   const records = bytes.slice();
   if (dice.chance(0.4) && !isCompressed(records)) {
     // A byte of the records: lengths, deltas, keys ...

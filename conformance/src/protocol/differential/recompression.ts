@@ -1,9 +1,9 @@
-import { calls } from "../wire/calls.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { calls } from "@naru/harness/wire/calls";
 import { type BatchPlan, build, codecs, randomRecords } from "./batches.ts";
 import type { BrokerSide } from "./broker-side.ts";
 import { createCommonTopic } from "./common-topic.ts";
-import type { Dice } from "./dice.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
 import { transactionCalls } from "./transaction-calls.ts";
 import { compareBatches } from "./whole-partition.ts";
@@ -48,14 +48,14 @@ export const recompression: Scenario = {
 };
 
 interface Run {
-  readonly dice: Dice;
+  readonly dice: SeededRandom;
   readonly topic: string;
   /** Of the producers that both sides know. */
   readonly producer: number;
   readonly words: string;
 }
 
-async function produceSome(pair: Pair, { dice, topic, producer, words }: Run): Promise<void> {
+async function produceSome(pair: BrokerPair, { dice, topic, producer, words }: Run): Promise<void> {
   let nextSequence = 0;
   let last: Sent | undefined;
   for (let step = 0; step < STEPS / topicConfigs.length; step += 1) {
@@ -79,7 +79,7 @@ async function produceSome(pair: Pair, { dice, topic, producer, words }: Run): P
   }
 }
 
-function planFor(dice: Dice, baseSequence: number): Sent {
+function planFor(dice: SeededRandom, baseSequence: number): Sent {
   const hasProducer = dice.chance(0.5);
   const valueBytesMax = dice.chance(0.3) ? 20_000 : 100;
   const count = dice.between(1, 30);
@@ -92,7 +92,7 @@ function planFor(dice: Dice, baseSequence: number): Sent {
 
 /** A marker behind the records: stored as it is, but for its time. */
 async function endTransaction(
-  pair: Pair,
+  pair: BrokerPair,
   { topic, producer }: { readonly topic: string; readonly producer: number },
 ): Promise<void> {
   await pair.ask(transactionCalls.writeMarkers, MARKERS_VERSION, (side: BrokerSide) => ({

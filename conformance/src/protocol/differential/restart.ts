@@ -1,8 +1,8 @@
-import { calls } from "../wire/calls.ts";
-import { Dice } from "./dice.ts";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import { calls } from "@naru/harness/wire/calls";
 import type { Difference } from "./difference.ts";
 import { describeProducers, ProducerSequence } from "./idempotence.ts";
-import { Pair } from "./pair.ts";
+import { BrokerPair } from "./broker-pair.ts";
 import { compareBatches } from "./whole-partition.ts";
 
 const PARTITIONS = [0, 1, 2];
@@ -25,13 +25,16 @@ export interface Folders {
  */
 export class RestartRun {
   readonly differences: Difference[] = [];
-  readonly #dice: Dice;
+  readonly #dice: SeededRandom;
   readonly #folders: Folders;
   readonly #topic: string;
-  #pair: Pair;
+  #pair: BrokerPair;
   #sequence: ProducerSequence;
 
-  private constructor(pair: Pair, options: { dice: Dice; folders: Folders; topic: string }) {
+  private constructor(
+    pair: BrokerPair,
+    options: { dice: SeededRandom; folders: Folders; topic: string },
+  ) {
     this.#pair = pair;
     this.#dice = options.dice;
     this.#folders = options.folders;
@@ -40,8 +43,12 @@ export class RestartRun {
   }
 
   static async begin(folders: Folders, seed: number): Promise<RestartRun> {
-    const pair = await Pair.start({ folders });
-    const run = new RestartRun(pair, { dice: new Dice(seed), folders, topic: `restart-${seed}` });
+    const pair = await BrokerPair.start({ folders });
+    const run = new RestartRun(pair, {
+      dice: new SeededRandom(seed),
+      folders,
+      topic: `restart-${seed}`,
+    });
     pair.at(`restart seed ${seed}, before`);
     await run.#sequence.begin();
     await run.#sequence.goOn(STEPS);
@@ -57,7 +64,7 @@ export class RestartRun {
     this.differences.push(...before.differences);
     const { naru, kafka } = this.#folders;
     const folders = where === "own folders" ? { naru, kafka } : { naru: kafka, kafka: naru };
-    const pair = await Pair.start({ folders });
+    const pair = await BrokerPair.start({ folders });
     pair.at(`after ${end}, ${where}`);
     const isSwapped = where !== "own folders";
     pair.naru.takeOver(isSwapped ? before.kafka : before.naru);

@@ -1,13 +1,13 @@
+import { SeededRandom } from "@naru/harness/seeded-random";
 import { administration } from "./administration.ts";
 import { cluster } from "./cluster.ts";
 import { coordination } from "./coordination.ts";
 import { consumerProtocol } from "./consumer-protocol.ts";
-import { Dice } from "./dice.ts";
 import { fetching } from "./fetching.ts";
 import { idempotence } from "./idempotence.ts";
 import { memberOffsets } from "./member-offsets.ts";
 import { offsets } from "./offsets.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import { plainProduce } from "./plain-produce.ts";
 import { recompression } from "./recompression.ts";
 import type { Scenario } from "./scenario.ts";
@@ -40,7 +40,7 @@ export const brokerSettings = {
 } as const;
 
 /** One sequence, told by its scenario and its seed. */
-export async function runSeed(pair: Pair, scenario: Scenario, seed: number): Promise<void> {
+export async function runSeed(pair: BrokerPair, scenario: Scenario, seed: number): Promise<void> {
   pair.at(`${scenario.name} seed ${seed}`);
-  await scenario.run(pair, new Dice(seed), { topic: `${scenario.name}-${seed}` });
+  await scenario.run(pair, new SeededRandom(seed), { topic: `${scenario.name}-${seed}` });
 }

@@ -3,10 +3,10 @@ import {
   decodeUpdateFeaturesResponse,
   encodeUpdateFeaturesRequest,
 } from "@naru/protocol/messages/update-features";
-import { until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
 import type { BrokerSide } from "./broker-side.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 
 const FEATURE = "transaction.version";
 const WITH_FEATURES = 4;
@@ -21,7 +21,7 @@ const updateFeatures = {
 };
 
 /** Brings transaction.version of both to a level; comes back when both go by it. */
-export async function setTransactionLevel(pair: Pair, level: number): Promise<void> {
+export async function setTransactionLevel(pair: BrokerPair, level: number): Promise<void> {
   const before = await Promise.all(pair.sides.map(levelOf));
   if (before.every((each) => each === level)) return;
   const upgradeType = before[0]! < level ? UPGRADE : SAFE_DOWNGRADE;

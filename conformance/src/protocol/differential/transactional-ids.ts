@@ -1,6 +1,6 @@
-import { until } from "../runner/waiting.ts";
+import { until } from "@naru/harness/waiting";
 import type { BrokerSide } from "./broker-side.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import { transactionCalls } from "./transaction-calls.ts";
 
 export const GROUP = 0;
@@ -10,7 +10,7 @@ const READY_LIMIT_MS = 20_000;
 const UNREADY = new Set([14, 15, 16]);
 
 /** Comes back when both have written the markers; until then everything is concurrent. */
-export async function untilSettled(pair: Pair, transactionalId: string): Promise<void> {
+export async function untilSettled(pair: BrokerPair, transactionalId: string): Promise<void> {
   for (const side of pair.sides) {
     await until(`${transactionalId} has ended`, READY_LIMIT_MS, async () => {
       const request = { transactionalIds: [transactionalId] };

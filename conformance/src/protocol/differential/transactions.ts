@@ -1,12 +1,12 @@
 import { batchesIn } from "@naru/protocol";
-import { until } from "../runner/waiting.ts";
-import { calls } from "../wire/calls.ts";
+import type { SeededRandom } from "@naru/harness/seeded-random";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
 import { build, randomRecords } from "./batches.ts";
 import type { BrokerSide } from "./broker-side.ts";
 import { createCommonTopic } from "./common-topic.ts";
-import type { Dice } from "./dice.ts";
 import { describeProducers } from "./idempotence.ts";
-import type { Pair } from "./pair.ts";
+import type { BrokerPair } from "./broker-pair.ts";
 import type { Scenario } from "./scenario.ts";
 import { transactionCalls } from "./transaction-calls.ts";
 import { GROUP, TRANSACTION, untilCoordinated, untilSettled } from "./transactional-ids.ts";
@@ -41,13 +41,13 @@ interface Writer {
 }
 
 class TransactionRun {
-  readonly #pair: Pair;
-  readonly #dice: Dice;
+  readonly #pair: BrokerPair;
+  readonly #dice: SeededRandom;
   readonly #topic: string;
   readonly #writers: Writer[];
   readonly #timeMs = Date.now();
 
-  constructor(pair: Pair, dice: Dice, topic: string) {
+  constructor(pair: BrokerPair, dice: SeededRandom, topic: string) {
     this.#pair = pair;
     this.#dice = dice;
     this.#topic = topic;

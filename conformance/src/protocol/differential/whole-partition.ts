@@ -1,9 +1,9 @@
-import { calls } from "../wire/calls.ts";
-import { fetchBytes, type PartitionName } from "../wire/topic.ts";
 import { RecordBatch, batchFrameAt, openRecords } from "@naru/protocol";
+import { calls } from "@naru/harness/wire/calls";
+import { fetchBytes, type PartitionName } from "@naru/harness/wire/topic";
 import type { BrokerSide } from "./broker-side.ts";
-import type { Pair } from "./pair.ts";
-import { batchLine } from "./plain-response.ts";
+import type { BrokerPair } from "./broker-pair.ts";
+import { batchLine } from "./normalize-response.ts";
 
 const LATEST = -1;
 const EARLIEST = -2;
@@ -14,7 +14,7 @@ const EARLIEST = -2;
  * compression: two implementations of a codec need not write the same bytes.
  */
 export async function compareBatches(
-  pair: Pair,
+  pair: BrokerPair,
   at: PartitionName,
   { opens = false }: { readonly opens?: boolean } = {},
 ): Promise<void> {

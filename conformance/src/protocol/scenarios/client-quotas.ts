@@ -1,7 +1,7 @@
-import { until } from "../runner/waiting.ts";
-import { adminCalls as admin } from "../wire/admin-calls.ts";
-import type { Scenario } from "../wire/scenario.ts";
-import { nameOf } from "../wire/topic.ts";
+import { until } from "@naru/harness/waiting";
+import { adminCalls as admin } from "@naru/harness/wire/admin-calls";
+import { nameOf } from "@naru/harness/wire/topic";
+import type { Scenario } from "./scenario.ts";
 
 type Entity = { readonly entityType: string; readonly entityName: string | null };
 type Change = { readonly key: string; readonly value: number; readonly remove: boolean };

@@ -1,7 +1,7 @@
 import type { CreateTopicsRequestCreatableTopicDraft } from "@naru/protocol/messages/create-topics";
-import { calls } from "../wire/calls.ts";
-import type { Scenario } from "../wire/scenario.ts";
-import { createTopic, nameOf } from "../wire/topic.ts";
+import { calls } from "@naru/harness/wire/calls";
+import { createTopic, nameOf } from "@naru/harness/wire/topic";
+import type { Scenario } from "./scenario.ts";
 
 const TOPIC = 2;
 const BROKER = 4;

@@ -1,6 +1,6 @@
-import { calls } from "../wire/calls.ts";
-import type { Scenario } from "../wire/scenario.ts";
-import { nameOf } from "../wire/topic.ts";
+import { calls } from "@naru/harness/wire/calls";
+import { nameOf } from "@naru/harness/wire/topic";
+import type { Scenario } from "./scenario.ts";
 
 const BROKER_LOGGER = 8;
 const [SET, DELETE, APPEND, SUBTRACT] = [0, 1, 2, 3];

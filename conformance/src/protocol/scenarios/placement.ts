@@ -1,7 +1,6 @@
-import { adminCalls as admin } from "../wire/admin-calls.ts";
-
-import type { Scenario } from "../wire/scenario.ts";
-import { createTopic, nameOf } from "../wire/topic.ts";
+import { adminCalls as admin } from "@naru/harness/wire/admin-calls";
+import { createTopic, nameOf } from "@naru/harness/wire/topic";
+import type { Scenario } from "./scenario.ts";
 
 /** Leaders elected and replicas moved, in a cluster where there is but one place to be. */
 export async function askPlacement(scenario: Scenario): Promise<void> {

@@ -9,10 +9,10 @@ import {
   MAX_TIMESTAMP_AT,
   RECORD_COUNT_AT,
 } from "@naru/protocol";
-import { calls } from "../wire/calls.ts";
-import type { WireConnection } from "../wire/connection.ts";
-import type { Scenario } from "../wire/scenario.ts";
-import { batchOf, createTopic, newProducer, produce, textRecord } from "../wire/topic.ts";
+import { calls } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, newProducer, produce, textRecord } from "@naru/harness/wire/topic";
+import type { Scenario } from "./scenario.ts";
 
 const at = { topic: "judged", partition: 0 };
 const good = (): Buffer => Buffer.from(batchOf([textRecord("a", "one"), textRecord("b", "two")]));

@@ -1,9 +1,9 @@
 import { batchesIn, ZERO_UUID } from "@naru/protocol";
 import type { FetchRequestDraft, FetchResponse } from "@naru/protocol/messages/fetch";
-import { calls } from "../wire/calls.ts";
-import type { WireConnection } from "../wire/connection.ts";
-import type { Scenario } from "../wire/scenario.ts";
-import { batchOf, createTopic, nameOf, produce, textRecord } from "../wire/topic.ts";
+import { calls } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, nameOf, produce, textRecord } from "@naru/harness/wire/topic";
+import type { Scenario } from "./scenario.ts";
 
 const topic = "read";
 const STRANGE_UUID = "AAAAAAAAAAAAAAAAAAAAFQ";

@@ -1,5 +1,5 @@
-import { within } from "../runner/waiting.ts";
-import type { WireConnection } from "./connection.ts";
+import { within } from "@naru/harness/waiting";
+import type { WireConnection } from "@naru/harness/wire/connection";
 
 const ANSWER_LIMIT_MS = 4_000;
 

@@ -1,6 +1,6 @@
-import { adminCalls as admin } from "../wire/admin-calls.ts";
-import type { Scenario } from "../wire/scenario.ts";
-import { nameOf } from "../wire/topic.ts";
+import { adminCalls as admin } from "@naru/harness/wire/admin-calls";
+import { nameOf } from "@naru/harness/wire/topic";
+import type { Scenario } from "./scenario.ts";
 
 const SHA_256 = 1;
 const SHA_512 = 2;

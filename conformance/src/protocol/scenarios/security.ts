@@ -1,5 +1,5 @@
-import { adminCalls as admin } from "../wire/admin-calls.ts";
-import type { Scenario } from "../wire/scenario.ts";
+import { adminCalls as admin } from "@naru/harness/wire/admin-calls";
+import type { Scenario } from "./scenario.ts";
 
 /** Requests for ACLs and delegation tokens to a broker without authentication. */
 export async function askSecurity(scenario: Scenario): Promise<void> {

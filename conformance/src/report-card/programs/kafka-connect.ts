@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { javaWords, kafkaVersion } from "../../kafka/installation.ts";
-import { writeProperties } from "../../quorum/mixed-nodes.ts";
-import { freePort } from "../../runner/ports.ts";
-import { RunningProcess } from "../../runner/processes.ts";
+import { javaWords, kafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { writeProperties } from "@naru/harness/brokers/mixed-nodes";
+import { freePort } from "@naru/harness/ports";
+import { RunningProcess } from "@naru/harness/processes";
 import { broughtJars } from "../brought.ts";
 import { lines, type Program, type Scene } from "./program.ts";
 

@@ -1,8 +1,9 @@
 import { Kafka, type ConsumerRecord, type NewTopic } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { lastLines, type RunningProcess } from "../../runner/processes.ts";
-import type { Need, Suite } from "../../runner/suite.ts";
-import { HopelessError, until } from "../../runner/waiting.ts";
+import type { Need } from "@naru/harness/prerequisites";
+import { lastLines, type RunningProcess } from "@naru/harness/processes";
+import { HopelessError, until } from "@naru/harness/waiting";
+import type { Suite } from "../../runner/suite.ts";
 import type { ArrangedBrokers } from "../arranged-brokers.ts";
 import { runChecks } from "../own-checks.ts";
 

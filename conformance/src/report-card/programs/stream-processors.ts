@@ -1,8 +1,12 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { kafkaVersion } from "../../kafka/installation.ts";
-import { RunningProcess } from "../../runner/processes.ts";
-import { compiledProgram, javaStreams, QUICK_START } from "../../streams/java-streams.ts";
+import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
+import {
+  compiledProgram,
+  javaStreams,
+  QUICK_START,
+} from "@naru/harness/kafka-streams/java-programs";
+import { RunningProcess } from "@naru/harness/processes";
 import { brought, broughtJars, build, cardFolder, makePython, pythonIn } from "../brought.ts";
 import { lines, type Program, type Scene } from "./program.ts";
 

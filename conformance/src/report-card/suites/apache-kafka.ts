@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
-import { javaWords, kafkaVersion } from "../../kafka/installation.ts";
-import { apacheKafka } from "../../runner/needs.ts";
-import { output, RunningProcess } from "../../runner/processes.ts";
-import { until } from "../../runner/waiting.ts";
+import { javaWords, kafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { output, RunningProcess } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
 import type { ArrangedBrokers } from "../arranged-brokers.ts";
 import { type ForeignSuite, TEST_LIMIT_MS } from "../foreign-suite.ts";
 import { runCase } from "../own-checks.ts";
@@ -99,7 +99,7 @@ function onBrokers(name: string, nodeIds: readonly number[]): ForeignSuite {
     arrangement: { nodeIds, listeners: { PLAINTEXT: {} }, hasAcls: true },
     needs: [apacheKafka],
     leftOut: [
-      "The JUnit tests in its `test` jars start brokers inside their own process and take no address.",
+      "The JUnit tests in its `test` jars start in-process brokers and cannot use an external broker.",
     ],
     listTests: async () => Object.keys(tests),
     open,

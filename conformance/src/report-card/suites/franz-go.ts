@@ -17,10 +17,10 @@ const common = {
   needs: [tests],
   concurrency: 3,
   leftOut: [
-    "Tests of share groups skip themselves: Naru does not serve them (KIP-932).",
-    "`TestOAuthAuth` skips itself: it needs a broker that accepts unsigned tokens, and Naru refuses them.",
-    "The module of `kadm` has no test that reaches a broker.",
-    "The tests that copy records from topic to topic take 50,000 of them instead of 500,000.",
+    "Share group tests are skipped because Naru does not support share groups (KIP-932).",
+    "`TestOAuthAuth` is skipped because it uses unsigned tokens, which Naru rejects.",
+    "The `kadm` module has no tests that use a broker.",
+    "The tests that copy records between topics use 50,000 records instead of 500,000.",
   ],
   listTests: async () => tests.list(),
 } satisfies Partial<ForeignSuite>;

@@ -1,4 +1,4 @@
-import { kafkaVersion } from "../../kafka/installation.ts";
+import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import type { ForeignSuite } from "../foreign-suite.ts";
 import { GoTests } from "../go-tests.ts";
 
@@ -32,8 +32,8 @@ export const kafkaGo: ForeignSuite = {
     settings: { "message.max.bytes": 200_000_000, "group.initial.rebalance.delay.ms": 3_000 },
   },
   leftOut: [
-    "Three subtests of `TestReaderConsumerGroup` share a function that panics on either broker, which ends their neighbours.",
-    "Six tests skip themselves on every broker of version 4, four of them about transactions.",
+    "Three subtests of `TestReaderConsumerGroup` share a function that panics on both brokers and aborts the other subtests.",
+    "Six tests, including four transaction tests, are skipped on all 4.x brokers.",
   ],
   listTests: async () => tests.list(),
   open: () => ({ run: (test) => tests.run(test, { KAFKA_VERSION: kafkaVersion }) }),

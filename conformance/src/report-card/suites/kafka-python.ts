@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { kafkaVersion } from "../../kafka/installation.ts";
-import { run } from "../../runner/processes.ts";
+import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { run } from "@naru/harness/processes";
 import { brought, build, cardFolder, makePython, pythonIn } from "../brought.ts";
 import { type ForeignSuite, type Outcome, TEST_LIMIT_MS } from "../foreign-suite.ts";
 
@@ -32,7 +32,7 @@ export const kafkaPython: ForeignSuite = {
     hasAcls: true,
     settings: { "num.partitions": 4, "group.min.session.timeout.ms": 1_000 },
   },
-  leftOut: ["One test skips itself: it is for brokers before 0.10.1."],
+  leftOut: ["One test is skipped because it targets brokers before 0.10.1."],
   inCi: /consumer|sasl|ssl/,
   // A file at a time: pytest takes longer to start than most tests to run.
   listTests: async () =>

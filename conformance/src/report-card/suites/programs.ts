@@ -1,7 +1,7 @@
-import { kafkaVersion } from "../../kafka/installation.ts";
-import { mirrorMakerSuite } from "../../suites/mirror-maker.ts";
-import { requestAndReply } from "../../suites/request-and-reply.ts";
-import { springRetryTopics } from "../../suites/spring-retry-topics.ts";
+import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { mirrorMakerSuite } from "../../kafka-tools/mirror-maker.suite.ts";
+import { requestAndReply } from "../../applications/listener/request-and-reply.suite.ts";
+import { springRetryTopics } from "../../applications/listener/spring-retry-topics.suite.ts";
 import { ArrangedBrokers } from "../arranged-brokers.ts";
 import type { ForeignSuite } from "../foreign-suite.ts";
 import { runCase } from "../own-checks.ts";

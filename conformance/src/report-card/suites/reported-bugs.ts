@@ -1,4 +1,4 @@
-import { bugReports } from "../../suites/bug-reports.ts";
+import { bugReports } from "../../protocol/bug-reports/bug-reports.suite.ts";
 import type { ForeignSuite } from "../foreign-suite.ts";
 import { runChecks } from "../own-checks.ts";
 

@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { output, run } from "../../runner/processes.ts";
+import { output, run } from "@naru/harness/processes";
 import { brought, build, cardFolder } from "../brought.ts";
 import { type ForeignSuite, TEST_LIMIT_MS } from "../foreign-suite.ts";
 
@@ -37,8 +37,8 @@ export const rskafka: ForeignSuite = {
     settings: { "auto.create.topics.enable": false },
   },
   leftOut: [
-    "`produce_consume.rs` pairs rskafka with librdkafka and Java, through crates that compile the one and download the other.",
-    "The tests of TLS and SOCKS5 need features that are off by default.",
+    "`produce_consume.rs` tests rskafka against librdkafka and Java, using crates that compile librdkafka and download the Java client.",
+    "The TLS and SOCKS5 tests need features that are disabled by default.",
   ],
   async listTests() {
     const tests = [];

@@ -2,11 +2,11 @@ import { once } from "node:events";
 import * as fs from "node:fs";
 import * as http from "node:http";
 import * as path from "node:path";
-import { kafkaVersion } from "../../kafka/installation.ts";
-import { command } from "../../runner/needs.ts";
-import { freePort } from "../../runner/ports.ts";
-import { RunningProcess } from "../../runner/processes.ts";
-import { until } from "../../runner/waiting.ts";
+import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { freePort } from "@naru/harness/ports";
+import { command } from "@naru/harness/prerequisites";
+import { RunningProcess } from "@naru/harness/processes";
+import { until } from "@naru/harness/waiting";
 import type { ArrangedBrokers } from "../arranged-brokers.ts";
 import { brought, build } from "../brought.ts";
 import type { ForeignSuite } from "../foreign-suite.ts";
@@ -46,7 +46,7 @@ export const sarama: ForeignSuite = {
     },
   },
   leftOut: [
-    "Four tests skip themselves because they run Kafka's Java tools inside a broker's container, and one on every broker.",
+    "Four tests are skipped because they run Kafka's Java tools inside a broker's container. One more is skipped on all brokers.",
   ],
   listTests: async () => tests.list(),
   async open(brokers) {

@@ -1,4 +1,4 @@
-// franz-go in the trials of src/security/login-trial.ts: one a line, and its outcome.
+// franz-go in the trials of src/security/reauthentication.ts: one a line, and its outcome.
 package main
 
 import (

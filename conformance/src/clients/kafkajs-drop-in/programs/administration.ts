@@ -1,4 +1,5 @@
-import { outcome, quickRetry, type Programs } from "../stage.ts";
+import { quickRetry, type Programs } from "../program-context.ts";
+import { outcome } from "../../../../../packages/kafkajs/test/observations.ts";
 
 const sorted = <Item extends { partition: number }>(items: Item[]): Item[] =>
   items.toSorted((a, b) => a.partition - b.partition);

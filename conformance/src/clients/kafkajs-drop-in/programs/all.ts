@@ -1,4 +1,4 @@
-import type { Programs } from "../stage.ts";
+import type { Programs } from "../program-context.ts";
 import { administration } from "./administration.ts";
 import { client } from "./client.ts";
 import { consuming } from "./consuming.ts";

@@ -1,6 +1,7 @@
 import * as net from "node:net";
 import type { LogEntry, RequestEvent } from "@naru/kafkajs";
-import { outcome, quickRetry, shape, type Programs } from "../stage.ts";
+import { quickRetry, shape, type Programs } from "../program-context.ts";
+import { outcome } from "../../../../../packages/kafkajs/test/observations.ts";
 
 const warnings = new Set<string>();
 process.on("warning", ({ name }) => warnings.add(name));

@@ -1,14 +1,7 @@
 import * as timers from "node:timers/promises";
 import type { ConsumerRunConfig } from "@naru/kafkajs";
-import {
-  letters,
-  outcome,
-  payloads,
-  shape,
-  type Notes,
-  type Programs,
-  type Stage,
-} from "../stage.ts";
+import { letters, shape, type Notes, type Programs, type Stage } from "../program-context.ts";
+import { outcome, payloads } from "../../../../../packages/kafkajs/test/observations.ts";
 
 /** The commits of a consumer that reads one batch of five records. */
 async function commitsOf(stage: Stage, config: ConsumerRunConfig): Promise<Notes> {

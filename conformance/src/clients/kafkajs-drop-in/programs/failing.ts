@@ -1,4 +1,5 @@
-import { payloads, quickRetry, type Notes, type Programs, type Stage } from "../stage.ts";
+import { quickRetry, type Notes, type Programs, type Stage } from "../program-context.ts";
+import { payloads } from "../../../../../packages/kafkajs/test/observations.ts";
 
 /** Reads "abcd" until the end, or until the consumer has ended. `errorOf` may fail each call. */
 async function storyOf(

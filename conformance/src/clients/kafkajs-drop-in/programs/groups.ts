@@ -1,6 +1,7 @@
 import * as timers from "node:timers/promises";
 import type { EachBatchPayload, PartitionAssigner } from "@naru/kafkajs";
-import { outcome, payloads, shape, type Notes, type Programs } from "../stage.ts";
+import { shape, type Notes, type Programs } from "../program-context.ts";
+import { outcome, payloads } from "../../../../../packages/kafkajs/test/observations.ts";
 
 export const groups: Programs = {
   async "heartbeat() while the group rebalances"(stage) {

@@ -1,7 +1,8 @@
 import type { Socket } from "node:net";
 import * as zlib from "node:zlib";
 import type { Message, ProducerRecord } from "@naru/kafkajs";
-import { letters, outcome, quickRetry, shape, type Programs } from "../stage.ts";
+import { letters, quickRetry, shape, type Programs } from "../program-context.ts";
+import { outcome } from "../../../../../packages/kafkajs/test/observations.ts";
 
 const one = (value: string): Message[] => [{ value, partition: 0 }];
 

@@ -1,0 +1,207 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { pathToFileURL } from "node:url";
+import { build } from "esbuild";
+import { repository } from "@naru/harness/brokers/naru";
+import { freePort } from "@naru/harness/ports";
+import { until } from "@naru/harness/waiting";
+import { toRequire } from "./documented-tests.ts";
+import { nodeVersions, npmProgram, otherProgram } from "./node-versions.ts";
+import { packedProject, testRunners, toolFile } from "./project.ts";
+import { UserProject } from "./user-project.ts";
+import type { Suite, SuiteContext } from "../runner/suite.ts";
+
+const START_LIMIT_MS = 60_000;
+const INSTALLED_BYTES_MAX = 25_000_000;
+const environments = [
+  { nodeMajor: 20, npmMajor: 10 },
+  { nodeMajor: 24, npmMajor: 12 },
+];
+const roundTrip = program("round-trip.mjs");
+
+/** The `naru` package in an empty project. The git URL installs the last commit. */
+export const install: Suite = {
+  name: "install",
+  about:
+    "the naru package from a tarball and a git URL: npm, pnpm, esbuild, Bun, Deno, Node 20 and 24",
+  targets: ["naru"],
+  buildsPackages: true,
+  needs: [nodeVersions, testRunners],
+  limitMs: 1_800_000,
+  checkLimitMs: 600_000,
+  async run(context) {
+    const { folder, check } = context;
+    const packed = await packedProject();
+    const tarball = packed.tarballOf("naru");
+    const sources = {
+      tarball: [tarball],
+      "git URL": ["--allow-git=root", `git+${pathToFileURL(repository).href}`],
+    };
+    for (const environment of environments) {
+      for (const [source, args] of Object.entries(sources)) {
+        await checkNpmInstall(context, environment, source, args);
+      }
+    }
+
+    const project = new UserProject(path.join(folder, "pnpm"), 20);
+    await check("pnpm installs the tarball", async () => {
+      await project.run([otherProgram("pnpm"), "add", tarball]);
+      await useLibraries(project);
+      await useCommand(project, [otherProgram("pnpm"), "exec", "naru"]);
+    });
+    await check("start --secure works on Node 20", () => useSecureBroker(project));
+    for (const format of ["cjs", "esm"] as const) {
+      await check(`a program runs after esbuild has bundled it to ${format}`, () =>
+        runBundled(project, new UserProject(path.join(folder, format), 20), format),
+      );
+    }
+    await check("the libraries run on Bun", () => runRoundTrip(project, [otherProgram("bun")]));
+    await check("the libraries run on Deno", () =>
+      runRoundTrip(project, [otherProgram("deno"), "run", "--allow-all"]),
+    );
+    await check("naru/* and @naru/* accept each other's objects, errors and types", () =>
+      runMixed(packed.folder),
+    );
+    await check("examples/flights runs against the installed package", () =>
+      runFlights(new UserProject(path.join(folder, "flights"), 24), tarball),
+    );
+  },
+};
+
+function program(name: string): string {
+  return fs.readFileSync(
+    path.join(repository, "conformance/programs/installed-package", name),
+    "utf8",
+  );
+}
+
+async function checkNpmInstall(
+  { folder, check, note }: SuiteContext,
+  { nodeMajor, npmMajor }: (typeof environments)[number],
+  source: string,
+  args: readonly string[],
+): Promise<void> {
+  const title = `Node ${nodeMajor}, npm ${npmMajor}, ${source}`;
+  const project = new UserProject(path.join(folder, title.replaceAll(/\W+/g, "-")), nodeMajor);
+  const npm = ["node", npmProgram(npmMajor)];
+  await check(`${title}: installs without an install script`, async () => {
+    await project.run([...npm, "install", "--engine-strict", "--no-audit", "--no-fund", ...args]);
+    const lock = fs.readFileSync(path.join(project.directory, "package-lock.json"), "utf8");
+    assert.doesNotMatch(lock, /hasInstallScript|node_modules\/(node-|@naru|@nestjs)/);
+    const { packageCount, bytes } = project.installed();
+    note(`${title}: ${packageCount} packages, ${(bytes / 1e6).toFixed(1)} MB`);
+    assert.ok(bytes < INSTALLED_BYTES_MAX, `${bytes} bytes`);
+  });
+  await check(`${title}: import and require work`, () => useLibraries(project));
+  await check(`${title}: the command works`, () =>
+    useCommand(project, [...npm, "exec", "--no", "--", "naru"]),
+  );
+}
+
+async function useLibraries(project: UserProject): Promise<void> {
+  await runRoundTrip(project, ["node"]);
+  project.write("round-trip.cjs", toRequire(roundTrip));
+  assert.match(await project.run(["node", "round-trip.cjs"]), /round trip complete/);
+  project.write("one-copy.mjs", program("one-copy.mjs"));
+  await project.run(["node", "one-copy.mjs"]);
+}
+
+async function runRoundTrip(project: UserProject, runtime: readonly string[]): Promise<void> {
+  project.write("round-trip.mjs", roundTrip);
+  assert.match(await project.run([...runtime, "round-trip.mjs"]), /round trip complete/);
+}
+
+async function useCommand(project: UserProject, naru: readonly string[]): Promise<void> {
+  const [port, consolePort] = [await freePort(), await freePort()];
+  const server = ["--bootstrap-server", `localhost:${port}`];
+  // Started as `npx` starts it. A signal to `npx` itself would not reach the broker on every npm.
+  const flags = [`--port=${port}`, "--console", `--console-port=${consolePort}`];
+  const broker = project.start(["node_modules/.bin/naru", "start", ...flags]);
+  try {
+    await until(
+      "the console",
+      START_LIMIT_MS,
+      () => broker.output.includes("console is at") || undefined,
+    );
+    await project.run([...naru, "produce", "greetings", ...server], "hello\n");
+    const consume = ["consume", "greetings", "--from-beginning", "--exit-at-end", ...server];
+    assert.equal(await project.run([...naru, ...consume]), "hello\n");
+    for (const tool of [[...naru, "kafka-topics.sh"], ["node_modules/naru/bin/kafka-topics.sh"]]) {
+      assert.match(await project.run([...tool, "--list", ...server]), /^greetings$/m);
+    }
+    const page = (name: string): Promise<string> =>
+      fetch(`http://localhost:${consolePort}/${name}`).then((response) => response.text());
+    assert.match(await page(""), /main\.js/);
+    assert.match(await page("main.js"), /Preact/);
+    const hasBroker = async (): Promise<true | undefined> =>
+      (await page("api/brokers")).includes(String(port)) || undefined;
+    await until("the broker in the console", START_LIMIT_MS, hasBroker);
+  } finally {
+    broker.signal("SIGTERM");
+  }
+  assert.equal((await broker.exited).code, 0, broker.output);
+}
+
+async function useSecureBroker(project: UserProject): Promise<void> {
+  const naru = "node_modules/naru/bin/naru";
+  const flags = ["--secure", "--data-dir=secured", `--port=${await freePort()}`];
+  const broker = project.start([naru, "start", ...flags]);
+  try {
+    await until("the broker", START_LIMIT_MS, () => broker.stdout !== "" || undefined);
+    await project.run([
+      naru,
+      "topic",
+      "create",
+      "a",
+      "--command-config=naru-secure/admin.properties",
+    ]);
+  } finally {
+    broker.signal("SIGTERM");
+  }
+  assert.equal((await broker.exited).code, 0, broker.output);
+}
+
+/** The bundle runs in a project that has nothing installed, as on AWS Lambda. */
+async function runBundled(
+  from: UserProject,
+  to: UserProject,
+  format: "cjs" | "esm",
+): Promise<void> {
+  const outfile = path.join(to.directory, format === "cjs" ? "main.cjs" : "main.mjs");
+  const stdin = { contents: roundTrip, resolveDir: from.directory };
+  const { warnings } = await build({ stdin, outfile, format, bundle: true, platform: "node" });
+  assert.deepEqual(warnings, []);
+  const running = to.start(["node", outfile]);
+  assert.equal((await running.exited).code, 0, running.output);
+  assert.match(running.stdout, /round trip complete/);
+  assert.match(running.stderr, /NARU_NO_WORKER_THREADS/);
+}
+
+async function runMixed(installed: string): Promise<void> {
+  const project = new UserProject(path.join(installed, "mixed"), 20);
+  project.write("mixed.mts", program("mixed.mts"));
+  const options =
+    "--strict --module node16 --target es2022 --lib es2024,esnext.disposable --types node";
+  await project.run(["node", toolFile("typescript/bin/tsc"), ...options.split(" "), "mixed.mts"]);
+  await project.run(["node", "mixed.mjs"]);
+}
+
+async function runFlights(project: UserProject, tarball: string): Promise<void> {
+  const example = path.join(repository, "examples/flights");
+  const { devDependencies } = JSON.parse(
+    fs.readFileSync(path.join(example, "package.json"), "utf8"),
+  );
+  const dependencies = { ...devDependencies, naru: `file:${tarball}` };
+  project.write("package.json", JSON.stringify({ type: "module", dependencies }));
+  fs.cpSync(path.join(example, "src"), path.join(project.directory, "src"), { recursive: true });
+  await project.run([
+    "node",
+    npmProgram(12),
+    "install",
+    "--no-audit",
+    "--no-fund",
+    "--prefer-offline",
+  ]);
+  assert.match(await project.run(["node", "src/main.ts"]), /Both topics hold the 200,000 flights/);
+}

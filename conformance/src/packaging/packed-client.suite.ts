@@ -1,0 +1,51 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { nodeProgram, nodeVersions, nodeVersionsSource, npmProgram } from "./node-versions.ts";
+import { pack } from "./project.ts";
+import { UserProject } from "./user-project.ts";
+import { bothTargets, type Suite } from "../runner/suite.ts";
+
+/** Each with the Node that runs it. */
+const npmVersions = { 10: 20, 11: 22, 12: 24 };
+const nodeMajors = [20, 22, 24, 26];
+const PACKAGES_MAX = 4;
+const BYTES_MAX = 6_000_000;
+const program = fs.readFileSync(path.join(nodeVersionsSource, "client.mjs"), "utf8");
+
+/** The client as those have it who install it. */
+export const packedClient: Suite = {
+  name: "packed-client",
+  about: "the packed client, installed by npm 10, 11 and 12, on Node 20.19, 22, 24 and 26",
+  targets: bothTargets,
+  buildsPackages: true,
+  needs: [nodeVersions],
+  limitMs: 1_800_000,
+  checkLimitMs: 600_000,
+  async run({ target, check, folder, note }) {
+    const tarballs = await pack(path.join(folder, "tarballs"), ["client"]);
+    await check("the client is a single tarball", () => assert.equal(tarballs.length, 1));
+    await using broker = await target.start();
+    const withoutOptional = ["--omit=optional"];
+    for (const [npmMajor, nodeMajor] of Object.entries(npmVersions)) {
+      for (const flags of [[], withoutOptional]) {
+        const title = ["npm", npmMajor, ...flags].join(" ");
+        const project = new UserProject(path.join(folder, title.replaceAll(" ", "-")), nodeMajor);
+        project.write("client.mjs", program);
+        await check(`${title} installs few and small packages`, async () => {
+          const npm = ["node", npmProgram(Number(npmMajor))];
+          await project.run([...npm, "install", "--no-audit", "--no-fund", ...flags, ...tarballs]);
+          const { packageCount, bytes } = project.installed();
+          note(`${title}: ${packageCount} packages, ${(bytes / 1e6).toFixed(1)} MB`);
+          assert.ok(packageCount <= PACKAGES_MAX, `${packageCount} packages`);
+          assert.ok(bytes <= BYTES_MAX, `${bytes} bytes`);
+        });
+        for (const major of nodeMajors) {
+          await check(`what ${title} installed works on Node ${major}`, async () => {
+            await project.run([nodeProgram(major), "client.mjs", broker.bootstrap]);
+          });
+        }
+      }
+    }
+  },
+};

@@ -1,0 +1,132 @@
+// Opens the data that each release wrote (see write-fixtures.ts) with today's code. `contents.txt`
+// in a fixture lists what clients saw while the release was running.
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { after, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Kafka, serdes, topic } from "@naru/client";
+import { KafkaListeners } from "@naru/listener";
+import { startMonitor, type LagHistory } from "@naru/monitor";
+import { nodeRuntime } from "@naru/runtime/node";
+import { KafkaStreams, StreamsBuilder } from "@naru/streams";
+import { repository } from "@naru/harness/brokers/naru";
+import { endAllProcesses, output } from "@naru/harness/processes";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { JOB_COUNT, jobOptions, unfinishedJobs, wordCount } from "./applications.ts";
+import { clientOf, contentsOf } from "./cluster-contents.ts";
+import { startNaru } from "./started-naru.ts";
+
+interface Opened {
+  readonly kafka: Kafka;
+  readonly directory: string;
+  readonly bootstrapServers: string;
+}
+
+const fixtures: Record<
+  string,
+  { words?: string[]; checks: ((opened: Opened) => Promise<void>)[] }
+> = {
+  stopped: { checks: [appendsAfterOldRecords] },
+  killed: { checks: [appendsAfterOldRecords, abortsOpenTransaction] },
+  cluster: { words: ["--brokers=3"], checks: [appendsAfterOldRecords] },
+  secure: { words: ["--secure"], checks: [appendsAfterOldRecords, enforcesAcls] },
+  applications: { checks: [keepsMonitorHistory, resumesStreams, resumesListener] },
+};
+
+after(() => {
+  endAllProcesses();
+  removeAllFolders();
+});
+
+const testdata = path.join(import.meta.dirname, "testdata");
+for (const archive of fs.globSync("*/*.tar.gz", { cwd: testdata }).toSorted()) {
+  const name = path.basename(archive, ".tar.gz");
+  const { words = [], checks } = fixtures[name]!;
+  test(`the fixture "${name}" of ${path.dirname(archive)} opens whole`, async (t) => {
+    const directory = newFolder(name);
+    await output("tar", ["-xzf", path.join(testdata, archive)], { cwd: directory });
+    await using naru = await startNaru({ sources: repository, directory, words });
+    const { bootstrapServers } = naru;
+    await using kafka = clientOf(directory, bootstrapServers);
+    const expected = fs.readFileSync(path.join(directory, "contents.txt"), "utf8").split("\n");
+    assert.deepEqual(await contentsOf(kafka, { isSecure: name === "secure" }), expected);
+    for (const check of checks) {
+      await t.test(check.name, () => check({ kafka, directory, bootstrapServers }));
+    }
+  });
+}
+
+async function appendsAfterOldRecords({ kafka }: Opened) {
+  const sent = await kafka.producer().send({ topic: "orders", partition: 1, value: "new" });
+  assert.equal(sent.offset, 20);
+}
+
+async function abortsOpenTransaction({ kafka }: Opened) {
+  const place = { topic: "orders", partition: 0 };
+  await kafka.producer({ transactionalId: "open" }).transaction(async (transaction) => {
+    await transaction.send({ ...place, value: "new" });
+  });
+  await using consumer = kafka.consumer({ isolationLevel: "read_committed" });
+  await consumer.assign([place]);
+  consumer.seek({ ...place, offset: 20 });
+  const [first] = await consumer.poll({ timeoutMs: 60_000 });
+  assert.equal(String(first?.value), "new");
+}
+
+async function enforcesAcls({ directory, bootstrapServers }: Opened) {
+  await using alice = new Kafka({
+    bootstrapServers,
+    ssl: { ca: fs.readFileSync(path.join(directory, "secure/ca.crt"), "utf8") },
+    sasl: { mechanism: "SCRAM-SHA-512", username: "alice", password: "test-only" },
+  });
+  const producer = alice.producer();
+  await producer.send({ topic: "orders", value: "allowed" });
+  await assert.rejects(producer.send({ topic: "large", value: "denied" }), {
+    code: "TOPIC_AUTHORIZATION_FAILED",
+  });
+}
+
+async function keepsMonitorHistory({ directory, bootstrapServers }: Opened) {
+  const written = JSON.parse(
+    fs.readFileSync(path.join(directory, "history.json"), "utf8"),
+  ) as LagHistory["points"];
+  // The monitor drops old history, so it runs a minute after the fixture was written.
+  const runtime = nodeRuntime();
+  runtime.clock.nowMs = () => written[0]!.timeMs + 60_000;
+  const history = path.join(directory, "history.sqlite");
+  await using monitor = await startMonitor(
+    { bootstrapServers, runtime },
+    { history, intervalMs: 1_000 },
+  );
+  const { points } = monitor.history(jobOptions.groupId, { spanMs: 600_000 });
+  assert.deepEqual(
+    points.slice(0, written.length).map((point) => ({ ...point })),
+    written,
+  );
+}
+
+async function resumesStreams({ kafka, directory }: Opened) {
+  const application = wordCount({ serdes, topic, KafkaStreams, StreamsBuilder }, kafka, directory);
+  await using streams = application.streams;
+  await streams.start();
+  assert.equal(streams.metrics()["restore-total"], 0, "the state directory was not used");
+  assert.deepEqual(await Promise.all(["a", "b", "c"].map(application.countOf)), [3, 1, 1]);
+  await kafka.producer().send({ topic: "words", key: "b", value: "" });
+  while ((await application.countOf("b")) === 1) await sleep(10);
+  assert.deepEqual(await Promise.all(["a", "b", "c"].map(application.countOf)), [3, 2, 1]);
+}
+
+async function resumesListener({ kafka }: Opened) {
+  await kafka.producer().send({ topic: "jobs", value: "new" });
+  const handled: number[] = [];
+  const last = Promise.withResolvers<void>();
+  await using listeners = new KafkaListeners(kafka);
+  listeners.listen("jobs", { ...jobOptions, concurrency: 1 }, (_, { offset }) => {
+    handled.push(offset);
+    if (offset === JOB_COUNT) last.resolve();
+  });
+  await listeners.start();
+  await last.promise;
+  assert.deepEqual(handled, [...unfinishedJobs, JOB_COUNT]);
+}

@@ -1,0 +1,104 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { repository } from "@naru/harness/brokers/naru";
+import type { Need } from "@naru/harness/prerequisites";
+import { output } from "@naru/harness/processes";
+import type { Suite, SuiteContext } from "../runner/suite.ts";
+
+const LIMIT_MS = 180_000;
+
+interface Example {
+  /** Arguments that shorten the run. */
+  readonly words?: readonly string[];
+  /** Part of the output of a successful run. */
+  readonly prints: RegExp;
+}
+
+const flights = { prints: /Both topics hold the 200,000 flights of the file/ };
+
+/** Every example of every release, by commit and directory. */
+const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
+  "991a72d": {
+    flights,
+    "orders-and-payments": { words: ["--orders", "1000", "--kills", "1"], prints: /once/ },
+  },
+  "72ff1c0": {
+    "email-send": { prints: /264 sent at try 1/ },
+    flights,
+    "losing-a-broker": { prints: /acknowledged, and lost +0 / },
+    "nestjs-kafkajs": { prints: /12 items cost 48[^]*order 1: billed/ },
+    "orders-and-payments": { words: ["--orders", "100", "--kills", "1"], prints: /once/ },
+    "orders-and-payments-streams": { words: ["--orders", "600", "--kills", "1"], prints: /once/ },
+  },
+};
+
+const history: Need = {
+  missing: () =>
+    output("git", ["rev-list", "--no-walk", ...Object.keys(releases), "--"], {
+      cwd: repository,
+    }).then(
+      () => undefined,
+      async () => {
+        const isShallow = await output("git", ["rev-parse", "--is-shallow-repository"], {
+          cwd: repository,
+        }).catch(() => "");
+        return isShallow.trim() === "true"
+          ? "a shallow clone lacks the released commits (run git fetch --unshallow)"
+          : "the git history lacks the released commits";
+      },
+    ),
+};
+
+/** The examples of each release, taken from git history, run unchanged on today's packages. */
+export const releasedExamples: Suite = {
+  name: "released-examples",
+  about: "the examples of every release, unchanged, against today's packages",
+  targets: ["naru"],
+  needs: [history],
+  limitMs: 5 * LIMIT_MS,
+  checkLimitMs: LIMIT_MS,
+  async run(context) {
+    for (const [commit, examples] of Object.entries(releases)) {
+      const directory = await extractExamples(commit, path.join(context.folder, commit));
+      assert.deepEqual(fs.readdirSync(directory).toSorted(), Object.keys(examples).toSorted());
+      for (const [name, { words = [], prints }] of Object.entries(examples)) {
+        await context.check(`${commit}: examples/${name}`, async () => {
+          const cwd = path.join(directory, name);
+          const printed =
+            name === "nestjs-kafkajs"
+              ? await runWithNaruAsKafkajs(cwd, context)
+              : await output("npm", ["start", "--silent", "--", ...words], {
+                  cwd,
+                  limitMs: LIMIT_MS,
+                });
+          assert.match(printed, prints);
+        });
+      }
+    }
+  },
+};
+
+/** Returns the release's `examples` directory, beside today's `node_modules` and `bin`. */
+async function extractExamples(commit: string, directory: string): Promise<string> {
+  fs.mkdirSync(directory);
+  const archive = path.join(directory, "examples.tar");
+  await output("git", ["archive", "--output", archive, commit, "examples"], { cwd: repository });
+  await output("tar", ["-xf", archive], { cwd: directory });
+  for (const name of ["node_modules", "bin"]) {
+    fs.symlinkSync(path.join(repository, name), path.join(directory, name));
+  }
+  return path.join(directory, "examples");
+}
+
+/** This example installs `@naru/kafkajs` under the name `kafkajs`, and needs a running broker. */
+async function runWithNaruAsKafkajs(cwd: string, { target }: SuiteContext): Promise<string> {
+  await using broker = await target.start({
+    settings: { "group.initial.rebalance.delay.ms": "0" },
+  });
+  const tsc = path.join(repository, "node_modules/typescript/bin/tsc");
+  await output(process.execPath, [tsc, "-p", ".", "--noCheck"], { cwd });
+  const alias = new URL("./kafkajs-alias.ts", import.meta.url);
+  const words = ["--conditions=@naru/source", `--import=${alias.href}`, "dist/main.js"];
+  return await output(process.execPath, [...words, broker.bootstrap], { cwd, limitMs: LIMIT_MS });
+}

@@ -1,0 +1,81 @@
+// Uses of released types that once stopped compiling. `npm run check:types` checks this file.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { BrokerOptions } from "@naru/broker";
+import { Admin, Producer } from "@naru/client";
+import type { Cluster, Kafka, NewTopic, ProducerOptions } from "@naru/client";
+import { fromProperties, fromSpring } from "@naru/client/config";
+import type { FileOptions, SpringOptions } from "@naru/client/config";
+import type { Clock, DiskFile, Runtime } from "@naru/runtime";
+import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+
+type Assignable<From extends To, To> = [From, To];
+type Side = "producer" | "consumer" | undefined;
+
+export type ReadByPrograms = [
+  Assignable<FileOptions["side"], Side>,
+  Assignable<SpringOptions["side"], Side>,
+  Assignable<BrokerOptions["runtime"], Runtime | undefined>,
+  Assignable<Runtime["crypto"], object>,
+  Assignable<Clock["keepAlive"], object>,
+  Assignable<Runtime["workers"]["threads"], object>,
+];
+
+export type ImplementedByPrograms = [
+  Assignable<
+    Pick<Clock, "nowMs" | "monotonicMs" | "schedule" | "after" | "keepAlive" | "atEndOfTurn">,
+    Clock
+  >,
+  Assignable<Omit<DiskFile, "readLarge">, DiskFile>,
+];
+
+/** Written for 991a72d. Compiled, not run. */
+export async function firstReleaseProgram(cluster: Cluster): Promise<void> {
+  const topics: NewTopic[] = [
+    { name: "a", partitionCount: 3 },
+    { name: "b", assignments: [[1]] },
+  ];
+  await new Admin(cluster).createTopics(topics);
+  const options: ProducerOptions = { compressionLevel: 9, metadataMaxAgeMs: 1000 };
+  const producer: Producer = new Producer(cluster, options);
+  await producer.send({ topic: "a", value: "v" });
+
+  // The annotations that the changelog recommends.
+  const admin: InstanceType<typeof Admin> = new Admin(cluster);
+  await admin.describeGroups(["g"]);
+  const first: InstanceType<typeof Producer> = new Producer(cluster);
+  await first.send({ topic: "a", value: "v", headers: [{ key: "name", value: "value" }] });
+}
+
+/** The assertion that the changelog recommends for a runtime of 991a72d. */
+export function firstReleaseRuntime(clock: Omit<Clock, "keepAlive">): Runtime {
+  const { disk, network, random, workers } = nodeRuntime();
+  return { clock, disk, network, random, workers } as Runtime;
+}
+
+/** Written for 72ff1c0. Compiled, not run. */
+export async function secondReleaseProgram(kafka: Kafka, own: Runtime): Promise<void> {
+  const admin: Admin = kafka.admin();
+  const producer: Producer = kafka.producer();
+  await admin.createTopic({ name: "a", numPartitions: 3 });
+  await producer.send({ topic: "a", value: "v", headers: { name: "value" } });
+
+  for (const { clock, disk } of [nodeRuntime(), withMemoryDisk(own)]) {
+    clock.atEndOfNextTurn(() => {});
+    await disk.open("a", { mode: "existing" }).readLarge(new Uint8Array(1), 0);
+  }
+  const { clock, disk } = simulatedRuntime({ seed: 1 });
+  clock.atEndOfNextTurn(() => {});
+  await disk.open("a", { mode: "existing" }).readLarge(new Uint8Array(1), 0);
+
+  // A type that is inferred from `nodeRuntime()` must accept every other runtime.
+  const start = (runtime = nodeRuntime()) => runtime;
+  start(own);
+}
+
+test("the readers of configuration files accept the released option types", () => {
+  const options: SpringOptions = { side: "consumer" };
+  assert.equal(fromSpring("spring.kafka.client-id: a", options).clientId, "a");
+  assert.equal(fromProperties("client.id=a", options).clientId, "a");
+});

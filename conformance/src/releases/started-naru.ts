@@ -1,0 +1,85 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { freePort } from "@naru/harness/ports";
+import { RunningProcess } from "@naru/harness/processes";
+
+/** A running `naru start`. Disposal stops it cleanly. */
+export interface StartedNaru extends AsyncDisposable {
+  readonly bootstrapServers: string;
+  kill(): Promise<void>;
+}
+
+export interface StartOptions {
+  /** The checkout whose command runs. */
+  readonly sources: string;
+  /** Holds `data`, and `secure` for a start with `--secure`. */
+  readonly directory: string;
+  readonly words?: readonly string[];
+}
+
+/** Nothing expires, so the age of a fixture does not matter. Few partitions keep it small. */
+const settings = [
+  "log.retention.ms=-1",
+  "offsets.retention.minutes=2147483647",
+  "offsets.topic.num.partitions=2",
+  "transaction.state.log.num.partitions=2",
+  "group.initial.rebalance.delay.ms=0",
+];
+/** Three brokers and a controller take ports from this many consecutive ones. */
+const PORT_COUNT = 5;
+const LIFE_MS_MAX = 110_000;
+
+/** Runs `naru start` on free ports, and resolves when it is ready. */
+export async function startNaru({
+  sources,
+  directory,
+  words = [],
+}: StartOptions): Promise<StartedNaru> {
+  const port = await consecutivePorts();
+  const secure = path.join(directory, "secure");
+  await moveInternalListeners(path.join(secure, "server.properties"));
+  const all = [
+    "--conditions=@naru/source",
+    path.join(sources, "packages/cli/src/main.ts"),
+    "start",
+    `--port=${port}`,
+    `--data-dir=${path.join(directory, "data")}`,
+    ...settings.map((setting) => `--set=${setting}`),
+    ...words,
+    ...(words.includes("--secure") ? [`--secure-dir=${secure}`] : []),
+  ];
+  const running = new RunningProcess(process.execPath, all, { limitMs: LIFE_MS_MAX });
+  await running.line(0);
+  const end = async (signal: NodeJS.Signals): Promise<void> => {
+    if (!running.isRunning) return;
+    running.signal(signal);
+    const { code } = await running.exited;
+    if (signal === "SIGTERM" && code !== 0)
+      throw new Error(`naru start failed.\n${running.output}`);
+  };
+  return {
+    bootstrapServers: `localhost:${port}`,
+    kill: () => end("SIGKILL"),
+    [Symbol.asyncDispose]: () => end("SIGTERM"),
+  };
+}
+
+async function consecutivePorts(): Promise<number> {
+  let first = await freePort();
+  for (let count = 1; count < PORT_COUNT; count += 1) {
+    const port = await freePort();
+    if (port !== first + count) [first, count] = [port, 0];
+  }
+  return first;
+}
+
+/** The ports that were free when the file was written may be in use now. */
+async function moveInternalListeners(file: string): Promise<void> {
+  if (!fs.existsSync(file)) return;
+  let text = fs.readFileSync(file, "utf8");
+  for (const listener of ["INTERNAL", "CONTROLLER"]) {
+    const port = new RegExp(`${listener}://[^:]*:(\\d+)`).exec(text)![1]!;
+    text = text.replaceAll(`:${port}`, `:${await freePort()}`);
+  }
+  fs.writeFileSync(file, text);
+}

@@ -1,0 +1,17 @@
+/** The only reasons for which CI may skip a suite or a check. Any other skip is a failure there. */
+const allowedSkips: readonly { readonly reason: RegExp; readonly because: string }[] = [
+  { reason: /^it runs with --all/, because: "the long forms take too long for every change" },
+  {
+    reason: /^(only root can mount a small disk|no small disk can be mounted)/,
+    because: "containers rarely allow mounts, and the simulated disk covers a full disk too",
+  },
+  {
+    reason: /^a shallow clone lacks the released commits/,
+    because: "many CI services clone only one commit; released names and data are still checked",
+  },
+];
+
+/** Returns whether a skip for this reason is acceptable in the current environment. */
+export function maySkip(reason: string, env: NodeJS.ProcessEnv = process.env): boolean {
+  return env["CI"] !== "true" || allowedSkips.some((allowed) => allowed.reason.test(reason));
+}

@@ -1,0 +1,96 @@
+import { execFileSync } from "node:child_process";
+import * as fs from "node:fs";
+import * as path from "node:path";
+
+export const STORE_PASSWORD = "secret1";
+
+/**
+ * Certificates and stores in one directory, made by openssl and keytool.
+ *
+ *   root-ca -> issuing-ca -> server          namesake-ca: the name of root-ca, and another key
+ *   clients-ca -> team-ca -> client, impostor
+ */
+export class OpensslStores {
+  readonly #folder: string;
+
+  constructor(folder: string) {
+    this.#folder = folder;
+    this.#issue("namesake-ca", { subject: "root-ca" });
+    for (const chain of [
+      ["root-ca", "issuing-ca", "server"],
+      ["clients-ca", "team-ca", "client"],
+    ])
+      for (const [at, name] of chain.entries()) this.#issue(name, { by: chain[at - 1] });
+    this.#issue("impostor", { by: "team-ca" });
+  }
+
+  pathOf(file: string): string {
+    return path.join(this.#folder, file);
+  }
+
+  /** Returns the certificates with these names as PEM. */
+  certificates(...names: string[]): string {
+    return names.map((name) => fs.readFileSync(this.pathOf(`${name}.crt`), "utf8")).join("");
+  }
+
+  /** Writes a PEM key store with the key of the first name, and returns its settings. */
+  pemKeyStore(...chain: string[]): Record<string, string> {
+    const key = fs.readFileSync(this.pathOf(`${chain[0]}.key`), "utf8");
+    const file = this.write(`${chain.join("+")}.keys.pem`, key + this.certificates(...chain));
+    return { "ssl.keystore.type": "PEM", "ssl.keystore.location": file };
+  }
+
+  /** Writes a PKCS#12 key store with the client's whole chain, and returns its settings. */
+  pkcs12KeyStore(maker: "openssl" | "openssl with 3DES" | "keytool"): Record<string, string> {
+    const file = `${maker.replaceAll(" ", "-")}.p12`;
+    if (maker === "keytool") {
+      this.pkcs12KeyStore("openssl");
+      const source = `-srckeystore openssl.p12 -srcstorepass ${STORE_PASSWORD}`;
+      this.run(
+        `keytool -importkeystore -noprompt ${source} -destkeystore ${file} -storepass ${STORE_PASSWORD}`,
+      );
+    } else {
+      this.write("chain.pem", this.certificates("team-ca", "clients-ca"));
+      const old = maker === "openssl" ? "" : " -certpbe PBE-SHA1-3DES -keypbe PBE-SHA1-3DES";
+      const input = "-inkey client.key -in client.crt -certfile chain.pem";
+      this.run(
+        `openssl pkcs12 -export ${input} -out ${file} -passout pass:${STORE_PASSWORD}${old}`,
+      );
+    }
+    return {
+      "ssl.keystore.type": "PKCS12",
+      "ssl.keystore.location": this.pathOf(file),
+      "ssl.keystore.password": STORE_PASSWORD,
+    };
+  }
+
+  /** Writes a PEM trust store, and returns its settings. Without names there is no trust store. */
+  pemTrustStore(...names: string[]): Record<string, string> {
+    if (names.length === 0) return {};
+    const file = this.write(`${names.join("+")}.trust.pem`, this.certificates(...names));
+    return { "ssl.truststore.type": "PEM", "ssl.truststore.location": file };
+  }
+
+  write(file: string, text: string): string {
+    fs.writeFileSync(this.pathOf(file), text);
+    return this.pathOf(file);
+  }
+
+  /** Runs a command in the directory, and returns its output. */
+  run(line: string): string {
+    const [command, ...words] = line.split(" ");
+    return execFileSync(command!, words, { cwd: this.#folder, stdio: "pipe", encoding: "utf8" });
+  }
+
+  #issue(
+    name: string,
+    { by, subject = name }: { by?: string | undefined; subject?: string },
+  ): void {
+    const signer = by === undefined ? "" : ` -CA ${by}.crt -CAkey ${by}.key`;
+    const use = name.endsWith("-ca") ? "TRUE" : "FALSE -addext subjectAltName=IP:127.0.0.1";
+    this.run(
+      `openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=${subject}` +
+        `${signer} -keyout ${name}.key -out ${name}.crt -addext basicConstraints=critical,CA:${use}`,
+    );
+  }
+}

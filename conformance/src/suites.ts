@@ -1,0 +1,210 @@
+import { emailSend } from "./applications/examples/email-send.suite.ts";
+import { flights } from "./applications/examples/flights.suite.ts";
+import { losingABroker } from "./applications/examples/losing-a-broker.suite.ts";
+import { ordersAndPayments } from "./applications/examples/orders-and-payments.suite.ts";
+import { listener } from "./applications/listener/listener.suite.ts";
+import { nestjs } from "./applications/listener/nestjs.suite.ts";
+import { requestAndReply } from "./applications/listener/request-and-reply.suite.ts";
+import { springBootSettings } from "./applications/listener/spring-boot.suite.ts";
+import { springRetryTopics } from "./applications/listener/spring-retry-topics.suite.ts";
+import { consoleSuite } from "./applications/operations/console.suite.ts";
+import { lab } from "./applications/operations/lab.suite.ts";
+import { monitorExporters } from "./applications/operations/monitor-exporters.suite.ts";
+import { monitor } from "./applications/operations/monitor.suite.ts";
+import { streamsKills } from "./applications/streams/streams-kills.suite.ts";
+import { streamsTakeOver } from "./applications/streams/streams-take-over.suite.ts";
+import { streamsTopologies } from "./applications/streams/streams-topologies.suite.ts";
+import { fromKafkajs } from "./clients/kafkajs-drop-in/from-kafkajs.suite.ts";
+import { clientAssignors } from "./clients/naru/client-assignors.suite.ts";
+import { clientConfigs } from "./clients/naru/client-configs.suite.ts";
+import { clientFailover } from "./clients/naru/client-failover.suite.ts";
+import { clientOlderKafka } from "./clients/naru/client-older-kafka.suite.ts";
+import { clientPartitioners } from "./clients/naru/client-partitioners.suite.ts";
+import { clientSticky } from "./clients/naru/client-sticky.suite.ts";
+import { client } from "./clients/naru/client.suite.ts";
+import { kafkaPythonSuite } from "./clients/third-party/kafka-python.suite.ts";
+import { kafkaTs } from "./clients/third-party/kafka-ts.suite.ts";
+import { kafkajs } from "./clients/third-party/kafkajs.suite.ts";
+import { kcat } from "./clients/third-party/kcat.suite.ts";
+import { platformatic } from "./clients/third-party/platformatic.suite.ts";
+import { anyQuorum } from "./cluster/any-quorum.suite.ts";
+import { clusterIncidents } from "./cluster/cluster-incidents.suite.ts";
+import { clusterKills } from "./cluster/cluster-kills.suite.ts";
+import { damagedReplica } from "./cluster/damaged-replica.suite.ts";
+import { intoTheQuorum } from "./cluster/into-the-quorum.suite.ts";
+import { manyKills } from "./cluster/many-kills.suite.ts";
+import { mixedCluster } from "./cluster/mixed-cluster.suite.ts";
+import { mixedKills } from "./cluster/mixed-kills.suite.ts";
+import { onThreeBrokers } from "./cluster/on-three-brokers.ts";
+import { replacingBrokers } from "./cluster/replacing-brokers.suite.ts";
+import { sideBySide } from "./cluster/side-by-side.suite.ts";
+import { startBrokers } from "./cluster/start-brokers.suite.ts";
+import { clientGroups } from "./consumer-groups/client-groups.suite.ts";
+import { consumerGroups } from "./consumer-groups/consumer-groups.suite.ts";
+import { consumerProtocol } from "./consumer-groups/consumer-protocol.suite.ts";
+import { groupConfigs } from "./consumer-groups/group-configs.suite.ts";
+import { groupConversion } from "./consumer-groups/group-conversion.suite.ts";
+import { groupFifty } from "./consumer-groups/group-fifty.suite.ts";
+import { groupLife } from "./consumer-groups/group-life.suite.ts";
+import { groupLoad } from "./consumer-groups/group-load.suite.ts";
+import { groupMixed } from "./consumer-groups/group-mixed.suite.ts";
+import { groupRecords } from "./consumer-groups/group-records.suite.ts";
+import { groupRules } from "./consumer-groups/group-rules.suite.ts";
+import { groupSwap } from "./consumer-groups/group-swap.suite.ts";
+import { rollingUpgrade } from "./consumer-groups/rolling-upgrade.suite.ts";
+import { adminToolParity } from "./kafka-tools/admin-tool-parity.suite.ts";
+import { consoleToolParity } from "./kafka-tools/console-tool-parity.suite.ts";
+import { kafkaAdminTools } from "./kafka-tools/kafka-admin-tools.suite.ts";
+import { kafkaTools } from "./kafka-tools/kafka-tools.suite.ts";
+import { mirrorMakerSuite } from "./kafka-tools/mirror-maker.suite.ts";
+import { perfToolParity } from "./kafka-tools/perf-tool-parity.suite.ts";
+import { sameOutput } from "./kafka-tools/same-output.suite.ts";
+import { transactionsToolParity } from "./kafka-tools/transactions-tool-parity.suite.ts";
+import { install } from "./packaging/install.suite.ts";
+import { packedClient } from "./packaging/packed-client.suite.ts";
+import { packedKafkajs } from "./packaging/packed-kafkajs.suite.ts";
+import { packedPackages } from "./packaging/packed-packages.suite.ts";
+import { testRunners } from "./packaging/test-runners.suite.ts";
+import { bugReports } from "./protocol/bug-reports/bug-reports.suite.ts";
+import { codecTables } from "./protocol/codec-tables.suite.ts";
+import { differential } from "./protocol/differential/differential.suite.ts";
+import { misbehavingConnections } from "./protocol/misbehaving-connections.suite.ts";
+import { sameScenario } from "./protocol/same-scenario.suite.ts";
+import { releasedExamples } from "./releases/released-examples.suite.ts";
+import type { Suite } from "./runner/suite.ts";
+import { clientLogin } from "./security/client-login.suite.ts";
+import { clientTrust } from "./security/client-trust.suite.ts";
+import { secureStart } from "./security/secure-start.suite.ts";
+import { securityAnswers } from "./security/security-answers.suite.ts";
+import { securityClients } from "./security/security-clients.suite.ts";
+import { securityDecisions } from "./security/security-decisions.suite.ts";
+import { securityNodes } from "./security/security-nodes.suite.ts";
+import { cleanStop } from "./storage/clean-stop.suite.ts";
+import { compaction } from "./storage/compaction.suite.ts";
+import { diskFull } from "./storage/disk-full.suite.ts";
+import { dumpLog } from "./storage/dump-log.suite.ts";
+import { filledFolder } from "./storage/filled-folder.suite.ts";
+import { folderSwap } from "./storage/folder-swap.suite.ts";
+import { journalHandover } from "./storage/journal-handover.suite.ts";
+import { golden } from "./storage/golden.suite.ts";
+import { kill } from "./storage/kill.suite.ts";
+import { retention } from "./storage/retention.suite.ts";
+import { exactlyOnce } from "./transactions/exactly-once.suite.ts";
+import { hangingTransaction } from "./transactions/hanging-transaction.suite.ts";
+import { shortTransactions } from "./transactions/short-transactions.suite.ts";
+import { transactionRecords } from "./transactions/transaction-records.suite.ts";
+import { transactionSwap } from "./transactions/transaction-swap.suite.ts";
+
+/** Every suite, in the order of their running. */
+export const suites: readonly Suite[] = [
+  client,
+  clientOlderKafka,
+  clientPartitioners,
+  clientSticky,
+  clientFailover,
+  listener,
+  monitor,
+  monitorExporters,
+  consoleSuite,
+  kcat,
+  kafkajs,
+  fromKafkajs,
+  kafkaTs,
+  kafkaPythonSuite,
+  platformatic,
+  install,
+  packedPackages,
+  packedClient,
+  packedKafkajs,
+  testRunners,
+  nestjs,
+  consumerGroups,
+  groupRecords,
+  groupLife,
+  groupFifty,
+  groupMixed,
+  clientGroups,
+  groupLoad,
+  consumerProtocol,
+  kafkaTools,
+  kafkaAdminTools,
+  mirrorMakerSuite,
+  mixedCluster,
+  intoTheQuorum,
+  anyQuorum,
+  sideBySide,
+  replacingBrokers,
+  mixedKills,
+  damagedReplica,
+  adminToolParity,
+  consoleToolParity,
+  perfToolParity,
+  lab,
+  transactionsToolParity,
+  sameOutput,
+  sameScenario,
+  dumpLog,
+  codecTables,
+  groupConversion,
+  rollingUpgrade,
+  groupConfigs,
+  groupRules,
+  clientAssignors,
+  golden,
+  folderSwap,
+  journalHandover,
+  groupSwap,
+  transactionSwap,
+  compaction,
+  retention,
+  differential,
+  misbehavingConnections,
+  bugReports,
+  diskFull,
+  cleanStop,
+  kill,
+  flights,
+  losingABroker,
+  ordersAndPayments,
+  emailSend,
+  streamsTopologies,
+  streamsTakeOver,
+  streamsKills,
+  hangingTransaction,
+  filledFolder,
+  shortTransactions,
+  transactionRecords,
+  exactlyOnce,
+  clusterKills,
+  manyKills,
+  clusterIncidents,
+  startBrokers,
+  onThreeBrokers(shortTransactions, "always"),
+  ...[
+    client,
+    kcat,
+    kafkajs,
+    kafkaTs,
+    kafkaPythonSuite,
+    platformatic,
+    consumerGroups,
+    groupLife,
+    groupFifty,
+    groupMixed,
+    clientGroups,
+    exactlyOnce,
+    ordersAndPayments,
+  ].map((suite) => onThreeBrokers(suite, "with --all")),
+  clientConfigs,
+  springBootSettings,
+  releasedExamples,
+  requestAndReply,
+  springRetryTopics,
+  clientLogin,
+  clientTrust,
+  secureStart,
+  securityAnswers,
+  securityClients,
+  securityDecisions,
+  securityNodes,
+];
