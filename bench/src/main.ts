@@ -1,21 +1,22 @@
 /** Measures, side by side with the peers in one run. */
 import { parseArgs } from "node:util";
-import { removeAllFolders } from "../../conformance/src/runner/folders.ts";
-import { endAllProcesses } from "../../conformance/src/runner/processes.ts";
+import { removeAllFolders } from "@naru/harness/temp-directories";
+import { endAllProcesses } from "@naru/harness/processes";
 import { Report } from "./measure/report.ts";
+import type { Question } from "./question.ts";
 import { questions } from "./questions/all.ts";
 import { partNames, speedTable } from "./table/speed-table.ts";
 
-const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the table
-       npm run bench -- QUESTION... [options]                 a closer look at one subject
+const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the main table
+       npm run bench -- BENCHMARK... [options]                individual benchmarks
 
-  --quick          fewer rounds and sizes: ten minutes at most
-  --only PARTS     a comma list of: ${partNames.join(", ")}
-  --without-kafka  leaves Apache Kafka out of the table
-  --rounds N       default: 5 for the table, 3 for a question
-  --save           also writes the result into bench/results, dated
+  --quick          fewer rounds and sizes, for the table (ten minutes at most) and keyed benchmarks
+  --only PARTS     a comma-separated list of: ${partNames.join(", ")}
+  --without-kafka  omits Apache Kafka from the table
+  --rounds N       default: 5 for the table and keyed benchmarks, 3 for the others
+  --save           overwrites the result in bench/RESULTS.md
 
-Questions:
+Benchmarks:
 ${questions.map(({ name, about }) => `  ${name.padEnd(16)} ${about}`).join("\n")}`;
 
 function commandLine() {
@@ -31,31 +32,50 @@ function commandLine() {
     },
   });
   const parts = values.only?.split(",") ?? partNames;
+  checkNames(names, parts);
+  const isPartial = values.quick || values["without-kafka"] || parts !== partNames;
+  if (names.length > 0 && (values["without-kafka"] || parts !== partNames))
+    throw new Error("--only and --without-kafka cannot be used with a benchmark name.");
+  if (values.quick) checkQuickForms(names);
+  if (!/^[1-9]\d*$/.test(values.rounds ?? "1"))
+    throw new Error(`--rounds is '${values.rounds}', expected a positive integer.`);
+  const rounds = values.rounds === undefined ? undefined : Number(values.rounds);
+  return { ...values, names, parts, rounds, isPartial };
+}
+
+function checkNames(names: readonly string[], parts: readonly string[]): void {
   const unknown =
     names.find((name) => !questions.some((each) => each.name === name)) ??
     parts.find((part) => !partNames.includes(part));
-  if (unknown !== undefined) throw new Error(`there is no question or part '${unknown}'.`);
-  if (names.length > 0 && (values.quick || values["without-kafka"] || parts !== partNames))
-    throw new Error("--quick, --only and --without-kafka are for the table: name no question.");
-  if (!/^[1-9]\d*$/.test(values.rounds ?? "1"))
-    throw new Error(`--rounds is '${values.rounds}', expected a number from 1 on.`);
-  const rounds = values.rounds === undefined ? undefined : Number(values.rounds);
-  return { ...values, names, parts, rounds };
+  if (unknown !== undefined) throw new Error(`unknown benchmark or part '${unknown}'.`);
+}
+
+function checkQuickForms(names: readonly string[]): void {
+  const slow = questions.find(({ name, hasQuickForm }) => names.includes(name) && !hasQuickForm);
+  if (slow !== undefined)
+    throw new Error(`${slow.name} has no quick form. Use --rounds 1 instead.`);
 }
 
 async function measure(line: ReturnType<typeof commandLine>): Promise<void> {
   const { names, parts, rounds, quick: isQuick } = line;
-  const table = {
-    name: ["table", ...(isQuick ? ["quick"] : []), ...(line.only ? parts : [])].join("-"),
-    about: "how fast and how small are broker and client, beside their aims",
-    ask: (report: Report) =>
+  const table: Question = {
+    name: "table",
+    about: "Speed and memory of the broker and the client, compared with their targets",
+    ask: (report) =>
       speedTable(report, { isQuick, rounds, parts, hasKafka: !line["without-kafka"] }),
   };
   const chosen = questions.filter(({ name }) => names.includes(name));
   for (const question of chosen.length > 0 ? chosen : [table]) {
-    const report = new Report(question.name, question.about);
-    await question.ask(report, { rounds: rounds ?? 3 });
-    if (line.save) console.log(`written to ${report.save()}`);
+    // A partial run is saved in its own section, so that it does not replace the full result.
+    const report = new Report(question.name + (line.isPartial ? "-partial" : ""), question.about);
+    await question.ask(report, {
+      rounds: rounds ?? (isQuick ? 1 : (question.rounds ?? 3)),
+      isQuick,
+    });
+    const args = process.argv
+      .slice(2)
+      .filter((arg) => arg === question.name || !names.includes(arg));
+    if (line.save) console.log(`Saved to ${report.save(`npm run bench -- ${args.join(" ")}`)}`);
   }
 }
 

@@ -96,7 +96,7 @@ function after(delayMs: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, delayMs));
 }
 
-/** Keeps `depth` requests under way on each connection until it is ended. */
+/** Keeps `depth` requests in flight on each connection until it is ended. */
 async function runClient(): Promise<void> {
   const [port, connections, depth] = process.argv.slice(3).map(Number);
   const request = oneRequest();

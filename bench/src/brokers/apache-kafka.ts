@@ -1,19 +1,18 @@
-import { randomBytes } from "node:crypto";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import {
   apacheKafkaMissing,
+  javaWords,
   kafkaVersion,
-  librariesFolder,
-  loggingFile,
-} from "../../../conformance/src/kafka/installation.ts";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
-import { freePort } from "../../../conformance/src/runner/ports.ts";
-import { output } from "../../../conformance/src/runner/processes.ts";
+} from "@naru/harness/apache-kafka/installation";
+import { formatStorage, kafkaNodeArguments, randomUuid } from "@naru/harness/apache-kafka/launcher";
+import { newFolder } from "@naru/harness/temp-directories";
+import { freePort } from "@naru/harness/ports";
+import { output } from "@naru/harness/processes";
 import type { Contestant, MeasuredBroker, StartOptions } from "./measured-broker.ts";
 import { spawnBroker } from "./spawned-broker.ts";
 
-/** What Kafka's own scripts start Java with: conformance wants it small, here it must be fast. */
+/** The JVM flags of Kafka's own scripts. */
 const JVM_FLAGS = [
   "-server",
   "-XX:+UseG1GC",
@@ -21,18 +20,17 @@ const JVM_FLAGS = [
   "-XX:InitiatingHeapOccupancyPercent=35",
   "-XX:+ExplicitGCInvokesConcurrent",
   "-XX:MaxInlineLevel=15",
-  "-Djava.awt.headless=true",
 ];
 
 /** Server and tools run with the heaps that Kafka's scripts give them. */
-const SERVER_HEAP = ["-Xms256M", "-Xmx1G"];
-const TOOL_HEAP = ["-Xmx512M"];
+const SERVER_HEAP = "-Xms256M -Xmx1G";
+const TOOL_HEAP = "-Xmx512M";
 const TOOL_LIMIT_MS = 240_000;
-const CLUSTER_ID = randomBytes(16).toString("base64url");
+const CLUSTER_ID = randomUuid();
 
 /** The words after `java` that run one of Kafka's tools. */
 export function toolWords(className: string, words: readonly string[]): string[] {
-  return javaWords(TOOL_HEAP, [className, ...words]);
+  return javaWords([className, ...words], { heap: TOOL_HEAP, tuning: tuning() });
 }
 
 /** Runs one of Kafka's tools, and gives what it has printed. */
@@ -44,28 +42,18 @@ export const runTool: RunTool = (className, words) =>
 
 /** The same as `toolWords` for a node with these properties. */
 export function serverWords(properties: string): string[] {
-  return javaWords(SERVER_HEAP, ["kafka.Kafka", properties]);
+  return kafkaNodeArguments(properties, { heap: SERVER_HEAP, tuning: tuning() });
 }
 
-function javaWords(heap: readonly string[], main: readonly string[]): string[] {
-  const logging = ["-Dkafka.log.level=WARN", `-Dlog4j2.configurationFile=${loggingFile}`];
+function tuning(): string[] {
   // A JVM that is killed leaves its native libraries and its counters among the temporary files.
-  const tidy = [`-Djava.io.tmpdir=${newFolder("bench-java")}`, "-XX:-UsePerfData"];
-  return [
-    ...heap,
-    ...JVM_FLAGS,
-    ...logging,
-    ...tidy,
-    "-cp",
-    path.join(librariesFolder(), "*"),
-    ...main,
-  ];
+  return [...JVM_FLAGS, `-Djava.io.tmpdir=${newFolder("bench-java")}`, "-XX:-UsePerfData"];
 }
 
 /** One KRaft node, broker and controller in one. */
 export const apacheKafka: Contestant = {
   name: "Apache Kafka",
-  version: `Apache Kafka ${kafkaVersion}: KRaft, ${SERVER_HEAP.join(" ")}, the flags of its own script; acks=all means page cache`,
+  version: `Apache Kafka ${kafkaVersion}: KRaft, ${SERVER_HEAP}, the flags of its own script; acks=all means page cache`,
   missing: apacheKafkaMissing,
   spawn: spawnKafka,
 };
@@ -77,15 +65,11 @@ async function spawnKafka(options: StartOptions = {}): Promise<MeasuredBroker> {
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
   fs.writeFileSync(properties, lines.join(""));
   if (!fs.existsSync(path.join(folder, "meta.properties"))) {
-    await format(properties, settings["process.roles"] === "broker" ? [] : ["--standalone"]);
+    const flags = settings["process.roles"] === "broker" ? [] : ["--standalone"];
+    await formatStorage(properties, { clusterId: CLUSTER_ID, flags });
   }
   const words = serverWords(properties);
   return spawnBroker(["java", ...words], { port, folder });
-}
-
-async function format(properties: string, flags: readonly string[]): Promise<void> {
-  const words = ["format", ...flags, `--cluster-id=${CLUSTER_ID}`, "--config", properties];
-  await runTool("kafka.tools.StorageTool", words);
 }
 
 function serverSettings(

@@ -1,6 +1,6 @@
 import * as path from "node:path";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
-import { freePort } from "../../../conformance/src/runner/ports.ts";
+import { newFolder } from "@naru/harness/temp-directories";
+import { freePort } from "@naru/harness/ports";
 import type { Contestant } from "./measured-broker.ts";
 import { spawnBroker } from "./spawned-broker.ts";
 

@@ -1,4 +1,4 @@
-import type { Address } from "../../../conformance/src/wire/connection.ts";
+import type { Address } from "@naru/harness/wire/connection";
 
 export interface StartOptions {
   /** A new one when left out. */

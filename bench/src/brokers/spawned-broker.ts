@@ -1,5 +1,5 @@
-import { RunningProcess } from "../../../conformance/src/runner/processes.ts";
-import { within } from "../../../conformance/src/runner/waiting.ts";
+import { RunningProcess } from "@naru/harness/processes";
+import { within } from "@naru/harness/waiting";
 import type { MeasuredBroker } from "./measured-broker.ts";
 
 const STOP_LIMIT_MS = 60_000;

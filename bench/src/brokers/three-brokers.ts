@@ -1,8 +1,8 @@
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
-import { freePort } from "../../../conformance/src/runner/ports.ts";
-import { until } from "../../../conformance/src/runner/waiting.ts";
+import { newFolder } from "@naru/harness/temp-directories";
+import { freePort } from "@naru/harness/ports";
+import { until } from "@naru/harness/waiting";
 import { apacheKafka } from "./apache-kafka.ts";
 import type { Contestant, MeasuredBroker, StartOptions } from "./measured-broker.ts";
 

@@ -1,10 +1,6 @@
 import { Reader, responseHeaderVersion } from "@naru/protocol";
-import {
-  type Call,
-  requestFrame,
-  type WireConnection,
-} from "../../../conformance/src/wire/connection.ts";
-import { nameOf } from "../../../conformance/src/wire/topic.ts";
+import { type Call, requestFrame, type WireConnection } from "@naru/harness/wire/connection";
+import { nameOf } from "@naru/harness/wire/topic";
 import type { RepeatedRequest } from "./repeated-requests.ts";
 
 const CORRELATION_ID = 1;

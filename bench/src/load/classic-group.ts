@@ -1,12 +1,9 @@
 import * as timers from "node:timers/promises";
-import { within } from "../../../conformance/src/runner/waiting.ts";
-import { type Address, WireConnection } from "../../../conformance/src/wire/connection.ts";
-import {
-  assignmentBytes,
-  subscriptionBytes,
-} from "../../../conformance/src/wire/embedded-protocol.ts";
-import { groupCalls } from "../../../conformance/src/wire/group-calls.ts";
-import { nameOf } from "../../../conformance/src/wire/topic.ts";
+import { within } from "@naru/harness/waiting";
+import { type Address, WireConnection } from "@naru/harness/wire/connection";
+import { assignmentBytes, subscriptionBytes } from "@naru/harness/wire/embedded-protocol";
+import { groupCalls } from "@naru/harness/wire/group-calls";
+import { nameOf } from "@naru/harness/wire/topic";
 import { askedOnce } from "./asked-once.ts";
 import {
   HEARTBEAT_MS,

@@ -10,6 +10,8 @@ function packagesOf(checkout: string | undefined): Plugin {
       building.onResolve({ filter: /^[@a-z]/ }, ({ path: name, resolveDir, kind }) => {
         if (!name.startsWith("@naru/")) return { external: true };
         if (checkout === undefined || resolveDir === checkout) return undefined;
+        // The harness belongs to the load, and earlier checkouts do not have it.
+        if (name.startsWith("@naru/harness/")) return undefined;
         return building.resolve(name, { resolveDir: checkout, kind });
       });
     },

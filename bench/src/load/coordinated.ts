@@ -1,6 +1,6 @@
-import { until } from "../../../conformance/src/runner/waiting.ts";
-import { calls } from "../../../conformance/src/wire/calls.ts";
-import type { WireConnection } from "../../../conformance/src/wire/connection.ts";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import type { WireConnection } from "@naru/harness/wire/connection";
 
 const LIMIT_MS = 30_000;
 const FIND_VERSION = 4;

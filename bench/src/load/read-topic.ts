@@ -1,5 +1,5 @@
 import * as path from "node:path";
-import { output } from "../../../conformance/src/runner/processes.ts";
+import { output } from "@naru/harness/processes";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { cpuSecondsOf } from "../measure/process-usage.ts";
 

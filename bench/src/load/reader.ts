@@ -1,12 +1,12 @@
-// Reads a topic from its start to its end as fast as it can: one Fetch under way, all partitions in
+// Reads a topic from its start to its end as fast as it can: one Fetch in flight, all partitions in
 // it, with the limits of Kafka's own consumer. A process of its own; prints how long it took.
 //   node --conditions=@naru/source bench/src/load/reader.ts PORT TOPIC PARTITIONS BYTES
 import { once } from "node:events";
 import * as net from "node:net";
 import { batchesIn, Reader } from "@naru/protocol";
 import type { FetchResponse } from "@naru/protocol/messages/fetch";
-import { calls } from "../../../conformance/src/wire/calls.ts";
-import { requestFrame } from "../../../conformance/src/wire/connection.ts";
+import { calls } from "@naru/harness/wire/calls";
+import { requestFrame } from "@naru/harness/wire/connection";
 
 const FETCH_VERSION = 11;
 const MAX_WAIT_MS = 500;

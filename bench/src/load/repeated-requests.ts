@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import * as net from "node:net";
-import type { Address } from "../../../conformance/src/wire/connection.ts";
+import type { Address } from "@naru/harness/wire/connection";
 
 /** A request as bytes, and the answer that it must get each time. */
 export interface RepeatedRequest {
@@ -10,7 +10,7 @@ export interface RepeatedRequest {
 
 export interface Repetition {
   readonly connections: number;
-  /** Requests under way on each connection. */
+  /** Requests in flight on each connection. */
   readonly depth: number;
   /** Of all connections together. */
   readonly count: number;

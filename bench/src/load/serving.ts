@@ -1,6 +1,6 @@
-import { calls } from "../../../conformance/src/wire/calls.ts";
-import { type Address, WireConnection } from "../../../conformance/src/wire/connection.ts";
-import { batchOf, nameOf } from "../../../conformance/src/wire/topic.ts";
+import { calls } from "@naru/harness/wire/calls";
+import { type Address, WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, nameOf } from "@naru/harness/wire/topic";
 
 const LIMIT_MS = 60_000;
 const STEP_MS = 2;

@@ -1,9 +1,9 @@
 import { apis } from "@naru/protocol";
 import { decodeEndTxnResponse, encodeEndTxnRequest } from "@naru/protocol/messages/end-txn";
-import { call, calls } from "../../../conformance/src/wire/calls.ts";
-import { type Address, WireConnection } from "../../../conformance/src/wire/connection.ts";
-import { batchOf, nameOf } from "../../../conformance/src/wire/topic.ts";
-import { transactionalProducer } from "../../../conformance/src/wire/transactions.ts";
+import { call, calls } from "@naru/harness/wire/calls";
+import { type Address, WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, nameOf } from "@naru/harness/wire/topic";
+import { transactionalProducer } from "@naru/harness/wire/transactions";
 
 /** Those of transaction.version 2: Produce adds the partition, EndTxn brings the next epoch. */
 const PRODUCE_VERSION = 12;

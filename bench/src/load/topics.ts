@@ -1,7 +1,7 @@
-import { until } from "../../../conformance/src/runner/waiting.ts";
-import { calls } from "../../../conformance/src/wire/calls.ts";
-import { type Address, WireConnection } from "../../../conformance/src/wire/connection.ts";
-import { createTopic } from "../../../conformance/src/wire/topic.ts";
+import { until } from "@naru/harness/waiting";
+import { calls } from "@naru/harness/wire/calls";
+import { type Address, WireConnection } from "@naru/harness/wire/connection";
+import { createTopic } from "@naru/harness/wire/topic";
 
 const TIMEOUT_MS = 10_000;
 const SERVED_LIMIT_MS = 60_000;

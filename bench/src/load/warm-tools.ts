@@ -1,6 +1,6 @@
 import * as path from "node:path";
-import { lastLines, RunningProcess } from "../../../conformance/src/runner/processes.ts";
-import { within } from "../../../conformance/src/runner/waiting.ts";
+import { lastLines, RunningProcess } from "@naru/harness/processes";
+import { within } from "@naru/harness/waiting";
 import { toolWords } from "../brokers/apache-kafka.ts";
 
 const LIMIT_MS = 120_000;

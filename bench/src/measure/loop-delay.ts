@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
-import { until } from "../../../conformance/src/runner/waiting.ts";
+import { newFolder } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
 
 const LIMIT_MS = 10_000;
 
@@ -13,7 +13,7 @@ export class LoopDelay {
     NODE_OPTIONS: `--import=${import.meta.resolve("./loop-delay.mjs")}`,
   };
 
-  /** Begins to watch. The function that it returns ends that, and gives the longest turn in ms. */
+  /** Starts measuring. The returned function stops, and returns the longest iteration in ms. */
   watch(pid: number): () => Promise<number> {
     fs.rmSync(this.#file, { force: true });
     process.kill(pid, "SIGUSR2");

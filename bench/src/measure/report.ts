@@ -1,24 +1,20 @@
 import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
+import { withResult } from "./results-page.ts";
 
-const resultsFolder = path.join(import.meta.dirname, "..", "..", "results");
+const resultsPage = path.join(import.meta.dirname, "..", "..", "RESULTS.md");
 
-const RULES =
-  "Medians (min-max) of rounds in which the brokers took turns. Client and broker share the machine:\n" +
-  "what travels to another one are ratios within one run and what a CPU-second of the broker does\n" +
-  "(user and system time of its process alone), not figures per second. MB = 2^20 bytes.";
-
-/** What a question finds out, printed as it comes and kept for a dated file. */
+/** Prints the output of a benchmark, and keeps it for the results page. */
 export class Report {
   readonly #name: string;
   readonly #lines: string[] = [];
 
   constructor(name: string, about: string) {
     this.#name = name;
-    this.line(`${name}: ${about}`);
+    console.log(`${name}: values are medians (min-max). bench/README.md describes the method.`);
+    this.line(about);
     this.line(`${today()}, ${machine()}`);
-    this.line(RULES);
   }
 
   line(text = ""): void {
@@ -26,7 +22,7 @@ export class Report {
     this.#lines.push(text);
   }
 
-  /** Columns as wide as they need to be; the first row is the head. */
+  /** Prints aligned columns. The first row is the header. */
   table(rows: readonly (readonly string[])[]): void {
     const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
     for (const row of rows) {
@@ -35,12 +31,11 @@ export class Report {
     }
   }
 
-  /** Writes all of it into bench/results; returns the file. */
-  save(): string {
-    fs.mkdirSync(resultsFolder, { recursive: true });
-    const file = path.join(resultsFolder, `${today()}-${this.#name}.txt`);
-    fs.writeFileSync(file, `${this.#lines.join("\n")}\n`);
-    return file;
+  /** Overwrites this benchmark's section of the results page, and returns the page's path. */
+  save(command: string): string {
+    const result = { name: this.#name, command, output: this.#lines.join("\n") };
+    fs.writeFileSync(resultsPage, withResult(fs.readFileSync(resultsPage, "utf8"), result));
+    return resultsPage;
   }
 }
 

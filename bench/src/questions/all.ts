@@ -5,6 +5,7 @@ import { groupsQuestion } from "./groups.ts";
 import { inProcessQuestion } from "./in-process.ts";
 import { labQuestion } from "./lab.ts";
 import { kafkajsQuestion } from "./kafkajs.ts";
+import { keyedClusterQuestion, keyedQuestion } from "./keyed.ts";
 import { listenerQuestion } from "./listener.ts";
 import { memoryQuestion } from "./memory.ts";
 import { consoleCostQuestion } from "./console-cost.ts";
@@ -22,6 +23,8 @@ import { transactionsQuestion } from "./transactions.ts";
 import { moveQuestion, quorumQuestion } from "./quorum.ts";
 
 export const questions: readonly Question[] = [
+  keyedQuestion,
+  keyedClusterQuestion,
   clientsQuestion,
   labQuestion,
   kafkajsQuestion,

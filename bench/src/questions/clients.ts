@@ -1,4 +1,4 @@
-import { output } from "../../../conformance/src/runner/processes.ts";
+import { output } from "@naru/harness/processes";
 import bench from "../../package.json" with { type: "json" };
 import { apacheKafka, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
@@ -63,7 +63,7 @@ const cases: readonly Case[] = [
 /** Clients in JavaScript beside each other: a process each, taking turns. */
 export const clientsQuestion: Question = {
   name: "clients",
-  about: "clients in JavaScript, acks=all, 100 B values, 6 partitions: how fast, for how much CPU",
+  about: "JavaScript clients: throughput and CPU with acks=all, 100 B values and 6 partitions",
   async ask(report, { rounds }) {
     const contestants = await present(report, [apacheKafka, naruInPageCache]);
     report.line("A CPU-second here is one of the client's process.");

@@ -1,8 +1,8 @@
 import { Kafka } from "@naru/client";
-import { naruCommand } from "../../../conformance/src/naru/broker.ts";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
-import { freePort } from "../../../conformance/src/runner/ports.ts";
-import { until } from "../../../conformance/src/runner/waiting.ts";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { newFolder } from "@naru/harness/temp-directories";
+import { freePort } from "@naru/harness/ports";
+import { until } from "@naru/harness/waiting";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { bundle } from "../brokers/naru.ts";
 import { spawnBroker } from "../brokers/spawned-broker.ts";
@@ -15,7 +15,7 @@ const columns = ["MB/s", "MB/CPU-second", "memory, MB"];
 
 export const consoleCostQuestion: Question = {
   name: "console-cost",
-  about: "what --console costs a broker that is produced to while no page is open",
+  about: "Overhead of --console under produce load while no page is open",
   async ask(report, { rounds }) {
     bundle();
     const port = await freePort();

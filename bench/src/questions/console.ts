@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
-import { launchChromium } from "../../../conformance/src/console/browser.ts";
-import { ConsoleClient } from "../../../conformance/src/console/console-client.ts";
-import { createManyTopics, writeVisits } from "../../../conformance/src/console/haystacks.ts";
-import { serve } from "../../../conformance/src/monitor/judges.ts";
-import { naruCommand, startNaruInMemory } from "../../../conformance/src/naru/broker.ts";
+import { launchChromium } from "@naru/harness/console/chromium";
+import { ConsoleClient } from "@naru/harness/console/console-client";
+import { createManyTopics, writeVisits } from "@naru/harness/console/sample-data";
+import { serve } from "@naru/harness/http-process";
+import { naruCommand, startNaruInMemory } from "@naru/harness/brokers/naru";
 import { bundle } from "../brokers/naru.ts";
 import { cpuSecondsOf } from "../measure/process-usage.ts";
 import { Spread } from "../measure/spread.ts";
@@ -29,8 +29,7 @@ const UNTIL_DRAWN = `window.drawn = new Promise((resolve) => {
 
 export const consoleQuestion: Question = {
   name: "console",
-  about:
-    "how fast the console's first view is drawn, with an empty cache, and how fast it searches records of 110 bytes",
+  about: "Console: first render with an empty cache, and search speed on 110 B records",
   async ask(report, { rounds }) {
     bundle();
     await using broker = await startNaruInMemory();

@@ -3,10 +3,10 @@ import type { Question } from "../question.ts";
 
 export const fetchersQuestion: Question = {
   name: "fetchers",
-  about: "simulated seconds for a follower to copy 64 partitions of 10 MB over a link of 20 ms",
+  about: "Simulated time for a follower to replicate 64 partitions of 10 MB over a 20 ms link",
   async ask(report) {
     report.line(
-      "A connection has 256 KB under way. The time is simulated, so one round is enough.",
+      "A connection has 256 KB in flight. The time is simulated, so one round is enough.",
     );
     const rows = [["num.replica.fetchers", "s"]];
     for (const fetchers of [1, 2]) {

@@ -1,5 +1,5 @@
-import { WireConnection } from "../../../conformance/src/wire/connection.ts";
-import { groupCalls } from "../../../conformance/src/wire/group-calls.ts";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { groupCalls } from "@naru/harness/wire/group-calls";
 import {
   apacheKafka,
   naruInPageCache,
@@ -43,12 +43,12 @@ const cases: readonly Case[] = [
 
 export const groupsQuestion: Question = {
   name: "groups",
-  about: "what offset commits and heartbeats cost, and how soon a new group is stable",
+  about: "Cost of offset commits and heartbeats, and time until a new group is stable",
   async ask(report, { rounds }) {
     const contestants = await present(report, [naruOnDisk, naruInPageCache, apacheKafka]);
     const { connections, depth } = LOAD;
     report.line(
-      `The load is ours: ${connections} connections, ${depth} requests under way on each. ` +
+      `The load is ours: ${connections} connections, ${depth} requests in flight on each. ` +
         `Each commit is of ${COMMITTED_PARTITIONS} partitions. ` +
         `A group has ${MEMBERS} members, which start at once and ask every ${HEARTBEAT_MS} ms; ` +
         `the delays that settings ask for are 0.`,

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { startBroker, type Broker } from "@naru/broker";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
+import { newFolder } from "@naru/harness/temp-directories";
 import { untilAcknowledged } from "../load/serving.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Question } from "../question.ts";
@@ -10,8 +10,7 @@ const BROKERS = 50;
 
 export const inProcessQuestion: Question = {
   name: "in-process",
-  about:
-    "milliseconds of startBroker() inside a test, and whether many of them in a row cost memory",
+  about: "Time of startBroker() in a test, and memory after many starts",
   async ask(report, { rounds }) {
     const spreads = new Spreads();
     const kinds = ["memory", "folder"] as const;

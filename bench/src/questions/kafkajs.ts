@@ -1,7 +1,7 @@
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
-import { repository, startNaru } from "../../../conformance/src/naru/broker.ts";
-import { output } from "../../../conformance/src/runner/processes.ts";
+import { repository, startNaru } from "@naru/harness/brokers/naru";
+import { output } from "@naru/harness/processes";
 import { Spreads } from "../measure/spread.ts";
 import type { Question } from "../question.ts";
 
@@ -33,8 +33,7 @@ const cases = [
 /** The packages with KafkaJS's interface, each with its defaults, a process each, taking turns. */
 export const kafkajsQuestion: Question = {
   name: "kafkajs",
-  about:
-    "one program with KafkaJS, @naru/kafkajs and Confluent's client: 100 B values, 6 partitions",
+  about: "KafkaJS, @naru/kafkajs and Confluent's client with 100 B values and 6 partitions",
   async ask(report, { rounds }) {
     await output(process.execPath, [path.join(repository, "tools/kafkajs-bundle.mjs")]);
     const packages = Object.entries({

@@ -4,7 +4,7 @@ import * as path from "node:path";
 import { agentProcesses } from "@naru/lab/node";
 import { GB, layeredSettings, SpeedBench, type Agents } from "@naru/lab/tools";
 import { nodeRuntime } from "@naru/runtime/node";
-import { output } from "../../../conformance/src/runner/processes.ts";
+import { output } from "@naru/harness/processes";
 import { toolWords } from "../brokers/apache-kafka.ts";
 import { apacheKafka, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
@@ -31,8 +31,7 @@ interface Rates {
 /** Whether the lab's load and the look-alikes are as fast as the tools that they stand for. */
 export const labQuestion: Question = {
   name: "lab",
-  about:
-    "the lab's load beside Kafka's perf tools and the client's benchmark; Kafka's defaults, 6 partitions",
+  about: "The lab's load generator compared with Kafka's perf tools, on 6 partitions",
   async ask(report, { rounds }) {
     // Apache Kafka is needed for its tools only.
     await present(report, [apacheKafka, naruInPageCache]);

@@ -1,5 +1,5 @@
 import { Kafka } from "@naru/client";
-import { output } from "../../../conformance/src/runner/processes.ts";
+import { output } from "@naru/harness/processes";
 import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { compiled } from "../load/compiled.ts";
@@ -28,8 +28,7 @@ interface Measuring {
 /** What a call costs, what order by key is worth, and what waiting costs. */
 export const listenerQuestion: Question = {
   name: "listener",
-  about:
-    "listeners beside KafkaJS's eachMessage: processor time a record, order by key, idle costs",
+  about: "Listeners compared with KafkaJS's eachMessage: CPU, key ordering and idle cost",
   async ask(report, { rounds }) {
     const [running] = await startAll(await present(report, [naruInPageCache]));
     if (running === undefined) return;

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { nodeRuntime } from "@naru/runtime/node";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
-import { startSecured } from "../../../conformance/src/security/secured-broker.ts";
-import { Talk } from "../../../conformance/src/security/talk.ts";
-import { TestKeys } from "../../../conformance/src/security/test-keys.ts";
+import { newFolder } from "@naru/harness/temp-directories";
+import { startSecured } from "@naru/harness/security/secured-broker";
+import { RawSession } from "@naru/harness/security/raw-session";
+import { TestKeys } from "@naru/harness/security/test-keys";
 import { Spreads } from "../measure/spread.ts";
 import type { Question } from "../question.ts";
 
@@ -15,7 +15,7 @@ const steps = ["SCRAM, first message", "SCRAM, last message", "PLAIN"];
 
 export const loginTimeQuestion: Question = {
   name: "login-time",
-  about: "microseconds until a wrong password is answered, for users that exist and others",
+  about: "Microseconds to reject a wrong password, for existing and unknown users",
   async ask(report, { rounds }) {
     await using secured = await startSecured("naru", {
       keys: await TestKeys.make(newFolder("bench-keys")),
@@ -44,17 +44,17 @@ export const loginTimeQuestion: Question = {
 /** The microseconds of each step. */
 async function guess(address: string, name: string): Promise<number[]> {
   const times: number[] = [];
-  const timed = async (talk: Talk, message: string): Promise<string> => {
+  const timed = async (talk: RawSession, message: string): Promise<string> => {
     const beganMs = performance.now();
     const reply = await talk.say(message);
     times.push((performance.now() - beganMs) * 1_000);
     return reply;
   };
-  using scram = await Talk.open(network, address);
+  using scram = await RawSession.open(network, address);
   await scram.handshake("SCRAM-SHA-512");
   const [nonce] = (await timed(scram, `n,,n=${name},r=a`)).split(",");
   assert.match(await timed(scram, `c=biws,${nonce},p=${btoa("x".repeat(64))}`), /invalid cred/);
-  using plain = await Talk.open(network, address);
+  using plain = await RawSession.open(network, address);
   await plain.handshake("PLAIN");
   assert.match(await timed(plain, `\0${name}\0guess`), /Invalid username/);
   return times;

@@ -12,7 +12,7 @@ const TURNS_PER_ROUND = 2;
 
 export const memoryQuestion: Question = {
   name: "memory",
-  about: "does the broker's memory stay flat while it is written to and read from, over and over",
+  about: "Broker memory under repeated produce and consume load",
   async ask(report, { rounds }) {
     const running = await startAll(await present(report, [naruOnDisk, apacheKafka]));
     const rows = [["MB after", ...running.map(({ contestant }) => contestant.name)]];

@@ -1,9 +1,9 @@
 import { setTimeout } from "node:timers/promises";
 import { Kafka } from "@naru/client";
-import { createManyTopics } from "../../../conformance/src/console/haystacks.ts";
-import { serve, type Served } from "../../../conformance/src/monitor/judges.ts";
-import { naruCommand, startNaruInMemory } from "../../../conformance/src/naru/broker.ts";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
+import { createManyTopics } from "@naru/harness/console/sample-data";
+import { serve, type Served } from "@naru/harness/http-process";
+import { naruCommand, startNaruInMemory } from "@naru/harness/brokers/naru";
+import { newFolder } from "@naru/harness/temp-directories";
 import { bundle } from "../brokers/naru.ts";
 import { cpuSecondsOf, memoryOf } from "../measure/process-usage.ts";
 import { Spreads } from "../measure/spread.ts";
@@ -20,8 +20,7 @@ const places = Array.from({ length: TOPICS * PARTITIONS }, (_, index) => ({
 
 export const monitorQuestion: Question = {
   name: "monitor",
-  about:
-    "what naru monitor costs with 10,000 partitions, 1,000 groups and 100,000 pairs, all of which move at each look",
+  about: "Cost of naru monitor with 10,000 partitions, 1,000 groups and 100,000 moving offsets",
   async ask(report, { rounds }) {
     bundle();
     await using broker = await startNaruInMemory();
@@ -51,7 +50,7 @@ export const monitorQuestion: Question = {
     for (let round = 0; round < rounds; round += 1) add(await scrape(monitor));
     monitor.process.signal("SIGUSR2");
     const { wallMs } = JSON.parse(await monitor.process.line(rounds + 2));
-    add({ "longest turn during the scrapes, ms": wallMs });
+    add({ "longest iteration during the scrapes, ms": wallMs });
     add({ "MB at most, with start and scrapes": memoryOf(monitor.process.pid).peakMb });
     report.table([
       ["", "naru monitor"],
@@ -87,8 +86,8 @@ async function oneInterval(
     "% of a core":
       (100_000 * (cpuSecondsOf(running.pid) - cpuSeconds)) / (performance.now() - beganMs),
     MB: memoryOf(running.pid).nowMb,
-    "longest turn, ms": wallMs,
-    "longest turn, ms of processor time": cpuMs,
+    "longest iteration, ms": wallMs,
+    "longest iteration, CPU ms": cpuMs,
   };
 }
 

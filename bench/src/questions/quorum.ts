@@ -1,10 +1,11 @@
 import * as timers from "node:timers/promises";
-import { kafkaVersion } from "../../../conformance/src/kafka/installation.ts";
-import { MixedNodes, type Kind } from "../../../conformance/src/quorum/mixed-nodes.ts";
+import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import {
+  MixedNodes,
+  type Kind,
   createEverywhere,
   untilMetadataArrived,
-} from "../../../conformance/src/quorum/mixed-replication.ts";
+} from "@naru/harness/brokers/mixed-nodes";
 import { apacheKafka, serverWords } from "../brokers/apache-kafka.ts";
 import { cpuSecondsOf, memoryOf } from "../measure/process-usage.ts";
 import type { Report } from "../measure/report.ts";
@@ -34,7 +35,7 @@ const teams: Readonly<Record<string, readonly (readonly number[])[]>> = {
 
 export const quorumQuestion: Question = {
   name: "quorum",
-  about: "replicated produce in one quorum of Apache Kafka: Java brokers, ours, and both",
+  about: "Replicated produce in a KRaft quorum with Java brokers, Naru brokers, and both",
   ask: (report, { rounds }) =>
     withBrokers(report, 3, async (nodes) => {
       const spreads = new Spreads();
@@ -62,7 +63,7 @@ export const quorumQuestion: Question = {
 
 export const moveQuestion: Question = {
   name: "move",
-  about: "a throttled move of 1 GB: its rate, and the latency of a producer beside it",
+  about: "A throttled reassignment of 1 GB: its rate, and the latency of a concurrent producer",
   ask: (report) =>
     withBrokers(report, 2, async (nodes) => {
       const rows = [

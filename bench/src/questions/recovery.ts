@@ -1,5 +1,5 @@
-import { WireConnection } from "../../../conformance/src/wire/connection.ts";
-import { batchOf, createTopic, produce, textRecord } from "../../../conformance/src/wire/topic.ts";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { batchOf, createTopic, produce, textRecord } from "@naru/harness/wire/topic";
 import { naruOnDisk } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { untilServing } from "../load/serving.ts";
@@ -14,8 +14,7 @@ const THREADS = ["1", "2"];
 
 export const recoveryQuestion: Question = {
   name: "recovery",
-  about:
-    "seconds from a start after kill -9 to the first record, with 32 logs of 64 MB in the page cache",
+  about: "Time from restart after kill -9 to the first record, with 32 cached logs of 64 MB",
   async ask(report, { rounds }) {
     report.line(naruOnDisk.version);
     const first = await naruOnDisk.spawn();

@@ -13,7 +13,7 @@ type Figures = Partial<Record<(typeof COLUMNS)[number], number>>;
 
 export const replicationQuestion: Question = {
   name: "replication",
-  about: "three brokers: produce (1 KB, 6 partitions, 3 replicas, acks=all), memory, fail-over",
+  about: "Three brokers: produce (1 KB, 6 partitions, 3 replicas, acks=all), memory and failover",
   async ask(report, { rounds }) {
     const spreads = new Spreads();
     const note = ({ name }: ThreeBrokers, figures: Figures): void => {

@@ -19,9 +19,9 @@ function scriptQuestion(name: string, about: string): Question {
 
 export const networkEchoQuestion = scriptQuestion(
   "network-echo",
-  "what the network part of the broker costs for each request",
+  "Per-request cost of the broker's network layer",
 );
 export const logAppendQuestion = scriptQuestion(
   "log-append",
-  "how fast one log takes batches, without network and sync",
+  "Append throughput of one log, without network or fsync",
 );

@@ -1,7 +1,7 @@
 import { startBroker, type BrokerOptions, type TestSecurity } from "@naru/broker";
-import { naruCommand } from "../../../conformance/src/naru/broker.ts";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
-import { RunningProcess } from "../../../conformance/src/runner/processes.ts";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { newFolder } from "@naru/harness/temp-directories";
+import { RunningProcess } from "@naru/harness/processes";
 import { cpuSecondsOf } from "../measure/process-usage.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Question } from "../question.ts";
@@ -13,7 +13,7 @@ const security: TestSecurity = {
 
 export const secureStartQuestion: Question = {
   name: "secure-start",
-  about: "milliseconds until a broker serves, with and without security; its folders exist",
+  about: "Startup time with and without security, on an existing data directory",
   async ask(report, { rounds }) {
     const starts = {
       "naru start": ofCommand([]),

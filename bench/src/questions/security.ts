@@ -1,13 +1,13 @@
 import path from "node:path";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { naruCommand } from "../../../conformance/src/naru/broker.ts";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
-import { freePort } from "../../../conformance/src/runner/ports.ts";
-import { until } from "../../../conformance/src/runner/waiting.ts";
-import { grant } from "../../../conformance/src/security/secured-broker.ts";
-import { TestKeys } from "../../../conformance/src/security/test-keys.ts";
-import type { Address } from "../../../conformance/src/wire/connection.ts";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { newFolder } from "@naru/harness/temp-directories";
+import { freePort } from "@naru/harness/ports";
+import { until } from "@naru/harness/waiting";
+import { grant } from "@naru/harness/security/secured-broker";
+import { TestKeys } from "@naru/harness/security/test-keys";
+import type { Address } from "@naru/harness/wire/connection";
 import { apacheKafka } from "../brokers/apache-kafka.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { spawnBroker } from "../brokers/spawned-broker.ts";
@@ -49,7 +49,7 @@ interface Side {
 
 export const securityQuestion: Question = {
   name: "security",
-  about: "what 10,000 ACLs cost a Produce of one record, and what TLS costs a MB that is received",
+  about: "Cost of 10,000 ACLs per single-record Produce request, and of TLS per MB received",
   async ask(report, { rounds }) {
     const keys = await TestKeys.make(newFolder("bench-keys"));
     const sides = await startSides(keys);
@@ -162,7 +162,7 @@ async function oneRound(sides: readonly Side[], keys: TestKeys, spreads: Spreads
   }
 }
 
-/** The broker's CPU-seconds for a request, with five under way. The handshake does not count. */
+/** The broker's CPU-seconds for a request, with five in flight. The handshake does not count. */
 async function secondsEach(
   { broker, address, tlsPort }: Side,
   requests: RawRequests,

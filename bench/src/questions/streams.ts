@@ -1,9 +1,9 @@
 import * as timers from "node:timers/promises";
 import { Kafka, serdes, topic } from "@naru/client";
-import { Dice } from "../../../conformance/src/differential/dice.ts";
-import { newFolder } from "../../../conformance/src/runner/folders.ts";
-import { RunningProcess } from "../../../conformance/src/runner/processes.ts";
-import { compiledProgram, javaStreams } from "../../../conformance/src/streams/java-streams.ts";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import { newFolder } from "@naru/harness/temp-directories";
+import { RunningProcess } from "@naru/harness/processes";
+import { compiledProgram, javaStreams } from "@naru/harness/kafka-streams/java-programs";
 import { mergeWalJob } from "../../../packages/streams/src/node/merge-wal.job.ts";
 import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import { compiled } from "../load/compiled.ts";
@@ -21,13 +21,13 @@ const wordCounts = topic("word-counts", { key: serdes.string, value: serdes.long
 /** Word count beside Kafka Streams, with state on disk. */
 export const streamsQuestion: Question = {
   name: "streams",
-  about: "word count beside Kafka Streams: lines per CPU-second, with both guarantees",
+  about: "Word count compared with Kafka Streams, with both processing guarantees",
   async ask(report, { rounds }) {
     const missing = await javaStreams.missing();
     if (missing !== undefined) return report.line(`Not measured: ${missing}.`);
     const java = await compiledProgram("Shop", newFolder("bench-classes"));
     await using bench = await WordCountBench.start(report);
-    const dice = new Dice(1);
+    const dice = new SeededRandom(1);
     await bench.write(LINES, () => `w${dice.below(WORDS)} w${dice.below(WORDS)}`);
     const spreads = new Spreads();
     const cases = guarantees.flatMap((guarantee) =>
@@ -76,7 +76,7 @@ export const streamsQuestion: Question = {
 /** Our word count alone: Java holds results back for 30 s, and its tasks for 45 s after a kill. */
 export const streamsRestartQuestion: Question = {
   name: "streams-restart",
-  about: "word count with a million keys on disk: latency, and from kill -9 to the next result",
+  about: "Word count with a million keys on disk: latency, and recovery after kill -9",
   async ask(report, { rounds }) {
     await using bench = await WordCountBench.start(report);
     await bench.write(KEYS_ON_DISK, (index) => `w${index}`);

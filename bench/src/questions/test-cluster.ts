@@ -1,20 +1,13 @@
-import * as path from "node:path";
-import { repository } from "../../../conformance/src/naru/broker.ts";
-import { output } from "../../../conformance/src/runner/processes.ts";
+import { output } from "@naru/harness/processes";
+import { compiled } from "../load/compiled.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Question } from "../question.ts";
 
-const program = path.join(import.meta.dirname, "..", "load", "test-clusters.ts");
-
 export const testClusterQuestion: Question = {
   name: "test-cluster",
-  about:
-    "milliseconds from startCluster() to the first record on three replicas, and the process's memory",
+  about: "Time from startCluster() to the first replicated record, and process memory",
   async ask(report, { rounds }) {
-    // The program runs on the compiled packages, as a user's test does.
-    await output(path.join(repository, "node_modules/.bin/tsc"), ["-b", "tsconfig.build.json"], {
-      cwd: repository,
-    });
+    const program = await compiled("test-cluster");
     const spreads = new Spreads();
     for (let round = 0; round < rounds; round += 1) {
       const { megabytes, timesMs } = JSON.parse(await output(process.execPath, [program])) as {

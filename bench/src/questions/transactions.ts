@@ -1,5 +1,5 @@
-import { WireConnection } from "../../../conformance/src/wire/connection.ts";
-import { offsetAt } from "../../../conformance/src/wire/topic.ts";
+import { WireConnection } from "@naru/harness/wire/connection";
+import { offsetAt } from "@naru/harness/wire/topic";
 import {
   apacheKafka,
   naruInPageCache,
@@ -29,7 +29,7 @@ const cases: readonly Case[] = [
 
 export const transactionsQuestion: Question = {
   name: "transactions",
-  about: "how many transactions a second, how long a commit takes, and what it costs",
+  about: "Transaction throughput, commit latency and CPU cost",
   async ask(report, { rounds }) {
     const contestants = await present(report, [naruOnDisk, naruInPageCache, apacheKafka]);
     report.line(

@@ -1,6 +1,6 @@
 import { setTimeout as after } from "node:timers/promises";
-import { removeFolder } from "../../../conformance/src/runner/folders.ts";
-import { output, RunningProcess } from "../../../conformance/src/runner/processes.ts";
+import { removeFolder } from "@naru/harness/temp-directories";
+import { output, RunningProcess } from "@naru/harness/processes";
 import { limit } from "../brokers/limit.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { untilListening, untilServing } from "../load/serving.ts";

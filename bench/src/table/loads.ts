@@ -1,4 +1,4 @@
-import { WireConnection } from "../../../conformance/src/wire/connection.ts";
+import { WireConnection } from "@naru/harness/wire/connection";
 import { untilCoordinated } from "../load/coordinated.ts";
 import { producerPerfTest } from "../load/producer-perf-test.ts";
 import { rawLoad } from "../load/raw/raw-load.ts";

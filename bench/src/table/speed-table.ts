@@ -36,7 +36,7 @@ export const partNames = ["start", ...Object.keys(loadedParts)];
 const LEGEND = `
 "ours" is two equal brokers together. A ratio is ours by the peer's, and "same" within the
 difference of the two. "noisy": they differ by more than 20 %. "load-bound": the load needed a whole
-core. A raw load has 4 connections with 5 requests under way on each, unless its row says otherwise;
+core. A raw load has 4 connections with 5 requests in flight on each, unless its row says otherwise;
 fetches have 2 with 1, commits 20 with 1.`;
 
 export interface TableOptions {
@@ -104,7 +104,7 @@ function worstRows(loads: readonly Measured[]): Row[] {
   return (
     [
       ["MB after a load, at most", "memoryMb", 200],
-      ["longest turn of the event loop, ms", "longestTurnMs", 5],
+      ["longest event-loop iteration, ms", "longestTurnMs", 5],
     ] as const
   ).map(([question, key, atMost]) => {
     const worst = loads.reduce((a, b) => (a[key].ours.median >= b[key].ours.median ? a : b));
@@ -114,7 +114,7 @@ function worstRows(loads: readonly Measured[]): Row[] {
 
 function loadTable(loads: readonly Measured[]): string[][] {
   return [
-    ["Naru under each load", "its cores", "the load's cores", "MB after", "longest turn, ms"],
+    ["Naru under each load", "its cores", "the load's cores", "MB after", "longest iteration, ms"],
     ...loads.map(({ name, brokerCores, loadCores, memoryMb, longestTurnMs }) => [
       name,
       ...[brokerCores, loadCores, memoryMb, longestTurnMs].map(({ ours }) => short(ours.median)),

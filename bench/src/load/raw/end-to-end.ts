@@ -1,7 +1,7 @@
 import { batchesIn } from "@naru/protocol";
-import { calls } from "../../../../conformance/src/wire/calls.ts";
-import { type Address, WireConnection } from "../../../../conformance/src/wire/connection.ts";
-import { nameOf, offsetAt } from "../../../../conformance/src/wire/topic.ts";
+import { calls } from "@naru/harness/wire/calls";
+import { type Address, WireConnection } from "@naru/harness/wire/connection";
+import { nameOf, offsetAt } from "@naru/harness/wire/topic";
 import { percentile } from "../../measure/spread.ts";
 import type { Work } from "../work.ts";
 import { FETCH_VERSION, fetchFrom, produceRequests } from "./raw-requests.ts";

@@ -1,14 +1,14 @@
 import { once } from "node:events";
 import * as net from "node:net";
 import * as tls from "node:tls";
-import type { Address } from "../../../../conformance/src/wire/connection.ts";
-import { nameOf } from "../../../../conformance/src/wire/topic.ts";
+import type { Address } from "@naru/harness/wire/connection";
+import { nameOf } from "@naru/harness/wire/topic";
 import type { Work } from "../work.ts";
 import type { RawRequests } from "./raw-requests.ts";
 
 export interface RawLoadOptions {
   readonly connections: number;
-  /** Requests under way on each connection. */
+  /** Requests in flight on each connection. */
   readonly depth: number;
   /** No more are sent after this time, or after so many. */
   readonly ms?: number;

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
-import { calls } from "../../../../conformance/src/wire/calls.ts";
-import { requestFrame } from "../../../../conformance/src/wire/connection.ts";
-import { groupCalls } from "../../../../conformance/src/wire/group-calls.ts";
-import { batchOf } from "../../../../conformance/src/wire/topic.ts";
+import { calls } from "@naru/harness/wire/calls";
+import { requestFrame } from "@naru/harness/wire/connection";
+import { groupCalls } from "@naru/harness/wire/group-calls";
+import { batchOf } from "@naru/harness/wire/topic";
 
 /** The last versions that name a topic by its name. */
 export const PRODUCE_VERSION = 12;

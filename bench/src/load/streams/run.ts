@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { Kafka } from "@naru/client";
 import { KafkaStreams, type StreamsOptions } from "@naru/streams";
-import { wordCount } from "../../../../conformance/src/streams/shop.ts";
+import { wordCount } from "@naru/harness/kafka-streams/shop";
 
 const { bootstrapServers, ...options } = JSON.parse(process.argv[2]!) as StreamsOptions & {
   bootstrapServers: string;

@@ -1,4 +1,4 @@
-import { output } from "../../../../conformance/src/runner/processes.ts";
+import { output } from "@naru/harness/processes";
 import type { MeasuredBroker } from "../../brokers/measured-broker.ts";
 import { type ClientFigures, clientNames } from "../../load/clients/client-load.ts";
 import { compiled } from "../../load/compiled.ts";

@@ -51,8 +51,8 @@ export async function* growthRows(field: Field, setting: Setting): AsyncGenerato
       costs.push(growth.cost(found));
       yield found.row(growth.unit, costs.at(-1)!);
     }
-    const dearest = costs.slice(1).reduce((a, b) => (a.ours.median > b.ours.median ? a : b));
-    const figure = Figure.ratio(dearest, costs[0]!);
-    yield { question: "  the dearest by the first", figure, aim: { atMost: 2, isAbsolute: true } };
+    const slowest = costs.slice(1).reduce((a, b) => (a.ours.median > b.ours.median ? a : b));
+    const figure = Figure.ratio(slowest, costs[0]!);
+    yield { question: "  slowest / first", figure, aim: { atMost: 2, isAbsolute: true } };
   }
 }

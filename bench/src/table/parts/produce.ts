@@ -35,7 +35,7 @@ export async function* smallRequestRows(field: Field): AsyncGenerator<Row> {
     { depth: 1, atLeast: 0.8 },
     { depth: 5, atLeast: 0.7 },
   ]) {
-    const load = rawProduce(`one record a request, raw, ${depth} under way`, {
+    const load = rawProduce(`one record a request, raw, ${depth} in flight`, {
       ...ONE_RECORD,
       depth,
     });

@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import * as net from "node:net";
 import { setTimeout as after } from "node:timers/promises";
-import { newFolder } from "../../../../conformance/src/runner/folders.ts";
-import { freePort } from "../../../../conformance/src/runner/ports.ts";
-import { output } from "../../../../conformance/src/runner/processes.ts";
+import { newFolder } from "@naru/harness/temp-directories";
+import { freePort } from "@naru/harness/ports";
+import { output } from "@naru/harness/processes";
 import { limit } from "../../brokers/limit.ts";
 import type { Contestant, MeasuredBroker } from "../../brokers/measured-broker.ts";
 import { compiled } from "../../load/compiled.ts";
