@@ -1,8 +1,8 @@
 // Lint rules. `npm run check:lint` runs them with types; a finding of any kind fails the check.
-// Which folder may import what, and which may use the clock, is in tools/tidy/rooms.ts.
+// Which folder may import what, and which may use the clock, is in tools/tidy/import-rules.ts.
 import { defineConfig } from "oxlint";
 import { importOverrides, takeRuntime } from "./tools/lint-imports.ts";
-import { clockPlaces, nodeFolders, realTestSuffixes } from "./tools/tidy/rooms.ts";
+import { clockPlaces, nodeFolders, realTestSuffixes } from "./tools/tidy/import-rules.ts";
 
 const clockGlobals = ["Date", "performance", "setTimeout", "setInterval", "setImmediate"];
 const chanceGlobals = ["crypto"];
@@ -115,7 +115,7 @@ export default defineConfig({
     },
     {
       // A module of NestJS is a class without a body.
-      files: ["conformance/nestjs/**", "examples/nestjs-kafkajs/**"],
+      files: ["packages/nestjs/test/apps/**", "examples/nestjs-kafkajs/**"],
       rules: { "typescript/no-extraneous-class": "off" },
     },
     {

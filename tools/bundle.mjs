@@ -1,119 +1,115 @@
-// Bundles the naru command from the sources, so that it starts several times faster than they do.
+// Builds dist/, the code of the `naru` package: the libraries, the command and the console's page.
+// bin/naru runs the same files in a checkout, because they start faster than the sources.
 //
-//   node tools/bundle.mjs
+//   node tools/bundle.mjs           does nothing if no source has changed
+//   node tools/bundle.mjs --pack    also writes type declarations and removes outdated files
 //
-// Writes packages/cli/dist/bundle/naru.mjs, its chunks, and each `*.job.ts` (what a worker thread
-// runs) as an entry of its own beside them; start.js, which is `naru start` alone; and the
-// console's page. Does nothing when no source has changed. Plain JavaScript: it runs before the
-// project's own Node is sure to be the one that is called.
+// Plain JavaScript, because it also runs on the machine's own Node.
 import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { pageFolder, pageSources, writePage } from "./console-page.mjs";
-import { jobEntries, sourceFiles } from "./job-entries.mjs";
+import { compile, writeDeclarations } from "./bundling/declarations.mjs";
+import { jobEntries, sourceFiles } from "./bundling/job-entries.mjs";
+import { bundleLibrary, entryPointsOf } from "./bundling/library.mjs";
+import { pageSources, writePage } from "./console-page.mjs";
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
-const packagesFolder = path.join(root, "packages");
-const outFolder = path.join(packagesFolder, "cli/dist/bundle");
-const mainFile = path.join(packagesFolder, "cli/src/main.ts");
-const stampFile = path.join(outFolder, ".stamp");
-// A broker that runs from an older bundle may still load its chunks: keep them for a day.
-const OLD_CHUNK_MS = 24 * 60 * 60 * 1000;
+const packagesDir = path.join(root, "packages");
+const cliDir = path.join(packagesDir, "cli/src");
+const outDir = path.join(root, "dist");
+/** Line 1 identifies the sources, and the other lines name the files that were built from them. */
+const stampFile = path.join(outDir, ".stamp");
+/** A broker that runs from an older bundle may still load its chunks. */
+const OUTDATED_FILE_RETENTION_MS = 24 * 60 * 60 * 1000;
 
-/** Changes when a file is added, removed or written. */
-function stampOf(files) {
+const manifest = JSON.parse(fs.readFileSync(path.join(root, "package.json"), "utf8"));
+const entryPoints = entryPointsOf(manifest, (subpath) =>
+  path.join(cliDir, "exports", `${subpath}.ts`),
+);
+
+/** Returns a hash that changes when a file is added, removed or modified. */
+function fingerprintOf(files) {
   const hash = createHash("sha256");
-  for (const file of [
-    ...files,
-    fileURLToPath(import.meta.url),
-    path.join(root, "package-lock.json"),
-  ]) {
+  for (const file of files) {
     const { size, mtimeMs } = fs.statSync(file);
     hash.update(`${file} ${size} ${mtimeMs}\n`);
   }
   return hash.digest("hex");
 }
 
-function isFresh(stamp) {
-  if (!fs.existsSync(path.join(outFolder, "naru.mjs")) || !fs.existsSync(pageFolder)) return false;
-  return fs.existsSync(stampFile) && fs.readFileSync(stampFile, "utf8") === stamp;
+function buildInputs() {
+  const scripts = fs.readdirSync(path.join(root, "tools/bundling"));
+  return [
+    fileURLToPath(import.meta.url),
+    ...scripts.map((name) => path.join(root, "tools/bundling", name)),
+    ...["package.json", "package-lock.json"].map((name) => path.join(root, name)),
+    ...pageSources(),
+  ];
 }
 
-const common = {
-  absWorkingDir: root,
-  outdir: outFolder,
-  bundle: true,
-  platform: "node",
-  target: "node22.18",
-  conditions: ["@naru/source"],
-  // A native module: loaded when first used, from node_modules.
-  external: ["lz4-napi"],
-  // V8 keeps the whole text, and two bytes a character once a comment has a diagram. Names stay,
-  // for the sake of stack traces.
-  minifyWhitespace: true,
-  lineLimit: 160,
-  sourcemap: true,
-  sourcesContent: false,
-  metafile: true,
-  logLevel: "warning",
-};
-
-/** `naru start` as the text of one function, which packages/cli/bin/run-compiled.mjs calls. */
-const startScript = {
-  entryPoints: { start: path.join(packagesFolder, "cli/src/start-main.ts") },
-  format: "cjs",
-  // Certificates and the client would add half to its size. `--secure` runs from naru.mjs.
-  external: [...common.external, "*/secure-start.ts", "@naru/client/tools"],
-  define: { "import.meta.url": "importMetaUrl" },
-  banner: { js: '(function (require, importMetaUrl) { "use strict";' },
-  footer: { js: "})" },
-  // Such a script has no `import()`.
-  supported: { "dynamic-import": false },
-};
-
-function modules(files) {
-  return {
-    entryPoints: { naru: mainFile, ...jobEntries(files) },
-    outExtension: { ".js": ".mjs" },
-    chunkNames: "chunk-[hash]",
-    splitting: true,
-    format: "esm",
-    // Bundled CommonJS, such as yaml, requires Node's own modules.
-    banner: {
-      js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url);",
-    },
-  };
+/** Writes `naru start` as the text of one function, for packages/cli/bin/run-compiled.mjs. */
+async function bundleStartScript() {
+  await build({
+    absWorkingDir: root,
+    entryPoints: [path.join(cliDir, "start-main.ts")],
+    outfile: path.join(outDir, "start.js"),
+    bundle: true,
+    platform: "node",
+    format: "cjs",
+    target: "node20.19",
+    conditions: ["@naru/source"],
+    // Certificates and the client would add half to its size. `--secure` runs from naru.cjs.
+    external: ["*/secure-start.ts", "@naru/client/tools"],
+    define: { "import.meta.url": "importMetaUrl" },
+    banner: { js: '(function (require, importMetaUrl) { "use strict";' },
+    footer: { js: "})" },
+    // A script that `node:vm` compiles has no `import()`.
+    supported: { "dynamic-import": false },
+    // V8 keeps the whole text in memory. Names are preserved for stack traces.
+    minifyWhitespace: true,
+    lineLimit: 160,
+    logLevel: "warning",
+  });
+  // One character beyond Latin-1 doubles that memory. esbuild escapes all but regular expressions.
+  const wide = /^.*[\u0100-\uFFFF].*/m.exec(fs.readFileSync(path.join(outDir, "start.js"), "utf8"));
+  if (wide !== null) throw new Error(`start.js must be ASCII. Use a \\u escape in: ${wide[0]}`);
+  return "start.js";
 }
 
-async function bundle(files) {
-  const written = [];
-  // naru.mjs comes last: that it is there, and new, stands for the whole bundle.
-  for (const options of [startScript, modules(files)]) {
-    const { metafile } = await build({ ...common, ...options });
-    written.push(...Object.keys(metafile.outputs).map((name) => path.basename(name)));
-  }
-  return written;
+async function bundle(sources) {
+  const programs = { naru: path.join(cliDir, "main.ts"), ...jobEntries(sources) };
+  await writePage(path.join(outDir, "page"));
+  return [
+    "page",
+    await bundleStartScript(),
+    ...(await bundleLibrary({ manifest, entryPoints, programs, outDir })),
+  ];
 }
 
-function removeOldChunks(written) {
-  for (const name of fs.readdirSync(outFolder)) {
-    const file = path.join(outFolder, name);
-    if (written.includes(name) || Date.now() - fs.statSync(file).mtimeMs < OLD_CHUNK_MS) continue;
-    fs.rmSync(file);
+function removeOutdatedFiles(current, retentionMs) {
+  for (const name of fs.readdirSync(outDir).filter((each) => !current.includes(each))) {
+    const file = path.join(outDir, name);
+    if (Date.now() - fs.statSync(file).mtimeMs >= retentionMs) fs.rmSync(file, { recursive: true });
   }
 }
 
-const files = fs
-  .readdirSync(packagesFolder)
-  .flatMap((name) => sourceFiles(path.join(packagesFolder, name, "src")));
-const stamp = stampOf([...files, ...pageSources()]);
-if (isFresh(stamp)) {
-  // bin/naru compares times alone, and a new test has made its folder newer than the bundle.
-  fs.utimesSync(path.join(outFolder, "naru.mjs"), new Date(), new Date());
-} else {
-  removeOldChunks([...(await bundle(files)), ".stamp"]);
-  await writePage();
-  fs.writeFileSync(stampFile, stamp);
+const isPacking = process.argv.includes("--pack");
+const sources = fs
+  .readdirSync(packagesDir)
+  .flatMap((name) => sourceFiles(path.join(packagesDir, name, "src")));
+const fingerprint = fingerprintOf([...sources, ...buildInputs()]);
+const [builtFrom, ...built] = fs.existsSync(stampFile)
+  ? fs.readFileSync(stampFile, "utf8").split("\n")
+  : [];
+const isFresh =
+  builtFrom === fingerprint && built.every((name) => fs.existsSync(path.join(outDir, name)));
+const files = isFresh ? built : await bundle(sources);
+// Written even if nothing was built: bin/naru compares its time with the source directories'.
+fs.writeFileSync(stampFile, [fingerprint, ...files].join("\n"));
+removeOutdatedFiles([".stamp", ...files], isPacking ? 0 : OUTDATED_FILE_RETENTION_MS);
+if (isPacking) {
+  compile(root);
+  writeDeclarations({ entryPoints, outDir });
 }

@@ -11,7 +11,7 @@ import * as path from "node:path";
 import { build } from "esbuild";
 import { commonJsOptions } from "./commonjs-options.mjs";
 import { extractTypes } from "./extract-types.mjs";
-import { jobEntries, sourceFiles } from "./job-entries.mjs";
+import { jobEntries, sourceFiles } from "./bundling/job-entries.mjs";
 import { bundledInto, manifestsOf } from "./tidy/manifests.ts";
 import { readTree } from "./tidy/tree.ts";
 

@@ -7,7 +7,6 @@ import { build } from "esbuild";
 
 const folder = fileURLToPath(new URL("../packages/console", import.meta.url));
 const sources = path.join(folder, "page");
-export const pageFolder = path.join(folder, "dist/page");
 
 export function pageSources() {
   return fs
@@ -22,7 +21,7 @@ export async function buildPage() {
       path.join(sources, name),
     ),
     loader: { ".html": "copy", ".svg": "copy" },
-    outdir: pageFolder,
+    outdir: "page",
     write: false,
     bundle: true,
     minify: true,
@@ -38,7 +37,7 @@ export async function buildPage() {
   return new Map(outputFiles.map((file) => [path.basename(file.path), file.text]));
 }
 
-export async function writePage() {
-  fs.mkdirSync(pageFolder, { recursive: true });
-  for (const [name, text] of await buildPage()) fs.writeFileSync(path.join(pageFolder, name), text);
+export async function writePage(outDir) {
+  fs.mkdirSync(outDir, { recursive: true });
+  for (const [name, text] of await buildPage()) fs.writeFileSync(path.join(outDir, name), text);
 }

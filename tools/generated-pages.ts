@@ -34,10 +34,6 @@ const generatedPages: readonly GeneratedPage[] = [
     render: async () => (await import("../packages/lab/src/goals/goal-text.ts")).goalsPage(),
   },
   {
-    path: "docs/reference/report-card.md",
-    render: async () => (await import("../conformance/src/report-card/page.ts")).reportCardPage(),
-  },
-  {
     path: "docs/reference/errors.md",
     render: async () => (await errorsPage()).errorsPage(),
   },

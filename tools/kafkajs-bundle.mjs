@@ -34,11 +34,8 @@ const names = Object.keys(createRequire(import.meta.url)(bundle)).filter(
   (name) => name !== "Kafka",
 );
 
-// Datadog's tracer replaces the export of this file.
-fs.writeFileSync(
-  path.join(folder, "src/index.js"),
-  `module.exports = require("../dist/bundle.js").Kafka;\n`,
-);
+// Datadog replaces the export of src/index.js. Sentry and New Relic instrument these files.
+fs.cpSync(path.join(folder, "tracer-hooks"), path.join(folder, "src"), { recursive: true });
 
 // Plain assignments: Node finds the names for ES modules, and Jest can replace the values. There is
 // no `__esModule` mark, with which compiled code would find no default export.

@@ -14,15 +14,14 @@ const copied = [
   "bin",
   "tools/bundle.mjs",
   "tools/console-page.mjs",
-  "tools/job-entries.mjs",
+  "tools/bundling",
   "packages/cli/bin",
-  "package.json",
   "package-lock.json",
   "tsconfig.base.json",
 ];
 const command =
-  'const { made } = await import("./lazy.ts");\n' +
-  "console.log(JSON.stringify({ pid: process.pid, made, words: process.argv.slice(2) }));\n" +
+  'import("./lazy.ts").then(({ made }) =>\n' +
+  "  console.log(JSON.stringify({ pid: process.pid, made, words: process.argv.slice(2) })));\n" +
   'if (process.argv.includes("wait")) setInterval(() => {}, 1000);\n';
 
 /** It waits until the launcher has kept its code, where the words say so. */
@@ -54,6 +53,7 @@ beforeEach(() => {
   for (const name of ["main.tsx", "main.css", "index.html", "icon.svg"]) {
     write(`packages/console/page/${name}`, "");
   }
+  write("package.json", '{ "type": "module" }');
   write("packages/cli/src/main.ts", command);
   write("packages/cli/src/start-main.ts", startCommand("first"));
   write("packages/cli/src/lazy.ts", 'export const made: string = "first";\n');
@@ -120,7 +120,7 @@ test("a bundle runs while it is newer than the sources, and not after", () => {
   age("packages/cli/src/lazy.ts");
   age("packages/cli/src");
   assert.equal(run("bin/naru").said.made, "first", "the bundle, which is newer");
-  age("packages/cli/dist/bundle/naru.mjs");
+  age("dist/.stamp");
   write("packages/cli/src/lazy.ts", 'export const made: string = "third";\n');
   assert.equal(run("bin/naru").said.made, "third", "the sources, which are newer");
 });
@@ -144,10 +144,17 @@ test("with nothing installed the launcher says what to run", () => {
   assert.equal(status, 1);
 });
 
+test("in an installed package, which has no sources, the launcher uses the Node on the PATH", () => {
+  bundle();
+  fs.rmSync(path.join(folder, "node_modules"));
+  fs.rmSync(path.join(folder, "packages/cli/src"), { recursive: true });
+  assert.deepEqual(run("bin/kafka-topics.sh", "--list").said.words, ["kafka-topics", "--list"]);
+});
+
 test("a job of a worker thread is a file of its own beside the bundle", () => {
   write("packages/broker/src/inflate.job.ts", "export const inflate = (n: number): number => n;\n");
   assert.equal(bundle(), "");
-  assert.ok(fs.existsSync(path.join(folder, "packages/cli/dist/bundle/inflate.job.mjs")));
+  assert.ok(fs.existsSync(path.join(folder, "dist/inflate.job.cjs")));
 });
 
 test("two jobs of one name are refused, since one would hide the other", () => {
@@ -158,13 +165,13 @@ test("two jobs of one name are refused, since one would hide the other", () => {
 
 test("a bundle of unchanged sources is not written again, and is newer than a new test", () => {
   bundle();
-  const map = "packages/cli/dist/bundle/naru.mjs.map";
-  age(map);
-  const before = fs.statSync(path.join(folder, map)).mtimeMs;
-  age("packages/cli/dist/bundle/naru.mjs");
+  const built = "dist/naru.cjs";
+  age(built);
+  const before = fs.statSync(path.join(folder, built)).mtimeMs;
+  age("dist/.stamp");
   write("packages/cli/src/main.test.ts", "export {};\n");
   bundle();
-  assert.equal(fs.statSync(path.join(folder, map)).mtimeMs, before);
+  assert.equal(fs.statSync(path.join(folder, built)).mtimeMs, before);
   write("packages/cli/src/lazy.ts", 'export const made: string = "second";\n');
   age("packages/cli/src/lazy.ts");
   assert.equal(run("bin/naru").said.made, "first", "the bundle");

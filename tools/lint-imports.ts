@@ -1,12 +1,13 @@
-// Turns the tables of tools/tidy/rooms.ts into lint overrides: what each folder may not import.
+// Converts the tables in tools/tidy/import-rules.ts to lint overrides that restrict imports.
 import { builtinModules } from "node:module";
 import {
   brokerLayers,
+  isInTestDirectory,
   nodeFolders,
   packageLayers,
   realTestSuffixes,
   testModules,
-} from "./tidy/rooms.ts";
+} from "./tidy/import-rules.ts";
 
 interface Ban {
   readonly regex: string;
@@ -78,6 +79,7 @@ function packageFolder(name: string): string {
 }
 
 function layersOf(folder: string): Ban[] {
+  if (isInTestDirectory(folder)) return [];
   const name = Object.keys(packageLayers).find((each) =>
     folder.startsWith(`${packageFolder(each)}/`),
   );
@@ -92,5 +94,12 @@ export const importOverrides: Override[] = [
   ...Object.keys(brokerLayers).flatMap((folder) =>
     overridesOf(`packages/broker/src/${folder}`, [packageBan("@naru/broker"), folderBan(folder)]),
   ),
+  // Tests in a package's `test` directory may import other packages; tidy checks its manifest.
+  override(["packages/*/test/**"], [bans.nodeInTests]),
+  override(
+    realTestSuffixes.map((suffix) => `packages/*/test/**/*${suffix}`),
+    [],
+  ),
   ...nodeFolders.map((folder) => override([`${folder}/**`], layersOf(`${folder}/`))),
+  override(["packages/{cli,console}/test/**"], []),
 ];

@@ -1,5 +1,5 @@
-// Goal: the lint rules that hold the house together are seen to fail.
-// Method: a small tree of planted faults, linted with the project's own configuration.
+// Goal: the lint rules that enforce the architecture report violations.
+// Method: a small tree with deliberate violations is linted with the project's configuration.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";

@@ -1,36 +1,44 @@
-// What npm runs in a package before it packs it: compiles it anew, bundles its command and its
-// CommonJS form where it has them, and lays the licence beside it.
+// Builds one of the `@naru/*` packages before npm packs it, and copies the license into it.
 //
-//   npm pack -w packages/broker      (or `npm publish`; the working folder is the package's)
+//   npm pack -w packages/broker      (or `npm publish`; the working directory is the package's)
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { compile, writeDeclarations } from "./bundling/declarations.mjs";
+import { bundleLibrary, entryPointsOf } from "./bundling/library.mjs";
 import { writePage } from "./console-page.mjs";
 
 const root = path.dirname(import.meta.dirname);
-const folder = process.cwd();
-const {
-  name: packageName,
-  bin,
-  exports = {},
-} = JSON.parse(fs.readFileSync(path.join(folder, "package.json"), "utf8"));
+const directory = process.cwd();
+const manifest = JSON.parse(fs.readFileSync(path.join(directory, "package.json"), "utf8"));
 
-function run(...words) {
-  // Standard output is npm's: it prints the names of what it packed.
-  const stdio = ["ignore", 2, "inherit"];
-  const { status } = spawnSync(process.execPath, words, { cwd: folder, stdio });
+function run(script, ...args) {
+  // Standard output belongs to npm, which prints the name of the tarball there.
+  const words = [path.join(root, "tools", script), ...args];
+  const { status } = spawnSync(process.execPath, words, { stdio: ["ignore", 2, 2] });
   if (status !== 0) process.exit(status ?? 1);
 }
 
-// The compiler never removes what a source that is gone left behind.
-fs.rmSync(path.join(folder, "dist"), { recursive: true, force: true });
-if (packageName === "@naru/kafkajs") run(path.join(root, "tools/kafkajs-bundle.mjs"));
-else run(path.join(root, "node_modules/typescript/bin/tsc"), "-b", "tsconfig.build.json");
-if (Object.values(exports).some((target) => target.require !== undefined)) {
-  run(path.join(root, "tools/commonjs.mjs"), path.basename(folder));
+function clientBundle() {
+  const client = path.join(root, "packages/client");
+  const json = JSON.parse(fs.readFileSync(path.join(client, "package.json"), "utf8"));
+  const entryPoints = entryPointsOf(json, (_, target) => path.join(client, target["@naru/source"]));
+  return { manifest: json, entryPoints, outDir: path.join(client, "dist/bundle") };
 }
-if ("./page/*" in exports) await writePage();
-if (bin !== undefined) run(path.join(root, "tools/bundle.mjs"));
+
+// The compiler never removes the output of a source file that was deleted.
+fs.rmSync(path.join(directory, "dist"), { recursive: true, force: true });
+if (manifest.name === "@naru/kafkajs") {
+  run("kafkajs-bundle.mjs");
+} else {
+  compile(directory);
+  const isClient = manifest.name === "@naru/client";
+  // The types of the other packages refer to those of the client.
+  if (isClient || "@naru/client" in manifest.dependencies) writeDeclarations(clientBundle());
+  if (isClient) await bundleLibrary(clientBundle());
+  else if (manifest.exports["."].require) run("commonjs.mjs", path.basename(directory));
+}
+if (manifest.name === "@naru/console") await writePage(path.join(directory, "dist/page"));
 for (const name of ["LICENSE", "NOTICE"]) {
-  fs.copyFileSync(path.join(root, name), path.join(folder, name));
+  fs.copyFileSync(path.join(root, name), path.join(directory, name));
 }

@@ -54,7 +54,9 @@ async function putNodeBack() {
   if (!fs.existsSync(nodeCommand)) await npm("rebuild", "--ignore-scripts");
   if (fs.existsSync(nodeCommand)) return;
   const platform = `${process.platform}-${process.arch}`;
-  console.error(`setup: npm has no Node for ${platform}, expected one that package.json names.`);
+  console.error(
+    `setup: npm has no Node for ${platform}, expected one that tools/package.json names.`,
+  );
   console.error("Set-up goes on with the Node of this machine, which must be 22.18 or newer.");
 }
 
@@ -111,11 +113,9 @@ function writeStamp() {
 }
 
 if (process.argv[2] === "after-install") {
-  // npm itself has just filled node_modules; inside our own `npm ci` the caller does the rest.
-  if (process.env.NARU_SETUP === undefined) {
-    await putNodeBack();
-    writeStamp();
-  }
+  // npm itself has just filled node_modules.
+  await putNodeBack();
+  writeStamp();
 } else if (!isReady()) {
   await withLock(async () => {
     if (isReady()) return;

@@ -64,6 +64,8 @@ function writeSnippets(): number {
     })),
   );
   for (const { name, text } of snippets) fs.writeFileSync(path.join(folder, name), text);
+  // Without its own manifest, `naru` would resolve to the root package, whose types are not built.
+  fs.writeFileSync(path.join(folder, "package.json"), JSON.stringify({ type: "module" }));
   fs.writeFileSync(path.join(folder, "tsconfig.json"), JSON.stringify(options));
   fs.writeFileSync(path.join(folder, "nestjs.json"), JSON.stringify(nestOptions));
   return snippets.length;

@@ -2,7 +2,15 @@ import { builtinModules } from "node:module";
 import type { Finding } from "./finding.ts";
 import { type Import, importsOf, packageNameOf } from "./imports.ts";
 import { bundledInto, type Manifest, manifestFor, manifestsOf } from "./manifests.ts";
-import { nodeFolders, packageLayers, realTestSuffixes, standIns, testModules } from "./rooms.ts";
+import {
+  isInTestDirectory,
+  nodeFolders,
+  packageLayers,
+  realTestSuffixes,
+  selfContained,
+  dropInPackages,
+  testModules,
+} from "./import-rules.ts";
 import { isInside, isSource, isTest, type Tree, type TreeFile } from "./tree.ts";
 
 /**
@@ -21,7 +29,7 @@ export function checkDependencies(tree: Tree): Finding[] {
   ];
 }
 
-/** `node:*` stays in the folders that rooms.ts names; elsewhere the Runtime is passed in. */
+/** `node:*` stays in the folders that import-rules.ts names; elsewhere the Runtime is passed in. */
 export function checkNodeImports(tree: Tree): Finding[] {
   return tree
     .filter((file) => isSource(file) && /^(packages|simulator)\//.test(file.path))
@@ -30,13 +38,17 @@ export function checkNodeImports(tree: Tree): Finding[] {
     .flatMap((file) =>
       importsOf(file.text)
         .filter(({ specifier }) => isNodeModule(specifier))
-        .filter(({ specifier }) => !(isTest(file.path) && testModules.includes(specifier)))
+        .filter(({ specifier }) => !(isTestCode(file.path) && testModules.includes(specifier)))
         .map(({ specifier, line }) => ({
           file: file.path,
           line,
           message: `imports ${specifier}. Take what it does from the Runtime that is passed in.`,
         })),
     );
+}
+
+function isTestCode(name: string): boolean {
+  return isTest(name) || isInTestDirectory(name);
 }
 
 function isNodeModule(specifier: string): boolean {
@@ -53,7 +65,7 @@ function undeclared(file: TreeFile, found: Import, manifests: readonly Manifest[
     ...own.dependencies,
     ...own.peerDependencies,
     ...own.optionalDependencies,
-    ...(standIns.includes(own.name) && own.devDependencies),
+    ...(selfContained.includes(own.name) && own.devDependencies),
   };
   if (name in declared) return [];
   const isShipped =
@@ -74,7 +86,7 @@ function misdeclared(manifest: Manifest, manifests: readonly Manifest[]): Findin
   const file = manifest.folder === "" ? "package.json" : `${manifest.folder}/package.json`;
   const version = manifests[0]?.version;
   const findings: Finding[] = [];
-  if (manifest.version !== version && !standIns.includes(manifest.name)) {
+  if (manifest.version !== version && !dropInPackages.includes(manifest.name)) {
     findings.push({
       file,
       message: `has version ${manifest.version}, expected the root's ${version}.`,
@@ -82,7 +94,7 @@ function misdeclared(manifest: Manifest, manifests: readonly Manifest[]): Findin
   }
   for (const [name, range] of Object.entries(manifest.dependencies)) {
     if (packageLayers[name] === undefined) continue;
-    if (range !== version && !standIns.includes(name)) {
+    if (range !== version && !dropInPackages.includes(name)) {
       findings.push({ file, message: `names ${name} at ${range}, expected exactly ${version}.` });
     }
     const allowed = packageLayers[manifest.name];

@@ -1,5 +1,5 @@
-// The rooms of the house and who may know whom, as data. The lint configuration and the layer check
-// both read these tables: each rule is written once, and seen in the editor and in `npm run check`.
+// The allowed imports between packages and directories. The lint configuration and tidy both read
+// these tables, so each rule is defined once.
 
 const belowBrokerAndClient = [
   "@naru/runtime",
@@ -34,17 +34,27 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
     "@naru/streams",
     "@naru/testing",
     "@naru/lab",
+    "@naru/nestjs",
   ],
 };
 
 /**
- * Packages that are installed in place of somebody else's. They have the version of that interface,
- * and no dependencies: the workspace packages that they import are bundled in.
+ * Returns whether a file is in a package's `test` directory. These integration tests may import any
+ * workspace package that is listed in `devDependencies`.
  */
-export const standIns: readonly string[] = ["@naru/kafkajs"];
+export function isInTestDirectory(file: string): boolean {
+  return /^packages\/[^/]+\/test\//.test(file);
+}
 
-/** Private folders at the root. They ship to nobody and may import any package. */
+/** Drop-in replacements for another project's package. They use that project's version number. */
+export const dropInPackages: readonly string[] = ["@naru/kafkajs"];
+
+/** Packages that install from one tarball. The packages that they import are bundled into them. */
+export const selfContained: readonly string[] = ["@naru/client", "@naru/kafkajs"];
+
+/** Private directories at the root. They are not published and may import any package. */
 export const freeFolders: readonly string[] = [
+  "harness",
   "conformance",
   "simulator",
   "bench",
@@ -52,7 +62,7 @@ export const freeFolders: readonly string[] = [
   "tools",
 ];
 
-/** For each folder of `packages/broker/src`, the sibling folders that it may import. */
+/** For each directory of `packages/broker/src`, the sibling directories that it may import. */
 export const brokerLayers: Readonly<Record<string, readonly string[]>> = {
   log: [],
   config: [],
@@ -87,13 +97,16 @@ export const brokerLayers: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Folders that touch the outside world: they may import `node:*` and use `process`. */
+/** Directories that perform I/O directly. They may import `node:*` and use `process`. */
 export const nodeFolders: readonly string[] = [
   "packages/runtime/src/node",
   "packages/protocol/src/compression",
   "packages/protocol/codegen",
   "packages/monitor/src/node",
   "packages/streams/src/node",
+  "packages/listener/test/usage",
+  "packages/streams/test/usage",
+  "packages/nestjs/test/apps",
   "packages/lab/src/node",
   "packages/kafkajs/src/node",
   "packages/kafkajs/types",
@@ -103,8 +116,8 @@ export const nodeFolders: readonly string[] = [
 ];
 
 /**
- * Where the machine's clock and timers may be looked up. The rest of `runtime/src/node` takes them
- * from this one file, which fake timers do not reach; all others take a `Runtime`.
+ * Paths that may use the system clock and timers. The rest of `runtime/src/node` imports them from
+ * `real-time.ts`, which fake timers do not affect. All other code uses a `Runtime`.
  */
 export const clockPlaces: readonly string[] = [
   "packages/runtime/src/node/real-time.ts",
@@ -118,5 +131,5 @@ export const realTestSuffixes: readonly string[] = [
   ".slow.test.ts",
 ];
 
-/** What every test may import from Node, quick or not. */
-export const testModules: readonly string[] = ["node:test", "node:assert/strict"];
+/** Node.js modules that every test may import. */
+export const testModules: readonly string[] = ["node:test", "node:assert/strict", "node:util"];

@@ -115,7 +115,7 @@ test("a manifest with another version, or that names what the layers forbid, is 
   );
 });
 
-test("a module of Node is found but where rooms.ts allows it", () => {
+test("a module of Node is found but where import-rules.ts allows it", () => {
   const net = 'import * as net from "node:net";\n';
   const tree = plant({
     "packages/client/src/a.ts": net,

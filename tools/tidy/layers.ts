@@ -1,12 +1,12 @@
 import * as path from "node:path";
 import type { Finding } from "./finding.ts";
 import { type Import, importsOf, packageNameOf } from "./imports.ts";
-import { brokerLayers, packageLayers } from "./rooms.ts";
+import { brokerLayers, isInTestDirectory, packageLayers } from "./import-rules.ts";
 import { isTest, type Tree, type TreeFile } from "./tree.ts";
 
 const brokerSource = "packages/broker/src/";
 
-/** Imports between packages, and between the folders of the broker, go only where rooms.ts says. */
+/** Checks imports between packages and between broker directories against import-rules.ts. */
 export function checkLayers(tree: Tree): Finding[] {
   const sources = tree.filter((file) => /^packages\/.*\.(ts|mjs)$/.test(file.path));
   return sources.flatMap((file) =>
@@ -21,7 +21,7 @@ export function checkLayers(tree: Tree): Finding[] {
 function packageFinding(file: TreeFile, found: Import): Finding[] {
   const from = packageOf(file.path);
   const to = packageNameOf(found.specifier);
-  if (packageLayers[to] === undefined || from === to) return [];
+  if (packageLayers[to] === undefined || from === to || isInTestDirectory(file.path)) return [];
   const allowed = packageLayers[from];
   if (allowed === undefined) return [missingRow(file, from)];
   if (allowed.includes(to)) return [];
@@ -38,9 +38,9 @@ function packageFinding(file: TreeFile, found: Import): Finding[] {
 function escapeFinding(file: TreeFile, found: Import): Finding[] {
   if (!found.specifier.startsWith(".")) return [];
   const target = resolve(file, found);
-  const room = file.path.split("/").slice(0, 2).join("/");
+  const home = file.path.split("/").slice(0, 2).join("/");
   // A test of the repository's own tools is the one reason to leave a package by path.
-  if (target.startsWith(`${room}/`) || (isTest(file.path) && target.startsWith("tools/")))
+  if (target.startsWith(`${home}/`) || (isTest(file.path) && target.startsWith("tools/")))
     return [];
   return [
     {
@@ -69,10 +69,10 @@ function folderFinding(file: TreeFile, found: Import): Finding[] {
   ];
 }
 
-function missingRow(file: TreeFile, room: string): Finding {
+function missingRow(file: TreeFile, name: string): Finding {
   return {
     file: file.path,
-    message: `${room} has no row in tools/tidy/rooms.ts. Add one that says what it may import.`,
+    message: `${name} has no row in tools/tidy/import-rules.ts. Add one that says what it may import.`,
   };
 }
 

@@ -6,12 +6,23 @@ import { plant } from "./tree.ts";
 test("a link to a file that is not there is found, relative to its page", () => {
   const tree = plant({
     "docs/a.md": "[b](b.md), [top](../README.md#start), [lost](lost.md)\n",
-    "docs/b.md": "[web](https://example.org/x.md), [here](#here), [folder](../docs)\n",
-    "README.md": "",
+    "docs/b.md": "[web](https://example.org/x.md), [folder](../docs)\n",
+    "README.md": "# Start\n",
   });
   assert.deepEqual(
     checkLinks(tree).map((finding) => finding.message.split(",")[0]),
     ["points to docs/lost.md"],
+  );
+});
+
+test("a link to a missing heading is found, on the same page or another", () => {
+  const tree = plant({
+    "a.md": "## Cost of `acks=all`\n[1](#cost-of-acksall) [2](#gone) [3](b.md#tls) [4](b.md#old)\n",
+    "b.md": "# TLS\n",
+  });
+  assert.deepEqual(
+    checkLinks(tree).map((finding) => finding.message.split(",")[0]),
+    ["points to a.md#gone", "points to b.md#old"],
   );
 });
 

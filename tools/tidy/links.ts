@@ -3,34 +3,47 @@ import type { Finding } from "./finding.ts";
 import { linesOf, type Tree, type TreeFile } from "./tree.ts";
 
 const LINK = /\]\(([^)\s]+)\)/g;
-// A path from the root in code letters. Shorter names are prose.
-const CODE_PATH = /`((?:packages|tools|docs|bin|examples|conformance|bench)\/[\w./-]+\.\w+)`/g;
+// A path from the repository root in a code span. Shorter names are not checked.
+const CODE_PATH =
+  /`((?:packages|tools|docs|bin|examples|harness|conformance|bench)\/[\w./-]+\.\w+)`/g;
 
-/** What a page points to is there: links to files, and paths in code letters. */
+/** Checks that the files and headings that Markdown pages refer to exist. */
 export function checkLinks(tree: Tree): Finding[] {
-  const names = new Set(tree.map((file) => file.path));
+  const pages = tree.filter((file) => file.path.endsWith(".md"));
+  const names = new Set(pages.flatMap(anchorsOf));
   for (const file of tree) {
-    for (let folder = file.path; folder !== "."; folder = path.posix.dirname(folder)) {
-      names.add(folder);
-    }
+    for (let name = file.path; name !== "."; name = path.posix.dirname(name)) names.add(name);
   }
-  return tree
-    .filter((file) => file.path.endsWith(".md"))
-    .flatMap((file) => linesOf(file.text).flatMap((text, at) => dead(file, text, at, names)));
+  return pages.flatMap((page) =>
+    linesOf(page.text).flatMap((text, at) =>
+      targetsOf(page, text)
+        .filter((target) => !names.has(target))
+        .map((target) => ({
+          file: page.path,
+          line: at + 1,
+          message: `points to ${target}, which does not exist.`,
+        })),
+    ),
+  );
 }
 
-function dead(file: TreeFile, text: string, at: number, names: ReadonlySet<string>): Finding[] {
-  const links = [...text.matchAll(LINK)]
-    .map((match) => match[1] ?? "")
-    .filter((target) => !/^([a-z]+:|#)/.test(target))
-    .map((target) => path.posix.join(path.posix.dirname(file.path), target.replace(/#.*$/, "")));
-  const paths = [...text.matchAll(CODE_PATH)].map((match) => match[1] ?? "");
-  return [...links, ...paths]
-    .map((target) => target.replace(/\/$/, ""))
-    .filter((target) => !names.has(target))
-    .map((target) => ({
-      file: file.path,
-      line: at + 1,
-      message: `points to ${target}, which is not there. Correct the path, or leave it out.`,
-    }));
+/** Returns `page#anchor` for each heading, with the anchor that GitHub generates. */
+function anchorsOf(page: TreeFile): string[] {
+  return [...page.text.matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) => {
+    const words = heading.toLowerCase().replaceAll(/[^\p{L}\d _-]/gu, "");
+    return `${page.path}#${words.replaceAll(" ", "-")}`;
+  });
+}
+
+function targetsOf(page: TreeFile, line: string): string[] {
+  const links = [...line.matchAll(LINK)]
+    .map(([, target = ""]) => target)
+    .filter((target) => !/^[a-z]+:/.test(target))
+    .map((target) =>
+      target.startsWith("#")
+        ? page.path + target
+        : path.posix.join(path.posix.dirname(page.path), target),
+    );
+  const paths = [...line.matchAll(CODE_PATH)].map(([, target = ""]) => target);
+  return [...links, ...paths].map((target) => target.replace(/\/$/, ""));
 }

@@ -1,4 +1,4 @@
-// The project's own small checks, for what no tool of others checks.
+// Repository checks that no third-party tool provides.
 //
 //   node --conditions=@naru/source tools/tidy/main.ts [--untested]
 import { parseArgs } from "node:util";

@@ -1,3 +1,4 @@
+import { packageLayers, selfContained } from "./import-rules.ts";
 import type { Tree } from "./tree.ts";
 
 /** What the checks read of a package.json. */
@@ -69,7 +70,12 @@ export function manifestFor(manifests: readonly Manifest[], name: string): Manif
 export function bundledInto(manifest: Manifest, manifests: readonly Manifest[]): Manifest[] {
   const bundled = new Set<Manifest>();
   const visit = (dependent: Manifest): void => {
-    for (const name of Object.keys(dependent.dependencies)) {
+    const { dependencies, devDependencies } = dependent;
+    for (const name of Object.keys(
+      selfContained.includes(dependent.name) ? devDependencies : dependencies,
+    )) {
+      // Other development dependencies are only for tests.
+      if (packageLayers[dependent.name]?.includes(name) === false) continue;
       const sibling = manifests.find((each) => each.name === name);
       if (sibling === undefined || sibling.commonJsEntries.length > 0) continue;
       if (bundled.has(sibling)) continue;

@@ -35,6 +35,7 @@ const resolvers = [
 
 /** The whole effect of these is that values which are not served are refused by name. */
 const checkedOnly = [
+  "metadata.log.dir",
   "process.roles",
   "controller.quorum.voters",
   "controller.quorum.bootstrap.servers",

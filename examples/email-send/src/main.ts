@@ -12,9 +12,9 @@
  * of them through the topics.
  */
 import { parseArgs } from "node:util";
-import { startBroker } from "@naru/broker";
-import { Kafka } from "@naru/client";
-import { KafkaListeners, KafkaTemplate } from "@naru/listener";
+import { startBroker } from "naru/broker";
+import { Kafka } from "naru/client";
+import { KafkaListeners, KafkaTemplate } from "naru/listener";
 import { EmailConsumer } from "./email-consumer.ts";
 import type { Email } from "./email.ts";
 import { MailServer } from "./mail-server.ts";

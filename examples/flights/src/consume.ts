@@ -1,10 +1,12 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import * as path from "node:path";
 import * as readline from "node:readline";
+import { fileURLToPath } from "node:url";
+import manifest from "naru/package.json" with { type: "json" };
 import { Tally } from "./tally.ts";
 
-const naru = path.join(import.meta.dirname, "..", "..", "..", "bin", "naru");
+/** The script that `npx naru` runs. */
+const naru = fileURLToPath(new URL(manifest.bin.naru, import.meta.resolve("naru/package.json")));
 
 /** Reads a topic to its end with `naru consume --json`, and counts what it prints. */
 export async function consumeAndCount(
@@ -12,8 +14,14 @@ export async function consumeAndCount(
   topic: string,
   partitions: number,
 ): Promise<Tally> {
-  const words = ["--from-beginning", "--exit-at-end", "--json"];
-  const child = spawn(naru, ["consume", topic, ...words, "--bootstrap-server", bootstrapServers], {
+  const words = [
+    "--from-beginning",
+    "--exit-at-end",
+    "--json",
+    "--bootstrap-server",
+    bootstrapServers,
+  ];
+  const child = spawn(process.execPath, [naru, "consume", topic, ...words], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const ended = once(child, "close");

@@ -17,7 +17,7 @@ import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
 import { parseArgs } from "node:util";
-import { startBroker } from "@naru/broker";
+import { startBroker } from "naru/broker";
 import { chartOf } from "./chart.ts";
 import { consumeAndCount } from "./consume.ts";
 import { openFlights, readFlights } from "./flight-file.ts";

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { setTimeout } from "node:timers/promises";
-import { Kafka } from "@naru/client";
-import { startCluster } from "@naru/testing";
+import { Kafka } from "naru/client";
+import { startCluster } from "naru/testing";
 
 export interface Settings {
   readonly acks: "all" | "1";

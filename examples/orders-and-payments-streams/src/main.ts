@@ -19,8 +19,8 @@ import * as path from "node:path";
 import * as timers from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { startBroker } from "@naru/broker";
-import { Kafka } from "@naru/client";
+import { startBroker } from "naru/broker";
+import { Kafka } from "naru/client";
 import { orders, payments, shipments } from "./shop.ts";
 
 const { values } = parseArgs({

@@ -1,7 +1,7 @@
 // One instance: ship.ts HOST:PORT STATE-FOLDER. It runs until its standard input ends.
 import { once } from "node:events";
-import { Kafka } from "@naru/client";
-import { KafkaStreams } from "@naru/streams";
+import { Kafka } from "naru/client";
+import { KafkaStreams } from "naru/streams";
 import { shop } from "./shop.ts";
 
 const [bootstrapServers, stateDir] = process.argv.slice(2);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { TopologyTestDriver } from "@naru/streams/testing";
+import { TopologyTestDriver } from "naru/streams/testing";
 import { day, orders, payments, shipments, shop } from "./shop.ts";
 
 test("an order is shipped when it is paid within a day, and no later", () => {

@@ -1,5 +1,5 @@
-import { serdes, topic } from "@naru/client";
-import { StreamsBuilder } from "@naru/streams";
+import { serdes, topic } from "naru/client";
+import { StreamsBuilder } from "naru/streams";
 
 interface Order {
   readonly item: string;

@@ -1,6 +1,6 @@
 import * as timers from "node:timers/promises";
-import type { Kafka } from "@naru/client";
-import { KafkaTemplate } from "@naru/listener";
+import type { Kafka } from "naru/client";
+import { KafkaTemplate } from "naru/listener";
 import { ORDER_EVENTS, PAYMENT_EVENTS } from "./topics.ts";
 
 /** When an order is paid. Who pays late does so when the order is dead already. */

@@ -17,8 +17,8 @@
  * end that each paid order was shipped once. Ends with 1 when one is missing or was shipped twice.
  */
 import { parseArgs } from "node:util";
-import { startBroker } from "@naru/broker";
-import { Kafka } from "@naru/client";
+import { startBroker } from "naru/broker";
+import { Kafka } from "naru/client";
 import { Customers } from "./customers.ts";
 import { Instances } from "./instances.ts";
 import { startShipping, type ShippingOptions } from "./shipping.ts";

@@ -1,5 +1,5 @@
-import { Kafka } from "@naru/client";
-import { Hold, KafkaListeners, KafkaTemplate } from "@naru/listener";
+import { Kafka } from "naru/client";
+import { Hold, KafkaListeners, KafkaTemplate } from "naru/listener";
 import { ORDER_EVENTS, PAYMENT_EVENTS, SHIPMENTS } from "./topics.ts";
 
 export interface ShippingOptions {

@@ -1,4 +1,4 @@
-import type { Kafka } from "@naru/client";
+import type { Kafka } from "naru/client";
 
 /** What customers ordered, keyed by order. */
 export const ORDER_EVENTS = "order-events";

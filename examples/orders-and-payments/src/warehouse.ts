@@ -1,6 +1,6 @@
 import * as timers from "node:timers/promises";
-import type { Kafka } from "@naru/client";
-import { deadLetters } from "@naru/listener";
+import type { Kafka } from "naru/client";
+import { deadLetters } from "naru/listener";
 import { DEAD_ORDERS, SHIPMENTS } from "./topics.ts";
 
 const LOOK_EVERY_MS = 500;

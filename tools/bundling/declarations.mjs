@@ -1,0 +1,67 @@
+// Writes the type declarations of a bundle. They are the compiler's own files, copied into
+// `types/` with imports of workspace packages turned into relative paths.
+import { spawnSync } from "node:child_process";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { fileURLToPath } from "node:url";
+
+const packages = fileURLToPath(new URL("../../packages", import.meta.url));
+const IMPORT = /(?<=\bfrom |\bimport ?\(?)"(\.{1,2}\/[^"]+\.ts|@naru\/[^"]+)"/g;
+// Private members make a class nominal. Without them, a `Kafka` from `@naru/client` is assignable
+// to one from `naru/client`, as it is interchangeable at run time.
+const PRIVATE_MEMBERS = /^ *#private;\n/gm;
+
+/** Runs the compiler in a package or at the root. Exits if it reports an error. */
+export function compile(directory) {
+  const tsc = path.join(packages, "../node_modules/typescript/bin/tsc");
+  const options = { cwd: directory, stdio: ["ignore", 2, 2] };
+  const { status } = spawnSync(process.execPath, [tsc, "-b", "tsconfig.build.json"], options);
+  if (status !== 0) process.exit(status ?? 1);
+}
+
+/** Writes NAME.d.cts and NAME.d.mts for each entry point, and the files that they import. */
+export function writeDeclarations({ entryPoints, outDir }) {
+  const typesDir = path.join(outDir, "types");
+  const copyOf = (source) =>
+    path.join(typesDir, path.relative(packages, source).replace(/[\\/]src(?=[\\/])/, ""));
+  fs.rmSync(typesDir, { recursive: true, force: true });
+  // The set grows while it is iterated.
+  const sources = new Set(entryPoints.map(({ source }) => source));
+  for (const source of sources) {
+    const text = declarationOf(source).replaceAll(IMPORT, (_, specifier) => {
+      const imported = resolve(specifier, source);
+      sources.add(imported);
+      return specifierOf(copyOf(imported), path.dirname(copyOf(source)));
+    });
+    fs.mkdirSync(path.dirname(copyOf(source)), { recursive: true });
+    fs.writeFileSync(copyOf(source).replace(/\.ts$/, ".d.ts"), text);
+  }
+  fs.writeFileSync(path.join(typesDir, "package.json"), `{ "type": "commonjs" }\n`);
+  for (const { name, source } of entryPoints) {
+    const text = `export * from ${specifierOf(copyOf(source), outDir)};\n`;
+    for (const ending of ["d.cts", "d.mts"]) {
+      fs.writeFileSync(path.join(outDir, `${name}.${ending}`), text);
+    }
+  }
+}
+
+function declarationOf(source) {
+  const [name, , ...rest] = path.relative(packages, source).split(path.sep);
+  const compiled = path.join(packages, name, "dist", ...rest).replace(/\.ts$/, ".d.ts");
+  return fs.readFileSync(compiled, "utf8").replaceAll(PRIVATE_MEMBERS, "");
+}
+
+function resolve(specifier, importer) {
+  if (specifier.startsWith(".")) return path.resolve(path.dirname(importer), specifier);
+  const [, name, ...subpath] = specifier.split("/");
+  const manifest = fs.readFileSync(path.join(packages, name, "package.json"), "utf8");
+  const { exports } = JSON.parse(manifest);
+  const pattern = [".", ...subpath.slice(0, -1), "*"].join("/");
+  const target = exports[[".", ...subpath].join("/")] ?? exports[pattern];
+  return path.join(packages, name, target["@naru/source"].replace("*", subpath.at(-1)));
+}
+
+function specifierOf(file, directory) {
+  const relative = path.relative(directory, file).replaceAll(path.sep, "/");
+  return `"${relative.startsWith(".") ? "" : "./"}${relative.replace(/\.ts$/, ".js")}"`;
+}

@@ -1,0 +1,16 @@
+// Runs after `npm install` in a checkout, and so also in the temporary clone from which npm
+// installs a git URL. It belongs to this workspace, because npm warns about one in the root.
+import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+
+function run(script, ...args) {
+  const file = fileURLToPath(new URL(script, import.meta.url));
+  const { status } = spawnSync(process.execPath, [file, ...args], { stdio: "inherit" });
+  if (status !== 0) process.exit(status ?? 1);
+}
+
+// npm 10 runs this script even under `--ignore-scripts`, which is how setup.mjs installs.
+if (process.env.NARU_SETUP === undefined) {
+  run("setup.mjs", "after-install");
+  run("bundle.mjs", "--pack");
+}

@@ -1,0 +1,24 @@
+/** The names that users depend on, by heading: `flags of naru start` has `--port`. */
+export type Surface = ReadonlyMap<string, readonly string[]>;
+
+export type Section = readonly [heading: string, names: readonly string[]];
+
+/** One line for each heading: `heading: name name`. */
+export function formatSurface(surface: Surface): string {
+  return Array.from(surface, ([heading, names]) => `${heading}: ${names.join(" ")}\n`).join("");
+}
+
+/** Reads the output of `formatSurface`. Lines that start with `#` are comments. */
+export function parseSurface(text: string): Surface {
+  const lines = text.matchAll(/^([^#\n].*?): (.*)$/gm);
+  return new Map(Array.from(lines, ([, heading, names]) => [heading!, names!.split(" ")]));
+}
+
+/** The names of `released` that none of `others` has. */
+export function missingFrom(released: Surface, ...others: Surface[]): Surface {
+  const sections = Array.from(released, ([heading, names]): Section => {
+    const kept = new Set(others.flatMap((other) => other.get(heading) ?? []));
+    return [heading, names.filter((name) => !kept.has(name))];
+  });
+  return new Map(sections.filter(([, names]) => names.length > 0));
+}
