@@ -12,7 +12,7 @@ import { confluentKafka, pythonCommand } from "../runner/toolchains.ts";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
 
 const filler = path.join(import.meta.dirname, "../../programs/transactions/filler.py");
-/** Longer than Apache Kafka takes to start after a kill. */
+/** Long enough for the filler to complete its other transactions on a busy machine. */
 const TRANSACTION_TIMEOUT_MS = 20_000;
 const FACTS_LIMIT_MS = 60_000;
 const COMMITTED = 8;
@@ -54,7 +54,7 @@ export const filledFolder: Suite = {
         for (const openedBy of brokers) {
           const name = `filled by ${filledBy.name}, ${end.about}, opened by ${openedBy.name}`;
           await context.check(name, async () => {
-            const facts = await open(context, openedBy, { data, tools });
+            const facts = await open(context, openedBy, { data, tools, end });
             // What Apache Kafka says of its own folder is what the others must say.
             expected ??= facts;
             assert.deepEqual(facts, expected);
@@ -77,17 +77,31 @@ async function fill(target: Target, folder: string, { end, open: words }: End): 
 async function open(
   { folder, note }: SuiteContext,
   target: Target,
-  { data, tools }: { data: string; tools: KafkaTools },
+  { data, tools, end }: { data: string; tools: KafkaTools; end: End },
 ): Promise<string[]> {
   const copy = path.join(folder, "copy");
   fs.rmSync(copy, { recursive: true, force: true });
   fs.cpSync(data, copy, { recursive: true });
+  if (target === kafkaTarget && end.end === "kill") await recoverWithoutAborting(copy);
   await using broker = await target.start({ folder: copy, settings });
   const facts = await factsOf(broker, tools, { limitMs: FACTS_LIMIT_MS });
   assert.equal(await countCommitted(broker), COMMITTED);
   note(`${facts.length} lines are the same`);
   await broker.stop();
   return facts;
+}
+
+/**
+ * Lets Apache Kafka recover the directory while transaction timeouts are suspended.
+ *
+ * After a kill, Kafka 4.3.1 runs its coordinator under the old registration until that is fenced.
+ * If it aborts a transaction meanwhile, it takes the leaderless partitions for deleted and skips
+ * their markers. The transaction then hangs.
+ */
+async function recoverWithoutAborting(folder: string): Promise<void> {
+  const suspended = { "transaction.abort.timed.out.transaction.cleanup.interval.ms": "600000" };
+  await using broker = await kafkaTarget.start({ folder, settings: { ...settings, ...suspended } });
+  await broker.stop();
 }
 
 async function countCommitted(broker: RunningBroker): Promise<number> {
