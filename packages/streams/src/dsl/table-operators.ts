@@ -227,14 +227,14 @@ function deriveRows(
 }
 
 function storeLookup({ name }: StoreSpec): Lookup {
-  return ({ task }) =>
+  return ({ task }, version) =>
     (key) =>
-      task.store(name).get(key);
+      task.store(name).get(key, version);
 }
 
 function derivedLookup(compute: UserFunction, parent: Lookup): Lookup {
-  return (context) => {
-    const get = parent(context);
+  return (context, version) => {
+    const get = parent(context, version);
     return (key) => {
       const row = get(key);
       const value = compute(key, row?.value ?? null);

@@ -1,4 +1,4 @@
-import type { Store, Timestamped } from "../state/store.ts";
+import type { RowVersion, Store, Timestamped } from "../state/store.ts";
 import type { Mark } from "../state/task-marks.ts";
 import type { StreamRecord } from "../stream-record.ts";
 
@@ -8,8 +8,11 @@ export type Process = (record: StreamRecord) => void;
 /** Makes a node for one task. */
 export type NodeFactory = (context: NodeContext) => Process;
 
-/** Makes the function that reads a table's row in one task. */
-export type Lookup = (context: NodeContext) => (key: unknown) => Timestamped | undefined;
+/** Creates the function that reads a table's row in one task. */
+export type Lookup = (
+  context: NodeContext,
+  version: RowVersion,
+) => (key: unknown) => Timestamped | undefined;
 
 /** A user's function. Its types were checked where the topology was written. */
 export type UserFunction<Result = unknown> = (...values: unknown[]) => Result;

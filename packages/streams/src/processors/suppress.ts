@@ -51,9 +51,9 @@ export function suppressUntilClosed(storeName: string, closeAfterMs: number): No
 
 /** A join sees a window that is held back as it was before. */
 export function suppressedLookup(storeName: string, parent: Lookup): Lookup {
-  return (context) => {
+  return (context, version) => {
     const store = context.task.store(storeName);
-    const get = parent(context);
+    const get = parent(context, version);
     return (key) => {
       const buffered = store.row(store.rowKey(key));
       if (buffered === undefined) return get(key);

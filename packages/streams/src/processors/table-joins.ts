@@ -17,7 +17,7 @@ export function joinStreamWithTable(
   rowKeyOf: UserFunction,
 ): NodeFactory {
   return (context) => {
-    const get = lookup(context);
+    const get = lookup(context, "latest");
     return (record) => {
       const { key, value } = record;
       if (value === null) return context.drop(record, NULL_KEY_OR_VALUE);
@@ -38,7 +38,8 @@ export function joinTableWithTable(
   result: { readonly sendsOldValues: boolean },
 ): NodeFactory {
   return (context) => {
-    const get = other(context);
+    // An aggregate subtracts each old value, so it must be a result that was forwarded before.
+    const get = other(context, result.sendsOldValues ? "forwarded" : "latest");
     return (record) => {
       const { key } = record;
       const { newValue, oldValue } = record.value as Change;
@@ -61,9 +62,9 @@ export function joinTableWithTable(
 
 /** Reads a row of a join that has no store of its own. */
 export function joinedLookup(join: Join, leftLookup: Lookup, rightLookup: Lookup): Lookup {
-  return (context) => {
-    const getLeft = leftLookup(context);
-    const getRight = rightLookup(context);
+  return (context, version) => {
+    const getLeft = leftLookup(context, version);
+    const getRight = rightLookup(context, version);
     return (key) => {
       const left = getLeft(key) ?? NO_ROW;
       const right = getRight(key) ?? NO_ROW;

@@ -42,6 +42,9 @@ export interface Timestamped {
   readonly timestamp: number;
 }
 
+/** "forwarded" ignores writes in the record cache, which downstream nodes have not received. */
+export type RowVersion = "latest" | "forwarded";
+
 interface CachedWrite extends Write, Cause {
   /** The cache is flushed in the order of each key's last write. */
   readonly order: number;
@@ -81,8 +84,10 @@ export class Store {
     return this.#dirty.sizeBytes;
   }
 
-  get(key: unknown): Timestamped | undefined {
-    const row = this.row(this.rowKey(key));
+  get(key: unknown, version: RowVersion = "latest"): Timestamped | undefined {
+    const rowKey = this.rowKey(key);
+    const isHeldBack = version === "forwarded" && this.#dirty.get(rowKey) !== undefined;
+    const row = isHeldBack ? this.replacedRow(rowKey) : this.row(rowKey);
     return row && { value: this.values.decode(row.value), timestamp: this.changeTimestamp(row) };
   }
 

@@ -1,0 +1,31 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { topic } from "@naru/client";
+import { StreamsBuilder } from "@naru/streams";
+import { input, listOf, Stage, text } from "./test-cluster.ts";
+
+const other = topic("other", text);
+
+for (const kind of ["join", "leftJoin", "outerJoin"] as const) {
+  test(`${kind}: a row whose two sides are cached together is aggregated once`, () =>
+    Stage.run(1, async (stage) => {
+      const builder = new StreamsBuilder();
+      const left = builder.table(input, { store: "left" }).mapValues((value) => `${value}+`);
+      const right = builder.table(other, { store: "right" }).filter(() => true);
+      const counts = left[kind](right, (a, b) => `${a}${b}`)
+        .groupBy((_key, value) => [value, value])
+        .count({ store: "counts" });
+      for (const [value, expected] of [
+        ["1", { "1+1": 1 }],
+        ["2", { "2+2": 1 }],
+        [null, {}],
+      ] as const) {
+        // Both records exist before the start, so no cache is flushed between them.
+        for (const { name } of [input, other]) await stage.send([["k", value]], name);
+        await using streams = await stage.start(builder);
+        await stage.sim.clock.after(60_000);
+        const rows = await listOf(streams.store(counts).all());
+        assert.deepEqual(Object.fromEntries(rows.filter(([, count]) => count !== 0)), expected);
+      }
+    }));
+}
