@@ -68,6 +68,7 @@ public final class Login {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(new ProducerRecord<>(name, "last"));
+            producer.flush();
             producer.commitTransaction();
             consumer.subscribe(List.of(name));
             for (int read = 0; read <= count;) read += consumer.poll(Duration.ofSeconds(1)).count();

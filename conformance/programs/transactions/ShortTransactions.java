@@ -9,6 +9,24 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 public final class ShortTransactions {
     public static void main(String[] words) {
+        try {
+            run(words);
+        } catch (RuntimeException error) {
+            // Java 17's source launcher loses an exception without a stack trace, such as Kafka's.
+            throw new IllegalStateException(error);
+        }
+    }
+
+    /**
+     * Without the flush, EndTxn can overtake the record: the sender of Java's client 4.3.1 checks for
+     * incomplete batches before it takes the lock. Both brokers then return INVALID_TXN_STATE.
+     */
+    private static void commit(KafkaProducer<String, String> producer) {
+        producer.flush();
+        producer.commitTransaction();
+    }
+
+    private static void run(String[] words) {
         Map<String, Object> settings =
             Map.of("bootstrap.servers", words[0], "transactional.id", "short");
         StringSerializer text = new StringSerializer();
@@ -22,7 +40,7 @@ public final class ShortTransactions {
                 producer.beginTransaction();
                 producer.send(new ProducerRecord<>(words[1], 0, null, end + " " + j));
                 if (end.equals("abort")) producer.abortTransaction();
-                else producer.commitTransaction();
+                else commit(producer);
             }
             double seconds = (System.nanoTime() - start) / 1e9;
             System.out.printf("%s: %.0f a second%n", words[i], count / seconds);
