@@ -1,4 +1,5 @@
 /** Installs the packed packages into an empty project, as a user would. */
+import { hash } from "node:crypto";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import conformance from "../../package.json" with { type: "json" };
@@ -13,6 +14,8 @@ const root = path.join(import.meta.dirname, "..", "..", "..");
 const toolsManifest = path.join(root, "conformance/programs/test-runners/package.json");
 /** The project lies below the tools, where Node finds them and npm leaves them alone. */
 const toolsFolder = path.join(cacheFolder, "test-runners");
+/** Checkouts share the cache, and must not replace each other's tarballs and projects. */
+const projectsFolder = path.join(toolsFolder, hash("sha256", root).slice(0, 8));
 const PACK_LIMIT_MS = 400_000;
 
 /** Jest, vitest, publint and are-the-types-wrong, in the versions that `test-runners` names. */
@@ -60,7 +63,7 @@ export async function pack(folder: string, names: readonly string[] = []): Promi
 
 /** Makes a project with these packages, each a file or a name with its version. */
 export async function install(name: string, packages: readonly string[]): Promise<string> {
-  const folder = path.join(toolsFolder, name);
+  const folder = path.join(projectsFolder, name);
   fs.rmSync(folder, { recursive: true, force: true });
   fs.mkdirSync(folder, { recursive: true });
   fs.writeFileSync(path.join(folder, "package.json"), `{ "private": true }\n`);
@@ -70,7 +73,7 @@ export async function install(name: string, packages: readonly string[]): Promis
 }
 
 async function make(): Promise<PackedProject> {
-  const tarballs = path.join(toolsFolder, "tarballs");
+  const tarballs = path.join(projectsFolder, "tarballs");
   const files = await pack(tarballs);
   const folder = await install("project", [...files, ...nestPackages(ownNestVersion)]);
   const required = manifestsOf(readTree(root)).filter((each) => each.commonJsEntries.length > 0);

@@ -103,6 +103,8 @@ const whileRebalancing: MixedScript = {
     await talk.heartbeat("a");
     await talk.join("x", { topics: ["orders"] });
     await waiting;
+    // The two responses arrive on different connections, in either order.
+    talk.heard.push(...talk.heard.splice(-2).toSorted());
     await talk.joinClassicAs("a", { owned: "orders:0" });
     await talk.sync("a");
     await talk.joinClassicAs("b");
