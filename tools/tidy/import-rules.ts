@@ -83,6 +83,7 @@ export const brokerLayers: Readonly<Record<string, readonly string[]>> = {
     "partition",
     "network",
   ],
+  metrics: ["log", "config", "metadata", "controller", "partition", "replication", "network"],
   server: [
     "log",
     "config",
@@ -94,6 +95,7 @@ export const brokerLayers: Readonly<Record<string, readonly string[]>> = {
     "replication",
     "network",
     "apis",
+    "metrics",
   ],
 };
 

@@ -221,6 +221,7 @@ export class FetchCall implements PartitionWaiter {
   }
 
   #topicResponses(read: FetchRead): TopicResponse[] {
+    read.countSent();
     const { kind, session } = this.#plan;
     const responses: TopicResponse[] = [];
     let current: { key: string; partitions: PartitionResponse[] } | undefined;

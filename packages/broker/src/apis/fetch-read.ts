@@ -39,6 +39,7 @@ export interface PartitionRead {
 export interface ReadPartition {
   readonly partition: Partition;
   readonly readableBytes: number;
+  readBytes: number;
 }
 
 type FetchCaller = Caller & { readonly receivedMs: number };
@@ -134,6 +135,17 @@ export class FetchRead {
     if (this.#follower === undefined) return;
     this.#broker.leaderThrottle.count(this.#inSyncBytes, { isInSync: true });
     this.#broker.leaderThrottle.count(this.#catchUpBytes, { isInSync: false });
+  }
+
+  /** Updates the topics' metrics. Call it when the records of this read are sent. */
+  countSent(): void {
+    for (const { partition, readBytes } of this.partitions) {
+      const { counters } = partition;
+      if (counters === undefined) return;
+      counters.totalFetchRequests += 1;
+      if (this.#follower === undefined) counters.bytesOut += readBytes;
+      else counters.replicationBytesOut += readBytes;
+    }
   }
 
   #broken(error: unknown): never {
@@ -244,10 +256,13 @@ export class FetchRead {
     asked: FetchedPartition,
     response: PartitionResponse,
   ): ReadResult | undefined | Promise<ReadResult | undefined> {
-    const failed = (error: unknown): undefined => this.#fail(response, partition.errorOf(error));
+    const failed = (error: unknown): undefined => {
+      if (partition.counters !== undefined) partition.counters.failedFetchRequests += 1;
+      return this.#fail(response, partition.errorOf(error));
+    };
     if (this.#follower !== undefined) this.#countFollower(this.#follower, partition, asked);
     const readableBytes = readableBytesOf(partition, this.#follower);
-    this.partitions.push({ partition, readableBytes });
+    this.partitions.push({ partition, readableBytes, readBytes: 0 });
     const allowedBytes = this.#allowedBytes(partition);
     try {
       const read = partition.read({
@@ -314,6 +329,7 @@ export class FetchRead {
     if (this.#isCommitted && !this.#tellAborted(partition, asked, response)) return;
     tellEnds(partition, response);
     response.records = read.chunks;
+    this.partitions.at(-1)!.readBytes = read.bytes;
     this.bytes += read.bytes;
     this.#bytesLeft -= read.bytes;
     if (this.#follower === undefined) return;

@@ -39,6 +39,9 @@ export function fetchApi(
     isFromNode: (request) => followerOf(request) !== undefined,
     decode: decodeFetchRequest,
     handle: (request, context) => handleFetch(request, context, { broker, sessions }),
+    hasErrors: ({ errorCode, responses }) =>
+      errorCode !== 0 ||
+      responses.some(({ partitions }) => partitions.some((each) => each.errorCode !== 0)),
     encode: encodeFetchResponse,
     failed: (_request, error) => refusedFetch(error),
   };

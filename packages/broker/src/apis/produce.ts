@@ -81,6 +81,7 @@ export function produceApi(broker: Broker): Api<ProduceRequest, ProduceResponseD
     decode: decodeProduceRequest,
     handle: (request, context) => new ProduceCall(broker, request, context).start(),
     encode: encodeProduceResponse,
+    hasErrors,
     failed: (request, error, message) => failAll(request, error, message),
   };
 }
@@ -355,6 +356,13 @@ interface Verified extends Pick<Verification, "guard"> {
 function isOneBatch(records: Uint8Array): boolean {
   if (batchFrameAt(records, 0) !== "whole") return false;
   return batchFrameAt(records, RecordBatch.at(records).endPosition) === "truncated";
+}
+
+function hasErrors({ responses }: ProduceResponseDraft): boolean {
+  for (const { partitionResponses } of responses) {
+    for (const { errorCode } of partitionResponses) if (errorCode !== 0) return true;
+  }
+  return false;
 }
 
 function emptyTopicResponse({ name, topicId, partitionData }: TopicData): TopicResponse {

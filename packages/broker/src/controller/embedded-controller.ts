@@ -88,6 +88,11 @@ export class EmbeddedController implements ControllerChannel {
     this.#armSnapshots();
   }
 
+  /** The only voter of a quorum leads it until it is closed. */
+  get isActive(): boolean {
+    return !this.#isClosed;
+  }
+
   get image(): MetadataImage {
     return this.#commits.committedImage;
   }

@@ -6,6 +6,7 @@ import type { LogConfig } from "./log-config.ts";
 import type { OpenSegments } from "./open-segments.ts";
 import type { SyncQueue } from "./sync-queue.ts";
 import type { WriteTurn } from "./write-turn.ts";
+import type { SyncObserver } from "./sync-observer.ts";
 
 /** What a log is opened with: its place, its configs, and what it shares with the other logs. */
 export interface LogOptions {
@@ -38,6 +39,7 @@ export interface LogOptions {
   /** Without a journal, the log always syncs its own segments. */
   readonly journal?: Journal | undefined;
   readonly turn: WriteTurn;
+  readonly onSync?: SyncObserver | undefined;
   /** The most bytes that a batch may decompress to. */
   readonly decompressedBatchBytesMax: number;
   /** Called for every failure of the disk but ENOSPC on append. The broker must then stop. */

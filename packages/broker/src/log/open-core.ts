@@ -34,6 +34,7 @@ export async function openCore(
     openSegments: options.openSegments,
     config: () => config(),
     warn,
+    onSync: options.onSync,
   };
   const parts = {
     runtime,

@@ -25,6 +25,7 @@ import type { FoundBatch } from "./segment-scan.ts";
 import { TimeIndex } from "./time-index.ts";
 import type { TimestampOffset } from "./time-index.ts";
 import { TransactionIndex } from "./transaction-index.ts";
+import type { SyncObserver } from "./sync-observer.ts";
 
 /** The part of a log that its segments use. */
 export interface SegmentContext {
@@ -37,6 +38,7 @@ export interface SegmentContext {
   /** Changes while the log is open. */
   readonly config: () => LogConfig;
   readonly warn: (message: string) => void;
+  readonly onSync?: SyncObserver | undefined;
 }
 
 /**
@@ -343,7 +345,9 @@ export class Segment {
   async sync(options: { indexes: boolean }): Promise<void> {
     if (this.isDeleted) return;
     try {
-      await this.file.sync();
+      const sync = this.file.sync();
+      this.#context.onSync?.("segment", sync);
+      await sync;
       if (!options.indexes || this.isDeleted) return;
       await this.transactionIndex.sync();
       await this.offsetIndex.file.sync();

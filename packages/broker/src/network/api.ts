@@ -37,6 +37,8 @@ export interface Api<Request, Response> {
    * it returns undefined) the connection is closed.
    */
   failed?(request: Request, error: ErrorName, message: string | null): Response | undefined;
+  /** Lets metrics skip the generic search for error codes in the responses of a frequent API. */
+  hasErrors?(response: Response): boolean;
   /** Whether another pipelined request of the connection may begin before this one is answered. */
   readonly pipelined?: boolean;
   /**

@@ -18,6 +18,10 @@ export class ConnectionCounts {
     this.#hosts = hosts;
   }
 
+  ofListener(name: string): number {
+    return this.#perListener.get(name) ?? 0;
+  }
+
   /** Counts a new connection, or returns the limit that forbids it. */
   admit(
     { clientHost: host, listenerName }: ConnectionPlace,
@@ -25,7 +29,7 @@ export class ConnectionCounts {
   ): string | undefined {
     const { connectionsMax = Number.POSITIVE_INFINITY, isProtected } =
       limits.byListener.get(listenerName) ?? {};
-    const ofListener = this.#perListener.get(listenerName) ?? 0;
+    const ofListener = this.ofListener(listenerName);
     if (ofListener >= connectionsMax) {
       return `${ofListener} connections are open on ${listenerName}, its limit is ${connectionsMax} (max.connections)`;
     }

@@ -29,7 +29,25 @@ export interface Requester extends RequestOrigin {
   respond(request: InFlightRequest, write: ((writer: Writer) => void) | undefined): void;
 }
 
+/** A decoded request with its API. */
+export interface ObservedCall {
+  readonly api: AnyApi;
+  readonly body: unknown;
+  readonly request: InFlightRequest;
+  /** Set by the observer: when the handler returned without a response. */
+  deferredMs: number | undefined;
+}
+
+/** Measures requests. */
+export interface RequestObserver {
+  /** Called when a handler has returned and its response is not ready yet. */
+  deferred(call: ObservedCall): void;
+  /** Called when the response is ready. It is undefined for a request without one. */
+  completed(call: ObservedCall, response: unknown): void;
+}
+
 export interface DispatchOptions {
+  readonly observer?: RequestObserver | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly table: RequestTable;
@@ -86,7 +104,7 @@ export class RequestDispatch {
       receivedMs,
       pipelined: api.pipelined === true,
     });
-    this.#handle({ api, start, body, request, requester });
+    this.#handle({ api, start, body, request, requester, deferredMs: undefined });
   }
 
   #unsupported(api: AnyApi, start: RequestStart, requester: Requester): void {
@@ -102,7 +120,8 @@ export class RequestDispatch {
     const receivedMs = this.#options.clock.monotonicMs();
     const head = { ...atZero, clientId: null, receivedMs, pipelined: false };
     const request = new InFlightRequest(requester, { ...head, apiName: api.name, sizeBytes: 0 });
-    this.#respond({ api, start: atZero, body: undefined, request, requester }, response);
+    const call = { api, start: atZero, body: undefined, request, requester, deferredMs: undefined };
+    this.#respond(call, response);
   }
 
   #handle(call: Call): void {
@@ -121,7 +140,7 @@ export class RequestDispatch {
       requester.throttle?.(request.throttleMs);
     }
     if (handled instanceof DeferredResponse) {
-      requester.begin(request);
+      this.#defer(call);
       handled.whenSettled(
         (response: unknown) => this.#respond(call, response),
         (error) => this.#respond(call, this.#failed(call, error)),
@@ -132,11 +151,16 @@ export class RequestDispatch {
       this.#respond(call, handled);
       return;
     }
-    requester.begin(request);
+    this.#defer(call);
     handled.then(
       (response: unknown) => this.#respond(call, response),
       (error: unknown) => this.#respond(call, this.#failed(call, error)),
     );
+  }
+
+  #defer(call: Call): void {
+    call.requester.begin(call.request);
+    this.#options.observer?.deferred(call);
   }
 
   /** Counts the time since `sinceMs` against `request_percentage`; returns the throttle time. */
@@ -153,6 +177,7 @@ export class RequestDispatch {
 
   #respond(call: Call, response: unknown): void {
     const { api, start, request, requester } = call;
+    this.#options.observer?.completed(call, response);
     if (response === undefined) {
       requester.respond(request, undefined);
       return;
@@ -202,12 +227,9 @@ function throttled(
   return throttleTimeMs === 0 ? response : { ...response, throttleTimeMs };
 }
 
-interface Call {
+interface Call extends ObservedCall {
   /** The throttle time by `request_percentage`. A request without a response is spared it. */
   overtimeMs?: number;
-  readonly api: AnyApi;
   readonly start: RequestStart;
-  readonly body: unknown;
-  readonly request: InFlightRequest;
   readonly requester: Requester;
 }

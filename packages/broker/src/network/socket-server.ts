@@ -19,7 +19,7 @@ import { DescriptorBudget } from "./descriptor-budget.ts";
 import { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 import { RejectionLog } from "./rejection-log.ts";
-import { RequestDispatch, type RequestTable } from "./request-dispatch.ts";
+import { RequestDispatch, type RequestObserver, type RequestTable } from "./request-dispatch.ts";
 import { RequestMemory } from "./request-memory.ts";
 import { EventLoopBudget } from "./event-loop-budget.ts";
 
@@ -46,6 +46,7 @@ export interface SocketServerOptions {
   readonly listeners: readonly ListenerAddress[];
   readonly table: RequestTable;
   readonly limits: NetworkLimits;
+  readonly observer?: RequestObserver | undefined;
   /** Default: every listener is PLAINTEXT, and nobody is checked. */
   readonly security?: ServerSecurity;
   /** How many connections of each listener may wait to be accepted. */
@@ -123,6 +124,7 @@ export class SocketServer {
         clock: runtime.clock,
         logger,
         table,
+        observer: options.observer,
         onBug: (error) => options.onBug?.(error),
       }),
       memory: new RequestMemory(limits.requestBytesInFlightMax),
@@ -146,6 +148,10 @@ export class SocketServer {
       requests: this.#shared.dispatch.requestCount,
       heldRequestBytes: this.#shared.memory.heldBytes,
     };
+  }
+
+  connectionCount(listenerName: string): number {
+    return this.#counts.ofListener(listenerName);
   }
 
   /** Serves the connections that were held since `listen`, and those to come. */

@@ -147,8 +147,13 @@ export class InSyncReplicas {
 
   /** Whether an acks=all append may begin. */
   get isEnough(): boolean {
+    return this.#committed.length >= this.effectiveMinIsr;
+  }
+
+  /** `min.insync.replicas`, limited to the replication factor. */
+  get effectiveMinIsr(): number {
     const replicaCount = this.#followers.size + 1 - this.#newcomers.length;
-    return this.#committed.length >= Math.min(this.#needed, replicaCount);
+    return Math.min(this.#needed, replicaCount);
   }
 
   isFollower(replicaId: number): boolean {

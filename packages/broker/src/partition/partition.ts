@@ -15,6 +15,7 @@ import { InSyncReplicas, type FollowerFetch } from "./in-sync-replicas.ts";
 import { PendingAcks } from "./pending-acks.ts";
 import { ValidationQueue } from "./validation-queue.ts";
 import type { ValidatedAppend } from "./validation-queue.ts";
+import type { TopicCounters } from "./topic-counters.ts";
 
 /**
  * When an acks=all append is answered: once it is synced, or, like in Kafka, once it is in the page
@@ -48,6 +49,8 @@ export class Partition {
   readonly index: number;
   readonly topicId: string;
   readonly log: Log;
+  /** Shared by the partitions of the topic. undefined when metrics are disabled. */
+  readonly counters: TopicCounters | undefined;
   leaderId = -1;
   leaderEpoch = -1;
   partitionEpoch = -1;
@@ -79,6 +82,7 @@ export class Partition {
     this.index = options.index;
     this.topicId = options.topicId;
     this.log = options.log;
+    this.counters = options.counters;
     this.#nodeId = options.nodeId;
     this.#clock = options.clock;
     this.inSync = new InSyncReplicas(options.nodeId);
@@ -197,8 +201,9 @@ export class Partition {
   append(request: AppendRequest): void {
     assert(this.isLeader, `${this.topic}-${this.index} appends only where it leads`);
     if (request.requiredAcks === -1 && !this.inSync.isEnough && request.awaitsReplicas !== true) {
-      const error = "NOT_ENOUGH_REPLICAS";
-      request.done(error, refusedAppend({ error }, this.log.logStartOffset));
+      const result = refusedAppend({ error: "NOT_ENOUGH_REPLICAS" }, this.log.logStartOffset);
+      this.counters?.appended(result, 0);
+      request.done(result.error, result);
       return;
     }
     if (!this.#validations.delays(request)) this.#append(request);
@@ -214,11 +219,10 @@ export class Partition {
         request.done(outcome, result);
       }
     });
-    if (result.error !== "NONE") {
-      const isOutOfOrder = result.error === "OUT_OF_ORDER_SEQUENCE_NUMBER";
-      if (!isOutOfOrder || !this.#validations.recalls(request)) request.done(result.error, result);
+    if (result.error === "OUT_OF_ORDER_SEQUENCE_NUMBER" && this.#validations.recalls(request))
       return;
-    }
+    this.counters?.appended(result, request.bytes.length);
+    if (result.error !== "NONE") return request.done(result.error, result);
     this.appendedBytes += result.storedBytes;
     const { highWatermark, syncedEndOffset } = this.log;
     const syncOffset = this.#syncOffsetOf(result.lastOffset, needsAll);
@@ -242,6 +246,7 @@ export class Partition {
         if (error !== "NONE") resolve(error);
       });
       if (outcome !== "NONE") return outcome;
+      if (this.counters !== undefined) this.counters.replicationBytesIn += records.length;
       if (!this.isAllCounted) await this.log.sync();
     }
     const before = this.highWatermark;
@@ -459,6 +464,7 @@ export interface PartitionOptions {
   readonly clock: Clock;
   readonly nodeId: number;
   readonly acksAllFlush: AcksAllFlush;
+  readonly counters?: TopicCounters | undefined;
   /** The disk cannot be read. The broker stops, because an empty response would be wrong. */
   onDiskFailure(error: unknown): void;
   /** A follower that is not in sync has fetched: it may be let in. */

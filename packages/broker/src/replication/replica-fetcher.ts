@@ -64,6 +64,8 @@ interface Followed {
   readonly partition: Partition;
   retryAtMs: number;
   backoffMs: number;
+  /** Records behind the leader's high watermark, as of the last fetch. */
+  lag: number;
   /** What the log was last told of it, since its last append. */
   problem?: string | undefined;
   /** Since when the leader has answered as if it had other metadata. */
@@ -98,6 +100,10 @@ export class ReplicaFetcher {
     return this.#followed.size;
   }
 
+  get progress(): Iterable<Readonly<Pick<Followed, "lag" | "problem">>> {
+    return this.#followed.values();
+  }
+
   follow(partition: Partition): void {
     const key = keyOf(partition.topicId, partition.index);
     if (this.#followed.has(key) || this.#isClosed) return;
@@ -105,6 +111,7 @@ export class ReplicaFetcher {
       partition,
       retryAtMs: 0,
       backoffMs: 0,
+      lag: 0,
       isNew: true,
       working: undefined,
       isGone: false,
@@ -306,6 +313,7 @@ export class ReplicaFetcher {
       const records = ofEpoch(answer.records ?? NOTHING, partition.leaderEpoch);
       const appending = this.#append(partition, records, { highWatermark, logStartOffset });
       const problem = await (followed.working = appending);
+      followed.lag = Math.max(0, highWatermark - log.logEndOffset);
       this.#options.throttled.fetched(partition, { bytes: records.length, highWatermark });
       if (problem === undefined) {
         followed.backoffMs = 0;

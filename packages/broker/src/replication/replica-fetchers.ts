@@ -55,6 +55,18 @@ export class ReplicaFetchers {
     for (const partition of partitions) this.follow(partition);
   }
 
+  /** Returns the largest lag in records, and the number of partitions that fail to replicate. */
+  progress(): { maxLag: number; failedCount: number } {
+    const total = { maxLag: 0, failedCount: 0 };
+    for (const fetcher of this.#fetchers.values()) {
+      for (const { lag, problem } of fetcher.progress) {
+        total.maxLag = Math.max(total.maxLag, lag);
+        if (problem !== undefined) total.failedCount += 1;
+      }
+    }
+    return total;
+  }
+
   async close(): Promise<void> {
     await Promise.all(Array.from(this.#fetchers.values(), (each) => each.close()));
   }

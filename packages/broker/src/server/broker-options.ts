@@ -95,7 +95,8 @@ function entriesOf(options: BrokerOptions, listener: DefaultListener): ConfigEnt
   return entries;
 }
 
-function addressOf(host: string, port: number): string {
+/** Returns `host:port`, with brackets around an IPv6 address. */
+export function addressOf(host: string, port: number): string {
   return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 

@@ -19,6 +19,8 @@ export interface Broker extends AsyncDisposable {
    * CONTROLLER listener.
    */
   readonly controllerEndpoint: ListenerAddress | undefined;
+  /** URL of the Prometheus endpoint, if `naru.metrics.port` is set. */
+  readonly metricsUrl?: string | undefined;
   readonly clusterId: string;
   readonly nodeId: number;
   /** Path of the data directory, or undefined in memory mode. */

@@ -9,12 +9,14 @@ import { CrashedBrokerDetector } from "./crashed-broker-detector.ts";
 import type { MetadataLog } from "./metadata-log/metadata-log.ts";
 import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
+import type { NodeMetrics } from "../metrics/node-metrics.ts";
 
 export interface ControllerListenerOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
   readonly security: NodeSecurity;
+  readonly metrics?: NodeMetrics | undefined;
   readonly clusterId: string;
   readonly controller: EmbeddedController;
   readonly metadataLog: MetadataLog;
@@ -58,9 +60,11 @@ export async function openControllerListener(
     table: requestTable(table),
     limits: networkLimitsOf(config, settings),
     security: options.security,
+    observer: options.metrics?.requests,
     onEnded: (connectionId) => ends?.connectionEnded(connectionId),
     onBug: (error) => options.onFailure(error),
   });
+  options.metrics?.listeners.servers.push(server);
   endpoint.port ||= server.endpoints[0]!.port;
   return {
     endpoint,

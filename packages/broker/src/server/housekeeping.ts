@@ -27,14 +27,14 @@ export interface HousekeepingOptions {
 export class Housekeeping {
   readonly #clock: Clock;
   readonly #timers = new Set<Timer>();
-  readonly #cleaner: LogCleaner;
+  readonly cleaner: LogCleaner;
   #isStopped = false;
   #warnedMs = -Infinity;
 
   constructor(options: HousekeepingOptions) {
     this.#clock = options.clock;
     const { logs, publisher, config, logger } = options;
-    this.#cleaner = new LogCleaner({
+    this.cleaner = new LogCleaner({
       clock: this.#clock,
       logger,
       config: () => cleanerConfigOf(config()),
@@ -78,7 +78,7 @@ export class Housekeeping {
     );
     every(
       () => Math.max(1, config().logCleanerBackoffMs),
-      () => this.#cleaner.run(),
+      () => this.cleaner.run(),
     );
     every(
       () => config().logFlushOffsetCheckpointIntervalMs,
@@ -106,7 +106,7 @@ export class Housekeeping {
   async stop(): Promise<void> {
     this.#isStopped = true;
     for (const timer of this.#timers) timer.cancel();
-    await this.#cleaner.stop();
+    await this.cleaner.stop();
   }
 
   /** Each run begins an interval after the last one ended, whatever it took. */

@@ -15,12 +15,14 @@ import type { OpenedData } from "./opened-data.ts";
 import { followBrokers, replicationOf, type Replication } from "./replication.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
 import { throttleOf } from "./throttles.ts";
+import type { NodeMetrics } from "../metrics/node-metrics.ts";
 
 export interface LocalStateOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
   readonly security: NodeSecurity;
+  readonly metrics?: NodeMetrics | undefined;
   readonly data: OpenedData;
   readonly isInMemory: boolean;
   readonly identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
@@ -44,8 +46,10 @@ export function localStateOf(options: LocalStateOptions): LocalState {
   const { clock } = runtime;
   const { fixed } = settings.layers;
   const configs = new ClusterConfigs({ fixed, nodeId, image: controller.image.configs });
-  const onUnwritable = (replica: ReplicaId, reason: string): void =>
+  const onUnwritable = (replica: ReplicaId, reason: string): void => {
+    options.metrics?.storage.unwritable();
     replication.offline.resign(replica, reason);
+  };
   const logs = logsOf(options, configs, onUnwritable);
   const replicas = new Replicas();
   const replication: Replication = replicationOf({
@@ -75,6 +79,7 @@ export function localStateOf(options: LocalStateOptions): LocalState {
     logs,
     configs,
     acksAllFlush: settings.config.naruAcksAllFlush === "page-cache" ? "page-cache" : "disk",
+    topicMetrics: options.metrics?.topics,
     fetchers: replication.fetchers,
     onCaughtUp: (partition) => replication.isrChanges.mayGrow(partition),
     onUnwritable,
@@ -90,10 +95,11 @@ export function localStateOf(options: LocalStateOptions): LocalState {
 }
 
 function logsOf(
-  { runtime, logger, settings: { config }, data, isInMemory, onFailure }: LocalStateOptions,
+  { runtime, logger, settings, data, isInMemory, metrics, onFailure }: LocalStateOptions,
   configs: ClusterConfigs,
   onUnwritable: (replica: ReplicaId, reason: string) => void,
 ): Logs {
+  const { config } = settings;
   const { folder } = data;
   const countsSynced = config.naruAcksAllFlush === "disk";
   const backgroundBytesMin = isInMemory ? Infinity : config.naruBackgroundWriteMinBytes;
@@ -113,6 +119,7 @@ function logsOf(
       bytesMax: config.naruSavedRecordsMaxBytes,
       retentionMs: config.naruSavedRecordsRetentionMs,
     }),
+    onSync: metrics?.storage.onSync,
     onDiskFailure: onFailure,
     onUnwritable,
   });

@@ -19,6 +19,7 @@ import { strayReason } from "./data-folder/partition-folders.ts";
 import { RebuildRequests } from "./data-folder/rebuild-requests.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
 import { OffsetCheckpoints } from "./offset-checkpoints.ts";
+import type { SyncObserver } from "../log/sync-observer.ts";
 
 export interface LogsOptions {
   readonly runtime: Runtime;
@@ -34,6 +35,7 @@ export interface LogsOptions {
   /** `naru.journal.bytes`, or 0 for no journal. An existing one is replayed in any case. */
   readonly journalBytes: number;
   readonly saved: SavedRecords;
+  readonly onSync?: SyncObserver | undefined;
   onDiskFailure(error: DiskError): void;
   /** The disk is full or hangs. */
   onUnwritable(replica: ReplicaId, reason: string): void;
@@ -77,6 +79,10 @@ export class Logs {
     const { journalBytes: bytesMax } = options;
     if (bytesMax >= JOURNAL_BYTES_MIN)
       this.#journal = new Journal({ ...options, folder: path, bytesMax });
+  }
+
+  get journal(): Journal | undefined {
+    return this.#journal;
   }
 
   get saved(): SavedRecords {
@@ -300,6 +306,7 @@ export class Logs {
       openSegments: this.#openSegments,
       syncQueue: this.#syncQueue,
       journal: this.#journal,
+      onSync: this.#options.onSync,
       turn,
       decompressedBatchBytesMax,
       onDiskFailure: (error) => {

@@ -16,6 +16,7 @@ import type { ClusterConfigs } from "./cluster-configs.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
 import { logConfigOf } from "./log-settings.ts";
 import { nameOf, type Logs } from "./logs.ts";
+import type { TopicMetrics } from "../metrics/topic-metrics.ts";
 
 export interface PublisherOptions {
   readonly clock: Clock;
@@ -29,6 +30,7 @@ export interface PublisherOptions {
   /** A follower that is not in sync has fetched from this broker. */
   readonly onCaughtUp: (partition: Partition) => void;
   readonly logger: Logger;
+  readonly topicMetrics?: TopicMetrics | undefined;
   /** A log could not be created. */
   onUnwritable(replica: ReplicaId, reason: string): void;
   /** Called when a commit cannot be applied. The broker must then stop. */
@@ -231,6 +233,7 @@ export class MetadataPublisher {
       clock,
       nodeId,
       acksAllFlush,
+      counters: this.#options.topicMetrics?.countersOf(topic),
       onDiskFailure,
       onCaughtUp: (caughtUp) => this.#options.onCaughtUp(caughtUp),
     });

@@ -18,6 +18,8 @@ import { listenerAddressOf } from "./network-settings.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
 import { warnOfListeners } from "./warn-of-listeners.ts";
 import { checkOwnsMetadata } from "./data-folder/known-controllers.ts";
+import type { NodeMetrics } from "../metrics/node-metrics.ts";
+import { ControllerMetrics } from "../metrics/controller-metrics.ts";
 
 /** A data folder that this process holds, and the way from it to the cluster's metadata. */
 export interface OpenedData {
@@ -38,6 +40,7 @@ interface OpenDataOptions {
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
   readonly security: NodeSecurity;
+  readonly metrics?: NodeMetrics | undefined;
   onFailure(error: unknown): void;
 }
 
@@ -155,6 +158,7 @@ async function startEmbedded(
   controller.subscribe((delta) => logUnsupportedMetadata(delta, logger));
   controller.subscribe((delta) => logPartitionChanges(delta, logger));
   controller.subscribe((delta) => warnOfListeners(delta, logger));
+  options.metrics?.sources.push(new ControllerMetrics({ nodeId: config.nodeId, controller, log }));
   return controller;
 }
 

@@ -17,6 +17,8 @@ import {
   type ClientOptions,
   type ClientSettings,
 } from "./security/test-security.ts";
+import type { ClusterConfigs } from "./cluster-configs.ts";
+import type { MetricsEndpoint } from "./metrics-endpoint.ts";
 
 /** The time that requests under way have at a stop. */
 const CLOSE_GRACE_MS = 1_000;
@@ -28,6 +30,8 @@ export interface BrokerParts {
   readonly logger: Logger;
   readonly data: OpenedData;
   readonly logs: Logs;
+  readonly configs: ClusterConfigs;
+  readonly metricsEndpoint: MetricsEndpoint | undefined;
   readonly replicas: Replicas;
   readonly replication: Replication;
   readonly publisher: MetadataPublisher;
@@ -76,6 +80,10 @@ export class RunningBroker implements Broker {
 
   get controllerEndpoint(): ListenerAddress | undefined {
     return this.#parts.data.controllerEndpoint;
+  }
+
+  get metricsUrl(): string | undefined {
+    return this.#parts.metricsEndpoint?.url;
   }
 
   get clusterId(): string {
@@ -159,8 +167,10 @@ export class RunningBroker implements Broker {
    */
   async #closeCleanly(): Promise<void> {
     const { lifecycle, server, coordinators, housekeeping } = this.#parts;
-    const { publisher, replicas, replication, logs, data } = this.#parts;
+    const { publisher, replicas, replication, logs, data, metricsEndpoint } = this.#parts;
+    metricsEndpoint?.metrics.enter("in controlled shutdown");
     await lifecycle.controlledShutdown();
+    metricsEndpoint?.metrics.enter("shutting down");
     // After the controlled shutdown waiting fetches are answered, and appends once they are synced.
     await publisher.whenPublished(data.controller.image.offset);
     // Answers members that wait for a rebalance, and ends the timers of groups.
@@ -183,6 +193,7 @@ export class RunningBroker implements Broker {
   async #abandon(): Promise<void> {
     const { lifecycle, server, coordinators, housekeeping } = this.#parts;
     const { publisher, replicas, replication, logs, data, logger } = this.#parts;
+    this.#parts.metricsEndpoint?.metrics.enter("shutting down");
     lifecycle.stop();
     void housekeeping.stop();
     // Connections end first, so that no client gets a response that may be wrong.
@@ -207,6 +218,7 @@ export class RunningBroker implements Broker {
     const { data, runtime, ownsRuntime } = this.#parts;
     data.folder.release();
     this.#isOver = true;
+    await this.#parts.metricsEndpoint?.close();
     if (ownsRuntime) await runtime.workers.close();
   }
 }

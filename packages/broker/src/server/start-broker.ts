@@ -38,6 +38,9 @@ import { RunningBroker, type BrokerParts } from "./running-broker.ts";
 import { createFirstUsers } from "./security/first-users.ts";
 import { NodeSecurity } from "./security/node-security.ts";
 import { withSuperuser } from "./security/test-security.ts";
+import type { NodeMetrics } from "../metrics/node-metrics.ts";
+import { measureBroker } from "./measure-broker.ts";
+import { openMetricsEndpoint } from "./metrics-endpoint.ts";
 
 type AdvertisedListeners = Awaited<ReturnType<typeof advertisedListeners>>;
 
@@ -54,20 +57,25 @@ export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
   const given = completeRuntime(asked.runtime ?? nodeRuntime());
   const options = { ...asked, security: withSuperuser(asked.security, given.random) };
   const isInMemory = options.memory ?? (options.dataDir === undefined && !namesFolder(options));
-  const settings = readBrokerOptions(isInMemory ? inMemory(options) : options);
+  const parsed = readBrokerOptions(isInMemory ? inMemory(options) : options);
   const logger = new RootLogger(options.logger ?? silentLogger);
-  for (const note of settings.notes) logger.warn(note);
-  const security = new NodeSecurity({ runtime: given, logger, settings });
+  for (const note of parsed.notes) logger.warn(note);
   const runtime = isInMemory ? withMemoryDisk(given) : given;
-  const start = new BrokerStart({ runtime, logger, settings, security });
+  const metricsEndpoint = await openMetricsEndpoint(runtime, logger, parsed);
+  const { metrics, settings = parsed } = metricsEndpoint ?? {};
+  let start: BrokerStart | undefined;
   try {
+    const security = new NodeSecurity({ runtime: given, logger, settings, metrics });
+    start = new BrokerStart({ runtime, logger, settings, security, metrics });
     return await start.run({
       isInMemory,
+      metricsEndpoint,
       users: options,
       ownsRuntime: options.runtime === undefined,
     });
   } catch (error) {
-    await start.undo();
+    await start?.undo();
+    await metricsEndpoint?.close();
     if (options.runtime === undefined) await runtime.workers.close();
     throw error;
   }
@@ -101,6 +109,7 @@ class BrokerStart {
   readonly #logger: RootLogger;
   readonly #settings: ParsedBrokerConfig;
   readonly #security: NodeSecurity;
+  readonly #metrics: NodeMetrics | undefined;
   readonly #undo: (() => void | Promise<void>)[] = [];
   /** Ends the waits of a start that has failed. */
   readonly #stopWaiting: (() => void)[] = [];
@@ -114,7 +123,9 @@ class BrokerStart {
     logger: RootLogger;
     settings: ParsedBrokerConfig;
     security: NodeSecurity;
+    metrics: NodeMetrics | undefined;
   }) {
+    this.#metrics = options.metrics;
     this.#security = options.security;
     this.#runtime = options.runtime;
     this.#logger = options.logger;
@@ -123,7 +134,9 @@ class BrokerStart {
     this.#identity = () => ({ brokerId, brokerEpoch: -1 });
   }
 
-  async run(how: Pick<BrokerParts, "isInMemory" | "ownsRuntime" | "users">): Promise<Broker> {
+  async run(
+    how: Pick<BrokerParts, "isInMemory" | "ownsRuntime" | "users" | "metricsEndpoint">,
+  ): Promise<Broker> {
     const runtime = this.#runtime;
     const logger = this.#logger;
     const security = this.#security;
@@ -173,8 +186,15 @@ class BrokerStart {
     await publisher.whenPublished(data.controller.image.offset);
     this.#throwIfFailed();
     publisher.onPublished((delta) => lifecycle.published(delta));
-    server.open();
+    const parts = { ...local, ...how, data, logs, replication, lifecycle, coordinators, security };
+    return this.#serve({ ...parts, server, advertised });
+  }
 
+  /** Starts to accept requests and to run periodic tasks. */
+  #serve(started: Omit<BrokerParts, "housekeeping">): Broker {
+    const { runtime, logger, logs, data, publisher, configs, replicas, server } = started;
+    const { nodeId } = data.folder;
+    server.open();
     const housekeeping = new Housekeeping({
       clock: runtime.clock,
       logger,
@@ -185,8 +205,9 @@ class BrokerStart {
       catchingUp: () => replicas.outOfSync(nodeId),
       onFailure: (error) => this.#fail(error),
     });
-    const parts = { ...local, ...how, data, logs, replication, lifecycle, coordinators, security };
-    this.#running = new RunningBroker({ ...parts, housekeeping, server, advertised });
+    const parts = { ...started, housekeeping };
+    this.#running = new RunningBroker(parts);
+    if (this.#metrics !== undefined) measureBroker(this.#metrics, parts);
     return this.#running;
   }
 
@@ -196,6 +217,7 @@ class BrokerStart {
       logger: this.#logger,
       settings: this.#settings,
       security: this.#security,
+      metrics: this.#metrics,
       data,
       isInMemory,
       identity: () => this.#identity(),
@@ -217,6 +239,7 @@ class BrokerStart {
       logger: this.#logger,
       settings: this.#settings,
       security: this.#security,
+      metrics: this.#metrics,
       onFailure: (error) => this.#fail(error),
     });
     this.#undo.push(() => data.folder.release());
@@ -241,6 +264,7 @@ class BrokerStart {
     // A directory that holds the controller's own log cannot be older than the metadata.
     const last = { ...read, isUnknown: read.isUnknown && isBrokerAlone(config) };
     const configOf = (topic: string): LogConfig => logConfigOf(configs.topic(topic));
+    this.#metrics?.enter("recovering");
     await logs.replayJournal();
     const { damaged, unchecked } = await findDamage({
       logger: this.#logger,
@@ -358,6 +382,7 @@ class BrokerStart {
       table: requestTable(apis),
       limits: this.#limits(services),
       security: this.#security,
+      observer: this.#metrics?.requests,
       backlog: services.config().socketListenBacklogSize,
       isHeld: true,
       onBug: (error) => this.#fail(error),

@@ -2,9 +2,10 @@ import { deferred, silentLogger } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { namesFolder, readControllerOptions, type BrokerOptions } from "./broker-options.ts";
 import { restoreController } from "./metadata-log/restore-controller.ts";
-import { dataPathOf, openData } from "./opened-data.ts";
+import { dataPathOf, openData, type OpenedData } from "./opened-data.ts";
 import { NodeSecurity } from "./security/node-security.ts";
 import { withSuperuser } from "./security/test-security.ts";
+import { openMetricsEndpoint } from "./metrics-endpoint.ts";
 
 /** Options for starting a controller in this process. The default port is 9093. */
 export interface ControllerOptions extends BrokerOptions {
@@ -21,6 +22,8 @@ export interface Controller extends AsyncDisposable {
   readonly clusterId: string;
   readonly host: string;
   readonly port: number;
+  /** URL of the Prometheus endpoint, if `naru.metrics.port` is set. */
+  readonly metricsUrl?: string | undefined;
   /** Rejects if the controller's disk fails. */
   readonly closed: Promise<void>;
   close(): Promise<void>;
@@ -41,26 +44,44 @@ export async function startController(asked: ControllerOptions): Promise<Control
     isInMemory ? { ...options, dataDir: MEMORY_FOLDER } : options,
   );
   for (const note of settings.notes) logger.warn(note);
-  const security = new NodeSecurity({ runtime: given, logger, settings });
   const runtime = isInMemory ? withMemoryDisk(given) : given;
-  if (restoreFrom.length > 0) {
-    await restoreController({
-      disk: runtime.disk,
-      logger,
-      path: dataPathOf(settings.config),
-      from: restoreFrom,
-    });
-  }
   const stopped = deferred<void>();
   // A failure during the start is thrown by the start.
   stopped.promise.catch(() => {});
-  const data = await openData({ runtime, logger, settings, security, onFailure: stopped.reject });
+  const endpoint = await openMetricsEndpoint(runtime, logger, settings);
+  const { metrics, url: metricsUrl } = endpoint ?? {};
+  let data: OpenedData;
+  try {
+    const security = new NodeSecurity({ runtime: given, logger, settings, metrics });
+    if (restoreFrom.length > 0) {
+      await restoreController({
+        disk: runtime.disk,
+        logger,
+        path: dataPathOf(settings.config),
+        from: restoreFrom,
+      });
+    }
+    data = await openData({
+      runtime,
+      logger,
+      settings,
+      security,
+      metrics,
+      onFailure: stopped.reject,
+    });
+  } catch (error) {
+    await endpoint?.close();
+    throw error;
+  }
+  metrics?.enter("running");
   const run = async (): Promise<void> => {
     try {
       await stopped.promise;
     } finally {
+      metrics?.enter("shutting down");
       await data.close();
       data.folder.release();
+      await endpoint?.close();
       if (options.runtime === undefined) await runtime.workers.close();
     }
   };
@@ -72,5 +93,5 @@ export async function startController(asked: ControllerOptions): Promise<Control
   };
   const { nodeId, clusterId } = data.folder;
   const { host, port } = data.controllerEndpoint!;
-  return { nodeId, clusterId, host, port, closed, close, [Symbol.asyncDispose]: close };
+  return { nodeId, clusterId, host, port, metricsUrl, closed, close, [Symbol.asyncDispose]: close };
 }

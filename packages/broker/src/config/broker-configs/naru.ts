@@ -28,6 +28,23 @@ export const naruConfigs = {
     state: "has-effect",
     doc: "Total time allowed for a connection's TLS handshake and authentication.",
   },
+  "naru.metrics.port": {
+    type: "int",
+    default: null,
+    valid: { kind: "range", min: 0, max: 65_535 },
+    importance: "high",
+    state: "has-effect",
+    doc: "HTTP port for /metrics, /healthz and /readyz. 0 selects a free port. If unset, nothing is measured.",
+  },
+  "naru.metrics.host": {
+    type: "string",
+    default: "127.0.0.1",
+    importance: "medium",
+    state: "has-effect",
+    doc:
+      "Address that naru.metrics.port binds to, or 0.0.0.0 for all interfaces. The endpoint has no " +
+      "authentication and exposes topic names.",
+  },
   "naru.audit.file": {
     type: "string",
     default: null,

@@ -34,6 +34,8 @@ export interface LogCleanerOptions {
 
 /** Compacts the logs that ask for it, the dirtiest first. */
 export class LogCleaner {
+  /** The monotonic time of the last search for a log to compact. */
+  lastRunMs: number;
   readonly #options: LogCleanerOptions;
   readonly #throttle: Throttle;
   /** Logs with a batch that cannot be read. They are tried again after the next start. */
@@ -44,7 +46,14 @@ export class LogCleaner {
 
   constructor(options: LogCleanerOptions) {
     this.#options = options;
+    this.lastRunMs = options.clock.monotonicMs();
     this.#throttle = new Throttle(options.clock, () => options.config().ioBytesPerSecond);
+  }
+
+  get uncleanableCount(): number {
+    let count = 0;
+    for (const { log } of this.#options.logs()) if (this.#uncleanable.has(log)) count += 1;
+    return count;
   }
 
   /** Cleans until no log is due; rejects when the disk fails or is full. */
@@ -79,6 +88,7 @@ export class LogCleaner {
 
   #dirtiest(done: ReadonlySet<Log>): (NamedLog & { cleanable: CleanableLog }) | undefined {
     const nowMs = this.#options.clock.nowMs();
+    this.lastRunMs = this.#options.clock.monotonicMs();
     let dirtiest: (NamedLog & { cleanable: CleanableLog }) | undefined;
     for (const { name, log } of this.#options.logs()) {
       if (!log.config.cleanupCompact || log.isTruncating || done.has(log)) continue;

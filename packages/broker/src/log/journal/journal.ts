@@ -19,6 +19,7 @@ import { FrameBuilder, type SegmentRange } from "./frame-builder.ts";
 import { JournalFile, type JournalPosition } from "./journal-file.ts";
 import { JOURNAL_FILE } from "./journal-format.ts";
 import type { JournalMarker } from "./journal-marker.ts";
+import type { SyncObserver } from "../sync-observer.ts";
 
 /** A smaller journal would hold too few frames to save any sync. */
 export const JOURNAL_BYTES_MIN = 65_536;
@@ -55,6 +56,7 @@ export interface JournalOptions {
   /** `naru.journal.bytes` */
   readonly bytesMax: number;
   readonly turn: WriteTurn;
+  readonly onSync?: SyncObserver | undefined;
   onDiskFailure(error: DiskError): void;
 }
 
@@ -83,6 +85,14 @@ export class Journal {
     this.#options = options;
     this.#path = `${options.folder}/${JOURNAL_FILE}`;
     this.#frame = new FrameBuilder(options.bytesMax);
+  }
+
+  get usedBytes(): number {
+    return this.#file?.usedBytes ?? 0;
+  }
+
+  get bytesMax(): number {
+    return this.#options.bytesMax;
   }
 
   /** Adds a log to the next round. The log is called back through one of its methods. */
@@ -164,7 +174,9 @@ export class Journal {
       log.written();
     }
     if (file.usedBytes >= this.#checkpointBytes()) void this.#startCheckpoint();
-    await file.sync();
+    const sync = file.sync();
+    this.#options.onSync?.("journal", sync);
+    await sync;
     for (const { log, range } of entries) log.committed(range);
   }
 

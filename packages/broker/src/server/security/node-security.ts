@@ -22,12 +22,14 @@ import { ClientQuotas } from "../../security/client-quotas.ts";
 import type { AuditedChange, ChangeAuthor } from "../../security/guard.ts";
 import { AuditLog, type AuditLogOptions } from "./audit-log.ts";
 import { SecuredListeners } from "./secured-listeners.ts";
+import type { NodeMetrics } from "../../metrics/node-metrics.ts";
 
 export interface NodeSecurityOptions {
   /** Its disk is the one with the stores, also where the data is in memory. */
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
+  readonly metrics?: NodeMetrics | undefined;
 }
 
 /** The only value of `authorizer.class.name` that is served. */
@@ -81,7 +83,10 @@ export class NodeSecurity implements ServerSecurity {
         credentials: () => this.#image.scramCredentials,
         decoyKey: () => this.#decoyKey,
       },
-      report: (login) => this.audit.login(login),
+      report: (login) => {
+        this.audit.login(login);
+        options.metrics?.listeners.authenticated(login);
+      },
     });
   }
 

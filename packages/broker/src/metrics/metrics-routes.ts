@@ -1,0 +1,36 @@
+import type { TextRequest, TextResponse } from "@naru/runtime/node";
+import { isLoopbackHost } from "../config/listeners.ts";
+import type { NodeMetrics } from "./node-metrics.ts";
+import { prometheusText, type Family } from "./prometheus-text.ts";
+
+/** Returns the handler of `/metrics`, `/healthz` and `/readyz` for a server that binds to `host`. */
+export function metricsRoutes(
+  metrics: NodeMetrics,
+  host: string,
+): (request: TextRequest) => TextResponse {
+  return ({ path, query, hostName }) => {
+    if (path === "/healthz") return line(200, "alive");
+    if (path === "/readyz")
+      return line(metrics.readiness === "ready" ? 200 : 503, metrics.readiness);
+    if (path !== "/metrics") return line(404, "Not found. Use /metrics, /healthz or /readyz.");
+    // With DNS rebinding, a web page could otherwise read topic names from a loopback address.
+    if (isLoopbackHost(host) && !isLoopbackHost(hostName.replaceAll(/[[\]]/g, "")))
+      return line(
+        403,
+        "The Host header must be a loopback address. For remote access, set naru.metrics.host.",
+      );
+    return {
+      status: 200,
+      contentType: "text/plain; version=0.0.4; charset=utf-8",
+      chunks: prometheusText(selected(metrics.families(), query.getAll("name[]"))),
+    };
+  };
+}
+
+function* selected(all: Iterable<Family>, names: readonly string[]): Iterable<Family> {
+  for (const family of all) if (names.length === 0 || names.includes(family.name)) yield family;
+}
+
+function line(status: number, text: string): TextResponse {
+  return { status, chunks: [`${text}\n`] };
+}

@@ -1,0 +1,105 @@
+import { apis, errorByCode } from "@naru/protocol";
+import type { Clock } from "@naru/runtime";
+import type { ObservedCall, RequestObserver } from "../network/request-dispatch.ts";
+import { forEachErrorCode } from "../network/response-errors.ts";
+import { Latency, latencyFamilies } from "./latency.ts";
+import { families, labels, type Family, type Sample } from "./prometheus-text.ts";
+
+const PREFIX = "kafka_network_requestmetrics_";
+const FETCH_KEY = apis.Fetch.key;
+const phases = {
+  total: "Milliseconds from the start of decoding until the response is ready.",
+  local: "Milliseconds spent decoding and handling a request.",
+  remote: "Milliseconds that a handled request waited for the disk, replicas or new records.",
+} as const;
+
+/** The measurements of one value of the `request` label. */
+class RequestSeries {
+  readonly request: string;
+  readonly countByVersion: number[] = [];
+  readonly countByErrorCode = new Map<number, number>();
+  readonly total = new Latency();
+  readonly local = new Latency();
+  readonly remote = new Latency();
+
+  constructor(request: string) {
+    this.request = request;
+  }
+
+  record({ request, deferredMs }: ObservedCall, nowMs: number): void {
+    const { apiVersion, receivedMs } = request;
+    this.countByVersion[apiVersion] = (this.countByVersion[apiVersion] ?? 0) + 1;
+    this.total.record(nowMs - receivedMs);
+    this.local.record((deferredMs ?? nowMs) - receivedMs);
+    this.remote.record(nowMs - (deferredMs ?? nowMs));
+  }
+
+  readonly countError = (code: number): void => {
+    this.countByErrorCode.set(code, (this.countByErrorCode.get(code) ?? 0) + 1);
+  };
+}
+
+/** Counts and times the requests on all listeners of a node. */
+export class RequestMetrics implements RequestObserver {
+  readonly #clock: Clock;
+  readonly #byApiKey: RequestSeries[] = [];
+  readonly #consumerFetches = new RequestSeries("FetchConsumer");
+  readonly #followerFetches = new RequestSeries("FetchFollower");
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  deferred(call: ObservedCall): void {
+    call.deferredMs = this.#clock.monotonicMs();
+  }
+
+  completed(call: ObservedCall, response: unknown): void {
+    const { api } = call;
+    const nowMs = this.#clock.monotonicMs();
+    const series = (this.#byApiKey[api.key] ??= new RequestSeries(api.name));
+    series.record(call, nowMs);
+    forEachErrorCode(api, response, series.countError);
+    if (api.key !== FETCH_KEY) return;
+    // As in Kafka, a Fetch also counts under the kind of its sender.
+    const isConsumer = api.isFromNode?.(call.body) === false;
+    (isConsumer ? this.#consumerFetches : this.#followerFetches).record(call, nowMs);
+  }
+
+  /** Starts a new window of all histograms. */
+  rotate(): void {
+    for (const { total, local, remote } of this.#all) {
+      for (const latency of [total, local, remote]) latency.rotate();
+    }
+  }
+
+  *families(): Iterable<Family> {
+    const all = this.#all;
+    yield* families(PREFIX, {
+      requests_total: ["Completed requests.", () => all.flatMap(requestSamples)],
+      errors_total: ["Error codes in responses, except NONE.", () => all.flatMap(errorSamples)],
+    });
+    for (const phase of ["total", "local", "remote"] as const) {
+      const series = all.map((each) => [labels({ request: each.request }), each[phase]] as const);
+      yield* latencyFamilies(`${PREFIX}${phase}timems`, phases[phase], series);
+    }
+  }
+
+  get #all(): RequestSeries[] {
+    return [...Object.values(this.#byApiKey), this.#consumerFetches, this.#followerFetches];
+  }
+}
+
+function requestSamples({ request, countByVersion }: RequestSeries): Sample[] {
+  return Object.entries(countByVersion).map(([version, count]) => [
+    labels({ request, version }),
+    count,
+  ]);
+}
+
+function errorSamples({ request, countByErrorCode }: RequestSeries): Sample[] {
+  return Array.from(countByErrorCode, ([code, count]) => [
+    labels({ request, error: errorByCode(code) }),
+    count,
+  ]);
+}

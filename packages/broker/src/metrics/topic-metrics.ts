@@ -1,0 +1,65 @@
+import type { TopicImage } from "../metadata/topics-image.ts";
+import { TopicCounters } from "../partition/topic-counters.ts";
+import { labels, type Family, type Sample } from "./prometheus-text.ts";
+
+type CounterName = Exclude<keyof TopicCounters, "appended">;
+type Topic = Pick<TopicImage, "name" | "id">;
+
+const helps: Readonly<Record<CounterName, string>> = {
+  messagesIn: "Records appended as the leader.",
+  bytesIn: "Bytes of record batches appended as the leader.",
+  bytesOut: "Bytes of record batches sent to consumers.",
+  replicationBytesIn: "Bytes of record batches received from leaders.",
+  replicationBytesOut: "Bytes of record batches sent to followers.",
+  totalProduceRequests: "Appends, counted per partition.",
+  failedProduceRequests: "Rejected appends, except for size, checksum and storage errors.",
+  totalFetchRequests: "Fetches, counted per partition.",
+  failedFetchRequests: "Fetches that could not read the log.",
+};
+const counterNames = Object.keys(helps) as CounterName[];
+
+interface Entry {
+  readonly id: string;
+  readonly labels: string;
+  readonly counters: TopicCounters;
+}
+
+/** The counters of each topic, and their totals for the broker. */
+export class TopicMetrics {
+  readonly #byName = new Map<string, Entry>();
+  /** Keeps the totals from decreasing when a topic is deleted. */
+  readonly #deleted = new TopicCounters();
+
+  countersOf({ name, id }: Topic): TopicCounters {
+    const known = this.#byName.get(name);
+    if (known?.id === id) return known.counters;
+    if (known !== undefined) this.remove({ name, id: known.id });
+    const counters = new TopicCounters();
+    this.#byName.set(name, { id, labels: labels({ topic: name }), counters });
+    return counters;
+  }
+
+  remove({ name, id }: Topic): void {
+    const known = this.#byName.get(name);
+    if (known?.id !== id) return;
+    for (const counter of counterNames) this.#deleted[counter] += known.counters[counter];
+    this.#byName.delete(name);
+  }
+
+  families(): Family[] {
+    return counterNames.map((counter) => ({
+      name: `kafka_server_brokertopicmetrics_${counter.toLowerCase()}_total`,
+      help: helps[counter],
+      type: "counter",
+      read: () => this.#samples(counter),
+    }));
+  }
+
+  *#samples(counter: CounterName): Iterable<Sample> {
+    const topics = [...this.#byName.values()];
+    yield ["", topics.reduce((sum, each) => sum + each.counters[counter], this.#deleted[counter])];
+    // Kafka reports replication only for the whole broker.
+    if (counter.startsWith("replication")) return;
+    for (const topic of topics) yield [topic.labels, topic.counters[counter]];
+  }
+}

@@ -1,0 +1,32 @@
+import type { ErrorName } from "@naru/protocol";
+import type { AppendResult } from "../log/append-result.ts";
+
+/** The errors that Kafka does not count as failed produce requests. */
+const expectedErrors: ReadonlySet<ErrorName> = new Set<ErrorName>([
+  "CORRUPT_MESSAGE",
+  "KAFKA_STORAGE_ERROR",
+  "MESSAGE_TOO_LARGE",
+  "RECORD_LIST_TOO_LARGE",
+]);
+
+/** The traffic of one topic on this broker: Kafka's BrokerTopicMetrics. */
+export class TopicCounters {
+  messagesIn = 0;
+  bytesIn = 0;
+  bytesOut = 0;
+  replicationBytesIn = 0;
+  replicationBytesOut = 0;
+  totalProduceRequests = 0;
+  failedProduceRequests = 0;
+  totalFetchRequests = 0;
+  failedFetchRequests = 0;
+
+  /** Counts an append on the leader. As in Kafka, a duplicate batch counts again. */
+  appended({ error, firstOffset, lastOffset }: AppendResult, sizeBytes: number): void {
+    this.totalProduceRequests += 1;
+    if (error === "NONE") {
+      this.messagesIn += lastOffset - firstOffset + 1;
+      this.bytesIn += sizeBytes;
+    } else if (!expectedErrors.has(error)) this.failedProduceRequests += 1;
+  }
+}

@@ -1,0 +1,27 @@
+import type { NodeMetrics } from "../metrics/node-metrics.ts";
+import { ReplicaMetrics } from "../metrics/replica-metrics.ts";
+import type { BrokerParts } from "./running-broker.ts";
+
+/** Adds the metrics of a broker that has started, and marks it as running. */
+export function measureBroker(metrics: NodeMetrics, parts: BrokerParts): void {
+  const { runtime, data, publisher, replicas, replication, configs } = parts;
+  const { nodeId } = data.folder;
+  const ofReplicas = new ReplicaMetrics({
+    clock: runtime.clock,
+    nodeId,
+    replicas,
+    fetchers: replication.fetchers,
+    transactionMaxTimeoutMs: configs.broker.transactionMaxTimeoutMs,
+    image: () => publisher.image,
+  });
+  publisher.onPublished((delta) => {
+    ofReplicas.published(delta);
+    for (const topic of delta.topics.deleted) metrics.topics.remove(topic);
+  });
+  metrics.sources.push(metrics.topics, ofReplicas);
+  metrics.listeners.servers.push(parts.server);
+  metrics.storage.journal = parts.logs.journal;
+  metrics.storage.cleaner = parts.housekeeping.cleaner;
+  metrics.isFenced = () => publisher.image.brokers.get(nodeId)?.fenced ?? true;
+  metrics.enter("running");
+}
