@@ -37,7 +37,7 @@ export {
   messageOf,
   toError,
 } from "./is-error.ts";
-export { escapeControls, silentLogger } from "./logger.ts";
+export { componentLogger, escapeControls, silentLogger } from "./logger.ts";
 export type { Logger, LogLevel } from "./logger.ts";
 export { NetworkError } from "./network.ts";
 export type {

@@ -8,6 +8,13 @@ export interface Logger {
   debug(message: string): void;
   /** The least severe messages that are written. Operators may change it while a broker runs. */
   level?: LogLevel;
+  /** Returns a logger that attributes its messages to a component, and shares this one's level. */
+  forComponent?(component: string): Logger;
+}
+
+/** Returns the logger of a component, or `logger` itself if it does not record components. */
+export function componentLogger(logger: Logger, component: string): Logger {
+  return logger.forComponent?.(component) ?? logger;
 }
 
 /** A logger that writes nothing: the default inside tests. */

@@ -1,4 +1,4 @@
-import type { Logger, LogLevel } from "@naru/runtime";
+import { componentLogger, type Logger, type LogLevel } from "@naru/runtime";
 
 /** Kafka's log levels, each with the least severe of our levels that it writes. */
 const levels = {
@@ -26,20 +26,32 @@ export const logLevelNames: readonly string[] = Object.keys(levels).toSorted();
  */
 export class RootLogger implements Logger {
   readonly #logger: Logger;
-  #level: KafkaLogLevel;
+  /** Shared with the loggers of all components. */
+  #shared: { level: KafkaLogLevel };
 
   constructor(logger: Logger) {
     this.#logger = logger;
     const own = logger.level ?? "debug";
-    this.#level = own.toUpperCase() as Uppercase<LogLevel>;
+    this.#shared = { level: own.toUpperCase() as Uppercase<LogLevel> };
+  }
+
+  /** Requests are logged only at "debug", so a logger without a level does not receive them. */
+  get level(): LogLevel {
+    return this.#logger.level ?? "info";
+  }
+
+  forComponent(component: string): RootLogger {
+    const logger = new RootLogger(componentLogger(this.#logger, component));
+    logger.#shared = this.#shared;
+    return logger;
   }
 
   get kafkaLevel(): KafkaLogLevel {
-    return this.#level;
+    return this.#shared.level;
   }
 
   set kafkaLevel(level: KafkaLogLevel) {
-    this.#level = level;
+    this.#shared.level = level;
     if (this.#logger.level !== undefined) this.#logger.level = levels[level] ?? "error";
   }
 
@@ -60,6 +72,6 @@ export class RootLogger implements Logger {
   }
 
   #writes(level: LogLevel): boolean {
-    return severities.indexOf(level) <= severities.indexOf(levels[this.#level]);
+    return severities.indexOf(level) <= severities.indexOf(levels[this.#shared.level]);
   }
 }

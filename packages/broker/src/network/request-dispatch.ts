@@ -9,6 +9,7 @@ import { failureOf } from "./handler-failure.ts";
 import { headerVersions } from "./header-versions.ts";
 import { readClientId, readRequestStart, type RequestStart } from "./request-header.ts";
 import { InFlightRequest, type RequestOrigin } from "./in-flight-request.ts";
+import { describeRequest } from "./describe-request.ts";
 
 /** Which APIs are served. */
 export interface RequestTable {
@@ -177,7 +178,10 @@ export class RequestDispatch {
 
   #respond(call: Call, response: unknown): void {
     const { api, start, request, requester } = call;
-    this.#options.observer?.completed(call, response);
+    const { observer, logger, clock } = this.#options;
+    observer?.completed(call, response);
+    if (logger.level === "debug")
+      logger.debug(describeRequest(call, response, clock.monotonicMs()));
     if (response === undefined) {
       requester.respond(request, undefined);
       return;

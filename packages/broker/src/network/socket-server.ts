@@ -1,11 +1,12 @@
-import type {
-  AssertionError,
-  Connection,
-  Listener,
-  Logger,
-  Receiver,
-  Runtime,
-  Timer,
+import {
+  componentLogger,
+  type AssertionError,
+  type Connection,
+  type Listener,
+  type Logger,
+  type Receiver,
+  type Runtime,
+  type Timer,
 } from "@naru/runtime";
 
 import { openGuard, type Guard } from "../security/guard.ts";
@@ -101,7 +102,8 @@ export class SocketServer {
   }
 
   private constructor(options: SocketServerOptions) {
-    const { runtime, logger, table, limits } = options;
+    const { runtime, table, limits } = options;
+    const logger = componentLogger(options.logger, "network");
     if (options.isHeld === true) this.#held = [];
     this.#onEnded = options.onEnded && ((connectionId) => options.onEnded?.(connectionId));
     this.#runtime = runtime;
@@ -122,7 +124,7 @@ export class SocketServer {
       clock: runtime.clock,
       dispatch: new RequestDispatch({
         clock: runtime.clock,
-        logger,
+        logger: componentLogger(logger, "request"),
         table,
         observer: options.observer,
         onBug: (error) => options.onBug?.(error),

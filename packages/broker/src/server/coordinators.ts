@@ -1,4 +1,4 @@
-import type { Logger, Runtime } from "@naru/runtime";
+import { componentLogger, type Logger, type Runtime } from "@naru/runtime";
 import type { GroupCoordinator } from "../coordinator/group/group-coordinator.ts";
 import type {
   MarkerWriter,
@@ -36,11 +36,15 @@ export interface Coordinators {
 export function coordinatorsOf(options: CoordinatorsOptions): Coordinators {
   const { replicas, producerIds, configs, publisher, nodeId, others } = options;
   const { clock } = options.runtime;
-  const groups = groupCoordinatorOf(options);
+  const groups = groupCoordinatorOf({
+    ...options,
+    logger: componentLogger(options.logger, "group-coordinator"),
+  });
   const markers = new PartitionMarkers({ replicas, groups, clock });
   const newProducerId = (): number | undefined => producerIds.take();
   const transactions = transactionCoordinatorOf({
     ...options,
+    logger: componentLogger(options.logger, "transaction-coordinator"),
     clock,
     config: () => configs.broker,
     markers: new ClusterMarkers({

@@ -1,4 +1,4 @@
-import type { Logger, Runtime } from "@naru/runtime";
+import { componentLogger, type Logger, type Runtime } from "@naru/runtime";
 import { isBrokerAlone } from "../config/config-checks.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { HotTail } from "../log/hot-tail.ts";
@@ -16,6 +16,7 @@ import { followBrokers, replicationOf, type Replication } from "./replication.ts
 import type { NodeSecurity } from "./security/node-security.ts";
 import { throttleOf } from "./throttles.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
+import { logClusterChanges } from "./log-cluster-changes.ts";
 
 export interface LocalStateOptions {
   readonly runtime: Runtime;
@@ -54,7 +55,7 @@ export function localStateOf(options: LocalStateOptions): LocalState {
   const replicas = new Replicas();
   const replication: Replication = replicationOf({
     runtime,
-    logger,
+    logger: componentLogger(logger, "replication"),
     controller,
     replicas,
     identity,
@@ -71,9 +72,10 @@ export function localStateOf(options: LocalStateOptions): LocalState {
       probeDisk: () => folder.isWritable(),
     },
   });
+  const metadataLogger = componentLogger(logger, "metadata");
   const publisher: MetadataPublisher = new MetadataPublisher({
     clock,
-    logger,
+    logger: metadataLogger,
     nodeId,
     replicas,
     logs,
@@ -89,7 +91,9 @@ export function localStateOf(options: LocalStateOptions): LocalState {
     followBrokers(replication, delta);
     replication.offline.published(delta);
     // A controller in this process logs them already.
-    if (isBrokerAlone(settings.config)) logPartitionChanges(delta, logger, nodeId);
+    if (!isBrokerAlone(settings.config)) return;
+    logClusterChanges(delta, metadataLogger);
+    logPartitionChanges(delta, metadataLogger, nodeId);
   });
   return { configs, logs, replicas, publisher, replication };
 }
@@ -105,7 +109,7 @@ function logsOf(
   const backgroundBytesMin = isInMemory ? Infinity : config.naruBackgroundWriteMinBytes;
   return new Logs({
     runtime,
-    logger,
+    logger: componentLogger(logger, "log"),
     folder,
     tail: new HotTail(config.naruHotTailBytes),
     turn: new WriteTurn(runtime.clock, { backgroundBytesMin }),
@@ -131,7 +135,7 @@ function truncationOf(
   logs: Logs,
 ): FollowerTruncation {
   return new FollowerTruncation({
-    logger,
+    logger: componentLogger(logger, "replication"),
     saved: logs.saved,
     shorten: ({ topic, index }, offset, work) =>
       logs.checkpoints.shorten(nameOf({ topic, partition: index }), offset, work),

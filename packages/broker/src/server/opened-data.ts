@@ -20,6 +20,7 @@ import { warnOfListeners } from "./warn-of-listeners.ts";
 import { checkOwnsMetadata } from "./data-folder/known-controllers.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { ControllerMetrics } from "../metrics/controller-metrics.ts";
+import { logClusterChanges } from "./log-cluster-changes.ts";
 
 /** A data folder that this process holds, and the way from it to the cluster's metadata. */
 export interface OpenedData {
@@ -156,6 +157,7 @@ async function startEmbedded(
     guard: options.security,
   });
   controller.subscribe((delta) => logUnsupportedMetadata(delta, logger));
+  controller.subscribe((delta) => logClusterChanges(delta, logger));
   controller.subscribe((delta) => logPartitionChanges(delta, logger));
   controller.subscribe((delta) => warnOfListeners(delta, logger));
   options.metrics?.sources.push(new ControllerMetrics({ nodeId: config.nodeId, controller, log }));

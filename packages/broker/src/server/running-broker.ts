@@ -152,6 +152,7 @@ export class RunningBroker implements Broker {
   }
 
   async #close(): Promise<void> {
+    this.#parts.logger.info("Shutting down.");
     try {
       await this.#closeCleanly();
     } catch (error) {
@@ -159,6 +160,7 @@ export class RunningBroker implements Broker {
       await this.#abandon();
       throw error;
     }
+    this.#parts.logger.info("Shutdown completed. All logs are synced.");
     this.#settle.resolve();
   }
 

@@ -65,7 +65,12 @@ export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
   const { metrics, settings = parsed } = metricsEndpoint ?? {};
   let start: BrokerStart | undefined;
   try {
-    const security = new NodeSecurity({ runtime: given, logger, settings, metrics });
+    const security = new NodeSecurity({
+      runtime: given,
+      logger: logger.forComponent("security"),
+      settings,
+      metrics,
+    });
     start = new BrokerStart({ runtime, logger, settings, security, metrics });
     return await start.run({
       isInMemory,
@@ -101,6 +106,20 @@ function inMemory(options: BrokerOptions): BrokerOptions {
   }));
   const configEntries = [...suited, ...(options.configEntries ?? [])];
   return { ...options, configEntries, dataDir: MEMORY_FOLDER };
+}
+
+function describeStart({
+  nodeId,
+  clusterId,
+  path,
+  isNew,
+  cleanShutdown,
+}: OpenedData["folder"]): string {
+  const starting = `Starting broker ${nodeId} of cluster ${clusterId}`;
+  if (isNew) return `${starting} in the new data directory ${path}.`;
+  return cleanShutdown === undefined
+    ? `${starting}. Recovering the logs in ${path} after an unclean shutdown.`
+    : `${starting}. Loading the logs in ${path} after a clean shutdown.`;
 }
 
 /** The steps of a start. It keeps what was opened, so that a failed start can close it again. */
@@ -197,7 +216,7 @@ class BrokerStart {
     server.open();
     const housekeeping = new Housekeeping({
       clock: runtime.clock,
-      logger,
+      logger: logger.forComponent("log"),
       logs,
       folder: data.folder,
       publisher,
@@ -208,6 +227,11 @@ class BrokerStart {
     const parts = { ...started, housekeeping };
     this.#running = new RunningBroker(parts);
     if (this.#metrics !== undefined) measureBroker(this.#metrics, parts);
+    const count = [...replicas.all()].length;
+    // Scripts wait for Apache Kafka's words "Kafka Server started".
+    logger.info(
+      `Kafka Server started: broker ${nodeId} is accepting requests and hosts ${count} replica(s).`,
+    );
     return this.#running;
   }
 
@@ -233,10 +257,10 @@ class BrokerStart {
 
   /** With its controller in this process, or in another. */
   async #openData(): Promise<OpenedData> {
-    const open = isBrokerAlone(this.#settings.config) ? joinCluster : openData;
-    const data = await open({
+    const isRemote = isBrokerAlone(this.#settings.config);
+    const data = await (isRemote ? joinCluster : openData)({
       runtime: this.#runtime,
-      logger: this.#logger,
+      logger: this.#logger.forComponent(isRemote ? "metadata" : "controller"),
       settings: this.#settings,
       security: this.#security,
       metrics: this.#metrics,
@@ -244,6 +268,7 @@ class BrokerStart {
     });
     this.#undo.push(() => data.folder.release());
     this.#undo.push(() => data.close());
+    this.#logger.info(describeStart(data.folder));
     return data;
   }
 

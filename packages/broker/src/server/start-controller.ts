@@ -1,4 +1,4 @@
-import { deferred, silentLogger } from "@naru/runtime";
+import { componentLogger, deferred, silentLogger } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { namesFolder, readControllerOptions, type BrokerOptions } from "./broker-options.ts";
 import { restoreController } from "./metadata-log/restore-controller.ts";
@@ -52,7 +52,12 @@ export async function startController(asked: ControllerOptions): Promise<Control
   const { metrics, url: metricsUrl } = endpoint ?? {};
   let data: OpenedData;
   try {
-    const security = new NodeSecurity({ runtime: given, logger, settings, metrics });
+    const security = new NodeSecurity({
+      runtime: given,
+      logger: componentLogger(logger, "security"),
+      settings,
+      metrics,
+    });
     if (restoreFrom.length > 0) {
       await restoreController({
         disk: runtime.disk,
@@ -74,6 +79,7 @@ export async function startController(asked: ControllerOptions): Promise<Control
     throw error;
   }
   metrics?.enter("running");
+  logger.info(`Controller ${data.folder.nodeId} of cluster ${data.folder.clusterId} is active.`);
   const run = async (): Promise<void> => {
     try {
       await stopped.promise;
@@ -81,6 +87,7 @@ export async function startController(asked: ControllerOptions): Promise<Control
       metrics?.enter("shutting down");
       await data.close();
       data.folder.release();
+      logger.info("The controller has stopped.");
       await endpoint?.close();
       if (options.runtime === undefined) await runtime.workers.close();
     }

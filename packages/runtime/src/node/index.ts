@@ -6,6 +6,8 @@ export { memoryRuntime } from "./deprecated.ts";
 export { diagnosticsChannel } from "./diagnostics.ts";
 export type { DiagnosticsChannel } from "./diagnostics.ts";
 export { download } from "./download.ts";
+export { jsonLogger } from "./json-logger.ts";
+export type { JsonLogOptions } from "./json-logger.ts";
 export { withMemoryDisk } from "./memory-runtime.ts";
 export { nodeLogger, stderrLogger } from "./node-logger.ts";
 export { nodeRuntime } from "./node-runtime.ts";

@@ -1,7 +1,8 @@
 import { escapeControls, type Logger, type LogLevel } from "../logger.ts";
 import { RealDate } from "./real-time.ts";
 
-const severity = { error: 0, warn: 1, info: 2, debug: 3 } as const satisfies Record<
+/** A lower number is more severe. */
+export const severity = { error: 0, warn: 1, info: 2, debug: 3 } as const satisfies Record<
   LogLevel,
   number
 >;

@@ -80,7 +80,10 @@ export function consumerHeartbeat(
     mayDescribe: call.mayDescribe,
   });
   const { isResolved: hasChanged } = change;
-  if (hasChanged || group.isMetadataStale) refreshGroupEpoch(context, group, { hasChanged });
+  if (hasChanged || group.isMetadataStale) {
+    const reason = `${memberId} joined or changed its subscription`;
+    refreshGroupEpoch(context, group, { hasChanged, reason });
+  }
   updateTarget(context, group);
   const hasSubscriptionChanged = change.hasChanged;
   const member = stepTowardsTarget(context, group, { memberId, reported, hasSubscriptionChanged });

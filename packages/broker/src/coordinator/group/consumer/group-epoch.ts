@@ -20,14 +20,15 @@ export function existingTopics(
 export function refreshGroupEpoch(
   { state, step }: GroupContext,
   group: ConsumerGroup,
-  { hasChanged }: { hasChanged: boolean },
+  { hasChanged, reason }: { hasChanged: boolean; reason: string },
 ): void {
   const { groupId } = group;
   const hash = metadataHash(existingTopics(state, group.subscribedTopics));
   if (hasChanged || hash !== group.metadataHash) {
     const epoch = group.groupEpoch + 1;
     step.write(groupEpochRecord(groupId, epoch, hash));
-    step.note(`group ${groupId} has epoch ${epoch}.`);
+    const cause = hasChanged ? reason : "a subscribed topic changed";
+    step.note(`group ${groupId} is rebalancing with epoch ${epoch}: ${cause}.`);
   }
   if (group.hasPartitionMetadata) step.write(partitionMetadataTombstone(groupId));
   group.isMetadataStale = false;

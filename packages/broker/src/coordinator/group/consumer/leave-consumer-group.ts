@@ -100,7 +100,8 @@ export function removeConsumerMembers(
     endConsumerSession(step, group, memberId);
   }
   removeUnusedPatterns(step, group, members);
-  refreshGroupEpoch(context, group, { hasChanged: true });
+  const reason = `${members.map(({ memberId }) => memberId).join(", ")} left`;
+  refreshGroupEpoch(context, group, { hasChanged: true, reason });
 }
 
 /** Deletes the resolved topics of patterns that only the removed members subscribed to. */

@@ -68,7 +68,7 @@ export function resolvePatterns(context: GroupContext, group: ConsumerGroup): vo
     if (before.join() !== resolved.topics.join()) hasChanged = true;
     step.write(patternRecord(groupId, pattern, resolved));
   }
-  refreshGroupEpoch(context, group, { hasChanged });
+  refreshGroupEpoch(context, group, { hasChanged, reason: "a pattern matches different topics" });
 }
 
 function armSearch(step: GroupStep, groupId: string): void {

@@ -171,7 +171,10 @@ function applyJoin(
     mayDescribe: call.mayDescribe,
   });
   const { hasChanged } = change;
-  if (hasChanged || group.isMetadataStale) refreshGroupEpoch(context, group, { hasChanged });
+  if (hasChanged || group.isMetadataStale) {
+    const reason = `${memberId} joined or changed its subscription`;
+    refreshGroupEpoch(context, group, { hasChanged, reason });
+  }
   const reported = partitionsById(subscription.ownedPartitions, state.topics);
   const next = { memberId, reported, hasSubscriptionChanged: hasChanged };
   if (isDowngrade) {

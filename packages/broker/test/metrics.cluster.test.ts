@@ -1,0 +1,181 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { get } from "node:http";
+import { after, test } from "node:test";
+import { startBroker, startController, type Broker } from "@naru/broker";
+import { Kafka } from "@naru/client";
+import { freePort } from "@naru/harness/ports";
+import { scrape } from "@naru/harness/scrape";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
+import { silentLogger } from "@naru/runtime";
+import { nodeRuntime } from "@naru/runtime/node";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { orders } from "./broker-life.ts";
+import { batchOf, TestClient } from "./test-client.ts";
+import { isOfLog } from "./world.ts";
+
+const WAIT_MS = 60_000;
+const config = { "naru.metrics.port": 0 };
+const TOPIC = "kafka_server_brokertopicmetrics_";
+const REQUEST = "kafka_network_requestmetrics_";
+const CONTROLLER = "kafka_controller_kafkacontroller_";
+
+after(removeAllFolders);
+
+async function assertMetrics(
+  { metricsUrl }: Pick<Broker, "metricsUrl">,
+  expected: Record<string, number | undefined>,
+): Promise<void> {
+  const found = await scrape(metricsUrl!);
+  assert.deepEqual(
+    Object.fromEntries(Object.keys(expected).map((key) => [key, found.get(key)])),
+    expected,
+  );
+}
+
+async function probe(port: number, path: string): Promise<string> {
+  const response = await fetch(`http://127.0.0.1:${port}${path}`, {
+    headers: { connection: "close" },
+  });
+  return `${response.status} ${(await response.text()).trim()}`;
+}
+
+test("traffic, errors and syncs are counted, and totals outlive a deleted topic", async () => {
+  await using broker = await startBroker({ config, dataDir: newFolder("metrics") });
+  const client = await TestClient.connect(nodeRuntime().network, broker.bootstrapServers);
+  await client.createTopic("orders");
+  const batch = batchOf(["a", "b", "c"], { timestamp: Date.now() });
+  await client.produce(orders, batch);
+  await client.produce({ topic: "unknown", partition: 0 }, batch);
+  await client.fetchAll(orders);
+  await assertMetrics(broker, {
+    [`${TOPIC}messagesin_total{topic="orders"}`]: 3,
+    [`${TOPIC}bytesin_total{topic="orders"}`]: batch.length,
+    [`${TOPIC}bytesout_total{topic="orders"}`]: batch.length,
+    [`${TOPIC}totalproducerequests_total{topic="unknown"}`]: undefined,
+    [`${REQUEST}totaltimems_count_total{request="Produce"}`]: 2,
+    [`${REQUEST}totaltimems_count_total{request="FetchFollower"}`]: 0,
+    [`${REQUEST}errors_total{request="Produce",error="UNKNOWN_TOPIC_OR_PARTITION"}`]: 1,
+    [`${CONTROLLER}globalpartitioncount`]: 1,
+    'kafka_log_log_size{topic="orders",partition="0"}': batch.length,
+    'kafka_server_socket_server_metrics_connection_count{listener="PLAINTEXT"}': 1,
+    'naru_disk_sync_seconds_count_total{file="segment"}': 1,
+  });
+  await client.deleteTopic("orders");
+  await assertMetrics(broker, {
+    [`${TOPIC}messagesin_total{topic="orders"}`]: undefined,
+    [`${TOPIC}messagesin_total`]: 3,
+    [`${CONTROLLER}globalpartitioncount`]: 0,
+  });
+  client.close();
+});
+
+test("a broker is alive but unready during recovery and from the start of a shutdown", async () => {
+  // Virtual time stands still while the real HTTP requests are in flight.
+  const sim = simulatedRuntime({ seed: 1 });
+  const port = await freePort();
+  const recovering = Promise.withResolvers<void>();
+  const starting = startBroker({
+    runtime: sim.node("localhost"),
+    dataDir: "/data",
+    config: { "naru.metrics.port": port },
+    logger: {
+      ...silentLogger,
+      info: (line) => line.includes("is registered") && recovering.resolve(),
+    },
+  });
+  assert.equal(await until("the endpoint", WAIT_MS, () => probe(port, "/readyz")), "503 starting");
+  await sim.run(recovering.promise);
+  assert.equal(await probe(port, "/readyz"), "503 recovering");
+  assert.equal(await probe(port, "/healthz"), "200 alive");
+  const broker = await sim.run(starting);
+  assert.equal(await probe(port, "/readyz"), "200 ready");
+  const closing = broker.close();
+  assert.equal(await probe(port, "/readyz"), "503 in controlled shutdown");
+  assert.equal(await probe(port, "/healthz"), "200 alive");
+  await sim.run(sim.clock.after(WAIT_MS));
+  await closing;
+  await assert.rejects(probe(port, "/healthz"));
+});
+
+test("a full disk marks the log directory as offline for a minute", async () => {
+  const sim = simulatedRuntime({ seed: 1 });
+  const machine = sim.node("localhost");
+  const port = await freePort();
+  const starting = startBroker({
+    runtime: machine,
+    dataDir: "/data",
+    config: { "naru.metrics.port": port },
+  });
+  await until("the endpoint", WAIT_MS, () => probe(port, "/healthz"));
+  const broker = await sim.run(starting);
+  const client = await sim.run(TestClient.connect(machine.network, broker.bootstrapServers));
+  await sim.run(client.createTopic("orders"));
+  const freeSpace = machine.disk.failAt(isOfLog("orders-0", "append"), "ENOSPC");
+  await sim.run(client.produce(orders, batchOf(["a"], { timestamp: sim.clock.nowMs() })));
+  await assertMetrics(broker, { kafka_log_logmanager_offlinelogdirectorycount: 1 });
+  freeSpace();
+  await sim.run(sim.clock.after(61_000));
+  await assertMetrics(broker, { kafka_log_logmanager_offlinelogdirectorycount: 0 });
+  const closing = broker.close();
+  await sim.run(sim.clock.after(WAIT_MS));
+  await closing;
+});
+
+test("a dedicated controller reports fenced brokers and offline partitions", async () => {
+  await using controller = await startController({
+    port: 0,
+    config: { ...config, "node.id": 100 },
+  });
+  await using broker = await startBroker({
+    config: {
+      "process.roles": "broker",
+      "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
+    },
+  });
+  assert.equal(broker.metricsUrl, undefined);
+  await using kafka = new Kafka(broker.clientOptions());
+  await kafka.admin().createTopic({ name: "orders", numPartitions: 2 });
+  await broker.close();
+  await assertMetrics(controller, {
+    naru_ready: 1,
+    naru_disk_free_bytes: undefined,
+    kafka_server_kafkaserver_brokerstate: undefined,
+    [`${CONTROLLER}activecontrollercount`]: 1,
+    [`${CONTROLLER}fencedbrokercount`]: 1,
+    [`${CONTROLLER}offlinepartitionscount`]: 2,
+  });
+});
+
+test("a failed authentication is counted", async () => {
+  await using broker = await startBroker({ config, security: { users: { alice: "secret" } } });
+  const sasl = { mechanism: "SCRAM-SHA-512", username: "alice", password: "wrong" } as const;
+  await using kafka = new Kafka({ ...broker.clientOptions(), sasl, logger: silentLogger });
+  await assert.rejects(kafka.admin().listTopics());
+  const name = "kafka_server_socket_server_metrics_failed_authentication_total";
+  assert.deepEqual([...(await scrape(`${broker.metricsUrl}?name[]=${name}`)).values()], [1]);
+});
+
+test("the endpoint binds to loopback, and rejects other hosts, methods and paths", async () => {
+  await using broker = await startBroker({ config });
+  const url = new URL(broker.metricsUrl!);
+  assert.equal(url.hostname, "127.0.0.1");
+  const [response] = await once(get(url, { headers: { host: "other.test" } }), "response");
+  assert.equal(response.resume().statusCode, 403);
+  assert.equal((await fetch(url, { method: "POST" })).status, 405);
+  assert.match(await probe(Number(url.port), "/"), /^404/);
+  await assert.rejects(
+    startBroker({ config: { "naru.metrics.port": url.port } }),
+    /EADDRINUSE.*--metrics-port/,
+  );
+});
+
+test("a failed startup releases the metrics port", async () => {
+  const own = { "naru.metrics.port": await freePort() };
+  for (const start of [startBroker, startController, startBroker])
+    await assert.rejects(
+      start({ port: 0, config: { ...own, "authorizer.class.name": "x" } }),
+      /authorizer/,
+    );
+});
