@@ -29,6 +29,7 @@ const definitions = [
 /** Files of the configuration that turn keys into something else, which the broker then reads. */
 const resolvers = [
   `${CONFIG}/config-layers.ts`,
+  `${CONFIG}/config-providers.ts`,
   `${CONFIG}/group-config.ts`,
   `${CONFIG}/listeners.ts`,
 ];

@@ -24,3 +24,5 @@ export type { AclOperation } from "./security/acl-codes.ts";
 export { decidingAcl } from "./security/acl-decision.ts";
 export { javaAddress } from "./security/addresses.ts";
 export type { ScramUpsertion } from "./controller/alter-scram-credentials.ts";
+export { resolvePlaceholders } from "./server/broker-options.ts";
+export { parseBrokerConfig } from "./config/parse-broker-config.ts";

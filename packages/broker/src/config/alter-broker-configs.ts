@@ -179,7 +179,7 @@ function fixedKey(name: string, definition: ConfigDefinition): string | undefine
       "dynamically. Set it in the configuration file and restart the broker."
     );
   }
-  if (name === "listeners" || name === "listener.security.protocol.map") {
+  if (["listeners", "listener.security.protocol.map", "config.providers"].includes(name)) {
     return `Configuration ${name} cannot be changed at runtime yet. Set it in the configuration file and restart the broker.`;
   }
   return undefined;

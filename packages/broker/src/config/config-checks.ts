@@ -150,6 +150,13 @@ const servedChecks: readonly ConfigCheck[] = [
           "move this broker's replicas with 'naru broker drain'."
         : undefined,
   },
+  {
+    keys: ["naru.cluster.id"],
+    broken: ({ naruClusterId: id }) =>
+      id === null || /^[\w+/=.-]{1,255}$/.test(id)
+        ? undefined
+        : `naru.cluster.id: found '${id}', expected an ID such as 'naru kafka-storage random-uuid' prints.`,
+  },
   { keys: ["metadata.log.dir"], broken: separateMetadataLog },
   { keys: ["cordoned.log.dirs"], broken: foreignCordons },
   { keys: ["controller.quorum.voters"], broken: foreignVoters },

@@ -1,5 +1,7 @@
 import { ConfigError, type ConfigEntry } from "@naru/config";
 import type { Logger, Runtime } from "@naru/runtime";
+import { environmentVariable, readWholeFile } from "@naru/runtime/node";
+import { resolveConfigProviders } from "../config/config-providers.ts";
 import { clientAuthOf } from "../config/listener-config.ts";
 import { isLoopbackHost, type Endpoint } from "../config/listeners.ts";
 import { parseBrokerConfig, type ParsedBrokerConfig } from "../config/parse-broker-config.ts";
@@ -52,6 +54,14 @@ export function namesFolder({ config = {}, configEntries = [] }: BrokerOptions):
   return Object.keys(config).some(isFolder) || configEntries.some(({ key }) => isFolder(key));
 }
 
+/** Resolves the placeholders of `config.providers` from this machine's files and environment. */
+export function resolvePlaceholders(entries: readonly ConfigEntry[]): readonly ConfigEntry[] {
+  return resolveConfigProviders(entries, {
+    readFile: readWholeFile,
+    variable: environmentVariable,
+  });
+}
+
 /** The listener that `host` and `port` stand for. */
 interface DefaultListener {
   readonly name: string;
@@ -59,13 +69,18 @@ interface DefaultListener {
 }
 
 function readOptions(options: BrokerOptions, listener: DefaultListener): ParsedBrokerConfig {
-  const parsed = parseBrokerConfig(entriesOf(options, listener));
+  const parsed = parseBrokerConfig(resolvePlaceholders(entriesOf(options, listener)));
   const { listeners, controllerListeners } = parsed.listeners;
   const open = [...listeners, ...controllerListeners].filter(
     (endpoint) => !isLoopbackHost(endpoint.host) && !isSafe(parsed, endpoint),
   );
   if (open.length > 0 && options.insecureListen !== true) throw refusedListeners(open);
-  return parsed;
+  // A test's own runtime usually has a simulated network.
+  if (options.runtime !== undefined) return parsed;
+  const warnings = open.map(
+    (each) => `${riskOf(each)} Use this listener only on a trusted network.`,
+  );
+  return { ...parsed, notes: [...parsed.notes, ...warnings] };
 }
 
 /** Whether a listener uses TLS and authenticates its clients. */
@@ -100,16 +115,22 @@ export function addressOf(host: string, port: number): string {
   return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
+function riskOf({ listenerName, host, port, securityProtocol }: Endpoint): string {
+  return (
+    `${listenerName}://${host}:${port} can be reached from other machines, and there is no ` +
+    (securityProtocol === "SASL_PLAINTEXT"
+      ? "TLS: passwords and records can be read in transit."
+      : "authentication: every client can read and write everything.")
+  );
+}
+
 function refusedListeners(open: readonly Endpoint[]): ConfigError {
   return new ConfigError(
-    open.map(({ listenerName, host, port, securityProtocol }) => ({
+    open.map((endpoint) => ({
       key: "listeners",
       source: "listeners",
       problem:
-        `${listenerName}://${host}:${port} can be reached from other machines, and there is no ` +
-        (securityProtocol === "SASL_PLAINTEXT"
-          ? "TLS: passwords and records can be read in transit. "
-          : "authentication: every client can read and write everything. ") +
+        `${riskOf(endpoint)} ` +
         "Listen on localhost, use --secure (SASL_SSL, or SSL with ssl.client.auth=required), or set " +
         "--insecure-listen (in code: insecureListen: true).",
     })),

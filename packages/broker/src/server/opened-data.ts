@@ -8,7 +8,7 @@ import { UncleanElections } from "../metadata/elections.ts";
 import { featuresOfNewControllers } from "../metadata/feature-levels.ts";
 import { openControllerListener, type ControllerListener } from "./controller-listener.ts";
 import { readBootstrapRecords } from "./data-folder/bootstrap-checkpoint.ts";
-import { DataFolder } from "./data-folder/data-folder.ts";
+import { DataFolder, type DataFolderOptions } from "./data-folder/data-folder.ts";
 import type { VoterEndpoint } from "./data-folder/format-folder.ts";
 import { logPartitionChanges } from "./log-partition-changes.ts";
 import { MetadataLog } from "./metadata-log/metadata-log.ts";
@@ -21,6 +21,7 @@ import { checkOwnsMetadata } from "./data-folder/known-controllers.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { ControllerMetrics } from "../metrics/controller-metrics.ts";
 import { logClusterChanges } from "./log-cluster-changes.ts";
+import { checkClusterId } from "./check-cluster-id.ts";
 
 /** A data folder that this process holds, and the way from it to the cluster's metadata. */
 export interface OpenedData {
@@ -59,13 +60,7 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
   const { config } = options.settings;
   const voterEndpoint = await voterEndpointOf(options);
   const node = { runtime, logger, path: dataPathOf(config), nodeId: config.nodeId, voterEndpoint };
-  const isBroker = config.processRoles.includes("broker");
-  const features = isBroker ? undefined : featuresOfNewControllers;
-  const folder = await DataFolder.open({
-    ...node,
-    features,
-    approve: (meta) => meta && checkOwnsMetadata(runtime.disk, node.path, { ...meta, isBroker }),
-  });
+  const folder = await openFolder(node, config);
   const { clusterId, directoryId } = folder;
   let metadataLog: MetadataLog | undefined;
   let controller: EmbeddedController | undefined;
@@ -117,6 +112,20 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
     close,
     abandon,
   };
+}
+
+function openFolder(node: DataFolderOptions, config: BrokerConfig): Promise<DataFolder> {
+  const isBroker = config.processRoles.includes("broker");
+  return DataFolder.open({
+    ...node,
+    features: isBroker ? undefined : featuresOfNewControllers,
+    newClusterId: config.naruClusterId,
+    approve: (meta) => {
+      if (meta === undefined) return;
+      checkClusterId(config, { owner: node.path, clusterId: meta.clusterId });
+      return checkOwnsMetadata(node.runtime.disk, node.path, { ...meta, isBroker });
+    },
+  });
 }
 
 async function voterEndpointOf({

@@ -60,8 +60,10 @@ export const metricConfigs = {
     type: "list",
     default: "",
     importance: "low",
-    state: "not-yet",
+    state: "has-effect",
     dynamic: "cluster-wide",
-    doc: "Java classes that load configuration values from external sources. Configuration providers are not supported.",
+    doc:
+      "Names of the providers that resolve placeholders in the static configuration at startup. " +
+      "FileConfigProvider, DirectoryConfigProvider and EnvVarConfigProvider are supported.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -28,6 +28,15 @@ export const naruConfigs = {
     state: "has-effect",
     doc: "Total time allowed for a connection's TLS handshake and authentication.",
   },
+  "naru.cluster.id": {
+    type: "string",
+    default: null,
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "Cluster ID for a new data directory. Startup fails if an existing directory or the controller " +
+      "has a different ID. If unset, a new cluster gets a random ID.",
+  },
   "naru.metrics.port": {
     type: "int",
     default: null,

@@ -27,6 +27,8 @@ export interface DataFolderOptions {
   readonly nodeId: number;
   /** Expected in the folder when given; a new one gets it, or a random one. */
   readonly clusterId?: string;
+  /** Replaces the random ID of a new directory. An existing directory is not checked against it. */
+  readonly newClusterId?: string | null;
   /** Of a new folder. Kafka's stock settings when left out; null: its controllers are elsewhere. */
   readonly voterEndpoint?: VoterEndpoint | null | undefined;
   /** Of a cluster that begins in a new folder. */
@@ -252,7 +254,8 @@ function checkNothingElse({ runtime, path }: DataFolderOptions): void {
 async function format(options: DataFolderOptions): Promise<MetaProperties> {
   const { runtime, path, nodeId } = options;
   const directoryId = randomUuid(runtime.random);
-  const meta = { clusterId: options.clusterId ?? randomUuid(runtime.random), nodeId, directoryId };
+  const clusterId = options.clusterId ?? options.newClusterId ?? randomUuid(runtime.random);
+  const meta = { clusterId, nodeId, directoryId };
   const { voterEndpoint = stockVoterEndpoint, features } = options;
   await formatFolder(runtime, { ...meta, path, voterEndpoint, features });
   return meta;

@@ -19,6 +19,7 @@ import { findQuorum } from "./find-quorum.ts";
 import { FollowedMetadata } from "./followed-metadata.ts";
 import { MetadataCopy } from "./metadata-copy.ts";
 import { RemoteController } from "./remote-controller.ts";
+import { checkClusterId } from "../check-cluster-id.ts";
 
 interface JoinOptions {
   readonly runtime: Runtime;
@@ -43,6 +44,7 @@ export async function joinCluster(options: JoinOptions): Promise<OpenedData> {
   const address = new ControllerAddress({ runtime, logger, config, path, security: toControllers });
   const patiently = patience(address, runtime, config.initialBrokerRegistrationTimeoutMs);
   const { clusterId, highWatermark, voterIds, server } = await patiently(() => findQuorum(address));
+  checkClusterId(config, { owner: "the controller", clusterId });
   const node = { runtime, logger, nodeId, clusterId };
   const copy = new MetadataCopy({
     ...node,
