@@ -16,6 +16,17 @@ export async function freePort(): Promise<number> {
   return (await ports.next()).value;
 }
 
+/** Returns the first of `count` consecutive free ports. */
+export async function freePorts(count: number): Promise<number> {
+  let first = await freePort();
+  for (let last = first; last - first + 1 < count;) {
+    const next = await freePort();
+    if (next !== last + 1) first = next;
+    last = next;
+  }
+  return first;
+}
+
 async function* ownPorts(): AsyncGenerator<number, never> {
   for (let block = FIRST; block < LAST; block += BLOCK_COUNT) {
     if ((await listenOn(block)) === undefined) continue;

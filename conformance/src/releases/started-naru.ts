@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { freePort } from "@naru/harness/ports";
+import { freePort, freePorts } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
 
 /** A running `naru start`. Disposal stops it cleanly. */
@@ -35,7 +35,7 @@ export async function startNaru({
   directory,
   words = [],
 }: StartOptions): Promise<StartedNaru> {
-  const port = await consecutivePorts();
+  const port = await freePorts(PORT_COUNT);
   const secure = path.join(directory, "secure");
   await moveInternalListeners(path.join(secure, "server.properties"));
   const all = [
@@ -62,15 +62,6 @@ export async function startNaru({
     kill: () => end("SIGKILL"),
     [Symbol.asyncDispose]: () => end("SIGTERM"),
   };
-}
-
-async function consecutivePorts(): Promise<number> {
-  let first = await freePort();
-  for (let count = 1; count < PORT_COUNT; count += 1) {
-    const port = await freePort();
-    if (port !== first + count) [first, count] = [port, 0];
-  }
-  return first;
 }
 
 /** The ports that were free when the file was written may be in use now. */

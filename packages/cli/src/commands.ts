@@ -5,6 +5,7 @@ import { consumeDeclaration } from "./consume/consume-options.ts";
 import * as dlt from "./dlt/dlt-options.ts";
 import * as feature from "./feature/feature-options.ts";
 import * as group from "./group/group-options.ts";
+import { healthDeclaration } from "./health/health-options.ts";
 import { lagDeclaration } from "./lag/lag-options.ts";
 import { consoleDeclaration, monitorDeclaration } from "./monitor/monitor-options.ts";
 import * as lab from "./lab/lab-options.ts";
@@ -25,6 +26,7 @@ import {
 /** Every command of `naru`. Its function is loaded when it runs, so that others start fast. */
 export const commands: readonly Command[] = [
   command(startDeclaration, async () => (await import("./start/start.ts")).start),
+  command(healthDeclaration, async () => (await import("./health/health.ts")).health),
   command(createDeclaration, async () => (await import("./topic/create-topics.ts")).createTopics),
   command(listDeclaration, async () => (await import("./topic/list-topics.ts")).listTopics),
   command(

@@ -216,7 +216,7 @@ class BrokerStart {
     server.open();
     const housekeeping = new Housekeeping({
       clock: runtime.clock,
-      logger: logger.forComponent("log"),
+      logger: this.#logger.forComponent("log"),
       logs,
       folder: data.folder,
       publisher,

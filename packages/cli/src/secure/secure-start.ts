@@ -75,7 +75,7 @@ export class SecureStart {
     this.firstUser = { name: ADMIN, password, resets: options.resetPassword };
   }
 
-  greet(broker: Broker, services: Services, io: Io): void {
+  greet(broker: Broker, services: Services, io: Pick<Io, "out">): void {
     const { port } = broker.advertisedListeners.find(
       ({ name }) => name === this.listeners.clients,
     )!;
@@ -114,7 +114,7 @@ export class SecureStart {
   }
 
   /** Says how to log in at this port, and what to try. */
-  invite(port: number, { commandName: naru }: Services, io: Io): void {
+  invite(port: number, { commandName: naru }: Services, io: Pick<Io, "out">): void {
     const address = this.#clientAddress(port);
     const file = shown(this.folder.fileOf("admin.properties"));
     const there =

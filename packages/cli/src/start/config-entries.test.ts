@@ -24,6 +24,10 @@ function entries(options: Partial<StartOptions>, text = file): Promise<string[]>
     host: [],
     resetPassword: false,
     insecureListen: false,
+    configFromEnv: false,
+    metricsPort: undefined,
+    metricsHost: undefined,
+    logFormat: "text",
     logLevel: "warn",
     ...options,
   };

@@ -1,14 +1,16 @@
+import { resolvePlaceholders } from "@naru/broker/tools";
 import { ConfigError, parseProperties, type ConfigEntry } from "@naru/config";
+import { environmentEntries, type Environment } from "./environment-entries.ts";
 import type { StartOptions } from "./start-options.ts";
 
 const folderKeys = ["log.dirs", "log.dir"];
 
-/** The settings of file and --set, in the order in which a later one wins. */
+/** Returns the settings of the file, the environment and --set. A later entry takes precedence. */
 export async function configEntries(
   options: StartOptions,
   readText: (path: string) => Promise<string>,
 ): Promise<ConfigEntry[]> {
-  const fromFile = options.config === undefined ? [] : await fileEntries(options.config, readText);
+  const external = await externalEntries(options, readText);
   // A flag wins over what it stands for.
   const replaced = [
     ...(options.dataDir !== undefined || options.memory ? folderKeys : []),
@@ -17,9 +19,34 @@ export async function configEntries(
   // The advertised addresses of a file belong to its listeners, those of --set to --port.
   const replacedOfFile = options.port === undefined ? [] : ["advertised.listeners"];
   return [
-    ...fromFile.filter(({ key }) => !replacedOfFile.includes(key)),
+    ...external.filter(({ key }) => !replacedOfFile.includes(key)),
     ...setEntries(options.set),
   ].filter(({ key }) => !replaced.includes(key));
+}
+
+/** Returns the settings of --config, followed by those of --config-from-env. */
+export async function externalEntries(
+  { config, configFromEnv }: Pick<StartOptions, "config" | "configFromEnv">,
+  readText: (path: string) => Promise<string>,
+  environment: Environment = process.env,
+): Promise<ConfigEntry[]> {
+  const variables = configFromEnv ? await environmentEntries(environment, readText) : [];
+  const entries = [
+    ...(config === undefined ? [] : await fileEntries(config, readText)),
+    ...variables,
+  ];
+  const advertised = variables.findLast(({ key }) => key === "advertised.listeners");
+  if (advertised === undefined || namesListeners(entries)) return entries;
+  // As in the images, the listeners default to the advertised ports on all interfaces.
+  const value = advertised.value.replaceAll(/:\/\/[^,]*:(?=\d+\s*(,|$))/g, "://0.0.0.0:");
+  return [...entries, { ...advertised, key: "listeners", value }];
+}
+
+/** Returns the effective value of a key, with the placeholders of `config.providers` resolved. */
+export function settingOf(entries: readonly ConfigEntry[], key: string): string | undefined {
+  return resolvePlaceholders(entries)
+    .findLast((entry) => entry.key === key)
+    ?.value.trim();
 }
 
 /** Whether the configuration says where the data is. */

@@ -1,13 +1,13 @@
 import { resolve } from "node:path";
-import { startController } from "@naru/broker";
+import { startController, type Controller } from "@naru/broker";
 import type { ConfigEntry } from "@naru/config";
-import { nodeLogger } from "@naru/runtime/node";
-import type { Io } from "../io.ts";
+import { componentLogger } from "@naru/runtime";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
-import { namesFolder } from "./config-entries.ts";
+import { namesFolder, settingOf } from "./config-entries.ts";
 import type { StartOptions } from "./start-options.ts";
 import { untilStopped } from "./until-stopped.ts";
+import type { StartOutput } from "./start-output.ts";
 
 const DEFAULT_DATA_DIR = "naru-controller";
 /** Out of the way of brokers, whose ids begin with 1. */
@@ -20,13 +20,25 @@ export const WITHOUT_CONTROLLER =
 
 /** Whether --role or `process.roles` asks for a controller alone. */
 export function isController(options: StartOptions, entries: readonly ConfigEntry[]): boolean {
-  const roles = options.role ?? entries.findLast(({ key }) => key === "process.roles")?.value;
-  return roles?.trim() === "controller";
+  return (options.role ?? settingOf(entries, "process.roles")) === "controller";
 }
 
-/** What --node-id and --controllers stand for, in Kafka's keys. */
+/** Returns the configured node ID, or the default of a broker. */
+export function nodeIdIn(entries: readonly ConfigEntry[]): number {
+  return Number(settingOf(entries, "node.id") ?? settingOf(entries, "broker.id") ?? 1);
+}
+
+/** Prints the URL of a node's metrics, if they are enabled. */
+export function mentionMetrics(
+  { metricsUrl }: Pick<Controller, "metricsUrl">,
+  io: StartOutput,
+): void {
+  if (metricsUrl !== undefined) io.out(`Metrics are at ${metricsUrl}.`);
+}
+
+/** Returns the settings of --node-id, --controllers, --metrics-port and --metrics-host. */
 export function clusterEntries(options: StartOptions): ConfigEntry[] {
-  const { nodeId, controllers } = options;
+  const { nodeId, controllers, metricsPort, metricsHost } = options;
   const entries: ConfigEntry[] = [];
   const add = (key: string, value: string, flag: string): void =>
     void entries.push({ key, value, source: `--${flag}` });
@@ -35,6 +47,8 @@ export function clusterEntries(options: StartOptions): ConfigEntry[] {
     add("process.roles", "broker", "controllers");
     add("controller.quorum.bootstrap.servers", controllers, "controllers");
   }
+  if (metricsPort !== undefined) add("naru.metrics.port", String(metricsPort), "metrics-port");
+  if (metricsHost !== undefined) add("naru.metrics.host", metricsHost, "metrics-host");
   return entries;
 }
 
@@ -42,24 +56,27 @@ export function clusterEntries(options: StartOptions): ConfigEntry[] {
 export async function controller(
   options: StartOptions,
   entries: readonly ConfigEntry[],
-  { services, io }: { readonly services: Services; readonly io: Io },
+  { services, io }: { readonly services: Services; readonly io: StartOutput },
 ): Promise<number> {
   const keepsFolder = options.memory || namesFolder(entries);
   const dataDir = options.dataDir ?? (keepsFolder ? undefined : DEFAULT_DATA_DIR);
+  const configEntries = [
+    { key: "node.id", value: DEFAULT_NODE_ID, source: "the controller default" },
+    ...entries,
+  ];
+  io.nodeId = nodeIdIn(configEntries);
   const running = await startController({
     ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
     ...(options.port === undefined ? {} : { port: options.port }),
     restoreFrom: options.restoreFrom.map((folder) => resolve(folder)),
-    configEntries: [
-      { key: "node.id", value: DEFAULT_NODE_ID, source: "the controller default" },
-      ...entries,
-    ],
+    configEntries,
     insecureListen: options.insecureListen,
-    logger: nodeLogger(options.logLevel, (line) => process.stderr.write(line)),
+    logger: componentLogger(io.logger, "controller"),
   });
   const { nodeId, host, port } = running;
   const address = `${host === "127.0.0.1" ? "localhost" : host}:${port}`;
   io.out(`Naru ${version}: the controller, node ${nodeId}, listens on ${address}.`);
+  mentionMetrics(running, io);
   io.out(WITHOUT_CONTROLLER);
   io.out("Start brokers in other terminals, each with its own node ID, port and data directory:");
   const at = `start${options.secure ? " --secure" : ""} --controllers ${address}`;

@@ -1,22 +1,26 @@
 import { once } from "node:events";
 import type { Broker } from "@naru/broker";
-import type { Io } from "../io.ts";
+import { ConfigError, wrongValue, type ConfigEntry } from "@naru/config";
 import { NaruProcess } from "../local-cluster/naru-process.ts";
 import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
 import { shellLine } from "../shell-word.ts";
-import { configEntries } from "./config-entries.ts";
+import { configEntries, settingOf } from "./config-entries.ts";
 import { WITHOUT_CONTROLLER } from "./controller.ts";
 import { mentionConsole, startConsole, type ConsoleClients } from "./start-console.ts";
 import type { StartOptions } from "./start-options.ts";
+import type { StartOutput } from "./start-output.ts";
 
 const DEFAULT_DATA_DIR = "naru-cluster";
 const DEFAULT_PORT = 9092;
+/** Set for the child processes, so that only their parent warns about the environment. */
+export const MEMBER_VARIABLE = "NARU_CLUSTER_MEMBER";
 
 interface Member {
   readonly name: string;
   readonly words: readonly string[];
   readonly port: number;
+  readonly metricsPort: number | undefined;
   readonly node: NaruProcess;
   /** What a broker advertises, which it tells right after its greeting. */
   readonly listeners: Promise<Broker["advertisedListeners"]>;
@@ -26,7 +30,7 @@ interface Member {
 export async function startCluster(
   options: StartOptions,
   services: Services,
-  io: Io,
+  io: StartOutput,
   secure?: SecureStart,
 ): Promise<number> {
   const { brokers = 1, port: first = DEFAULT_PORT, dataDir = DEFAULT_DATA_DIR } = options;
@@ -36,10 +40,14 @@ export async function startCluster(
     );
     return 1;
   }
-  const shared = await sharedWords(options, services, secure);
-  const begin = (name: string, port: number, own: readonly string[]): Member => {
+  const entries = secure?.entries ?? (await configEntries(options, services.readText));
+  const shared = sharedWords(options, entries, secure);
+  const firstMetricsPort = metricsPortOf(options, entries);
+  const begin = (name: string, port: number, own: readonly string[], index = brokers): Member => {
     const place = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
-    const words = ["start", ...own, "--port", String(port), ...place, ...shared];
+    const metricsPort = firstMetricsPort && firstMetricsPort + index;
+    const metrics = metricsPort === undefined ? [] : ["--metrics-port", String(metricsPort)];
+    const words = ["start", ...own, "--port", String(port), ...metrics, ...place, ...shared];
     const node = startProcess(
       name,
       options.resetPassword && name === "broker-1" ? [...words, "--reset-password"] : words,
@@ -48,7 +56,7 @@ export async function startCluster(
     const listeners: Member["listeners"] = new Promise((resolve) => {
       node.child.once("message", resolve).once("close", () => resolve([]));
     });
-    return { name, words, port, node, listeners };
+    return { name, words, port, metricsPort, node, listeners };
   };
   const controllers: Member[] = [];
   if (options.controllers === undefined) {
@@ -57,7 +65,7 @@ export async function startCluster(
   }
   const at = ["--controllers", options.controllers ?? `localhost:${first + 1}`];
   const members = Array.from({ length: brokers }, (_, index) =>
-    begin(`broker-${index + 1}`, first + 2 * index, [...at, "--node-id", String(index + 1)]),
+    begin(`broker-${index + 1}`, first + 2 * index, [...at, "--node-id", String(index + 1)], index),
   );
   const started = await startedOf(members, services, io);
   const isUp = started.length > 0;
@@ -69,22 +77,35 @@ export async function startCluster(
     await startConsole(options, () => consoleClients(started, secure), services, io);
     await serve(all, services, io);
   }
-  io.err("Stopping, brokers first. Send a second signal to exit immediately.");
+  io.status("Stopping, brokers first. Send a second signal to exit immediately.");
   await Promise.all(members.map(({ node }) => node.stop()));
   await Promise.all(controllers.map(({ node }) => node.stop()));
   return isUp ? 0 : 1;
+}
+
+/** Returns the first of the nodes' consecutive metrics ports, or undefined without metrics. */
+function metricsPortOf(
+  { metricsPort, brokers = 1 }: StartOptions,
+  entries: readonly ConfigEntry[],
+): number | undefined {
+  const key = "naru.metrics.port";
+  const value = metricsPort?.toString() ?? settingOf(entries, key);
+  if (value === undefined) return undefined;
+  const [port, portMax] = [Number(value), 65_535 - brokers];
+  if (Number.isInteger(port) && port > 0 && port <= portMax) return port;
+  const rule = `a --metrics-port from 1 to ${portMax}, because --brokers uses consecutive ports`;
+  throw new ConfigError([wrongValue({ key, value, rule })]);
 }
 
 /**
  * The words of every process. The user's own keys, of the file too, win over those that fit the
  * size.
  */
-async function sharedWords(
+function sharedWords(
   options: StartOptions,
-  { readText }: Services,
+  own: readonly ConfigEntry[],
   secure: SecureStart | undefined,
-): Promise<string[]> {
-  const own = secure?.entries ?? (await configEntries(options, readText));
+): string[] {
   const sized = replicaSettings(options.brokers ?? 1).filter((setting) =>
     own.every(({ key }) => !setting.startsWith(`${key}=`)),
   );
@@ -94,6 +115,10 @@ async function sharedWords(
     ...(secure === undefined ? [] : ["--secure", "--secure-dir", secure.folder.path]),
     ...options.host.flatMap((host) => ["--host", host]),
     ...(options.insecureListen ? ["--insecure-listen"] : []),
+    ...(options.configFromEnv ? ["--config-from-env"] : []),
+    ...(options.metricsHost === undefined ? [] : ["--metrics-host", options.metricsHost]),
+    "--log-format",
+    options.logFormat,
     "--log-level",
     options.logLevel,
   ];
@@ -113,7 +138,7 @@ async function consoleClients(
 async function startedOf(
   brokers: readonly Member[],
   services: Services,
-  io: Io,
+  io: StartOutput,
 ): Promise<Member[]> {
   const isUp = await Promise.all(brokers.map((broker) => broker.node.hasStarted));
   const failed = isUp.includes(true) ? brokers.filter((_, index) => !isUp[index]) : [];
@@ -130,7 +155,11 @@ async function startedOf(
 }
 
 /** Until a signal comes, says of each process that ends how it is started again. */
-async function serve(members: readonly Member[], services: Services, io: Io): Promise<void> {
+async function serve(
+  members: readonly Member[],
+  services: Services,
+  io: StartOutput,
+): Promise<void> {
   const { stop, commandName, runtime } = services;
   for (const { name, words, node } of members) {
     node.child.once("exit", (code, signal) => {
@@ -158,20 +187,22 @@ function replicaSettings(brokers: number): string[] {
 }
 
 /** Starts a node, and prints its log with its name as a prefix. */
-function startProcess(name: string, words: readonly string[], io: Io): NaruProcess {
-  const node = new NaruProcess(words);
+function startProcess(name: string, words: readonly string[], io: StartOutput): NaruProcess {
+  const node = new NaruProcess(words, { env: { ...process.env, [MEMBER_VARIABLE]: name } });
   // After a second signal.
   process.setMaxListeners(process.getMaxListeners() + 1).once("exit", () => void node.kill());
   node.child.once("error", ({ message }) => io.err(`${name}: ${message}`));
-  node.child.stderr?.on("data", (text: string) => {
-    for (const line of text.trimEnd().split("\n")) io.err(`${name}: ${line}`);
-  });
+  // An import would load the module at every startup.
+  const { createInterface } = process.getBuiltinModule("node:readline");
+  const { stderr } = node.child;
+  if (stderr) createInterface(stderr).on("line", (line) => io.relay(name, line));
   return node;
 }
 
-function greet(members: readonly Member[], io: Io): void {
-  for (const { name, port, node } of members) {
-    io.out(`${name.padEnd(10)}  localhost:${port}  process ${node.pid}`);
+function greet(members: readonly Member[], io: StartOutput): void {
+  for (const { name, port, metricsPort, node } of members) {
+    const metrics = metricsPort === undefined ? "" : `  metrics port ${metricsPort}`;
+    io.out(`${name.padEnd(10)}  localhost:${port}  process ${node.pid}${metrics}`);
   }
   if (members.some(({ name }) => name === "controller")) io.out(WITHOUT_CONTROLLER);
 }
@@ -180,8 +211,9 @@ function invite(
   brokers: readonly Member[],
   options: StartOptions,
   { commandName }: Services,
-  io: Io,
+  io: StartOutput,
 ): void {
+  if (options.logFormat === "json") return;
   mentionConsole(options, io);
   io.out("Try in another terminal (to test failover, kill -9 any broker):");
   const addresses = brokers.map(({ port }) => `localhost:${port}`);

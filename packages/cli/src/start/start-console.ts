@@ -2,9 +2,9 @@ import { Worker } from "node:worker_threads";
 import type { KafkaOptions } from "@naru/client";
 import { jobUrl } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
-import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
 import type { StartOptions } from "./start-options.ts";
+import type { StartOutput } from "./start-output.ts";
 
 const DEFAULT_PORT = 8092;
 
@@ -31,7 +31,7 @@ export function wantsConsole(options: StartOptions): boolean {
 }
 
 /** The greeting's line for those who do not know the flag. */
-export function mentionConsole(options: StartOptions, io: Io): void {
+export function mentionConsole(options: StartOptions, io: StartOutput): void {
   if (!wantsConsole(options))
     io.out("Add --console to browse topics, records and lag in a web console.");
 }
@@ -44,7 +44,7 @@ export async function startConsole(
   options: StartOptions,
   findClients: () => Promise<ConsoleClients>,
   { stop }: Services,
-  io: Io,
+  io: StartOutput,
 ): Promise<void> {
   if (!wantsConsole(options)) return;
   const clients = await findClients();
@@ -55,7 +55,8 @@ export async function startConsole(
     isInMemory: options.memory,
   };
   const entry = locateModule(jobUrl("./console-thread.job.ts", import.meta.url))!;
-  const thread = new Worker(new URL(entry), { workerData });
+  const thread = new Worker(new URL(entry), { workerData, stderr: true });
+  thread.stderr.setEncoding("utf8").on("data", (text: string) => io.status(text.trimEnd()));
   thread.on("message", ({ to, text }: ConsoleLine) => {
     if (!stop.aborted) io[to](text);
   });

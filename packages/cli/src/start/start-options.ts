@@ -8,7 +8,7 @@ export const startDeclaration = {
     "Stores data in Apache Kafka's on-disk format. SIGINT or SIGTERM starts a graceful " +
     "shutdown, and a second signal exits immediately. By default the broker listens on " +
     "localhost only. Use --secure with --host to accept remote clients. --set overrides " +
-    "the --config file, and --port, --data-dir and --memory override both.",
+    "--config-from-env, which overrides the --config file. Other flags override all three.",
   arguments: [],
   options: [
     {
@@ -81,6 +81,11 @@ export const startDeclaration = {
       doc: "Broker properties file, such as Apache Kafka's config/server.properties.",
     },
     {
+      name: "config-from-env",
+      kind: "switch",
+      doc: "Read broker properties from KAFKA_*, KAFKA_CFG_* and CLUSTER_ID, as Kafka's container images do.",
+    },
+    {
       name: "set",
       kind: "list",
       value: "KEY=VALUE",
@@ -106,12 +111,36 @@ export const startDeclaration = {
       doc: "Allow non-loopback listeners without TLS or without authentication.",
     },
     {
+      name: "metrics-port",
+      kind: "integer",
+      value: "N",
+      doc:
+        "Serve /metrics, /healthz and /readyz on this port. With --brokers, the brokers and then " +
+        "the controller use consecutive ports. Default: the naru.metrics.port property, or disabled.",
+    },
+    {
+      name: "metrics-host",
+      kind: "text",
+      value: "ADDRESS",
+      doc: "Address that --metrics-port binds to. Default: the naru.metrics.host property, or 127.0.0.1.",
+    },
+    {
+      name: "log-format",
+      kind: "text",
+      value: "FORMAT",
+      default: "text",
+      choices: ["text", "json"],
+      variable: "NARU_LOG_FORMAT",
+      doc: "Format of all output. json writes one object per line. Also set by $NARU_LOG_FORMAT.",
+    },
+    {
       name: "log-level",
       kind: "text",
       value: "LEVEL",
       default: "warn",
       choices: ["error", "warn", "info", "debug"],
-      doc: "Minimum level of messages logged to standard error.",
+      variable: "NARU_LOG_LEVEL",
+      doc: "Minimum level of messages logged to standard error. debug logs every request. Also set by $NARU_LOG_LEVEL.",
     },
   ],
   examples: [

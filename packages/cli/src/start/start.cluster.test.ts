@@ -110,6 +110,10 @@ test("a signal that comes during the start stops the broker once it is complete"
     host: [],
     resetPassword: false,
     insecureListen: false,
+    configFromEnv: false,
+    metricsPort: undefined,
+    metricsHost: undefined,
+    logFormat: "text",
     logLevel: "warn",
   };
   const lines: string[] = [];

@@ -1,14 +1,22 @@
 import { resolve } from "node:path";
 import { startBroker, type Broker } from "@naru/broker";
 import type { ConfigEntry } from "@naru/config";
-import { nodeLogger } from "@naru/runtime/node";
+import { componentLogger } from "@naru/runtime";
+import { failureText } from "../failure.ts";
 import type { Io } from "../io.ts";
 import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
 import { configEntries, namesFolder, namesListeners } from "./config-entries.ts";
-import { clusterEntries, controller, isController, WITHOUT_CONTROLLER } from "./controller.ts";
-import { startCluster } from "./start-cluster.ts";
+import {
+  clusterEntries,
+  controller,
+  isController,
+  mentionMetrics,
+  nodeIdIn,
+  WITHOUT_CONTROLLER,
+} from "./controller.ts";
+import { MEMBER_VARIABLE, startCluster } from "./start-cluster.ts";
 import {
   mentionConsole,
   startConsole,
@@ -17,12 +25,16 @@ import {
 } from "./start-console.ts";
 import { untilStopped } from "./until-stopped.ts";
 import type { StartOptions } from "./start-options.ts";
+import { startOutput, type StartOutput } from "./start-output.ts";
+import { environmentWarnings } from "./environment-entries.ts";
+import { handleHangup } from "./handle-hangup.ts";
 
 const DEFAULT_DATA_DIR = "naru-data";
 const DEFAULT_PORT = 9092;
 const clashes = [
   ["--memory", "--data-dir"],
   ["--secure", "--config"],
+  ["--secure", "--config-from-env"],
   ["--brokers", "--role"],
   ["--brokers", "--node-id"],
   ["--role", "--controllers"],
@@ -31,10 +43,28 @@ const clashes = [
 
 /** `start`: runs until it is told to stop, or until its disk fails. */
 export async function start(options: StartOptions, services: Services, io: Io): Promise<number> {
+  const output = startOutput(options, io);
+  handleHangup(services.stop, output.logger);
+  try {
+    return await startNodes(options, services, output);
+  } catch (error) {
+    output.err(failureText(error));
+    return 1;
+  }
+}
+
+async function startNodes(
+  options: StartOptions,
+  services: Services,
+  io: StartOutput,
+): Promise<number> {
   const clash = clashOf(options);
   if (clash !== undefined) {
     io.err(clash);
     return 1;
+  }
+  if (process.env[MEMBER_VARIABLE] === undefined) {
+    for (const warning of environmentWarnings(process.env, options)) io.logger.warn(warning);
   }
   const secure = options.secure
     ? await (await import("../secure/secure-start.ts")).SecureStart.prepare(options, services)
@@ -53,26 +83,34 @@ export async function start(options: StartOptions, services: Services, io: Io): 
 async function runBroker(
   options: StartOptions,
   entries: readonly ConfigEntry[],
-  { services, io, secure }: { services: Services; io: Io; secure: SecureStart | undefined },
+  {
+    services,
+    io,
+    secure,
+  }: { services: Services; io: StartOutput; secure: SecureStart | undefined },
 ): Promise<number> {
   const keepsFolder = options.memory || namesFolder(entries);
   const dataDir = options.dataDir ?? (keepsFolder ? undefined : DEFAULT_DATA_DIR);
   const stopLater = (): void => {
-    io.err("Stopping as soon as startup completes. Send a second signal to exit immediately.");
+    io.status("Stopping as soon as startup completes. Send a second signal to exit immediately.");
   };
   if (services.stop.aborted) return 0;
   services.stop.addEventListener("abort", stopLater);
+  io.nodeId = nodeIdIn(entries);
   const broker = await startBroker({
     ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
     ...placeOf(options, entries),
     configEntries: entries,
     firstUser: secure?.firstUser,
     insecureListen: options.insecureListen,
-    logger: nodeLogger(options.logLevel, (line) => process.stderr.write(line)),
+    logger: componentLogger(io.logger, "broker"),
   });
   services.stop.removeEventListener("abort", stopLater);
   if (secure === undefined) greet(broker, options, services, io);
-  else secure.greet(broker, services, io);
+  else {
+    secure.greet(broker, services, io);
+    mentionMetrics(broker, io);
+  }
   // `--brokers` waits for this.
   if (process.connected) process.send?.(broker.advertisedListeners);
   const clients = async (): Promise<ConsoleClients> =>
@@ -90,6 +128,7 @@ function clashOf(options: StartOptions): string | undefined {
     "--memory": options.memory,
     "--secure": options.secure,
     "--config": options.config !== undefined,
+    "--config-from-env": options.configFromEnv,
     "--data-dir": options.dataDir !== undefined,
     "--brokers": options.brokers !== undefined,
     "--role": options.role !== undefined,
@@ -121,7 +160,12 @@ function placeOf(
   return namesListeners(entries) ? {} : { port: DEFAULT_PORT };
 }
 
-function greet(broker: Broker, options: StartOptions, { commandName }: Services, io: Io): void {
+function greet(
+  broker: Broker,
+  options: StartOptions,
+  { commandName }: Services,
+  io: StartOutput,
+): void {
   const where =
     broker.dataDir === undefined
       ? "in memory and is lost when the broker stops"
@@ -149,6 +193,8 @@ function greet(broker: Broker, options: StartOptions, { commandName }: Services,
     );
     io.out(`Stopping this node also stops the controller. ${WITHOUT_CONTROLLER}`);
   }
+  mentionMetrics(broker, io);
+  if (options.logFormat === "json") return;
   mentionConsole(options, io);
   io.out("Try in another terminal:");
   io.out(`  ${commandName} topic create greetings --partitions 3${there}`);

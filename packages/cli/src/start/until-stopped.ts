@@ -1,5 +1,5 @@
-import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
+import type { StartOutput } from "./start-output.ts";
 
 /** A broker or a controller that runs. */
 interface Running {
@@ -11,14 +11,14 @@ interface Running {
 export async function untilStopped(
   running: Running,
   { stop }: Pick<Services, "stop">,
-  io: Io,
+  io: StartOutput,
 ): Promise<number> {
   const stopped = new Promise<"stopped">((resolve) => {
     if (stop.aborted) resolve("stopped");
     stop.addEventListener("abort", () => resolve("stopped"));
   });
   await Promise.race([stopped, running.closed]);
-  io.err("Stopping. Send a second signal to exit immediately.");
+  io.status("Stopping. Send a second signal to exit immediately.");
   await running.close();
   return 0;
 }

@@ -1,0 +1,102 @@
+import { brokerConfigs } from "@naru/broker/tools";
+import { ConfigError, parseProperties, type ConfigEntry } from "@naru/config";
+import { messageOf } from "@naru/runtime";
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+const BITNAMI_PREFIX = "KAFKA_CFG_";
+const SECRETS_DIRECTORY = "/etc/kafka/secrets";
+const CLUSTER_ID = /^(KAFKA_(KRAFT_)?)?CLUSTER_ID$/;
+const JVM_VARIABLE = /^KAFKA_(VERSION|HOME|(\w+_)?OPTS|JMX_\w+|(TOOLS_)?LOG4J_\w+)$/;
+/** Kubernetes sets these as NAME=VALUE for each service whose name starts with `kafka`. */
+const SERVICE_VARIABLE = /^\w+_(SERVICE_HOST=|SERVICE_PORT\w*=|PORT_\d+_\w+=|PORT=(tcp|udp|sctp):)/;
+
+/** Converts variables to settings, as the images of Apache, Confluent and Bitnami do. */
+export function environmentEntries(
+  environment: Environment,
+  readText: (path: string) => Promise<string>,
+): Promise<ConfigEntry[]> {
+  return Promise.all(mappedEntries(environment).map((entry) => withSecret(entry, readText)));
+}
+
+/** Returns warnings about variables that do not have the effect that they have in a Kafka image. */
+export function environmentWarnings(
+  environment: Environment,
+  { configFromEnv }: { readonly configFromEnv: boolean },
+): string[] {
+  const entries = mappedEntries(environment);
+  if (!configFromEnv) {
+    const names = entries.filter(isBrokerSetting).map(({ source }) => source);
+    if (names.length === 0) return [];
+    return [
+      `Ignoring broker settings in the environment: ${names.join(", ")}. Add --config-from-env to apply them.`,
+    ];
+  }
+  const warnings: string[] = [];
+  if (environment["KAFKA_OPTS"]?.includes("java.security.auth.login.config") === true) {
+    warnings.push(
+      "The JAAS file in KAFKA_OPTS is ignored. Set KAFKA_LISTENER_NAME_<LISTENER>_<MECHANISM>_SASL_JAAS_CONFIG instead.",
+    );
+  }
+  if (entries.some(({ key }) => key === "zookeeper.connect")) {
+    warnings.push(
+      "Naru does not use ZooKeeper, so brokers that share zookeeper.connect do not form a cluster. " +
+        "For several brokers, set KAFKA_PROCESS_ROLES and KAFKA_CONTROLLER_QUORUM_VOTERS.",
+    );
+  }
+  return warnings;
+}
+
+function isBrokerSetting({ key, source }: ConfigEntry): boolean {
+  // Unrelated software also sets CLUSTER_ID.
+  if (source === "CLUSTER_ID") return false;
+  return Object.hasOwn(brokerConfigs, key) || key.startsWith("listener.name.");
+}
+
+/** Bitnami's variables come last, so they take precedence. */
+function mappedEntries(environment: Environment): ConfigEntry[] {
+  const rank = (name: string): number => Number(name.startsWith(BITNAMI_PREFIX));
+  const names = Object.keys(environment).filter((name) => /^(KAFKA_.|CLUSTER_ID$)/.test(name));
+  return names
+    .sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))
+    .flatMap((source) => {
+      const value = environment[source] ?? "";
+      if (CLUSTER_ID.test(source))
+        return value === "" ? [] : { key: "naru.cluster.id", value, source };
+      if (JVM_VARIABLE.test(source) || SERVICE_VARIABLE.test(`${source}=${value}`)) return [];
+      return { key: keyOf(source), value: unescaped(value), source };
+    });
+}
+
+function keyOf(name: string): string {
+  const key = name
+    .replace(/^KAFKA_(CFG_)?/, "")
+    .toLowerCase()
+    .replaceAll(/_{1,3}/g, ({ length }) => [".", "_", "-"][length - 1]!);
+  if (!name.startsWith(BITNAMI_PREFIX)) return key;
+  return key.replace(/^(listener\.name\.sasl)\.(ssl|plaintext)\./, "$1_$2.");
+}
+
+/** The images write values into a properties file, which interprets backslashes. */
+function unescaped(value: string): string {
+  return parseProperties(`key=${value.replaceAll(/(?<![\\\r])\r?\n/g, "\\n")}`)[0]?.value ?? "";
+}
+
+/** Resolves the variables that name a key store or a password file in the secrets directory. */
+async function withSecret(
+  entry: ConfigEntry,
+  readText: (path: string) => Promise<string>,
+): Promise<ConfigEntry> {
+  const { key, value, source } = entry;
+  const [, prefix, kind] =
+    /^(ssl\.(?:keystore|truststore|key))\.(filename|credentials)$/.exec(key) ?? [];
+  if (prefix === undefined) return entry;
+  const path = `${SECRETS_DIRECTORY}/${value}`;
+  if (kind === "filename") return { key: `${prefix}.location`, value: path, source };
+  try {
+    return { key: `${prefix}.password`, value: (await readText(path)).trim(), source };
+  } catch (cause) {
+    const problem = `Expected the name of a password file in ${SECRETS_DIRECTORY}: ${messageOf(cause)}`;
+    throw new ConfigError([{ key, source, problem }], { cause });
+  }
+}
