@@ -2,6 +2,7 @@ import type { Kafka, Topic } from "@naru/client";
 import { declaredListeners, type HandlerOf } from "./decorators/declared-listeners.ts";
 import { Listener } from "./listener.ts";
 import type { HandlerFor, ListenerOptions, ListenerTopics } from "./listener-options.ts";
+import type { ListenerState } from "./listener-state.ts";
 import { readListener } from "./settings/read-listener.ts";
 import { springListenerOptions } from "./settings/spring-listener.ts";
 import { traceSends } from "./telemetry/traced-sends.ts";
@@ -51,6 +52,11 @@ export class KafkaListeners implements AsyncDisposable {
 
   get(id: string): Listener | undefined {
     return this.#listeners.get(id);
+  }
+
+  /** Returns the state of every listener, for a health check. */
+  states(): ListenerState[] {
+    return Array.from(this.#listeners.values(), (each) => each.state());
   }
 
   /** Starts all listeners with `autoStartup`, and resolves when they have joined their groups. */

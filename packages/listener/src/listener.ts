@@ -1,4 +1,5 @@
 import type { Kafka, Topic, TopicPartition } from "@naru/client";
+import { messageOf } from "@naru/runtime";
 import { BatchCall } from "./batches/batch-call.ts";
 import { HandlerCall, type AnyHandler } from "./delivery/handler-call.ts";
 import type { ContainerOptions } from "./delivery/container-options.ts";
@@ -8,6 +9,7 @@ import { ListenerContainer } from "./delivery/listener-container.ts";
 import { RetryInPlace } from "./delivery/retry-in-place.ts";
 import type { Call } from "./delivery/attempts.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
+import type { ListenerState } from "./listener-state.ts";
 import { RecordProcessing, type Work } from "./record-processing.ts";
 import { RetryContainers } from "./retry-topics/retry-containers.ts";
 import { topicChain } from "./retry-topics/topic-chain.ts";
@@ -31,6 +33,8 @@ export class Listener {
   readonly #retries: RetryContainers | undefined;
   readonly #typed: Map<string, Topic>;
   #stopCount = 0;
+  #status: ListenerState["status"] = "stopped";
+  #startError: string | undefined;
 
   constructor(kafka: Kafka, settings: ListenerSettings, handler: AnyHandler | URL) {
     const { topics, consumer, groupId, retry, batch: isBatch = false } = settings;
@@ -85,6 +89,35 @@ export class Listener {
     return this.settings.id;
   }
 
+  /** Returns the current state for a health check. It sends no request to a broker. */
+  state(): ListenerState {
+    const containers = this.#status === "stopped" ? [] : this.#containers;
+    const failure =
+      this.#status === "running" ? containers.find((each) => each.failure)?.failure : undefined;
+    const workers = containers
+      .flatMap((each) => [...each.workers])
+      .filter((each) => !each.isClosed);
+    const placeOf = ({ topic, partition }: TopicPartition): TopicPartition => ({
+      topic,
+      partition,
+    });
+    return {
+      id: this.id,
+      status: failure === undefined ? this.#status : "failed",
+      error: this.#status === "failed" ? this.#startError : failure?.message,
+      assignedPartitions: workers.map(placeOf),
+      pausedPartitions: workers.filter((each) => each.isPaused && !each.stoppedBy).map(placeOf),
+      stoppedPartitions: workers.flatMap(
+        ({ topic, partition, position, stoppedBy, fetchError }) => {
+          if (stoppedBy !== undefined) return { topic, partition, ...stoppedBy };
+          return fetchError === undefined
+            ? []
+            : { topic, partition, offset: position, reason: fetchError };
+        },
+      ),
+    };
+  }
+
   /** Subscribes to an event: `listener.on("dead", ({ record, error }) => ...)`. */
   on<Name extends keyof ListenerEvents>(
     name: Name,
@@ -107,6 +140,20 @@ export class Listener {
    */
   async start(): Promise<void> {
     const stopCount = this.#stopCount;
+    if (this.state().status !== "running") this.#status = "starting";
+    try {
+      await this.#start(stopCount);
+      if (this.#stopCount === stopCount) this.#status = "running";
+    } catch (error) {
+      if (this.#stopCount === stopCount) {
+        this.#status = "failed";
+        this.#startError = messageOf(error);
+      }
+      throw error;
+    }
+  }
+
+  async #start(stopCount: number): Promise<void> {
     const throwIfStopped = (): void => {
       if (this.#stopCount === stopCount) return;
       throw new Error(`listener ${this.settings.id}: closed before it had started.`);
@@ -132,6 +179,7 @@ export class Listener {
 
   async stop(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     this.#stopCount += 1;
+    this.#status = "stopped";
     await Promise.all(this.#containers.map((each) => each.close(options)));
     this.#watch.stop();
     await Promise.all([this.#module?.close(), this.#processes.close()]);

@@ -7,7 +7,12 @@ export {
   Reject,
   RetryableTopic,
 } from "@naru/listener";
-export type { KafkaListenerOptions, ListenerRecord, RetryableTopicOptions } from "@naru/listener";
+export type {
+  KafkaListenerOptions,
+  ListenerRecord,
+  ListenerState,
+  RetryableTopicOptions,
+} from "@naru/listener";
 export { KafkaModule } from "./kafka-module.ts";
 export type { KafkaModuleExtras } from "./kafka-module.ts";
 export { KafkaListener } from "./listener-decorator.ts";

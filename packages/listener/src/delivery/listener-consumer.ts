@@ -32,6 +32,8 @@ const RECORDS_A_TURN = 500;
  * on all that was there.
  */
 export class ListenerConsumer {
+  /** The error that closed this consumer. */
+  failure: Error | undefined;
   readonly #options: ContainerOptions;
   readonly #hasGroup: boolean;
   readonly #logger: Logger;
@@ -151,6 +153,7 @@ export class ListenerConsumer {
   /** A missing right fails the start; all else is tried again. */
   #firstCommitFailed(error: Error & ErrorTraits): void {
     if (!this.#hasStarted && String(error.code).endsWith("_AUTHORIZATION_FAILED")) {
+      this.failure = error;
       this.#started.reject(error);
       void this.close(LEAVING_MS_MAX);
       return;
@@ -247,7 +250,7 @@ export class ListenerConsumer {
         `${name}: ${nameOf(work)} cannot be read. Retrying in ${REST_MS} ms. Other ` +
           `partitions are not affected. ${message}`,
       );
-      this.#works.backOff(work, REST_MS);
+      this.#works.backOff(work, REST_MS, message);
       return;
     }
     const isOver = code === "CLOSED" || code === "FENCED_INSTANCE_ID";
@@ -255,6 +258,7 @@ export class ListenerConsumer {
       if (this.#hasStarted && code !== "CLOSED") {
         this.#logger.error(`${name}: stopped until it is restarted. ${message}`);
       }
+      this.failure = failure;
       this.#started.reject(failure);
       void this.close(LEAVING_MS_MAX);
       return;

@@ -51,7 +51,7 @@ export class ListenerContainer {
 
   /** Deliveries that are not done, of all partitions. */
   *open(): Iterable<Delivery> {
-    for (const work of this.#works) yield* work.open();
+    for (const work of this.workers) yield* work.open();
   }
 
   /**
@@ -62,7 +62,12 @@ export class ListenerContainer {
     await this.#consumer?.close(timeoutMs);
   }
 
-  get #works(): Iterable<PartitionWorker> {
+  /** The error that closed the consumer, until the container is restarted. */
+  get failure(): Error | undefined {
+    return this.#consumer?.failure;
+  }
+
+  get workers(): Iterable<PartitionWorker> {
     return this.#consumer?.works.all ?? [];
   }
 
@@ -76,9 +81,10 @@ export class ListenerContainer {
       this.#pauses.clear();
     } else for (const place of partitions) this.#pauses.set(nameOf(place), isPaused);
     const named = new Set(partitions?.map(nameOf));
-    for (const work of this.#works) {
+    for (const work of this.workers) {
       if (partitions !== undefined && !named.has(nameOf(work))) continue;
       work.isPaused = isPaused;
+      if (!isPaused) work.stoppedBy = undefined;
       this.#consumer?.wake(work);
     }
   }

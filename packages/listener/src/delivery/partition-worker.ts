@@ -48,6 +48,10 @@ export class PartitionWorker implements TopicPartition {
   readonly partition: number;
   /** While true, no delivery is started. */
   isPaused = false;
+  /** The record that stopped the partition, until the partition is resumed. */
+  stoppedBy: { readonly offset: number; readonly reason: string } | undefined;
+  /** The error of the last fetch, until the partition is fetched again. */
+  fetchError: string | undefined;
   /** Whether the partition is in the queue of partitions with ready deliveries. */
   isQueued = false;
   /** The group's last commit, as far as this member knows. */

@@ -119,9 +119,13 @@ export class PartitionWorkers {
   }
 
   /** Pauses a partition whose next records cannot be read, and retries it after a delay. */
-  backOff(work: PartitionWorker, restMs: number): void {
+  backOff(work: PartitionWorker, restMs: number, error: string): void {
+    work.fetchError = error;
     this.#hold(work, "is in trouble");
-    this.#options.clock.schedule(restMs, () => this.#letGo(work, "is in trouble"));
+    this.#options.clock.schedule(restMs, () => {
+      work.fetchError = undefined;
+      this.#letGo(work, "is in trouble");
+    });
   }
 
   /** Restarts a partition at an offset, after log truncation replaced records that were read. */

@@ -80,7 +80,7 @@ export class WorkQueue {
         outcome = worked instanceof Promise ? await worked : worked;
       } catch (error) {
         outcome = "stop";
-        if (!delivery.isAbandoned) this.#options.onFault(work, toError(error));
+        if (!delivery.isAbandoned) this.#fault(work, delivery, toError(error));
       }
       // Another hand has taken the place of this one.
       if (delivery.isAbandoned) return;
@@ -95,6 +95,11 @@ export class WorkQueue {
     this.#handCount -= 1;
   }
 
+  #fault(work: PartitionWorker, { record }: Delivery, error: Error): void {
+    work.stoppedBy ??= { offset: record.offset, reason: error.message };
+    this.#options.onFault(work, error);
+  }
+
   #judge(work: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
     if (verdict === "done") {
       work.finish(delivery);
@@ -102,6 +107,8 @@ export class WorkQueue {
     } else {
       work.setAside(delivery);
       if (verdict === "stop") {
+        const reason = delivery.failure?.message ?? "the record could not be processed";
+        work.stoppedBy ??= { offset: delivery.record.offset, reason };
         work.isPaused = true;
         work.tryAgain(delivery);
       } else this.#tryLater(work, delivery, verdict.retryAtMs);

@@ -1,0 +1,66 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { KafkaListeners, Reject } from "@naru/listener";
+
+test("the state follows a start, a rejected record, a resume and a stop", () =>
+  besideBroker(1, async (sim, kafka) => {
+    await kafka.admin().createTopic({ name: "orders", numPartitions: 2 });
+    const [first, second] = [
+      { topic: "orders", partition: 0 },
+      { topic: "orders", partition: 1 },
+    ];
+    const listeners = new KafkaListeners(kafka);
+    let isFixed = false;
+    const listener = listeners.listen("orders", { groupId: "g" }, (message) => {
+      if (message === "bad" && !isFixed) throw new Reject("no such order");
+    });
+    assert.equal(listener.state().status, "stopped");
+    const starting = listeners.start();
+    assert.equal(listener.state().status, "starting");
+    await starting;
+    listener.pause(second);
+    for (const value of ["good", "bad"]) await kafka.producer().send({ ...first, value });
+    await sim.clock.after(1_000);
+    assert.deepEqual(listeners.states(), [
+      {
+        id: "g",
+        status: "running",
+        error: undefined,
+        assignedPartitions: [first, second],
+        pausedPartitions: [second],
+        stoppedPartitions: [{ ...first, offset: 1, reason: "no such order" }],
+      },
+    ]);
+    isFixed = true;
+    listener.resume();
+    await sim.clock.after(1_000);
+    assert.deepEqual(listener.state().stoppedPartitions, []);
+    await listeners.close();
+    assert.partialDeepStrictEqual(listener.state(), { status: "stopped", error: undefined });
+  }));
+
+test("a failed start is reported until a restart succeeds", () =>
+  besideBroker(1, async (_sim, kafka) => {
+    await using listeners = new KafkaListeners(kafka);
+    const listener = listeners.listen("late", { groupId: "g", missingTopicsFatal: true }, () => {});
+    await assert.rejects(listener.start());
+    assert.equal(listener.state().status, "failed");
+    assert.match(listener.state().error!, /no topic late/);
+    await kafka.admin().createTopic({ name: "late" });
+    await listener.start();
+    assert.partialDeepStrictEqual(listener.state(), { status: "running", error: undefined });
+  }));
+
+test("a listener that is fenced while it runs is reported as failed", () =>
+  besideBroker(1, async (sim, kafka) => {
+    await using old = new KafkaListeners(kafka);
+    await using replacement = new KafkaListeners(kafka);
+    for (const listeners of [old, replacement])
+      await listeners
+        .listen("t", { groupId: "g", consumer: { groupInstanceId: "a" } }, () => {})
+        .start();
+    await sim.clock.after(30_000);
+    assert.equal(old.states()[0]?.status, "failed");
+    assert.deepEqual(old.states()[0]?.assignedPartitions, []);
+  }));
