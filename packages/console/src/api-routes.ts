@@ -4,7 +4,7 @@ import { bodyLimit } from "hono/body-limit";
 import type { Changes, Questions, SearchEvent, Session } from "./api.ts";
 import type { HandlerContext } from "./handler-context.ts";
 import { errorResponse } from "./error-response.ts";
-import { brokers, configs } from "./handlers/brokers.ts";
+import { brokerMetrics, brokers, configs } from "./handlers/brokers.ts";
 import { group, groups, history, resetOffsets, resetPlan } from "./handlers/groups.ts";
 import { produce, produceAgain, record, RECORD_BYTES_MAX } from "./handlers/records.ts";
 import { search } from "./handlers/search.ts";
@@ -40,6 +40,7 @@ const questions: Table<Questions> = {
   topics: [topics],
   topic: [topic],
   brokers: [brokers],
+  brokerMetrics: [brokerMetrics, "DESCRIBE_CONFIGS on the cluster"],
   groups: [groups],
   group: [group],
   history: [history],

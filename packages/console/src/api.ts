@@ -18,6 +18,8 @@ export interface Questions {
   topic: [{ topic: string }, TopicDetail];
   configs: [{ type: "topic" | "broker"; name: string }, ConfigRow[]];
   brokers: [object, BrokerRow[]];
+  /** null for a broker that does not serve metrics. */
+  brokerMetrics: [{ name: string }, BrokerMetrics | null];
   groups: [object, GroupRow[]];
   group: [{ group: string }, GroupLag];
   history: [{ group: string; topic: string; spanMs: number }, LagHistory];
@@ -116,6 +118,22 @@ export interface PartitionRow {
   readonly endOffset: number | null;
   readonly bytes: number | null;
   readonly inPerSecond: number;
+}
+
+/** One scrape of a broker. Rates are null until there is an earlier scrape to compare with. */
+export interface BrokerMetrics {
+  readonly bytesInPerSecond: number | null;
+  readonly bytesOutPerSecond: number | null;
+  readonly diskUsedFraction: number | null;
+  readonly syncP99Ms: number | null;
+  readonly requests: readonly RequestRow[];
+}
+
+export interface RequestRow {
+  readonly request: string;
+  readonly perSecond: number | null;
+  readonly medianMs: number | null;
+  readonly p99Ms: number | null;
 }
 
 export interface BrokerRow {

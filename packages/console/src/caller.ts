@@ -2,6 +2,7 @@ import type { Admin, Kafka } from "@naru/client";
 import { clusterBehind, offsetFetchCall } from "@naru/client/tools";
 import type { Sight } from "@naru/monitor";
 import { errorByCode } from "@naru/protocol";
+import { BrokerScraper } from "./broker-scraper.ts";
 import { DiskUsage } from "./disk-usage.ts";
 
 /** A right that is withdrawn stops to work on the page within this time. */
@@ -21,6 +22,7 @@ export class Caller {
   readonly kafka: Kafka;
   readonly admin: Admin;
   readonly disks: DiskUsage;
+  readonly scraper: BrokerScraper;
   /** null for those who act as the console's own user. */
   readonly user: string | null;
   #sight: { readonly untilMs: number; readonly found: Promise<Sight> } | undefined;
@@ -30,6 +32,7 @@ export class Caller {
     this.user = user;
     this.admin = kafka.admin();
     this.disks = new DiskUsage(kafka);
+    this.scraper = new BrokerScraper(kafka.runtime.clock);
   }
 
   /** Which of the monitor's findings the caller may see, as Kafka says; undefined for all. */

@@ -156,6 +156,17 @@ export const korean = {
   Leaders: "리더",
   "On disk": "디스크 사용량",
   "Free space": "남은 공간",
+  "Bytes in/s": "초당 유입 바이트",
+  "Bytes out/s": "초당 전송 바이트",
+  "Disk used": "디스크 사용률",
+  "Disk sync (p99)": "디스크 동기화 (p99)",
+  Request: "요청",
+  Requests: "요청",
+  "Requests/s": "초당 요청",
+  Median: "중앙값",
+  "99th percentile": "99 백분위수",
+  "Request rates and latency require a Naru broker with --metrics-port.":
+    "요청 수와 지연 시간을 보려면 Naru 브로커를 --metrics-port 옵션으로 시작하세요.",
 
   From: "시작 위치",
   Newest: "최신순",

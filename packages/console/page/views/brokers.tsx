@@ -5,6 +5,7 @@ import { Figures, Heading, Loaded } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { link } from "../route.ts";
 import { useAnswer } from "../server.ts";
+import { BrokerActivity } from "./broker-activity.tsx";
 import { Configs } from "./configs.tsx";
 
 const figures: Column<BrokerRow>[] = [
@@ -66,6 +67,7 @@ export function Broker({ name }: { name: string }): VNode {
         {row && <span class="tag">{row.address}</span>}
       </Heading>
       {row && <Figures figures={figures.map(({ title, cell }) => [title, cell(row)])} />}
+      <BrokerActivity name={name} />
       <Configs type="broker" name={name} />
     </>
   );

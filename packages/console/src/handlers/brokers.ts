@@ -1,5 +1,6 @@
-import type { BrokerRow, ConfigRow } from "../api.ts";
+import type { BrokerMetrics, BrokerRow, ConfigRow } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
+import { metricsUrlOf } from "../broker-scraper.ts";
 import { IN_TIME } from "../caller.ts";
 
 export async function brokers({ view, caller }: HandlerContext): Promise<BrokerRow[]> {
@@ -18,6 +19,27 @@ export async function brokers({ view, caller }: HandlerContext): Promise<BrokerR
       replicas: partitions.filter(({ replicas }) => replicas.includes(nodeId)).length,
     };
   }).sort((a, b) => a.nodeId - b.nodeId);
+}
+
+/** Reads the metrics port with the caller's own client, so that the broker authorizes the caller. */
+export async function brokerMetrics({
+  input,
+  view,
+  caller,
+}: HandlerContext): Promise<BrokerMetrics | null> {
+  const broker = view.brokers.get(Number(input.text("name")));
+  if (broker === undefined) return null;
+  const [config] = await caller.admin.describeConfigs(
+    [{ type: "broker", name: String(broker.nodeId) }],
+    IN_TIME,
+  );
+  const valueOf = (key: string): string => config!.entries.get(key)?.value ?? "";
+  const port = Number(valueOf("naru.metrics.port"));
+  if (!(port > 0)) return null;
+  return caller.scraper.read(
+    broker.nodeId,
+    metricsUrlOf(broker.host, { host: valueOf("naru.metrics.host"), port }),
+  );
 }
 
 /** Of a topic or a broker: those that somebody has set come first. */

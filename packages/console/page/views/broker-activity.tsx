@@ -1,0 +1,66 @@
+import type { VNode } from "preact";
+import type { RequestRow } from "../../src/api.ts";
+import { count, NONE, size, t } from "../language/language.ts";
+import { Card, Figures } from "../parts/layout.tsx";
+import { Table, type Column } from "../parts/table.tsx";
+import { useAnswer } from "../server.ts";
+
+function milliseconds(ms: number | null): string {
+  return ms === null ? NONE : `${ms.toFixed(ms < 10 ? 2 : 0)} ms`;
+}
+
+const columns: Column<RequestRow>[] = [
+  { title: "Request", look: "main", cell: ({ request }) => request },
+  {
+    title: "Requests/s",
+    look: "number",
+    sort: "perSecond",
+    cell: ({ perSecond }) => count(perSecond),
+  },
+  {
+    title: "Median",
+    look: "number minor",
+    sort: "medianMs",
+    cell: ({ medianMs }) => milliseconds(medianMs),
+  },
+  {
+    title: "99th percentile",
+    look: "number",
+    sort: "p99Ms",
+    cell: ({ p99Ms }) => milliseconds(p99Ms),
+  },
+];
+
+/** Shows request rates, latency and disk use, if the broker serves metrics. */
+export function BrokerActivity({ name }: { name: string }): VNode | null {
+  const { data, error } = useAnswer("brokerMetrics", { name });
+  if (error !== undefined) return <p class="hint">{error}</p>;
+  if (data === undefined) return null;
+  if (data === null)
+    return (
+      <p class="hint">
+        {t("Request rates and latency require a Naru broker with --metrics-port.")}
+      </p>
+    );
+  const used = data.diskUsedFraction;
+  return (
+    <>
+      <Figures
+        figures={[
+          ["Bytes in/s", size(data.bytesInPerSecond)],
+          ["Bytes out/s", size(data.bytesOutPerSecond)],
+          ["Disk used", used === null ? NONE : `${Math.round(100 * used)}%`],
+          ["Disk sync (p99)", milliseconds(data.syncP99Ms)],
+        ]}
+      />
+      <Card title="Requests">
+        <Table
+          label="Requests"
+          columns={columns}
+          rows={data.requests}
+          keyOf={({ request }) => request}
+        />
+      </Card>
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { startBroker } from "@naru/broker";
+import { Kafka } from "@naru/client";
+import { startConsole } from "@naru/console";
+import { ConsoleClient } from "@naru/harness/console/console-client";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
+import { metricsUrlOf } from "../src/broker-scraper.ts";
+
+after(removeAllFolders);
+
+test("a broker with metrics has request rates, latency and disk use", async () => {
+  await using broker = await startBroker({
+    dataDir: newFolder("console"),
+    config: { "naru.metrics.port": 0 },
+  });
+  await using kafka = new Kafka(broker.clientOptions());
+  await using running = await startConsole(kafka, { listen: "localhost:0" });
+  const producer = kafka.producer();
+  const { requests, diskUsedFraction, syncP99Ms } = await until("a rate", 60_000, async () => {
+    await producer.send({ topic: "orders", value: "order" });
+    const found = await new ConsoleClient(running.url).ask("brokerMetrics", { name: "1" });
+    return found?.bytesInPerSecond ? found : undefined;
+  });
+  const produce = requests.find(({ request }) => request === "Produce")!;
+  for (const value of [produce.perSecond, produce.p99Ms, diskUsedFraction, syncP99Ms])
+    assert.ok(value! > 0);
+});
+
+test("a broker without metrics is not an error", async () => {
+  await using broker = await startBroker();
+  await using running = await startConsole(broker.clientOptions(), { listen: "localhost:0" });
+  const page = new ConsoleClient(running.url);
+  await until("the broker", 60_000, async () => (await page.ask("brokers", {}))[0]);
+  assert.equal(await page.ask("brokerMetrics", { name: "1" }), null);
+});
+
+test("a remote broker's bind address never selects the host to scrape", () => {
+  assert.equal(metricsUrlOf("b1", { host: "other", port: 1 }), "http://b1:1/metrics");
+  assert.throws(() => metricsUrlOf("b1", { host: "127.0.0.1", port: 1 }), /--metrics-host/);
+});
