@@ -104,7 +104,7 @@ export class AssignedTask {
     { id, marks, offsets }: RestoredTask,
     signal: AbortSignal,
   ): Promise<Store> {
-    const { host, folder, layout, inTurn } = this.#options;
+    const { host, folder, layout, inTurn, restorations } = this.#options;
     const { partition } = this.layout;
     const storage = await folder.open(id, spec, this.#storages.get(spec.name));
     this.#storages.set(spec.name, storage);
@@ -130,6 +130,7 @@ export class AssignedTask {
       );
       await restore.run(consumer);
     };
+    restorations.add(restore);
     // A suspension waits for a reading that has begun, but not for its turn.
     try {
       await unlessAborted(
@@ -137,6 +138,7 @@ export class AssignedTask {
         signal,
       );
     } finally {
+      restorations.delete(restore);
       await reading;
     }
     return store;

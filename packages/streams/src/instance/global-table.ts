@@ -43,7 +43,8 @@ export class GlobalTable {
       await attempt.plan(
         layout.topic(store.options.topic)!.partitions.map(({ partition }) => partition),
       );
-      await attempt.run(consumer);
+      parts.restorations.add(attempt);
+      await attempt.run(consumer).finally(() => parts.restorations.delete(attempt));
       host.globalStores.set(spec.name, store);
       this.#restored.resolve();
       retries.succeeded();

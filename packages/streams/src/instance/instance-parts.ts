@@ -11,6 +11,14 @@ export interface InstanceParts {
   readonly layout: TopicLayout;
   readonly folder: StateDirectory;
   readonly timeSlicer: TimeSlicer;
+  /** The restorations that are running or queued. */
+  readonly restorations: Set<Restoration>;
+}
+
+/** The progress of one store's restoration. */
+export interface Restoration {
+  /** Offsets that are left to read. */
+  readonly remainingCount: number;
 }
 
 /** Rows wait in memory for a checkpoint up to this size: it bounds memory, and the next restore. */

@@ -8,8 +8,9 @@ import { TopicLayout } from "../topics/topic-layout.ts";
 import type { Plan } from "../topology/plan.ts";
 import { GlobalTable } from "./global-table.ts";
 import { housekeeping } from "./housekeeping.ts";
-import type { InstanceParts } from "./instance-parts.ts";
+import type { InstanceParts, Restoration } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
+import { observeInstance } from "./observe-instance.ts";
 import { TimeSlicer } from "./time-slicer.ts";
 import { RecordCollector } from "./record-collector.ts";
 import { Retries, unlessAborted } from "./retries.ts";
@@ -35,6 +36,7 @@ export class Instance implements QueriedInstance {
   readonly host: TaskHost;
   readonly layout: TopicLayout;
   readonly timeSlicer: TimeSlicer;
+  readonly restorations = new Set<Restoration>();
   phase: "created" | "running" | "stopping" | "ended" = "created";
   /** undefined until the global tables are restored, and for a topology of those alone. */
   local: LocalTasks | undefined;
@@ -79,7 +81,8 @@ export class Instance implements QueriedInstance {
 
   /** Resolves when all is closed again; `failure` says why, unless `stop` was called. */
   async run(): Promise<void> {
-    const { host, layout, timeSlicer } = this;
+    const { host, layout, timeSlicer, restorations } = this;
+    const stopObserving = observeInstance(this);
     const kafka = this.#kafka;
     const alive = kafka.runtime.clock.keepAlive();
     this.phase = "running";
@@ -94,10 +97,11 @@ export class Instance implements QueriedInstance {
       await new Retries(kafka, PREPARE_TIMEOUT_MS, signal).run(() =>
         unlessAborted(this.#prepareTopics(), signal),
       );
-      await this.#runParts({ kafka, host, layout, folder, timeSlicer });
+      await this.#runParts({ kafka, host, layout, folder, timeSlicer, restorations });
     } catch (error) {
       this.#fail(error);
     }
+    stopObserving();
     folder?.release();
     this.#deadline?.timer.cancel();
     alive.cancel();

@@ -62,6 +62,14 @@ export class RunningTask {
     );
   }
 
+  /** Returns the queued and unfetched records of each input that has been fetched at least once. */
+  lags(): { topic: string; partition: number; lag: number }[] {
+    return this.#inputs.flatMap(({ topic, partition, queue }) => {
+      const unfetched = this.#consumer.currentLag({ topic, partition });
+      return unfetched === undefined ? [] : { topic, partition, lag: unfetched + queue.size };
+    });
+  }
+
   get hasDirtyCache(): boolean {
     return this.task.stores.some(({ dirtyBytes }) => dirtyBytes > 0);
   }

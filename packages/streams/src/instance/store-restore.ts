@@ -39,6 +39,10 @@ export class StoreRestore {
     this.#reader = source && new SourceReader({ failures, source, topic: source.topics[0]! });
   }
 
+  get remainingCount(): number {
+    return this.#partitions.reduce((sum, { offset, end }) => sum + Math.max(0, end - offset), 0);
+  }
+
   get isDone(): boolean {
     return this.#partitions.every(({ offset, end }) => offset >= end);
   }

@@ -1,0 +1,75 @@
+import type { Attributes, BatchObservableCallback } from "@opentelemetry/api";
+import type { TopicPartition } from "@naru/client";
+import { optionalModule } from "@naru/runtime/node";
+import type { StreamsMetrics, TaskHost } from "../task/task-host.ts";
+import type { LocalTasks } from "./local-tasks.ts";
+import type { Restoration } from "./instance-parts.ts";
+
+interface ObservedInstance {
+  readonly host: TaskHost;
+  readonly local: LocalTasks | undefined;
+  readonly restorations: Iterable<Restoration>;
+}
+
+const counters = [
+  [
+    "naru.streams.processed.records",
+    "process-total",
+    "Records read from source and repartition topics.",
+  ],
+  [
+    "naru.streams.dropped.records",
+    "dropped-records-total",
+    "Late, invalid or failed records that were dropped.",
+  ],
+  ["naru.streams.restored.records", "restore-total", "Records read to restore state stores."],
+] as const satisfies readonly (readonly [string, keyof StreamsMetrics, string])[];
+
+/** Keeps the counters of several instances in one process apart. */
+let instanceCount = 0;
+
+/**
+ * Reports an instance's metrics to OpenTelemetry, if its API is installed. The values are read when
+ * the SDK collects them, so processing does no extra work. Returns a function that stops reporting.
+ */
+export function observeInstance(instance: ObservedInstance): () => void {
+  const api = optionalModule("@opentelemetry/api", import.meta.url) as
+    | typeof import("@opentelemetry/api")
+    | undefined;
+  if (api === undefined) return () => {};
+  const meter = api.metrics.getMeter("@naru/streams");
+  const unit = "{record}";
+  const totals = counters.map(([name, , description]) =>
+    meter.createObservableCounter(name, { unit, description }),
+  );
+  const lag = meter.createObservableGauge("naru.streams.lag", {
+    unit,
+    description: "Unprocessed records of a running task's input partition.",
+  });
+  const remaining = meter.createObservableGauge("naru.streams.restore.remaining", {
+    unit,
+    description: "Offsets left to read in the state stores that are being restored.",
+  });
+  instanceCount += 1;
+  const common = {
+    "messaging.system": "kafka",
+    "messaging.consumer.group.name": instance.host.settings.applicationId,
+    "naru.streams.instance": instanceCount,
+  };
+  const attributesOf = ({ topic, partition }: TopicPartition): Attributes => ({
+    ...common,
+    "messaging.destination.name": topic,
+    "messaging.destination.partition.id": String(partition),
+  });
+  const collect: BatchObservableCallback = (result) => {
+    for (const [at, [, key]] of counters.entries())
+      result.observe(totals[at]!, instance.host.metrics[key], common);
+    for (const input of instance.local?.running.flatMap((task) => task.lags()) ?? [])
+      result.observe(lag, input.lag, attributesOf(input));
+    const left = [...instance.restorations].reduce((sum, each) => sum + each.remainingCount, 0);
+    result.observe(remaining, left, common);
+  };
+  const instruments = [...totals, lag, remaining];
+  meter.addBatchObservableCallback(collect, instruments);
+  return () => meter.removeBatchObservableCallback(collect, instruments);
+}
