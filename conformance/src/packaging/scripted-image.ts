@@ -1,0 +1,71 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { repository } from "@naru/harness/brokers/naru";
+import { output, RunningProcess } from "@naru/harness/processes";
+
+const STEP_LIMIT_MS = 600_000;
+
+/**
+ * Runs the Dockerfile's instructions without Docker, with their absolute paths moved below `root`.
+ * This machine replaces the base image, and the current user replaces USER.
+ */
+export class ScriptedImage {
+  readonly #root: string;
+  readonly #env: Record<string, string> = {};
+  readonly #commands = new Map<string, string[]>();
+  #cwd: string;
+
+  constructor(root: string) {
+    this.#root = this.#cwd = root;
+  }
+
+  /** Moves the image's paths in a text below the root. */
+  relocate(text: string): string {
+    return text.replaceAll(/\/(opt|mnt|var\/lib)\//g, `${this.#root}$&`);
+  }
+
+  async runStage(index: number): Promise<void> {
+    const text = fs.readFileSync(`${repository}/Dockerfile`, "utf8").replaceAll("\\\n", "");
+    const stage = this.relocate(text).split(/^FROM .*/m)[index + 1]!;
+    for (const [, instruction = "", rest = ""] of stage.matchAll(/^([A-Z]+) (.*)/gm))
+      await this.#run(instruction, rest);
+  }
+
+  /** Runs the entry point, like `docker run`. */
+  start(env: Record<string, string>, words = this.#commands.get("CMD")!): RunningProcess {
+    return this.#spawn([...this.#commands.get("ENTRYPOINT")!, ...words], env);
+  }
+
+  async isHealthy(env: Record<string, string>): Promise<boolean> {
+    return (await this.#spawn(this.#commands.get("HEALTHCHECK")!, env).exited).code === 0;
+  }
+
+  #spawn([command = "", ...words]: string[], env: Record<string, string>): RunningProcess {
+    return new RunningProcess(command, words, { cwd: this.#cwd, env: { ...this.#env, ...env } });
+  }
+
+  async #run(instruction: string, rest: string): Promise<void> {
+    if (instruction === "WORKDIR") fs.mkdirSync((this.#cwd = rest), { recursive: true });
+    else if (instruction === "COPY") await this.#copy(rest.split(" ").slice(-2));
+    else if (instruction === "RUN") await this.#shell(rest.replace("1000:0", "$(id -u)"));
+    else if (instruction === "ENV") {
+      const [name = "", value] = rest.split("=");
+      this.#env[name] = await this.#shell(`printf %s "${value}"`);
+    } else if (["HEALTHCHECK", "ENTRYPOINT", "CMD"].includes(instruction))
+      this.#commands.set(instruction, JSON.parse(rest.slice(rest.indexOf("["))));
+    else if (!["USER", "VOLUME", "EXPOSE"].includes(instruction))
+      throw new Error(`Unsupported instruction ${instruction}.`);
+  }
+
+  async #copy([from = "", to = ""]: string[]): Promise<void> {
+    const [source, target] = [path.resolve(repository, from), path.resolve(this.#cwd, to)];
+    if (from === ".") await this.#shell(`git -C "${source}" archive HEAD | tar -x -C "${target}"`);
+    else if (from.endsWith(".sh"))
+      fs.writeFileSync(target, this.relocate(fs.readFileSync(source, "utf8")));
+    else fs.copyFileSync(source, target);
+  }
+
+  #shell(script: string): Promise<string> {
+    return output("sh", ["-c", script], { cwd: this.#cwd, env: this.#env, limitMs: STEP_LIMIT_MS });
+  }
+}
