@@ -9,6 +9,8 @@ import { springBootSettings } from "./applications/listener/spring-boot.suite.ts
 import { springRetryTopics } from "./applications/listener/spring-retry-topics.suite.ts";
 import { consoleSuite } from "./applications/operations/console.suite.ts";
 import { lab } from "./applications/operations/lab.suite.ts";
+import { brokerAlerts } from "./applications/operations/broker-alerts.suite.ts";
+import { brokerJmx } from "./applications/operations/broker-jmx.suite.ts";
 import { monitorExporters } from "./applications/operations/monitor-exporters.suite.ts";
 import { monitor } from "./applications/operations/monitor.suite.ts";
 import { streamsKills } from "./applications/streams/streams-kills.suite.ts";
@@ -60,6 +62,7 @@ import { mirrorMakerSuite } from "./kafka-tools/mirror-maker.suite.ts";
 import { perfToolParity } from "./kafka-tools/perf-tool-parity.suite.ts";
 import { sameOutput } from "./kafka-tools/same-output.suite.ts";
 import { transactionsToolParity } from "./kafka-tools/transactions-tool-parity.suite.ts";
+import { container } from "./packaging/container.suite.ts";
 import { install } from "./packaging/install.suite.ts";
 import { packedClient } from "./packaging/packed-client.suite.ts";
 import { packedKafkajs } from "./packaging/packed-kafkajs.suite.ts";
@@ -105,6 +108,8 @@ export const suites: readonly Suite[] = [
   listener,
   monitor,
   monitorExporters,
+  brokerAlerts,
+  brokerJmx,
   consoleSuite,
   kcat,
   kafkajs,
@@ -113,6 +118,7 @@ export const suites: readonly Suite[] = [
   kafkaPythonSuite,
   platformatic,
   install,
+  container,
   packedPackages,
   packedClient,
   packedKafkajs,

@@ -11,6 +11,8 @@ export interface KafkaStartOptions extends StartOptions {
   readonly format?: readonly string[];
   /** Apache Kafka version. Default: the version in pom.xml. */
   readonly version?: string;
+  /** Additional JVM flags, such as system properties. */
+  readonly jvmFlags?: readonly string[];
 }
 
 /** Selects metadata.version 25, which every Apache Kafka 4.x opens and Naru uses by default. */
@@ -36,6 +38,7 @@ export async function startKafka(options: KafkaStartOptions = {}): Promise<Runni
   const words = kafkaNodeArguments(properties, {
     heap: "-Xms256M -Xmx1G",
     version: options.version,
+    jvmFlags: options.jvmFlags ?? [],
   });
   return startBrokerProcess({ command: "java", words, port, folder });
 }

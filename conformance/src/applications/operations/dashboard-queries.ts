@@ -33,11 +33,23 @@ const foreignQueries = [
  * all.
  */
 export function dashboardQueries(variables: Readonly<Record<string, string>>): string[] {
-  const { panels } = JSON.parse(
-    fs.readFileSync(path.join(monitoringFolder, "grafana-dashboard.json"), "utf8"),
-  ) as { panels: { targets: { expr: string }[] }[] };
-  const own = panels.flatMap(({ targets }) => targets.map(({ expr }) => expr));
-  return [...foreignQueries, ...own].map((query) =>
+  return withVariables([...foreignQueries, ...queriesOf("grafana-dashboard.json")], variables);
+}
+
+/** Returns the queries of the broker dashboard, with their variables filled. */
+export function brokerDashboardQueries(variables: Readonly<Record<string, string>>): string[] {
+  return withVariables(queriesOf("broker-dashboard.json"), variables);
+}
+
+function queriesOf(file: string): string[] {
+  const { panels } = JSON.parse(fs.readFileSync(path.join(monitoringFolder, file), "utf8")) as {
+    panels: { targets: { expr: string }[] }[];
+  };
+  return panels.flatMap(({ targets }) => targets.map(({ expr }) => expr));
+}
+
+function withVariables(queries: string[], variables: Readonly<Record<string, string>>): string[] {
+  return queries.map((query) =>
     query.replace(/\$(\w+)/g, (_, name: string) => variables[name] ?? ".*"),
   );
 }

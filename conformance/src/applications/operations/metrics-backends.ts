@@ -27,8 +27,13 @@ export function startPrometheus(
     authorization: { credentials: token },
     static_configs: [{ targets: [target], labels }],
   }));
+  return servePrometheus(folder, { scrape_configs: jobs });
+}
+
+/** Starts Prometheus with a configuration. */
+export function servePrometheus(folder: string, config: object): Promise<Served> {
   const words = [
-    configFlag(folder, "prometheus", { scrape_configs: jobs }),
+    configFlag(folder, "prometheus", config),
     `--storage.tsdb.path=${folder}/tsdb`,
     "--web.listen-address",
   ];

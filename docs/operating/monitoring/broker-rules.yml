@@ -1,0 +1,92 @@
+# Scrape the brokers and controllers of each cluster in one job whose name starts with "naru".
+groups:
+  - name: naru-brokers
+    rules:
+      - alert: NaruNodeDown
+        expr: up{job=~"naru.*"} == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} does not respond to scrapes."
+      - alert: NaruNodeNotReady
+        expr: naru_ready == 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is not ready. /readyz returns the reason."
+      - alert: NaruNoActiveController
+        expr: (sum by (job) (kafka_controller_kafkacontroller_activecontrollercount) or 0 * count by (job) (naru_ready)) != 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.job }} has {{ $value }} active controllers."
+      - alert: NaruBrokerFenced
+        expr: kafka_controller_kafkacontroller_fencedbrokercount > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} registered brokers are fenced."
+      - alert: NaruOfflinePartitions
+        expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} partitions have no leader."
+      - alert: NaruUnderReplicatedPartitions
+        expr: kafka_server_replicamanager_underreplicatedpartitions > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} leads {{ $value }} under-replicated partitions."
+      - alert: NaruUnderMinIsr
+        expr: kafka_server_replicamanager_underminisrpartitioncount > 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} rejects acks=all writes to {{ $value }} partitions."
+      - alert: NaruOfflineReplicas
+        expr: kafka_server_replicamanager_offlinereplicacount > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} damaged or unwritable replicas."
+      - alert: NaruUncleanLeaderElection
+        expr: increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m]) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "An unclean leader election may have lost acknowledged records."
+      - alert: NaruDiskSpaceLow
+        expr: naru_disk_free_bytes / naru_disk_size_bytes < 0.15
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk free."
+      - alert: NaruDiskUnwritable
+        expr: kafka_log_logmanager_offlinelogdirectorycount > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is full or stalled."
+      - alert: NaruDiskSyncSlow
+        expr: naru_disk_sync_seconds{quantile="0.99"} > 0.5
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Syncs on {{ $labels.instance }} take {{ $value | humanizeDuration }}."
+      - alert: NaruEventLoopBusy
+        expr: kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent < 0.2
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is close to the capacity of one CPU core."
+      - alert: NaruHangingTransaction
+        expr: kafka_server_replicamanager_partitionswithlatetransactionscount > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has a hanging transaction. Run 'naru transaction find-hanging'."
+      - alert: NaruCompactionFailed
+        expr: kafka_log_logcleanermanager_uncleanable_partitions_count > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} cannot compact {{ $value }} logs."
