@@ -18,6 +18,9 @@ import { logConfigOf } from "./log-settings.ts";
 import { nameOf, type Logs } from "./logs.ts";
 import type { TopicMetrics } from "../metrics/topic-metrics.ts";
 
+/** A new leader creates a file. Thousands at once would block health checks and heartbeats. */
+const PARTITIONS_PER_ITERATION = 200;
+
 export interface PublisherOptions {
   readonly clock: Clock;
   readonly nodeId: number;
@@ -118,7 +121,11 @@ export class MetadataPublisher {
     const own = changes.filter(({ after }) => after.replicas.includes(nodeId));
     await this.#deleteLogs(delta.topics.deleted, changes);
     await this.#openLogs(own);
-    await forEachConcurrently(own, logs.opensAtOnce, (change) => this.#takePartition(change));
+    for (let at = 0; at < own.length; at += PARTITIONS_PER_ITERATION) {
+      if (at > 0) await this.#options.clock.after(0);
+      const some = own.slice(at, at + PARTITIONS_PER_ITERATION);
+      await forEachConcurrently(some, logs.opensAtOnce, (change) => this.#takePartition(change));
+    }
     await fetchers.resize();
     this.#applyConfigs(delta);
     this.#show(delta);
