@@ -11,9 +11,9 @@ COPY docker/entrypoint.sh entrypoint.sh
 RUN npm install --prefix . --cache .npm --ignore-scripts --no-audit --no-fund ./naru.tgz \
   && rm -r .npm \
   && chmod 755 entrypoint.sh
-# Apache's image has its tools in /opt/kafka/bin, and Confluent's names them without ".sh".
+# Apache's image has its tools in /opt/kafka/bin, and Confluent's in /usr/bin without ".sh".
 RUN ln -s /opt/naru/node_modules/naru /opt/kafka \
-  && for tool in /opt/kafka/bin/*.sh; do ln -s "$tool" "${tool%.sh}"; done
+  && for tool in /opt/kafka/bin/*.sh; do ln -s "$tool" "/usr/bin/$(basename "$tool" .sh)"; done
 # Group 0 may write, because OpenShift runs containers with an arbitrary user ID.
 RUN mkdir -p /var/lib/kafka/data \
   && chown -R 1000:0 /var/lib/kafka \

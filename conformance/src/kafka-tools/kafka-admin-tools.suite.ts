@@ -7,6 +7,8 @@ import { WireConnection } from "@naru/harness/wire/connection";
 import { batchOf, createTopic, produce, textRecord } from "@naru/harness/wire/topic";
 import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
 import { checkFeatures } from "./features-checks.ts";
+import { naruCommand } from "@naru/harness/brokers/naru";
+import { output } from "@naru/harness/processes";
 
 interface Tooled {
   readonly check: Check;
@@ -31,6 +33,7 @@ export const kafkaAdminTools: Suite = {
     await checkTopicConfigs(tooled);
     await checkBrokerConfigs(tooled);
     await checkCluster(tooled, broker.folder);
+    await checkApiVersions(tooled, broker.folder);
     await checkFeatures(broker, { tools, check });
   },
 };
@@ -199,12 +202,6 @@ async function checkCluster({ check, tools, server }: Tooled, folder: string): P
     const endpoints = await tools.output("kafka-cluster", ["list-endpoints", ...server]);
     assert.match(endpoints, /\n1\s+127\.0\.0\.1\s+\d+\s/);
   });
-  await check("kafka-broker-api-versions lists what is served", async () => {
-    const text = await tools.output("kafka-broker-api-versions", server);
-    assert.match(text, /\(id: 1 rack: null isFenced: false\) -> \(\n/);
-    assert.match(text, /\tProduce\(0\): 0 to 13 \[usable: 13\]/);
-    assert.match(text, /\tApiVersions\(18\): 0 to 4 \[usable: 4\]/);
-  });
   await check("kafka-features describe shows what is finalized", async () => {
     const text = await tools.output("kafka-features", [...server, "describe"]);
     assert.match(
@@ -232,4 +229,17 @@ async function checkCluster({ check, tools, server }: Tooled, folder: string): P
     assert.match(replication, /^NodeId\s+DirectoryId\s+LogEndOffset\s+Lag\s+/);
     assert.match(replication, /\n1\s+\S{22}\s+\d+\s+0\s+\d+\s+\d+\s+Leader/);
   });
+}
+
+async function checkApiVersions({ check, tools, server }: Tooled): Promise<void> {
+  await check(
+    "kafka-broker-api-versions lists the APIs, and Naru's tool prints the same",
+    async () => {
+      const text = await tools.output("kafka-broker-api-versions", server);
+      assert.match(text, /\(id: 1 rack: null isFenced: false\) -> \(\n/);
+      assert.match(text, /\tProduce\(0\): 0 to 13 \[usable: 13\]/);
+      assert.match(text, /\tApiVersions\(18\): 0 to 4 \[usable: 4\]/);
+      assert.equal(await output(naruCommand, ["kafka-broker-api-versions", ...server]), text);
+    },
+  );
 }

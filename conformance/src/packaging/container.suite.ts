@@ -108,7 +108,10 @@ async function useBroker(
     const kcat = ["-b", address, "-t", "greetings", "-m", "50"];
     await output("kcat", [...kcat, "-P"], { input: "hello\n" });
     assert.equal(await output("kcat", [...kcat, "-C", "-c1"]), "hello\n");
-    for (const name of [image.relocate("/opt/kafka/bin/kafka-topics.sh"), "kafka-topics"]) {
+    for (const name of [
+      image.relocate("/opt/kafka/bin/kafka-topics.sh"),
+      image.relocate("/usr/bin/kafka-topics"),
+    ]) {
       const tool = image.start(env, [name, "--list", "--bootstrap-server", address]);
       await tool.exited;
       assert.equal(tool.stdout, "greetings\n", tool.stderr);

@@ -17,11 +17,12 @@ export class ScriptedImage {
 
   constructor(root: string) {
     this.#root = this.#cwd = root;
+    fs.mkdirSync(this.relocate("/usr/bin"), { recursive: true });
   }
 
   /** Moves the image's paths in a text below the root. */
   relocate(text: string): string {
-    return text.replaceAll(/\/(opt|mnt|var\/lib)\//g, `${this.#root}$&`);
+    return text.replaceAll(/\/(opt|mnt|usr|var\/lib)\//g, `${this.#root}$&`);
   }
 
   async runStage(index: number): Promise<void> {

@@ -10,6 +10,7 @@ import { flags as producerPerfTestFlags } from "./kafka-tools/kafka-producer-per
 import { flags as consumerPerfTestFlags } from "./kafka-tools/kafka-consumer-perf-test/flags.ts";
 import { flags as e2eLatencyFlags } from "./kafka-tools/kafka-e2e-latency/flags.ts";
 import { flags as getOffsetsFlags } from "./kafka-tools/kafka-get-offsets/flags.ts";
+import { flags as apiVersionsFlags } from "./kafka-tools/kafka-broker-api-versions/flags.ts";
 import { flags as leaderElectionFlags } from "./kafka-tools/kafka-leader-election/flags.ts";
 import { flags as reassignFlags } from "./kafka-tools/kafka-reassign-partitions/flags.ts";
 import { flags as groupsFlags } from "./kafka-tools/kafka-groups/flags.ts";
@@ -248,6 +249,14 @@ const lookAlikes: readonly LookAlike[] = [
       "--execute --reassignment-json-file plan.json --throttle 50000000",
       "--verify --reassignment-json-file plan.json",
     ],
+  },
+  {
+    name: "kafka-broker-api-versions",
+    text: [
+      "Exits with 1 at once if no bootstrap server responds. An unreachable broker is listed with its error.",
+    ],
+    flags: apiVersionsFlags,
+    examples: ["--command-config client.properties"],
   },
   {
     name: "kafka-leader-election",

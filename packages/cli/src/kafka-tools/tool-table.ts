@@ -7,6 +7,9 @@ type KafkaTool = (words: readonly string[], services: Services, io: Io) => Promi
 export const kafkaTools = {
   "kafka-acls": async (): Promise<KafkaTool> =>
     (await import("./kafka-acls/kafka-acls.ts")).kafkaAcls,
+  "kafka-broker-api-versions": async (): Promise<KafkaTool> =>
+    (await import("./kafka-broker-api-versions/kafka-broker-api-versions.ts"))
+      .kafkaBrokerApiVersions,
   "kafka-storage": async (): Promise<KafkaTool> =>
     (await import("./kafka-storage/kafka-storage.ts")).kafkaStorage,
   "kafka-console-consumer": async (): Promise<KafkaTool> =>

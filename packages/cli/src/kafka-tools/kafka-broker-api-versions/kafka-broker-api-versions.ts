@@ -1,0 +1,63 @@
+import type { Cluster } from "@naru/client/tools";
+import { chooseVersion, type BrokerVersions } from "@naru/connection";
+import { apis, type ApiDefinition } from "@naru/protocol";
+import { messageOf } from "@naru/runtime";
+import { printText, type Io } from "../../io.ts";
+import type { Services } from "../../services.ts";
+import { orFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
+import { flags } from "./flags.ts";
+
+const about = "Lists the API versions that each broker supports.";
+
+/** Apache Kafka's kafka-broker-api-versions, which many Compose files use as a health check. */
+export function kafkaBrokerApiVersions(
+  words: readonly string[],
+  services: Services,
+  io: Io,
+): Promise<number> {
+  return runTool({ flags, about, aboutWithoutWords: about }, { words, io }, (given) =>
+    orFailure(io, async () => {
+      const servers = given.text("bootstrap-server");
+      if (servers === undefined) throw withUsage('Missing required argument "[bootstrap-server]"');
+      const settings = await settingsOf(given.text("command-config"), { services, io });
+      const cluster = await services.connect(servers, settings);
+      await printBrokers(cluster, io).finally(() => cluster.close());
+      return 0;
+    }),
+  );
+}
+
+async function printBrokers(cluster: Cluster, io: Io): Promise<void> {
+  await cluster.refresh([]);
+  for (const { nodeId, host, port, rack } of cluster.metadata.brokers.values()) {
+    // Metadata lists only unfenced brokers.
+    const broker = `${host}:${port} (id: ${nodeId} rack: ${rack ?? null} isFenced: false) ->`;
+    try {
+      const { versions } = await cluster.connection(nodeId);
+      io.out(`${broker} (`);
+      printText(io, `${versionLines(versions).join(",\n")}\n)`);
+    } catch (error) {
+      io.out(`${broker} ERROR: ${messageOf(error)}`);
+    }
+  }
+}
+
+function versionLines(versions: BrokerVersions): string[] {
+  const known: ApiDefinition[] = Object.values(apis);
+  const byKey = new Map(known.map((api) => [api.key, api]));
+  const expected = known
+    .filter(({ listeners }) => listeners.includes("broker"))
+    .map(({ key }) => key);
+  return [...new Set([...expected, ...versions.keys()])]
+    .sort((a, b) => a - b)
+    .map((key) => {
+      const [api, range] = [byKey.get(key), versions.get(key)];
+      const name = `\t${api?.name ?? "UNKNOWN"}(${key})`;
+      if (range === undefined) return `${name}: UNSUPPORTED`;
+      const line = `${name}: ${range.min === range.max ? range.min : `${range.min} to ${range.max}`}`;
+      if (api === undefined) return line;
+      const usable = chooseVersion(api, versions);
+      if (usable !== undefined) return `${line} [usable: ${usable}]`;
+      return `${line} [unusable: node too ${range.max < api.minVersion ? "old" : "new"}]`;
+    });
+}
