@@ -2,7 +2,7 @@
 // the last one in which the event loop did not come round, by the clock and by its thread's
 // processor time. Both are up to one tick too high.
 // Plain JavaScript, for stripping types would add to the memory that is measured.
-const TICK_MS = 10;
+const TICK_MS = Number(process.env["TURN_TICK_MS"] ?? 10);
 
 function now() {
   const { user, system } = process.threadCpuUsage();

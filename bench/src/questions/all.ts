@@ -8,6 +8,7 @@ import { kafkajsQuestion } from "./kafkajs.ts";
 import { keyedClusterQuestion, keyedQuestion } from "./keyed.ts";
 import { listenerQuestion } from "./listener.ts";
 import { memoryQuestion } from "./memory.ts";
+import { metricsQuestion } from "./metrics.ts";
 import { consoleCostQuestion } from "./console-cost.ts";
 import { consoleQuestion } from "./console.ts";
 import { monitorQuestion } from "./monitor.ts";
@@ -42,6 +43,7 @@ export const questions: readonly Question[] = [
   secureStartQuestion,
   loginTimeQuestion,
   memoryQuestion,
+  metricsQuestion,
   inProcessQuestion,
   testClusterQuestion,
   replicationQuestion,

@@ -3,7 +3,7 @@ import { isLoopbackHost } from "../config/listeners.ts";
 import type { NodeMetrics } from "./node-metrics.ts";
 import { prometheusText, type Family } from "./prometheus-text.ts";
 
-/** Returns the handler of `/metrics`, `/healthz` and `/readyz` for a server that binds to `host`. */
+/** Returns the handler of `/metrics`, `/healthz` and `/readyz` for a server bound to `host`. */
 export function metricsRoutes(
   metrics: NodeMetrics,
   host: string,

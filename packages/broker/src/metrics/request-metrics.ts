@@ -13,6 +13,14 @@ const phases = {
   remote: "Milliseconds that a handled request waited for the disk, replicas or new records.",
 } as const;
 
+/**
+ * Separating local from remote time takes another clock reading, so a busy API is sampled. The
+ * interval is a prime, which does not align with a client's number of requests in flight.
+ */
+const SAMPLE_AFTER_COUNT = 1_000;
+const SAMPLE_INTERVAL = 17;
+const NOT_SAMPLED = -1;
+
 /** The measurements of one value of the `request` label. */
 class RequestSeries {
   readonly request: string;
@@ -21,15 +29,28 @@ class RequestSeries {
   readonly total = new Latency();
   readonly local = new Latency();
   readonly remote = new Latency();
+  #windowCount = 0;
 
   constructor(request: string) {
     this.request = request;
+  }
+
+  /** Returns whether to measure the local and remote time of the next request. */
+  sample(): boolean {
+    const count = (this.#windowCount += 1);
+    return count <= SAMPLE_AFTER_COUNT || count % SAMPLE_INTERVAL === 0;
+  }
+
+  rotate(): void {
+    for (const latency of [this.total, this.local, this.remote]) latency.rotate();
+    this.#windowCount = 0;
   }
 
   record({ request, deferredMs }: ObservedCall, nowMs: number): void {
     const { apiVersion, receivedMs } = request;
     this.countByVersion[apiVersion] = (this.countByVersion[apiVersion] ?? 0) + 1;
     this.total.record(nowMs - receivedMs);
+    if (deferredMs === undefined ? !this.sample() : deferredMs === NOT_SAMPLED) return;
     this.local.record((deferredMs ?? nowMs) - receivedMs);
     this.remote.record(nowMs - (deferredMs ?? nowMs));
   }
@@ -51,13 +72,13 @@ export class RequestMetrics implements RequestObserver {
   }
 
   deferred(call: ObservedCall): void {
-    call.deferredMs = this.#clock.monotonicMs();
+    call.deferredMs = this.#seriesOf(call).sample() ? this.#clock.monotonicMs() : NOT_SAMPLED;
   }
 
   completed(call: ObservedCall, response: unknown): void {
     const { api } = call;
     const nowMs = this.#clock.monotonicMs();
-    const series = (this.#byApiKey[api.key] ??= new RequestSeries(api.name));
+    const series = this.#seriesOf(call);
     series.record(call, nowMs);
     forEachErrorCode(api, response, series.countError);
     if (api.key !== FETCH_KEY) return;
@@ -68,9 +89,7 @@ export class RequestMetrics implements RequestObserver {
 
   /** Starts a new window of all histograms. */
   rotate(): void {
-    for (const { total, local, remote } of this.#all) {
-      for (const latency of [total, local, remote]) latency.rotate();
-    }
+    for (const series of this.#all) series.rotate();
   }
 
   *families(): Iterable<Family> {
@@ -83,6 +102,10 @@ export class RequestMetrics implements RequestObserver {
       const series = all.map((each) => [labels({ request: each.request }), each[phase]] as const);
       yield* latencyFamilies(`${PREFIX}${phase}timems`, phases[phase], series);
     }
+  }
+
+  #seriesOf({ api }: ObservedCall): RequestSeries {
+    return (this.#byApiKey[api.key] ??= new RequestSeries(api.name));
   }
 
   get #all(): RequestSeries[] {
