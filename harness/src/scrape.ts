@@ -1,4 +1,4 @@
-/** Scrapes a Prometheus endpoint. The keys are series as they are printed: `name{label="value"}`. */
+/** Scrapes a Prometheus endpoint. The keys are series as printed: `name{label="value"}`. */
 export async function scrape(url: string): Promise<Map<string, number>> {
   // A server may close an idle connection just as it is reused.
   const response = await fetch(url, { headers: { connection: "close" } });

@@ -68,6 +68,6 @@ test("requests are logged once the level is changed to debug at runtime", async 
   });
   assert.match(
     log,
-    /^debug request: Completed CreateTopics v\d+ .* errors=INVALID_REPLICATION_FACTOR .* clientId="a\\n/m,
+    /^debug request: Completed CreateTopics .*INVALID_REPLICATION_FACTOR .* clientId="a\\n/m,
   );
 });

@@ -148,6 +148,28 @@ test("a dedicated controller reports fenced brokers and offline partitions", asy
   });
 });
 
+test("a broker that misses its heartbeats is unready", async () => {
+  await using controller = await startController({
+    port: 0,
+    config: { "node.id": 100, "broker.session.timeout.ms": 500 },
+  });
+  const port = await freePort();
+  await using broker = await startBroker({
+    config: {
+      "naru.metrics.port": port,
+      "process.roles": "broker",
+      "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
+      "broker.heartbeat.interval.ms": 600_000,
+    },
+  });
+  await until(
+    "the fencing",
+    WAIT_MS,
+    async () => (await probe(port, "/readyz")) === "503 fenced" || undefined,
+  );
+  await assertMetrics(broker, { naru_ready: 0 });
+});
+
 test("a failed authentication is counted", async () => {
   await using broker = await startBroker({ config, security: { users: { alice: "secret" } } });
   const sasl = { mechanism: "SCRAM-SHA-512", username: "alice", password: "wrong" } as const;

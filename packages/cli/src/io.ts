@@ -41,7 +41,7 @@ export function processIo(): Io {
   const { signal: outputEnded } = end;
   // A command is not ended here: it may be in the middle of a change, or have a group to leave.
   stdout.on("error", (error: NodeJS.ErrnoException) => {
-    if (error.code === "EPIPE") end.abort();
+    if (error.code === "EPIPE" || (error.code === "EIO" && stdout.isTTY)) end.abort();
     else if (!outputEnded.aborted) process.exit(1);
   });
   let progressLength = 0;

@@ -10,7 +10,7 @@ export interface StoppedPartition extends TopicPartition {
 /** A snapshot of a listener, including the consumers of its retry and dead-letter topics. */
 export interface ListenerState {
   readonly id: string;
-  /** "failed" means that an error stopped the listener. It stays stopped until `start` is called. */
+  /** "failed" means that an error stopped the listener. Call `start` to restart it. */
   readonly status: "stopped" | "starting" | "running" | "failed";
   /** The error message of a failed listener. */
   readonly error: string | undefined;

@@ -48,7 +48,9 @@ export const brokerJmx: Suite = {
   async run({ check, note }) {
     await check("records in, bytes in and replica counts agree", async () => {
       const found = await measureNaru();
-      note([...TOPIC_METERS, ...GAUGES].map((name, at) => `${name}=${found[at]}`).join(" "));
+      note(
+        [...TOPIC_METERS, ...GAUGES].map((name, at) => `${name}=${String(found[at])}`).join(" "),
+      );
       assert.deepEqual(found, await measureKafka());
     });
   },

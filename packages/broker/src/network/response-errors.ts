@@ -1,6 +1,6 @@
 import type { AnyApi } from "./api.ts";
 
-/** Calls `found` with each error code in a response, including those of its topics and partitions. */
+/** Calls `found` with each error code in a response, including those of nested results. */
 export function forEachErrorCode(
   api: AnyApi,
   response: unknown,

@@ -48,8 +48,13 @@ export function readControllerOptions(options: BrokerOptions): ParsedBrokerConfi
   return readOptions({ ...options, config }, { name: "CONTROLLER", port: 9093 });
 }
 
+/** Returns whether the node keeps its data in memory. */
+export function usesMemory(options: BrokerOptions): boolean {
+  return options.memory ?? (options.dataDir === undefined && !namesFolder(options));
+}
+
 /** Whether the configuration keys in the options set a data directory. */
-export function namesFolder({ config = {}, configEntries = [] }: BrokerOptions): boolean {
+function namesFolder({ config = {}, configEntries = [] }: BrokerOptions): boolean {
   const isFolder = (key: string): boolean => key === "log.dirs" || key === "log.dir";
   return Object.keys(config).some(isFolder) || configEntries.some(({ key }) => isFolder(key));
 }

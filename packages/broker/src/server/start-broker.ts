@@ -17,7 +17,7 @@ import type { NetworkLimits } from "../network/network-limits.ts";
 import { SocketServer } from "../network/socket-server.ts";
 import { advertisedListeners } from "./advertised-listeners.ts";
 import { BrokerLifecycle } from "./broker-lifecycle.ts";
-import { namesFolder, readBrokerOptions, type BrokerOptions } from "./broker-options.ts";
+import { readBrokerOptions, usesMemory, type BrokerOptions } from "./broker-options.ts";
 import { BrokerServices } from "./broker-services.ts";
 import type { Broker } from "./broker.ts";
 import { closeCoordinators, coordinatorsOf } from "./coordinators.ts";
@@ -56,13 +56,13 @@ const MEMORY_FOLDER = "/naru-in-memory";
 export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
   const given = completeRuntime(asked.runtime ?? nodeRuntime());
   const options = { ...asked, security: withSuperuser(asked.security, given.random) };
-  const isInMemory = options.memory ?? (options.dataDir === undefined && !namesFolder(options));
+  const isInMemory = usesMemory(options);
   const parsed = readBrokerOptions(isInMemory ? inMemory(options) : options);
   const logger = new RootLogger(options.logger ?? silentLogger);
   for (const note of parsed.notes) logger.warn(note);
   const runtime = isInMemory ? withMemoryDisk(given) : given;
   const metricsEndpoint = await openMetricsEndpoint(runtime, logger, parsed);
-  const { metrics, settings = parsed } = metricsEndpoint ?? {};
+  const { metrics, settings } = metricsEndpoint ?? { settings: parsed };
   let start: BrokerStart | undefined;
   try {
     const security = new NodeSecurity({

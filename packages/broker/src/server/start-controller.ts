@@ -1,6 +1,6 @@
 import { componentLogger, deferred, silentLogger } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
-import { namesFolder, readControllerOptions, type BrokerOptions } from "./broker-options.ts";
+import { readControllerOptions, usesMemory, type BrokerOptions } from "./broker-options.ts";
 import { restoreController } from "./metadata-log/restore-controller.ts";
 import { dataPathOf, openData, type OpenedData } from "./opened-data.ts";
 import { NodeSecurity } from "./security/node-security.ts";
@@ -39,7 +39,7 @@ export async function startController(asked: ControllerOptions): Promise<Control
   const given = asked.runtime ?? nodeRuntime();
   const options = { ...asked, security: withSuperuser(asked.security, given.random) };
   const { logger = silentLogger, restoreFrom = [] } = options;
-  const isInMemory = options.memory ?? (options.dataDir === undefined && !namesFolder(options));
+  const isInMemory = usesMemory(options);
   const settings = readControllerOptions(
     isInMemory ? { ...options, dataDir: MEMORY_FOLDER } : options,
   );

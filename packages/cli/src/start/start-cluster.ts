@@ -40,9 +40,7 @@ export async function startCluster(
     );
     return 1;
   }
-  const entries = secure?.entries ?? (await configEntries(options, services.readText));
-  const shared = sharedWords(options, entries, secure);
-  const firstMetricsPort = metricsPortOf(options, entries);
+  const { shared, firstMetricsPort } = await readSettings(options, services, secure);
   const begin = (name: string, port: number, own: readonly string[], index = brokers): Member => {
     const place = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
     const metricsPort = firstMetricsPort && firstMetricsPort + index;
@@ -81,6 +79,18 @@ export async function startCluster(
   await Promise.all(members.map(({ node }) => node.stop()));
   await Promise.all(controllers.map(({ node }) => node.stop()));
   return isUp ? 0 : 1;
+}
+
+async function readSettings(
+  options: StartOptions,
+  { readText }: Services,
+  secure: SecureStart | undefined,
+): Promise<{ shared: string[]; firstMetricsPort: number | undefined }> {
+  const entries = secure?.entries ?? (await configEntries(options, readText));
+  return {
+    shared: sharedWords(options, entries, secure),
+    firstMetricsPort: metricsPortOf(options, entries),
+  };
 }
 
 /** Returns the first of the nodes' consecutive metrics ports, or undefined without metrics. */

@@ -21,7 +21,7 @@ export async function brokers({ view, caller }: HandlerContext): Promise<BrokerR
   }).sort((a, b) => a.nodeId - b.nodeId);
 }
 
-/** Reads the metrics port with the caller's own client, so that the broker authorizes the caller. */
+/** Reads the metrics port with the caller's client, so that the broker authorizes the caller. */
 export async function brokerMetrics({
   input,
   view,
