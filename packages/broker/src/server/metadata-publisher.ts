@@ -122,7 +122,7 @@ export class MetadataPublisher {
     await this.#deleteLogs(delta.topics.deleted, changes);
     await this.#openLogs(own);
     for (let at = 0; at < own.length; at += PARTITIONS_PER_ITERATION) {
-      if (at > 0) await this.#options.clock.after(0);
+      if (at > 0) await this.#options.clock.after(1);
       const some = own.slice(at, at + PARTITIONS_PER_ITERATION);
       await forEachConcurrently(some, logs.opensAtOnce, (change) => this.#takePartition(change));
     }
