@@ -33,7 +33,7 @@ export const kafkaAdminTools: Suite = {
     await checkTopicConfigs(tooled);
     await checkBrokerConfigs(tooled);
     await checkCluster(tooled, broker.folder);
-    await checkApiVersions(tooled, broker.folder);
+    await checkApiVersions(tooled);
     await checkFeatures(broker, { tools, check });
   },
 };
