@@ -1,11 +1,12 @@
-import type {
-  AssertionError,
-  Connection,
-  Listener,
-  Logger,
-  Receiver,
-  Runtime,
-  Timer,
+import {
+  componentLogger,
+  type AssertionError,
+  type Connection,
+  type Listener,
+  type Logger,
+  type Receiver,
+  type Runtime,
+  type Timer,
 } from "@naru/runtime";
 
 import { openGuard, type Guard } from "../security/guard.ts";
@@ -19,7 +20,7 @@ import { DescriptorBudget } from "./descriptor-budget.ts";
 import { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 import { RejectionLog } from "./rejection-log.ts";
-import { RequestDispatch, type RequestTable } from "./request-dispatch.ts";
+import { RequestDispatch, type RequestObserver, type RequestTable } from "./request-dispatch.ts";
 import { RequestMemory } from "./request-memory.ts";
 import { EventLoopBudget } from "./event-loop-budget.ts";
 
@@ -46,6 +47,7 @@ export interface SocketServerOptions {
   readonly listeners: readonly ListenerAddress[];
   readonly table: RequestTable;
   readonly limits: NetworkLimits;
+  readonly observer?: RequestObserver | undefined;
   /** Default: every listener is PLAINTEXT, and nobody is checked. */
   readonly security?: ServerSecurity;
   /** How many connections of each listener may wait to be accepted. */
@@ -100,7 +102,8 @@ export class SocketServer {
   }
 
   private constructor(options: SocketServerOptions) {
-    const { runtime, logger, table, limits } = options;
+    const { runtime, table, limits } = options;
+    const logger = componentLogger(options.logger, "network");
     if (options.isHeld === true) this.#held = [];
     this.#onEnded = options.onEnded && ((connectionId) => options.onEnded?.(connectionId));
     this.#runtime = runtime;
@@ -121,8 +124,9 @@ export class SocketServer {
       clock: runtime.clock,
       dispatch: new RequestDispatch({
         clock: runtime.clock,
-        logger,
+        logger: componentLogger(logger, "request"),
         table,
+        observer: options.observer,
         onBug: (error) => options.onBug?.(error),
       }),
       memory: new RequestMemory(limits.requestBytesInFlightMax),
@@ -146,6 +150,10 @@ export class SocketServer {
       requests: this.#shared.dispatch.requestCount,
       heldRequestBytes: this.#shared.memory.heldBytes,
     };
+  }
+
+  connectionCount(listenerName: string): number {
+    return this.#counts.ofListener(listenerName);
   }
 
   /** Serves the connections that were held since `listen`, and those to come. */

@@ -1,4 +1,4 @@
-import type { Logger, Runtime } from "@naru/runtime";
+import { componentLogger, type Logger, type Runtime } from "@naru/runtime";
 import { isBrokerAlone } from "../config/config-checks.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { HotTail } from "../log/hot-tail.ts";
@@ -15,12 +15,15 @@ import type { OpenedData } from "./opened-data.ts";
 import { followBrokers, replicationOf, type Replication } from "./replication.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
 import { throttleOf } from "./throttles.ts";
+import type { NodeMetrics } from "../metrics/node-metrics.ts";
+import { logClusterChanges } from "./log-cluster-changes.ts";
 
 export interface LocalStateOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
   readonly security: NodeSecurity;
+  readonly metrics?: NodeMetrics | undefined;
   readonly data: OpenedData;
   readonly isInMemory: boolean;
   readonly identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
@@ -44,13 +47,15 @@ export function localStateOf(options: LocalStateOptions): LocalState {
   const { clock } = runtime;
   const { fixed } = settings.layers;
   const configs = new ClusterConfigs({ fixed, nodeId, image: controller.image.configs });
-  const onUnwritable = (replica: ReplicaId, reason: string): void =>
+  const onUnwritable = (replica: ReplicaId, reason: string): void => {
+    options.metrics?.storage.unwritable();
     replication.offline.resign(replica, reason);
+  };
   const logs = logsOf(options, configs, onUnwritable);
   const replicas = new Replicas();
   const replication: Replication = replicationOf({
     runtime,
-    logger,
+    logger: componentLogger(logger, "replication"),
     controller,
     replicas,
     identity,
@@ -67,14 +72,16 @@ export function localStateOf(options: LocalStateOptions): LocalState {
       probeDisk: () => folder.isWritable(),
     },
   });
+  const metadataLogger = componentLogger(logger, "metadata");
   const publisher: MetadataPublisher = new MetadataPublisher({
     clock,
-    logger,
+    logger: metadataLogger,
     nodeId,
     replicas,
     logs,
     configs,
     acksAllFlush: settings.config.naruAcksAllFlush === "page-cache" ? "page-cache" : "disk",
+    topicMetrics: options.metrics?.topics,
     fetchers: replication.fetchers,
     onCaughtUp: (partition) => replication.isrChanges.mayGrow(partition),
     onUnwritable,
@@ -84,22 +91,25 @@ export function localStateOf(options: LocalStateOptions): LocalState {
     followBrokers(replication, delta);
     replication.offline.published(delta);
     // A controller in this process logs them already.
-    if (isBrokerAlone(settings.config)) logPartitionChanges(delta, logger, nodeId);
+    if (!isBrokerAlone(settings.config)) return;
+    logClusterChanges(delta, metadataLogger);
+    logPartitionChanges(delta, metadataLogger, nodeId);
   });
   return { configs, logs, replicas, publisher, replication };
 }
 
 function logsOf(
-  { runtime, logger, settings: { config }, data, isInMemory, onFailure }: LocalStateOptions,
+  { runtime, logger, settings, data, isInMemory, metrics, onFailure }: LocalStateOptions,
   configs: ClusterConfigs,
   onUnwritable: (replica: ReplicaId, reason: string) => void,
 ): Logs {
+  const { config } = settings;
   const { folder } = data;
   const countsSynced = config.naruAcksAllFlush === "disk";
   const backgroundBytesMin = isInMemory ? Infinity : config.naruBackgroundWriteMinBytes;
   return new Logs({
     runtime,
-    logger,
+    logger: componentLogger(logger, "log"),
     folder,
     tail: new HotTail(config.naruHotTailBytes),
     turn: new WriteTurn(runtime.clock, { backgroundBytesMin }),
@@ -113,6 +123,7 @@ function logsOf(
       bytesMax: config.naruSavedRecordsMaxBytes,
       retentionMs: config.naruSavedRecordsRetentionMs,
     }),
+    onSync: metrics?.storage.onSync,
     onDiskFailure: onFailure,
     onUnwritable,
   });
@@ -124,7 +135,7 @@ function truncationOf(
   logs: Logs,
 ): FollowerTruncation {
   return new FollowerTruncation({
-    logger,
+    logger: componentLogger(logger, "replication"),
     saved: logs.saved,
     shorten: ({ topic, index }, offset, work) =>
       logs.checkpoints.shorten(nameOf({ topic, partition: index }), offset, work),

@@ -16,6 +16,10 @@ import type { ClusterConfigs } from "./cluster-configs.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
 import { logConfigOf } from "./log-settings.ts";
 import { nameOf, type Logs } from "./logs.ts";
+import type { TopicMetrics } from "../metrics/topic-metrics.ts";
+
+/** A new leader creates a file. Thousands at once would block health checks and heartbeats. */
+const PARTITIONS_PER_ITERATION = 200;
 
 export interface PublisherOptions {
   readonly clock: Clock;
@@ -29,6 +33,7 @@ export interface PublisherOptions {
   /** A follower that is not in sync has fetched from this broker. */
   readonly onCaughtUp: (partition: Partition) => void;
   readonly logger: Logger;
+  readonly topicMetrics?: TopicMetrics | undefined;
   /** A log could not be created. */
   onUnwritable(replica: ReplicaId, reason: string): void;
   /** Called when a commit cannot be applied. The broker must then stop. */
@@ -116,7 +121,11 @@ export class MetadataPublisher {
     const own = changes.filter(({ after }) => after.replicas.includes(nodeId));
     await this.#deleteLogs(delta.topics.deleted, changes);
     await this.#openLogs(own);
-    await forEachConcurrently(own, logs.opensAtOnce, (change) => this.#takePartition(change));
+    for (let at = 0; at < own.length; at += PARTITIONS_PER_ITERATION) {
+      if (at > 0) await this.#options.clock.after(1);
+      const some = own.slice(at, at + PARTITIONS_PER_ITERATION);
+      await forEachConcurrently(some, logs.opensAtOnce, (change) => this.#takePartition(change));
+    }
     await fetchers.resize();
     this.#applyConfigs(delta);
     this.#show(delta);
@@ -231,6 +240,7 @@ export class MetadataPublisher {
       clock,
       nodeId,
       acksAllFlush,
+      counters: this.#options.topicMetrics?.countersOf(topic),
       onDiskFailure,
       onCaughtUp: (caughtUp) => this.#options.onCaughtUp(caughtUp),
     });

@@ -17,7 +17,7 @@ import type { NetworkLimits } from "../network/network-limits.ts";
 import { SocketServer } from "../network/socket-server.ts";
 import { advertisedListeners } from "./advertised-listeners.ts";
 import { BrokerLifecycle } from "./broker-lifecycle.ts";
-import { namesFolder, readBrokerOptions, type BrokerOptions } from "./broker-options.ts";
+import { readBrokerOptions, usesMemory, type BrokerOptions } from "./broker-options.ts";
 import { BrokerServices } from "./broker-services.ts";
 import type { Broker } from "./broker.ts";
 import { closeCoordinators, coordinatorsOf } from "./coordinators.ts";
@@ -38,6 +38,9 @@ import { RunningBroker, type BrokerParts } from "./running-broker.ts";
 import { createFirstUsers } from "./security/first-users.ts";
 import { NodeSecurity } from "./security/node-security.ts";
 import { withSuperuser } from "./security/test-security.ts";
+import type { NodeMetrics } from "../metrics/node-metrics.ts";
+import { measureBroker } from "./measure-broker.ts";
+import { openMetricsEndpoint } from "./metrics-endpoint.ts";
 
 type AdvertisedListeners = Awaited<ReturnType<typeof advertisedListeners>>;
 
@@ -53,21 +56,31 @@ const MEMORY_FOLDER = "/naru-in-memory";
 export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
   const given = completeRuntime(asked.runtime ?? nodeRuntime());
   const options = { ...asked, security: withSuperuser(asked.security, given.random) };
-  const isInMemory = options.memory ?? (options.dataDir === undefined && !namesFolder(options));
-  const settings = readBrokerOptions(isInMemory ? inMemory(options) : options);
+  const isInMemory = usesMemory(options);
+  const parsed = readBrokerOptions(isInMemory ? inMemory(options) : options);
   const logger = new RootLogger(options.logger ?? silentLogger);
-  for (const note of settings.notes) logger.warn(note);
-  const security = new NodeSecurity({ runtime: given, logger, settings });
+  for (const note of parsed.notes) logger.warn(note);
   const runtime = isInMemory ? withMemoryDisk(given) : given;
-  const start = new BrokerStart({ runtime, logger, settings, security });
+  const metricsEndpoint = await openMetricsEndpoint(runtime, logger, parsed);
+  const { metrics, settings } = metricsEndpoint ?? { settings: parsed };
+  let start: BrokerStart | undefined;
   try {
+    const security = new NodeSecurity({
+      runtime: given,
+      logger: logger.forComponent("security"),
+      settings,
+      metrics,
+    });
+    start = new BrokerStart({ runtime, logger, settings, security, metrics });
     return await start.run({
       isInMemory,
+      metricsEndpoint,
       users: options,
       ownsRuntime: options.runtime === undefined,
     });
   } catch (error) {
-    await start.undo();
+    await start?.undo();
+    await metricsEndpoint?.close();
     if (options.runtime === undefined) await runtime.workers.close();
     throw error;
   }
@@ -95,12 +108,27 @@ function inMemory(options: BrokerOptions): BrokerOptions {
   return { ...options, configEntries, dataDir: MEMORY_FOLDER };
 }
 
+function describeStart({
+  nodeId,
+  clusterId,
+  path,
+  isNew,
+  cleanShutdown,
+}: OpenedData["folder"]): string {
+  const starting = `Starting broker ${nodeId} of cluster ${clusterId}`;
+  if (isNew) return `${starting} in the new data directory ${path}.`;
+  return cleanShutdown === undefined
+    ? `${starting}. Recovering the logs in ${path} after an unclean shutdown.`
+    : `${starting}. Loading the logs in ${path} after a clean shutdown.`;
+}
+
 /** The steps of a start. It keeps what was opened, so that a failed start can close it again. */
 class BrokerStart {
   readonly #runtime: Runtime;
   readonly #logger: RootLogger;
   readonly #settings: ParsedBrokerConfig;
   readonly #security: NodeSecurity;
+  readonly #metrics: NodeMetrics | undefined;
   readonly #undo: (() => void | Promise<void>)[] = [];
   /** Ends the waits of a start that has failed. */
   readonly #stopWaiting: (() => void)[] = [];
@@ -114,7 +142,9 @@ class BrokerStart {
     logger: RootLogger;
     settings: ParsedBrokerConfig;
     security: NodeSecurity;
+    metrics: NodeMetrics | undefined;
   }) {
+    this.#metrics = options.metrics;
     this.#security = options.security;
     this.#runtime = options.runtime;
     this.#logger = options.logger;
@@ -123,7 +153,9 @@ class BrokerStart {
     this.#identity = () => ({ brokerId, brokerEpoch: -1 });
   }
 
-  async run(how: Pick<BrokerParts, "isInMemory" | "ownsRuntime" | "users">): Promise<Broker> {
+  async run(
+    how: Pick<BrokerParts, "isInMemory" | "ownsRuntime" | "users" | "metricsEndpoint">,
+  ): Promise<Broker> {
     const runtime = this.#runtime;
     const logger = this.#logger;
     const security = this.#security;
@@ -173,11 +205,18 @@ class BrokerStart {
     await publisher.whenPublished(data.controller.image.offset);
     this.#throwIfFailed();
     publisher.onPublished((delta) => lifecycle.published(delta));
-    server.open();
+    const parts = { ...local, ...how, data, logs, replication, lifecycle, coordinators, security };
+    return this.#serve({ ...parts, server, advertised });
+  }
 
+  /** Starts to accept requests and to run periodic tasks. */
+  #serve(started: Omit<BrokerParts, "housekeeping">): Broker {
+    const { runtime, logger, logs, data, publisher, configs, replicas, server } = started;
+    const { nodeId } = data.folder;
+    server.open();
     const housekeeping = new Housekeeping({
       clock: runtime.clock,
-      logger,
+      logger: this.#logger.forComponent("log"),
       logs,
       folder: data.folder,
       publisher,
@@ -185,8 +224,14 @@ class BrokerStart {
       catchingUp: () => replicas.outOfSync(nodeId),
       onFailure: (error) => this.#fail(error),
     });
-    const parts = { ...local, ...how, data, logs, replication, lifecycle, coordinators, security };
-    this.#running = new RunningBroker({ ...parts, housekeeping, server, advertised });
+    const parts = { ...started, housekeeping };
+    this.#running = new RunningBroker(parts);
+    if (this.#metrics !== undefined) measureBroker(this.#metrics, parts);
+    const count = [...replicas.all()].length;
+    // Scripts wait for Apache Kafka's words "Kafka Server started".
+    logger.info(
+      `Kafka Server started: broker ${nodeId} is accepting requests and hosts ${count} replica(s).`,
+    );
     return this.#running;
   }
 
@@ -196,6 +241,7 @@ class BrokerStart {
       logger: this.#logger,
       settings: this.#settings,
       security: this.#security,
+      metrics: this.#metrics,
       data,
       isInMemory,
       identity: () => this.#identity(),
@@ -211,16 +257,18 @@ class BrokerStart {
 
   /** With its controller in this process, or in another. */
   async #openData(): Promise<OpenedData> {
-    const open = isBrokerAlone(this.#settings.config) ? joinCluster : openData;
-    const data = await open({
+    const isRemote = isBrokerAlone(this.#settings.config);
+    const data = await (isRemote ? joinCluster : openData)({
       runtime: this.#runtime,
-      logger: this.#logger,
+      logger: this.#logger.forComponent(isRemote ? "metadata" : "controller"),
       settings: this.#settings,
       security: this.#security,
+      metrics: this.#metrics,
       onFailure: (error) => this.#fail(error),
     });
     this.#undo.push(() => data.folder.release());
     this.#undo.push(() => data.close());
+    this.#logger.info(describeStart(data.folder));
     return data;
   }
 
@@ -241,6 +289,7 @@ class BrokerStart {
     // A directory that holds the controller's own log cannot be older than the metadata.
     const last = { ...read, isUnknown: read.isUnknown && isBrokerAlone(config) };
     const configOf = (topic: string): LogConfig => logConfigOf(configs.topic(topic));
+    this.#metrics?.enter("recovering");
     await logs.replayJournal();
     const { damaged, unchecked } = await findDamage({
       logger: this.#logger,
@@ -358,6 +407,7 @@ class BrokerStart {
       table: requestTable(apis),
       limits: this.#limits(services),
       security: this.#security,
+      observer: this.#metrics?.requests,
       backlog: services.config().socketListenBacklogSize,
       isHeld: true,
       onBug: (error) => this.#fail(error),
