@@ -1,0 +1,114 @@
+import { Comparison, problem, under, type Problems } from "../comparison.ts";
+import { quoted } from "../invalid-schema-error.ts";
+import {
+  elementKeys,
+  labelOf,
+  simpleNameOf,
+  type AvroEnum,
+  type AvroField,
+  type AvroRecord,
+  type AvroType,
+  type NamedType,
+} from "./avro-type.ts";
+
+/** For each reader type, the other writer types that it can read. */
+const promotions: Partial<Record<AvroType["kind"], readonly AvroType["kind"][]>> = {
+  long: ["int"],
+  float: ["int", "long"],
+  double: ["int", "long", "float"],
+  string: ["bytes"],
+  bytes: ["string"],
+};
+
+/** Applies Avro's schema resolution rules. Like Apache Avro, it does not compare logical types. */
+export class AvroCompatibility {
+  readonly #types = new Comparison<AvroType>((reader, writer) => this.#resolve(reader, writer));
+
+  problems(reader: AvroType, writer: AvroType): Problems {
+    return this.#types.compare(reader, writer);
+  }
+
+  #resolve(reader: AvroType, writer: AvroType): Problems {
+    if (writer.kind === "union")
+      return writer.branches.flatMap((branch) => this.problems(reader, branch));
+    if (reader.kind === "union") return this.#union(reader.branches, writer);
+    if (reader.kind !== writer.kind) {
+      if (promotions[reader.kind]?.includes(writer.kind)) return [];
+      return problem(
+        "TYPE_MISMATCH",
+        `The reader's ${labelOf(reader)} cannot read the writer's ${labelOf(writer)}. ` +
+          "Keep the type, or use a union of both types in the reader.",
+      );
+    }
+    if ("name" in reader) return this.#named(reader, writer as NamedType);
+    if (!("element" in reader && "element" in writer)) return [];
+    return under(elementKeys[reader.kind], this.problems(reader.element, writer.element));
+  }
+
+  #union(branches: readonly AvroType[], writer: AvroType): Problems {
+    const candidates = branches.filter(
+      (branch) => !("name" in branch && "name" in writer) || hasName(branch, writer),
+    );
+    if (candidates.some((branch) => this.problems(branch, writer).length === 0)) return [];
+    const closest = candidates.find(({ kind }) => kind === writer.kind);
+    if (closest !== undefined) return this.problems(closest, writer);
+    return problem(
+      "MISSING_UNION_BRANCH",
+      `The reader's union has no branch for the writer's ${labelOf(writer)}. Add that branch to the reader.`,
+    );
+  }
+
+  #named(reader: NamedType, writer: NamedType): Problems {
+    if (!hasName(reader, writer))
+      return problem(
+        "NAME_MISMATCH",
+        `The type is named ${reader.name} in the reader and ${writer.name} in the writer. ` +
+          "Add the writer's name to the reader's aliases.",
+      );
+    if (reader.kind === "record")
+      return [...reader.fields.values()].flatMap((field) =>
+        under(field.name, this.#field(field, writer as AvroRecord)),
+      );
+    if (reader.kind === "enum") return this.#enum(reader, writer as AvroEnum);
+    const { size } = writer as typeof reader;
+    return reader.size === size
+      ? []
+      : problem(
+          "FIXED_SIZE_MISMATCH",
+          `The size is ${reader.size} in the reader and ${size} in the writer. Keep the size.`,
+        );
+  }
+
+  #enum(reader: AvroEnum, writer: AvroEnum): Problems {
+    const missing = [...writer.symbols].filter((symbol) => !reader.symbols.has(symbol));
+    if (missing.length === 0 || reader.default !== undefined) return [];
+    return problem(
+      "MISSING_ENUM_SYMBOLS",
+      `The reader's enum lacks ${quoted(missing.join(", "))}. Keep the symbols, or give the reader's enum a default.`,
+    );
+  }
+
+  #field(field: AvroField, writer: AvroRecord): Problems {
+    const [match, other] = [field.name, ...field.aliases].flatMap(
+      (name) => writer.fields.get(name) ?? [],
+    );
+    if (other !== undefined)
+      return problem(
+        "AMBIGUOUS_FIELD_ALIAS",
+        `The reader's field matches the writer's fields more than once. Remove the alias ${quoted(other.name)}.`,
+      );
+    if (match !== undefined) return this.problems(field.type, match.type);
+    if (field.default !== undefined) return [];
+    return problem(
+      "READER_FIELD_MISSING_DEFAULT_VALUE",
+      `The writer lacks the field ${quoted(field.name)}, and the reader has no default for it. ` +
+        "Give the field a default, or an alias if it was renamed.",
+    );
+  }
+}
+
+function hasName(reader: NamedType, writer: NamedType): boolean {
+  return (
+    simpleNameOf(reader.name) === simpleNameOf(writer.name) || reader.aliases.includes(writer.name)
+  );
+}

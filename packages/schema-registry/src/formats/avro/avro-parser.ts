@@ -1,0 +1,221 @@
+import { isStringArray, JsonNumber, parseJson, type Json, type JsonObject } from "../exact-json.ts";
+import { InvalidSchemaError, quoted } from "../invalid-schema-error.ts";
+import { checkDefaults } from "./avro-defaults.ts";
+import {
+  elementKeys,
+  labelOf,
+  namespaceOf,
+  primitives,
+  type AvroEnum,
+  type AvroField,
+  type AvroRecord,
+  type AvroType,
+  type Named,
+  type NamedType,
+} from "./avro-type.ts";
+
+const TYPE_KEYS = "type name namespace doc aliases fields symbols items values size".split(" ");
+const FIELD_KEYS = "type name doc aliases default order".split(" ");
+const NAME = /^[\p{L}_][\p{L}\p{Nd}_]*$/u;
+const NAME_LENGTH_MAX = 512;
+
+interface Scope {
+  readonly namespace: string;
+  /** The enclosing type or field, for error messages. */
+  readonly place: string;
+}
+
+/** Parses one Avro schema, following the specification and Apache Avro's Java implementation. */
+export class AvroParser {
+  /** The named types that the schema defines. */
+  readonly defined = new Map<string, NamedType>();
+  readonly root: AvroType;
+  readonly #imported: ReadonlyMap<string, NamedType>;
+  readonly #isStored: boolean;
+
+  constructor(
+    text: string,
+    options: { imported: ReadonlyMap<string, NamedType>; isStored: boolean },
+  ) {
+    this.#imported = options.imported;
+    this.#isStored = options.isStored;
+    this.root = this.#type(parseJson(text), { namespace: "", place: "" });
+    if (!options.isStored) checkDefaults(this.defined.values());
+  }
+
+  #type(json: Json | undefined, scope: Scope): AvroType {
+    if (typeof json === "string") return this.#reference(json, new Map(), scope);
+    if (Array.isArray(json)) return this.#union(json, scope);
+    if (!(json instanceof Map))
+      fail(scope, 'expected a type, such as "string" or "null" in quotes');
+    const kind = requiredText(json, "type", scope);
+    if (kind === "record" || kind === "error") return this.#record(json, scope);
+    if (kind === "enum") return this.#enum(json, scope);
+    if (kind === "fixed") return this.#fixed(json, scope);
+    const properties = without(json, TYPE_KEYS);
+    if (kind !== "array" && kind !== "map") return this.#reference(kind, properties, scope);
+    if (!json.has(elementKeys[kind])) fail(scope, `the ${kind} needs "${elementKeys[kind]}"`);
+    return { kind, element: this.#type(json.get(elementKeys[kind]), scope), properties };
+  }
+
+  #reference(name: string, properties: JsonObject, scope: Scope): AvroType {
+    const kind = primitives.find((primitive) => primitive === name);
+    if (kind !== undefined) return { kind, properties };
+    const find = (fullName: string): NamedType | undefined =>
+      this.defined.get(fullName) ?? this.#imported.get(fullName);
+    const fix = /^(record|enum|fixed|array|map)$/.test(name)
+      ? `Nest the definition, as in "type": {"type": "${name}", ...}`
+      : "Define it before its first use, or add a schema reference";
+    return (
+      find(qualify(name, scope)) ??
+      find(name) ??
+      fail(scope, `type ${quoted(name)} is not defined. ${fix}`)
+    );
+  }
+
+  #union(json: Json[], scope: Scope): AvroType {
+    const branches = json.map((branch) => this.#type(branch, scope));
+    if (branches.some(({ kind }) => kind === "union"))
+      fail(scope, "a union cannot contain a union. Merge the two");
+    checkUnique(branches.map(labelOf), scope);
+    return { kind: "union", branches };
+  }
+
+  #record(json: JsonObject, outer: Scope): AvroRecord {
+    const isError = json.get("type") === "error";
+    const record = this.#define<AvroRecord>({
+      ...this.#named(json, outer),
+      kind: "record",
+      isError,
+      fields: new Map(),
+    });
+    const scope = { namespace: namespaceOf(record.name), place: record.name };
+    const given = json.get("fields");
+    if (!Array.isArray(given) || !given.every((field) => field instanceof Map))
+      fail(scope, '"fields" must be an array of objects');
+    const fields = given.map((field) => this.#field(field, scope));
+    checkUnique(
+      fields.map(({ name }) => name),
+      scope,
+    );
+    for (const field of fields) record.fields.set(field.name, field);
+    return record;
+  }
+
+  #field(json: JsonObject, record: Scope): AvroField {
+    const name = requiredText(json, "name", record);
+    this.#checkNames([name], record);
+    const scope = { ...record, place: `${record.place}.${name}` };
+    const order = json.has("order")
+      ? requiredText(json, "order", scope).toLowerCase()
+      : "ascending";
+    if (!/^(ascending|descending|ignore)$/.test(order))
+      fail(scope, '"order" must be ascending, descending or ignore');
+    const type = this.#type(json.get("type"), scope);
+    return {
+      name,
+      type,
+      doc: optionalText(json, "doc"),
+      default: defaultOf(json.get("default"), type),
+      order: order === "ascending" ? undefined : order,
+      aliases: [...new Set(aliasesOf(json, scope))],
+      properties: without(json, FIELD_KEYS),
+    };
+  }
+
+  #enum(json: JsonObject, outer: Scope): AvroEnum {
+    const named = this.#named(json, outer);
+    const scope = { ...outer, place: named.name };
+    const symbols = json.get("symbols");
+    if (!isStringArray(symbols)) fail(scope, '"symbols" must be an array of strings');
+    this.#checkNames(symbols, scope);
+    checkUnique(symbols, scope);
+    const fallback = optionalText(json, "default");
+    if (fallback !== undefined && !symbols.includes(fallback))
+      fail(scope, '"default" must be one of the symbols');
+    named.properties.delete("default");
+    return this.#define({ ...named, kind: "enum", symbols: new Set(symbols), default: fallback });
+  }
+
+  #fixed(json: JsonObject, outer: Scope): NamedType {
+    const named = this.#named(json, outer);
+    const size = json.get("size");
+    if (!(size instanceof JsonNumber && /^\d{1,9}$/.test(size.text)))
+      fail({ place: named.name }, '"size" must be a number of bytes');
+    return this.#define({ ...named, kind: "fixed", size: Number(size.text) });
+  }
+
+  #named(json: JsonObject, scope: Scope): Named {
+    const namespace = optionalText(json, "namespace") ?? scope.namespace;
+    const name = qualify(requiredText(json, "name", scope), { namespace });
+    if (name.length > NAME_LENGTH_MAX)
+      fail(scope, `a type name exceeds ${NAME_LENGTH_MAX} characters`);
+    this.#checkNames(name.split("."), scope);
+    const aliases = aliasesOf(json, scope).map((alias) =>
+      qualify(alias, { namespace: namespaceOf(name) }),
+    );
+    return {
+      name,
+      aliases: [...new Set(aliases)],
+      doc: optionalText(json, "doc"),
+      properties: without(json, TYPE_KEYS),
+    };
+  }
+
+  #define<Type extends NamedType>(type: Type): Type {
+    if (this.defined.has(type.name) || primitives.some((name) => name === type.name))
+      fail({ place: type.name }, "the type is already defined. Refer to it by name, or rename it");
+    this.defined.set(type.name, type);
+    return type;
+  }
+
+  #checkNames(names: readonly string[], scope: Scope): void {
+    const invalid = this.#isStored ? undefined : names.find((name) => !NAME.test(name));
+    if (invalid !== undefined)
+      fail(
+        scope,
+        `${quoted(invalid)} is not a valid name. Use letters, digits and underscores, and do not start with a digit`,
+      );
+  }
+}
+
+function fail({ place }: Pick<Scope, "place">, problem: string): never {
+  throw new InvalidSchemaError(`At ${place === "" ? "the top level" : quoted(place)}: ${problem}.`);
+}
+
+function qualify(name: string, { namespace }: Pick<Scope, "namespace">): string {
+  return (name.includes(".") ? name : `${namespace}.${name}`).replace(/^\./, "");
+}
+
+/** Java accepts a number in quotes as the default of a floating-point field. */
+function defaultOf(value: Json | undefined, { kind }: AvroType): Json | undefined {
+  const isQuotedNumber =
+    typeof value === "string" && Number.isFinite(Number(value) + Number.parseFloat(value));
+  return isQuotedNumber && (kind === "float" || kind === "double")
+    ? new JsonNumber(Number(value).toExponential())
+    : value;
+}
+
+function optionalText(json: JsonObject, key: string): string | undefined {
+  const value = json.get(key);
+  return typeof value === "string" ? value : undefined;
+}
+
+function requiredText(json: JsonObject, key: string, scope: Scope): string {
+  return optionalText(json, key) ?? fail(scope, `expected a string for "${key}"`);
+}
+
+function aliasesOf(json: JsonObject, scope: Scope): string[] {
+  const aliases = json.get("aliases") ?? [];
+  return isStringArray(aliases) ? aliases : fail(scope, '"aliases" must be an array of strings');
+}
+
+function without(json: JsonObject, keys: readonly string[]): JsonObject {
+  return new Map([...json].filter(([key]) => !keys.includes(key)));
+}
+
+function checkUnique(names: readonly string[], scope: Scope): void {
+  const remaining = new Set(names);
+  const repeated = names.find((name) => !remaining.delete(name));
+  if (repeated !== undefined) fail(scope, `${quoted(repeated)} appears twice. Remove one`);
+}

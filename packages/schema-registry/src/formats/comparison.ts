@@ -1,0 +1,69 @@
+import { withTimeLimit } from "../node/time-limit.ts";
+import { InvalidSchemaError } from "./invalid-schema-error.ts";
+
+const DEPTH_MAX = 300;
+const PAIRS_MAX = 1_000_000;
+const TIMEOUT_MS = 3_000;
+const PROBLEMS_MAX = 20;
+
+/** One reason why a reader schema cannot read the data of a writer schema. */
+export interface Incompatibility {
+  /** The rule, such as `TYPE_MISMATCH`. */
+  readonly kind: string;
+  /** The location, such as `/address/zip`. Empty for the root. */
+  readonly path: string;
+  /** The difference and how to resolve it. */
+  readonly description: string;
+}
+
+export type Problems = readonly Incompatibility[];
+
+/** Returns a single incompatibility at the current location. */
+export function problem(kind: string, description: string): Problems {
+  return [{ kind, path: "", description }];
+}
+
+/** Prefixes the path of each incompatibility with a segment. */
+export function under(segment: string | number, problems: Problems): Problems {
+  return problems.map((each) => ({ ...each, path: `/${segment}${each.path}` }));
+}
+
+/** Applies a compatibility rule to recursive types, once for each pair and with bounded work. */
+export class Comparison<Type> {
+  readonly #rule: (reader: Type, writer: Type) => Problems;
+  readonly #results = new Map<Type, Map<Type, Problems>>();
+  #depth = 0;
+  #pairCount = 0;
+
+  constructor(rule: (reader: Type, writer: Type) => Problems) {
+    this.#rule = rule;
+  }
+
+  compare(reader: Type, writer: Type): Problems {
+    const results = this.#results.get(reader) ?? new Map<Type, Problems>();
+    const known = results.get(writer);
+    if (known !== undefined) return known;
+    // A pair that is reached again through recursion counts as compatible.
+    this.#results.set(reader, results.set(writer, []));
+    this.#depth += 1;
+    this.#pairCount += 1;
+    if (this.#depth > DEPTH_MAX) exceeded(`${DEPTH_MAX} levels`);
+    if (this.#pairCount > PAIRS_MAX) exceeded(`${PAIRS_MAX} pairs of types`);
+    const problems = this.#rule(reader, writer).slice(0, PROBLEMS_MAX);
+    this.#depth -= 1;
+    results.set(writer, problems);
+    return problems;
+  }
+}
+
+/** Runs a compatibility check with a timeout, because unions and patterns can take very long. */
+export function bounded(check: () => Problems): Problems {
+  return withTimeLimit(TIMEOUT_MS, check) ?? exceeded(`${TIMEOUT_MS} ms`);
+}
+
+function exceeded(limit: string): never {
+  throw new InvalidSchemaError(
+    `The compatibility check exceeds the limit of ${limit}. ` +
+      "Simplify the schema, or set the subject's compatibility level to NONE.",
+  );
+}

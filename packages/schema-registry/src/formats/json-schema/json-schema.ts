@@ -1,0 +1,34 @@
+import type { Problems } from "../comparison.ts";
+import { parseJson, printJson, type Json, type JsonObject } from "../exact-json.ts";
+import type { CompatibilityOptions, ParsedSchema, SchemaSource } from "../schema-format.ts";
+import { JsonCompatibility } from "./json-compatibility.ts";
+import { SchemaDocuments } from "./schema-documents.ts";
+
+/** A JSON Schema of any draft from 4 to 2020-12. */
+export class JsonSchema implements ParsedSchema {
+  readonly #root: Json;
+  readonly #targets: ReadonlyMap<JsonObject, Json>;
+
+  constructor({ text, references = [] }: SchemaSource) {
+    this.#root = parseJson(text);
+    const documents = new Map(references.map(({ name, text }) => [name, parseJson(text)]));
+    this.#targets = new SchemaDocuments(this.#root, documents).targets;
+  }
+
+  canonical(): string {
+    return printJson(this.#root);
+  }
+
+  normalized(): string {
+    return printJson(this.#root, { sortsKeys: true });
+  }
+
+  formatted(): undefined {
+    return undefined;
+  }
+
+  problemsReading(writer: this, { isLenient = false }: CompatibilityOptions): Problems {
+    const targets = new Map([...this.#targets, ...writer.#targets]);
+    return new JsonCompatibility({ targets, isLenient }).problems(this.#root, writer.#root);
+  }
+}

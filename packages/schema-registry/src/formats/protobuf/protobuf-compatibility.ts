@@ -1,0 +1,167 @@
+import {
+  FieldDescriptorProto_Label as Label,
+  FieldDescriptorProto_Type as Type,
+  type DescriptorProto,
+  type FieldDescriptorProto,
+} from "@bufbuild/protobuf/wkt";
+import { groupBy } from "@naru/runtime";
+import { Comparison, problem, under, type Problems } from "../comparison.ts";
+import { keywordOf, oneofOf } from "./proto-fields.ts";
+import type { ProtoSymbols } from "./proto-symbols.ts";
+
+type Field = FieldDescriptorProto;
+
+/** Scalar types that share a wire encoding. */
+const interchangeable: readonly (readonly Type[])[] = [
+  [Type.INT32, Type.INT64, Type.UINT32, Type.UINT64, Type.BOOL, Type.ENUM],
+  [Type.SINT32, Type.SINT64],
+  [Type.STRING, Type.BYTES],
+  [Type.FIXED32, Type.SFIXED32],
+  [Type.FIXED64, Type.SFIXED64],
+];
+const NEW_NUMBER = "Keep the field unchanged, and add a field with a new number.";
+
+/** Compares two Protobuf files. Messages are matched by name, and fields by number. */
+export class ProtobufCompatibility {
+  readonly #reader: ProtoSymbols;
+  readonly #writer: ProtoSymbols;
+  readonly #messages = new Comparison<DescriptorProto>((reader, writer) =>
+    this.#message(reader, writer),
+  );
+
+  constructor({ reader, writer }: { reader: ProtoSymbols; writer: ProtoSymbols }) {
+    this.#reader = reader;
+    this.#writer = writer;
+  }
+
+  problems(): Problems {
+    const [read, written] = [this.#reader.file.package, this.#writer.file.package];
+    if (read !== written)
+      return problem(
+        "PACKAGE_CHANGED",
+        `The package is '${read}' in the reader and '${written}' in the writer. Keep the package name.`,
+      );
+    return this.#writer.own().flatMap((symbol) => {
+      if (symbol.kind !== "message" || symbol.proto.options?.mapEntry) return [];
+      const reader = this.#reader.get(symbol.fullName);
+      return under(
+        symbol.fullName.slice(1),
+        reader?.kind === "message" && reader.file === this.#reader.file
+          ? this.#messages.compare(reader.proto, symbol.proto)
+          : problem(
+              "MESSAGE_REMOVED",
+              "Only the writer defines this message. Define it in both schemas.",
+            ),
+      );
+    });
+  }
+
+  #message(reader: DescriptorProto, writer: DescriptorProto): Problems {
+    const [read, written] = [byNumber(reader), byNumber(writer)];
+    const required = (field: Field, kind: string): Problems =>
+      field.label === Label.REQUIRED
+        ? problem(
+            kind,
+            "Only one of the schemas has this required field. Add and remove only optional fields.",
+          )
+        : [];
+    return [
+      ...writer.field.flatMap((field) => {
+        const match = read.get(field.number);
+        return under(
+          field.name,
+          match ? this.#field(match, field) : required(field, "REQUIRED_FIELD_REMOVED"),
+        );
+      }),
+      ...reader.field
+        .filter(({ number }) => !written.has(number))
+        .flatMap((field) => under(field.name, required(field, "REQUIRED_FIELD_ADDED"))),
+      ...oneofProblems(reader, writer),
+    ];
+  }
+
+  #field(reader: Field, writer: Field): Problems {
+    const kind = kindOf(reader, this.#reader);
+    const changed = (rule: string): Problems =>
+      problem(
+        rule,
+        `Field ${reader.number} is ${describe(reader)} in the reader and ${describe(writer)} in the writer. ${NEW_NUMBER}`,
+      );
+    if (kind !== kindOf(writer, this.#writer)) return changed("FIELD_KIND_CHANGED");
+    if (kind === "scalar") {
+      if (encodingOf(reader) !== encodingOf(writer)) return changed("FIELD_SCALAR_KIND_CHANGED");
+      const isRelabeled =
+        reader.label !== writer.label &&
+        hasLabel(reader, this.#reader) &&
+        hasLabel(writer, this.#writer);
+      return isRelabeled && encodingOf(reader) !== Type.STRING
+        ? changed("FIELD_NUMERIC_LABEL_CHANGED")
+        : [];
+    }
+    if (kind !== "map") {
+      if (reader.typeName !== writer.typeName) return changed("FIELD_NAMED_TYPE_CHANGED");
+      // The file's own messages are compared by name.
+      if (this.#writer.get(writer.typeName)!.file === this.#writer.file) return [];
+    }
+    return this.#messages.compare(
+      this.#reader.message(reader.typeName)!,
+      this.#writer.message(writer.typeName)!,
+    );
+  }
+}
+
+function oneofProblems(reader: DescriptorProto, writer: DescriptorProto): Problems {
+  const written = byNumber(writer);
+  const writerOneofs = groupBy(writer.field, (field) => oneofOf(writer, field));
+  return [...groupBy(reader.field, (field) => oneofOf(reader, field))].flatMap(([name, fields]) => {
+    if (name === undefined) return [];
+    const numbers = new Set(fields.map(({ number }) => number));
+    const removed = writerOneofs.get(name)?.find(({ number }) => !numbers.has(number));
+    if (removed !== undefined)
+      return under(
+        name,
+        problem(
+          "ONEOF_FIELD_REMOVED",
+          `Only the writer has '${removed.name}' in this oneof. Keep the field in the oneof.`,
+        ),
+      );
+    // The writer can set two of the fields at once unless they all come from one oneof.
+    const origins = new Set(
+      fields
+        .flatMap(({ number }) => written.get(number) ?? [])
+        .map((field) => oneofOf(writer, field) ?? field),
+    );
+    if (origins.size < 2) return [];
+    return under(
+      name,
+      problem(
+        writerOneofs.has(name) ? "FIELD_MOVED_TO_EXISTING_ONEOF" : "MULTIPLE_FIELDS_MOVED_TO_ONEOF",
+        "The writer can set several fields of the reader's oneof at once. Use new field numbers in the oneof.",
+      ),
+    );
+  });
+}
+
+function byNumber(message: DescriptorProto): Map<number, Field> {
+  return new Map(message.field.map((field) => [field.number, field]));
+}
+
+function kindOf(field: Field, symbols: ProtoSymbols): string {
+  const message = symbols.message(field.typeName);
+  if (message === undefined) return "scalar";
+  return message.options?.mapEntry ? "map" : keywordOf(field.type);
+}
+
+function encodingOf({ type }: Field): Type {
+  return interchangeable.find((types) => types.includes(type))?.[0] ?? type;
+}
+
+function hasLabel(field: Field, { file }: ProtoSymbols): boolean {
+  if (field.label !== Label.OPTIONAL || field.proto3Optional) return true;
+  return file.syntax === "" && !Object.hasOwn(field, "oneofIndex");
+}
+
+function describe({ label, type, typeName }: Field): string {
+  const prefix = label === Label.OPTIONAL ? "" : `${Label[label].toLowerCase()} `;
+  return prefix + (typeName.slice(1) || keywordOf(type));
+}

@@ -1,0 +1,54 @@
+import { toBinary } from "@bufbuild/protobuf";
+import { FileDescriptorProtoSchema, type FileDescriptorProto } from "@bufbuild/protobuf/wkt";
+import type { Problems } from "../comparison.ts";
+import type { ParsedSchema, SchemaSource } from "../schema-format.ts";
+import { checkingDescriptor, isDescriptor, parseProto, withBuiltIns } from "./parse-proto.ts";
+import { printProto } from "./print-proto.ts";
+import { ProtoSymbols } from "./proto-symbols.ts";
+import { ProtobufCompatibility } from "./protobuf-compatibility.ts";
+
+/** A Protobuf file, given as `.proto` text or as a base64 descriptor. */
+export class ProtobufSchema implements ParsedSchema {
+  readonly #symbols: ProtoSymbols;
+  readonly #keepsMapEntries: boolean;
+
+  constructor({ text, references = [], isStored = false }: SchemaSource) {
+    const files = new Map<string, FileDescriptorProto>();
+    const imports = withBuiltIns((path) => files.get(path));
+    for (const { name, text } of references)
+      files.set(name, parseProto(text, { name, imports, isStored: true }));
+    // The registry stores text, so a descriptor is valid only if its text is.
+    const source = isDescriptor(text)
+      ? checkingDescriptor(() =>
+          printProto(parseProto(text, { imports }), { imports, keepsMapEntries: true }),
+        )
+      : text;
+    this.#symbols = new ProtoSymbols(parseProto(source, { imports, isStored }), imports);
+    this.#keepsMapEntries = /\boption\s+map_entry\b/.test(source);
+  }
+
+  canonical(): string {
+    return this.#print({ keepsMapEntries: this.#keepsMapEntries });
+  }
+
+  normalized(): string {
+    return this.#print({ isNormalized: true });
+  }
+
+  formatted(format: string): string | undefined {
+    if (format === "ignore_extensions")
+      return this.#print({ keepsMapEntries: this.#keepsMapEntries, omitsExtensions: true });
+    if (format !== "serialized") return undefined;
+    return Buffer.from(toBinary(FileDescriptorProtoSchema, this.#symbols.file)).toString("base64");
+  }
+
+  problemsReading(writer: this): Problems {
+    return new ProtobufCompatibility({ reader: this.#symbols, writer: writer.#symbols }).problems();
+  }
+
+  #print(style: Parameters<typeof printProto>[1]): string {
+    return checkingDescriptor(() =>
+      printProto(this.#symbols.file, { ...style, imports: this.#symbols.imports }),
+    );
+  }
+}

@@ -1,0 +1,108 @@
+import {
+  FieldDescriptorProto_Label as Label,
+  FieldDescriptorProto_Type as Type,
+  type DescriptorProto,
+  type EnumDescriptorProto,
+  type FieldDescriptorProto,
+  type FileDescriptorProto,
+} from "@bufbuild/protobuf/wkt";
+import { InvalidSchemaError, quoted } from "../invalid-schema-error.ts";
+import { keywordOf, mapEntryNameOf } from "./proto-fields.ts";
+import type { ProtoSymbols } from "./proto-symbols.ts";
+
+const RANGES_MAX = 1_000;
+const IMPLEMENTATION_RANGE = { start: 19_000, end: 20_000 };
+
+/** Checks the rules on names and numbers that Protobuf runtimes enforce when they load a file. */
+export function validateProto(symbols: ProtoSymbols): void {
+  const { file } = symbols;
+  checkUnique("The file", "import", file.dependency);
+  checkUnique("The file", "name", namesIn(file));
+  for (const symbol of symbols.own()) {
+    const place = quoted(symbol.fullName.slice(1));
+    if (symbol.kind === "enum") validateEnum(symbol.proto, place, file);
+    if (symbol.kind !== "message") continue;
+    validateMessage(symbol.proto, place);
+    for (const field of symbol.proto.field) validateField(field, symbol.fullName, symbols);
+  }
+}
+
+function validateMessage(message: DescriptorProto, place: string): void {
+  checkUnique(place, "name", namesIn(message));
+  checkUnique(
+    place,
+    "field number",
+    message.field.map(({ number }) => number),
+  );
+  const ranges = [IMPLEMENTATION_RANGE, ...message.reservedRange, ...message.extensionRange];
+  checkNotReserved(place, message.field, ranges, message.reservedName);
+  if (!message.options?.mapEntry) return;
+  const layout = message.field.map(({ name, number }) => `${name}=${number}`).join();
+  if (layout !== "key=1,value=2" || !/\d|bool|string/.test(keywordOf(message.field[0]!.type)))
+    throw new InvalidSchemaError(
+      `${place} is not a valid map entry. Use an integer, bool or string key.`,
+    );
+}
+
+function validateField(field: FieldDescriptorProto, scope: string, symbols: ProtoSymbols): void {
+  const place = quoted(`${scope.slice(1)}.${field.name}`);
+  const isRepeated = field.label === Label.REPEATED;
+  if (
+    Object.hasOwn(field, "defaultValue") &&
+    (symbols.file.syntax === "proto3" || isRepeated || field.type === Type.MESSAGE)
+  )
+    throw new InvalidSchemaError(`${place} cannot have a default value. Remove the default.`);
+  const isMap = isRepeated && field.typeName === `${scope}.${mapEntryNameOf(field.name)}`;
+  if (symbols.message(field.typeName)?.options?.mapEntry && !isMap)
+    throw new InvalidSchemaError(`${place} uses a map entry as its type. Use map<key, value>.`);
+}
+
+function validateEnum(type: EnumDescriptorProto, place: string, file: FileDescriptorProto): void {
+  const numbers = type.value.map(({ number }) => number);
+  if (numbers.length === 0 || (file.syntax === "proto3" && numbers[0] !== 0))
+    throw new InvalidSchemaError(`${place} has no default value. Add a first value with number 0.`);
+  if (!type.options?.allowAlias) checkUnique(place, "number", numbers);
+  const ranges = type.reservedRange.map(({ start, end }) => ({ start, end: end + 1 }));
+  checkNotReserved(place, type.value, ranges, type.reservedName);
+}
+
+/** Enum values belong to the scope that contains the enum. */
+function namesIn(scope: FileDescriptorProto | DescriptorProto): string[] {
+  return [
+    ...("field" in scope
+      ? [...scope.field, ...scope.oneofDecl, ...scope.nestedType]
+      : scope.messageType),
+    ...scope.enumType,
+    ...scope.enumType.flatMap(({ value }) => value),
+  ].map(({ name }) => name);
+}
+
+function checkUnique(place: string, what: string, values: readonly (string | number)[]): void {
+  const seen = new Set<string | number>();
+  for (const value of values) {
+    if (seen.has(value))
+      throw new InvalidSchemaError(
+        `${place} uses the ${what} ${quoted(String(value))} twice. Change or remove one.`,
+      );
+    seen.add(value);
+  }
+}
+
+function checkNotReserved(
+  place: string,
+  members: readonly { name: string; number: number }[],
+  ranges: readonly { start: number; end: number }[],
+  reservedNames: readonly string[],
+): void {
+  if (ranges.length > RANGES_MAX)
+    throw new InvalidSchemaError(
+      `${place} exceeds the limit of ${RANGES_MAX} reserved ranges. Merge adjacent ranges.`,
+    );
+  const names = new Set(reservedNames);
+  for (const { name, number } of members) {
+    if (names.has(name) || ranges.some(({ start, end }) => number >= start && number < end))
+      throw new InvalidSchemaError(
+        `${place} uses a reserved name or number in ${quoted(`${name} = ${number}`)}. Choose another.`,
+      );
+  }
+}
