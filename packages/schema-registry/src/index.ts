@@ -1,0 +1,5 @@
+export { startSchemaRegistry } from "./node/start-schema-registry.ts";
+export type {
+  SchemaRegistryServer,
+  SchemaRegistryServerOptions,
+} from "./node/start-schema-registry.ts";

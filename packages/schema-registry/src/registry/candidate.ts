@@ -1,0 +1,151 @@
+import { bounded } from "../formats/comparison.ts";
+import { InvalidSchemaError, quoted } from "../formats/invalid-schema-error.ts";
+import type { ParsedSchema } from "../formats/schema-format.ts";
+import { sortedJson } from "../node/schema-guid.ts";
+import type { StoredVersion } from "../store/registry-state.ts";
+import type { SchemaContent, SchemaReference } from "../store/schema-records.ts";
+import type { SchemaResolver } from "./schema-resolver.ts";
+import { configOf } from "./settings.ts";
+import { LATEST, visible } from "./versions.ts";
+
+const MESSAGES_MAX = 20;
+
+/** A schema that a client registers, looks up or tests under a subject. */
+export interface SchemaRequest extends SchemaContent {
+  readonly subject: string;
+  readonly normalize: boolean;
+  readonly id?: number | undefined;
+  readonly version?: number | undefined;
+}
+
+/** A requested schema in the form in which it would be stored. */
+export class Candidate {
+  readonly content: SchemaContent;
+  readonly #resolver: SchemaResolver;
+  readonly #request: SchemaRequest;
+  readonly #config: ReturnType<typeof configOf>;
+  readonly #form: "canonical" | "normalized";
+  readonly #parsed: ParsedSchema;
+
+  /** Parses leniently, so that a schema that another registry accepted can still be found. */
+  constructor(resolver: SchemaResolver, request: SchemaRequest) {
+    const { schemaType, metadata, ruleSet } = request;
+    if (request.schema.trim() === "")
+      throw new InvalidSchemaError('The schema is empty. Send its text in the "schema" field.');
+    this.#resolver = resolver;
+    this.#config = configOf(resolver.state, request.subject);
+    this.#form = request.normalize || this.#config.normalize ? "normalized" : "canonical";
+    const references = this.#ordered(
+      request.references?.map((reference) => {
+        const latest =
+          reference.version === LATEST
+            ? visible(resolver.state.versions(reference.subject)).at(-1)
+            : undefined;
+        return { ...reference, version: (latest ?? reference).version };
+      }),
+    );
+    this.#request = { ...request, references };
+    this.#parsed = resolver.parse(this.#request);
+    this.content = {
+      schemaType,
+      schema: this.#parsed[this.#form](),
+      references,
+      metadata,
+      ruleSet,
+    };
+  }
+
+  /** Applies the stricter checks for new schemas. */
+  validate(): void {
+    const deleted = this.content.references?.find(
+      (each) => this.#resolver.state.version(each)?.deleted,
+    );
+    if (deleted !== undefined)
+      throw new InvalidSchemaError(
+        `Reference ${quoted(deleted.name)} points to a deleted version. Use a version that is not deleted.`,
+      );
+    if (this.#config.validateNewSchemas !== false)
+      this.#resolver.parse(this.#request, { isStored: false });
+  }
+
+  /** Returns whether a version has this schema. Omitted metadata and rule sets match any. */
+  matches(stored: StoredVersion): boolean {
+    const {
+      schemaType,
+      schema,
+      references,
+      metadata = stored.metadata,
+      ruleSet = stored.ruleSet,
+    } = this.content;
+    if (schemaType !== stored.schemaType) return false;
+    // Java's Avro serializer sends referenced types inline.
+    const isInlined =
+      schemaType === "AVRO" && references === undefined && stored.references !== undefined;
+    const hasText = isInlined
+      ? this.#resolver.formOf(stored, "resolved") === this.#parsed.canonical()
+      : stored.schema === schema || this.#resolver.formOf(stored, this.#form) === schema;
+    const storedReferences = isInlined ? undefined : this.#ordered(stored.references);
+    return (
+      hasText &&
+      sortedJson([references, metadata, ruleSet]) ===
+        sortedJson([storedReferences, stored.metadata, stored.ruleSet])
+    );
+  }
+
+  /** Returns the violations of the subject's compatibility level, given its earlier versions. */
+  incompatibilities(versions: readonly StoredVersion[]): string[] {
+    const { compatibilityLevel: level, compatibilityGroup: group } = this.#config;
+    if (level === "NONE") return [];
+    const groupOf = ({ metadata }: SchemaContent): unknown =>
+      group && metadata?.properties?.[group];
+    const peers = versions.filter((stored) => groupOf(stored) === groupOf(this.content));
+    for (const stored of level.endsWith("TRANSITIVE") ? peers.toReversed() : peers.slice(-1)) {
+      const messages = this.#compare(stored);
+      if (messages.length > 0) return messages.slice(0, MESSAGES_MAX);
+    }
+    return [];
+  }
+
+  #compare(stored: StoredVersion): string[] {
+    const { compatibilityLevel: level, compatibilityPolicy } = this.#config;
+    const old = `version ${stored.version}`;
+    if (stored.schemaType !== this.content.schemaType)
+      return [
+        `SCHEMA_TYPE_CHANGED: The type of ${old} is ${stored.schemaType}. Use another subject, or set the compatibility level to NONE.`,
+      ];
+    const options = { isLenient: compatibilityPolicy === "LENIENT" };
+    const check = (reader: ParsedSchema, writer: ParsedSchema, roles: string): string[] =>
+      bounded(() => reader.problemsReading(writer, options)).map(
+        ({ kind, path, description }) => `${kind} at ${path || "/"} (${roles}): ${description}`,
+      );
+    const previous = this.#parseStored(stored);
+    return [
+      ...(level.startsWith("FORWARD")
+        ? []
+        : check(this.#parsed, previous, `reader: new schema, writer: ${old}`)),
+      ...(level.startsWith("BACKWARD")
+        ? []
+        : check(previous, this.#parsed, `reader: ${old}, writer: new schema`)),
+    ];
+  }
+
+  #parseStored(stored: StoredVersion): ParsedSchema {
+    try {
+      return this.#resolver.parse(stored);
+    } catch (cause) {
+      if (!(cause instanceof InvalidSchemaError)) throw cause;
+      throw new InvalidSchemaError(
+        `Stored version ${stored.version} is invalid. Delete it, or set the compatibility level to NONE. ${cause.message}`,
+        { cause },
+      );
+    }
+  }
+
+  #ordered(
+    references: readonly SchemaReference[] | undefined,
+  ): readonly SchemaReference[] | undefined {
+    return this.#form === "normalized"
+      ? references?.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+      : references;
+  }
+}

@@ -1,0 +1,170 @@
+import { quoted } from "../formats/invalid-schema-error.ts";
+import { schemaGuid, sortedJson } from "../node/schema-guid.ts";
+import { reject } from "../registry-error.ts";
+import type { Change } from "../store/fenced-writer.ts";
+import type { RegistryState, StoredVersion } from "../store/registry-state.ts";
+import {
+  INT32_MAX,
+  versionRecord,
+  versionTombstone,
+  type SchemaContent,
+} from "../store/schema-records.ts";
+import { Candidate, type SchemaRequest } from "./candidate.ts";
+import type { SchemaResolver } from "./schema-resolver.ts";
+import { configOf, modeOf, requireWritable } from "./settings.ts";
+import { referrersOf, visible } from "./versions.ts";
+
+/** Maximum size of a stored version. It fits Kafka's default `max.message.bytes`. */
+export const SCHEMA_BYTES_MAX = 1_000_000;
+
+/** Registers a schema under a subject, or returns the version that already has the schema. */
+export function register(resolver: SchemaResolver, given: SchemaRequest): Change<StoredVersion> {
+  const { state } = resolver;
+  const { subject, id, version } = given;
+  const live = visible(state.versions(subject));
+  const latest = live.at(-1);
+  const request =
+    given.schema === "" && latest !== undefined
+      ? {
+          ...given,
+          schemaType: latest.schemaType,
+          schema: latest.schema,
+          references: latest.references,
+        }
+      : given;
+  const candidate = new Candidate(resolver, request);
+  const existing = live.findLast(
+    (stored) =>
+      stored.id === (id ?? stored.id) &&
+      stored.version === (version ?? stored.version) &&
+      candidate.matches(stored),
+  );
+  if (existing !== undefined) return { records: [], result: existing };
+
+  requireMode(state, request);
+  if (id !== undefined) return storing(state, imported(state, request, candidate));
+  const inherits = latest?.metadata ?? latest?.ruleSet;
+  const complete = inherits ? new Candidate(resolver, inheriting(state, request)) : candidate;
+  return storing(state, appended(state, request, complete));
+}
+
+function requireMode(state: RegistryState, { subject, id }: SchemaRequest): void {
+  requireWritable(state, subject);
+  const isImport = modeOf(state, subject) === "IMPORT";
+  if (isImport && id === undefined)
+    reject(
+      "NOT_PERMITTED",
+      "A registration in IMPORT mode needs an id. Add one, or set the mode to READWRITE.",
+    );
+  if (!isImport && id !== undefined)
+    reject(
+      "NOT_PERMITTED",
+      "A registration can specify an id only in IMPORT mode. Remove the id, or change the mode.",
+    );
+}
+
+/** Fills in the metadata and rule set of the latest version where a request omits them. */
+export function inheriting(state: RegistryState, request: SchemaRequest): SchemaRequest {
+  const latest = visible(state.versions(request.subject)).at(-1);
+  return {
+    ...request,
+    metadata: request.metadata ?? latest?.metadata,
+    ruleSet: request.ruleSet ?? latest?.ruleSet,
+  };
+}
+
+function appended(
+  state: RegistryState,
+  request: SchemaRequest,
+  candidate: Candidate,
+): StoredVersion {
+  const { subject } = request;
+  candidate.validate();
+  const version = nextVersion(state, subject);
+  if (version !== (request.version ?? version))
+    reject(
+      "INVALID_SCHEMA",
+      `The next version of ${quoted(subject)} is ${version}. Use that version, or omit it.`,
+    );
+  const messages = candidate.incompatibilities(visible(state.versions(subject)));
+  if (messages.length > 0) {
+    const level = configOf(state, subject).compatibilityLevel;
+    reject(
+      "INCOMPATIBLE_SCHEMA",
+      `The schema is incompatible with subject ${quoted(subject)} at level ${level}. ${messages.join(" ")}`,
+    );
+  }
+  const { content } = candidate;
+  const guid = schemaGuid(content);
+  const id = state.holders(guid).find((stored) => isSame(stored, content))?.id ?? state.maxId + 1;
+  return { ...content, subject, version, id, guid, deleted: false };
+}
+
+function imported(
+  state: RegistryState,
+  request: SchemaRequest,
+  candidate: Candidate,
+): StoredVersion {
+  const { subject, version = nextVersion(state, subject) } = request;
+  const id = request.id!;
+  // Keeping the source registry's text keeps its guid. A base64 descriptor is stored as text.
+  const keepsText = !request.normalize && /[{;"]/.test(request.schema);
+  const content = keepsText ? { ...candidate.content, schema: request.schema } : candidate.content;
+  const [holder] = state.holders(id);
+  if (holder !== undefined && !candidate.matches(holder))
+    reject(
+      "NOT_PERMITTED",
+      `Id ${id} already belongs to a different schema. Import with another id.`,
+    );
+  if (id !== (state.version({ subject, version })?.id ?? id))
+    reject(
+      "NOT_PERMITTED",
+      `Version ${version} of ${quoted(subject)} has a different id. Delete it permanently, or use another version.`,
+    );
+  return {
+    ...(holder ?? { ...content, guid: schemaGuid(content) }),
+    subject,
+    version,
+    id,
+    deleted: false,
+  };
+}
+
+function storing(state: RegistryState, added: StoredVersion): Change<StoredVersion> {
+  if (Math.max(added.id, added.version) > INT32_MAX)
+    reject(
+      "NOT_PERMITTED",
+      `Ids and versions cannot exceed ${INT32_MAX}. Use IMPORT mode to choose unused ones.`,
+    );
+  const record = versionRecord(added);
+  if (Buffer.byteLength(record.value!) > SCHEMA_BYTES_MAX) rejectTooLarge();
+  const superseded = state
+    .versions(added.subject)
+    .filter(
+      (stored) =>
+        stored.deleted &&
+        stored.id === added.id &&
+        stored.version < added.version &&
+        referrersOf(state, [stored]).length === 0,
+    );
+  return { records: [record, ...superseded.map(versionTombstone)], result: added };
+}
+
+/** Rejects a request whose schema exceeds the size limit. */
+export function rejectTooLarge(): never {
+  reject(
+    "SCHEMA_TOO_LARGE",
+    `The schema exceeds the limit of ${SCHEMA_BYTES_MAX} bytes. Split it into schemas that reference each other.`,
+  );
+}
+
+function nextVersion(state: RegistryState, subject: string): number {
+  return (state.versions(subject).at(-1)?.version ?? 0) + 1;
+}
+
+/** Equal guids are not enough: a guid omits the schema type, and MD5 has known collisions. */
+function isSame(a: SchemaContent, b: SchemaContent): boolean {
+  const rest = (each: SchemaContent): string =>
+    sortedJson([each.schemaType, each.references, each.metadata, each.ruleSet]);
+  return a.schema === b.schema && rest(a) === rest(b);
+}

@@ -1,0 +1,42 @@
+import type { Context } from "hono";
+import { reject } from "../registry-error.ts";
+
+type Access = "read" | "write";
+
+/** Returns the access of a user, or undefined if the credentials are wrong. */
+export type Authenticate = (
+  user: string,
+  password: string,
+) => Access | undefined | Promise<Access | undefined>;
+
+export interface AccessOptions {
+  readonly authenticate?: Authenticate | undefined;
+  readonly insecureListen?: boolean | undefined;
+}
+
+/** Host names that a public DNS server cannot point at this machine. */
+const LOCAL_HOST = /^([\w-]+|[\w.-]+\.(localhost|internal)|[\d.]+|\[[\da-f:.]+\])(:\d+)?$/i;
+
+/** Authenticates a request, and rejects requests that a web page makes through a browser. */
+export async function accessOf(
+  { req }: Context,
+  { authenticate, insecureListen }: AccessOptions,
+): Promise<Access> {
+  if (req.header("origin") !== undefined)
+    reject("FORBIDDEN", "Requests from web pages are not allowed. Remove the Origin header.");
+  if (authenticate === undefined) {
+    if (insecureListen || LOCAL_HOST.test(req.header("host") ?? "localhost")) return "write";
+    reject(
+      "FORBIDDEN",
+      "Without authentication, the Host header must be a local name or an IP address. Use --insecure-listen to allow others.",
+    );
+  }
+  const encoded = /^Basic +(\S+)$/i.exec(req.header("authorization") ?? "")?.[1] ?? "";
+  const credentials = /^([^:]+):(.+)$/s.exec(Buffer.from(encoded, "base64").toString());
+  const access = credentials && (await authenticate(credentials[1]!, credentials[2]!));
+  if (access === "read" || access === "write") return access;
+  return reject(
+    "UNAUTHENTICATED",
+    "Authentication failed. Send a valid user name and password with HTTP basic authentication.",
+  );
+}

@@ -1,0 +1,162 @@
+import type { Context } from "hono";
+import { InvalidSchemaError, quoted } from "../formats/invalid-schema-error.ts";
+import { schemaTypes } from "../formats/parse-schema.ts";
+import { reject } from "../registry-error.ts";
+import { Candidate, type SchemaRequest } from "../registry/candidate.ts";
+import { deleteSubject, deleteVersion } from "../registry/deletion.ts";
+import { inheriting, register } from "../registry/registration.ts";
+import {
+  LATEST,
+  referrersOf,
+  requireSubject,
+  requireVersion,
+  visible,
+} from "../registry/versions.ts";
+import type { StoredVersion } from "../store/registry-state.ts";
+import {
+  flag,
+  page,
+  schemaRequestOf,
+  subjectName,
+  unqualified,
+  versionOf,
+  visibilityOf,
+} from "./request-input.ts";
+import { versionResponse, type Registry, type Routes } from "./route.ts";
+
+/** The routes under `/subjects` and `/compatibility`. */
+export const subjectRoutes: Routes = {
+  "GET /subjects": (c, { state }) => {
+    const prefix = unqualified(c.req.query("subjectPrefix") ?? "");
+    const { deleted, deletedOnly } = visibilityOf(c);
+    const isLive = (subject: string): boolean => visible(state.versions(subject)).length > 0;
+    return page(
+      c,
+      state
+        .subjects()
+        .filter(
+          (subject) =>
+            subject.startsWith(prefix) &&
+            (deletedOnly ? !isLive(subject) : deleted || isLive(subject)),
+        ),
+    );
+  },
+
+  "GET /subjects/:subject/versions": (c, registry) => {
+    const negates = flag(c, "deletedAsNegative");
+    const versions = requireSubject(registry.state, subjectOf(c, registry), {
+      ...visibilityOf(c),
+      ...(negates && { deleted: true }),
+    });
+    return page(
+      c,
+      versions.map(({ version, deleted }) => (deleted && negates ? -version : version)),
+    );
+  },
+
+  "GET /subjects/:subject/versions/:version": (c, registry) =>
+    versionResponse(c, registry, requested(c, registry)),
+
+  "GET /subjects/:subject/versions/:version/schema": async (c, registry) =>
+    (await versionResponse(c, registry, requested(c, registry))).schema,
+
+  "GET /subjects/:subject/versions/:version/referencedby": (c, registry) => {
+    const referrers = visible(
+      referrersOf(registry.state, [requested(c, registry)]),
+      visibilityOf(c),
+    );
+    return page(
+      c,
+      [...new Set(referrers.map(({ id }) => id))].sort((a, b) => a - b),
+    );
+  },
+
+  "GET /subjects/:subject/metadata": (c, registry) => {
+    const { key: keys = [], value: values = [] } = c.req.queries();
+    const found = requireSubject(registry.state, subjectOf(c, registry), visibilityOf(c)).findLast(
+      ({ metadata }) => keys.every((key, index) => metadata?.properties?.[key] === values[index]),
+    );
+    return versionResponse(
+      c,
+      registry,
+      found ??
+        reject("SCHEMA_NOT_FOUND", "No version of the subject has these metadata properties."),
+    );
+  },
+
+  "POST /subjects/:subject": async (c, registry) => {
+    const request = await requestOf(c, registry);
+    const versions = requireSubject(registry.state, request.subject, visibilityOf(c));
+    const candidate = new Candidate(registry.resolver, request);
+    const found = versions.findLast((stored) => candidate.matches(stored));
+    return versionResponse(
+      c,
+      registry,
+      found ??
+        reject(
+          "SCHEMA_NOT_FOUND",
+          `The schema is not registered under ${quoted(request.subject)}.`,
+        ),
+    );
+  },
+
+  "POST /subjects/:subject/versions": async (c, registry) => {
+    const request = await requestOf(c, registry);
+    const { subject: _, ...response } = await versionResponse(
+      c,
+      registry,
+      await registry.change(() => register(registry.resolver, request)),
+    );
+    return response;
+  },
+
+  "DELETE /subjects/:subject": (c, registry) => {
+    const deletion = { subject: subjectOf(c, registry), isPermanent: flag(c, "permanent") };
+    return registry.change(() => deleteSubject(registry.state, deletion));
+  },
+
+  "DELETE /subjects/:subject/versions/:version": (c, registry) => {
+    const deletion = { subject: subjectOf(c, registry), isPermanent: flag(c, "permanent") };
+    return registry.change(() => deleteVersion(registry.state, versionOf(c), deletion));
+  },
+
+  "POST /compatibility/subjects/:subject/versions/:version?": async (c, registry) => {
+    const request = await requestOf(c, registry);
+    let versions = visible(registry.state.versions(request.subject));
+    if (c.req.param("version") !== undefined)
+      versions =
+        versionOf(c) === LATEST ? versions.slice(-1) : [requireVersion(versions, versionOf(c))];
+    const isVerbose = flag(c, "verbose");
+    try {
+      const candidate = new Candidate(registry.resolver, inheriting(registry.state, request));
+      candidate.validate();
+      const messages = candidate.incompatibilities(versions);
+      return { is_compatible: messages.length === 0, ...(isVerbose && { messages }) };
+    } catch (error) {
+      if (isVerbose && error instanceof InvalidSchemaError)
+        return { is_compatible: false, messages: [error.message] };
+      throw error;
+    }
+  },
+};
+
+/** Returns the subject in the path, or the subject that it is an alias for. */
+function subjectOf(c: Context, { state }: Registry): string {
+  const subject = subjectName(c.req.param("subject")!);
+  return subjectName(state.configs.get(subject)?.alias || subject);
+}
+
+function requested(c: Context, registry: Registry): StoredVersion {
+  const version = versionOf(c);
+  const versions = requireSubject(registry.state, subjectOf(c, registry), visibilityOf(c));
+  const live = visible(versions);
+  return requireVersion(version === LATEST && live.length > 0 ? live : versions, version);
+}
+
+async function requestOf(c: Context, registry: Registry): Promise<SchemaRequest> {
+  const request = await schemaRequestOf(c, subjectOf(c, registry));
+  // An empty schema stands for the latest version, whose type can change until the write.
+  for (const type of request.schema === "" ? schemaTypes : [request.schemaType])
+    await registry.resolver.load(type);
+  return request;
+}

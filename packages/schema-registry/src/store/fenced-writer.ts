@@ -1,0 +1,118 @@
+// Serializes the writes of all registry instances through one Kafka transactional id.
+//
+//   begin     a new producer fences the previous writer and ends its open transaction
+//   decide    compute the records from the replayed state
+//   append    send the records, which are not yet visible
+//   verify    replay up to the first record; if the state changed since the decision, start over
+//   commit    then replay the records, so that every instance can read them before the response
+//
+// A committed change was therefore decided on exactly the records that precede it in the log. This
+// does not protect against an unclean leader election, or against a registry that writes to the
+// same topic without this protocol.
+import type { Kafka, Producer } from "@naru/client";
+import { abortable } from "@naru/client/tools";
+import { exponentialBackoffMs, isMarkedRetriable, messageOf } from "@naru/runtime";
+import { isRejection } from "../registry-error.ts";
+import type { SchemaRecord } from "./schema-records.ts";
+import type { TopicReader } from "./topic-reader.ts";
+
+const RETRY_BACKOFF = { initialMs: 50, maxMs: 1_000 };
+const REPLAY_BACKOFF = { initialMs: 1, maxMs: 100 };
+const TRANSACTION_TIMEOUT_MS = 30_000;
+
+/** The records that a request writes, and its response once they are committed. */
+export interface Change<Result> {
+  readonly records: readonly SchemaRecord[];
+  readonly result: Result;
+}
+
+/** Computes a change from the current state. May be called several times. */
+export type Decide<Result> = () => Change<Result>;
+
+interface Write<Result> {
+  readonly decide: Decide<Result>;
+  readonly signal: AbortSignal;
+  /** The last attempt that reached its commit. */
+  sent?: { readonly offset: number; readonly result: Result; isCommitted: boolean };
+}
+
+/** Writes one change at a time to the schemas topic. */
+export class FencedWriter {
+  readonly #kafka: Kafka;
+  readonly #topic: string;
+  readonly #reader: TopicReader;
+  #producer: Producer | undefined;
+
+  constructor(kafka: Kafka, topic: string, reader: TopicReader) {
+    this.#kafka = kafka;
+    this.#topic = topic;
+    this.#reader = reader;
+  }
+
+  /** Retries until the change is committed or rejected, or until the signal aborts. */
+  async write<Result>(decide: Decide<Result>, signal: AbortSignal): Promise<Result> {
+    const { runtime, logger } = this.#kafka;
+    const write: Write<Result> = { decide, signal };
+    for (let retryIndex = 0; ; retryIndex += 1) {
+      try {
+        const outcome = await abortable({ signal }, () => this.#attempt(write));
+        if (outcome !== undefined) return outcome.result;
+      } catch (error) {
+        if (isRejection(error) && !signal.aborted) throw error;
+        void this.#producer?.close({ timeoutMs: 0 }).catch(() => undefined);
+        this.#producer = undefined;
+        if (!isMarkedRetriable(error) && (error as { code?: string }).code !== "PRODUCER_FENCED")
+          throw error;
+        logger.debug(`Retrying a write to ${this.#topic}: ${messageOf(error)}`);
+      }
+      // Jitter keeps two instances from fencing each other indefinitely.
+      await runtime.clock.after(
+        runtime.random.next() * exponentialBackoffMs(retryIndex, RETRY_BACKOFF),
+        signal,
+      );
+    }
+  }
+
+  /** Returns undefined if the decision was based on outdated state. */
+  async #attempt<Result>(write: Write<Result>): Promise<{ result: Result } | undefined> {
+    const { signal } = write;
+    const reader = this.#reader;
+    const topic = this.#topic;
+    this.#producer ??= this.#kafka.producer({
+      transactionalId: `naru-schema-registry-${topic}`,
+      transactionTimeoutMs: TRANSACTION_TIMEOUT_MS,
+      lingerMs: 0,
+    });
+    await using transaction = await this.#producer.beginTransaction({ signal });
+    if (write.sent !== undefined) await this.#replayTo(write.sent.offset + 1, signal);
+    if (write.sent?.isCommitted) return write.sent;
+    await reader.catchUp();
+    const { revision } = reader.state;
+    const { records, result } = write.decide();
+    if (records.length === 0) return { result };
+    const sent = await transaction.send(
+      reader.state.withRepairs(records).map((record) => ({ ...record, topic, partition: 0 })),
+    );
+    const { offset } = sent.at(0)!;
+    await this.#replayTo(offset, signal);
+    if (reader.state.revision !== revision || reader.position !== offset) return undefined;
+    signal.throwIfAborted();
+    write.sent = { offset, result, isCommitted: false };
+    reader.watched = write.sent;
+    await transaction.commit();
+    await this.#replayTo(offset + 1, signal);
+    return write.sent.isCommitted ? write.sent : undefined;
+  }
+
+  /** Transaction markers are written after the coordinator responds, so this may need to poll. */
+  async #replayTo(offset: number, signal: AbortSignal): Promise<void> {
+    for (let attempt = 0; this.#reader.position < offset; attempt += 1) {
+      if (attempt > 0)
+        await this.#kafka.runtime.clock.after(
+          exponentialBackoffMs(attempt - 1, REPLAY_BACKOFF),
+          signal,
+        );
+      await this.#reader.catchUp();
+    }
+  }
+}

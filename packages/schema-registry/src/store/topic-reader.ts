@@ -1,0 +1,112 @@
+import { fetchBatchesCall, type Cluster, type FetchedBatches } from "@naru/client/tools";
+import { ProtocolError, readRecords, type RecordBatch } from "@naru/protocol";
+import { messageOf } from "@naru/runtime";
+import { RegistryState } from "./registry-state.ts";
+
+const FETCH_BYTES = 4 * 1024 * 1024;
+const WARNINGS_MAX = 20;
+const utf8 = new TextDecoder();
+
+/**
+ * Replays the schemas topic on demand. It fetches directly, because a consumer hides aborted
+ * records and cannot confirm in one round trip that it has reached the end.
+ */
+export class TopicReader {
+  readonly state = new RegistryState();
+  /** The next offset to replay. */
+  position: number;
+  /** The record whose outcome the writer needs. `isCommitted` is set when it is replayed. */
+  watched: { readonly offset: number; isCommitted: boolean } | undefined;
+  readonly #cluster: Cluster;
+  readonly #topic: string;
+  #current: Promise<unknown> = Promise.resolve();
+  #next: Promise<void> | undefined;
+  #topicId: string | undefined;
+  #skippedCount = 0;
+
+  constructor(cluster: Cluster, { topic, offset }: { topic: string; offset: number }) {
+    this.#cluster = cluster;
+    this.#topic = topic;
+    this.position = offset;
+  }
+
+  /** Replays all records that were stable at the time of the call. Callers share fetches. */
+  catchUp(): Promise<void> {
+    this.#next ??= this.#current.then(async () => {
+      this.#next = undefined;
+      const end = await this.#replayNext();
+      while (this.position < end) await this.#replayNext();
+    });
+    this.#current = this.#next.catch(() => undefined);
+    return this.#next;
+  }
+
+  /** Replays one fetch response, and returns the last stable offset. */
+  async #replayNext(): Promise<number> {
+    const { batches, aborted, lastStableOffset } = await this.#fetch();
+    for (const batch of batches) {
+      if (!batch.crcIsValid)
+        throw new Error(`The batch at offset ${batch.baseOffset} of ${this.#topic} is corrupt.`);
+      if (!batch.isControl) this.#replay(batch, { isAborted: aborted.has(batch) });
+      this.position = Math.max(this.position, batch.nextOffset);
+    }
+    if (batches.length === 0 && this.position < lastStableOffset)
+      throw new ProtocolError(
+        "OFFSET_NOT_AVAILABLE",
+        `${this.#topic} returned no records at offset ${this.position}.`,
+      );
+    return lastStableOffset;
+  }
+
+  #replay(batch: RecordBatch, { isAborted }: { isAborted: boolean }): void {
+    for (const { offset, key, value } of readRecords(batch)) {
+      if (offset < this.position || key === null) continue;
+      if (offset === this.watched?.offset) this.watched.isCommitted = !isAborted;
+      const record = { key: utf8.decode(key), value: value && utf8.decode(value) };
+      try {
+        if (isAborted) this.state.replayAborted(record);
+        else this.state.replay(record);
+      } catch (error) {
+        this.#skippedCount += 1;
+        const level = this.#skippedCount > WARNINGS_MAX ? "debug" : "warn";
+        this.#cluster.logger[level](
+          `Skipping offset ${offset} of ${this.#topic}: ${messageOf(error)}.`,
+        );
+      }
+    }
+  }
+
+  /** Offsets and ids start over in a recreated topic, so the replayed state would be wrong. */
+  #checkTopicId(): void {
+    const id = this.#cluster.metadata.topic(this.#topic)?.topicId;
+    this.#topicId ??= id;
+    if (id !== undefined && id !== this.#topicId)
+      throw new Error("The topic was deleted and recreated. Restart the registry.");
+  }
+
+  async #fetch(): Promise<FetchedBatches> {
+    const cluster = this.#cluster;
+    const topic = this.#topic;
+    const places = [{ topic, partition: 0, offset: this.position }];
+    const request = {
+      places,
+      maxBytes: FETCH_BYTES,
+      partitionMaxBytes: FETCH_BYTES,
+      isCommitted: true,
+    };
+    this.#checkTopicId();
+    try {
+      const leader = cluster.metadata.leaderOf(topic, 0);
+      const [fetched] =
+        leader === undefined ? [] : await cluster.requestNode(leader, fetchBatchesCall, request);
+      const error = fetched?.error ?? cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
+      if (error === "NONE") return fetched!;
+      const fix =
+        error === "OFFSET_OUT_OF_RANGE" ? " The topic was truncated. Restart the registry." : "";
+      throw new ProtocolError(error, `Fetching from ${topic} failed with ${error}.${fix}`);
+    } catch (error) {
+      await cluster.refresh([topic]);
+      throw error;
+    }
+  }
+}

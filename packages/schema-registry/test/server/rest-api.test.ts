@@ -1,0 +1,199 @@
+import assert from "node:assert/strict";
+import { record, registryTest, SimulatedRegistry } from "./simulated-registry.ts";
+
+const REGISTER = "POST /subjects/s/versions";
+const [first, second] = [record("R", "a", "b"), record("R", "a")];
+
+registryTest("a schema has one id under every subject, regardless of whitespace", async (r) => {
+  await r.expect(REGISTER, { id: 1, version: 1 }, first);
+  await r.expect(REGISTER, { id: 2, version: 2 }, second);
+  await r.expect(
+    REGISTER,
+    { id: 1, version: 1 },
+    { schema: `\ufeff${first.schema.replaceAll(",", ",\r\n")}` },
+  );
+  await r.expect("POST /subjects/a%2Fb%20%2525/versions", { id: 2, version: 1 }, second);
+  await r.expect("GET /subjects", ["a/b %25", "s"]);
+  await r.expect("GET /subjects?offset=1&limit=1", ["s"]);
+  await r.expect("GET /schemas/ids/2/subjects", ["s", "a/b %25"]);
+  await r.expect("GET /schemas/ids/1?subject=&fetchMaxId=True", { ...first, maxId: 2 });
+  await r.expect("GET /subjects/s/versions/-1/schema", { name: "R" });
+  const { guid } = await r.send("POST /subjects/s", first);
+  await r.expect(`GET /schemas/guids/${String(guid)}`, first);
+  await r.rejects("POST /subjects/s", 40403, record("Other"));
+  await r.rejects("POST /subjects/none", 40401, first);
+  await r.rejects("GET /subjects/s/versions/3", 40402);
+  await r.rejects("GET /subjects/s/versions/0", 42202);
+});
+
+registryTest("equal text with another type or other metadata gets another id", async (r) => {
+  const schema = '{"type":"string","title":"t"}';
+  const metadata = { properties: { major: "1" } };
+  await r.expect(REGISTER, { id: 1 }, { schema });
+  await r.expect("POST /subjects/j/versions", { id: 2 }, { schema, schemaType: "JSON" });
+  await r.rejects(REGISTER, 40901, { schema, schemaType: "JSON" });
+  await r.expect(REGISTER, { id: 3, schema, metadata }, { metadata });
+  await r.expect(REGISTER, { id: 4, metadata }, { schema: '"bytes"' });
+  await r.expect("GET /subjects/s/metadata?key=major&value=1", { id: 4 });
+  await r.expect("PUT /config/s", {}, { compatibilityGroup: "major" });
+  await r.rejects(REGISTER, 40901, first);
+  await r.expect(REGISTER, { id: 5 }, { ...first, metadata: { properties: { major: "2" } } });
+});
+
+registryTest("the level selects the direction and the versions to compare", async (r) => {
+  const check = "POST /compatibility/subjects/s/versions";
+  await r.expect(`${check}/latest`, { is_compatible: true }, first);
+  await r.rejects(`${check}/1`, 40402, first);
+  await r.rejects("GET /config/s", 40408);
+  await r.expect("PUT /config/s", { compatibility: "NONE" }, { compatibility: "none" });
+  for (const schema of ['"string"', '"long"']) await r.expect(REGISTER, {}, { schema });
+  const accepted = {
+    BACKWARD: ["long", "double"],
+    FORWARD: ["int", "long"],
+    FULL: ["long"],
+    BACKWARD_TRANSITIVE: [] as string[],
+  };
+  for (const [compatibility, types] of Object.entries(accepted)) {
+    await r.expect("PUT /config/s", {}, { compatibility });
+    for (const type of ["int", "long", "double"])
+      await r.expect(check, { is_compatible: types.includes(type) }, { schema: `"${type}"` });
+  }
+  await r.rejects(check, 42201, { schema: "{" });
+  await r.expect(`${check}?verbose=true`, { is_compatible: false }, { schema: "{" });
+  await r.expect("DELETE /config/s", { compatibilityLevel: "BACKWARD_TRANSITIVE" });
+  await r.expect("GET /config/s?defaultToGlobal=true", { compatibilityLevel: "BACKWARD" });
+});
+
+registryTest("a rejection names the field, the rule and a fix", async (r) => {
+  await r.expect(REGISTER, {}, second);
+  const { message } = await r.send(REGISTER, first);
+  assert.match(
+    String(message),
+    /READER_FIELD_MISSING_DEFAULT_VALUE at \/b .*Give the field a default/,
+  );
+});
+
+registryTest("normalization, aliases and validation follow the configuration", async (r) => {
+  const json = (schema: object): object => ({ schemaType: "JSON", schema: JSON.stringify(schema) });
+  await r.expect(REGISTER, { id: 1 }, json({ type: "object", title: "t" }));
+  await r.rejects("POST /subjects/s", 40403, json({ title: "t", type: "object" }));
+  await r.expect("PUT /config", {}, { normalize: true, compatibilityPolicy: "LENIENT" });
+  await r.expect("PUT /config/other", {}, { alias: "s" });
+  await r.expect(
+    "POST /subjects/other",
+    { subject: "s", id: 1 },
+    json({ title: "t", type: "object" }),
+  );
+  await r.expect(REGISTER, { id: 2 }, json({ properties: { a: { type: "string" } } }));
+  await r.rejects("POST /subjects/old/versions", 42201, record("a-b"));
+  await r.expect("PUT /config/old", {}, { validateNewSchemas: false });
+  await r.expect("POST /subjects/old/versions", { id: 3 }, record("a-b"));
+});
+
+registryTest(
+  "a soft delete keeps the id readable, and a permanent delete removes it",
+  async (r) => {
+    for (const body of [first, second]) await r.expect(REGISTER, {}, body);
+    await r.expect("PUT /config/s", {}, { compatibility: "NONE" });
+    await r.rejects("DELETE /subjects/s?permanent=true", 40405);
+    await r.rejects("DELETE /subjects/s/versions/2?permanent=true", 40407);
+    await r.expect("DELETE /subjects/s/versions/latest", 2);
+    await r.rejects("DELETE /subjects/s/versions/2", 40406);
+    await r.expect("GET /subjects/s/versions?deletedAsNegative=true", [1, -2]);
+    await r.expect("GET /schemas/ids/2", second);
+    await r.expect(REGISTER, { id: 2, version: 3 }, second);
+    await r.expect("DELETE /subjects/s", [1, 3]);
+    await r.rejects("DELETE /subjects/s", 40404);
+    await r.expect("GET /subjects", []);
+    await r.expect("GET /subjects?deletedOnly=true", ["s"]);
+    await r.expect("DELETE /subjects/s?permanent=true", [1, 3]);
+    await r.rejects("GET /schemas/ids/2", 40403);
+    await r.rejects("GET /config/s", 40408);
+    await r.expect(REGISTER, { id: 3, version: 1 }, first);
+  },
+);
+
+registryTest("references resolve, and protect their targets from deletion", async (r) => {
+  const body = { schema: '["R"]', references: [{ name: "R", subject: "s", version: -1 }] };
+  const inlined = { schema: `[${first.schema}]` };
+  await r.rejects("POST /subjects/u/versions", 42201, body);
+  await r.expect(REGISTER, {}, first);
+  await r.expect(
+    "POST /subjects/u/versions",
+    { references: [{ name: "R", subject: "s", version: 1 }] },
+    body,
+  );
+  await r.expect("GET /schemas/ids/2?format=resolved", inlined);
+  await r.expect("POST /subjects/u", { id: 2 }, inlined);
+  await r.expect("GET /subjects/s/versions/1/referencedby", [2]);
+  await r.rejects("DELETE /subjects/s", 42206);
+  for (const subject of ["u", "s"]) await r.expect(`DELETE /subjects/${subject}`, [1]);
+  await r.rejects("DELETE /subjects/s?permanent=true", 42206);
+});
+
+registryTest("IMPORT keeps ids, versions and text, and READONLY rejects changes", async (r) => {
+  const imported = { schema: `${first.schema}\n`, id: 40, version: 7 };
+  await r.rejects(REGISTER, 42205, imported);
+  await r.expect("PUT /mode", {}, { mode: "IMPORT" });
+  await r.expect(REGISTER, imported, imported);
+  for (const place of [{}, { id: 40 }, { id: 41, version: 7 }])
+    await r.rejects(REGISTER, 42205, { ...second, ...place });
+  await r.expect("PUT /mode", {}, { mode: "READONLY" });
+  await r.expect(REGISTER, { id: 40 }, first);
+  await r.rejects(REGISTER, 42205, second);
+  await r.rejects("DELETE /subjects/s", 42205);
+  await r.rejects("PUT /mode", 42205, { mode: "IMPORT" });
+  await r.rejects("GET /mode/s", 40409);
+  await r.expect("PUT /mode/s", {}, { mode: "READWRITE" });
+  await r.expect(REGISTER, { id: 41, version: 8 }, second);
+});
+
+registryTest("invalid, oversized and unsupported requests are rejected", async (r) => {
+  for (const field of [
+    { schema: {} },
+    { schema: "" },
+    { schemaType: "XML" },
+    { references: [1] },
+    { id: 1.5 },
+    { version: 9 },
+  ])
+    await r.rejects(REGISTER, 42201, { ...first, ...field });
+  await r.rejects(REGISTER, 400, [first]);
+  for (const length of [999_990, 3_000_000])
+    await r.rejects(REGISTER, 42209, record("R", "a".repeat(length - 70)));
+  for (const subject of [":.prod:s", "__GLOBAL", "a%00"])
+    await r.rejects(`POST /subjects/${subject}/versions`, 42208, first);
+  await r.rejects("PUT /config", 42203, { compatibility: "SIDEWAYS" });
+  await r.rejects("PUT /config", 42205, { defaultRuleSet: {} });
+  await r.rejects("PUT /mode", 42204, { mode: "FORWARD" });
+  await r.expect("GET /exporters", {
+    error_code: 404,
+    message: "The exporters API is not supported.",
+  });
+  for (let version = 0; version <= 33; version += 1) {
+    const references = version === 0 ? [] : [{ name: "a", subject: "s", version }];
+    await r.expect(REGISTER, version < 33 ? {} : { error_code: 42201 }, {
+      schema: '"int"',
+      references,
+    });
+  }
+});
+
+registryTest("web pages cannot use the registry", async (r) => {
+  for (r.headers of [{ origin: "https://example.com" }, { host: "example.com:8081" }])
+    await r.rejects("GET /subjects", 40301);
+});
+
+registryTest("a reader can register only schemas that already exist", async (open, cluster) => {
+  await open.expect(REGISTER, {}, first);
+  const r = await SimulatedRegistry.start(cluster, "secure", {
+    authenticate: (_, password) => (password === "a:b" ? "read" : undefined),
+  });
+  await r.expect("GET /", {});
+  await r.rejects("GET /subjects", 401);
+  r.headers = { authorization: `Basic ${btoa("bob:a:b")}` };
+  await r.expect(REGISTER, { id: 1 }, first);
+  await r.rejects(REGISTER, 40301, second);
+  await r.rejects("DELETE /subjects/s", 40301);
+  await r.rejects("PUT /mode", 40301, { mode: "READONLY" });
+});
