@@ -23,6 +23,8 @@ export interface KafkaOptions extends ClientKeyOptions {
   readonly consumer?: ConsumerKeyOptions | undefined;
   /** Listener and template settings from `fromSpring`, by Spring's names. Clients ignore them. */
   readonly spring?: Readonly<Record<string, string>> | undefined;
+  /** Settings from `fromProperties` or `fromSpring`, to pass to `new SchemaRegistryClient`. */
+  readonly schemaRegistry?: { readonly properties: Readonly<Record<string, string>> } | undefined;
 }
 
 /** The cluster that these options describe; `endpoints` says who the bootstrap servers are. */
@@ -30,7 +32,8 @@ export function clusterOf(
   options: KafkaOptions,
   endpoints: ClusterOptions["endpoints"] = "brokers",
 ): Cluster {
-  const { ssl, sasl, logger, runtime, producer: _p, consumer: _c, spring: _s, ...keys } = options;
+  const { ssl, sasl, logger, runtime, ...rest } = options;
+  const { producer: _p, consumer: _c, spring: _s, schemaRegistry: _r, ...keys } = rest;
   const { values, notes } = readOptions(clientConfigs, keys, { place: "Kafka options" });
   const cluster = new Cluster({
     ...values,

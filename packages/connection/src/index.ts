@@ -26,3 +26,4 @@ export type { RequestWatch, SentRequest } from "./request-queue.ts";
 export type { Exchange } from "./sasl/exchange.ts";
 export { oauthBearerLogin } from "./sasl/oauth-bearer.ts";
 export { scramLogin } from "./sasl/scram.ts";
+export { endpointTokens } from "./sasl/token-endpoint.ts";

@@ -15,6 +15,7 @@ import { consumerConfigs } from "../options/consumer-configs.ts";
 import { producerConfigs } from "../options/producer-configs.ts";
 import type { FileOptions, WithStreamsSide } from "./file-options.ts";
 import { inPlaceOfFile } from "./in-place-of-file.ts";
+import { registryProperties } from "./registry-settings.ts";
 
 /** Settings under Kafka's names, grouped by client type. */
 export interface FileSettings {
@@ -44,8 +45,13 @@ export function kafkaOptionsOf(
 ): KafkaOptions {
   const problems = [...(settings.problems ?? [])];
   const notes = new Set(settings.notes);
+  const properties = registryProperties(
+    { common: settings.common, clients: clientEntries(settings, options.side) },
+    notes,
+  );
   const read = (table: ConfigTable, entries: readonly ConfigEntry[]): Options => {
-    const judged = judgeProperties(table, inPlaceOfFile(inEffect(entries), options));
+    const own = entries.filter(({ key }) => !Object.hasOwn(properties, key));
+    const judged = judgeProperties(table, inPlaceOfFile(inEffect(own), options));
     problems.push(...judged.problems);
     for (const note of judged.notes) notes.add(note);
     return judged.options;
@@ -80,7 +86,16 @@ export function kafkaOptionsOf(
     logger: options.logger,
     producer: producer.options,
     consumer: consumer.options,
+    ...(Object.keys(properties).length > 0 && { schemaRegistry: { properties } }),
   };
+}
+
+function clientEntries(
+  settings: FileSettings,
+  side: WithStreamsSide<FileOptions>["side"],
+): ConfigEntry[] {
+  const sides = side === undefined ? (["producer", "consumer", "streams"] as const) : [side];
+  return sides.flatMap((name) => settings[name] ?? []);
 }
 
 interface Side {

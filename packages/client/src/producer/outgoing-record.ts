@@ -65,10 +65,6 @@ export function outgoingRecord(
   }
   const shown = recordHeaders(headers ?? []);
   const { key: plainKey, value: plainValue } = given;
-  const ofKey = { topic: topic.name, isKey: true, headers: shown };
-  const ofValue = { topic: topic.name, isKey: false, headers: shown };
-  const key = serialized(topic.key, plainKey, ofKey);
-  const value = serialized(topic.value, plainValue, ofValue);
   const record = {
     timestamp,
     key: null,
@@ -79,6 +75,14 @@ export function outgoingRecord(
     partition,
     isPlaced: false,
   };
+  const setHeader = (key: string, value: Payload | undefined): void => {
+    record.headers = record.headers?.filter((header) => header.key !== key) ?? [];
+    if (value !== undefined) record.headers.push({ key, value });
+  };
+  const ofKey = { topic: topic.name, isKey: true, headers: shown, setHeader };
+  const ofValue = { topic: topic.name, isKey: false, headers: shown, setHeader };
+  const key = serialized(topic.key, plainKey, ofKey);
+  const value = serialized(topic.value, plainValue, ofValue);
   if (key instanceof Promise || value instanceof Promise) {
     const filled = async (...parts: [key: unknown, value: unknown]): Promise<void> =>
       fill(record, topic.name, ...(await Promise.all(parts)));

@@ -7,6 +7,11 @@ export interface SerdeContext {
   /** True for a record key, false for a value. */
   readonly isKey: boolean;
   readonly headers: RecordHeaders;
+  /**
+   * Replaces a header of the record being serialized, or removes it if `value` is undefined. Absent
+   * when deserializing, and in a state store.
+   */
+  readonly setHeader?: (name: string, value: Payload | undefined) => void;
 }
 
 /**
@@ -20,6 +25,11 @@ export interface Serde<In, Out = In> {
   serialize(value: In, to: SerdeContext): Payload | null | Promise<Payload | null>;
   /** Called on first access to the key or value. An error is thrown at that access. */
   deserialize(bytes: Buffer, from: SerdeContext): Out | Promise<Out>;
-  /** Set if `deserialize` returns a promise, which is awaited before the record is delivered. */
+  /** Set if `deserialize` may return a promise, which is awaited before delivery. */
   readonly async?: true;
+  /**
+   * Returns a form of an asynchronous serde that never returns a promise. Streams calls it at
+   * startup for each state store and repartition topic that uses the serde.
+   */
+  synchronous?(target: Pick<SerdeContext, "topic" | "isKey">): Promise<Serde<In, Out>>;
 }

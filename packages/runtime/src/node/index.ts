@@ -11,6 +11,7 @@ export { nodeLogger, stderrLogger } from "./node-logger.ts";
 export { nodeRuntime } from "./node-runtime.ts";
 export type { NodeRuntimeOptions } from "./node-runtime.ts";
 export { locateModule } from "./node-workers.ts";
+export { nodeTlsOptions } from "./open-socket.ts";
 export { optionalModule } from "./optional-module.ts";
 export { emitWarning, environmentVariable } from "./process.ts";
 export { readWholeFile } from "./read-whole-file.ts";

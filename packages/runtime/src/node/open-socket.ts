@@ -35,7 +35,7 @@ export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSock
   const options = { host, port, noDelay: true, keepAlive: true, onread };
   if (address.tls === undefined) return { socket: net.connect(options), readyEvent: "connect" };
   try {
-    const socket = nodeTls().connect({ ...options, ...nodeOptions(address.tls, host) });
+    const socket = nodeTls().connect({ ...options, ...nodeTlsOptions(address.tls, host) });
     // Of the options above these two do nothing here.
     socket.setNoDelay(true).setKeepAlive(true);
     return { socket, readyEvent: "secureConnect" };
@@ -45,7 +45,8 @@ export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSock
   }
 }
 
-function nodeOptions(options: TlsOptions, host: string): tls.ConnectionOptions {
+/** Converts TLS options to those of `tls.connect` for a connection to `host`. */
+export function nodeTlsOptions(options: TlsOptions, host: string): tls.ConnectionOptions {
   const { checksServerName = true, ...given } = withPemKeyStore(options);
   const set = Object.entries(given).filter(([, value]) => value !== undefined);
   return {

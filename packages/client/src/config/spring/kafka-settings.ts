@@ -7,6 +7,7 @@ import {
 } from "@naru/config";
 import { commonConfigs } from "../../options/common-configs.ts";
 import type { FileSettings } from "../kafka-options-of.ts";
+import { isRegistryKey } from "../registry-settings.ts";
 import { resolveValue } from "./placeholders.ts";
 import { findFirst, relaxedName, type Sources, type SpringProperty } from "./property-source.ts";
 import { handedOn, knownPaths, springKeys, streamsPrefixes } from "./spring-keys.ts";
@@ -103,7 +104,7 @@ function readRaw(part: Part, entry: ConfigEntry): Reading {
   const { key, value } = entry;
   if (part === "common" && streamsPrefixes.some((prefix) => key.startsWith(prefix)))
     return { handedOn: [`properties.${key}`, value] };
-  if (part === "streams" && !Object.hasOwn(commonConfigs, key)) {
+  if (part === "streams" && !Object.hasOwn(commonConfigs, key) && !isRegistryKey(key)) {
     return { handedOn: [`streams.properties.${key}`, value] };
   }
   return { part, isRaw: true, entry };
