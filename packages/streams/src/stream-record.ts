@@ -48,7 +48,7 @@ export interface OutputRecord {
   key: Payload | null | Promise<Payload | null>;
   value: Payload | null | Promise<Payload | null>;
   readonly timestamp: number | undefined;
-  readonly headers: RecordHeaders | undefined;
+  headers: RecordHeaders | undefined;
   /** Of a changelog record: learns the offset behind it once it is acknowledged. */
   readonly changelog?: { nextOffset: number };
   /** Of a sink's record: its node, and the record before it was serialized. */

@@ -10,9 +10,10 @@ import { VarintCursor } from "@naru/protocol";
 import type { Change } from "../stream-record.ts";
 import { bufferOf, bytesOf, type Bytes } from "./bytes.ts";
 import { serializeNow, type AnySerde } from "./codec.ts";
+import { wrapping } from "./prepared-serde.ts";
 
 export function changeSerde(inner: AnySerde): Serde<Change> {
-  return {
+  return wrapping<Serde<Change>>(inner, {
     serialize: ({ newValue, oldValue }, to) => {
       const write = (value: unknown): Bytes => bytesOf(serializeNow(inner, value, to));
       if (newValue === null) return bufferOf(`${write(oldValue)}\x00`);
@@ -31,7 +32,7 @@ export function changeSerde(inner: AnySerde): Serde<Change> {
       const oldAt = cursor.varint() + cursor.position;
       return { newValue: read(cursor.position, oldAt), oldValue: read(oldAt, -1) };
     },
-  };
+  });
 }
 
 function unsignedVarint(value: number): Bytes {

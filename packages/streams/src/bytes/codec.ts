@@ -68,7 +68,8 @@ export function serializeNow(serde: AnySerde, value: unknown, context: SerdeCont
 export function refuseAsyncSerde(subject: string, part: keyof Serdes): never {
   invalid(
     `${subject}: the ${part} serde is asynchronous, which only source and target topics ` +
-      `support. Specify a synchronous serde, such as { ${part}: serdes.json() }.`,
+      `support. Specify a synchronous serde, such as { ${part}: serdes.json() }, ` +
+      "or give a schema registry serde a schema.",
   );
 }
 

@@ -7,6 +7,7 @@
 import type { Logger } from "@naru/runtime";
 import type { AnySerde, Serdes } from "./codec.ts";
 import { isPlainData, isPlainObject, lossIn } from "./json-loss.ts";
+import { preparedSerde } from "./prepared-serde.ts";
 import { typedJson } from "./typed-json.ts";
 
 /** Set by `serdes.json`, in every copy of the client. */
@@ -32,6 +33,7 @@ export function namedSerde(serde: AnySerde): AnySerde {
 }
 
 function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
+  if (serde.synchronous !== undefined) return preparedSerde(serde);
   if (serde[JSON_SERDE]?.hasSchema !== true) return serde;
   const { parse = JSON.parse, stringify = JSON.stringify } = serde[JSON_SERDE];
   const deserialize: AnySerde["deserialize"] = (bytes, from) => {

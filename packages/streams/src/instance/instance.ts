@@ -10,6 +10,7 @@ import { GlobalTable } from "./global-table.ts";
 import { housekeeping } from "./housekeeping.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
+import { prepareSerdes } from "./prepare-serdes.ts";
 import { TimeSlicer } from "./time-slicer.ts";
 import { RecordCollector } from "./record-collector.ts";
 import { Retries, unlessAborted } from "./retries.ts";
@@ -93,6 +94,9 @@ export class Instance implements QueriedInstance {
       const { signal } = this.#stopping;
       await new Retries(kafka, PREPARE_TIMEOUT_MS, signal).run(() =>
         unlessAborted(this.#prepareTopics(), signal),
+      );
+      await new Retries(kafka, host.settings.taskTimeoutMs, signal).run(() =>
+        unlessAborted(prepareSerdes(host), signal),
       );
       await this.#runParts({ kafka, host, layout, folder, timeSlicer });
     } catch (error) {

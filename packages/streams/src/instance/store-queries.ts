@@ -3,11 +3,11 @@ import { codecOf } from "../bytes/codec.ts";
 import type { Windowed } from "../bytes/windowed-serdes.ts";
 import type { SegmentedStore } from "../state/segmented-store.ts";
 import type { KeyRange } from "../state/sorted-map.ts";
-import { changelogTopic, type StoreSpec } from "../state/store-spec.ts";
+import type { StoreSpec } from "../state/store-spec.ts";
 import type { Store } from "../state/store.ts";
 import { firstRows } from "../state/write-layer.ts";
 import { StreamsError } from "../streams-error.ts";
-import type { TaskHost } from "../task/task-host.ts";
+import { storeTopic, type TaskHost } from "../task/task-host.ts";
 import type { TopicLayout } from "../topics/topic-layout.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import type { TimeSlicer } from "./time-slicer.ts";
@@ -120,7 +120,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
     const tasks = layout.tasks.filter(({ subTopology }) => subTopology.stores.includes(this.#spec));
     if (tasks.length === 0) return "";
     const keys = codecOf(this.#spec.key, {
-      topic: changelogTopic(host.settings.applicationId, this.#spec),
+      topic: storeTopic(host, this.#spec),
       isKey: true,
     });
     return tasks[partitionOf(bufferOf(keys.encode(key)), tasks.length)]!.id;

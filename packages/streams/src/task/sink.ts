@@ -1,4 +1,4 @@
-import type { Topic } from "@naru/client";
+import { recordHeaders, type SerdeContext, type Topic } from "@naru/client";
 import { asBuffer, partitionOf } from "../bytes/bytes.ts";
 import { isPromise, serializeNow } from "../bytes/codec.ts";
 import { windowBytesOf } from "../bytes/windowed-serdes.ts";
@@ -8,6 +8,8 @@ import { serdeFailure } from "../streams-error.ts";
 import { topicName, type SinkNode } from "../topology/plan.ts";
 import type { TaskErrorHandler } from "./error-handler.ts";
 import type { TaskHost } from "./task-host.ts";
+
+type SetHeader = NonNullable<SerdeContext["setHeader"]>;
 
 /** The node that serializes records for a topic. */
 export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHandler): Process {
@@ -21,9 +23,13 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
     const fullName = topicName(host.settings.applicationId, node, topic);
     const serializer = (part: "key" | "value") => {
       const serde = host.wrapSerde(topic[part], node.isInternal ? undefined : "output");
-      return (plain: unknown, { headers }: StreamRecord): OutputRecord["key"] => {
+      return (
+        plain: unknown,
+        { headers }: StreamRecord,
+        setHeader: SetHeader,
+      ): OutputRecord["key"] => {
         if (plain === null) return null;
-        const context = { topic: fullName, isKey: part === "key", headers };
+        const context = { topic: fullName, isKey: part === "key", headers, setHeader };
         const payload = node.isInternal
           ? serializeNow(serde, plain, context)
           : serde.serialize(plain, context);
@@ -37,19 +43,21 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
     const place = partitioning(node, topic, fullName);
     return (record) => {
       try {
-        const key = serializeKey(record.key, record);
-        const value = serializeValue(record.value, record);
-        const headers = record.headers.length === 0 ? undefined : record.headers;
-        host.send({
+        const output: OutputRecord = {
           topic: fullName,
-          partition: place?.(record, key),
-          key,
-          value,
+          partition: undefined,
+          key: null,
+          value: null,
           timestamp: record.timestamp,
-          headers,
+          headers: record.headers.length === 0 ? undefined : record.headers,
           sink,
           record,
-        });
+        };
+        const setHeader = headerSetter(output);
+        output.key = serializeKey(record.key, record, setHeader);
+        output.value = serializeValue(record.value, record, setHeader);
+        output.partition = place?.(record, output.key);
+        host.send(output);
       } catch (error) {
         sink.failed(serdeFailure(fullName, error), record);
       }
@@ -58,6 +66,18 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
   return typeof target === "function"
     ? (record) => writerFor(target(record.key, record.value, record))(record)
     : writerFor(target);
+}
+
+/** The headers are copied, because other sinks share those of the input record. */
+function headerSetter(output: OutputRecord): SetHeader {
+  return (name, value) => {
+    const others = (output.headers ?? [])
+      .filter(([key]) => key !== name)
+      .map(([key, value]) => ({ key, value }));
+    output.headers = recordHeaders(
+      value === undefined ? others : [...others, { key: name, value }],
+    );
+  };
 }
 
 function partitioning(

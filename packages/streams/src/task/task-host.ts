@@ -56,6 +56,14 @@ const storeClasses = {
   suppress: SuppressStore,
 };
 
+/** Returns the topic that restores a store: its changelog, or a source topic. */
+export function storeTopic({ plan, settings }: TaskHost, spec: StoreSpec): string {
+  return (
+    plan.restoredFrom.get(spec.name)?.topics[0]!.name ??
+    changelogTopic(settings.applicationId, spec)
+  );
+}
+
 export function createStore(
   host: TaskHost,
   options: Pick<StoreOptions, "spec" | "storage" | "partition" | "marks">,
@@ -66,7 +74,7 @@ export function createStore(
   return new storeClasses[spec.shape.kind]({
     ...options,
     isInMemory: isInMemory(spec, settings),
-    topic: source?.topics[0]!.name ?? changelogTopic(settings.applicationId, spec),
+    topic: storeTopic(host, spec),
     send: source === undefined && spec.logging !== false ? send : undefined,
     cacheMaxBytes: source?.isGlobal === true ? 0 : settings.statestoreCacheMaxBytes,
     wrapSerde,

@@ -1,0 +1,55 @@
+import type { SerdeContext } from "@naru/client";
+import { assert } from "@naru/runtime";
+import type { AnySerde } from "./codec.ts";
+import { typedJson } from "./typed-json.ts";
+
+/** Where a serde is used. A store that a source topic restores still has its own `internalTopic`. */
+export interface SerdeUse extends Pick<SerdeContext, "topic" | "isKey"> {
+  readonly internalTopic: string;
+}
+
+type Prepare = (use: SerdeUse) => Promise<void>;
+
+const preparations = new WeakMap<AnySerde, Prepare>();
+
+/**
+ * Adapts an asynchronous serde that has a synchronous form, which `prepareSerde` loads at startup.
+ * The test driver prepares nothing, so that it needs no registry, and stores typed JSON instead.
+ */
+export function preparedSerde(serde: AnySerde): AnySerde {
+  const keys = new Map<string, AnySerde>();
+  const values = new Map<string, AnySerde>();
+  const serdeFor = ({ topic, isKey }: SerdeContext): AnySerde => {
+    const found = (isKey ? keys : values).get(topic);
+    assert(
+      found !== undefined || keys.size + values.size === 0,
+      "a serde is prepared for all its topics",
+    );
+    return found ?? offline;
+  };
+  const adapter: AnySerde = {
+    serialize: (value, to) => serdeFor(to).serialize(value, to),
+    deserialize: (bytes, from) => serdeFor(from).deserialize(bytes, from),
+  };
+  preparations.set(adapter, async ({ topic, internalTopic, isKey }) => {
+    (isKey ? keys : values).set(topic, await serde.synchronous!({ topic: internalTopic, isKey }));
+  });
+  return adapter;
+}
+
+/** Returns `outer`, whose preparation now prepares the serde that it wraps. */
+export function wrapping<Outer extends AnySerde>(inner: AnySerde, outer: Outer): Outer {
+  preparations.set(outer, (use) => prepareSerde(inner, use));
+  return outer;
+}
+
+/** Loads the synchronous form of a serde, if it needs one. */
+export async function prepareSerde(serde: AnySerde, use: SerdeUse): Promise<void> {
+  await preparations.get(serde)?.(use);
+}
+
+/** It returns bytes, so that the test driver does not check them as the application's own JSON. */
+const offline: AnySerde = {
+  serialize: (value, to) => Buffer.from(typedJson.serialize(value, to) as string),
+  deserialize: (bytes, from) => typedJson.deserialize(bytes, from),
+};
