@@ -3,6 +3,7 @@ import { batchAttempts } from "./batches/batch-attempts.ts";
 import { ForwardingWriter } from "./delivery/forwarding-writer.ts";
 import type { RecordsCall } from "./delivery/failed-records.ts";
 import { recordAttempts, type Call, type FailurePolicy } from "./delivery/attempts.ts";
+import { withSerdeOutages } from "./delivery/serde-outages.ts";
 import type { Process } from "./delivery/work-queue.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
 import { ListenerTransactions } from "./transactions/listener-transactions.ts";
@@ -37,7 +38,8 @@ export class RecordProcessing {
     this.#copies = new ForwardingWriter(kafka);
   }
 
-  of({ call, isBatch, policy }: Work): Process {
+  of({ call, isBatch, policy: configured }: Work): Process {
+    const policy = withSerdeOutages(configured, this.#kafka);
     const { transactions } = this;
     if (transactions !== undefined) {
       const records = isBatch ? (call as RecordsCall) : one(call);
