@@ -11,6 +11,7 @@ const configPages = () => import("../packages/broker/src/config/reference-page.t
 const clientOptions = () => import("../packages/client/src/options/options-source.ts");
 const clientPages = () => import("../packages/client/src/options/reference-page.ts");
 const streamsTexts = () => import("../packages/streams/src/options/generated-texts.ts");
+const registryPage = () => import("../packages/schema-registry/src/client/reference-page.ts");
 const commandLine = () => import("../packages/cli/src/cli-page.ts");
 const permissions = () => import("../packages/broker/src/apis/permissions-page.ts");
 const compatibility = () => import("../packages/broker/src/apis/compatibility-page.ts");
@@ -60,6 +61,10 @@ const generatedPages: readonly GeneratedPage[] = [
   {
     path: "docs/reference/configs-streams.md",
     render: async () => (await streamsTexts()).streamsConfigsPage(),
+  },
+  {
+    path: "docs/reference/configs-schema-registry.md",
+    render: async () => (await registryPage()).registryConfigsPage(),
   },
   {
     path: "docs/reference/configs-broker.md",

@@ -1,0 +1,82 @@
+import { escapeControls, messageOf } from "@naru/runtime";
+import { SchemaRegistryError } from "../client/schema-registry-error.ts";
+import type { SchemaSource } from "../client/schema-source.ts";
+
+const QUOTED_LENGTH_MAX = 40;
+
+/** Serializes the values of one schema. */
+export interface Encoder {
+  /** The name that the record name strategies use. */
+  readonly recordName: string | undefined;
+  readonly messageIndexes?: readonly number[];
+  /** Returns the prefix followed by the payload. Throws an error that names the invalid field. */
+  readonly encode: (value: unknown, prefix: Buffer) => Buffer;
+  /** Converts JSON text to a value for `encode`. */
+  readonly parseJson: (text: string) => unknown;
+}
+
+/** Deserializes a key or value, which starts with a prefix unless there is a schema header. */
+export type Decode<Value = unknown> = (bytes: Buffer, header: Buffer | undefined) => Value;
+
+/** Compiles the schemas of one format. */
+export interface Codec {
+  encoder(schema: SchemaSource): Encoder;
+  decoder(writer: SchemaSource): Decode;
+}
+
+/** Runs `compile`, and converts its failure to INVALID_SCHEMA. */
+export function compiled<Result>(subject: string, compile: () => Result): Result {
+  try {
+    return compile();
+  } catch (cause) {
+    throw serdeError("INVALID_SCHEMA", `Cannot use ${subject}`, cause);
+  }
+}
+
+/** Returns an error that states what failed and the reason of a codec, which may quote data. */
+export function serdeError(
+  code: SchemaRegistryError["code"],
+  failure: string,
+  cause: unknown,
+): SchemaRegistryError {
+  const message = `${failure}: ${messageOf(cause).replace(/\.$/, "")}.`;
+  return new SchemaRegistryError(code, escapeControls(message), { cause });
+}
+
+/** Describes an invalid field, as in `lines[0].price is "ten", expected double`. */
+export function fieldProblem(path: readonly string[], value: unknown, expectation: string): string {
+  const field = path.map((step) => (/^\d+$/.test(step) ? `[${step}]` : `.${step}`)).join("");
+  return `${field.replace(/^\./, "") || "the value"} is ${describe(value)}, ${expectation}`;
+}
+
+function describe(value: unknown): string {
+  if (value === undefined) return "missing";
+  if (typeof value === "string")
+    return JSON.stringify(
+      value.length > QUOTED_LENGTH_MAX ? `${value.slice(0, QUOTED_LENGTH_MAX)}...` : value,
+    );
+  if (Array.isArray(value)) return "an array";
+  if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes`;
+  if (
+    typeof value === "number" ||
+    typeof value === "bigint" ||
+    typeof value === "boolean" ||
+    value === null
+  )
+    return String(value);
+  return tagOf(value) === "Object" ? "an object" : `a ${tagOf(value)}`;
+}
+
+/** Returns "Date", "Map" and so on. Unlike `instanceof`, it works across realms, as in Jest. */
+export function tagOf(value: unknown): string {
+  return Object.prototype.toString.call(value).slice("[object ".length, -1);
+}
+
+/** Returns whether a value keeps its data in properties, unlike an array, a Map or a Date. */
+export function isRecord(value: unknown): value is Record<string, unknown> {
+  return (
+    typeof value === "object" &&
+    value !== null &&
+    (value.constructor === Object || tagOf(value) === "Object")
+  );
+}

@@ -1,0 +1,48 @@
+import type { SerdeContext } from "@naru/client";
+import type { LookupCache } from "../client/lookup-cache.ts";
+import type { SchemaId } from "../client/schema-source.ts";
+import { compiled, serdeError, type Decode } from "./codec.ts";
+import type { SerdeParts } from "./serializer.ts";
+import { readSchemaId, schemaHeaderName } from "./wire-format.ts";
+
+/** Deserializes keys and values. Only the first call for a schema is asynchronous. */
+export class Deserializer {
+  readonly #parts: SerdeParts;
+  readonly #byId: LookupCache<SchemaId, Decode>;
+
+  constructor(parts: SerdeParts) {
+    this.#parts = parts;
+    this.#byId = parts.lookups.createCache();
+  }
+
+  deserialize(bytes: Buffer, from: SerdeContext): unknown {
+    const header = from.headers.length === 0 ? undefined : this.#headerOf(from);
+    const decode = this.decoderOf(readSchemaId(header ?? bytes));
+    return typeof decode === "function"
+      ? decode(bytes, header)
+      : decode.then((loaded) => loaded(bytes, header));
+  }
+
+  decoderOf(id: SchemaId): Decode | Promise<Decode> {
+    return this.#byId.get(id, this.#load);
+  }
+
+  #headerOf(from: SerdeContext): Buffer | undefined {
+    const { settings } = this.#parts;
+    const form = from.isKey ? settings.keySchemaIdDeserializer : settings.valueSchemaIdDeserializer;
+    if (form === "PrefixSchemaIdDeserializer") return undefined;
+    return from.headers.get(schemaHeaderName(from)) ?? undefined;
+  }
+
+  readonly #load = async (id: SchemaId): Promise<Decode> => {
+    const writer = await this.#parts.lookups.writerSchema(id);
+    const decode = compiled(`schema ${id}`, () => this.#parts.codec.decoder(writer));
+    return (bytes, header) => {
+      try {
+        return decode(bytes, header);
+      } catch (cause) {
+        throw serdeError("INVALID_RECORD", `Cannot deserialize with schema ${id}`, cause);
+      }
+    };
+  };
+}

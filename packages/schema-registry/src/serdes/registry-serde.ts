@@ -1,0 +1,62 @@
+import type { Serde } from "@naru/client";
+import { lookupsOf, type SchemaRegistryClient } from "../client/schema-registry-client.ts";
+import type { SchemaSource, SchemaType } from "../client/schema-source.ts";
+import { compiled, type Codec } from "./codec.ts";
+import { Deserializer } from "./deserializer.ts";
+import { ownSchema } from "./local-schema.ts";
+import { serdeSettings, type SchemaOptions, type SerdeSettings } from "./serde-options.ts";
+import { Serializer, type SerdeParts } from "./serializer.ts";
+import { synchronousSerde } from "./synchronous-serde.ts";
+
+/** The part of a serde that depends on the schema format. */
+export interface SerdeFormat {
+  readonly type: SchemaType;
+  /** Returns the names of the other schemas that a text may refer to. */
+  readonly namesIn: (text: string) => readonly string[];
+  readonly codec: (reader: SchemaSource | undefined, settings: SerdeSettings) => Codec;
+}
+
+/** Creates a serde for one format. Throws if the options or the schema are invalid. */
+export function registrySerde<Value>(
+  client: SchemaRegistryClient,
+  format: SerdeFormat,
+  options: SchemaOptions,
+): Serde<Value> {
+  const lookups = lookupsOf(client);
+  const settings = serdeSettings(lookups.rest.settings, options);
+  const own = ownSchema(format.type, options, format.namesIn);
+  return compiled("the schema", () => {
+    const codec = onlyFor(format.type, format.codec(own, settings));
+    return serdeOf({
+      lookups,
+      settings,
+      codec,
+      own: own && { ...own, encoder: codec.encoder(own) },
+    });
+  });
+}
+
+/** Assembles a serde. Only one with its own schema can be used in a state store. */
+export function serdeOf<Value>(parts: SerdeParts): Serde<Value> {
+  const keys = new Serializer(parts, "key");
+  const values = new Serializer(parts, "value");
+  const deserializer = new Deserializer(parts);
+  const serde: Serde<unknown> = {
+    async: true,
+    serialize: (value, to) => (to.isKey ? keys : values).serialize(value, to),
+    deserialize: (bytes, from) => deserializer.deserialize(bytes, from),
+    ...(parts.own && { synchronous: (target) => synchronousSerde(parts, deserializer, target) }),
+  };
+  return serde as Serde<Value>;
+}
+
+function onlyFor(type: SchemaType, codec: Codec): Codec {
+  const checked = (schema: SchemaSource): SchemaSource => {
+    if (schema.type === type) return schema;
+    throw new TypeError(`its type is ${schema.type}, but the serde is for ${type}`);
+  };
+  return {
+    encoder: (schema) => codec.encoder(checked(schema)),
+    decoder: (schema) => codec.decoder(checked(schema)),
+  };
+}

@@ -1,0 +1,39 @@
+import type { Serde } from "@naru/client";
+import type { SchemaRegistryClient } from "../client/schema-registry-client.ts";
+import { avroFormat } from "./avro/avro-codec.ts";
+import { jsonFormat } from "./json/json-codec.ts";
+import { generatedSchema } from "./protobuf/generated-schema.ts";
+import { protobufFormat } from "./protobuf/protobuf-codec.ts";
+import { registrySerde } from "./registry-serde.ts";
+import type { SchemaOptions } from "./serde-options.ts";
+
+/** The options of `protobuf`. `schema` may also be a message schema from `protoc-gen-es`. */
+export interface ProtobufOptions extends SchemaOptions {
+  /** The name of the message type, with or without its package. Default: the first in the file. */
+  readonly message?: string | undefined;
+}
+
+/** Creates an Avro serde. A `long` is a bigint, a decimal is a string, and unions are unwrapped. */
+export function avro<Value = unknown>(
+  registry: SchemaRegistryClient,
+  options: SchemaOptions = {},
+): Serde<Value> {
+  return registrySerde(registry, avroFormat, options);
+}
+
+/** Creates a Protobuf serde. Values have the shape of `@bufbuild/protobuf` messages. */
+export function protobuf<Value = unknown>(
+  registry: SchemaRegistryClient,
+  options: ProtobufOptions = {},
+): Serde<Value> {
+  const { message, ...rest } = { ...options, ...generatedSchema(options) };
+  return registrySerde(registry, protobufFormat(options.message ?? message), rest);
+}
+
+/** Creates a JSON Schema serde for drafts 4 to 2020-12. An integer beyond 2^53 is a bigint. */
+export function jsonSchema<Value = unknown>(
+  registry: SchemaRegistryClient,
+  options: SchemaOptions = {},
+): Serde<Value> {
+  return registrySerde(registry, jsonFormat, options);
+}

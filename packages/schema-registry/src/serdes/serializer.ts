@@ -1,0 +1,148 @@
+import type { SerdeContext } from "@naru/client";
+import { messageOf } from "@naru/runtime";
+import type { LookupCache } from "../client/lookup-cache.ts";
+import { invalidOption } from "../client/registry-options.ts";
+import type { SchemaLookups } from "../client/schema-lookups.ts";
+import type { SchemaVersion } from "../client/schema-source.ts";
+import { compiled, serdeError, type Codec, type Encoder } from "./codec.ts";
+import type { OwnSchema } from "./local-schema.ts";
+import type { SerdeSettings } from "./serde-options.ts";
+import { schemaHeaderName, writeSchemaId } from "./wire-format.ts";
+
+/** The prefix of a payload whose schema is identified elsewhere. */
+export const NO_PREFIX: Buffer = Buffer.alloc(0);
+
+/** The parts that a serde is built from. */
+export interface SerdeParts {
+  readonly lookups: SchemaLookups;
+  readonly settings: SerdeSettings;
+  readonly codec: Codec;
+  readonly own: (OwnSchema & { readonly encoder: Encoder }) | undefined;
+}
+
+/** The registered schema that the keys or values of one topic are written with. */
+export interface WriterSchema {
+  readonly subject: string;
+  readonly encoder: Encoder;
+  readonly prefix: Buffer;
+  readonly header: Buffer | undefined;
+  isExpired: boolean;
+}
+
+/** Serializes either keys or values. Only the first call for a topic is asynchronous. */
+export class Serializer {
+  readonly #parts: SerdeParts;
+  readonly #part: "key" | "value";
+  readonly #byTopic: LookupCache<string, WriterSchema>;
+
+  constructor(parts: SerdeParts, part: "key" | "value") {
+    this.#parts = parts;
+    this.#part = part;
+    this.#byTopic = parts.lookups.createCache();
+  }
+
+  serialize(value: unknown, to: SerdeContext): Buffer | Promise<Buffer> {
+    const schema = this.#byTopic.get(to.topic, this.#select);
+    if (schema instanceof Promise) return schema.then((loaded) => write(loaded, value, to));
+    if (schema.isExpired) this.#refresh(to.topic, schema);
+    return write(schema, value, to);
+  }
+
+  /** Registers or looks up the serde's own schema. */
+  async identify(subject: string): Promise<WriterSchema> {
+    const { lookups, settings, own } = this.#parts;
+    if (own === undefined)
+      throw invalidOption("schema", "To serialize, set schema, useLatestVersion or useSchemaId.");
+    const registration = {
+      registers: settings.autoRegisterSchemas ?? true,
+      normalize: settings.normalizeSchemas,
+    };
+    return this.#writerSchema(
+      subject,
+      own.encoder,
+      await lookups.identify(subject, own, registration),
+    );
+  }
+
+  /** Applies the subject name strategy. */
+  subjectOf(topic: string): string {
+    const { settings, own } = this.#parts;
+    if (settings.subject !== undefined) return settings.subject;
+    const option = `${this.#part}SubjectNameStrategy` as const;
+    if (settings[option] === "TopicNameStrategy") return `${topic}-${this.#part}`;
+    const name = own?.encoder.recordName;
+    if (name === undefined)
+      throw invalidOption(
+        option,
+        `${settings[option]} requires a schema with a name (in JSON Schema, a title).`,
+      );
+    return settings[option] === "RecordNameStrategy" ? name : `${topic}-${name}`;
+  }
+
+  readonly #select = async (topic: string): Promise<WriterSchema> => {
+    const { lookups, settings, codec, own } = this.#parts;
+    const subject = this.subjectOf(topic);
+    const id = settings.useSchemaId;
+    if (id === -1 && !(settings.useLatestVersion ?? own === undefined))
+      return this.identify(subject);
+    const found = id === -1 ? await lookups.latest(subject) : { ...(await lookups.byId(id)), id };
+    const source = await lookups.sourceOf(found);
+    const schema = this.#writerSchema(
+      subject,
+      compiled(`schema ${found.id}`, () => codec.encoder(source)),
+      found,
+    );
+    if (id === -1) this.#expireLater(schema);
+    return schema;
+  };
+
+  #writerSchema(
+    subject: string,
+    encoder: Encoder,
+    { id, guid }: Pick<SchemaVersion, "id" | "guid">,
+  ): WriterSchema {
+    const usesHeader =
+      this.#parts.settings[`${this.#part}SchemaIdSerializer`] === "HeaderSchemaIdSerializer";
+    const prefix = writeSchemaId(id, encoder.messageIndexes);
+    const header = usesHeader ? writeSchemaId(guid ?? id, encoder.messageIndexes) : undefined;
+    return { subject, encoder, prefix, header, isExpired: false };
+  }
+
+  #expireLater(schema: WriterSchema): void {
+    const { latestCacheTtlSec, runtime } = this.#parts.settings;
+    if (latestCacheTtlSec !== -1)
+      runtime.clock.schedule(1_000 * latestCacheTtlSec, () => (schema.isExpired = true));
+  }
+
+  /** The old version stays in use meanwhile, so an outage does not stop a running producer. */
+  #refresh(topic: string, old: WriterSchema): void {
+    old.isExpired = false;
+    this.#select(topic).then(
+      (latest) => this.#byTopic.set(topic, latest),
+      (error: unknown) => {
+        this.#parts.settings.logger.warn(
+          `Cannot refresh subject ${old.subject}. ${messageOf(error)}`,
+        );
+        this.#expireLater(old);
+      },
+    );
+  }
+}
+
+/** Serializes a value, and replaces or removes a schema header copied from another record. */
+export function write(
+  { subject, encoder, prefix, header }: WriterSchema,
+  value: unknown,
+  to: SerdeContext,
+): Buffer {
+  const name = schemaHeaderName(to);
+  if (header !== undefined && to.setHeader === undefined)
+    throw new TypeError("HeaderSchemaIdSerializer requires a context with setHeader.");
+  if (header !== undefined || (to.headers.length > 0 && to.headers.get(name) !== undefined))
+    to.setHeader?.(name, header);
+  try {
+    return encoder.encode(value, header === undefined ? prefix : NO_PREFIX);
+  } catch (cause) {
+    throw serdeError("INVALID_VALUE", `Cannot serialize for subject ${subject}`, cause);
+  }
+}

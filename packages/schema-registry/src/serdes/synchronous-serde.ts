@@ -1,0 +1,75 @@
+import type { Serde, SerdeContext } from "@naru/client";
+import { isMarkedRetriable } from "@naru/runtime";
+import { subjectPath } from "../client/rest-client.ts";
+import { SchemaRegistryError } from "../client/schema-registry-error.ts";
+import type { SchemaId } from "../client/schema-source.ts";
+import type { Deserializer } from "./deserializer.ts";
+import { NO_PREFIX, Serializer, write, type SerdeParts } from "./serializer.ts";
+import { readSchemaId } from "./wire-format.ts";
+
+const PRELOADED_VERSIONS_MAX = 100;
+
+/**
+ * Creates the serde of a state store or a repartition topic. It writes with the serde's own schema
+ * and uses no headers, because a store has none.
+ */
+export async function synchronousSerde(
+  parts: SerdeParts,
+  deserializer: Deserializer,
+  { topic, isKey }: Pick<SerdeContext, "topic" | "isKey">,
+): Promise<Serde<unknown>> {
+  // A fixed subject belongs to the application's topic, and must not gain versions from a store.
+  const settings = { ...parts.settings, subject: undefined };
+  const serializer = new Serializer({ ...parts, settings }, isKey ? "key" : "value");
+  const own = await serializer.identify(serializer.subjectOf(topic));
+  const decodeOwn = await deserializer.decoderOf(readSchemaId(own.prefix));
+  // A key must keep the bytes that it has in other topics, or joins would not be co-partitioned.
+  const isBare = isKey && own.header !== undefined;
+  const schema = { ...own, header: undefined, prefix: isBare ? NO_PREFIX : own.prefix };
+  if (!isBare) await preload(parts, deserializer, own.subject);
+  return {
+    serialize: (value, to) => write(schema, value, to),
+    deserialize: isBare
+      ? (bytes) => decodeOwn(bytes, own.header)
+      : withoutWaiting(parts, deserializer),
+  };
+}
+
+/** Loads the schemas that earlier releases of the application wrote with. */
+async function preload(
+  { lookups }: SerdeParts,
+  deserializer: Deserializer,
+  subject: string,
+): Promise<void> {
+  const versions = await lookups.rest.request<number[]>("GET", `${subjectPath(subject)}/versions`);
+  for (const version of versions.slice(-PRELOADED_VERSIONS_MAX)) {
+    try {
+      await deserializer.decoderOf((await lookups.version(subject, version)).id);
+    } catch (error) {
+      // An unreadable version is an error only if data still uses it.
+      if (isMarkedRetriable(error)) throw error;
+    }
+  }
+}
+
+/** A schema that is not cached, as in a rolling upgrade, is fetched while the caller retries. */
+function withoutWaiting(
+  { settings }: SerdeParts,
+  deserializer: Deserializer,
+): (bytes: Buffer) => unknown {
+  const failures = new Map<SchemaId, unknown>();
+  return (bytes) => {
+    const id = readSchemaId(bytes);
+    const decode = deserializer.decoderOf(id);
+    if (typeof decode === "function") return decode(bytes, undefined);
+    if (failures.size > settings.maxSchemasPerSubject) failures.clear();
+    decode.then(
+      () => failures.delete(id),
+      (error: unknown) => failures.set(id, error),
+    );
+    throw (
+      failures.get(id) ??
+      new SchemaRegistryError("REGISTRY_UNAVAILABLE", `Schema ${id} is being fetched.`)
+    );
+  };
+}
