@@ -16,6 +16,10 @@ export function pageSources() {
 
 /** The texts of the page's files, by name. */
 export async function buildPage() {
+  const diffLicense = fs.readFileSync(
+    new URL("../node_modules/diff/LICENSE", import.meta.url),
+    "utf8",
+  );
   const { outputFiles } = await build({
     entryPoints: ["main.tsx", "main.css", "index.html", "icon.svg"].map((name) =>
       path.join(sources, name),
@@ -30,7 +34,7 @@ export async function buildPage() {
     target: "es2023",
     conditions: ["@naru/source"],
     banner: {
-      js: "/*! With Preact, (c) Jason Miller, and uPlot, (c) Leon Sorokin: MIT License. */",
+      js: `/*! With Preact, (c) Jason Miller, and uPlot, (c) Leon Sorokin: MIT License.\nWith jsdiff: ${diffLicense} */`,
     },
     logLevel: "warning",
   });

@@ -10,6 +10,7 @@ import { Broker, Brokers } from "./views/brokers.tsx";
 import { Group } from "./views/group.tsx";
 import { Groups } from "./views/groups.tsx";
 import { Overview } from "./views/overview.tsx";
+import { Schemas, Subject } from "./views/schemas.tsx";
 import { Topic } from "./views/topic.tsx";
 import { Topics } from "./views/topics.tsx";
 
@@ -19,6 +20,7 @@ const sections = [
   { path: "", title: "Overview", icon: "overview", All: Overview, One: Overview },
   { path: "topics", title: "Topics", icon: "topics", All: Topics, One: Topic },
   { path: "groups", title: "Groups", icon: "groups", All: Groups, One: Group },
+  { path: "schemas", title: "Schemas", icon: "schemas", All: Schemas, One: Subject },
   { path: "brokers", title: "Brokers", icon: "brokers", All: Brokers, One: Broker },
 ] as const;
 
@@ -30,6 +32,7 @@ export function App(): VNode {
   if (inside === null) return <Login asksForUser={login === "user"} />;
   const [path, name] = place();
   const section = sections.find((each) => each.path === path) ?? sections[0];
+  const listed = sections.filter((each) => each.path !== "schemas" || inside.hasRegistry);
   return (
     <MayChange.Provider value={!inside.readOnly}>
       <header class="side">
@@ -38,7 +41,7 @@ export function App(): VNode {
           Naru
         </a>
         <nav aria-label={t("Sections")}>
-          {sections.map((each) => (
+          {listed.map((each) => (
             <a href={link(each.path)} aria-current={each === section && "page"}>
               <Icon name={each.icon} />
               {t(each.title)}

@@ -7,6 +7,7 @@ import { errorResponse } from "./error-response.ts";
 import { brokers, configs } from "./handlers/brokers.ts";
 import { group, groups, history, resetOffsets, resetPlan } from "./handlers/groups.ts";
 import { produce, produceAgain, record, RECORD_BYTES_MAX } from "./handlers/records.ts";
+import { subject, subjects } from "./handlers/schemas.ts";
 import { search } from "./handlers/search.ts";
 import {
   addPartitions,
@@ -46,6 +47,8 @@ const questions: Table<Questions> = {
   configs: [configs, "DESCRIBE_CONFIGS for $type $name"],
   resetPlan: [resetPlan, "DESCRIBE on group $group and its topics"],
   record: [record, READ_TOPIC],
+  subjects: [subjects],
+  subject: [subject],
 };
 
 const changes: Table<Changes> = {
@@ -58,7 +61,7 @@ const changes: Table<Changes> = {
   resetOffsets: [resetOffsets, "READ on group $group and its topics"],
 };
 
-export interface ApiParts extends Pick<HandlerContext, "filterWorkers"> {
+export interface ApiParts extends Pick<HandlerContext, "filterWorkers" | "registry"> {
   readonly monitor: Monitor;
   readonly logins: Sessions;
   readonly readOnly: boolean;
@@ -94,7 +97,7 @@ export function apiRoutes(parts: ApiParts): Hono {
   return app;
 }
 
-function addSessions(app: Hono, { logins, monitor, readOnly }: ApiParts): void {
+function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiParts): void {
   let looking: Promise<void> | undefined;
   app.get("/session", (c) => {
     const caller = logins.callerOf(c);
@@ -111,7 +114,14 @@ function addSessions(app: Hono, { logins, monitor, readOnly }: ApiParts): void {
     }
     return c.json<Session>({
       login: logins.kind,
-      inside: { user, clusterName: monitor.settings.clusterName, readOnly, status, nowMs },
+      inside: {
+        user,
+        clusterName: monitor.settings.clusterName,
+        readOnly,
+        hasRegistry: registry !== undefined,
+        status,
+        nowMs,
+      },
     });
   });
   app.post("/logIn", limitTo(LOGIN_BYTES_MAX), async (c) => {
@@ -153,7 +163,7 @@ function addSearch(app: Hono, parts: ApiParts): void {
 
 async function callOf(
   c: Context,
-  { logins, monitor, filterWorkers }: ApiParts,
+  { logins, monitor, filterWorkers, registry }: ApiParts,
 ): Promise<HandlerContext> {
   const { signal } = c.req.raw;
   const admitted = await logins.admit(c);
@@ -164,6 +174,7 @@ async function callOf(
     view: monitor.view(admitted.sight),
     monitor,
     filterWorkers,
+    registry,
     signal,
   };
 }

@@ -26,6 +26,8 @@ export interface Questions {
     PlannedOffset[],
   ];
   record: [RecordPlace & Formats, RecordDetail];
+  subjects: [object, string[]];
+  subject: [{ subject: string; version: string; base: string }, SubjectDetail];
 }
 
 /** `POST /api/NAME` with JSON: the input, and the answer. */
@@ -63,6 +65,7 @@ export interface Session {
     readonly user: string | null;
     readonly clusterName: string;
     readonly readOnly: boolean;
+    readonly hasRegistry: boolean;
     readonly status: MonitorStatus;
     readonly nowMs: number;
   } | null;
@@ -230,6 +233,26 @@ export interface RecordDetail extends ShownRecord {
     /** The command that sends it back. */
     readonly redrive: string;
   } | null;
+}
+
+export interface SubjectVersion {
+  readonly version: number;
+  readonly id: number;
+  readonly schemaType: "AVRO" | "PROTOBUF" | "JSON";
+  readonly schema: string;
+  readonly references: readonly {
+    readonly name: string;
+    readonly subject: string;
+    readonly version: number;
+  }[];
+}
+
+export interface SubjectDetail {
+  readonly versions: readonly number[];
+  readonly compatibility: string | null;
+  readonly shown: SubjectVersion;
+  /** The version to compare with. null if `shown` is the first. */
+  readonly base: SubjectVersion | null;
 }
 
 /** What a command line needs to reach these brokers; nothing for the default. */

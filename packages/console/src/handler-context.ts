@@ -1,4 +1,5 @@
 import type { LagView, Monitor } from "@naru/monitor";
+import type { SchemaLookups } from "@naru/schema-registry/tools";
 import type { Caller } from "./caller.ts";
 import type { Input } from "./input.ts";
 import type { FilterWorkers } from "./records/filter-workers.ts";
@@ -13,6 +14,8 @@ export interface HandlerContext {
   readonly monitor: Pick<Monitor, "history" | "status" | "clock">;
   /** Decoders and filters, which are loaded when records are first read. */
   readonly filterWorkers: () => Promise<FilterWorkers>;
+  /** Uses the console's credentials, not the caller's. */
+  readonly registry: SchemaLookups | undefined;
   /** Aborts when the caller disconnects. */
   readonly signal: AbortSignal;
 }

@@ -7,6 +7,8 @@ import {
   serverProblemsOf,
   type ServerOptions,
 } from "@naru/monitor/server";
+import type { SchemaRegistryClientOptions } from "@naru/schema-registry/serdes";
+import { RestClient, SchemaLookups } from "@naru/schema-registry/tools";
 import { Hono } from "hono";
 import { apiRoutes } from "./api-routes.ts";
 import { Sessions, type LoginOptions } from "./sessions.ts";
@@ -15,8 +17,8 @@ import type { FilterWorkers } from "./records/filter-workers.ts";
 
 /** Console options. They correspond to the flags of `naru console`. */
 export interface ConsoleOptions extends MonitorOptions, ServerOptions, LoginOptions {
-  /** URL of a Confluent-compatible Schema Registry. May include `user:password@`. */
-  readonly schemaRegistry?: string | undefined;
+  /** A schema registry's URL, which may include `user:password@`, or its client options. */
+  readonly schemaRegistry?: string | SchemaRegistryClientOptions | undefined;
 }
 
 export interface RunningConsole extends AsyncDisposable {
@@ -60,8 +62,15 @@ export async function startConsole(
     ...watching
   } = options;
   const serving = { listen, token, insecureListen, readOnly };
-  const problems = [...serverProblemsOf(serving), ...registryProblemsOf(schemaRegistry)];
+  const connection = typeof schemaRegistry === "string" ? { url: schemaRegistry } : schemaRegistry;
+  const problems = [
+    ...serverProblemsOf(serving),
+    ...registryProblemsOf(typeof schemaRegistry === "string" ? schemaRegistry : undefined),
+  ];
   if (problems.length > 0) throw new ConfigError(problems);
+  // A person is waiting, and the page retries by itself.
+  const registry =
+    connection && new SchemaLookups(new RestClient({ maxRetries: 0, ...connection }));
   const kafka = "admin" in client ? client : new Kafka({ clientId: "naru-console", ...client });
   const logins = new Sessions(kafka, { token, logIn });
   const started: { close(): Promise<void> }[] = kafka === client ? [logins] : [kafka, logins];
@@ -71,14 +80,14 @@ export async function startConsole(
   let loading: Promise<FilterWorkers> | undefined;
   const filterWorkers = (): Promise<FilterWorkers> =>
     (loading ??= import("./records/filter-workers.ts").then(
-      (loaded) => new loaded.FilterWorkers(kafka.runtime, schemaRegistry),
+      (loaded) => new loaded.FilterWorkers(kafka.runtime, registry),
     ));
   try {
     const monitor = await startMonitor(kafka, watching);
     started.push(monitor, { close: async () => (await loading)?.close() });
     const routes = new Hono()
       .route("/", pageRoutes())
-      .route("/api", apiRoutes({ monitor, logins, readOnly, filterWorkers }));
+      .route("/api", apiRoutes({ monitor, logins, readOnly, filterWorkers, registry }));
     const server = await serveMonitor(monitor, serving, { routes, admit: (c) => logins.admit(c) });
     started.push(server);
     return { url: server.url, monitor, close, [Symbol.asyncDispose]: close };

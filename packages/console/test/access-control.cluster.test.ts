@@ -8,6 +8,8 @@ import { Kafka } from "@naru/client";
 import { startConsole, type ConsoleOptions, type RunningConsole } from "@naru/console";
 import { startMonitor } from "@naru/monitor";
 import { silentLogger } from "@naru/runtime";
+import { startSchemaRegistry } from "@naru/schema-registry";
+import { SchemaRegistryClient } from "@naru/schema-registry/serdes";
 import { ConsoleClient } from "@naru/harness/console/console-client";
 
 const broker = await startBroker({
@@ -161,4 +163,23 @@ test("a Kafka user sees and does only what Kafka allows, lag and history include
     /requires WRITE on topic orders/,
   );
   assert.equal((await page.post("deleteTopic", { topic: "orders", typed: "orders" })).status, 403);
+});
+
+test("a Kafka user sees only the subjects of topics that they may describe", async () => {
+  await using server = await startSchemaRegistry({
+    ...broker.clientOptions(),
+    logger: silentLogger,
+  });
+  for (const name of ["orders-value", "secret-topic-value", "orders-secret-value"])
+    await new SchemaRegistryClient(server.url).request("POST", `/subjects/${name}/versions`, {
+      schema: '"int"',
+    });
+  await using running = await start({
+    schemaRegistry: server.url,
+    logIn: () => broker.clientOptions("alice"),
+  });
+  const page = await new ConsoleClient(running.url).logIn("alice", "wonderland");
+  assert.deepEqual(await page.ask("subjects"), ["orders-value"]);
+  assert.equal((await page.ask("subject", { subject: "orders-value" })).shown.schema, '"int"');
+  assert.equal((await page.get("/api/subject?subject=secret-topic-value")).status, 403);
 });

@@ -180,7 +180,8 @@ test("schemas come from the registry, and what cannot be decoded is shown with t
     [
       [
         "000000000902",
-        "Cannot fetch schema 9 from the registry: the server returned status 404, expected 200.",
+        `Cannot fetch schema 9. The schema registry at http://127.0.0.1:${registryPort} returned ` +
+          "status 404 without JSON for GET /schemas/ids/9. Check the URL and the credentials.",
       ],
       ["61ff62", "The data is not valid UTF-8."],
       ["42", undefined],

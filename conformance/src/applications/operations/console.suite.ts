@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
+import { startSchemaRegistry } from "@naru/schema-registry";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { launchChromium } from "@naru/harness/console/chromium";
 import { ConsoleClient } from "@naru/harness/console/console-client";
@@ -11,6 +12,7 @@ import { RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { Visitor } from "./console-browser.ts";
 import { findTopicAmongMany, visits } from "./console-scenarios.ts";
+import { compareSchemas } from "./console-schemas.ts";
 import { WAIT_MS } from "./metrics-backends.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
@@ -27,11 +29,14 @@ export const consoleSuite: Suite = {
   checkLimitMs: 600_000,
   async run({ target, check, folder, isLong }) {
     await using broker = await target.start({ settings });
-    await using kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
+    const connection = { bootstrapServers: broker.bootstrap, logger: silentLogger };
+    await using kafka = new Kafka(connection);
+    await using registry = await startSchemaRegistry(connection);
     fs.writeFileSync(`${folder}/token`, TOKEN);
     const flags = [
       `--bootstrap-server=${broker.bootstrap}`,
       `--interval=${isLong ? 5 : 1}s`,
+      `--schema-registry=${registry.url}`,
       "--late-after=1s",
       `--history=${folder}/history`,
       `--token-file=${folder}/token`,
@@ -53,14 +58,13 @@ export const consoleSuite: Suite = {
     });
     for (const [name, visit] of Object.entries(visits))
       await check(name, () => visit(visitor, kafka, { isLong }));
-    await check("a Korean browser gets Korean, the reason included", async () => {
-      const korean = await Visitor.arrive(browser, served.url, "ko-KR");
-      await korean.open("");
-      await logIn(korean, TOKEN);
-      for (const text of ["확인이 필요합니다", /커밋됩니다|대기 중입니다|멈춰 있습니다/])
-        await korean.sees(text);
-      await korean.page.close();
-    });
+    await check("two versions of a schema are compared", () =>
+      compareSchemas(visitor, kafka, registry.url),
+    );
+    await registry.close();
+    await check("a Korean browser gets Korean, the reason included", async () =>
+      readKorean(await Visitor.arrive(browser, served.url, "ko-KR")),
+    );
     await check("without its broker the console shows the last data with its age", async () => {
       await visitor.open("");
       await broker.stop();
@@ -83,6 +87,14 @@ export const consoleSuite: Suite = {
       );
   },
 };
+
+async function readKorean(korean: Visitor): Promise<void> {
+  await korean.open("");
+  await logIn(korean, TOKEN);
+  for (const text of ["확인이 필요합니다", /커밋됩니다|대기 중입니다|멈춰 있습니다/])
+    await korean.sees(text);
+  await korean.page.close();
+}
 
 async function logIn({ page }: Visitor, token: string): Promise<void> {
   await page.locator("[type=password]").fill(token);

@@ -1,7 +1,8 @@
 import { registryProblemsOf, startConsole } from "@naru/console";
 import type { Io } from "../io.ts";
 import { MonitorFlags } from "../lag/monitor-flags.ts";
-import type { Services } from "../services.ts";
+import { registryConnection } from "../schema-registry/registry-connection.ts";
+import { settingsIn, type Services } from "../services.ts";
 import { consoleDeclaration, type ConsoleFlagValues } from "./monitor-options.ts";
 import { watch } from "./monitor.ts";
 
@@ -24,11 +25,12 @@ export async function runConsole(
     async (kafka, { watching, serving }, untilStopped) => {
       // Without --public-url, links in alerts work on this machine at least.
       const publicUrl = watching.publicUrl ?? `http://${values.listen}`;
+      const { settings } = await settingsIn(values.commandConfig, services);
       await using running = await startConsole(kafka, {
         ...watching,
         ...serving,
         publicUrl,
-        schemaRegistry,
+        schemaRegistry: schemaRegistry && registryConnection(schemaRegistry, settings),
       });
       io.out(
         `The console is at ${running.url}. It also serves /metrics and the Burrow API (/v3/kafka).`,

@@ -32,11 +32,16 @@ export function Payload({ title, shown }: { title: Text; shown: Shown | null }):
 
 function laidOut({ format, text, isCut }: Shown): ComponentChild {
   if (format === "hex") return text.replace(/../g, "$& ");
-  return structured.has(format) && !isCut ? indented(text) : text;
+  return structured.has(format) && !isCut ? indentedTokens(text).map(highlighted) : text;
+}
+
+function highlighted(token: string): ComponentChild {
+  if (token.includes("\n") || token.endsWith(": ")) return token;
+  return <span class={token.startsWith('"') ? "string" : "literal"}>{token}</span>;
 }
 
 /** Token by token, and never through `JSON.parse`, which would round 9007199254740993. */
-function indented(json: string): ComponentChild[] {
+export function indentedTokens(json: string): string[] {
   let depth = 0;
   const newLine = (step: number): string =>
     `\n${"  ".repeat(Math.min(INDENT_LEVELS_MAX, (depth += step)))}`;
@@ -44,10 +49,6 @@ function indented(json: string): ComponentChild[] {
     if (token === "{" || token === "[") return token + newLine(1);
     if (token === "}" || token === "]") return newLine(-1) + token;
     if (token === ",") return token + newLine(0);
-    return token.endsWith(":") ? (
-      `${token} `
-    ) : (
-      <span class={token.startsWith('"') ? "string" : "literal"}>{token}</span>
-    );
+    return token.endsWith(":") ? `${token} ` : token;
   });
 }

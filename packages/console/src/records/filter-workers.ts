@@ -1,8 +1,9 @@
 import type { Runtime, Timer, Workers } from "@naru/runtime";
+import type { SchemaLookups } from "@naru/schema-registry/tools";
 import { refusal } from "../input.ts";
 import { filterErrors } from "./filter-errors.ts";
 import type { Chunk } from "./fetch-chunk.ts";
-import { SchemaRegistry, type Schemas } from "./schema-registry.ts";
+import { TopicSchemas, type Schemas } from "./topic-schemas.ts";
 import { filterJob, type FilterRequest, type FilterResult } from "./filter.job.ts";
 
 const THREADS = 2;
@@ -17,14 +18,13 @@ const IDLE_MS = 2 * CHUNK_MS_MAX;
  */
 export class FilterWorkers {
   readonly #runtime: Runtime;
-  readonly #registry: SchemaRegistry | undefined;
+  readonly #registry: TopicSchemas | undefined;
   #threads: Workers | undefined;
   #idle: Timer | undefined;
 
-  constructor(runtime: Runtime, schemaRegistry: string | undefined) {
+  constructor(runtime: Runtime, registry: SchemaLookups | undefined) {
     this.#runtime = runtime;
-    this.#registry =
-      schemaRegistry === undefined ? undefined : new SchemaRegistry(schemaRegistry, runtime.clock);
+    this.#registry = registry && new TopicSchemas(registry);
   }
 
   /** Throws an HTTP error that lists all errors in the filter expression. */

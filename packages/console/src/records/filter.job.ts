@@ -1,11 +1,12 @@
 import { RecordBatch, RecordReader } from "@naru/protocol";
 import { jobUrl, messageOf } from "@naru/runtime";
+import type { SchemaId } from "@naru/schema-registry/tools";
 import type { Formats, Search, ShownRecord } from "../api.ts";
 import type { Chunk } from "./fetch-chunk.ts";
 import { RecordDecoder, type RawRecord } from "./record-decoder.ts";
 import { filterOf } from "./record-filter.ts";
 import { schemaDecoders } from "./schema-decoders.ts";
-import type { Schemas } from "./schema-registry.ts";
+import type { Schemas } from "./topic-schemas.ts";
 import { openedRecord, shownRecord, type Opened } from "./record-details.ts";
 
 const HEADERS_MAX = 1_000;
@@ -27,7 +28,7 @@ export interface FilterResult {
   readonly lastMs: number | undefined;
   readonly warnings: readonly string[];
   /** Schemas that a second run needs to decode more records. */
-  readonly missingSchemaIds: readonly number[];
+  readonly missingSchemaIds: readonly SchemaId[];
 }
 
 /** Finds the matching records of a chunk. `schemas` is undefined without a registry. */

@@ -2,12 +2,11 @@ import type { RecordHeader } from "@naru/protocol";
 import { decodeGroupRecord } from "@naru/protocol/messages/group-records";
 import { decodeTransactionRecord } from "@naru/protocol/messages/transaction-records";
 import { messageOf } from "@naru/runtime";
+import { findSchemaId, jsonOf, schemaHeaderName, type SchemaId } from "@naru/schema-registry/tools";
 import type { Formats, ShownRecord } from "../api.ts";
-import { bufferOf, DECODED_BYTES_MAX, decodePlain, jsonOf, type Decoded } from "./plain-formats.ts";
+import { bufferOf, DECODED_BYTES_MAX, decodePlain, type Decoded } from "./plain-formats.ts";
 import type { SchemaDecoder } from "./schema-decoders.ts";
 
-/** Confluent's wire format: a zero, and the schema's id in four bytes. */
-const SCHEMA_PREFIX_BYTES = 5;
 /** Other binary data may begin with a zero, too, and would name another schema each time. */
 const MISSING_SCHEMAS_MAX = 32;
 
@@ -30,13 +29,13 @@ export interface RawRecord extends Omit<ShownRecord, "key" | "value"> {
  * Turns the keys and values of one topic into text. It never throws: a fault is part of the result.
  */
 export class RecordDecoder {
-  readonly missingSchemaIds = new Set<number>();
+  readonly missingSchemaIds = new Set<SchemaId>();
   readonly #order: Formats & { readonly topic: string };
-  readonly #schemas: ReadonlyMap<number, SchemaDecoder> | undefined;
+  readonly #schemas: ReadonlyMap<SchemaId, SchemaDecoder> | undefined;
 
   constructor(
     order: Formats & { readonly topic: string },
-    schemas: ReadonlyMap<number, SchemaDecoder> | undefined,
+    schemas: ReadonlyMap<SchemaId, SchemaDecoder> | undefined,
   ) {
     this.#order = order;
     this.#schemas = schemas;
@@ -47,7 +46,7 @@ export class RecordDecoder {
     if (bytes === null) return null;
     const format = part === "key" ? this.#order.keyFormat : this.#order.valueFormat;
     try {
-      if (format === "registry") return this.#bySchema(bufferOf(bytes));
+      if (format === "registry") return this.#bySchema(bufferOf(bytes), schemaHeader(record, part));
       return (
         (format === "auto" ? this.#recognized(record, part) : undefined) ??
         decodePlain(bytes, format)
@@ -68,16 +67,22 @@ export class RecordDecoder {
         ),
       };
     const bytes = bufferOf(record[part]!);
+    const header = schemaHeader(record, part);
+    if (header !== undefined) return this.#bySchema(bytes, header);
     // Eight bytes that begin with a zero are mostly a Java long.
-    if (!hasSchemaId(bytes) || (bytes.length === 8 && this.#schemas === undefined))
+    if (
+      bytes[0] !== 0 ||
+      !findSchemaId(bytes) ||
+      (bytes.length === 8 && this.#schemas === undefined)
+    )
       return undefined;
-    return this.#bySchema(bytes);
+    return this.#bySchema(bytes, undefined);
   }
 
-  #bySchema(bytes: Buffer): Decoded {
-    if (!hasSchemaId(bytes))
+  #bySchema(bytes: Buffer, header: Buffer | undefined): Decoded {
+    const id = findSchemaId(header ?? bytes);
+    if (id === undefined)
       throw new Error("The data does not start with the magic byte 0 and a schema ID.");
-    const id = bytes.readInt32BE(1);
     if (this.#schemas === undefined)
       throw new Error(
         `The data appears to use schema ${id}. To decode it, run 'naru console --schema-registry URL'.`,
@@ -85,7 +90,7 @@ export class RecordDecoder {
     if (bytes.length > DECODED_BYTES_MAX)
       throw new Error(`The data exceeds the decoding limit of ${DECODED_BYTES_MAX} bytes.`);
     const decode = this.#schemas.get(id);
-    if (decode !== undefined) return decode(bytes.subarray(SCHEMA_PREFIX_BYTES));
+    if (decode !== undefined) return decode(bytes, header);
     if (this.missingSchemaIds.size < MISSING_SCHEMAS_MAX) this.missingSchemaIds.add(id);
     throw new Error(
       `Schema ${id} was not fetched because these records reference too many schemas.`,
@@ -93,6 +98,8 @@ export class RecordDecoder {
   }
 }
 
-function hasSchemaId(bytes: Buffer): boolean {
-  return bytes.length >= SCHEMA_PREFIX_BYTES && bytes[0] === 0 && bytes.readInt32BE(1) > 0;
+function schemaHeader({ headers }: RawRecord, part: "key" | "value"): Buffer | undefined {
+  const name = schemaHeaderName({ isKey: part === "key" });
+  const value = headers.findLast(({ key }) => key === name)?.value;
+  return value ? bufferOf(value) : undefined;
 }

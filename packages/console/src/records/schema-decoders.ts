@@ -1,29 +1,29 @@
 import { messageOf } from "@naru/runtime";
-import { avroDecoder } from "./avro-decoder.ts";
-import { decodePlain, jsonOf, type Decoded } from "./plain-formats.ts";
-import type { Schema, Schemas } from "./schema-registry.ts";
+import { loadJsonText, type Decode, type SchemaId } from "@naru/schema-registry/tools";
+import type { Decoded } from "./plain-formats.ts";
+import type { Schema, Schemas } from "./topic-schemas.ts";
 
-/** Reads what follows a schema's id; throws where it does not fit, or the schema is faulty. */
-export type SchemaDecoder = (bytes: Buffer) => Decoded;
+const formats = { AVRO: "avro", PROTOBUF: "protobuf", JSON: "json" } as const;
 
-/** A decoder for each schema, which parses it when it is first used. */
-export async function schemaDecoders(schemas: Schemas): Promise<Map<number, SchemaDecoder>> {
-  const hasProtobuf = [...schemas.values()].some(
-    (schema) => "type" in schema && schema.type === "PROTOBUF",
-  );
-  const protobuf = hasProtobuf ? await import("./protobuf-decoder.ts") : undefined;
-  const decoderOf = (id: number, schema: Schema): SchemaDecoder => {
-    let decode: ((bytes: Buffer) => unknown) | undefined;
-    return (bytes) => {
+/** Decodes a key or value. Throws if the data or the schema is invalid. */
+export type SchemaDecoder = Decode<Decoded>;
+
+/** Returns a decoder for each schema, which compiles the schema on first use. */
+export async function schemaDecoders(schemas: Schemas): Promise<Map<SchemaId, SchemaDecoder>> {
+  if (schemas.size === 0) return new Map();
+  const { jsonTextDecoder } = await loadJsonText();
+  const decoderOf = (id: SchemaId, schema: Schema): SchemaDecoder => {
+    let decode: Decode<string> | undefined;
+    return (bytes, header) => {
       if ("fault" in schema) throw new Error(schema.fault);
-      if (schema.type === "JSON") return decodePlain(bytes, "json");
-      const format = schema.type === "PROTOBUF" ? "protobuf" : "avro";
       try {
-        decode ??= (format === "avro" ? avroDecoder : protobuf!.protobufDecoder)(schema.texts);
-        return { format, text: jsonOf(decode(bytes)) };
-      } catch (error) {
-        throw new Error(`The data cannot be decoded with schema ${id}: ${messageOf(error)}.`, {
-          cause: error,
+        decode ??= jsonTextDecoder(schema);
+        const text = decode(bytes, header);
+        if (schema.type === "JSON") JSON.parse(text);
+        return { format: formats[schema.type], text };
+      } catch (cause) {
+        throw new Error(`The data cannot be decoded with schema ${id}: ${messageOf(cause)}.`, {
+          cause,
         });
       }
     };
