@@ -74,6 +74,17 @@ export const consumeDeclaration = {
       kind: "switch",
       doc: "Print one JSON object per line. Data that is not valid UTF-8 appears as keyBase64 or valueBase64.",
     },
+    {
+      name: "decode",
+      kind: "switch",
+      doc: "Print keys and values that have an Avro, Protobuf or JSON schema as JSON.",
+    },
+    {
+      name: "schema-registry",
+      kind: "text",
+      value: "URL",
+      doc: "Registry URL. Implies --decode. Default: schema.registry.url from --command-config, or localhost:8081.",
+    },
     ...clusterOptions,
   ],
   examples: [

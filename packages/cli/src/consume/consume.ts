@@ -41,10 +41,16 @@ export async function consume(
     signals: [services.stop, io.outputEnded],
   } as const;
   const problem = await withCluster(services, options, async (cluster, settings) => {
+    const decode =
+      options.decode || options.schemaRegistry !== undefined
+        ? await (
+            await import("./decode-records.ts")
+          ).recordDecoder(options.schemaRegistry, settings, io)
+        : undefined;
     const consumer = await consumerFor(cluster, { options, inFile: settings.consumer, io });
     if (typeof consumer === "string") return consumer;
     try {
-      await readRecords(consumer, ends, write);
+      await readRecords(consumer, ends, decode ? (records) => decode(records).then(write) : write);
     } finally {
       await consumer.close();
     }

@@ -83,6 +83,23 @@ export const produceDeclaration = {
       value: "MS",
       doc: "Maximum time to wait for a batch to fill. Default: 5.",
     },
+    {
+      name: "value-schema",
+      kind: "text",
+      value: "SCHEMA",
+      doc:
+        "Read values as JSON and serialize them with a registered schema: latest (of TOPIC-value), " +
+        "another subject, or a schema ID. Append #NAME to select a Protobuf message.",
+    },
+    { name: "key-schema", kind: "text", value: "SCHEMA", doc: "Like --value-schema, for keys." },
+    {
+      name: "schema-registry",
+      kind: "text",
+      value: "URL",
+      doc:
+        "Registry URL. Without a schema option, implies --value-schema latest. " +
+        "Default: schema.registry.url from --command-config, or localhost:8081.",
+    },
     { name: "json", kind: "switch", doc: "Print the totals as JSON on standard output." },
     ...clusterOptions,
   ],

@@ -25,7 +25,13 @@ export async function produce(
   const progress = new Progress(io, services.runtime.clock, "Wrote");
   const split = options.raw ? rawLines : lines;
   const toRecord = recordOfLine(options);
+  const usesSchemas =
+    (options.schemaRegistry ?? options.valueSchema ?? options.keySchema) !== undefined;
   const failure = await withCluster(services, options, async (cluster, settings) => {
+    const encode = usesSchemas
+      ? await (await import("./encode-record.ts")).recordEncoder(options, settings)
+      : undefined;
+    let lineNumber = 0;
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const delivery = new Delivery(producer, progress);
     try {
@@ -33,7 +39,9 @@ export async function produce(
         for (const line of chunk) {
           if (delivery.outstanding >= OUTSTANDING_COUNT_MAX) await delivery.room();
           if (delivery.failure !== undefined) break;
-          const record = toRecord(line);
+          lineNumber += 1;
+          const plain = toRecord(line);
+          const record = plain && encode ? await encode(plain, lineNumber) : plain;
           if (record !== undefined) delivery.send(record);
         }
         if (delivery.failure !== undefined) break;
