@@ -50,6 +50,7 @@ export const install: Suite = {
       await useLibraries(project);
       await useCommand(project, [otherProgram("pnpm"), "exec", "naru"]);
     });
+    await check("the schema registry and its serdes work on Node 20", () => useSchemas(project));
     await check("start --secure works on Node 20", () => useSecureBroker(project));
     for (const format of ["cjs", "esm"] as const) {
       await check(`a program runs after esbuild has bundled it to ${format}`, () =>
@@ -105,6 +106,17 @@ async function useLibraries(project: UserProject): Promise<void> {
   assert.match(await project.run(["node", "round-trip.cjs"]), /round trip complete/);
   project.write("one-copy.mjs", program("one-copy.mjs"));
   await project.run(["node", "one-copy.mjs"]);
+}
+
+async function useSchemas(project: UserProject): Promise<void> {
+  const text = program("schemas.mjs");
+  for (const [name, form] of Object.entries({
+    "schemas.mjs": text,
+    "schemas.cjs": toRequire(text),
+  })) {
+    project.write(name, form);
+    assert.match(await project.run(["node", name]), /round trip complete/);
+  }
 }
 
 async function runRoundTrip(project: UserProject, runtime: readonly string[]): Promise<void> {
