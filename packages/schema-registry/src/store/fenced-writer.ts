@@ -9,14 +9,14 @@
 // A committed change was therefore decided on exactly the records that precede it in the log. This
 // does not protect against an unclean leader election, or against a registry that writes to the
 // same topic without this protocol.
-import type { Kafka, Producer } from "@naru/client";
+import type { Kafka, Producer, Transaction } from "@naru/client";
 import { abortable } from "@naru/client/tools";
 import { exponentialBackoffMs, isMarkedRetriable, messageOf } from "@naru/runtime";
 import { isRejection } from "../registry-error.ts";
 import type { SchemaRecord } from "./schema-records.ts";
 import type { TopicReader } from "./topic-reader.ts";
 
-const RETRY_BACKOFF = { initialMs: 50, maxMs: 1_000 };
+const RETRY_BACKOFF = { initialMs: 50, maxMs: 2_000 };
 const REPLAY_BACKOFF = { initialMs: 1, maxMs: 100 };
 const TRANSACTION_TIMEOUT_MS = 30_000;
 
@@ -42,6 +42,8 @@ export class FencedWriter {
   readonly #topic: string;
   readonly #reader: TopicReader;
   #producer: Producer | undefined;
+  /** The duration of the last write that had to fence another writer first. */
+  #takeoverMs = 0;
 
   constructor(kafka: Kafka, topic: string, reader: TopicReader) {
     this.#kafka = kafka;
@@ -55,7 +57,10 @@ export class FencedWriter {
     const write: Write<Result> = { decide, signal };
     for (let retryIndex = 0; ; retryIndex += 1) {
       try {
+        const isTakeover = this.#producer === undefined;
+        const startMs = runtime.clock.monotonicMs();
         const outcome = await abortable({ signal }, () => this.#attempt(write));
+        if (isTakeover) this.#takeoverMs = runtime.clock.monotonicMs() - startMs;
         if (outcome !== undefined) return outcome.result;
       } catch (error) {
         if (isRejection(error) && !signal.aborted) throw error;
@@ -65,25 +70,39 @@ export class FencedWriter {
           throw error;
         logger.debug(`Retrying a write to ${this.#topic}: ${messageOf(error)}`);
       }
-      // Jitter keeps two instances from fencing each other indefinitely.
-      await runtime.clock.after(
-        runtime.random.next() * exponentialBackoffMs(retryIndex, RETRY_BACKOFF),
-        signal,
-      );
+      // The other instance needs time to complete its write, or a busy instance would starve it.
+      const yieldMs = Math.min(2 * this.#takeoverMs, RETRY_BACKOFF.maxMs);
+      const jitterMs = runtime.random.next() * exponentialBackoffMs(retryIndex, RETRY_BACKOFF);
+      await runtime.clock.after(yieldMs + jitterMs, signal);
     }
   }
 
   /** Returns undefined if the decision was based on outdated state. */
   async #attempt<Result>(write: Write<Result>): Promise<{ result: Result } | undefined> {
-    const { signal } = write;
-    const reader = this.#reader;
-    const topic = this.#topic;
     this.#producer ??= this.#kafka.producer({
-      transactionalId: `naru-schema-registry-${topic}`,
+      transactionalId: `naru-schema-registry-${this.#topic}`,
       transactionTimeoutMs: TRANSACTION_TIMEOUT_MS,
       lingerMs: 0,
     });
-    await using transaction = await this.#producer.beginTransaction({ signal });
+    const transaction = await this.#producer.beginTransaction({ signal: write.signal });
+    try {
+      return await this.#transact(transaction, write);
+    } catch (error) {
+      // A fenced send fails with a protocol error, which only the transaction marks as retriable.
+      throw transaction.error ?? error;
+    } finally {
+      // This fails after a commit, and after being fenced, which is routine here.
+      await transaction.abort().catch(() => undefined);
+    }
+  }
+
+  async #transact<Result>(
+    transaction: Transaction,
+    write: Write<Result>,
+  ): Promise<{ result: Result } | undefined> {
+    const { signal } = write;
+    const reader = this.#reader;
+    const topic = this.#topic;
     if (write.sent !== undefined) await this.#replayTo(write.sent.offset + 1, signal);
     if (write.sent?.isCommitted) return write.sent;
     await reader.catchUp();

@@ -129,6 +129,15 @@ registryTest(
   },
 );
 
+registryTest("instances that fence each other complete every write", async (r, cluster) => {
+  const instances = [r, await SimulatedRegistry.start(cluster, "other")];
+  const register = (index: number): Promise<void> =>
+    instances[index % 2]!.expect(REGISTER, {}, { schema: `{"type":"int","n":${index}}` });
+  for (let index = 0; index < 4; index += 1) await register(index);
+  await Promise.all(Array.from({ length: 20 }, (_, index) => register(index)));
+  await r.expect("GET /subjects/s/versions/latest", { version: 20 });
+});
+
 registryTest("an instance stops writing if its topic is recreated", async (r, cluster) => {
   await r.expect(REGISTER, {}, record("R", "a"));
   await r.kafka.admin().deleteTopic(topic);
