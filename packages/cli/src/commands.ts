@@ -10,6 +10,7 @@ import { consoleDeclaration, monitorDeclaration } from "./monitor/monitor-option
 import * as lab from "./lab/lab-options.ts";
 import { produceDeclaration } from "./produce/produce-options.ts";
 import * as quorum from "./quorum/quorum-options.ts";
+import * as schema from "./schema-registry/schema-options.ts";
 import { startDeclaration } from "./start/start-options.ts";
 import * as streams from "./streams/streams-options.ts";
 import * as transaction from "./transaction/transaction-options.ts";
@@ -53,6 +54,30 @@ export const commands: readonly Command[] = [
   command(lagDeclaration, async () => (await import("./lag/lag.ts")).lag),
   command(consoleDeclaration, async () => (await import("./monitor/console.ts")).runConsole),
   command(monitorDeclaration, async () => (await import("./monitor/monitor.ts")).monitor),
+  command(
+    schema.serverDeclaration,
+    async () => (await import("./schema-registry/run-registry.ts")).runRegistry,
+  ),
+  command(
+    schema.listDeclaration,
+    async () => (await import("./schema-registry/schema-commands.ts")).listSchemas,
+  ),
+  command(
+    schema.getDeclaration,
+    async () => (await import("./schema-registry/schema-commands.ts")).getSchema,
+  ),
+  command(
+    schema.registerDeclaration,
+    async () => (await import("./schema-registry/schema-commands.ts")).registerSchema,
+  ),
+  command(
+    schema.checkDeclaration,
+    async () => (await import("./schema-registry/schema-commands.ts")).checkSchema,
+  ),
+  command(
+    schema.deleteDeclaration,
+    async () => (await import("./schema-registry/schema-commands.ts")).deleteSchema,
+  ),
   command(user.createDeclaration, async () => (await import("./user/change-users.ts")).createUser),
   command(user.listDeclaration, async () => (await import("./user/list-users.ts")).listUsers),
   command(user.alterDeclaration, async () => (await import("./user/change-users.ts")).alterUser),

@@ -112,6 +112,7 @@ function groupOf(name: string, program: Program, groups: Map<string, Program>): 
 const groupSummaries: Readonly<Record<string, string>> = {
   topic: "Create, list, describe, alter and delete topics.",
   group: "Inspect and delete consumer groups; reset offsets.",
+  schema: "List, print, register, check and delete schemas.",
   user: "Manage SCRAM users and their quotas.",
   acl: "Add, remove, check and list ACLs.",
   transaction: "Inspect and abort transactions; find hanging ones.",

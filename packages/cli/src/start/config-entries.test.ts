@@ -15,6 +15,8 @@ function entries(options: Partial<StartOptions>, text = file): Promise<string[]>
     restoreFrom: [],
     console: false,
     consolePort: undefined,
+    schemaRegistry: false,
+    schemaRegistryPort: undefined,
     controllers: undefined,
     nodeId: undefined,
     config: "file",

@@ -6,7 +6,7 @@ import { startConsole, type ConsoleOptions } from "@naru/console";
 import { silentLogger } from "@naru/runtime";
 import type { ConsoleLine, ConsoleOrder } from "./start-console.ts";
 
-const { client, users, port, isInMemory } = workerData as ConsoleOrder;
+const { client, users, port, isInMemory, schemaRegistry } = workerData as ConsoleOrder;
 const say = (line: ConsoleLine): void => parentPort!.postMessage(line, []);
 const tell = (text: string): void => say({ to: "err", text: `console: ${text}` });
 const logIn: ConsoleOptions["logIn"] =
@@ -19,7 +19,7 @@ const logIn: ConsoleOptions["logIn"] =
 async function serve(): Promise<void> {
   const running = await startConsole(
     { ...client, logger: { ...silentLogger, warn: tell, error: tell } },
-    { listen: `localhost:${port}`, history: isInMemory ? ":memory:" : true, logIn },
+    { listen: `localhost:${port}`, history: isInMemory ? ":memory:" : true, logIn, schemaRegistry },
   );
   say({ to: "out", text: `The console is at ${running.url}.` });
   await once(parentPort!, "message");

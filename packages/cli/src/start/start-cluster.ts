@@ -2,6 +2,7 @@ import { once } from "node:events";
 import type { Broker } from "@naru/broker";
 import type { Io } from "../io.ts";
 import { NaruProcess } from "../local-cluster/naru-process.ts";
+import { withRegistry } from "../schema-registry/registry-thread.ts";
 import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
 import { shellLine } from "../shell-word.ts";
@@ -66,7 +67,9 @@ export async function startCluster(
     greet(all, io);
     if (secure === undefined) invite(started, options, services, io);
     else secure.invite(started[0]!.port, services, io);
-    await startConsole(options, () => consoleClients(started, secure), services, io);
+    const clients = (): Promise<ConsoleClients> => consoleClients(started, secure);
+    const allClients = await withRegistry(options, clients, { services, io, secure });
+    await startConsole(options, allClients, services, io);
     await serve(all, services, io);
   }
   io.err("Stopping, brokers first. Send a second signal to exit immediately.");

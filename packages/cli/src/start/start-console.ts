@@ -14,6 +14,8 @@ export interface ConsoleClients {
   readonly client: KafkaOptions;
   /** Has people log in by SCRAM-SHA-512, with these options and their own name and password. */
   readonly users?: KafkaOptions | undefined;
+  /** Client options for the registry of --schema-registry. */
+  readonly schemaRegistry?: { readonly url: string } | undefined;
 }
 
 export interface ConsoleOrder extends ConsoleClients {

@@ -75,6 +75,17 @@ export const startDeclaration = {
       doc: "Port for the web console. 0 selects a free port. Default with --console: 8092.",
     },
     {
+      name: "schema-registry",
+      kind: "switch",
+      doc: "Also run a schema registry, in a separate thread.",
+    },
+    {
+      name: "schema-registry-port",
+      kind: "integer",
+      value: "N",
+      doc: "Port for the schema registry. 0 selects a free port. Default with --schema-registry: 8081.",
+    },
+    {
       name: "config",
       kind: "text",
       value: "FILE",

@@ -101,6 +101,8 @@ test("a signal that comes during the start stops the broker once it is complete"
     restoreFrom: [],
     console: false,
     consolePort: undefined,
+    schemaRegistry: false,
+    schemaRegistryPort: undefined,
     controllers: undefined,
     nodeId: undefined,
     config: undefined,

@@ -3,6 +3,7 @@ import { startBroker, type Broker } from "@naru/broker";
 import type { ConfigEntry } from "@naru/config";
 import { nodeLogger } from "@naru/runtime/node";
 import type { Io } from "../io.ts";
+import { wantsRegistry, withRegistry } from "../schema-registry/registry-thread.ts";
 import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
@@ -27,6 +28,7 @@ const clashes = [
   ["--brokers", "--node-id"],
   ["--role", "--controllers"],
   ["--role", "--console"],
+  ["--role", "--schema-registry"],
 ] as const;
 
 /** `start`: runs until it is told to stop, or until its disk fails. */
@@ -79,7 +81,8 @@ async function runBroker(
     secure === undefined
       ? { client: { bootstrapServers: broker.bootstrapServers } }
       : secure.consoleClients(broker.advertisedListeners);
-  await startConsole(options, clients, services, io);
+  const allClients = await withRegistry(options, clients, { services, io, secure });
+  await startConsole(options, allClients, services, io);
   return untilStopped(broker, services, io);
 }
 
@@ -87,6 +90,7 @@ async function runBroker(
 function clashOf(options: StartOptions): string | undefined {
   const isGiven = {
     "--console": wantsConsole(options),
+    "--schema-registry": wantsRegistry(options),
     "--memory": options.memory,
     "--secure": options.secure,
     "--config": options.config !== undefined,

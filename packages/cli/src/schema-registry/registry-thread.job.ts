@@ -1,0 +1,44 @@
+import { randomUUID } from "node:crypto";
+import { parentPort, workerData } from "node:worker_threads";
+import { nodeRuntime } from "@naru/runtime/node";
+import { startSchemaRegistry } from "@naru/schema-registry";
+import { addressText } from "../name-of.ts";
+import { kafkaUsers } from "./kafka-users.ts";
+import type { RegistryThreadData } from "./registry-thread.ts";
+import { REGISTRY_PORT, SCHEMAS_TOPIC } from "./schema-options.ts";
+
+async function serve({
+  client,
+  users,
+  tls,
+  publicHost,
+  port = REGISTRY_PORT,
+}: RegistryThreadData): Promise<void> {
+  const runtime = nodeRuntime();
+  const accessOf =
+    users &&
+    kafkaUsers({ client: users, mechanism: "SCRAM-SHA-512", topic: SCHEMAS_TOPIC, runtime });
+  // The console reads schemas with a password that exists only in this process.
+  const consolePassword = randomUUID();
+  const isConsole = (password: string): boolean =>
+    runtime.crypto.isEqual(Buffer.from(password), Buffer.from(consolePassword));
+  const registry = await startSchemaRegistry({
+    ...client,
+    runtime,
+    tls,
+    port,
+    host: publicHost === undefined ? "localhost" : "",
+    authenticate:
+      accessOf && ((user, password) => (isConsole(password) ? "read" : accessOf(user, password))),
+  });
+  const url = registry.url.replace(/localhost:(\d+)/, (_, bound) =>
+    addressText({ host: publicHost ?? "localhost", port: Number(bound) }),
+  );
+  parentPort!.postMessage(
+    { url, ...(users && { ssl: users.ssl, basicAuthUserInfo: `console:${consolePassword}` }) },
+    [],
+  );
+}
+
+// A rejection ends the thread, and the parent reports the error.
+void serve(workerData as RegistryThreadData);

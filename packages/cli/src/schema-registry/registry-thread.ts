@@ -1,0 +1,73 @@
+import { once } from "node:events";
+import { Worker } from "node:worker_threads";
+import { jobUrl, type TlsOptions } from "@naru/runtime";
+import { locateModule } from "@naru/runtime/node";
+import type { Io } from "../io.ts";
+import { certificateEntries } from "../secure/secure-entries.ts";
+import type { SecureStart } from "../secure/secure-start.ts";
+import type { Services } from "../services.ts";
+import type { ConsoleClients } from "../start/start-console.ts";
+import type { StartOptions } from "../start/start-options.ts";
+
+/** The input of the registry's thread. */
+export interface RegistryThreadData extends ConsoleClients {
+  readonly port: number | undefined;
+  /** The advertised host name. Without one, the registry listens on localhost. */
+  readonly publicHost: string | undefined;
+  readonly tls: TlsOptions | undefined;
+}
+
+type FindClients = () => Promise<ConsoleClients>;
+
+/** Returns whether `naru start` should run a schema registry. */
+export function wantsRegistry(options: StartOptions): boolean {
+  return options.schemaRegistry || options.schemaRegistryPort !== undefined;
+}
+
+/**
+ * With --schema-registry, runs a registry on its own thread, so that parsing never blocks the
+ * broker. Returns the console's clients, extended with the registry.
+ */
+export async function withRegistry(
+  options: StartOptions,
+  findClients: FindClients,
+  {
+    services: { stop },
+    io,
+    secure,
+  }: { services: Services; io: Io; secure: SecureStart | undefined },
+): Promise<FindClients> {
+  if (!wantsRegistry(options)) return findClients;
+  const clients = await findClients();
+  const tls = secure && (await certificateOf(secure));
+  if (stop.aborted) return findClients;
+  const workerData: RegistryThreadData = {
+    ...clients,
+    tls,
+    port: options.schemaRegistryPort,
+    publicHost: options.host[0],
+  };
+  const thread = new Worker(
+    new URL(locateModule(jobUrl("./registry-thread.job.ts", import.meta.url))!),
+    { workerData },
+  );
+  thread.on("error", (error: NodeJS.ErrnoException) => {
+    const fix =
+      error.code === "EADDRINUSE" ? " Choose another port with --schema-registry-port." : "";
+    io.err(`The broker is running without a schema registry. ${error.message}${fix}`);
+  });
+  // The registry has no state to save.
+  stop.addEventListener("abort", () => void thread.terminate());
+  const [schemaRegistry] = (await once(thread, "message", { signal: stop }).catch(() => [])) as [
+    ConsoleClients["schemaRegistry"],
+  ];
+  thread.unref();
+  if (schemaRegistry !== undefined) io.out(`The schema registry is at ${schemaRegistry.url}.`);
+  return async () => ({ ...clients, schemaRegistry });
+}
+
+async function certificateOf({ entries, listeners }: SecureStart): Promise<TlsOptions> {
+  const { settingsOfEntries } = await import("../command-config.ts");
+  return settingsOfEntries(certificateEntries(entries, listeners.clients)).settings
+    .ssl as TlsOptions;
+}

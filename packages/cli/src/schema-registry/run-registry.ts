@@ -1,0 +1,50 @@
+import { once } from "node:events";
+import type { KafkaOptions } from "@naru/client";
+import { startSchemaRegistry } from "@naru/schema-registry";
+import type { Io } from "../io.ts";
+import { settingsIn, type Services } from "../services.ts";
+import { kafkaUsers } from "./kafka-users.ts";
+import type { ServerOptions } from "./schema-options.ts";
+
+/** Runs `schema-registry` until the process receives a signal. */
+export async function runRegistry(
+  options: ServerOptions,
+  services: Services,
+  io: Io,
+): Promise<number> {
+  const { host, port, topic, insecureListen, tlsCert, tlsKey } = options;
+  const { runtime, readText, stop } = services;
+  if (tlsKey !== undefined && tlsCert === undefined)
+    throw new Error("--tls-key requires --tls-cert.");
+  const { settings, notes } = await settingsIn(options.commandConfig, services);
+  for (const note of notes) io.err(note);
+  const client = {
+    ...settings,
+    bootstrapServers: options.bootstrapServer ?? settings.bootstrapServers ?? "localhost:9092",
+  };
+  await using registry = await startSchemaRegistry({
+    ...client,
+    runtime,
+    host,
+    port,
+    topic,
+    insecureListen,
+    tls:
+      tlsCert === undefined
+        ? undefined
+        : { cert: await readText(tlsCert), key: await readText(tlsKey ?? tlsCert) },
+    authenticate: options.authenticate
+      ? kafkaUsers({ client, mechanism: mechanismOf(settings), topic, runtime })
+      : undefined,
+  });
+  io.out(`The schema registry is at ${registry.url}.`);
+  if (!stop.aborted) await once(stop, "abort");
+  return 0;
+}
+
+function mechanismOf({ sasl }: KafkaOptions): Parameters<typeof kafkaUsers>[0]["mechanism"] {
+  if (sasl !== undefined && "password" in sasl) return sasl.mechanism;
+  throw new Error(
+    "--authenticate requires a --command-config file with SASL PLAIN or SCRAM. Users authenticate with the same mechanism.",
+  );
+}

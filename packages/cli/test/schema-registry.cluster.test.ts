@@ -1,0 +1,85 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { after, test } from "node:test";
+import { freePort } from "@naru/harness/ports";
+import { endAllProcesses, run, RunningProcess } from "@naru/harness/processes";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { RestClient } from "@naru/schema-registry/tools";
+
+const cwd = newFolder("schema-registry");
+const wordsOf = (line: string): string[] => [
+  "--conditions=@naru/source",
+  path.join(import.meta.dirname, "../src/main.ts"),
+  ...line.split(" "),
+];
+const write = (name: string, text: string | Buffer): void =>
+  fs.writeFileSync(path.join(cwd, name), text);
+
+after(() => {
+  endAllProcesses();
+  removeAllFolders();
+});
+
+async function serve(line: string): Promise<{ url: string } & AsyncDisposable> {
+  const child = new RunningProcess(process.execPath, wordsOf(line), { cwd });
+  const stop = async (): Promise<void> => {
+    child.signal("SIGTERM");
+    assert.equal((await child.exited).code, 0, child.output);
+  };
+  for (let index = 0; ; index += 1) {
+    const url = /schema registry is at (\S+)\./.exec(await child.line(index))?.[1];
+    if (url !== undefined) return { url, [Symbol.asyncDispose]: stop };
+  }
+}
+
+async function naru(line: string, expectedCode = 0): Promise<string> {
+  const { code, stdout, stderr } = await run(process.execPath, wordsOf(line), { cwd });
+  assert.equal(code, expectedCode, stdout + stderr);
+  return stdout + stderr;
+}
+
+test("naru schema manages the schemas of naru start --schema-registry", async () => {
+  await using registry = await serve("start --memory --port 0 --schema-registry-port 0");
+  const schema = (line: string, code?: number): Promise<string> =>
+    naru(`schema ${line} --schema-registry ${registry.url}`, code);
+  write("a.proto", Buffer.from("\ufeffmessage A {\r\n}\r\n", "utf16le"));
+  write("b.proto", 'import "a.proto"; message B { optional A a = 1; }');
+  assert.match(await schema("register x/a a.proto"), /version 1 of x\/a, with ID 1/);
+  assert.match(await schema("register b b.proto --reference a.proto=x/a"), /ID 2/);
+  assert.match(await schema("check b a.proto", 1), /not compatible.*MESSAGE_REMOVED at \/B/s);
+  assert.equal(await schema("get x/a"), 'syntax = "proto2";\n\nmessage A {}\n');
+  assert.equal(await schema("delete b"), "Soft-deleted version 1 of b.\n");
+  assert.match(await schema("list"), /^SUBJECT.*\nx\/a +1 +1 +PROTOBUF\n$/);
+});
+
+test("with --secure, every user can read and only the topic's writers can write", async () => {
+  const ports = [await freePort(), await freePort(), await freePort()];
+  const listeners = ["SASL_SSL", "INTERNAL", "CONTROLLER"]
+    .map((name, index) => `${name}://127.0.0.1:${ports[index]}`)
+    .join();
+  await using registry = await serve(
+    `start --secure --memory --port ${ports[0]} --schema-registry-port 0 ` +
+      `--set listeners=${listeners} --set advertised.listeners=${listeners}`,
+  );
+  const admin = "--command-config naru-secure/admin.properties";
+  write("a.avsc", '"int"');
+  write("password", "a-long-test-password");
+  await naru(`schema register a a.avsc --schema-registry ${registry.url} ${admin}`);
+  for (const user of ["reader", "writer"])
+    await naru(`user create ${user} --password-file password ${admin}`);
+  await naru(`acl allow writer --produce _schemas ${admin}`);
+  await using standalone = await serve(
+    `schema-registry --port 0 --authenticate --tls-cert naru-secure/server.pem ${admin}`,
+  );
+  const ssl = { ca: fs.readFileSync(path.join(cwd, "naru-secure/ca.crt")) };
+  for (const { url } of [registry, standalone]) {
+    const as = (user: string): RestClient =>
+      new RestClient({ url, ssl, basicAuthUserInfo: `${user}:a-long-test-password` });
+    assert.match(url, /^https:/);
+    await assert.rejects(as("admin").request("GET", "/subjects"), { status: 401 });
+    assert.deepEqual(await as("reader").request("GET", "/subjects"), ["a"]);
+    await assert.rejects(as("reader").request("DELETE", "/config"), { status: 403 });
+    await as("writer").request("DELETE", "/config");
+  }
+});
