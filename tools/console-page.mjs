@@ -16,10 +16,7 @@ export function pageSources() {
 
 /** The texts of the page's files, by name. */
 export async function buildPage() {
-  const diffLicense = fs.readFileSync(
-    new URL("../node_modules/diff/LICENSE", import.meta.url),
-    "utf8",
-  );
+  const diffLicense = fs.readFileSync(path.join(folder, "../../node_modules/diff/LICENSE"), "utf8");
   const { outputFiles } = await build({
     entryPoints: ["main.tsx", "main.css", "index.html", "icon.svg"].map((name) =>
       path.join(sources, name),

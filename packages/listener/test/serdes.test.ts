@@ -31,7 +31,7 @@ test("key and value of asynchronous serdes are decoded once, before the handler 
 const modes = {
   "in place": {},
   "in a batch": { batch: true },
-  "through retry topics": { retryableTopic: { include: [RangeError] } },
+  "in place despite retry topics": { retryableTopic: { include: [RangeError] } },
 };
 
 for (const [mode, options] of Object.entries(modes)) {
@@ -44,9 +44,6 @@ for (const [mode, options] of Object.entries(modes)) {
       await listeners.start();
       await kafka.producer().send(["a", "b", "c"].map((value) => ({ topic: "t", value })));
       await sim.clock.after(10_000);
-      assert.deepEqual(
-        seen.flat(),
-        "retryableTopic" in options ? ["a", "c", "b"] : ["a", "b", "c"],
-      );
+      assert.deepEqual(seen.flat(), ["a", "b", "c"]);
     }));
 }

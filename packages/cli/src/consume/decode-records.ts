@@ -12,7 +12,7 @@ import { registryConnection } from "../schema-registry/registry-connection.ts";
 const WARNING_COUNT_MAX = 10;
 
 /**
- * Returns the function that converts keys and values with a schema to JSON. Other data is unchanged.
+ * Returns a function that converts keys and values with a schema to JSON. Other data is unchanged.
  * An unavailable registry fails the batch, so that a group does not commit its records.
  */
 export async function recordDecoder(

@@ -1,4 +1,9 @@
-import { Producer, type ProducerOptions, type ProducerRecord } from "@naru/client/tools";
+import {
+  Producer,
+  type KafkaOptions,
+  type ProducerOptions,
+  type ProducerRecord,
+} from "@naru/client/tools";
 import { deferred, type Deferred } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { Progress } from "../progress.ts";
@@ -25,12 +30,8 @@ export async function produce(
   const progress = new Progress(io, services.runtime.clock, "Wrote");
   const split = options.raw ? rawLines : lines;
   const toRecord = recordOfLine(options);
-  const usesSchemas =
-    (options.schemaRegistry ?? options.valueSchema ?? options.keySchema) !== undefined;
   const failure = await withCluster(services, options, async (cluster, settings) => {
-    const encode = usesSchemas
-      ? await (await import("./encode-record.ts")).recordEncoder(options, settings)
-      : undefined;
+    const encode = await encoderFor(options, settings);
     let lineNumber = 0;
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const delivery = new Delivery(producer, progress);
@@ -59,6 +60,13 @@ export async function produce(
   if (failure === undefined) return 0;
   io.err(`${failure.message} ${progress.records} records were written.`);
   return 1;
+}
+
+/** Loads the serdes only if an option needs them. */
+async function encoderFor(options: ProduceOptions, settings: KafkaOptions) {
+  if ((options.schemaRegistry ?? options.valueSchema ?? options.keySchema) === undefined)
+    return undefined;
+  return (await import("./encode-record.ts")).recordEncoder(options, settings);
 }
 
 /** What the flags say goes over what the file of --command-config says. */

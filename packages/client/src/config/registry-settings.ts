@@ -2,7 +2,8 @@ import type { ConfigEntry } from "@naru/config";
 
 /** The keys of Confluent's serializers. `SchemaRegistryClient` validates their values. */
 const REGISTRY_KEYS = [
-  /^(?:schema\.registry|basic\.auth|bearer\.auth|request\.header|latest\.cache|use\.latest|use\.schema)\./,
+  /^(?:schema\.registry|basic\.auth|bearer\.auth|request\.header)\./,
+  /^(?:latest\.cache|use\.latest|use\.schema)\./,
   /^(?:auto\.register\.schemas|normalize\.schemas|max\.schemas\.per\.subject)$/,
   /^(?:avro\.fail\.on|json\.fail\.invalid|specific\.avro|specific\.protobuf)\./,
   /\.(?:name\.strategy|schema\.id\.(?:de)?serializer|compatibility\.strict)$/,

@@ -64,7 +64,7 @@ async function read<T extends Topic>(from: T, count: number): Promise<RecordOf<T
   await using consumer = kafka.consumer({ topics: [from], groupId: `read-${from.name}` });
   const records = [];
   for await (const each of consumer) if (records.push(each) === count) break;
-  return records as RecordOf<T>[];
+  return records;
 }
 
 test("both wire forms arrive in order despite outages, and a stale header is removed", async () => {

@@ -3,7 +3,7 @@ import { assert } from "@naru/runtime";
 import type { AnySerde } from "./codec.ts";
 import { typedJson } from "./typed-json.ts";
 
-/** Where a serde is used. A store that a source topic restores still has its own `internalTopic`. */
+/** Where a serde is used. A store that a source topic restores has its own `internalTopic`. */
 export interface SerdeUse extends Pick<SerdeContext, "topic" | "isKey"> {
   readonly internalTopic: string;
 }

@@ -141,3 +141,25 @@ test("a schema file may have a byte order mark, UTF-16 and CRLF", () => {
   for (const schema of [text, Buffer.from(text), Buffer.from(text, "utf16le")])
     assert.equal(rig(schema).write(1), "02");
 });
+
+test("deeply nested unions are written, or rejected with the path", () => {
+  const { write, read } = rig(
+    record("Node", { next: ["int", "string", { type: "array", items: "Node" }] }),
+  );
+  const nested = (depth: number, leaf: unknown): object => ({
+    next: depth === 0 ? leaf : [nested(depth - 1, leaf)],
+  });
+  assert.deepEqual(read(write(nested(60, 1))), nested(60, 1));
+  assert.throws(() => write(nested(60, true)), /next is/);
+});
+
+test("a reader schema applies aliases and an enum's default", () => {
+  const type = { ...kind, symbols: ["A"], default: "A" };
+  const reader = {
+    type: "record",
+    name: "New",
+    aliases: ["Old"],
+    fields: [{ name: "b", aliases: ["a"], type }],
+  };
+  assert.deepEqual(rig(record("Old", { a: kind })).read("02", reader), { b: "A" });
+});

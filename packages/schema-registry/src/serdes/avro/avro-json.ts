@@ -12,7 +12,7 @@ export function jsonOf(value: unknown): string {
   });
 }
 
-/** Reverses `jsonOf` for parsed JSON. An invalid part is unchanged, and fails when it is written. */
+/** Reverses `jsonOf` for parsed JSON. An invalid part is unchanged, and fails when written. */
 export function fromJson(type: AvroType, json: unknown): unknown {
   if (type.typeName.startsWith("union")) {
     if (type._check(json)) return json;

@@ -12,7 +12,7 @@ export function compileAvro(source: SchemaSource): AvroType {
   return compile(source, typeHook);
 }
 
-/** Compiles the schema of existing data. Its defaults are unused, and often invalid if it is old. */
+/** Compiles the schema of existing data. Its defaults are unused, and may be invalid. */
 export function compileWriterSchema(source: SchemaSource): AvroType {
   return compile(source, (schema, options) => {
     if (!isRecord(schema) || !Array.isArray(schema["fields"])) return typeHook(schema, options);

@@ -33,6 +33,10 @@ export class PlainUnion extends builtIn.WrappedUnionType {
   }
 
   override _check(value: unknown, ...rest: CheckArguments): boolean {
+    // Choosing a branch checks it too, which would double the work at each level of recursion.
+    const [flags, hook] = rest;
+    if (hook === undefined)
+      return this.candidatesFor(value).some((type) => type._check(value ?? null, flags));
     return this.branchOf(value)?._check(value ?? null, ...rest) ?? rejected(this, value, rest);
   }
 
@@ -71,15 +75,20 @@ export class PlainUnion extends builtIn.WrappedUnionType {
     const { types } = this;
     if (value === null || value === undefined) return types.find(isNull);
     if (types.length === 2 && types.some(isNull)) return types[isNull(types[0]!) ? 1 : 0];
-    if (isRecord(value) && "$type" in value && types.some(isRecordType))
-      return types.find(({ name }) => name === value["$type"]);
-    const candidates = types
-      .filter((type) => isRecord(value) || !isRecordType(type))
-      .sort((a, b) => rankOf(a) - rankOf(b));
+    const candidates = this.candidatesFor(value).sort((a, b) => rankOf(a) - rankOf(b));
+    if (candidates.length === 1) return candidates[0];
     return (
       candidates.find((type) => type._check(value, NO_UNDECLARED_FIELDS)) ??
       candidates.find((type) => type._check(value))
     );
+  }
+
+  candidatesFor(value: unknown): AvroType[] {
+    const { types } = this;
+    if (!isRecord(value)) return types.filter((type) => !isRecordType(type));
+    if ("$type" in value && types.some(isRecordType))
+      return types.filter(({ name }) => name === value["$type"]);
+    return types.filter((type) => isRecordType(type) || type.typeName === "map");
   }
 
   named(branch: AvroType, value: unknown): unknown {

@@ -8,14 +8,18 @@ import { protobufFormat } from "./protobuf-codec.ts";
 const money = 'syntax = "proto3"; package a; message Money { int64 cents = 1; }';
 const schema = `syntax = "proto3"; package a;
   import "money.proto"; import "google/protobuf/timestamp.proto"; import "google/type/date.proto";
-  import "google/protobuf/any.proto"; import "google/protobuf/wrappers.proto"; import "google/protobuf/struct.proto";
+  import "google/protobuf/any.proto"; import "google/protobuf/wrappers.proto";
+  import "google/protobuf/struct.proto";
   enum Kind { NEW = 0; OLD = 1; }
-  message First { string city_name = 1; Kind kind = 2; repeated Money prices = 3; oneof by { uint64 card = 4; } }
+  message First {
+    string city_name = 1; Kind kind = 2; repeated Money prices = 3; oneof by { uint64 card = 4; }
+  }
   message Second {
     map<string, int32> counts = 1;
     message Inner {
       Money price = 1; google.protobuf.Timestamp at = 2; google.type.Date day = 3;
-      google.protobuf.Any any = 4; google.protobuf.Int64Value limit = 5; google.protobuf.Struct extra = 6;
+      google.protobuf.Any any = 4; google.protobuf.Int64Value limit = 5;
+      google.protobuf.Struct extra = 6;
     }
   }`;
 const rig = (message?: string) =>
@@ -38,7 +42,8 @@ test("message indexes count the messages that the text declares", () => {
 test("imports, built-in types and 64-bit integers survive JSON text", () => {
   const { writeJson, readJson, write, read } = rig("Second.Inner");
   const json =
-    '{"price":{"cents":"9223372036854775807"},"at":"1970-01-01T00:00:09Z","day":{"year":1,"month":2,"day":3},"limit":"1","extra":{"a":[null]}}';
+    '{"price":{"cents":"9223372036854775807"},"at":"1970-01-01T00:00:09Z",' +
+    '"day":{"year":1,"month":2,"day":3},"limit":"1","extra":{"a":[null]}}';
   assert.equal(readJson(write(read(writeJson(json.replace(/"(\d{19})"/, "$1"))))), json);
   assert.equal(
     readJson(write({ any: { typeUrl: "x/y" } })),

@@ -16,7 +16,7 @@ import { FeatureSet_FieldPresence } from "@bufbuild/protobuf/wkt";
 import { jsonOf } from "../avro/avro-json.ts";
 
 /**
- * Returns a message in Protobuf's JSON mapping, with the field names of the schema. Unlike `toJson`,
+ * Returns a message in Protobuf's JSON mapping, with the schema's field names. Unlike `toJson`,
  * it writes safe 64-bit integers as numbers, so that filters can compare them, and never fails.
  */
 export function protobufJson(type: DescMessage, message: Message, registry: Registry): string {
