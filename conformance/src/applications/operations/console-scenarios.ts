@@ -38,7 +38,10 @@ export const visits: Readonly<
     await visitor.find("textbox", "Type the topic's name").fill("draft");
     await visitor.press("button", "Delete permanently");
     await visitor.sees("There are no topics yet.");
-    assert.deepEqual(await kafka.admin().listTopics(), []);
+    assert.deepEqual(
+      (await kafka.admin().listTopics()).map(({ name }) => name),
+      ["_schemas"],
+    );
   },
 
   async "one record among many is found by text and by expression, and the URL holds the search"(

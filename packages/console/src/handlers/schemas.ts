@@ -47,7 +47,7 @@ function restOf({ registry }: HandlerContext): RestClient {
   throw refusal(404, "No schema registry is configured. Start the console with --schema-registry.");
 }
 
-/** The registry is read with the console's credentials, so a user sees only their topics' subjects. */
+/** The console reads with its own credentials, so a user sees only their topics' subjects. */
 async function visibility({ caller }: HandlerContext): Promise<(subject: string) => boolean> {
   const sight = await caller.sight();
   return (name) =>

@@ -118,7 +118,9 @@ function changeable(name: string): string {
 }
 
 function isInternal(name: string): boolean {
-  return ["__consumer_offsets", "__transaction_state", "__share_group_state"].includes(name);
+  return ["__consumer_offsets", "__transaction_state", "__share_group_state", "_schemas"].includes(
+    name,
+  );
 }
 
 function readersOf(view: LagView): Map<string, TopicDetail["readers"]> {
