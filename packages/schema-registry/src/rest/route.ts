@@ -24,7 +24,7 @@ export async function versionResponse(
   c: Context,
   { resolver }: Registry,
   stored: StoredVersion,
-): Promise<Omit<StoredVersion, "deleted">> {
+): Promise<Partial<StoredVersion> & { schema: string }> {
   const { subject, version, id, guid, schemaType, references, metadata, ruleSet, deleted } = stored;
   const format = c.req.query("format");
   if (format) await resolver.load(schemaType);
@@ -34,7 +34,8 @@ export async function versionResponse(
     version,
     id,
     guid,
-    schemaType,
+    // Clients treat a missing type as Avro, and the tests of Confluent's client expect none.
+    ...(schemaType !== "AVRO" && { schemaType }),
     references,
     metadata,
     ruleSet,
