@@ -72,6 +72,10 @@ import { misbehavingConnections } from "./protocol/misbehaving-connections.suite
 import { sameScenario } from "./protocol/same-scenario.suite.ts";
 import { releasedExamples } from "./releases/released-examples.suite.ts";
 import type { Suite } from "./runner/suite.ts";
+import { schemaRegistryClients } from "./schema-registry/clients.suite.ts";
+import { schemaFormats } from "./schema-registry/formats.suite.ts";
+import { schemaRegistryKills } from "./schema-registry/kills.suite.ts";
+import { schemaSerdes } from "./schema-registry/serdes.suite.ts";
 import { clientLogin } from "./security/client-login.suite.ts";
 import { clientTrust } from "./security/client-trust.suite.ts";
 import { secureStart } from "./security/secure-start.suite.ts";
@@ -207,4 +211,8 @@ export const suites: readonly Suite[] = [
   securityClients,
   securityDecisions,
   securityNodes,
+  schemaFormats,
+  schemaRegistryClients,
+  schemaRegistryKills,
+  schemaSerdes,
 ];

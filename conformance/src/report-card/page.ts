@@ -6,6 +6,7 @@ import { type Dated, readResult, resultsByHand } from "./results.ts";
 import { foreignSuites } from "./suites/all.ts";
 import { programs } from "./suites/programs.ts";
 import { reportedBugs } from "./suites/reported-bugs.ts";
+import { registryClients } from "./suites/schema-registry.ts";
 import type { Verdicts } from "./verdicts.ts";
 
 export const PAGE = "docs/reference/report-card.md";
@@ -91,9 +92,15 @@ ${[repeatedRuns(), ...rows.map(details)].join("\n")}
 KafkaJS's tests with \`@naru/kafkajs\` in KafkaJS's place are reported on
 [a separate page](kafkajs-suite.md).
 
-## Applications and frameworks
+${ownScenarios()}`;
+}
+
+function ownScenarios(): string {
+  return `## Applications and frameworks
 
 ${ownCases(programs, "program")}
+
+${ownCases(registryClients, "schema registry client")}
 
 ## Public bug reports
 

@@ -49,7 +49,7 @@ export const franzGo: Need = once(async () => {
   return step("go", ["build", "-o", franzGoProgram, "."], path.join(here, "franz-go"));
 });
 
-/** Brings a package into a Python of its own, in `folder`. */
+/** Installs space-separated requirements into a virtual environment in `folder`. */
 function pythonWith(requirement: string, folder: string): Need {
   return once(async () => {
     if (!(await hasCommand("python3"))) return `there is no python3 to bring ${requirement}`;
@@ -58,7 +58,7 @@ function pythonWith(requirement: string, folder: string): Need {
     if (fs.existsSync(complete) && fs.readFileSync(complete, "utf8") === stamp) return undefined;
     const fault =
       (await step("python3", ["-m", "venv", "--clear", folder])) ??
-      (await step(commandIn(folder), ["-m", "pip", "install", "-q", requirement]));
+      (await step(commandIn(folder), ["-m", "pip", "install", "-q", ...requirement.split(" ")]));
     if (fault === undefined) fs.writeFileSync(complete, stamp);
     return fault;
   });
@@ -70,6 +70,16 @@ function commandIn(folder: string): string {
 
 /** confluent-kafka in a Python of its own. */
 export const confluentKafka = pythonWith("confluent-kafka==2.16.1", pythonFolder);
+
+const registryFolder = path.join(cacheFolder, "python-schema-registry");
+/** Python with confluent-kafka's schema registry client and serializers, and with protoc. */
+export const pythonWithSchemaRegistry = {
+  command: commandIn(registryFolder),
+  need: pythonWith(
+    "confluent-kafka[schemaregistry,avro,protobuf,json]==2.16.2 grpcio-tools==1.76.0",
+    registryFolder,
+  ),
+};
 
 const otlpFolder = path.join(cacheFolder, "opentelemetry-proto");
 /** OpenTelemetry's protobuf definitions, and the Python that has them. */

@@ -7,6 +7,7 @@ import { programs } from "./programs.ts";
 import { reportedBugs } from "./reported-bugs.ts";
 import { rskafka } from "./rskafka.ts";
 import { sarama } from "./sarama.ts";
+import { confluentSchemaRegistry, registryClients } from "./schema-registry.ts";
 
 /** Other projects' own tests, in the order of the page. */
 export const foreignSuites: readonly ForeignSuite[] = [
@@ -18,6 +19,12 @@ export const foreignSuites: readonly ForeignSuite[] = [
   rskafka,
   javaClients,
   javaClientsOnThree,
+  confluentSchemaRegistry,
 ];
 
-export const allSuites: readonly ForeignSuite[] = [...foreignSuites, programs, reportedBugs];
+export const allSuites: readonly ForeignSuite[] = [
+  ...foreignSuites,
+  programs,
+  registryClients,
+  reportedBugs,
+];
