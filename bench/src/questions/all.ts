@@ -12,11 +12,13 @@ import { consoleCostQuestion } from "./console-cost.ts";
 import { consoleQuestion } from "./console.ts";
 import { monitorQuestion } from "./monitor.ts";
 import { recoveryQuestion } from "./recovery.ts";
+import { registryStartQuestion } from "./registry-start.ts";
 import { replicationQuestion } from "./replication.ts";
 import { logAppendQuestion, networkEchoQuestion } from "./scripts.ts";
 import { loginTimeQuestion } from "./login-time.ts";
 import { secureStartQuestion } from "./secure-start.ts";
 import { securityQuestion } from "./security.ts";
+import { serdesQuestion } from "./serdes.ts";
 import { testClusterQuestion } from "./test-cluster.ts";
 import { streamsQuestion, streamsRestartQuestion } from "./streams.ts";
 import { transactionsQuestion } from "./transactions.ts";
@@ -29,6 +31,8 @@ export const questions: readonly Question[] = [
   labQuestion,
   kafkajsQuestion,
   listenerQuestion,
+  serdesQuestion,
+  registryStartQuestion,
   monitorQuestion,
   consoleQuestion,
   consoleCostQuestion,
