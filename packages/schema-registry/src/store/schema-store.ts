@@ -28,14 +28,10 @@ export class SchemaStore {
 
   /** Creates the topic if necessary, and replays it. */
   static async open(kafka: Kafka, topic: string): Promise<SchemaStore> {
-    await prepareTopic(kafka, topic);
+    const offset = await prepareTopic(kafka, topic);
     const cluster = clusterBehind(kafka);
-    const what = `Reading ${topic}`;
-    const [start] = await cluster.withRetries(what, () =>
-      kafka.admin().listOffsets([{ topic, partition: 0, spec: "earliest" }]),
-    );
-    const reader = new TopicReader(cluster, { topic, offset: start!.offset });
-    await cluster.withRetries(what, () => reader.catchUp());
+    const reader = new TopicReader(cluster, { topic, offset });
+    await cluster.withRetries(`Reading ${topic}`, () => reader.catchUp());
     return new SchemaStore(kafka, topic, reader);
   }
 

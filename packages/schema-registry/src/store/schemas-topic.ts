@@ -3,21 +3,23 @@ import { clusterBehind } from "@naru/client/tools";
 
 const REPLICATION_FACTOR = 3;
 
-/** Creates the schemas topic if it is missing. Throws if an existing topic could lose schemas. */
-export async function prepareTopic(kafka: Kafka, name: string): Promise<void> {
+/**
+ * Creates the schemas topic if it is missing, and returns its first offset. Throws if an existing
+ * topic could lose schemas.
+ */
+export async function prepareTopic(kafka: Kafka, name: string): Promise<number> {
   const admin = kafka.admin();
   const cluster = clusterBehind(kafka);
-  const { nodes } = await admin.describeCluster();
-  await cluster.refresh([name]);
+  await cluster.withRetries(`Describing ${name}`, () => cluster.refresh([name]));
   if (cluster.metadata.errorOf(name) === "UNKNOWN_TOPIC_OR_PARTITION") {
     try {
       await admin.createTopic({
         name,
         numPartitions: 1,
-        replicationFactor: Math.min(REPLICATION_FACTOR, nodes.length),
+        replicationFactor: Math.min(REPLICATION_FACTOR, cluster.metadata.brokers.size),
         configs: { "cleanup.policy": "compact" },
       });
-      return;
+      return 0;
     } catch (error) {
       if ((error as { code?: string }).code !== "TOPIC_ALREADY_EXISTS") throw error;
     }
@@ -35,4 +37,6 @@ export async function prepareTopic(kafka: Kafka, name: string): Promise<void> {
     throw new Error(
       `Topic ${name} has cleanup.policy=${policy}, so retention would delete schemas. Set cleanup.policy=compact.`,
     );
+  const [start] = await admin.listOffsets([{ topic: name, partition: 0, spec: "earliest" }]);
+  return start!.offset;
 }

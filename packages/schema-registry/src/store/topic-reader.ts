@@ -1,4 +1,9 @@
-import { fetchBatchesCall, type Cluster, type FetchedBatches } from "@naru/client/tools";
+import {
+  fetchBatchesCall,
+  PublicAdmin,
+  type Cluster,
+  type FetchedBatches,
+} from "@naru/client/tools";
 import { ProtocolError, readRecords, type RecordBatch } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
 import { RegistryState } from "./registry-state.ts";
@@ -22,6 +27,7 @@ export class TopicReader {
   #current: Promise<unknown> = Promise.resolve();
   #next: Promise<void> | undefined;
   #topicId: string | undefined;
+  #confirmedEpoch = 0;
   #skippedCount = 0;
 
   constructor(cluster: Cluster, { topic, offset }: { topic: string; offset: number }) {
@@ -84,6 +90,18 @@ export class TopicReader {
       throw new Error("The topic was deleted and recreated. Restart the registry.");
   }
 
+  /**
+   * A new leader's high watermark can lag, which would hide acknowledged schemas. ListOffsets
+   * succeeds only after the high watermark has caught up (KIP-207).
+   */
+  async #confirmLeader(): Promise<void> {
+    const topic = this.#topic;
+    const epoch = this.#cluster.metadata.partition(topic, 0)?.leaderEpoch ?? 0;
+    if (epoch <= this.#confirmedEpoch) return;
+    await new PublicAdmin(this.#cluster).listOffsets([{ topic, partition: 0, spec: "latest" }]);
+    this.#confirmedEpoch = epoch;
+  }
+
   async #fetch(): Promise<FetchedBatches> {
     const cluster = this.#cluster;
     const topic = this.#topic;
@@ -94,7 +112,9 @@ export class TopicReader {
       partitionMaxBytes: FETCH_BYTES,
       isCommitted: true,
     };
+    if (cluster.metadata.leaderOf(topic, 0) === undefined) await cluster.refresh([topic]);
     this.#checkTopicId();
+    await this.#confirmLeader();
     try {
       const leader = cluster.metadata.leaderOf(topic, 0);
       const [fetched] =

@@ -154,6 +154,21 @@ registryTest("a topic with retention or several partitions is rejected", async (
   await assert.rejects(SchemaStore.open(r.kafka, "wide"), /exactly one/);
 });
 
+registryTest(
+  "a new partition leader with an old high watermark does not hide a schema",
+  async (r, cluster) => {
+    await r.kafka.producer().send({ ...stored("R", 1), topic });
+    // The followers never learn the last high watermark, and cannot fetch from the next leader.
+    for (const id of [1, 2, 3]) cluster.disconnect([id], [(id % 3) + 1]);
+    await (await cluster.leader(topic, 0)).kill();
+    const healed = r.kafka.runtime.clock.after(30_000).then(() => cluster.heal());
+    const fresh = await SimulatedRegistry.start(cluster, "fresh");
+    await fresh.expect("GET /schemas/ids/1", record("R"));
+    await healed;
+  },
+  { brokers: 3 },
+);
+
 for (const seed of seedsOfTest({ first: 1, count: 3 })) {
   registryTest(
     `acknowledged schemas survive crashes of registries and brokers (seed ${seed})`,
