@@ -5,6 +5,7 @@ import { after, test } from "node:test";
 import { freePort } from "@naru/harness/ports";
 import { endAllProcesses, run, RunningProcess } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
 import { RestClient } from "@naru/schema-registry/tools";
 
 const cwd = newFolder("schema-registry");
@@ -51,6 +52,16 @@ test("naru schema manages the schemas of naru start --schema-registry", async ()
   assert.equal(await schema("get x/a"), 'syntax = "proto2";\n\nmessage A {}\n');
   assert.equal(await schema("delete b"), "Soft-deleted version 1 of b.\n");
   assert.match(await schema("list"), /^SUBJECT.*\nx\/a +1 +1 +PROTOBUF\n$/);
+});
+
+test("a signal stops a registry that is waiting for Kafka", async () => {
+  const child = new RunningProcess(
+    process.execPath,
+    wordsOf(`schema-registry --port 0 --bootstrap-server localhost:${await freePort()}`),
+  );
+  await until("the notice", 60_000, () => child.stderr.includes("Waiting to read") || undefined);
+  child.signal("SIGTERM");
+  assert.equal((await child.exited).code, 0);
 });
 
 test("with --secure, every user can read and only the topic's writers can write", async () => {

@@ -6,6 +6,8 @@ import { settingsIn, type Services } from "../services.ts";
 import { kafkaUsers } from "./kafka-users.ts";
 import type { ServerOptions } from "./schema-options.ts";
 
+const SLOW_START_MS = 3_000;
+
 /** Runs `schema-registry` until the process receives a signal. */
 export async function runRegistry(
   options: ServerOptions,
@@ -22,6 +24,12 @@ export async function runRegistry(
     ...settings,
     bootstrapServers: options.bootstrapServer ?? settings.bootstrapServers ?? "localhost:9092",
   };
+  // Startup may wait a minute for Kafka, and has no state to save.
+  const exit = (): never => process.exit(0);
+  stop.addEventListener("abort", exit);
+  const notice = runtime.clock.schedule(SLOW_START_MS, () =>
+    io.err(`Waiting to read ${topic} from ${String(client.bootstrapServers)}.`),
+  );
   await using registry = await startSchemaRegistry({
     ...client,
     runtime,
@@ -37,6 +45,8 @@ export async function runRegistry(
       ? kafkaUsers({ client, mechanism: mechanismOf(settings), topic, runtime })
       : undefined,
   });
+  notice.cancel();
+  stop.removeEventListener("abort", exit);
   io.out(`The schema registry is at ${registry.url}.`);
   if (!stop.aborted) await once(stop, "abort");
   return 0;
