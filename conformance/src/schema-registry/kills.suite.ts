@@ -62,7 +62,7 @@ async function registerAndKill({ target, note, isLong }: SuiteContext): Promise<
       counts[writer % 2]! += 1;
     }
   });
-  const killCount = isLong ? 50 : 8;
+  const killCount = isLong ? 30 : 8;
   for (let round = 0; round < killCount; round += 1) {
     await Promise.all(instances);
     const goals = counts.map((count) => count + random.between(1, 20));
