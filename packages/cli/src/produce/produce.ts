@@ -1,4 +1,9 @@
-import { Producer, type ProducerOptions, type ProducerRecord } from "@naru/client/tools";
+import {
+  Producer,
+  type KafkaOptions,
+  type ProducerOptions,
+  type ProducerRecord,
+} from "@naru/client/tools";
 import { deferred, type Deferred } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { Progress } from "../progress.ts";
@@ -26,6 +31,8 @@ export async function produce(
   const split = options.raw ? rawLines : lines;
   const toRecord = recordOfLine(options);
   const failure = await withCluster(services, options, async (cluster, settings) => {
+    const encode = await encoderFor(options, settings);
+    let lineNumber = 0;
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const delivery = new Delivery(producer, progress);
     try {
@@ -33,7 +40,9 @@ export async function produce(
         for (const line of chunk) {
           if (delivery.outstanding >= OUTSTANDING_COUNT_MAX) await delivery.room();
           if (delivery.failure !== undefined) break;
-          const record = toRecord(line);
+          lineNumber += 1;
+          const plain = toRecord(line);
+          const record = plain && encode ? await encode(plain, lineNumber) : plain;
           if (record !== undefined) delivery.send(record);
         }
         if (delivery.failure !== undefined) break;
@@ -51,6 +60,13 @@ export async function produce(
   if (failure === undefined) return 0;
   io.err(`${failure.message} ${progress.records} records were written.`);
   return 1;
+}
+
+/** Loads the serdes only if an option needs them. */
+async function encoderFor(options: ProduceOptions, settings: KafkaOptions) {
+  if ((options.schemaRegistry ?? options.valueSchema ?? options.keySchema) === undefined)
+    return undefined;
+  return (await import("./encode-record.ts")).recordEncoder(options, settings);
 }
 
 /** What the flags say goes over what the file of --command-config says. */

@@ -11,6 +11,7 @@ import { housekeeping } from "./housekeeping.ts";
 import type { InstanceParts, Restoration } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import { observeInstance } from "./observe-instance.ts";
+import { prepareSerdes } from "./prepare-serdes.ts";
 import { TimeSlicer } from "./time-slicer.ts";
 import { RecordCollector } from "./record-collector.ts";
 import { Retries, unlessAborted } from "./retries.ts";
@@ -96,6 +97,9 @@ export class Instance implements QueriedInstance {
       const { signal } = this.#stopping;
       await new Retries(kafka, PREPARE_TIMEOUT_MS, signal).run(() =>
         unlessAborted(this.#prepareTopics(), signal),
+      );
+      await new Retries(kafka, host.settings.taskTimeoutMs, signal).run(() =>
+        unlessAborted(prepareSerdes(host), signal),
       );
       await this.#runParts({ kafka, host, layout, folder, timeSlicer, restorations });
     } catch (error) {
