@@ -109,7 +109,7 @@ export async function deleteTopic({ input, caller }: HandlerContext): Promise<nu
 
 /** Kafka would do it, and every group would lose its offsets. */
 function changeable(name: string): string {
-  if (isInternal(name))
+  if (isCoordinatorTopic(name))
     throw refusal(
       403,
       `${name} is an internal topic. The console cannot delete it or add partitions to it.`,
@@ -118,9 +118,11 @@ function changeable(name: string): string {
 }
 
 function isInternal(name: string): boolean {
-  return ["__consumer_offsets", "__transaction_state", "__share_group_state", "_schemas"].includes(
-    name,
-  );
+  return isCoordinatorTopic(name) || name === "_schemas";
+}
+
+function isCoordinatorTopic(name: string): boolean {
+  return ["__consumer_offsets", "__transaction_state", "__share_group_state"].includes(name);
 }
 
 function readersOf(view: LagView): Map<string, TopicDetail["readers"]> {
