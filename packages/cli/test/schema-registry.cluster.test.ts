@@ -94,3 +94,20 @@ test("with --secure, every user can read and only the topic's writers can write"
     await as("writer").request("DELETE", "/config");
   }
 });
+
+test("the registry of naru start logs in the format of --log-format", async () => {
+  const port = await freePort();
+  const start = `start --memory --port ${port} --schema-registry-port 0 --log-format json`;
+  const child = new RunningProcess(process.execPath, wordsOf(start), { cwd });
+  await until("the registry", 60_000, () => /schema registry is at/.exec(child.stdout)?.[0]);
+  const produce = `produce _schemas --key-separator : --bootstrap-server localhost:${port}`;
+  await run(process.execPath, wordsOf(produce), { input: "not:json\n" });
+  const line = await until(
+    "a warning",
+    60_000,
+    () => /.*Skipping offset.*\n/.exec(child.stderr)?.[0],
+  );
+  assert.partialDeepStrictEqual(JSON.parse(line), { level: "warn", component: "schema-registry" });
+  child.signal("SIGTERM");
+  assert.equal((await child.exited).code, 0, child.output);
+});

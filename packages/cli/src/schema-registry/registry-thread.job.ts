@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { parentPort, workerData } from "node:worker_threads";
+import type { LogLevel } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { startSchemaRegistry } from "@naru/schema-registry";
 import { addressText } from "../name-of.ts";
@@ -11,6 +12,7 @@ async function serve({
   client,
   users,
   tls,
+  logPort,
   publicHost,
   port = REGISTRY_PORT,
 }: RegistryThreadData): Promise<void> {
@@ -22,8 +24,10 @@ async function serve({
   const consolePassword = randomUUID();
   const isConsole = (password: string): boolean =>
     runtime.crypto.isEqual(Buffer.from(password), Buffer.from(consolePassword));
+  const at = (level: LogLevel) => (message: string) => logPort.postMessage([level, message], []);
   const registry = await startSchemaRegistry({
     ...client,
+    logger: { error: at("error"), warn: at("warn"), info: at("info"), debug: at("debug") },
     runtime,
     tls,
     port,

@@ -1,13 +1,19 @@
 import { once } from "node:events";
-import { Worker } from "node:worker_threads";
-import { jobUrl, type TlsOptions } from "@naru/runtime";
+import { MessageChannel, Worker, type MessagePort } from "node:worker_threads";
+import {
+  componentLogger,
+  jobUrl,
+  type Logger,
+  type LogLevel,
+  type TlsOptions,
+} from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
-import type { Io } from "../io.ts";
 import { certificateEntries } from "../secure/secure-entries.ts";
 import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
 import type { ConsoleClients } from "../start/start-console.ts";
 import type { StartOptions } from "../start/start-options.ts";
+import type { StartOutput } from "../start/start-output.ts";
 
 /** The input of the registry's thread. */
 export interface RegistryThreadData extends ConsoleClients {
@@ -15,6 +21,8 @@ export interface RegistryThreadData extends ConsoleClients {
   /** The advertised host name. Without one, the registry listens on localhost. */
   readonly publicHost: string | undefined;
   readonly tls: TlsOptions | undefined;
+  /** Receives `[level, message]`, so that --log-level and --log-format apply to the registry. */
+  readonly logPort: MessagePort;
 }
 
 type FindClients = () => Promise<ConsoleClients>;
@@ -35,7 +43,7 @@ export async function withRegistry(
     services: { stop },
     io,
     secure,
-  }: { services: Services; io: Io; secure: SecureStart | undefined },
+  }: { services: Services; io: StartOutput; secure: SecureStart | undefined },
 ): Promise<FindClients> {
   if (!wantsRegistry(options)) return findClients;
   const clients = await findClients();
@@ -44,12 +52,13 @@ export async function withRegistry(
   const workerData: RegistryThreadData = {
     ...clients,
     tls,
+    logPort: logPortOf(componentLogger(io.logger, "schema-registry")),
     port: options.schemaRegistryPort,
     publicHost: options.host[0],
   };
   const thread = new Worker(
     new URL(locateModule(jobUrl("./registry-thread.job.ts", import.meta.url))!),
-    { workerData },
+    { workerData, transferList: [workerData.logPort] },
   );
   thread.on("error", (error: NodeJS.ErrnoException) => {
     const fix =
@@ -64,6 +73,12 @@ export async function withRegistry(
   thread.unref();
   if (schemaRegistry !== undefined) io.out(`The schema registry is at ${schemaRegistry.url}.`);
   return async () => ({ ...clients, schemaRegistry });
+}
+
+function logPortOf(logger: Logger): MessagePort {
+  const { port1, port2 } = new MessageChannel();
+  port1.on("message", ([level, message]: [LogLevel, string]) => logger[level](message)).unref();
+  return port2;
 }
 
 async function certificateOf({ entries, listeners }: SecureStart): Promise<TlsOptions> {
