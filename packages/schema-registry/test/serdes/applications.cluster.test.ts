@@ -171,10 +171,9 @@ function shop(name: string, options: SchemaOptions) {
     .filter((_, each) => each !== null)
     .groupBy((id) => ({ id: id! }), { key, name: "by-user" });
   grouped.windowedBy({ sizeMs: 60_000, graceMs: 0 }).reduce(add, { store: "recent" });
-  // With caches on both sides, a join can emit one change twice.
   const remaining = builder
-    .table(limits, { store: { name: "limits", caching: false } })
-    .join(grouped.reduce(add, { store: { name: "spent", caching: false } }), subtract);
+    .table(limits, { store: "limits" })
+    .join(grouped.reduce(add, { store: "spent" }), subtract);
   remaining.toStream().to(left);
   const total = remaining
     .groupBy((_, each) => ["all", each], { value, name: "all" })
