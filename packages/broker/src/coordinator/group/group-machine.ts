@@ -33,6 +33,8 @@ const writer = new Writer(8_192);
  */
 export class GroupMachine implements CoordinatorMachine<GroupShardState, GroupRecord, GroupTimer> {
   readonly state: GroupShardState;
+  /** The consumer group that the previous record removed. A downgrade recreates it as classic. */
+  #removedGroupId: string | undefined;
 
   constructor(options: GroupShardOptions) {
     this.state = new GroupShardState(options);
@@ -52,6 +54,8 @@ export class GroupMachine implements CoordinatorMachine<GroupShardState, GroupRe
 
   replay(record: GroupRecord): void {
     const { state } = this;
+    const removedGroupId = this.#removedGroupId;
+    this.#removedGroupId = undefined;
     if (isConsumerGroupRecord(record)) return this.#replayConsumerGroup(record);
     switch (record.type) {
       case "OffsetCommit":
@@ -62,7 +66,11 @@ export class GroupMachine implements CoordinatorMachine<GroupShardState, GroupRe
         break;
       case "GroupMetadata":
         if (record.value === null) state.groups.delete(record.key.group);
-        else replayClassicGroup(state.classicGroupOf(record.key.group), record.value);
+        else {
+          const group = state.classicGroupOf(record.key.group);
+          replayClassicGroup(group, record.value);
+          group.isDowngraded = group.groupId === removedGroupId;
+        }
         break;
       default:
         break;
@@ -118,6 +126,7 @@ export class GroupMachine implements CoordinatorMachine<GroupShardState, GroupRe
     const { state } = this;
     const { groupId } = record.key;
     const group = state.groups.get(groupId);
+    if (removesConsumerGroup(record)) this.#removedGroupId = groupId;
     if (group?.type === "consumer") {
       replayConsumerGroup(group, record);
       if (removesConsumerGroup(record)) state.groups.delete(groupId);

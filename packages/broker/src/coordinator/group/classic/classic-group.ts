@@ -48,6 +48,8 @@ export class ClassicGroup {
   isInitialRebalance = false;
   /** True when a member has joined since that wait was last prolonged. */
   newMemberAdded = false;
+  /** True while the latest record is that of a conversion from a consumer group. */
+  isDowngraded = false;
   #state: ClassicGroupState = "Empty";
   /** The generation at the last check. */
   #checkedGenerationId = 0;

@@ -17,6 +17,9 @@ export function resumeClassicGroup(context: GroupContext, group: ClassicGroup): 
   for (const member of group.members.values()) armSession(step, group, member);
   if (group.members.size > state.config.groupSizeMax) {
     prepareRebalance(context, group, "it is larger than group.max.size");
+  } else if (group.isDowngraded && group.state === "Stable") {
+    // The record omits the members that left, so no session timeout would free their partitions.
+    prepareRebalance(context, group, "it has not rebalanced since its conversion");
   }
 }
 

@@ -158,3 +158,16 @@ test("a group with members of both protocols assigns each partition once, and be
     { numRuns: 100 },
   );
 });
+
+test("a coordinator restart does not lose the rebalance that follows a downgrade", async () => {
+  const world = new World();
+  await world.act({ kind: "consumer", name: "d" });
+  await world.act({ kind: "advance", ms: 20_000 });
+  await world.act({ kind: "classic", name: "a" });
+  await world.act({ kind: "leave", name: "d" });
+  await world.act({ kind: "restart" });
+  await world.settle();
+  assert.deepEqual(world.owned, [0, 1, 2, 3]);
+  await world.act({ kind: "restart" });
+  assert.equal(world.rig.state.groups.get(GROUP)?.state, "Stable");
+});
