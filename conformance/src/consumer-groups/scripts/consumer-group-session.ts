@@ -4,11 +4,12 @@ import { until } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import type { WireConnection } from "@naru/harness/wire/connection";
 import { groupCalls } from "@naru/harness/wire/group-calls";
-import { createTopic, nameOf } from "@naru/harness/wire/topic";
+import { createTopic, nameOf, offsetAt } from "@naru/harness/wire/topic";
 import { groupRecords } from "./group-records.ts";
 
 const TIMEOUT_MS = 10_000;
-/** Kafka's coordinator hears of a topic a little later than clients do. */
+const LATEST = -1;
+/** Kafka notifies its coordinator of a topic change just after it has updated the logs. */
 const HEARD_OF_MS = 300;
 const HEARTBEAT_VERSION = 1;
 const COMMIT_VERSION = 9;
@@ -81,7 +82,7 @@ export class ConsumerGroupSession {
       topics: [{ name: this.topic(name), topicId: "AAAAAAAAAAAAAAAAAAAAAA" }],
     });
     this.#topicNames.set(metadata.topics[0]!.topicId, name);
-    await this.pause(HEARD_OF_MS);
+    await this.#untilCoordinatorKnows(name, partitions);
   }
 
   async grow(name: string, count: number): Promise<void> {
@@ -90,6 +91,15 @@ export class ConsumerGroupSession {
       timeoutMs: TIMEOUT_MS,
       validateOnly: false,
     });
+    await this.#untilCoordinatorKnows(name, count);
+  }
+
+  /** Metadata lists new partitions before their logs exist, which takes long on a busy disk. */
+  async #untilCoordinatorKnows(name: string, partitionCount: number): Promise<void> {
+    const topic = this.topic(name);
+    for (let partition = 0; partition < partitionCount; partition += 1) {
+      await offsetAt(this.#connection, { topic, partition }, LATEST);
+    }
     await this.pause(HEARD_OF_MS);
   }
 
