@@ -15,6 +15,9 @@ export {
   consumerMemberOf,
 } from "./admin/groups/describe-consumer-group.ts";
 export { classicMembersOf, describeGroupsCall } from "./admin/groups/describe-groups.ts";
+export { shareGroupDescribeCall, shareMemberOf } from "./admin/groups/describe-share-groups.ts";
+export { describeShareGroupOffsetsCall } from "./admin/groups/share-group-offsets.ts";
+export { ItemError } from "./admin/calls/item-results.ts";
 export { offsetFetchCall } from "./admin/groups/group-offsets.ts";
 export { listGroupsCall } from "./admin/groups/list-groups.ts";
 export { listOffsetsCall } from "./admin/offsets.ts";

@@ -31,6 +31,17 @@ import {
   type GroupListing,
   type GroupListingOptions,
 } from "./groups/group-listings.ts";
+import {
+  describeShareGroupsOf,
+  type ShareGroupDescription,
+} from "./groups/describe-share-groups.ts";
+import {
+  alterShareGroupOffsetsOf,
+  deleteShareGroupOffsetsOf,
+  listShareGroupOffsetsOf,
+  type ShareGroupOffset,
+  type ShareStartOffset,
+} from "./groups/share-group-offsets.ts";
 import type { GroupOffset } from "./groups/group-offsets.ts";
 import {
   removeMembersFromConsumerGroup,
@@ -309,6 +320,60 @@ export class Admin extends ClusterAdmin {
     options: RemoveMembersOptions = {},
   ): Promise<void> {
     return removeMembersFromConsumerGroup(this.#cluster, groupId, options);
+  }
+
+  // Share groups
+
+  describeShareGroups(
+    groupIds: readonly string[],
+    options: DescribeOptions = {},
+  ): Promise<ShareGroupDescription[]> {
+    const call = describeShareGroupsOf(this.#cluster, options);
+    return callForEach(this.#cluster, groupIds, call, options);
+  }
+
+  /** Deletes empty groups and their state. As in Java, the group type is not checked. */
+  deleteShareGroups(groupIds: readonly string[], options: AdminCallOptions = {}): Promise<void> {
+    return this.deleteConsumerGroups(groupIds, options);
+  }
+
+  /** Returns the start offsets and lag of one or more share groups. */
+  listShareGroupOffsets(
+    group: string | GroupOffsetsSpec,
+    options?: AdminCallOptions,
+  ): Promise<ShareGroupOffset[]>;
+  listShareGroupOffsets(
+    groups: readonly GroupOffsetsSpec[],
+    options?: AdminCallOptions,
+  ): Promise<ShareGroupOffset[][]>;
+  listShareGroupOffsets(
+    groups: string | GroupOffsetsSpec | readonly GroupOffsetsSpec[],
+    options: AdminCallOptions = {},
+  ): Promise<ShareGroupOffset[] | ShareGroupOffset[][]> {
+    const call = listShareGroupOffsetsOf(this.#cluster);
+    const specs = typeof groups === "string" ? { groupId: groups } : groups;
+    if ("groupId" in specs) return callForOne(this.#cluster, specs, call, options);
+    return callForEach(this.#cluster, specs, call, options);
+  }
+
+  /** Sets the start offsets of an empty or new share group, and discards its delivery counts. */
+  async alterShareGroupOffsets(
+    groupId: string,
+    offsets: readonly ShareStartOffset[],
+    options: AdminCallOptions = {},
+  ): Promise<void> {
+    const call = alterShareGroupOffsetsOf(this.#cluster, groupId);
+    await callForEach(this.#cluster, offsets, call, options);
+  }
+
+  /** Deletes the state of an empty share group in the given topics. */
+  async deleteShareGroupOffsets(
+    groupId: string,
+    topics: readonly string[],
+    options: AdminCallOptions = {},
+  ): Promise<void> {
+    const call = deleteShareGroupOffsetsOf(this.#cluster, groupId);
+    await callForEach(this.#cluster, topics, call, options);
   }
 
   // Transactions

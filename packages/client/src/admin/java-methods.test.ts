@@ -19,9 +19,6 @@ const served = `
 const left: Readonly<Record<string, string>> = {
   "an admin has no connections of its own: `Kafka` makes and closes it": "create close",
   "not served yet": "metrics",
-  "share groups": `
-    alterShareGroupOffsets deleteShareGroupOffsets deleteShareGroups describeShareGroups
-    listShareGroupOffsets`,
   "streams groups": `
     alterStreamsGroupOffsets deleteStreamsGroupOffsets deleteStreamsGroups describeStreamsGroups
     listStreamsGroupOffsets`,

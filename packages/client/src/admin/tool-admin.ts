@@ -1,4 +1,6 @@
 import { isError } from "@naru/runtime";
+import { callForEach, callForOne } from "./calls/batched-call.ts";
+import type { AdminCallOptions } from "./calls/call-options.ts";
 import { ANY_BROKER } from "./calls/routing.ts";
 import { alterConfigsOf, type ConfigAlteration } from "./configs/alter-configs.ts";
 import { configOwner, type ConfigResource } from "./configs/config-resources.ts";
@@ -36,6 +38,18 @@ import {
 import type { Coordinator } from "../cluster/coordinators.ts";
 import { findCoordinator } from "./groups/coordinator.ts";
 import { deleteGroups } from "./groups/delete-groups.ts";
+import { isOtherGroupType } from "./groups/describe-consumer-group.ts";
+import {
+  describeShareGroupsOf,
+  type ShareGroupDescription,
+} from "./groups/describe-share-groups.ts";
+import type { NewOffset } from "./groups/offset-reset-plan.ts";
+import {
+  alterShareGroupOffsetsOf,
+  deleteShareGroupOffsetsOf,
+  listShareGroupOffsetsOf,
+  type ShareGroupOffset,
+} from "./groups/share-group-offsets.ts";
 import { describeGroups } from "./groups/describe-groups.ts";
 import type { GroupDescription } from "./groups/group-description.ts";
 import {
@@ -226,6 +240,45 @@ export class ToolAdmin {
 
   deleteGroups(groupIds: readonly string[]): Promise<Outcome[]> {
     return deleteGroups(this.#cluster, groupIds);
+  }
+
+  describeShareGroup(
+    groupId: string,
+    options: AdminCallOptions = {},
+  ): Promise<ShareGroupDescription> {
+    return callForOne(this.#cluster, groupId, describeShareGroupsOf(this.#cluster, {}), options);
+  }
+
+  /** Returns undefined if the group is missing or is not a share group. */
+  async findShareGroup(
+    groupId: string,
+    options: AdminCallOptions = {},
+  ): Promise<ShareGroupDescription | undefined> {
+    try {
+      return await this.describeShareGroup(groupId, options);
+    } catch (error) {
+      if (isOtherGroupType(error)) return undefined;
+      throw error;
+    }
+  }
+
+  listShareGroupOffsets(groupId: string): Promise<ShareGroupOffset[]> {
+    return callForOne(this.#cluster, { groupId }, listShareGroupOffsetsOf(this.#cluster), {});
+  }
+
+  /** Applies a reset plan to a share group. */
+  async resetShareGroup(
+    groupId: string,
+    plan: readonly NewOffset[],
+    options: AdminCallOptions = {},
+  ): Promise<void> {
+    const offsets = plan.map((each) => ({ ...each, startOffset: each.offset }));
+    const call = alterShareGroupOffsetsOf(this.#cluster, groupId);
+    await callForEach(this.#cluster, offsets, call, options);
+  }
+
+  deleteShareGroupOffsets(groupId: string, topic: string): Promise<void> {
+    return callForOne(this.#cluster, topic, deleteShareGroupOffsetsOf(this.#cluster, groupId), {});
   }
 
   listTransactions(options: ListTransactionsOptions = {}): Promise<ListedTransaction[]> {

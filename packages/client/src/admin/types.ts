@@ -41,6 +41,11 @@ export type {
 } from "./groups/consumer-groups.ts";
 export type { GroupListing, GroupListingOptions } from "./groups/group-listings.ts";
 export type { GroupOffset } from "./groups/group-offsets.ts";
+export type {
+  ShareGroupDescription,
+  ShareMemberDescription,
+} from "./groups/describe-share-groups.ts";
+export type { ShareGroupOffset, ShareStartOffset } from "./groups/share-group-offsets.ts";
 export type { RemoveMembersOptions } from "./groups/remove-members.ts";
 export type { DeletedRecords, RecordsToDelete } from "./partitions/delete-records.ts";
 export type { ElectedLeader, ElectionType } from "./partitions/elect-leaders.ts";

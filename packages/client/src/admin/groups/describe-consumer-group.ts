@@ -52,7 +52,7 @@ export async function describeConsumerGroup(
       members: group.members.map(consumerMemberOf),
     };
   } catch (error) {
-    if (isNone(error)) return undefined;
+    if (isOtherGroupType(error)) return undefined;
     throw error;
   }
 }
@@ -70,12 +70,13 @@ export function consumerMemberOf(member: DescribedMember): GroupMember {
   };
 }
 
-function topicsOf({ topicPartitions }: Assignment): AssignedTopic[] {
+/** Converts an assignment in a describe response. */
+export function topicsOf({ topicPartitions }: Assignment): AssignedTopic[] {
   return topicPartitions.map(({ topicName, partitions }) => ({ topic: topicName, partitions }));
 }
 
-/** A classic group, none at all, or a broker that knows no others. */
-function isNone(error: unknown): boolean {
+/** Returns whether a group is missing, has another type, or its type is not supported. */
+export function isOtherGroupType(error: unknown): boolean {
   const { code } = error as Partial<ProtocolError>;
   return code === "GROUP_ID_NOT_FOUND" || code === "UNSUPPORTED_VERSION";
 }

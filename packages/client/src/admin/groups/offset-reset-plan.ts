@@ -26,6 +26,8 @@ export interface ResetRequest {
   readonly groupId: string;
   readonly partitions: readonly TopicPartition[];
   readonly target: ResetTarget;
+  /** Whether the start offsets of a share group take the place of committed offsets. */
+  readonly isShareGroup?: boolean;
 }
 
 /** A partition's offsets before the reset. */
@@ -52,7 +54,7 @@ export async function planOffsetReset(
   request: ResetRequest,
   options: AdminCallOptions = {},
 ): Promise<ResetPlan> {
-  const { groupId, target } = request;
+  const { target } = request;
   const admin = new Admin(cluster);
   const selected = target.to === "offsets" ? target.offsets : request.partitions;
   const partitions = selected.toSorted(comparePartitions);
@@ -69,7 +71,7 @@ export async function planOffsetReset(
   // ListOffsets gives negative timestamps other meanings.
   const times =
     target.to === "time" ? await list({ timestamp: Math.max(0, target.timestampMs) }) : [];
-  const commits = await admin.listConsumerGroupOffsets(groupId, options);
+  const commits = await currentOffsets(admin, request, options);
   const committed = new Map(commits.map((each) => [nameOfPartition(each), each.offset]));
   const notes: ResetPlan["notes"] = [];
   const offsets = partitions.map(({ topic, partition }, index) => {
@@ -83,6 +85,18 @@ export async function planOffsetReset(
     return { ...before, offset: newOffset(target, before, times[index] ?? -1, notes) };
   });
   return { offsets, notes };
+}
+
+async function currentOffsets(
+  admin: Admin,
+  { groupId, isShareGroup = false }: ResetRequest,
+  options: AdminCallOptions,
+): Promise<NewOffset[]> {
+  if (!isShareGroup) return admin.listConsumerGroupOffsets(groupId, options);
+  const offsets = await admin.listShareGroupOffsets(groupId, options);
+  return offsets
+    .map((each) => ({ ...each, offset: each.startOffset }))
+    .filter(({ offset }) => offset >= 0);
 }
 
 /** A request for the offsets of a missing partition would be retried before it fails. */

@@ -1,0 +1,154 @@
+import { apiCall } from "@naru/connection";
+import { apis } from "@naru/protocol";
+import {
+  decodeAlterShareGroupOffsetsResponse,
+  encodeAlterShareGroupOffsetsRequest,
+} from "@naru/protocol/messages/alter-share-group-offsets";
+import {
+  decodeDeleteShareGroupOffsetsResponse,
+  encodeDeleteShareGroupOffsetsRequest,
+} from "@naru/protocol/messages/delete-share-group-offsets";
+import {
+  decodeDescribeShareGroupOffsetsResponse,
+  encodeDescribeShareGroupOffsetsRequest,
+  type DescribeShareGroupOffsetsResponse,
+} from "@naru/protocol/messages/describe-share-group-offsets";
+import { toError } from "@naru/runtime";
+import type { Cluster } from "../../cluster/cluster.ts";
+import type { TopicPartition } from "../../consumer/topic-partition.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
+import { byTopic, comparePartitions, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
+import { coordinatorOf, leader } from "../calls/routing.ts";
+import type { GroupOffsetsSpec } from "./consumer-group-offsets.ts";
+import { groupKey } from "./consumer-groups.ts";
+import { leftOut } from "./coordinator.ts";
+
+export const describeShareGroupOffsetsCall = apiCall(
+  apis.DescribeShareGroupOffsets,
+  encodeDescribeShareGroupOffsetsRequest,
+  decodeDescribeShareGroupOffsetsResponse,
+);
+const alterCall = apiCall(
+  apis.AlterShareGroupOffsets,
+  encodeAlterShareGroupOffsetsRequest,
+  decodeAlterShareGroupOffsetsResponse,
+);
+const deleteCall = apiCall(
+  apis.DeleteShareGroupOffsets,
+  encodeDeleteShareGroupOffsetsRequest,
+  decodeDeleteShareGroupOffsetsResponse,
+);
+
+/** The offset at which a share group starts in a partition. All earlier records are complete. */
+export interface ShareStartOffset extends TopicPartition {
+  readonly startOffset: number;
+}
+
+/** A share group's progress in a partition. A value that is not known yet is -1. */
+export interface ShareGroupOffset extends ShareStartOffset {
+  readonly leaderEpoch: number;
+  /** The number of offsets that are neither accepted nor archived. */
+  readonly lag: number;
+}
+
+/** Returns the call that lists the start offsets and lag of share groups. */
+export function listShareGroupOffsetsOf(
+  cluster: Cluster,
+): BatchedCall<GroupOffsetsSpec, ShareGroupOffset[]> {
+  const { find, retriableErrors } = coordinatorOf<GroupOffsetsSpec>(({ groupId }) =>
+    groupKey(groupId),
+  );
+  const list = async (nodeId: number, spec: GroupOffsetsSpec): Promise<ShareGroupOffset[]> => {
+    const topics = spec.partitions && byTopicName(spec.partitions, ({ partition }) => partition);
+    const groups = [{ groupId: spec.groupId, topics: topics ?? null }];
+    return offsetsIn(
+      await cluster.requestNode(nodeId, describeShareGroupOffsetsCall, { groups }),
+      spec,
+    );
+  };
+  return {
+    failed: "share groups did not return their offsets",
+    // The coordinator passes on the errors of the leaders that it queries for the lag.
+    place: { find, retriableErrors: new Set([...retriableErrors, ...leader.retriableErrors]) },
+    ask: (nodeId, specs) => Promise.all(specs.map((spec) => list(nodeId, spec).catch(toError))),
+  };
+}
+
+function offsetsIn(
+  { groups: [group] }: DescribeShareGroupOffsetsResponse,
+  { groupId, partitions: requested }: GroupOffsetsSpec,
+): ShareGroupOffset[] {
+  if (group === undefined) throw leftOut(groupId);
+  throwErrorOf(`share group ${groupId}`, group);
+  const offsets = group.topics.flatMap(({ topicName: topic, partitions }) =>
+    partitions.map((result) => {
+      const { partitionIndex: partition, startOffset, leaderEpoch, lag } = result;
+      throwErrorOf(`share group ${groupId}, ${nameOfPartition({ topic, partition })}`, result);
+      return startOffset < 0
+        ? unknownOffset({ topic, partition })
+        : { topic, partition, startOffset, leaderEpoch, lag };
+    }),
+  );
+  if (requested === undefined) return offsets.sort(comparePartitions);
+  const byName = new Map(offsets.map((offset) => [nameOfPartition(offset), offset]));
+  return requested.map((each) => byName.get(nameOfPartition(each)) ?? unknownOffset(each));
+}
+
+function unknownOffset({ topic, partition }: TopicPartition): ShareGroupOffset {
+  return { topic, partition, startOffset: -1, leaderEpoch: -1, lag: -1 };
+}
+
+/** Returns the call that sets the start offsets of one share group. */
+export function alterShareGroupOffsetsOf(
+  cluster: Cluster,
+  groupId: string,
+): BatchedCall<ShareStartOffset, void> {
+  return {
+    failed: `offsets of share group ${groupId} were not altered`,
+    place: { ...coordinatorOf(() => groupKey(groupId)), isFollower: true },
+    async ask(nodeId, offsets) {
+      const topics = byTopicName(offsets, ({ partition, startOffset }) => ({
+        partitionIndex: partition,
+        startOffset,
+      }));
+      const response = await cluster.requestNode(nodeId, alterCall, { groupId, topics });
+      throwErrorOf(`share group ${groupId}`, response);
+      return valuesOrErrors(offsets, {
+        what: (offset) => `share group ${groupId}, ${nameOfPartition(offset)}`,
+        answerTo: partitionsIn(
+          response.responses.map(({ topicName, partitions }) => ({ name: topicName, partitions })),
+        ),
+        valueOf: () => undefined,
+      });
+    },
+  };
+}
+
+/** Returns the call that deletes the state of one share group, by topic. */
+export function deleteShareGroupOffsetsOf(
+  cluster: Cluster,
+  groupId: string,
+): BatchedCall<string, void> {
+  return {
+    failed: `offsets of share group ${groupId} were not deleted`,
+    place: coordinatorOf(() => groupKey(groupId)),
+    async ask(nodeId, names) {
+      const topics = names.map((topicName) => ({ topicName }));
+      const response = await cluster.requestNode(nodeId, deleteCall, { groupId, topics });
+      throwErrorOf(`share group ${groupId}`, response);
+      return valuesOrErrors(names, {
+        what: (name) => `share group ${groupId}, topic ${name}`,
+        answerTo: (name) => response.responses.find(({ topicName }) => topicName === name),
+        valueOf: () => undefined,
+      });
+    },
+  };
+}
+
+function byTopicName<Item extends TopicPartition, Entry>(
+  items: readonly Item[],
+  entryOf: (item: Item) => Entry,
+): { topicName: string; partitions: Entry[] }[] {
+  return byTopic(items, entryOf).map(({ name, partitions }) => ({ topicName: name, partitions }));
+}
