@@ -14,6 +14,7 @@ import { flags as apiVersionsFlags } from "./kafka-tools/kafka-broker-api-versio
 import { flags as leaderElectionFlags } from "./kafka-tools/kafka-leader-election/flags.ts";
 import { flags as reassignFlags } from "./kafka-tools/kafka-reassign-partitions/flags.ts";
 import { flags as groupsFlags } from "./kafka-tools/kafka-groups/flags.ts";
+import { flags as shareGroupsFlags } from "./kafka-tools/kafka-share-groups/flags.ts";
 import { flags as streamsResetFlags } from "./kafka-tools/kafka-streams-application-reset/flags.ts";
 import type { Flag } from "./kafka-tools/framework/flag.ts";
 import { globalFlags, subcommands } from "./kafka-tools/kafka-transactions/subcommands.ts";
@@ -188,6 +189,15 @@ const lookAlikes: readonly LookAlike[] = [
       "--group email-send-group --describe",
       "--group email-send-group --reset-offsets --topic orders:0,1 --to-earliest --execute",
       "--list --state",
+    ],
+  },
+  {
+    name: "kafka-share-groups",
+    text: ["As in Kafka, a failed request is reported on standard output, with exit code 0."],
+    flags: shareGroupsFlags,
+    examples: [
+      "--describe --group workers",
+      "--reset-offsets --group workers --topic jobs --to-earliest --execute",
     ],
   },
   {

@@ -3,7 +3,7 @@ import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import { findGroup, noGroup } from "./find-group.ts";
-import { lagRows, type LagRow } from "./group-lag.ts";
+import { lagRows, shareLagRows, type LagRow } from "./group-lag.ts";
 import type { DescribeOptions } from "./group-options.ts";
 
 const columns: readonly Column<LagRow>[] = [
@@ -14,6 +14,10 @@ const columns: readonly Column<LagRow>[] = [
   { title: "LAG", isNumber: true, cell: ({ lag }) => lag ?? "none" },
   { title: "MEMBER", cell: ({ member }) => member?.memberId ?? "-" },
 ];
+
+const shareColumns = columns
+  .filter(({ title }) => title !== "MEMBER")
+  .map((column) => (column.title === "OFFSET" ? { ...column, title: "START-OFFSET" } : column));
 
 interface Description {
   readonly group: GroupDescription;
@@ -39,21 +43,26 @@ export async function describeGroups(
 
 async function describe(admin: Admin, name: string): Promise<Description | string> {
   const group = await findGroup(admin, name);
-  return group === undefined ? noGroup(name) : { group, rows: await lagRows(admin, group) };
+  if (group === undefined) return noGroup(name);
+  const rows = group.protocolType === "share" ? shareLagRows(admin, name) : lagRows(admin, group);
+  return { group, rows: await rows };
 }
 
 function print({ group, rows }: Description, isFurther: boolean, io: Io): void {
   if (isFurther) io.out("");
   const { groupId, state, members, coordinator } = group;
-  io.out(`${groupId}  (${state}, members: ${members.length}, coordinator: ${coordinator.nodeId})`);
+  const isShareGroup = group.protocolType === "share";
+  const status = isShareGroup ? `share group, ${state}` : state;
+  io.out(`${groupId}  (${status}, members: ${members.length}, coordinator: ${coordinator.nodeId})`);
   if (rows.length === 0) io.out("  No committed offsets or assigned partitions.");
-  else for (const line of table(columns, rows)) io.out(line);
+  else for (const line of table(isShareGroup ? shareColumns : columns, rows)) io.out(line);
 }
 
 function jsonOf({ group, rows }: Description): object {
   return {
     name: group.groupId,
     state: group.state,
+    protocolType: group.protocolType,
     assignor: group.assignor,
     coordinator: group.coordinator.nodeId,
     memberCount: group.members.length,

@@ -1,15 +1,33 @@
 import type { Admin, GroupDescription } from "@naru/client/tools";
 import { noGroupError } from "./known-errors.ts";
 
-/** The group, or undefined when there is none of that name. */
+/** Returns the consumer group or share group of that name, or undefined if there is none. */
 export async function findGroup(admin: Admin, name: string): Promise<GroupDescription | undefined> {
   try {
     const [group] = await admin.describeGroups([name]);
     return group;
   } catch (error) {
-    if (noGroupError(error)) return undefined;
+    if (noGroupError(error)) return findShareGroup(admin, name);
     throw error;
   }
+}
+
+async function findShareGroup(admin: Admin, name: string): Promise<GroupDescription | undefined> {
+  const group = await admin.findShareGroup(name);
+  if (group === undefined) return undefined;
+  return {
+    ...group,
+    protocolType: "share",
+    state: group.groupState,
+    assignor: group.partitionAssignor,
+    assignmentEpoch: group.targetAssignmentEpoch,
+    members: group.members.map((member) => ({
+      ...member,
+      groupInstanceId: null,
+      targetAssignment: null,
+      isClassic: false,
+    })),
+  };
 }
 
 /** What is said of a group that does not exist. */

@@ -63,7 +63,26 @@ export async function lagRows(admin: Admin, group: GroupDescription): Promise<La
   });
 }
 
-export function partitionCount({ assignment }: GroupMember): number {
+/** Returns a share group's start offsets and lag. No single member owns a partition. */
+export async function shareLagRows(admin: Admin, group: string): Promise<LagRow[]> {
+  const offsets = await admin.listShareGroupOffsets(group);
+  const ends = await endOffsets(
+    admin,
+    offsets.map(({ topic }) => topic),
+  );
+  return offsets.map(({ topic, partition, startOffset, leaderEpoch, lag }) => ({
+    group,
+    topic,
+    partition,
+    offset: startOffset < 0 ? null : startOffset,
+    leaderEpoch,
+    endOffset: ends.get(topic)?.get(partition) ?? null,
+    lag: lag < 0 ? null : lag,
+    member: null,
+  }));
+}
+
+export function partitionCount({ assignment }: Pick<GroupMember, "assignment">): number {
   return assignment.reduce((sum, { partitions }) => sum + partitions.length, 0);
 }
 

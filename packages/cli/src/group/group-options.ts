@@ -1,11 +1,11 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
 
-const name = { name: "name", doc: "Consumer group ID." } as const;
-const names = { name: "names", isRest: true, doc: "Consumer group IDs." } as const;
+const name = { name: "name", doc: "Consumer group or share group ID." } as const;
+const names = { name: "names", isRest: true, doc: "Consumer group or share group IDs." } as const;
 
 export const listDeclaration = {
   words: "group list",
-  summary: "List consumer groups.",
+  summary: "List consumer groups and share groups.",
   arguments: [],
   options: [json, ...clusterOptions],
   examples: [{ line: "naru group list", doc: "List all groups and their states." }],
@@ -13,7 +13,7 @@ export const listDeclaration = {
 
 export const describeDeclaration = {
   words: "group describe",
-  summary: "Show the committed offsets and lag of consumer groups.",
+  summary: "Show the offsets and lag of groups.",
   arguments: [names],
   options: [json, ...clusterOptions],
   examples: [{ line: "naru group describe billing", doc: "Show the lag of each partition." }],
@@ -30,7 +30,8 @@ export const membersDeclaration = {
 export const resetDeclaration = {
   words: "group reset-offsets",
   summary: "Reset the committed offsets of a group that has no active members.",
-  details: "The group is created if it does not exist.",
+  details:
+    "A missing group is created as a consumer group. A share group receives all records from the new offset again.",
   arguments: [name],
   options: [
     {
@@ -63,7 +64,7 @@ export const resetDeclaration = {
 
 export const deleteDeclaration = {
   words: "group delete",
-  summary: "Delete empty consumer groups and their committed offsets.",
+  summary: "Delete empty groups and their offsets.",
   arguments: [names],
   options: clusterOptions,
   examples: [{ line: "naru group delete billing", doc: "Delete a group. This cannot be undone." }],

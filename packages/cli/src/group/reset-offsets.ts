@@ -70,11 +70,21 @@ async function reset(
       `group members ${name}' to list them, and stop them first.`
     );
   }
-  const partitions = await partitionsOf(admin, name, topics);
+  const isShareGroup = group?.protocolType === "share";
+  const partitions = await partitionsOf(admin, { name, isShareGroup }, topics);
   if (typeof partitions === "string") return partitions;
-  const { offsets, notes } = await planOffsetReset(cluster, { groupId: name, partitions, target });
+  const { offsets, notes } = await planOffsetReset(cluster, {
+    groupId: name,
+    partitions,
+    target,
+    isShareGroup,
+  });
   for (const { text } of notes) io.err(text);
   if (dryRun) return offsets;
+  if (isShareGroup) {
+    await admin.resetShareGroup(name, offsets);
+    return offsets;
+  }
   const outcomes = await admin.alterGroupOffsets(name, offsets);
   const failed = outcomes.find(({ error }) => error !== "NONE");
   if (failed === undefined) return offsets;
@@ -83,11 +93,13 @@ async function reset(
 
 async function partitionsOf(
   admin: Admin,
-  name: string,
+  { name, isShareGroup }: { readonly name: string; readonly isShareGroup: boolean },
   words: readonly string[],
 ): Promise<readonly TopicPartition[] | string> {
   if (words.length === 0) {
-    const all = await admin.listGroupOffsets(name);
+    const all = await (isShareGroup
+      ? admin.listShareGroupOffsets(name)
+      : admin.listGroupOffsets(name));
     return all.length > 0
       ? all
       : `Group ${name} has no committed offsets. Specify a topic with --topic.`;

@@ -42,4 +42,6 @@ export const kafkaTools = {
       .kafkaReassignPartitions,
   "kafka-groups": async (): Promise<KafkaTool> =>
     (await import("./kafka-groups/kafka-groups.ts")).kafkaGroups,
+  "kafka-share-groups": async (): Promise<KafkaTool> =>
+    (await import("./kafka-share-groups/kafka-share-groups.ts")).kafkaShareGroups,
 } as const;

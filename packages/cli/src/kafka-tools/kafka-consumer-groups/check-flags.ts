@@ -41,7 +41,8 @@ export function checkFlags(given: Given, io: Pick<Io, "err">): Action {
   );
 }
 
-function checkAvailable(given: Given): void {
+/** Rejects a flag that needs another flag. */
+export function checkAvailable(given: Given): void {
   for (const [name, { onlyWith }] of Object.entries<Flag>(flags)) {
     const isAvailable = onlyWith?.some((other) => given.has(other as FlagName)) ?? true;
     if (isAvailable || !given.has(name as FlagName)) continue;
@@ -59,7 +60,8 @@ function checkDelete(given: Given, hasGroups: boolean): void {
   }
 }
 
-function checkDescribe(given: Given, hasGroups: boolean): void {
+/** Checks the flags of --describe. */
+export function checkDescribe(given: Given, hasGroups: boolean): void {
   if (!hasGroups) throw oneOf("describe", "[group], [all-groups]");
   const views = (["members", "offsets", "state"] as const).filter((view) => given.has(view));
   if (views.length > 1) {
@@ -98,7 +100,7 @@ const CLASH_ORDER: readonly (typeof selectors)[number][] = [
 ];
 
 /** Rejects group and topic flags for actions that apply to all groups or topics, or to none. */
-function checkClashes(given: Given): void {
+export function checkClashes(given: Given): void {
   if (given.has("group")) {
     for (const other of ["all-groups", "list"] as const) {
       if (given.has(other)) throw clash("group", other);
@@ -110,10 +112,12 @@ function checkClashes(given: Given): void {
   }
 }
 
-function oneOf(action: Action, options: string): UsageError {
+/** Returns the error for an action that lacks one of its flags. */
+export function oneOf(action: Action, options: string): UsageError {
   return withUsage(`Option [${action}] takes one of these options: ${options}`);
 }
 
-function clash(name: FlagName, other: FlagName): UsageError {
+/** Returns the error for two flags that exclude each other. */
+export function clash(name: FlagName, other: FlagName): UsageError {
   return withUsage(`Option "[${name}]" can't be used with option "[${other}]"`);
 }

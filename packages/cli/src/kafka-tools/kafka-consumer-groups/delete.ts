@@ -10,21 +10,34 @@ export async function deleteGroups(admin: Admin, given: Given, io: Io): Promise<
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
     : [...new Set(given.all("group"))];
   const outcomes = await admin.deleteGroups(groupIds);
-  const failed = outcomes.filter(({ error }) => error !== "NONE");
-  const deleted = outcomes
-    .filter(({ error }) => error === "NONE")
+  const deletions = outcomes.map(({ name, error }) => ({
+    name,
+    failure: error === "NONE" ? undefined : javaException(error),
+  }));
+  printDeletions("consumer", deletions, io);
+}
+
+/** Prints the groups that were deleted, and the failure of each other group. */
+export function printDeletions(
+  type: "consumer" | "share",
+  deletions: readonly { readonly name: string; readonly failure: string | undefined }[],
+  io: Io,
+): void {
+  const failed = deletions.filter(({ failure }) => failure !== undefined);
+  const deleted = deletions
+    .filter(({ failure }) => failure === undefined)
     .map(({ name }) => `'${name}'`)
     .join(", ");
   if (failed.length === 0) {
-    io.out(`Deletion of requested consumer groups (${deleted}) was successful.`);
+    io.out(`Deletion of requested ${type} groups (${deleted}) was successful.`);
     return;
   }
   io.out("");
-  io.out("Error: Deletion of some consumer groups failed:");
-  for (const { name, error } of failed) {
-    io.out(`* Group '${name}' could not be deleted due to: ${javaException(error)}`);
+  io.out(`Error: Deletion of some ${type} groups failed:`);
+  for (const { name, failure } of failed) {
+    io.out(`* Group '${name}' could not be deleted due to: ${failure}`);
   }
   if (deleted === "") return;
   io.out("");
-  io.out(`These consumer groups were deleted successfully: ${deleted}`);
+  io.out(`These ${type} groups were deleted successfully: ${deleted}`);
 }

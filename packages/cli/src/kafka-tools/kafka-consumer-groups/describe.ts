@@ -91,7 +91,7 @@ function memberLines(group: GroupDescription, isVerbose: boolean): string[] {
 }
 
 /** `orders:0,1;payments:2` */
-function assignmentText(assignment: GroupMember["assignment"]): string {
+export function assignmentText(assignment: GroupMember["assignment"]): string {
   if (assignment.length === 0) return "-";
   return assignment
     .map(({ topic, partitions }) => `${topic}:${partitions.toSorted((a, b) => a - b).join(",")}`)

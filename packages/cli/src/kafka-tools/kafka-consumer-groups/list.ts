@@ -54,7 +54,7 @@ export function capitalized(word: string): string {
 }
 
 /** Parses a comma-separated list of names, ignoring case. */
-function named(
+export function named(
   text: string | undefined,
   known: readonly string[],
   words: { readonly list: string; readonly all: string },

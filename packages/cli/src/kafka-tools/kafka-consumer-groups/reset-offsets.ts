@@ -139,7 +139,8 @@ async function resolvedTarget(
   throw withUsage(`Option '[reset-offsets]' requires one of the following scenarios: [${names}]`);
 }
 
-function tableLines(plans: readonly GroupPlan[]): string[] {
+/** Formats the new offsets as a table. */
+export function tableLines(plans: readonly GroupPlan[]): string[] {
   const rows = plans.flatMap(([groupId, offsets]) =>
     offsets.map(({ topic, partition, offset }) => [
       groupId,

@@ -1,0 +1,50 @@
+import { ItemError, type Admin, type ListedGroup } from "@naru/client/tools";
+import type { Io } from "../../io.ts";
+import { columns } from "../framework/columns.ts";
+import { javaException, javaMessage } from "../framework/java-exception.ts";
+import { printDeletions } from "../kafka-consumer-groups/delete.ts";
+import type { Given } from "../kafka-consumer-groups/flags.ts";
+import { selectedGroups } from "./describe.ts";
+
+/** Runs --delete. It never deletes a group of another type. */
+export async function deleteGroups(admin: Admin, given: Given, io: Io): Promise<void> {
+  const shareGroups = await admin.listGroups({ types: ["share"] });
+  const deletions = (await selectedGroups(admin, given)).map(async (name) => ({
+    name,
+    failure: await deleteGroup(admin, name, shareGroups),
+  }));
+  printDeletions("share", await Promise.all(deletions), io);
+}
+
+/** Returns the exception that Kafka's tool prints, or undefined if the group was deleted. */
+async function deleteGroup(
+  admin: Admin,
+  name: string,
+  shareGroups: readonly ListedGroup[],
+): Promise<string | undefined> {
+  const group = shareGroups.find(({ groupId }) => groupId === name);
+  if (group === undefined)
+    return `java.lang.IllegalArgumentException: Group '${name}' is not a share group.`;
+  if (group.groupState !== "Empty")
+    return javaException("NON_EMPTY_GROUP", `Share group '${name}' is not EMPTY.`);
+  const { error } = (await admin.deleteGroups([name]))[0]!;
+  return error === "NONE" ? undefined : javaException(error);
+}
+
+/** Runs --delete-offsets, and prints the outcome for each topic. */
+export async function deleteOffsets(admin: Admin, given: Given, io: Io): Promise<void> {
+  const rows = [["TOPIC", "STATUS"]];
+  let groupFailure: string[] = [];
+  for (const topic of [...new Set(given.all("topic"))].sort()) {
+    try {
+      await admin.deleteShareGroupOffsets(given.text("group")!, topic);
+      rows.push([topic, "Successful"]);
+    } catch (error) {
+      if (!(error instanceof ItemError)) throw error;
+      const status = `Error: ${error.brokerMessage ?? javaMessage(error.code)}`;
+      rows.push([topic, status]);
+      if (!error.code.includes("TOPIC")) groupFailure = ["", status];
+    }
+  }
+  for (const line of [...groupFailure, "", ...columns(rows, [15])]) io.out(line);
+}

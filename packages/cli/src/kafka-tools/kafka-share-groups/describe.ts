@@ -1,0 +1,101 @@
+import type { Admin, ShareGroupDescription } from "@naru/client/tools";
+import { partitionCount } from "../../group/group-lag.ts";
+import type { Io } from "../../io.ts";
+import { columns } from "../framework/columns.ts";
+import { assignmentText } from "../kafka-consumer-groups/describe.ts";
+import type { Given } from "../kafka-consumer-groups/flags.ts";
+import { named } from "../kafka-consumer-groups/list.ts";
+
+type Column<Row> = readonly [
+  title: string,
+  width: number | undefined,
+  cell: (row: Row) => string | number,
+];
+
+/** Runs --list. */
+export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
+  const states = named(given.text("state"), ["Stable", "Dead", "Empty"], {
+    list: "state list",
+    all: "states",
+  });
+  const groups = await admin.listGroups({ types: ["share"], states });
+  const rows = groups.map(({ groupId, groupState }) => [groupId, groupState]);
+  const lines = given.has("state")
+    ? columns([["GROUP", "STATE"], ...rows], [15])
+    : groups.map(({ groupId }) => groupId);
+  for (const line of lines) io.out(line);
+}
+
+/** Returns the ids that --group or --all-groups selects, in order. */
+export async function selectedGroups(admin: Admin, given: Given): Promise<string[]> {
+  const groupIds = given.has("all-groups")
+    ? (await admin.listGroups({ types: ["share"] })).map(({ groupId }) => groupId)
+    : given.all("group");
+  return [...new Set(groupIds)].sort();
+}
+
+/** Runs --describe, which prints the offsets, --members or --state of each group. */
+export async function describe(admin: Admin, given: Given, io: Io): Promise<void> {
+  const groupIds = await selectedGroups(admin, given);
+  for (const group of await Promise.all(groupIds.map((id) => admin.describeShareGroup(id)))) {
+    const view = given.has("members") ? memberLines : given.has("state") ? stateLines : undefined;
+    if (view !== undefined && group.groupState === "Empty")
+      io.err(`\nShare group '${group.groupId}' has no active members.`);
+    const lines = view?.(group, given) ?? (await offsetLines(admin, group.groupId, given));
+    if (lines.length > 0) for (const line of ["", ...lines]) io.out(line);
+  }
+}
+
+async function offsetLines(admin: Admin, groupId: string, given: Given): Promise<string[]> {
+  const offsets = await admin.listShareGroupOffsets(groupId);
+  if (offsets.length === 0) return [`Share group '${groupId}' has no offset information.`];
+  return table(offsets, given, [
+    ["GROUP", 15, () => groupId],
+    ["TOPIC", 15, ({ topic }) => topic],
+    ["PARTITION", 10, ({ partition }) => partition],
+    ["LEADER-EPOCH", 13, ({ leaderEpoch }) => leaderEpoch],
+    ["START-OFFSET", 13, ({ startOffset }) => startOffset],
+    ["LAG", undefined, ({ lag }) => lag],
+  ]);
+}
+
+function memberLines({ groupId, members }: ShareGroupDescription, given: Given): string[] {
+  if (members.length === 0) return [];
+  const sorted = members.toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1));
+  return table(sorted, given, [
+    ["GROUP", 15, () => groupId],
+    ["CONSUMER-ID", 15, ({ memberId }) => memberId],
+    ["HOST", 15, ({ host }) => host],
+    ["CLIENT-ID", 15, ({ clientId }) => clientId],
+    ["#PARTITIONS", 12, partitionCount],
+    ["MEMBER-EPOCH", 13, ({ memberEpoch }) => memberEpoch],
+    [
+      "ASSIGNMENT",
+      undefined,
+      ({ assignment }) => (assignment.length === 0 ? "" : assignmentText(assignment)),
+    ],
+  ]);
+}
+
+function stateLines(group: ShareGroupDescription, given: Given): string[] {
+  const { host, port, nodeId } = group.coordinator;
+  return table([group], given, [
+    ["GROUP", 15, ({ groupId }) => groupId],
+    ["COORDINATOR (ID)", 25, () => `${host}:${port}  (${nodeId})`],
+    ["STATE", 15, ({ groupState }) => groupState],
+    ["GROUP-EPOCH", 12, ({ groupEpoch }) => groupEpoch],
+    ["ASSIGNMENT-EPOCH", 17, ({ targetAssignmentEpoch }) => targetAssignmentEpoch],
+    ["#MEMBERS", undefined, ({ members }) => members.length],
+  ]);
+}
+
+/** Formats a table. Epochs are printed only with --verbose, and unknown numbers as a dash. */
+function table<Row>(rows: readonly Row[], given: Given, all: readonly Column<Row>[]): string[] {
+  const shown = all.filter(([title]) => given.has("verbose") || !title.endsWith("-EPOCH"));
+  const text = (value: string | number): string => (value === -1 ? "-" : String(value));
+  const cells = rows.map((row) => shown.map(([, , cell]) => text(cell(row))));
+  return columns(
+    [shown.map(([title]) => title), ...cells],
+    shown.map(([, width]) => width),
+  );
+}

@@ -1,0 +1,79 @@
+import { Admin, ItemError, planOffsetReset, type Cluster } from "@naru/client/tools";
+import type { Io } from "../../io.ts";
+import type { Services } from "../../services.ts";
+import { UsageError } from "../framework/given-flags.ts";
+import { javaException } from "../framework/java-exception.ts";
+import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
+import type { Given } from "../kafka-consumer-groups/flags.ts";
+import { tableLines } from "../kafka-consumer-groups/reset-offsets.ts";
+import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
+import { namedPartitions } from "../kafka-consumer-groups/topic-argument.ts";
+import { checkFlags } from "./check-flags.ts";
+import { deleteGroups, deleteOffsets } from "./delete.ts";
+import { describe, list } from "./describe.ts";
+import { flags } from "./flags.ts";
+
+const about = "Lists, describes, resets and deletes share groups.";
+const tool = { flags, about, aboutWithoutWords: about };
+const actions = { list, describe, delete: deleteGroups, "delete-offsets": deleteOffsets };
+
+/**
+ * Apache Kafka's kafka-share-groups, with the same flags and output. As in Kafka, a failure is
+ * printed on standard output with exit code 0. A usage error exits with 1.
+ */
+export function kafkaShareGroups(
+  words: readonly string[],
+  services: Services,
+  io: Io,
+): Promise<number> {
+  return runTool(tool, { words, io }, async (given) => {
+    try {
+      await run(given, services, io);
+    } catch (error) {
+      if (error instanceof UsageError) throw error;
+      const reason =
+        error instanceof ItemError
+          ? javaException(error.code, error.brokerMessage ?? undefined)
+          : bareFailure(error);
+      io.out("");
+      io.out(`Error: Executing share group command failed due to ${reason}`);
+    }
+    return 0;
+  });
+}
+
+async function run(given: Given, services: Services, io: Io): Promise<void> {
+  const action = checkFlags(given);
+  const timeoutMs = given.integer("timeout");
+  const cluster = await services.connect(given.text("bootstrap-server")!, {
+    ...(await settingsOf(given.text("command-config"), { services, io })),
+    ...(timeoutMs !== undefined && { requestTimeoutMs: timeoutMs }),
+  });
+  try {
+    if (action === "reset-offsets") await resetOffsets(cluster, given, io);
+    else await actions[action](new Admin(cluster), given, io);
+  } finally {
+    cluster.close();
+  }
+}
+
+async function resetOffsets(cluster: Cluster, given: Given, io: Io): Promise<void> {
+  const admin = new Admin(cluster);
+  const groupId = given.text("group")!;
+  const group = await admin.findShareGroup(groupId);
+  if (group !== undefined && group.groupState !== "Empty")
+    throw new UsageError(`Share group '${groupId}' is not empty.`, { showsUsage: false });
+  const partitions = given.has("topic")
+    ? await namedPartitions(admin, given.all("topic"))
+    : await admin.listShareGroupOffsets(groupId);
+  const target = targetOf(given, cluster.runtime.clock.nowMs())!;
+  const { offsets, notes } = await planOffsetReset(cluster, {
+    groupId,
+    partitions,
+    target,
+    isShareGroup: true,
+  });
+  if (given.has("execute")) await admin.resetShareGroup(groupId, offsets);
+  const warnings = notes.flatMap(({ text }) => ["", `Warn: ${text}`]);
+  for (const line of [...warnings, "", ...tableLines([[groupId, offsets]])]) io.out(line);
+}
