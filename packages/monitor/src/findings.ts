@@ -45,10 +45,11 @@ export interface LagFigures {
 export interface PartitionLag extends LagFigures {
   readonly topic: string;
   readonly partition: number;
+  /** For a share group, the end offset minus the lag. */
   readonly committedOffset: number | null;
   /** The high watermark. */
   readonly endOffset: number | null;
-  /** The assigned member. Null if the group is empty or rebalancing. */
+  /** The assigned member. Null if the group is empty, rebalancing or a share group. */
   readonly member: Member | null;
 }
 
@@ -67,6 +68,8 @@ export interface TopicLag extends LagFigures {
 /** A group's totals: summed record counts, longest waiting time and worst health state. */
 export interface GroupSummary extends LagFigures {
   readonly groupId: string;
+  /** True for a share group, and absent otherwise. */
+  readonly isShareGroup?: boolean;
   /** Kafka group state, such as Stable, Empty or PreparingRebalance. */
   readonly state: string;
   readonly memberCount: number;

@@ -115,7 +115,8 @@ export const english: LagWords = {
     hotPartition: "Check for a key shared by most records. Adding members will not help.",
     slowMember: "Check that member's host, or restart the member.",
     idleMembers: "Add partitions, or process records concurrently in each member.",
-    rates: "Add members (up to one per partition), or make the handler faster.",
+    rates:
+      "Add members (in a consumer group, up to one per partition), or make the handler faster.",
     noLeader: CHECK_BROKERS,
     noAnswer: CHECK_BROKERS,
     fewInSync: CHECK_BROKERS,

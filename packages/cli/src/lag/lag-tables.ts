@@ -18,6 +18,10 @@ function count(value: number | null | undefined): string {
   return value === null || value === undefined ? "-" : countText(value);
 }
 
+function labelOf({ groupId, isShareGroup = false }: GroupSummary): string {
+  return isShareGroup ? `${groupId} (share)` : groupId;
+}
+
 function sparkline(group: GroupSummary): string {
   const bars = sparklineOf(group).map((height) => BARS[Math.round(height * (BARS.length - 1))]);
   return bars.length < 2 ? "-" : bars.slice(-SPARKLINE_LOOKS).join("");
@@ -31,7 +35,7 @@ const figures: readonly Column<LagFigures>[] = [
 ];
 
 const groupColumns: readonly Column<GroupSummary>[] = [
-  { title: "GROUP", cell: ({ groupId }) => groupId },
+  { title: "GROUP", cell: labelOf },
   ...figures,
   { title: "TREND", cell: sparkline },
   { title: "HEALTH", cell: ({ health }) => health },
@@ -61,10 +65,10 @@ export function partitionsTable(partitions: readonly PartitionLag[]): string[] {
 
 /** What stands above a group's partitions. */
 export function groupHead(group: GroupLag): string[] {
-  const { groupId, health, lag, memberCount, reason, cause } = group;
+  const { health, lag, memberCount, reason, cause } = group;
   const firstStep =
     health === "ok" || health === "catchingUp" ? undefined : english.firstSteps[cause.kind];
-  const head = `${groupId}: ${health}. Lag: ${count(lag)}, waiting: ${waitingText(group)}, members: ${memberCount}.`;
+  const head = `${labelOf(group)}: ${health}. Lag: ${count(lag)}, waiting: ${waitingText(group)}, members: ${memberCount}.`;
   return [head, reason, ...(firstStep === undefined ? [] : [`Next step: ${firstStep}`]), ""].map(
     escapeControls,
   );

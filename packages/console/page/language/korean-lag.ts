@@ -64,7 +64,7 @@ export const koreanLagWords: LagWords = {
     hotPartition: "레코드 대부분이 같은 키를 쓰는지 확인하세요. 멤버를 늘려도 해결되지 않습니다.",
     slowMember: "해당 멤버의 서버를 확인하거나 멤버를 재시작하세요.",
     idleMembers: "파티션을 늘리거나, 멤버마다 여러 레코드를 동시에 처리하세요.",
-    rates: "멤버를 파티션 수까지 늘리거나 핸들러의 처리 속도를 높이세요.",
+    rates: "멤버를 늘리거나(컨슈머 그룹은 파티션 수까지) 핸들러의 처리 속도를 높이세요.",
     noLeader: CHECK_BROKERS,
     noAnswer: CHECK_BROKERS,
     fewInSync: CHECK_BROKERS,

@@ -59,6 +59,7 @@ export const korean = {
   Trend: "추세",
   "From {0} to {1}": "처음 {0}, 마지막 {1}",
   Group: "그룹",
+  "Share group": "공유 그룹",
   "Find a group": "그룹 찾기",
   "No consumer groups yet.": "아직 컨슈머 그룹이 없습니다.",
   "seen since {0}": "{0}부터 관측",

@@ -66,6 +66,11 @@ const partitionColumns: Column<PartitionLag>[] = [
   { title: "Member", look: "minor", cell: ({ member }) => member?.clientId ?? NONE },
 ];
 
+/** In a share group, a partition has neither a committed offset nor an owner. */
+const sharePartitionColumns = partitionColumns.filter(
+  ({ title }) => title !== "Committed" && title !== "Member",
+);
+
 export function Group({ name }: { name: string }): VNode {
   const answer = useAnswer("group", { group: name });
   const { data } = answer;
@@ -98,7 +103,7 @@ export function Group({ name }: { name: string }): VNode {
             <Card title="Partitions">
               <Table
                 label="Partitions"
-                columns={partitionColumns}
+                columns={group.isShareGroup === true ? sharePartitionColumns : partitionColumns}
                 rows={group.partitions}
                 keyOf={({ topic, partition }) => `${topic}-${partition}`}
                 empty="The group has no offsets."
@@ -183,7 +188,7 @@ function Charts({ history }: { history: LagHistory }): VNode {
   );
 }
 
-function Members({ members, partitions, state }: GroupLag): VNode {
+function Members({ members, partitions, state, isShareGroup = false }: GroupLag): VNode {
   const held = Map.groupBy(partitions, ({ member }) => member?.memberId);
   const columns: Column<Member>[] = [
     {
@@ -197,6 +202,8 @@ function Members({ members, partitions, state }: GroupLag): VNode {
       ),
     },
     { title: "Host", look: "minor", cell: ({ host }) => host.replace(/^\//, "") },
+  ];
+  const ownerColumns: Column<Member>[] = [
     {
       title: "Partitions",
       look: "number",
@@ -215,7 +222,7 @@ function Members({ members, partitions, state }: GroupLag): VNode {
     <Card title="Members" tools={<span class="tag">{state}</span>}>
       <Table
         label="Members"
-        columns={columns}
+        columns={isShareGroup ? columns : [...columns, ...ownerColumns]}
         rows={members}
         keyOf={({ memberId }) => memberId}
         empty="The group has no members."

@@ -35,6 +35,10 @@ export function GroupLink({ groupId }: { groupId: string }): VNode {
   );
 }
 
+function ShareTag({ isShareGroup = false }: GroupRow): VNode | null {
+  return isShareGroup ? <span class="tag">{t("Share group")}</span> : null;
+}
+
 export function GroupTable({
   rows,
   hasReasons = false,
@@ -48,7 +52,7 @@ export function GroupTable({
       look: "main",
       cell: (group) => (
         <>
-          <GroupLink {...group} />
+          <GroupLink {...group} /> <ShareTag {...group} />
           {hasReasons && group.cause.kind !== "keepsUp" && (
             <small class="minor">{reasonText(group, lagWords)}</small>
           )}
@@ -90,6 +94,7 @@ export function Verdict({ group, isNamed = false }: { group: GroupRow; isNamed?:
         <div class="tools">
           <HealthBadge health={health} />
           {isNamed && <GroupLink {...group} />}
+          <ShareTag {...group} />
           <small>{t("seen since {0}", time(group.sinceMs))}</small>
         </div>
         <p>{reasonText(group, lagWords)}</p>

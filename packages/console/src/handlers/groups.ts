@@ -1,4 +1,4 @@
-import { clusterBehind, planOffsetReset, type ResetTarget } from "@naru/client/tools";
+import { Admin, clusterBehind, planOffsetReset, type ResetTarget } from "@naru/client/tools";
 import { MINUTE_MS, type GroupLag, type LagHistory } from "@naru/monitor/words";
 import type { GroupRow, PlannedOffset } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
@@ -52,7 +52,13 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
   const [groupId, topic] = [input.text("group"), input.text("topic")];
   const [partition, value] = [input.optionalInteger("partition"), input.integer("value")];
   const target = { to, offset: value, timestampMs: value, by: value } satisfies ResetTarget;
-  const scope = topic === "" ? await admin.listConsumerGroupOffsets(groupId, IN_TIME) : [{ topic }];
+  const cluster = clusterBehind(kafka);
+  const isShareGroup = (await new Admin(cluster).findShareGroup(groupId, IN_TIME)) !== undefined;
+  const listOffsets = (): Promise<{ topic: string }[]> =>
+    isShareGroup
+      ? admin.listShareGroupOffsets(groupId, IN_TIME)
+      : admin.listConsumerGroupOffsets(groupId, IN_TIME);
+  const scope = topic === "" ? await listOffsets() : [{ topic }];
   const topics = await admin.describeTopics([...new Set(scope.map((each) => each.topic))], IN_TIME);
   const partitions = topics
     .flatMap(({ name, partitions: all }) =>
@@ -61,8 +67,8 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
     .filter((each) => each.partition === (partition ?? each.partition));
   if (partitions.length === 0) throw refusal(404, "The group has no matching partition to reset.");
   const plan = await planOffsetReset(
-    clusterBehind(kafka),
-    { groupId, partitions, target },
+    cluster,
+    { groupId, partitions, target, isShareGroup },
     IN_TIME,
   );
   return plan.offsets.map(({ startOffset: _startOffset, ...planned }) => planned);
@@ -71,14 +77,16 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
 /** Commits the offsets that a plan has shown. The coordinator refuses while there are members. */
 export async function resetOffsets({ input, caller }: HandlerContext): Promise<null> {
   const groupId = input.text("group");
-  const [described] = await caller.admin.describeConsumerGroups([groupId], IN_TIME);
-  if (described!.members.length > 0)
+  const tools = new Admin(clusterBehind(caller.kafka));
+  const shareGroup = await tools.findShareGroup(groupId, IN_TIME);
+  const described =
+    shareGroup ?? (await caller.admin.describeConsumerGroups([groupId], IN_TIME))[0]!;
+  if (described.members.length > 0)
     throw refusal(409, `Group ${groupId} has active members. Stop its consumers first.`);
-  await caller.admin.alterConsumerGroupOffsets(
-    groupId,
-    input.list("offsets").map((each) => each.place()),
-    IN_TIME,
-  );
+  const offsets = input.list("offsets").map((each) => each.place());
+  if (shareGroup === undefined)
+    await caller.admin.alterConsumerGroupOffsets(groupId, offsets, IN_TIME);
+  else await tools.resetShareGroup(groupId, offsets, IN_TIME);
   return null;
 }
 

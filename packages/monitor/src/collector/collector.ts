@@ -13,6 +13,7 @@ import { markAges, readEndOffsets, readStartOffsets } from "./log-offsets.ts";
 import { Poll, type PollParts } from "./poll.ts";
 import { readOpenTransactions } from "./open-transactions.ts";
 import { isUnprobed, probe } from "./probes.ts";
+import { readShareOffsets } from "./share-offsets.ts";
 import { readRecordSizes, readTopicLimits } from "./topic-limits.ts";
 
 /** Members, topics and configurations are fetched every minute or sixth poll, and on a change. */
@@ -80,6 +81,7 @@ export class Collector {
     if (isSurvey || !this.#commitLog.isDenied) await this.#commitLog.follow(poll);
     await readCommittedOffsets(poll);
     await readEndOffsets(poll);
+    await readShareOffsets(poll);
     await readMembers(
       poll,
       [...watched.groups.values()].filter(({ hasChanged }) => isSurvey || hasChanged),

@@ -48,7 +48,7 @@ export class CommitLog {
     );
     for (const group of groups.values()) {
       const cursor =
-        logs.length === 0
+        logs.length === 0 || group.isShareGroup
           ? undefined
           : this.#cursors.get(logs[coordinatorPartition(group.groupId, logs.length)]!);
       group.followedSinceMs = cursor?.isCurrent === true ? cursor.sinceMs : undefined;

@@ -6,7 +6,7 @@ import type { GroupState } from "../state/group-state.ts";
 import { byCoordinator } from "./group-listing.ts";
 import type { Poll } from "./poll.ts";
 
-/** Fetches the committed offsets of every group. */
+/** Fetches the committed offsets of every consumer group. */
 export async function readCommittedOffsets(poll: Poll): Promise<void> {
   const read = async (nodeId: number, own: GroupState[]): Promise<void> => {
     const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
@@ -23,7 +23,8 @@ export async function readCommittedOffsets(poll: Poll): Promise<void> {
       if (group.isAnswered) dropOthers(poll, group, take(poll, group, told!));
     }
   };
-  await poll.byBroker(poll.watched.groups.values(), byCoordinator, read);
+  const committing = [...poll.watched.groups.values()].filter((group) => !group.isShareGroup);
+  await poll.byBroker(committing, byCoordinator, read);
 }
 
 function take(
@@ -55,7 +56,11 @@ function take(
 }
 
 /** Drops positions whose offsets expired or were deleted, unless a member owns the partition. */
-function dropOthers({ watched }: Poll, group: GroupState, committed: readonly Position[]): void {
+export function dropOthers(
+  { watched }: Poll,
+  group: GroupState,
+  committed: readonly Position[],
+): void {
   if (committed.length === group.positions.size) return;
   const kept = new Set(committed);
   for (const [log, position] of group.positions) {

@@ -3,8 +3,8 @@ import { OFFSETS_TOPIC } from "../state/cluster-state.ts";
 import { GroupState } from "../state/group-state.ts";
 import type { Poll } from "./poll.ts";
 
-/** Other groups have no offsets: Kafka Connect workers, schema registries and share groups. */
-const readingProtocols = new Set(["consumer", "streams", ""]);
+/** Other groups have no offsets, such as Kafka Connect workers and schema registries. */
+const readingProtocols = new Set(["consumer", "streams", "share", ""]);
 /** A group whose coordinator moves can be missing from one listing. */
 const MISSED_COUNT_MAX = 1;
 

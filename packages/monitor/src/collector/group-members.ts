@@ -3,6 +3,8 @@ import {
   consumerGroupDescribeCall,
   consumerMemberOf,
   describeGroupsCall,
+  shareGroupDescribeCall,
+  shareMemberOf,
   type GroupMember,
 } from "@naru/client/tools";
 import { isDecodeError } from "@naru/protocol";
@@ -10,17 +12,19 @@ import type { GroupState } from "../state/group-state.ts";
 import { byCoordinator } from "./group-listing.ts";
 import type { Poll } from "./poll.ts";
 
+type AssignedMember = Pick<GroupMember, "memberId" | "clientId" | "host" | "assignment">;
+
 interface Described {
   readonly groupId: string;
   readonly errorCode: number;
   readonly groupState: string;
 }
 
-/** Fetches the members of these groups and their assignments, for both group protocols. */
+/** Fetches the members of these groups and their assignments, for every group protocol. */
 export async function readMembers(poll: Poll, groups: readonly GroupState[]): Promise<void> {
   const take = (
     { groupId, errorCode, groupState }: Described,
-    members: readonly GroupMember[],
+    members: readonly AssignedMember[],
   ): void => {
     const group = poll.watched.groups.get(groupId);
     if (group === undefined || !poll.isGranted(errorCode, "DESCRIBE on group", groupId)) return;
@@ -38,6 +42,17 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
         groupIds: own.map(({ groupId }) => groupId),
       });
       for (const group of response?.groups ?? []) take(group, group.members.map(consumerMemberOf));
+    },
+  );
+  await poll.byBroker(
+    joined.filter(({ isShareGroup }) => isShareGroup),
+    byCoordinator,
+    async (nodeId, own) => {
+      const response = await poll.ask(nodeId, shareGroupDescribeCall, {
+        includeAuthorizedOperations: false,
+        groupIds: own.map(({ groupId }) => groupId),
+      });
+      for (const group of response?.groups ?? []) take(group, group.members.map(shareMemberOf));
     },
   );
   await poll.byBroker(
@@ -62,7 +77,7 @@ function readableMembersOf(group: Parameters<typeof classicMembersOf>[0]): Group
   }
 }
 
-function assign(poll: Poll, group: GroupState, described: readonly GroupMember[]): void {
+function assign(poll: Poll, group: GroupState, described: readonly AssignedMember[]): void {
   const before = new Map(group.members.map((member) => [member.memberId, member]));
   const isSame =
     described.length === before.size && described.every(({ memberId }) => before.has(memberId));

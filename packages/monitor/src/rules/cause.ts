@@ -30,6 +30,7 @@ export function causeOf(facts: Case): Cause {
   if (positions.length === 0) return { kind: "noCommit" };
   const worst = positions.reduce((a, b) => (worstFirst(a.found, b.found) <= 0 ? a : b));
   for (const rule of rules[isTrouble(figures.health) ? "trouble" : figures.health]) {
+    if (group.isShareGroup && ownershipRules.has(rule)) continue;
     const cause = rule(facts, worst);
     if (cause !== undefined) return cause;
   }
@@ -79,9 +80,9 @@ const standsStill: Rule = ({ group, nowMs }, worst) => {
   return {
     kind: "standsStill",
     partition: worst.log.name,
-    offset: worst.offset ?? 0,
+    offset: worst.shareStartOffset ?? worst.offset ?? 0,
     forMs,
-    member: worst.member && nameOf(worst.member),
+    member: worst.found.member && nameOf(worst.found.member),
     commits:
       group.followedSinceMs === undefined
         ? null
@@ -165,6 +166,9 @@ const onlyMarkers: Rule = ({ figures, positions }) =>
   figures.unread === 0 && positions.some(({ found }) => found.lag !== 0)
     ? { kind: "onlyMarkers" }
     : undefined;
+
+/** Rules that apply only if each partition has a single owner. */
+const ownershipRules = new Set([rebalances, hotPartition, slowMember, idleMembers]);
 
 const rules = {
   trouble: [

@@ -23,6 +23,7 @@ export function evaluateGroup(group: GroupState, moment: EvaluationContext): Pro
     const { found, log } = position;
     addProgress(progress, position);
     position.judged(judgePosition(position, group, moment));
+    if (group.isShareGroup) found.member = null;
     if (found.unread === 0) position.caughtUpMs = moment.nowMs;
     if (found.health === "losing" && log.startOffset > position.lostBelow) {
       group.lostRecords += Math.min(lostRecordsOf(position), log.startOffset - position.lostBelow);

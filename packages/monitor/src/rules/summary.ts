@@ -20,6 +20,7 @@ export function summarize(
   );
   return {
     groupId: group.groupId,
+    ...(group.isShareGroup && { isShareGroup: true }),
     ...figures,
     reason: reasonText({ ...figures, cause }),
     cause,

@@ -20,7 +20,7 @@ export class GroupState {
   readonly positions = new Map<PartitionState, Position>();
   /** The broker that listed the group in the last poll, or undefined if none did. */
   coordinatorId: number | undefined;
-  /** `classic`, `consumer` or `streams`; empty from brokers before Kafka 3.8. */
+  /** `classic`, `consumer`, `share` or `streams`; empty from brokers before Kafka 3.8. */
   type = "";
   state = "";
   members: readonly Member[] = [];
@@ -49,6 +49,10 @@ export class GroupState {
   constructor(groupId: string, nowMs: number) {
     this.groupId = groupId;
     this.firstSeenMs = nowMs;
+  }
+
+  get isShareGroup(): boolean {
+    return this.type === "share";
   }
 
   get hasMembers(): boolean {

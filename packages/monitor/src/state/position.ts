@@ -62,6 +62,9 @@ export class Position {
   readonly moves = new Rows(MOVES);
   /** The committed offset that the coordinator returned, or null without a commit. */
   offset: number | null = null;
+  /** The start offset of a share group at the last poll. */
+  shareStartOffset: number | undefined;
+  /** The assigned member. In a share group, one of them. */
   member: Member | null = null;
   /** When the offset or its metadata last changed. */
   movedMs = 0;

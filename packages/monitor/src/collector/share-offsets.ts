@@ -1,0 +1,67 @@
+// A share group has no committed offset, and its stored start offset can trail its last
+// acknowledgement indefinitely. The monitor therefore uses the end offset minus the lag: the offset
+// that the group would have reached if it had completed its records in order.
+import { describeShareGroupOffsetsCall } from "@naru/client/tools";
+import type { DescribeShareGroupOffsetsResponse } from "@naru/protocol/messages/describe-share-group-offsets";
+import { trendStepMs } from "../rules/evaluation-context.ts";
+import type { GroupState } from "../state/group-state.ts";
+import type { Position } from "../state/position.ts";
+import { dropOthers } from "./committed-offsets.ts";
+import { byCoordinator } from "./group-listing.ts";
+import type { Poll } from "./poll.ts";
+
+type DescribedGroup = DescribeShareGroupOffsetsResponse["groups"][number];
+
+/** The fraction of an interval's records that may arrive between two requests of one poll. */
+const SKEW_MAX = 0.1;
+
+/** Fetches the progress of every share group. The end offsets must have just been read. */
+export async function readShareOffsets(poll: Poll): Promise<void> {
+  const shareGroups = [...poll.watched.groups.values()].filter((group) => group.isShareGroup);
+  await poll.byBroker(shareGroups, byCoordinator, async (nodeId, own) => {
+    const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
+    const response = await poll.ask(nodeId, describeShareGroupOffsetsCall, { groups });
+    for (const group of own) {
+      const described = response?.groups.find(({ groupId }) => groupId === group.groupId);
+      group.isAnswered =
+        described !== undefined &&
+        poll.isGranted(described.errorCode, "DESCRIBE on group", group.groupId) &&
+        described.topics.every(({ partitions }) =>
+          partitions.every(({ errorCode }) => errorCode === 0),
+        );
+      if (group.isAnswered) dropOthers(poll, group, updatePositions(poll, group, described!));
+    }
+  });
+}
+
+function updatePositions(poll: Poll, group: GroupState, { topics }: DescribedGroup): Position[] {
+  const { moment } = poll;
+  const pace = { ...moment, stepMs: trendStepMs(moment), followedSinceMs: undefined };
+  return topics.flatMap(({ topicName, partitions }) =>
+    partitions.flatMap((progress) => {
+      const log = poll.watched.log(topicName, progress.partitionIndex);
+      if (log === undefined) poll.isMetadataStale = true;
+      if (log === undefined || progress.startOffset < 0) return [];
+      const position = group.positionIn(log);
+      if (position.offset === null && position.member === null) group.hasChanged = true;
+      const offset = offsetOf(position, progress);
+      position.seen({ offset, metadata: "", timeMs: moment.nowMs }, pace);
+      position.shareStartOffset = progress.startOffset;
+      return position;
+    }),
+  );
+}
+
+function offsetOf(
+  { log: { endOffset }, offset: previous, shareStartOffset, found }: Position,
+  { startOffset, lag }: { readonly startOffset: number; readonly lag: number },
+): number {
+  if (endOffset === null) return previous ?? startOffset;
+  // Kafka 4.1 reports no lag.
+  if (lag < 0) return Math.min(startOffset, endOffset);
+  const offset = Math.min(Math.max(startOffset, endOffset - lag), endOffset);
+  if (previous === null || startOffset !== shareStartOffset) return offset;
+  // The coordinator computes the lag from a later end offset. That skew is not progress.
+  const skew = SKEW_MAX * (endOffset - (found.endOffset ?? endOffset));
+  return Math.abs(offset - previous) <= skew ? previous : offset;
+}
