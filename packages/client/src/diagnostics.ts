@@ -44,6 +44,16 @@ export interface CommitMessage {
   readonly error: Error | undefined;
 }
 
+/** Published when acknowledgements of a share consumer are confirmed or have failed. */
+export interface AcknowledgeMessage extends TopicPartition {
+  readonly groupId: string;
+  readonly records: readonly {
+    readonly offset: number;
+    readonly type: "accept" | "release" | "reject";
+  }[];
+  readonly error: Error | undefined;
+}
+
 /** Published when a member's partitions are assigned, revoked or lost. */
 export interface RebalanceMessage {
   readonly groupId: string | null;
@@ -60,4 +70,5 @@ export const diagnostics = {
   "naru:client:batch": diagnosticsChannel<BatchMessage>("naru:client:batch"),
   "naru:client:commit": diagnosticsChannel<CommitMessage>("naru:client:commit"),
   "naru:client:rebalance": diagnosticsChannel<RebalanceMessage>("naru:client:rebalance"),
+  "naru:client:acknowledge": diagnosticsChannel<AcknowledgeMessage>("naru:client:acknowledge"),
 } as const;

@@ -1,5 +1,6 @@
 export { diagnostics } from "./diagnostics.ts";
 export type {
+  AcknowledgeMessage,
   BatchMessage,
   CommitMessage,
   RebalanceMessage,
@@ -28,7 +29,11 @@ export type {
   SubscribedMember,
 } from "./consumer/group/assignors/partition-assignor.ts";
 export type { TopicPartition } from "./consumer/topic-partition.ts";
-export type { ClientKeyOptions, ConsumerKeyOptions } from "./generated/options.ts";
+export type {
+  ClientKeyOptions,
+  ConsumerKeyOptions,
+  ShareConsumerKeyOptions,
+} from "./generated/options.ts";
 export type { ProducerOptions } from "./producer/producer-options.ts";
 export { PartialFailureError } from "./partial-failure-error.ts";
 export type { ConsumerRecord, RecordOf } from "./records/consumer-record.ts";
@@ -51,6 +56,10 @@ export { serdes } from "./serdes/serdes.ts";
 export type { JsonOptions, StandardSchema } from "./serdes/serdes.ts";
 export { topic } from "./serdes/topic.ts";
 export type { Topic } from "./serdes/topic.ts";
+export type { ShareConsumer } from "./share/share-consumer.ts";
+export type { ShareConsumerOptions } from "./share/share-consumer-options.ts";
+export type { ShareConsumerMetrics } from "./share/share-monitor.ts";
+export type { RecordLock, ShareBatch, ShareDelivery, ShareRecord } from "./share/share-record.ts";
 export type { Transaction } from "./transactions/transaction.ts";
 export { TransactionError } from "./transactions/transaction-error.ts";
 export type { TransactionWriter } from "./transactions/transactions.ts";

@@ -9,6 +9,9 @@ import { Producer as KafkaProducer } from "./producer/producer.ts";
 import type { ProducerOptions } from "./producer/producer-options.ts";
 import type { RecordOf } from "./records/consumer-record.ts";
 import type { Topic } from "./serdes/topic.ts";
+import { ShareConsumer } from "./share/share-consumer.ts";
+import { shareDefaults, type ShareConsumerOptions } from "./share/share-consumer-options.ts";
+import type { ShareRecord } from "./share/share-record.ts";
 
 /** The options of a `Kafka` that apply to the clients that it creates. */
 export type KafkaDefaults = Pick<KafkaOptions, "producer" | "consumer" | "spring">;
@@ -47,6 +50,14 @@ export class Kafka {
   ): Consumer<RecordOf<T>> {
     const all = withDefaults(options, this.#defaults.consumer);
     return this.#keep(new Consumer<RecordOf<T>>(this.#cluster, all as ConsumerOptions));
+  }
+
+  /** Creates a member of a share group, which consumes topics as a queue (KIP-932). */
+  shareConsumer<const T extends string | Topic = string>(
+    options: ShareConsumerOptions<T>,
+  ): ShareConsumer<ShareRecord<T>> {
+    const all = withDefaults(options, shareDefaults(this.#defaults.consumer));
+    return this.#keep(new ShareConsumer<ShareRecord<T>>(this.#cluster, all));
   }
 
   /** The defaults for producers, consumers and libraries built on them. */

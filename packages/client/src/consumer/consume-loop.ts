@@ -1,9 +1,8 @@
 import { toError } from "@naru/runtime";
-import type { Assignment } from "./assignment.ts";
 
 /** The operations that a loop needs from its consumer. */
 export interface LoopSource<Taken> {
-  readonly assignment: Assignment;
+  readonly assignment: { readonly unprocessed: { finish(): void; giveBack(): void } };
   /** Returns the next buffered item, if there is one. */
   take(): Taken | undefined;
   /** Completes an item before delivery, if a serde requires that. */
@@ -14,7 +13,7 @@ export interface LoopSource<Taken> {
   /** Returns whether the loop ends, because the consumer stopped or all records were read. */
   isOver(): Promise<boolean> | boolean;
   /** Called when the application requests the next item. */
-  asked(): void;
+  asked?(): void;
   /** Called when the application leaves the loop. */
   ended(): void;
 }
@@ -40,7 +39,7 @@ export class ConsumeLoop<Taken> implements AsyncIterableIterator<Taken> {
   next(): Promise<IteratorResult<Taken, undefined>> {
     if (this.#isEnded) return Promise.resolve(this.#end());
     const source = this.#source;
-    source.asked();
+    source.asked?.();
     source.assignment.unprocessed.finish();
     const isOver = source.isOver();
     // What is here already costs no waiting, and no more than one promise.

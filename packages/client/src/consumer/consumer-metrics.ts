@@ -29,12 +29,10 @@ export class FetchCounts {
     this.#bytes += bytes;
   }
 
-  metrics(
-    now: Pick<
-      ConsumerMetrics,
-      "records-consumed-total" | "assigned-partitions" | "records-lag-max"
-    >,
-  ): ConsumerMetrics {
+  metrics<Others>(
+    now: Others,
+  ): Others &
+    Omit<ConsumerMetrics, "records-consumed-total" | "assigned-partitions" | "records-lag-max"> {
     return {
       ...now,
       "bytes-consumed-total": this.#bytes,

@@ -108,7 +108,8 @@ const resetCheck: ConfigCheck<Values> = {
 
 const INT32_MAX = 2 ** 31 - 1;
 
-function checkedBatchLimit(bytes = DECOMPRESSION_BUDGET_BYTES): number {
+/** Validates `maxDecompressedBatchBytes` and applies its default. */
+export function checkedBatchLimit(bytes = DECOMPRESSION_BUDGET_BYTES): number {
   if (Number.isInteger(bytes) && bytes >= 1 && bytes <= INT32_MAX) return bytes;
   const key = "maxDecompressedBatchBytes";
   const problem = `${key} is ${bytes}, expected an integer from 1 to ${INT32_MAX}.`;

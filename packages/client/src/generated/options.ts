@@ -380,3 +380,90 @@ export interface ConsumerKeyOptions {
    */
   readonly retryBackoffMaxMs?: number | undefined;
 }
+
+/** Share consumer options for fetching, locks and acknowledgements. */
+export interface ShareConsumerKeyOptions {
+  /**
+   * Share group to join. Required.
+   *
+   * Kafka: `group.id`. No default.
+   */
+  readonly groupId?: string | undefined;
+  /**
+   * With implicit, requesting the next record or batch accepts the previous one. With explicit,
+   * a record stays locked until the application accepts, releases or rejects it.
+   *
+   * Kafka: `share.acknowledgement.mode`. Default: `implicit`.
+   */
+  readonly shareAcknowledgementMode?: "implicit" | "explicit" | undefined;
+  /**
+   * With record_limit, a fetch acquires no more records than requested. With batch_optimized,
+   * Java's default, it acquires whole producer batches, which costs the broker less but
+   * distributes slow work unevenly.
+   *
+   * Kafka: `share.acquire.mode`. Default: `record_limit`.
+   */
+  readonly shareAcquireMode?: "batch_optimized" | "record_limit" | undefined;
+  /**
+   * Maximum number of records in one poll or batch, and requested by one fetch.
+   *
+   * Kafka: `max.poll.records`. Default: `500`.
+   */
+  readonly maxPollRecords?: number | undefined;
+  /**
+   * Maximum time to keep renewing the lock of an unacknowledged record. The lock then expires
+   * and the record is redelivered. 0 disables renewal. Java has no such key.
+   *
+   * Kafka: `max.lock.renewal.ms`. Default: `300000`.
+   */
+  readonly maxLockRenewalMs?: number | undefined;
+  /**
+   * Minimum bytes for a fetch response. The broker waits up to fetch.max.wait.ms for this much
+   * data.
+   *
+   * Kafka: `fetch.min.bytes`. Default: `1`.
+   */
+  readonly fetchMinBytes?: number | undefined;
+  /**
+   * Maximum bytes returned by one fetch request.
+   *
+   * Kafka: `fetch.max.bytes`. Default: `52428800`.
+   */
+  readonly fetchMaxBytes?: number | undefined;
+  /**
+   * Maximum time that the broker waits for fetch.min.bytes.
+   *
+   * Kafka: `fetch.max.wait.ms`. Default: `500`.
+   */
+  readonly fetchMaxWaitMs?: number | undefined;
+  /**
+   * Whether to verify the CRC of each record batch.
+   *
+   * Kafka: `check.crcs`. Default: `true`.
+   */
+  readonly checkCrcs?: boolean | undefined;
+  /**
+   * Rack of this client, which is reported to the group coordinator.
+   *
+   * Kafka: `client.rack`. Default: empty.
+   */
+  readonly clientRack?: string | undefined;
+  /**
+   * Whether subscribing creates missing topics, if the broker also allows it.
+   *
+   * Kafka: `allow.auto.create.topics`. Default: `true`.
+   */
+  readonly allowAutoCreateTopics?: boolean | undefined;
+  /**
+   * Initial delay before retrying a failed request. Doubles after each attempt.
+   *
+   * Kafka: `retry.backoff.ms`. Default: `100`.
+   */
+  readonly retryBackoffMs?: number | undefined;
+  /**
+   * Maximum delay before retrying a failed request.
+   *
+   * Kafka: `retry.backoff.max.ms`. Default: `1000`.
+   */
+  readonly retryBackoffMaxMs?: number | undefined;
+}

@@ -147,7 +147,7 @@ export const consumerConfigs = {
     valid: { kind: "one-of", values: ["implicit", "explicit"] },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Applies to share groups (KIP-932), which this client does not support.",
+    doc: "Applies only to `kafka.shareConsumer`.",
   },
   "share.acquire.mode": {
     type: "string",
@@ -155,7 +155,7 @@ export const consumerConfigs = {
     valid: { kind: "one-of", values: ["BATCH_OPTIMIZED", "RECORD_LIMIT"], ignoreCase: true },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Applies to share groups (KIP-932), which this client does not support.",
+    doc: "Applies only to `kafka.shareConsumer`.",
   },
   "fetch.min.bytes": {
     type: "int",

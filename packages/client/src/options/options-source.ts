@@ -2,6 +2,7 @@ import { optionsInterface } from "@naru/config";
 import { clientConfigs } from "./client-configs.ts";
 import { consumerConfigs } from "./consumer-configs.ts";
 import { producerConfigs } from "./producer-configs.ts";
+import { shareConsumerConfigs } from "./share-consumer-configs.ts";
 
 /**
  * `src/generated/options.ts`: the options as interfaces. Types that are derived from the tables say
@@ -17,5 +18,7 @@ export function optionsSource(): string {
     optionsInterface("ProducerOptions", producerConfigs),
     "/** Consumer options for fetching, offset commits and group membership. */",
     optionsInterface("ConsumerKeyOptions", consumerConfigs),
+    "/** Share consumer options for fetching, locks and acknowledgements. */",
+    optionsInterface("ShareConsumerKeyOptions", shareConsumerConfigs),
   ].join("\n");
 }

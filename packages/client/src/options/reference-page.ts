@@ -3,6 +3,7 @@ import { securityConfigs } from "@naru/connection";
 import { connectionConfigs } from "./common-configs.ts";
 import { consumerConfigs } from "./consumer-configs.ts";
 import { producerConfigs } from "./producer-configs.ts";
+import { shareConsumerConfigs } from "./share-consumer-configs.ts";
 
 const fromFiles =
   "Naru also [reads Java client configuration " +
@@ -62,6 +63,12 @@ export function consumerConfigsPage(): string {
     ...stateLegend,
     "",
     ...table(consumerConfigs),
+    "",
+    "## Share consumer",
+    "",
+    "The options of `kafka.shareConsumer({ ... })`. Consumer defaults apply to these keys, except `group.id`.",
+    "",
+    ...table(shareConsumerConfigs),
   ]);
 }
 

@@ -53,7 +53,11 @@ export class FetchedChunk {
   /** The offset after all that was taken or passed over. */
   nextOffset: number;
 
-  constructor(where: TopicPartition, data: PartitionData, options: ChunkOptions) {
+  constructor(
+    where: TopicPartition,
+    data: Pick<PartitionData, "records" | "abortedTransactions">,
+    options: ChunkOptions,
+  ) {
     this.#where = where;
     this.#options = options;
     this.#bytes = data.records ?? new Uint8Array(0);

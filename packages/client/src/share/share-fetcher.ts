@@ -1,0 +1,374 @@
+/**
+ * Fetches, acknowledges and renews records at one broker, one request at a time. In order:
+ *
+ *   1. Renewals that are due. They are sent alone, because a group may forbid renewal, and that
+ *      error would fail the acknowledgements in the same request.
+ *   2. A fetch that carries the queued acknowledgements, if the application is waiting for records.
+ *   3. The queued acknowledgements.
+ *   4. The end of the session, if no partition is assigned and no lock is held.
+ *
+ * A failed request ends the session and loses its locks. Their acknowledgements are not retried in
+ * the next session, where the same offsets may belong to a later delivery.
+ */
+import {
+  ClosedError,
+  ConnectionError,
+  errorByCode,
+  isProtocolError,
+  type ErrorName,
+  type ProtocolError,
+} from "@naru/protocol";
+import type { ShareAcknowledgeResponsePartitionData as PartitionResult } from "@naru/protocol/messages/share-acknowledge";
+import type { ShareFetchResponsePartitionData as PartitionData } from "@naru/protocol/messages/share-fetch";
+import {
+  deferred,
+  exponentialBackoffMs,
+  toError,
+  type Clock,
+  type Deferred,
+  type Timer,
+} from "@naru/runtime";
+import { ErrorReporter } from "../error-reporter.ts";
+import { isRetriable } from "../retry.ts";
+import type { Topic } from "../serdes/topic.ts";
+import { readAcquired } from "./acquired-records.ts";
+import { AcquisitionLock, type LockSession, type LockTerm } from "./acquisition-lock.ts";
+import { PartitionLocks, type PartitionRequest, type SharePartition } from "./partition-locks.ts";
+import type { ShareBuffer } from "./share-buffer.ts";
+import { partitionError } from "./share-errors.ts";
+import type { ShareMonitor } from "./share-monitor.ts";
+import { ShareSession, type SessionMember } from "./share-session.ts";
+
+/** Maximum wait of a fetch while locks are held, because acknowledgements queue behind it. */
+const BUSY_WAIT_MS = 50;
+/** Interval between checks of the locks. The shortest lock that a broker allows is 1,000 ms. */
+const LOCK_CHECK_MS = 100;
+
+/** The broker no longer has the partition's locks. */
+const LEADER_ERRORS: ReadonlySet<ErrorName> = new Set([
+  "NOT_LEADER_OR_FOLLOWER",
+  "FENCED_LEADER_EPOCH",
+  "FENCED_STATE_EPOCH",
+  "UNKNOWN_TOPIC_OR_PARTITION",
+  "UNKNOWN_TOPIC_ID",
+]);
+/** The share coordinator's write failed, and the records are still acquired. */
+const WRITE_ERRORS: ReadonlySet<ErrorName> = new Set([
+  "COORDINATOR_NOT_AVAILABLE",
+  "COORDINATOR_LOAD_IN_PROGRESS",
+  "NOT_COORDINATOR",
+  "REQUEST_TIMED_OUT",
+]);
+
+/** The parts of a share consumer that its fetchers use. */
+export interface ShareFetcherOptions extends SessionMember {
+  readonly buffer: ShareBuffer;
+  readonly monitor: ShareMonitor;
+  readonly serdes: ReadonlyMap<string, Topic>;
+}
+
+/** A share consumer's requests and locks at one partition leader. */
+export class ShareFetcher implements LockSession {
+  readonly #options: ShareFetcherOptions;
+  readonly #nodeId: number;
+  readonly #lane: string;
+  readonly #clock: Clock;
+  readonly #errorReporter: ErrorReporter;
+  readonly #partitions = new Map<string, PartitionLocks>();
+  #session: ShareSession | undefined;
+  #isRunning = false;
+  #failureCount = 0;
+  #backoff: Timer | undefined;
+  #lockCheck: Timer | undefined;
+  #closing: Deferred<void> | undefined;
+
+  constructor(nodeId: number, options: ShareFetcherOptions) {
+    const { cluster, settings, memberId } = options;
+    this.#options = options;
+    this.#nodeId = nodeId;
+    this.#lane = `share-${memberId}-${nodeId}`;
+    this.#clock = cluster.runtime.clock;
+    this.#errorReporter = new ErrorReporter(cluster.logger, `share group ${settings.groupId}`);
+  }
+
+  get locks(): AcquisitionLock[] {
+    return this.#all.flatMap(({ all }) => all);
+  }
+
+  nowMs(): number {
+    return this.#clock.monotonicMs();
+  }
+
+  isConnected(): boolean {
+    return this.#session?.isConnected === true;
+  }
+
+  /** Sets the partitions to fetch, and drops the locks of partitions that have a new leader. */
+  assign(places: readonly SharePartition[]): void {
+    const { cluster, monitor } = this.#options;
+    for (const each of this.#all) {
+      each.isAssigned = false;
+      const leaderId = cluster.metadata.leaderOf(each.place.topic, each.place.partition);
+      if (leaderId === undefined || leaderId === this.#nodeId) continue;
+      each.loseAll(partitionError(each.place, "NOT_LEADER_OR_FOLLOWER"));
+    }
+    for (const place of places) {
+      const partition = this.#partitions.get(keyOf(place)) ?? new PartitionLocks(place, monitor);
+      partition.isAssigned = true;
+      this.#partitions.set(keyOf(place), partition);
+    }
+    this.wake();
+  }
+
+  /** Sends the next request at the end of this tick, so that it carries all acknowledgements. */
+  wake(): void {
+    if (this.#isRunning) return;
+    this.#isRunning = true;
+    this.#clock.atEndOfTurn(() => void this.#run());
+  }
+
+  /** Sends the queued acknowledgements, releases the other records and ends the session. */
+  close(): Promise<void> {
+    this.#closing ??= deferred();
+    this.assign([]);
+    if (this.#session === undefined) this.#closing.resolve();
+    return this.#closing.promise;
+  }
+
+  /** Closes the connection immediately, after `close` has finished or timed out. */
+  destroy(): void {
+    this.#endSession(new ClosedError("the share consumer closed before the broker responded."));
+    this.#backoff?.cancel();
+    this.#lockCheck?.cancel();
+  }
+
+  get #all(): PartitionLocks[] {
+    return [...this.#partitions.values()];
+  }
+
+  async #run(): Promise<void> {
+    this.#dropLostLocks();
+    const request = this.#nextRequest();
+    if (request !== undefined)
+      await request.catch((error: unknown) => this.#failed(toError(error)));
+    this.#isRunning = false;
+    if (request !== undefined) this.wake();
+  }
+
+  #nextRequest(): Promise<void> | undefined {
+    const { buffer, settings } = this.#options;
+    const [session, all, nowMs] = [this.#session, this.#all, this.nowMs()];
+    const hasAssignment = all.some(({ isAssigned }) => isAssigned);
+    const shouldFetch = hasAssignment && buffer.demand > 0 && this.#backoff === undefined;
+    if (session === undefined) return shouldFetch ? this.#connect() : undefined;
+    const renewals = all
+      .map((each) => each.dueRenewals(nowMs, settings.maxLockRenewalMs))
+      .filter(hasRanges);
+    if (renewals.length > 0) return this.#renew(session, renewals);
+    if (!hasAssignment && all.every(({ isEmpty }) => isEmpty)) return this.#closeSession(session);
+    return this.#fetchOrAcknowledge(session, { shouldFetch });
+  }
+
+  #fetchOrAcknowledge(
+    session: ShareSession,
+    { shouldFetch }: { shouldFetch: boolean },
+  ): Promise<void> | undefined {
+    const parts = this.#all.map((each) => each.takeAcknowledgements(this.nowMs()));
+    const acknowledgements = parts.filter(hasRanges);
+    // A fetch would also acquire records from every partition that it acknowledges.
+    if (shouldFetch && acknowledgements.every(({ partition }) => partition.isAssigned)) {
+      return this.#fetch(session, parts);
+    }
+    return acknowledgements.length > 0 ? this.#acknowledge(session, acknowledgements) : undefined;
+  }
+
+  async #connect(): Promise<void> {
+    const connection = await this.#options.cluster.connection(this.#nodeId, this.#lane);
+    this.#session = new ShareSession(this.#options, connection);
+  }
+
+  async #fetch(session: ShareSession, parts: readonly PartitionRequest[]): Promise<void> {
+    const { buffer, settings, monitor } = this.#options;
+    const isBusy = parts.some(({ partition }) => !partition.isEmpty);
+    const maxWaitMs = Math.min(settings.fetchMaxWaitMs, isBusy ? BUSY_WAIT_MS : Infinity);
+    const sentMs = this.nowMs();
+    const response = await session.fetch(parts, { maxRecords: buffer.demand, maxWaitMs });
+    monitor.fetches.fetched(this.nowMs() - sentMs);
+    const results = byPartition(response.responses);
+    const term = this.#termOf(response);
+    for (const part of parts) {
+      const data = results.get(keyOf(part.partition.place));
+      const result = data && {
+        ...data,
+        errorCode: data.acknowledgeErrorCode,
+        errorMessage: data.acknowledgeErrorMessage,
+      };
+      if (hasRanges(part)) this.#acknowledged(part, result);
+      if (data !== undefined) this.#fetched(part.partition, data, term);
+    }
+    const all = [...results.values()];
+    if (all.every(({ errorCode }) => errorCode === 0)) {
+      this.#failureCount = 0;
+      this.#errorReporter.recovered();
+    } else if (all.every(({ acquiredRecords }) => acquiredRecords.length === 0)) this.#backOff();
+  }
+
+  #fetched(partition: PartitionLocks, data: PartitionData, term: LockTerm): void {
+    const { buffer, settings, monitor, serdes } = this.#options;
+    const { place } = partition;
+    const error = this.#handleError(partition, data);
+    if (error?.code === "TOPIC_AUTHORIZATION_FAILED") buffer.fail(error);
+    else if (error !== undefined && !LEADER_ERRORS.has(error.code))
+      this.#errorReporter.failed(error);
+    if (data.acquiredRecords.length === 0) return;
+    monitor.fetches.received(data.records?.length ?? 0);
+    const { checkCrcs, maxDecompressedBatchBytes } = settings;
+    const acquired = readAcquired(place, data, {
+      checkCrcs,
+      maxDecompressedBatchBytes,
+      serdes: serdes.get(place.topic),
+    });
+    const nowMs = this.nowMs();
+    const records = acquired.records.map(({ view, deliveryCount }) => {
+      const lock = new AcquisitionLock(this, view.offset, term, nowMs);
+      partition.add(lock);
+      return Object.assign(view, { deliveryCount, lock });
+    });
+    partition.skip(acquired.skipped);
+    buffer.add(records);
+    if (acquired.error !== undefined) buffer.fail(acquired.error);
+    this.#scheduleLockCheck();
+  }
+
+  async #acknowledge(session: ShareSession, parts: readonly PartitionRequest[]): Promise<void> {
+    const results = byPartition((await session.acknowledge(parts)).responses);
+    for (const part of parts) this.#acknowledged(part, results.get(keyOf(part.partition.place)));
+  }
+
+  #acknowledged({ partition, locks }: PartitionRequest, result: PartitionResult | undefined): void {
+    const error = this.#handleError(partition, result);
+    if (error === undefined || !WRITE_ERRORS.has(error.code)) {
+      partition.settle(locks, error);
+      return;
+    }
+    // The expiry of the locks limits the retries.
+    partition.requeue(locks, this.nowMs() + this.#options.settings.retryBackoffMs);
+  }
+
+  async #renew(session: ShareSession, parts: readonly PartitionRequest[]): Promise<void> {
+    const { cluster, settings, monitor } = this.#options;
+    const response = await session.acknowledge(parts, { isRenewAck: true });
+    const results = byPartition(response.responses);
+    const term = this.#termOf(response);
+    for (const { partition, locks } of parts) {
+      const error = this.#handleError(partition, results.get(keyOf(partition.place)));
+      // A lock that the group does not allow to renew stays valid for the rest of its term.
+      for (const lock of locks) lock.term = error ? { ...lock.term, renewAtMs: Infinity } : term;
+      if (error === undefined) monitor.renewedCount += locks.length;
+      else
+        cluster.logger.warn(
+          `share group ${settings.groupId}: lock renewal failed. ${error.message}`,
+        );
+    }
+  }
+
+  /** Returns the error of a partition, after following a leader change that it reports. */
+  #handleError(
+    partition: PartitionLocks,
+    result: PartitionResult | undefined,
+  ): ProtocolError | undefined {
+    const { place } = partition;
+    if (result === undefined) {
+      return partitionError(place, "UNKNOWN_SERVER_ERROR", "The response omits the partition.");
+    }
+    if (result.errorCode === 0) return undefined;
+    const error = partitionError(place, errorByCode(result.errorCode), result.errorMessage);
+    if (LEADER_ERRORS.has(error.code)) {
+      const { metadata, updates } = this.#options.cluster;
+      partition.loseAll(error);
+      metadata.learnLeader(place, result.currentLeader);
+      void updates.update();
+    }
+    return error;
+  }
+
+  #termOf({ acquisitionLockTimeoutMs: lockMs }: { acquisitionLockTimeoutMs: number }): LockTerm {
+    const nowMs = this.nowMs();
+    return { renewAtMs: nowMs + lockMs / 3, expiresAtMs: nowMs + lockMs };
+  }
+
+  #scheduleLockCheck(): void {
+    this.#lockCheck ??= this.#clock.schedule(LOCK_CHECK_MS, () => {
+      this.#lockCheck = undefined;
+      for (const each of this.#all) each.expire(this.nowMs());
+      this.wake();
+      if (this.#all.some(({ isEmpty }) => !isEmpty)) this.#scheduleLockCheck();
+    });
+  }
+
+  #dropLostLocks(): void {
+    if (this.#session?.isConnected === false) {
+      this.#endSession(new ConnectionError(`broker ${this.#nodeId}: the connection was closed.`));
+    }
+    const nowMs = this.nowMs();
+    for (const [key, each] of this.#partitions) {
+      each.expire(nowMs);
+      if (this.#closing !== undefined) each.releaseAll();
+      if (each.isEmpty && !each.isAssigned && !each.isInSession) this.#partitions.delete(key);
+    }
+  }
+
+  async #closeSession(session: ShareSession): Promise<void> {
+    await session.close();
+    this.#endSession(new ClosedError("the share session is closed."));
+  }
+
+  #endSession(error: Error): void {
+    this.#session = undefined;
+    this.#options.cluster.closeLane(this.#lane);
+    for (const each of this.#all) each.sessionEnded(error);
+    this.#closing?.resolve();
+  }
+
+  #failed(error: Error): void {
+    const { cluster, buffer } = this.#options;
+    this.#endSession(error);
+    if (this.#closing !== undefined) return;
+    if (isTransient(error)) this.#errorReporter.failed(error);
+    else buffer.fail(error);
+    void cluster.updates.update();
+    this.#backOff();
+  }
+
+  #backOff(): void {
+    const { retryBackoffMs: initialMs, retryBackoffMaxMs: maxMs } = this.#options.settings;
+    const delayMs = exponentialBackoffMs(this.#failureCount, { initialMs, maxMs });
+    this.#failureCount += 1;
+    this.#backoff ??= this.#clock.schedule(delayMs, () => {
+      this.#backoff = undefined;
+      this.wake();
+    });
+  }
+}
+
+function isTransient(error: Error): boolean {
+  return isRetriable(error) || (isProtocolError(error) && error.code === "UNKNOWN_SERVER_ERROR");
+}
+
+function hasRanges({ ranges }: PartitionRequest): boolean {
+  return ranges.length > 0;
+}
+
+function keyOf({ topicId, partition }: Omit<SharePartition, "topic">): string {
+  return `${topicId}-${partition}`;
+}
+
+function byPartition<Result extends PartitionResult>(
+  topics: readonly { readonly topicId: string; readonly partitions: readonly Result[] }[],
+): Map<string, Result> {
+  return new Map(
+    topics.flatMap(({ topicId, partitions }) =>
+      partitions.map((each) => [keyOf({ topicId, partition: each.partitionIndex }), each]),
+    ),
+  );
+}

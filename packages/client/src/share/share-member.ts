@@ -1,0 +1,187 @@
+import { apiCall } from "@naru/connection";
+import { apis, errorByCode, isProtocolError, type ErrorName } from "@naru/protocol";
+import {
+  decodeShareGroupHeartbeatResponse,
+  encodeShareGroupHeartbeatRequest,
+  type ShareGroupHeartbeatResponse,
+} from "@naru/protocol/messages/share-group-heartbeat";
+import { exponentialBackoffMs, toError } from "@naru/runtime";
+import { GroupCoordinator } from "../consumer/group/group-coordinator.ts";
+import type { Subscription } from "../consumer/group/group-member.ts";
+import { HeartbeatTimer } from "../consumer/group/heartbeat-timer.ts";
+import { TopicWatch } from "../consumer/group/topic-watch.ts";
+import { isRetriable } from "../retry.ts";
+import type { SharePartition } from "./partition-locks.ts";
+import { groupError, unsupportedError } from "./share-errors.ts";
+import type { SessionMember } from "./share-session.ts";
+
+const heartbeatCall = apiCall(
+  apis.ShareGroupHeartbeat,
+  encodeShareGroupHeartbeatRequest,
+  decodeShareGroupHeartbeatResponse,
+);
+
+const JOIN_EPOCH = 0;
+const LEAVE_EPOCH = -1;
+/** How long one heartbeat is retried. */
+const HEARTBEAT_TIMEOUT_MS = 5_000;
+/** A coordinator assigns a new topic only at a later heartbeat, so these are sent early. */
+const EARLY_HEARTBEATS = { initialMs: 10, multiplier: 1.5 };
+/** Errors that mean that a member was removed from the group and must rejoin. */
+const FENCED: ReadonlySet<ErrorName> = new Set([
+  "FENCED_MEMBER_EPOCH",
+  "UNKNOWN_MEMBER_ID",
+  "GROUP_ID_NOT_FOUND",
+]);
+
+interface ShareMemberOptions extends SessionMember {
+  readonly subscription: Subscription;
+  /** Called when the assignment or the leaders of its partitions may have changed. */
+  readonly onChange: (assignment: readonly SharePartition[]) => void;
+  readonly onError: (error: Error) => void;
+}
+
+/** Membership in a share group. An assignment takes effect at once, without revocation. */
+export class ShareMember {
+  readonly #options: ShareMemberOptions;
+  readonly #coordinator: GroupCoordinator;
+  readonly #heartbeats: HeartbeatTimer;
+  readonly #watch: TopicWatch;
+  readonly #leaving = new AbortController();
+  readonly #closed = new AbortController();
+  #assignment: ShareGroupHeartbeatResponse["assignment"] = null;
+  #epoch = JOIN_EPOCH;
+  #isStarted = false;
+  #earlyCount = 0;
+  #knownTopicCount = 0;
+
+  constructor(options: ShareMemberOptions) {
+    const { cluster, settings, onError } = options;
+    this.#options = options;
+    this.#coordinator = new GroupCoordinator(cluster, settings.groupId);
+    this.#heartbeats = new HeartbeatTimer({
+      clock: cluster.runtime.clock,
+      logger: cluster.logger,
+      beat: () => this.#beat(),
+    });
+    this.#watch = new TopicWatch({
+      cluster,
+      settings: { ...settings, excludeInternalTopics: true },
+      onUpdate: () => this.#metadataChanged(),
+      onError,
+    });
+    void this.#watch.subscribe(options.subscription);
+  }
+
+  /** Joins the group, or rejoins it after a fatal error. Does nothing otherwise. */
+  start(): void {
+    if (this.#isStarted) return;
+    this.#isStarted = true;
+    void this.#watch.start();
+    this.#heartbeats.start(this.#options.settings.retryBackoffMs);
+    this.#heartbeats.hurry();
+  }
+
+  /** Stops heartbeats and assignment changes permanently. */
+  stop(): void {
+    this.#leaving.abort();
+    this.#heartbeats.stop();
+    this.#watch.stop();
+  }
+
+  /** Leaves the group, after `stop`. */
+  async leave(): Promise<void> {
+    const mayBeMember = this.#epoch !== JOIN_EPOCH || this.#heartbeats.isBeating;
+    this.#epoch = LEAVE_EPOCH;
+    // On failure, the coordinator removes the member after the session timeout.
+    if (mayBeMember) await this.#send(this.#closed.signal).catch(() => undefined);
+  }
+
+  /** Closes the connection immediately, after `leave` has finished or timed out. */
+  destroy(): void {
+    this.#closed.abort();
+    this.#coordinator.close();
+  }
+
+  #send(signal: AbortSignal): Promise<ShareGroupHeartbeatResponse> {
+    const { settings, memberId } = this.#options;
+    const request = {
+      groupId: settings.groupId,
+      memberId,
+      memberEpoch: this.#epoch,
+      rackId: settings.clientRack === "" ? null : settings.clientRack,
+      // A full heartbeat returns the assignment, which repairs the loss of an earlier response.
+      subscribedTopicNames: this.#watch.names,
+    };
+    return this.#coordinator.ask(heartbeatCall, request, {
+      timeoutMs: HEARTBEAT_TIMEOUT_MS,
+      signal,
+    });
+  }
+
+  async #beat(): Promise<void> {
+    const { signal } = this.#leaving;
+    try {
+      const response = await this.#send(signal);
+      if (!signal.aborted) this.#handle(response);
+    } catch (error) {
+      if (signal.aborted) return;
+      if (isRetriable(error)) this.#heartbeats.start(this.#options.settings.retryBackoffMs);
+      else this.#failed(toError(error));
+    }
+  }
+
+  #handle(response: ShareGroupHeartbeatResponse): void {
+    const { settings } = this.#options;
+    const error = errorByCode(response.errorCode);
+    if (FENCED.has(error) && this.#epoch !== JOIN_EPOCH) {
+      // Locks belong to the share sessions, so they stay valid.
+      this.#epoch = JOIN_EPOCH;
+      this.#earlyCount = 0;
+      this.#heartbeats.hurry();
+      return;
+    }
+    if (error !== "NONE") throw groupError(settings.groupId, error, response.errorMessage);
+    this.#epoch = response.memberEpoch;
+    this.#assignment = response.assignment ?? this.#assignment ?? { topicPartitions: [] };
+    const maxMs = response.heartbeatIntervalMs;
+    const hasAllTopics = this.#assignment.topicPartitions.length >= this.#watch.names.length;
+    const earlyMs = exponentialBackoffMs(this.#earlyCount, { ...EARLY_HEARTBEATS, maxMs });
+    this.#earlyCount = hasAllTopics ? 0 : this.#earlyCount + 1;
+    this.#heartbeats.start(hasAllTopics ? maxMs : earlyMs);
+    this.#publish();
+  }
+
+  #failed(error: Error): void {
+    const { settings, onError } = this.#options;
+    this.#heartbeats.stop();
+    this.#isStarted = false;
+    this.#assignment &&= { topicPartitions: [] };
+    this.#publish();
+    const isUnsupported = isProtocolError(error) && error.code === "UNSUPPORTED_VERSION";
+    onError(isUnsupported ? unsupportedError(settings.groupId, error) : error);
+  }
+
+  #metadataChanged(): void {
+    const count = this.#watch.topics.length;
+    if (count > this.#knownTopicCount) {
+      this.#earlyCount = 0;
+      this.#heartbeats.hurry();
+    }
+    this.#knownTopicCount = count;
+    this.#publish();
+  }
+
+  #publish(): void {
+    if (this.#assignment === null) return;
+    const { metadata, updates } = this.#options.cluster;
+    const all = this.#assignment.topicPartitions.flatMap(({ topicId, partitions }) => {
+      const topic = metadata.nameOf(topicId) ?? "";
+      return partitions.map((partition) => ({ topic, topicId, partition }));
+    });
+    if (all.some(({ topic, partition }) => metadata.leaderOf(topic, partition) === undefined)) {
+      void updates.update();
+    }
+    this.#options.onChange(all.filter(({ topic }) => topic !== ""));
+  }
+}

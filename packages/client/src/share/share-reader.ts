@@ -1,0 +1,127 @@
+import { randomUuid } from "@naru/protocol";
+import { groupBy, toError, waitAtMost } from "@naru/runtime";
+import type { Cluster } from "../cluster/cluster.ts";
+import { serdesOf, subscriptionOf } from "../consumer/consumer-options.ts";
+import type { TopicPartition } from "../consumer/topic-partition.ts";
+import { diagnostics } from "../diagnostics.ts";
+import { SerdeRetries } from "../serdes/serde-retries.ts";
+import type { Topic } from "../serdes/topic.ts";
+import type { AcquisitionLock } from "./acquisition-lock.ts";
+import type { SharePartition } from "./partition-locks.ts";
+import { ShareBuffer, type LockedRecord } from "./share-buffer.ts";
+import {
+  shareSettings,
+  type ShareConsumerOptions,
+  type ShareSettings,
+} from "./share-consumer-options.ts";
+import { ShareFetcher, type ShareFetcherOptions } from "./share-fetcher.ts";
+import { ShareMember } from "./share-member.ts";
+import { ShareMonitor } from "./share-monitor.ts";
+
+/** Fills a share consumer's buffer: joins the group and runs one fetcher for each leader. */
+export class ShareReader {
+  readonly settings: ShareSettings;
+  readonly buffer: ShareBuffer;
+  readonly monitor: ShareMonitor;
+  /** undefined until the member has joined. */
+  assignment: readonly TopicPartition[] | undefined;
+  readonly #parts: ShareFetcherOptions;
+  readonly #member: ShareMember;
+  readonly #fetchers = new Map<number, ShareFetcher>();
+  readonly #onAssignment: ShareConsumerOptions["onAssignment"];
+
+  constructor(cluster: Cluster, options: ShareConsumerOptions<string | Topic>) {
+    const { clock, random } = cluster.runtime;
+    this.settings = shareSettings(options);
+    const serdes = serdesOf(options.topics);
+    const isAsync = [...serdes.values()].some(({ key, value }) => key.async || value.async);
+    this.monitor = new ShareMonitor(this.settings.groupId, cluster.logger);
+    this.buffer = new ShareBuffer({
+      clock,
+      decode: isAsync ? (records) => this.#decode(records) : undefined,
+      onDemand: () => {
+        this.#member.start();
+        for (const fetcher of this.#fetchers.values()) fetcher.wake();
+      },
+    });
+    const { settings, buffer, monitor } = this;
+    this.#parts = { cluster, settings, buffer, monitor, serdes, memberId: randomUuid(random) };
+    this.#onAssignment = options.onAssignment;
+    this.#member = new ShareMember({
+      ...this.#parts,
+      subscription: subscriptionOf(options.topics),
+      onChange: (assignment) => {
+        this.#route(assignment);
+        this.#report(assignment.map(({ topic, partition }) => ({ topic, partition })));
+      },
+      onError: (error) => buffer.fail(error),
+    });
+  }
+
+  /** The locks that are neither confirmed nor lost. */
+  get locks(): AcquisitionLock[] {
+    return [...this.#fetchers.values()].flatMap(({ locks }) => locks);
+  }
+
+  /** Ends the share sessions and leaves the group. */
+  async close(timeoutMs: number): Promise<void> {
+    const { clock } = this.#parts.cluster.runtime;
+    const fetchers = [...this.#fetchers.values()];
+    const deadlineMs = clock.monotonicMs() + timeoutMs;
+    this.#member.stop();
+    // An empty group can be reset or deleted, so the acknowledgements must complete first.
+    await waitAtMost(clock, timeoutMs, Promise.all(fetchers.map((each) => each.close())));
+    for (const fetcher of fetchers) fetcher.destroy();
+    await waitAtMost(clock, Math.max(0, deadlineMs - clock.monotonicMs()), this.#member.leave());
+    this.#member.destroy();
+    if (this.assignment !== undefined) this.#report([]);
+  }
+
+  #route(assignment: readonly SharePartition[]): void {
+    const { metadata } = this.#parts.cluster;
+    const byLeader = groupBy(assignment, (each) => metadata.leaderOf(each.topic, each.partition));
+    for (const nodeId of byLeader.keys()) {
+      if (nodeId === undefined || this.#fetchers.has(nodeId)) continue;
+      this.#fetchers.set(nodeId, new ShareFetcher(nodeId, this.#parts));
+    }
+    for (const [nodeId, fetcher] of this.#fetchers) fetcher.assign(byLeader.get(nodeId) ?? []);
+  }
+
+  #report(assignment: readonly TopicPartition[]): void {
+    const previous = this.assignment;
+    const changes = [
+      { kind: "revoked" as const, partitions: without(previous ?? [], assignment) },
+      { kind: "assigned" as const, partitions: without(assignment, previous ?? []) },
+    ].filter(({ partitions }) => partitions.length > 0);
+    if (previous !== undefined && changes.length === 0) return;
+    this.assignment = assignment;
+    const { groupId } = this.settings;
+    for (const change of changes)
+      diagnostics["naru:client:rebalance"].publish({ groupId, ...change });
+    try {
+      this.#onAssignment?.(assignment);
+    } catch (error) {
+      this.buffer.fail(toError(error));
+    }
+  }
+
+  async #decode(records: readonly LockedRecord[]): Promise<void> {
+    const { runtime, logger } = this.#parts.cluster;
+    const retries = new SerdeRetries({
+      clock: runtime.clock,
+      logger,
+      // The application must see a lasting failure before the locks expire.
+      timeoutMs: this.settings.maxLockRenewalMs / 2,
+      isCancelled: () => !records.some(({ lock }) => lock.isHeld),
+    });
+    for (const record of records) if (record.lock.isHeld) await record.decode(retries);
+  }
+}
+
+function without(
+  all: readonly TopicPartition[],
+  excluded: readonly TopicPartition[],
+): TopicPartition[] {
+  const names = new Set(excluded.map(({ topic, partition }) => `${topic}-${partition}`));
+  return all.filter(({ topic, partition }) => !names.has(`${topic}-${partition}`));
+}
