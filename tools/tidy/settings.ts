@@ -32,6 +32,7 @@ const resolvers = [
   `${CONFIG}/config-providers.ts`,
   `${CONFIG}/group-config.ts`,
   `${CONFIG}/listeners.ts`,
+  `${CONFIG}/share-group-config.ts`,
 ];
 
 /** The whole effect of these is that values which are not served are refused by name. */

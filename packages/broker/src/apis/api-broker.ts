@@ -9,7 +9,11 @@ import type {
 } from "../coordinator/transaction/transaction-coordinator.ts";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import type { BrokerConfigLayers } from "../config/config-layers.ts";
+import type { ShareGroupConfig } from "../config/share-group-config.ts";
+import type { ShareCoordinator } from "../coordinator/share/share-coordinator.ts";
+import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
+import type { TopicImage } from "../metadata/topics-image.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { RootLogger } from "./root-logger.ts";
 import type { ReplicationThrottle } from "../partition/replication-throttle.ts";
@@ -27,6 +31,15 @@ export interface ApiBroker {
   readonly transactions: TransactionCoordinator;
   /** Writes transaction markers into partitions that this broker leads. */
   readonly markers: MarkerWriter;
+  /** The share state that this broker coordinates. */
+  readonly shareCoordinator: ShareCoordinator;
+  /** The share state of the whole cluster. */
+  readonly shareState: ShareStatePersister;
+  /** Returns the high watermarks of partitions, whichever brokers lead them. */
+  readonly latestOffsets: (
+    topic: TopicImage,
+    partitions: readonly number[],
+  ) => Promise<ReadonlyMap<number, number | ErrorName>>;
   /** Limits what this broker sends to replicas that catch up. */
   readonly leaderThrottle: ReplicationThrottle;
   /** `replica.selector.class`: whether consumers are sent to a follower in their rack. */
@@ -36,6 +49,7 @@ export interface ApiBroker {
   /** The finalized level of kraft.version, which the image does not hold; 0 when there is none. */
   kraftVersion(): number;
   config(): BrokerConfig;
+  shareGroupConfig(groupId: string): ShareGroupConfig;
   /** Where the values of `config` come from. */
   configLayers(): BrokerConfigLayers;
   /** Why a listener cannot take the key and trust stores of these layers; undefined when it can. */

@@ -1,10 +1,11 @@
 import { errorByCode } from "@naru/protocol";
 import type { CreateTopicsRequestCreatableTopicDraft } from "@naru/protocol/messages/create-topics";
+import type { Logger } from "@naru/runtime";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "logger" | "controller" | "config">;
+type Broker = Pick<ApiBroker, "controller" | "config"> & { readonly logger: Logger };
 
 const TIMEOUT_MS = 30_000;
 

@@ -13,6 +13,7 @@ import { saslAuthenticateApi } from "./sasl-authenticate.ts";
 import { saslHandshakeApi } from "./sasl-handshake.ts";
 import { addRaftVoterApi } from "./add-raft-voter.ts";
 import { removeRaftVoterApi } from "./remove-raft-voter.ts";
+import { shareCoordinationApis } from "./share-coordination/share-coordination-apis.ts";
 import { unregisterBrokerApi } from "./unregister-broker.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { apiVersionsApi } from "./api-versions.ts";
@@ -128,6 +129,7 @@ export function apiTable(broker: ApiBroker, fetchSessions: FetchSessionCache): r
     consumerGroupDescribeApi(broker),
     listConfigResourcesApi(broker),
     describeTopicPartitionsApi(broker),
+    ...shareCoordinationApis(broker),
   ];
   return apis;
 }

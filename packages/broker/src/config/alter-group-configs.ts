@@ -11,6 +11,7 @@ import {
 import type { BrokerConfigLayers, ConfigTexts } from "./config-layers.ts";
 import { boundedGroupKeys, boundsOf, effectiveGroupText } from "./group-config.ts";
 import { groupConfigTable } from "./group-configs.ts";
+import { parseShareOffsetReset } from "./share-group-config.ts";
 
 /** A group's own configuration, and the broker's values below it. The group need not exist. */
 export interface ConfiguredGroup {
@@ -65,19 +66,31 @@ function wrongConfigs(configs: ConfigTexts, layers: BrokerConfigLayers): string 
     const parsed = text === undefined ? undefined : parseConfigValue(name, definition, text);
     if (parsed?.problem !== undefined) return parsed.problem;
   }
+  const reset = effectiveGroupText(configs, layers, "share.auto.offset.reset");
+  if (parseShareOffsetReset(reset) === undefined) {
+    return (
+      `Invalid value ${reset} for configuration share.auto.offset.reset: ` +
+      "The value must be earliest, latest or by_duration:<ISO 8601 duration>, such as by_duration:PT1H."
+    );
+  }
+  return outOfBounds(configs, layers);
+}
+
+function outOfBounds(configs: ConfigTexts, layers: BrokerConfigLayers): string | undefined {
   for (const key of boundedGroupKeys) {
     const value = Number(effectiveGroupText(configs, layers, key));
     const { min, max, minKey, maxKey } = boundsOf(layers, key);
     if (value < min) return `${key} must be greater than or equal to ${minKey}`;
     if (value > max) return `${key} must be less than or equal to ${maxKey}`;
   }
-  const [sessionKey, heartbeatKey] = [
-    "consumer.session.timeout.ms",
-    "consumer.heartbeat.interval.ms",
-  ] as const;
-  const sessionMs = Number(effectiveGroupText(configs, layers, sessionKey));
-  const heartbeatMs = Number(effectiveGroupText(configs, layers, heartbeatKey));
-  return sessionMs > heartbeatMs ? undefined : `${sessionKey} must be greater than ${heartbeatKey}`;
+  for (const type of ["consumer", "share"] as const) {
+    const sessionKey = `${type}.session.timeout.ms` as const;
+    const heartbeatKey = `${type}.heartbeat.interval.ms` as const;
+    const sessionMs = Number(effectiveGroupText(configs, layers, sessionKey));
+    const heartbeatMs = Number(effectiveGroupText(configs, layers, heartbeatKey));
+    if (sessionMs <= heartbeatMs) return `${sessionKey} must be greater than ${heartbeatKey}`;
+  }
+  return undefined;
 }
 
 /** Refuses keys of groups that are not served yet. A data folder of Apache Kafka may hold them. */

@@ -1,6 +1,8 @@
+import { camelCase } from "@naru/config";
 import type { BrokerConfig } from "./broker-config.ts";
 import { parseConnectionOverrides } from "./broker-config.ts";
 import type { BrokerConfigKey } from "./broker-configs.ts";
+import { boundKeys, boundedGroupKeys } from "./group-config.ts";
 import { isLoopbackHost } from "./listeners.ts";
 
 /** A rule over several keys. Its error names the first one. */
@@ -65,54 +67,30 @@ const generalChecks: readonly ConfigCheck[] = [
   },
 ];
 
-/** The configuration of consumer groups that must lie between the broker's minimum and maximum. */
-const boundedByGroups: readonly {
-  readonly what: "heartbeat.interval.ms" | "session.timeout.ms" | "assignment.interval.ms";
-  /** The value, its minimum and its maximum. */
-  readonly values: (config: BrokerConfig) => readonly [number, number, number];
-}[] = [
-  {
-    what: "heartbeat.interval.ms",
-    values: (config) => [
-      config.groupConsumerHeartbeatIntervalMs,
-      config.groupConsumerMinHeartbeatIntervalMs,
-      config.groupConsumerMaxHeartbeatIntervalMs,
-    ],
-  },
-  {
-    what: "session.timeout.ms",
-    values: (config) => [
-      config.groupConsumerSessionTimeoutMs,
-      config.groupConsumerMinSessionTimeoutMs,
-      config.groupConsumerMaxSessionTimeoutMs,
-    ],
-  },
-  {
-    what: "assignment.interval.ms",
-    values: (config) => [
-      config.groupConsumerAssignmentIntervalMs,
-      config.groupConsumerMinAssignmentIntervalMs,
-      config.groupConsumerMaxAssignmentIntervalMs,
-    ],
-  },
-];
-
 const groupChecks: readonly ConfigCheck[] = [
-  ...boundedByGroups.map(({ what, values }): ConfigCheck => {
-    const keys = [
-      `group.consumer.${what}`,
-      `group.consumer.min.${what}`,
-      `group.consumer.max.${what}`,
-    ] as const;
-    return { keys, broken: (config) => outOfBounds(keys, values(config)) };
+  ...boundedGroupKeys.map((key): ConfigCheck => {
+    const keys = [`group.${key}`, ...boundKeys[key]] as const;
+    return {
+      keys,
+      broken: (config) =>
+        outOfBounds(keys, [
+          numberOf(config, keys[0]),
+          numberOf(config, keys[1]),
+          numberOf(config, keys[2]),
+        ]),
+    };
   }),
-  {
-    keys: ["group.consumer.heartbeat.interval.ms", "group.consumer.session.timeout.ms"],
-    broken: ({ groupConsumerHeartbeatIntervalMs, groupConsumerSessionTimeoutMs }) =>
-      groupConsumerHeartbeatIntervalMs >= groupConsumerSessionTimeoutMs
-        ? "group.consumer.heartbeat.interval.ms must be less than group.consumer.session.timeout.ms"
-        : undefined,
-  },
+  ...(["consumer", "share"] as const).map((type): ConfigCheck => {
+    const heartbeatKey = `group.${type}.heartbeat.interval.ms` as const;
+    const sessionKey = `group.${type}.session.timeout.ms` as const;
+    return {
+      keys: [heartbeatKey, sessionKey],
+      broken: (config) =>
+        numberOf(config, heartbeatKey) >= numberOf(config, sessionKey)
+          ? `${heartbeatKey} must be less than ${sessionKey}`
+          : undefined,
+    };
+  }),
   {
     keys: ["group.coordinator.rebalance.protocols"],
     broken: ({ groupCoordinatorRebalanceProtocols: protocols }) =>
@@ -121,6 +99,10 @@ const groupChecks: readonly ConfigCheck[] = [
         : "Disabling the 'classic' protocol is not supported.",
   },
 ];
+
+function numberOf(config: BrokerConfig, key: BrokerConfigKey): number {
+  return Number(config[camelCase(key) as keyof BrokerConfig]);
+}
 
 function outOfBounds(
   [key, minKey, maxKey]: readonly [string, string, string],

@@ -33,12 +33,7 @@ export function effectiveGroupConfig(
   overrides: ConfigTexts,
   layers: BrokerConfigLayers,
 ): EffectiveGroupConfig {
-  const value = (key: ConsumerKey): number => {
-    const number = Number(effectiveGroupText(overrides, layers, key));
-    if (!overrides.has(key)) return number;
-    const { min, max } = boundsOf(layers, key);
-    return number < min ? min : Math.min(number, max);
-  };
+  const value = (key: BoundedKey): number => boundedGroupValue(overrides, layers, key);
   return {
     consumerSessionTimeoutMs: value("consumer.session.timeout.ms"),
     consumerHeartbeatIntervalMs: value("consumer.heartbeat.interval.ms"),
@@ -46,7 +41,20 @@ export function effectiveGroupConfig(
   };
 }
 
-const boundKeys = {
+/** Returns a group's override, clamped to the broker's bounds, or else the broker's value. */
+export function boundedGroupValue(
+  overrides: ConfigTexts,
+  layers: BrokerConfigLayers,
+  key: BoundedKey,
+): number {
+  const number = Number(effectiveGroupText(overrides, layers, key));
+  if (!overrides.has(key)) return number;
+  const { min, max } = boundsOf(layers, key);
+  return number < min ? min : Math.min(number, max);
+}
+
+/** The broker keys that set the minimum and maximum of each bounded group key. */
+export const boundKeys = {
   "consumer.heartbeat.interval.ms": [
     "group.consumer.min.heartbeat.interval.ms",
     "group.consumer.max.heartbeat.interval.ms",
@@ -59,17 +67,41 @@ const boundKeys = {
     "group.consumer.min.assignment.interval.ms",
     "group.consumer.max.assignment.interval.ms",
   ],
+  "share.heartbeat.interval.ms": [
+    "group.share.min.heartbeat.interval.ms",
+    "group.share.max.heartbeat.interval.ms",
+  ],
+  "share.session.timeout.ms": [
+    "group.share.min.session.timeout.ms",
+    "group.share.max.session.timeout.ms",
+  ],
+  "share.assignment.interval.ms": [
+    "group.share.min.assignment.interval.ms",
+    "group.share.max.assignment.interval.ms",
+  ],
+  "share.record.lock.duration.ms": [
+    "group.share.min.record.lock.duration.ms",
+    "group.share.max.record.lock.duration.ms",
+  ],
+  "share.delivery.count.limit": [
+    "group.share.min.delivery.count.limit",
+    "group.share.max.delivery.count.limit",
+  ],
+  "share.partition.max.record.locks": [
+    "group.share.min.partition.max.record.locks",
+    "group.share.max.partition.max.record.locks",
+  ],
 } as const;
 
-type ConsumerKey = keyof typeof boundKeys;
+type BoundedKey = keyof typeof boundKeys;
 
-/** The keys of a consumer group, in the order in which Kafka judges them. */
-export const boundedGroupKeys = Object.keys(boundKeys) as readonly ConsumerKey[];
+/** The group keys that have bounds, in the order in which Kafka validates them. */
+export const boundedGroupKeys = Object.keys(boundKeys) as readonly BoundedKey[];
 
 /** The broker's bounds for a group's value, and the keys that set them. */
 export function boundsOf(
   layers: BrokerConfigLayers,
-  key: ConsumerKey,
+  key: BoundedKey,
 ): { min: number; max: number; minKey: string; maxKey: string } {
   const [minKey, maxKey] = boundKeys[key];
   return {

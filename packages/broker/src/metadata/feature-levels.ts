@@ -15,6 +15,8 @@ export const KRAFT_VERSION = "kraft.version";
 /** Which protocols groups may speak: the consumer protocol from 1 on. */
 export const GROUP_VERSION = "group.version";
 export const ELIGIBLE_LEADER_REPLICAS = "eligible.leader.replicas.version";
+/** Level 1 enables share groups (KIP-932). */
+export const SHARE_VERSION = "share.version";
 export const TRANSACTION_VERSION = "transaction.version";
 
 export const METADATA_VERSION_MIN = 25;
@@ -57,6 +59,7 @@ export const servedFeatures: ReadonlyMap<string, FeatureRange> = new Map([
   [GROUP_VERSION, { min: 0, max: 1 }],
   [KRAFT_VERSION, { min: 0, max: 1 }],
   [METADATA_VERSION, { min: METADATA_VERSION_MIN, max: METADATA_VERSION_MAX }],
+  [SHARE_VERSION, { min: 0, max: 1 }],
   [TRANSACTION_VERSION, { min: 0, max: 2 }],
 ]);
 
@@ -66,7 +69,7 @@ export const kafkaFeatures: ReadonlySet<string> = new Set([
   GROUP_VERSION,
   KRAFT_VERSION,
   METADATA_VERSION,
-  "share.version",
+  SHARE_VERSION,
   "streams.version",
   TRANSACTION_VERSION,
 ]);

@@ -15,6 +15,9 @@ import type {
 } from "../coordinator/transaction/transaction-coordinator.ts";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import type { BrokerConfigLayers } from "../config/config-layers.ts";
+import type { ShareGroupConfig } from "../config/share-group-config.ts";
+import type { ShareCoordinator } from "../coordinator/share/share-coordinator.ts";
+import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
@@ -37,6 +40,9 @@ export interface BrokerServicesOptions {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly markers: MarkerWriter;
+  readonly shareCoordinator: ShareCoordinator;
+  readonly shareState: ShareStatePersister;
+  readonly latestOffsets: ApiBroker["latestOffsets"];
   readonly kraftVersion: () => number;
   readonly security: NodeSecurity;
   readonly disk: Disk;
@@ -54,6 +60,9 @@ export class BrokerServices implements ApiBroker {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly markers: MarkerWriter;
+  readonly shareCoordinator: ShareCoordinator;
+  readonly shareState: ShareStatePersister;
+  readonly latestOffsets: ApiBroker["latestOffsets"];
   readonly leaderThrottle: ReplicationThrottle;
   readonly selectsReplicaByRack: boolean;
   readonly #options: BrokerServicesOptions;
@@ -69,6 +78,9 @@ export class BrokerServices implements ApiBroker {
     this.groups = options.groups;
     this.transactions = options.transactions;
     this.markers = options.markers;
+    this.shareCoordinator = options.shareCoordinator;
+    this.shareState = options.shareState;
+    this.latestOffsets = options.latestOffsets;
     this.leaderThrottle = throttleOf("leader", options);
     this.selectsReplicaByRack = options.configs.broker.replicaSelectorClass !== null;
   }
@@ -83,6 +95,10 @@ export class BrokerServices implements ApiBroker {
 
   config(): BrokerConfig {
     return this.#options.configs.broker;
+  }
+
+  shareGroupConfig(groupId: string): ShareGroupConfig {
+    return this.#options.configs.shareGroup(groupId);
   }
 
   configLayers(): BrokerConfigLayers {

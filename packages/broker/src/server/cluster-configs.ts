@@ -2,6 +2,7 @@ import type { ConsumerGroupConfig } from "../coordinator/group/group-config.ts";
 import { resolveBrokerConfig, type BrokerConfig } from "../config/broker-config.ts";
 import type { BrokerConfigLayers, ConfigTexts } from "../config/config-layers.ts";
 import { effectiveGroupConfig } from "../config/group-config.ts";
+import { effectiveShareGroupConfig, type ShareGroupConfig } from "../config/share-group-config.ts";
 import { effectiveTopicConfig, type TopicConfig } from "../config/topic-config.ts";
 import {
   configResourceTypes,
@@ -25,6 +26,7 @@ export class ClusterConfigs {
    * groups share the empty map.
    */
   #consumerGroups = new WeakMap<ConfigValues, ConsumerGroupConfig>();
+  #shareGroups = new WeakMap<ConfigValues, ShareGroupConfig>();
   /** The same for topics, because every throttled fetch needs their configuration. */
   #topics = new WeakMap<ConfigValues, TopicConfig>();
 
@@ -50,6 +52,7 @@ export class ClusterConfigs {
     this.#layers = this.#layersOf(image);
     this.#broker = resolveBrokerConfig(this.#layers);
     this.#consumerGroups = new WeakMap();
+    this.#shareGroups = new WeakMap();
     this.#topics = new WeakMap();
   }
 
@@ -91,6 +94,16 @@ export class ClusterConfigs {
       this.#consumerGroups.set(values, found);
     }
     return found;
+  }
+
+  /** Returns the effective settings of a share group. */
+  shareGroup(groupId: string): ShareGroupConfig {
+    const values = this.#image.of(configResourceTypes.GROUP, groupId);
+    const config =
+      this.#shareGroups.get(values) ??
+      effectiveShareGroupConfig(new Map(values.entries()), this.#layers);
+    this.#shareGroups.set(values, config);
+    return config;
   }
 
   /**

@@ -1,4 +1,9 @@
 import { componentLogger, type Logger, type Runtime } from "@naru/runtime";
+import type { ApiBroker } from "../apis/api-broker.ts";
+import { CoordinatorTopicCreation } from "../apis/coordinator-topic-creation.ts";
+import { shareStateTopic } from "../apis/share-state-topic-creation.ts";
+import type { ControllerChannel } from "../controller/controller-channel.ts";
+import type { ShareCoordinator } from "../coordinator/share/share-coordinator.ts";
 import type { GroupCoordinator } from "../coordinator/group/group-coordinator.ts";
 import type {
   MarkerWriter,
@@ -12,6 +17,9 @@ import { PartitionMarkers } from "./marker-writer.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 import type { OtherBrokers } from "./other-brokers.ts";
 import type { ProducerIds } from "./producer-ids.ts";
+import { ClusterShareState } from "./share/cluster-share-state.ts";
+import { latestOffsets } from "./share/latest-offsets.ts";
+import { shareCoordinatorOf } from "./share/share-leadership.ts";
 import { transactionCoordinatorOf } from "./transaction-leadership.ts";
 
 export interface CoordinatorsOptions {
@@ -23,19 +31,40 @@ export interface CoordinatorsOptions {
   readonly configs: ClusterConfigs;
   readonly nodeId: number;
   readonly others: OtherBrokers;
+  readonly controller: ControllerChannel;
 }
 
-/** The group and transaction coordinators of this broker, and their access to its partitions. */
+/** The coordinators of this broker, and their access to its partitions. */
 export interface Coordinators {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   /** For the partitions that this broker leads. */
   readonly markers: MarkerWriter;
+  readonly shareCoordinator: ShareCoordinator;
+  readonly shareState: ClusterShareState;
+  readonly latestOffsets: ApiBroker["latestOffsets"];
 }
 
 export function coordinatorsOf(options: CoordinatorsOptions): Coordinators {
   const { replicas, producerIds, configs, publisher, nodeId, others } = options;
   const { clock } = options.runtime;
+  const shareCoordinator = shareCoordinatorOf({
+    ...options,
+    clock,
+    logger: componentLogger(options.logger, "share-coordinator"),
+  });
+  const creation = new CoordinatorTopicCreation(
+    { ...options, config: () => configs.broker },
+    shareStateTopic,
+  );
+  const shareState = new ClusterShareState({
+    clock,
+    nodeId,
+    others,
+    local: shareCoordinator,
+    image: () => publisher.image,
+    createTopic: () => creation.create(),
+  });
   const groups = groupCoordinatorOf({
     ...options,
     logger: componentLogger(options.logger, "group-coordinator"),
@@ -56,11 +85,21 @@ export function coordinatorsOf(options: CoordinatorsOptions): Coordinators {
     }),
     newProducerId,
   });
-  return { groups, transactions, markers };
+  return {
+    groups,
+    transactions,
+    markers,
+    shareCoordinator,
+    shareState,
+    latestOffsets: (topic, partitions) => latestOffsets(options, topic, partitions),
+  };
 }
 
 /** Answers waiting requests, and ends all timers. */
-export function closeCoordinators({ groups, transactions }: Coordinators): void {
+export function closeCoordinators(coordinators: Coordinators): void {
+  const { groups, transactions, shareCoordinator, shareState } = coordinators;
+  shareState.close();
+  shareCoordinator.shards.close();
   groups.shards.close();
   transactions.shards.close();
 }

@@ -96,6 +96,9 @@ const memoryConfigs = {
   "group.consumer.assignment.interval.ms": "0",
   "group.consumer.min.heartbeat.interval.ms": "100",
   "group.consumer.heartbeat.interval.ms": "100",
+  "group.share.assignment.interval.ms": "0",
+  "group.share.min.heartbeat.interval.ms": "100",
+  "group.share.heartbeat.interval.ms": "100",
 } as const;
 
 function inMemory(options: BrokerOptions): BrokerOptions {
@@ -169,9 +172,9 @@ class BrokerStart {
     const { others } = replication;
     const { nodeId } = data.folder;
     const local = { runtime, logger, replicas, publisher, configs, others, nodeId };
-    const coordinators = coordinatorsOf({ ...local, producerIds });
-    this.#undo.push(() => closeCoordinators(coordinators));
     const controller = publishedController(data.controller, publisher);
+    const coordinators = coordinatorsOf({ ...local, producerIds, controller });
+    this.#undo.push(() => closeCoordinators(coordinators));
     const services = new BrokerServices({
       nodeId,
       clusterId: data.folder.clusterId,

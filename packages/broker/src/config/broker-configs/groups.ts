@@ -6,10 +6,10 @@ export const groupConfigs = {
     type: "list",
     default: "classic,consumer",
     valid: { kind: "list-of", values: ["consumer", "classic", "share", "streams"], nonEmpty: true },
-    notYetValues: ["share", "streams"],
+    notYetValues: ["streams"],
     importance: "medium",
     state: "has-effect",
-    doc: "Rebalance protocols that groups can use. Members that use any other protocol are rejected.",
+    doc: "Rebalance protocols that groups can use. Share groups depend only on the `share.version` feature.",
   },
   "group.coordinator.threads": {
     type: "int",

@@ -13,7 +13,8 @@ export interface CoordinatorMachine<State, Rec, Timer, Effect = never> {
    */
   decode(key: Uint8Array, value: Uint8Array | null): Rec | undefined;
   encode(record: Rec): { readonly key: Uint8Array; readonly value: Uint8Array | null };
-  replay(record: Rec): void;
+  /** `offset` is the record's log offset. It is known only during a load. */
+  replay(record: Rec, offset?: number): void;
   /** A record of a transaction whose end marker comes later in the log. */
   replayInTransaction(record: Rec, producerId: number): void;
   replayTransactionEnd(producerId: number, outcome: "COMMIT" | "ABORT"): void;

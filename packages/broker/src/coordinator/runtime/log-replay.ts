@@ -24,11 +24,11 @@ export class LogReplay<State, Rec, Timer, Effect = never> {
       const { key, value } = reader;
       if (key === null) continue;
       if (batch.isControl) this.#marker(batch.producerId, key);
-      else this.#record(batch, key, value);
+      else this.#record(batch, reader.offset, key, value);
     }
   }
 
-  #record(batch: RecordBatch, key: Uint8Array, value: Uint8Array | null): void {
+  #record(batch: RecordBatch, offset: number, key: Uint8Array, value: Uint8Array | null): void {
     const record = this.#machine.decode(key, value);
     if (record === undefined) {
       this.skippedCount += 1;
@@ -36,7 +36,7 @@ export class LogReplay<State, Rec, Timer, Effect = never> {
     }
     this.recordCount += 1;
     if (batch.isTransactional) this.#machine.replayInTransaction(record, batch.producerId);
-    else this.#machine.replay(record);
+    else this.#machine.replay(record, offset);
   }
 
   /** The key of an end marker is a version and a type, two bytes each. */

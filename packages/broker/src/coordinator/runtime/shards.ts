@@ -14,7 +14,7 @@ export interface ShardsOptions<State, Rec, Timer, Effect = never> {
   partitionCount(): number | undefined;
   newMachine(leaderEpoch: number): CoordinatorMachine<State, Rec, Timer, Effect>;
   /** Called with each effect of a shard's operations, once their records are durable. */
-  perform?(effect: Effect, shard: Shard<State, Rec, Timer, Effect>): void;
+  perform?(effect: Effect, shard: Shard<State, Rec, Timer, Effect>, partition: number): void;
 }
 
 /** A partition that this broker leads, and since which leader epoch. */
@@ -68,7 +68,7 @@ export class Shards<State, Rec, Timer, Effect = never> {
       clock,
       logger,
       newMachine: () => options.newMachine(leaderEpoch),
-      perform: (effect) => options.perform?.(effect, shard),
+      perform: (effect) => options.perform?.(effect, shard, partition),
     });
     this.#led.set(partition, { shard, leaderEpoch });
     shard.load();

@@ -1,0 +1,69 @@
+import { apiCall } from "@naru/connection";
+import { apis, errorByCode, type ErrorName } from "@naru/protocol";
+import {
+  decodeListOffsetsResponse,
+  encodeListOffsetsRequest,
+} from "@naru/protocol/messages/list-offsets";
+import { groupBy } from "@naru/runtime";
+import { NO_LEADER } from "../../metadata/partition-image.ts";
+import type { TopicImage } from "../../metadata/topics-image.ts";
+import type { Replicas } from "../../partition/replicas.ts";
+import type { OtherBrokers } from "../other-brokers.ts";
+
+const listOffsetsCall = apiCall(
+  apis.ListOffsets,
+  encodeListOffsetsRequest,
+  decodeListOffsetsResponse,
+);
+const LATEST_TIMESTAMP = -1;
+const CONSUMER_REPLICA_ID = -1;
+
+interface Leaders {
+  readonly nodeId: number;
+  readonly replicas: Replicas;
+  readonly others: OtherBrokers;
+}
+
+type Entry = readonly [partition: number, offset: number | ErrorName];
+
+/** Returns the high watermarks of partitions, with one request to each remote leader. */
+export async function latestOffsets(
+  { nodeId, replicas, others }: Leaders,
+  topic: TopicImage,
+  partitions: readonly number[],
+): Promise<ReadonlyMap<number, number | ErrorName>> {
+  const byLeader = groupBy(partitions, (index) => topic.partitions.get(index)?.leader ?? NO_LEADER);
+  const entries = Array.from(byLeader, async ([leader, indexes]): Promise<Entry[]> => {
+    if (leader === NO_LEADER) return indexes.map((index) => [index, "LEADER_NOT_AVAILABLE"]);
+    if (leader !== nodeId) return requestOffsets(others, leader, topic.name, indexes);
+    return indexes.map((index) => [
+      index,
+      replicas.byId(topic.id, index)?.highWatermark ?? "LEADER_NOT_AVAILABLE",
+    ]);
+  });
+  return new Map((await Promise.all(entries)).flat());
+}
+
+async function requestOffsets(
+  others: OtherBrokers,
+  leader: number,
+  name: string,
+  indexes: readonly number[],
+): Promise<Entry[]> {
+  const partitions = indexes.map((partitionIndex) => ({
+    partitionIndex,
+    timestamp: LATEST_TIMESTAMP,
+  }));
+  try {
+    const { topics } = await others.request(leader, listOffsetsCall, {
+      replicaId: CONSUMER_REPLICA_ID,
+      topics: [{ name, partitions }],
+    });
+    return (topics[0]?.partitions ?? []).map(({ partitionIndex, errorCode, offset }) => [
+      partitionIndex,
+      errorCode === 0 ? offset : errorByCode(errorCode),
+    ]);
+  } catch {
+    return indexes.map((index) => [index, "NETWORK_EXCEPTION"]);
+  }
+}
