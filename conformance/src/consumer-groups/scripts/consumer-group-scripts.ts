@@ -11,13 +11,13 @@ export interface GroupScript {
 /** Every change is a new assignment at once. */
 const atOnce = { "group.consumer.assignment.interval.ms": "0" };
 /** Long enough that nothing here happens after it by chance. */
-const putOff = { "group.consumer.assignment.interval.ms": "1500" };
+const putOff = { "group.consumer.assignment.interval.ms": "3000" };
 const shortLives = {
   ...atOnce,
   "group.consumer.min.heartbeat.interval.ms": "100",
   "group.consumer.heartbeat.interval.ms": "500",
   "group.consumer.min.session.timeout.ms": "1000",
-  "group.consumer.session.timeout.ms": "2000",
+  "group.consumer.session.timeout.ms": "5000",
 };
 const small = { ...atOnce, "group.consumer.max.size": "2" };
 
@@ -56,7 +56,7 @@ const secondMember: GroupScript = {
     await talk.beat("a");
     await talk.beat("b");
     await talk.describe();
-    await talk.pause(1_600);
+    await talk.pause(3_100);
     await talk.beat("a");
     await talk.describe();
     await talk.beat("b");
@@ -65,7 +65,7 @@ const secondMember: GroupScript = {
     await talk.describe();
     await talk.leave("a");
     await talk.beat("b");
-    await talk.pause(1_600);
+    await talk.pause(3_100);
     await settle(talk, "b");
   },
 };
@@ -197,7 +197,6 @@ const topicComes: GroupScript = {
     await talk.join("a", { topics: ["late"] });
     await talk.beat("a");
     await talk.create("late", 2);
-    await talk.pause(300);
     await talk.beat("a");
     await talk.grow("late", 3);
     await talk.beat("a");
@@ -216,7 +215,7 @@ const patterns: GroupScript = {
     await talk.create("orders", 2);
     const pattern = talk.topic("ord.*").replaceAll("-", "[-]");
     await talk.join("a", { pattern });
-    await talk.pause(500);
+    await talk.untilPatternsResolved(1);
     await talk.beat("a");
     await talk.beat("a");
     await talk.describe();
@@ -230,12 +229,12 @@ const patterns: GroupScript = {
     // Within ten seconds of the last time the topics are not looked through again.
     await talk.pause(10_000);
     await talk.beat("b");
-    await talk.pause(500);
+    await talk.untilPatternsResolved(2);
     await settle(talk, "a", "b");
     await talk.create("ordeal", 1);
     await talk.pause(10_500);
     await talk.beat("a");
-    await talk.pause(500);
+    await talk.untilPatternsResolved(3);
     await settle(talk, "a", "b");
     await talk.leave("b");
     await talk.describe();
@@ -247,24 +246,25 @@ const deaths: GroupScript = {
   name: "deaths",
   settings: shortLives,
   async run(talk) {
-    await talk.create("orders", 3);
+    // Enough partitions that b must revoke one for c, and so runs into its rebalance timeout.
+    await talk.create("orders", 6);
     await talk.join("a", { topics: ["orders"] });
-    await talk.join("b", { topics: ["orders"], rebalanceTimeoutMs: 700 });
+    await talk.join("b", { topics: ["orders"], rebalanceTimeoutMs: 2_000 });
     await settle(talk, "a", "b");
-    await talk.pause(1_200);
+    await talk.pause(2_500);
     await talk.beat("a");
-    await talk.pause(1_200);
+    await talk.untilMemberCount(1);
     await talk.beat("a");
     await talk.beat("b");
     await talk.describe();
-    await talk.join("b", { topics: ["orders"], rebalanceTimeoutMs: 700 });
+    await talk.join("b", { topics: ["orders"], rebalanceTimeoutMs: 2_000 });
     await settle(talk, "a", "b");
     // b is to give up a partition, and does not say that it has.
     await talk.join("c", { topics: ["orders"] });
     await settle(talk, "a", "c");
     await talk.beat("b", { says: "nothing" });
     await talk.beat("b", { says: "nothing" });
-    await talk.pause(1_200);
+    await talk.untilMemberCount(2);
     await settle(talk, "a", "c");
     await talk.beat("b");
     await talk.describe();

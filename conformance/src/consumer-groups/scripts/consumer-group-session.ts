@@ -10,7 +10,7 @@ import { groupRecords } from "./group-records.ts";
 const TIMEOUT_MS = 10_000;
 const LATEST = -1;
 /** Kafka notifies its coordinator of a topic change just after it has updated the logs. */
-const HEARD_OF_MS = 300;
+const HEARD_OF_MS = 500;
 const HEARTBEAT_VERSION = 1;
 const COMMIT_VERSION = 9;
 
@@ -113,6 +113,41 @@ export class ConsumerGroupSession {
 
   async pause(ms: number): Promise<void> {
     await timers.setTimeout(ms);
+  }
+
+  /** Waits until the coordinator has written `count` results of regular expressions in total. */
+  async untilPatternsResolved(count: number): Promise<void> {
+    await until("the regular expression", TIMEOUT_MS, async () => {
+      const batches = await groupRecords(this.#connection, this.groupId);
+      const resolved = batches.filter((batch) =>
+        batch.some(
+          ({ type, value }) => type === "ConsumerGroupRegularExpression" && value !== null,
+        ),
+      );
+      return resolved.length >= count ? true : undefined;
+    });
+  }
+
+  /** Waits until the group is listed with the given state or type. */
+  async untilListedAs(stateOrType: string): Promise<void> {
+    await until(`the group to be ${stateOrType}`, TIMEOUT_MS, async () => {
+      const { groups } = await this.#connection.response(groupCalls.list, 5, {});
+      return groups.find(
+        ({ groupId, groupState, groupType }) =>
+          groupId === this.groupId && [groupState, groupType].includes(stateOrType),
+      );
+    });
+  }
+
+  /** Waits until timeouts have reduced the consumer group to `count` members. */
+  async untilMemberCount(count: number): Promise<void> {
+    await until(`${count} members`, TIMEOUT_MS, async () => {
+      const { groups } = await this.#connection.response(groupCalls.describeConsumer, 1, {
+        groupIds: [this.groupId],
+        includeAuthorizedOperations: false,
+      });
+      return groups[0]!.members.length === count ? true : undefined;
+    });
   }
 
   join(name: string, wishes: Wishes): Promise<void> {

@@ -99,7 +99,7 @@ const whileRebalancing: MixedScript = {
     await talk.joinClassicAs("a");
     await talk.sync("a", { a: "orders:0" });
     const waiting = talk.joinClassicAs("b", { waits: true });
-    await talk.pause(500);
+    await talk.untilListedAs("PreparingRebalance");
     await talk.heartbeat("a");
     await talk.join("x", { topics: ["orders"] });
     await waiting;
@@ -148,15 +148,16 @@ const stayingAway: MixedScript = {
     await talk.create("orders", 2);
     await talk.join("x", { topics: ["orders"] });
     await talk.joinClassicAs("a", { rebalanceTimeoutMs: 1_000 });
-    await talk.pause(1_300);
+    await talk.untilMemberCount(1);
     await talk.heartbeat("a");
-    await talk.joinClassicAs("b", { rebalanceTimeoutMs: 1_000 });
+    await talk.joinClassicAs("b", { rebalanceTimeoutMs: 3_000 });
     await talk.sync("b");
     await talk.join("y", { topics: ["orders"] });
     await talk.heartbeat("b");
-    await talk.pause(600);
+    await talk.pause(2_000);
     await talk.heartbeat("b");
-    await talk.pause(600);
+    // Past the first deadline, but before the one that the second heartbeat would have set.
+    await talk.pause(2_000);
     await talk.heartbeat("b");
     await talk.describe();
   },
@@ -170,20 +171,20 @@ const sessions: MixedScript = {
     "group.consumer.min.heartbeat.interval.ms": "100",
     "group.consumer.heartbeat.interval.ms": "500",
     "group.consumer.min.session.timeout.ms": "1000",
-    "group.consumer.session.timeout.ms": "2000",
+    "group.consumer.session.timeout.ms": "4000",
   },
   async run(talk) {
     await talk.create("orders", 2);
     await talk.join("x", { topics: ["orders"] });
-    await talk.joinClassicAs("a", { sessionTimeoutMs: 800 });
+    await talk.joinClassicAs("a", { sessionTimeoutMs: 1_500 });
     await talk.sync("a");
-    await talk.pause(1_000);
+    await talk.untilMemberCount(1);
     await talk.heartbeat("a");
     await talk.beat("x");
     await talk.joinClassicAs("b", { sessionTimeoutMs: 6_000 });
     await talk.sync("b");
     // The last of the consumer protocol dies: a classic group.
-    await talk.pause(2_300);
+    await talk.untilListedAs("classic");
     await talk.heartbeat("b");
     await talk.joinClassicAs("b", { sessionTimeoutMs: 6_000 });
     await talk.sync("b", { b: "orders:0,1" });

@@ -10,6 +10,8 @@ const veiled: Readonly<Record<string, (value: unknown) => unknown>> = {
   commitTimestamp: () => "then",
   currentStateTimestamp: () => "then",
   timestamp: () => "then",
+  assignedPartitions: epochsByPartition,
+  partitionsPendingRevocation: epochsByPartition,
   version: () => "any",
 };
 
@@ -17,7 +19,7 @@ const veiled: Readonly<Record<string, (value: unknown) => unknown>> = {
 export async function groupRecords(
   connection: WireConnection,
   groupId: string,
-): Promise<unknown[][]> {
+): Promise<{ type: string; value: unknown }[][]> {
   const offsets = { topic: "__consumer_offsets", partition: 0 };
   const { bytes } = await fetchBytes(connection, offsets, 0);
   return [...batchesIn(bytes)]
@@ -28,6 +30,17 @@ export async function groupRecords(
         .map(({ type, key, version, value }) => ({ type, key, version, value: plain(value) })),
     )
     .filter((records) => records.length > 0);
+}
+
+/** Kafka writes a member's partitions and their epochs in the order of a hash table. */
+function epochsByPartition(value: unknown): unknown {
+  const topics = value as { partitions: number[]; assignmentEpochs: number[] | null }[];
+  return topics.map(({ partitions, assignmentEpochs, ...topic }) => ({
+    ...topic,
+    partitions: Object.fromEntries(
+      partitions.map((partition, index) => [partition, assignmentEpochs?.[index] ?? null]),
+    ),
+  }));
 }
 
 function isOf(key: object, groupId: string): boolean {
