@@ -86,7 +86,7 @@ class World {
   async settle(): Promise<void> {
     if (this.#clients.size === 0) await this.act({ kind: "classic", name: "a" });
     for (let round = 0; round < 2 * SETTLING_ROUNDS; round += 1) {
-      await this.rig.clock.advance(HEARTBEAT_MS);
+      await this.act({ kind: "advance", ms: HEARTBEAT_MS });
       for (const client of this.#clients.values()) client.beat();
       await this.rig.clock.advance(0);
       this.check();
@@ -144,6 +144,15 @@ function consumer(rig: GroupRig, memberId: string): Client {
   };
 }
 
+/** The group becomes empty between two heartbeats, so its epoch starts again. */
+const expiresWhileSettling: Action[] = [
+  { kind: "consumer", name: "d" },
+  { kind: "die", name: "d" },
+  { kind: "advance", ms: 20_000 },
+  { kind: "classic", name: "a" },
+  { kind: "advance", ms: 20_000 },
+];
+
 // Goal: a group that is converted while members come, go, die and are late keeps its promises.
 // Method: random clients of both protocols; after each action nothing is held twice, epochs only
 // grow, and the log gives the state that is live; in the end each partition is with one of them.
@@ -155,7 +164,7 @@ test("a group with members of both protocols assigns each partition once, and be
       await world.settle();
       assert.deepEqual(world.owned, [0, 1, 2, 3]);
     }),
-    { numRuns: 100 },
+    { numRuns: 100, examples: [[expiresWhileSettling]] },
   );
 });
 
