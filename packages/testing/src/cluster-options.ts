@@ -72,6 +72,10 @@ export function clusterConfig(brokers: number): Config {
     "transaction.state.log.replication.factor": replicas,
     "transaction.state.log.min.isr": inSync,
     "transaction.state.log.num.partitions": 5,
+    "share.coordinator.state.topic.replication.factor": replicas,
+    "share.coordinator.state.topic.min.isr": inSync,
+    "share.coordinator.state.topic.num.partitions": 5,
+    "naru.share.groups.auto.enable": true,
     "group.initial.rebalance.delay.ms": 0,
   };
 }

@@ -37,7 +37,7 @@ export class AutoTopicCreation {
 
   /** Begins to create a topic. */
   begin(name: string, context: RequestContext): void {
-    // `__share_group_state` is not created: this broker does not serve share groups.
+    // `__share_group_state` is created only for a share group: it marks the feature as used.
     if (isInternalTopic(name) && !coordinatorTopics.has(name)) return;
     if (this.#underWay.has(name) || this.#underWay.size >= UNDER_WAY_MAX) return;
     this.#underWay.add(name);

@@ -49,6 +49,8 @@ function rig(groupVersion: number) {
     partitionCount: () => 1,
     config: nothing,
     consumerGroupConfig: nothing,
+    shareGroupConfig: nothing,
+    shareState: { initialize: nothing, delete: nothing },
     topics: nothing,
     newUuid: nothing,
     newShortUuid: nothing,

@@ -8,10 +8,12 @@ import {
   type DeleteGroupsResponseDraft,
 } from "@naru/protocol/messages/delete-groups";
 import { deleteGroup } from "../coordinator/group/requests/delete-group.ts";
+import { deleteShareGroup } from "../coordinator/group/share/share-offsets.ts";
+import type { OperationOutcome } from "../coordinator/group/share/state-operations.ts";
 import { may } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { sendGroupRequest } from "./group-request.ts";
+import { runGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 /** Removes groups without members, with their offsets. */
@@ -48,12 +50,18 @@ async function deleteOne(
   caller: RequestContext,
 ): Promise<ErrorName> {
   if (!may(caller, "DELETE", "GROUP", groupId)) return "GROUP_AUTHORIZATION_FAILED";
-  const response = await sendGroupRequest<ErrorName>(broker, groupId, {
-    run: (context, to) => context.step.reply(to, deleteGroup(context, groupId)),
-    failed: (error) => error,
+  const outcome = await runGroupRequest<OperationOutcome>(broker, groupId, {
+    run: (context, to) => {
+      if (context.state.groups.get(groupId)?.type === "share")
+        deleteShareGroup(context, groupId, to);
+      else context.step.reply(to, { error: deleteGroup(context, groupId), message: null });
+    },
+    failed: (error) => ({ error, message: null }),
   });
+  const result = "error" in outcome ? outcome : outcome.find(({ error }) => error !== "NONE");
+  const response = result?.error ?? "NONE";
   if (response === "NONE") {
     caller.guard.changed(caller, [{ what: "group", name: groupId, before: "Empty", after: null }]);
   }
-  return response ?? "UNKNOWN_SERVER_ERROR";
+  return response;
 }

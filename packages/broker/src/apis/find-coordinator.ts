@@ -4,7 +4,6 @@
 //   v4  several keys in one request (KIP-699)
 //   v5  TRANSACTION_ABORTABLE
 //   v6  share groups (KIP-932)
-// Share groups are refused.
 import { codeOf, type ErrorName } from "@naru/protocol";
 import {
   decodeFindCoordinatorRequest,
@@ -14,40 +13,88 @@ import {
   type FindCoordinatorResponseDraft,
 } from "@naru/protocol/messages/find-coordinator";
 import { authorizationErrors, may } from "../security/access.ts";
+import { CLUSTER_NAME, type AclOperation } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { ClusterView } from "./cluster-view.ts";
 import { CoordinatorTopicCreation } from "./coordinator-topic-creation.ts";
 import { MALFORMED_REQUEST } from "./malformed-request.ts";
 import { offsetsTopic } from "./offsets-topic-creation.ts";
+import { shareStateTopic } from "./share-state-topic-creation.ts";
+import { areShareGroupsEnabled } from "./share-groups-enabled.ts";
 import { transactionTopic } from "./transaction-topic-creation.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<
   ApiBroker,
-  "logger" | "controller" | "groups" | "transactions" | "image" | "config"
+  "logger" | "controller" | "groups" | "transactions" | "shareCoordinator" | "image" | "config"
 >;
 
 const GROUP = 0;
 const TRANSACTION = 1;
+const SHARE = 2;
+const SHARE_SINCE_VERSION = 6;
+/** `<group id>:<topic id>:<partition>`. The group id may contain colons. */
+const SHARE_KEY = /^.+:[\w-]{22}:\d{1,10}$/s;
 const KEYS_SINCE_VERSION = 4;
 
 /** A kind of coordinator: the topic with its state, and the partition for a key. */
 interface Coordination {
   readonly topic: string;
-  readonly resourceType: "GROUP" | "TRANSACTIONAL_ID";
+  readonly resourceType: "GROUP" | "TRANSACTIONAL_ID" | "CLUSTER";
+  readonly keyPattern?: RegExp;
   readonly creation: CoordinatorTopicCreation;
   partitionFor(key: string): number | undefined;
 }
 
 /**
- * Finds the broker that coordinates a group or a transactional id. The first request creates the
- * coordinator's topic.
+ * Finds the broker that coordinates a group, a transactional id or a share partition. The first
+ * request creates the coordinator's topic.
  */
 export function findCoordinatorApi(
   broker: Broker,
 ): Api<FindCoordinatorRequest, FindCoordinatorResponseDraft> {
-  const byKeyType: ReadonlyMap<number, Coordination> = new Map([
+  const byKeyType = coordinations(broker);
+  return {
+    key: 10,
+    name: "FindCoordinator",
+    minVersion: 0,
+    maxVersion: 6,
+    needs: [
+      inHandler("DESCRIBE", "GROUP"),
+      inHandler("DESCRIBE", "TRANSACTIONAL_ID", "instead, for a transaction coordinator"),
+      inHandler("CLUSTER_ACTION", "CLUSTER", "instead, for a share coordinator"),
+    ],
+    decode: decodeFindCoordinatorRequest,
+    handle: (request, context) => {
+      const kind = byKeyType.get(request.keyType);
+      if (
+        kind === undefined ||
+        (request.keyType === SHARE && context.apiVersion < SHARE_SINCE_VERSION)
+      ) {
+        const refused = (key: string): Coordinator =>
+          failed(key, "INVALID_REQUEST", MALFORMED_REQUEST);
+        return inVersion(request, context, refused);
+      }
+      const find = (): FindCoordinatorResponseDraft => response(broker, kind, { request, context });
+      if (request.keyType === SHARE && !areShareGroupsEnabled(broker)) return find();
+      const isMissing = broker.image().topics.byName(kind.topic) === undefined;
+      const keys =
+        context.apiVersion < KEYS_SINCE_VERSION ? [request.key] : request.coordinatorKeys;
+      const isAllowed = (key: string): boolean =>
+        context.access.allows(...permissionFor(kind, key)) && kind.keyPattern?.test(key) !== false;
+      return isMissing && keys.some(isAllowed) ? kind.creation.create().then(find) : find();
+    },
+    encode: encodeFindCoordinatorResponse,
+    failed: (request, error, message) => {
+      const apiVersion = request.coordinatorKeys.length > 0 ? KEYS_SINCE_VERSION : 0;
+      return inVersion(request, { apiVersion }, (key) => failed(key, error, message));
+    },
+  };
+}
+
+function coordinations(broker: Broker): ReadonlyMap<number, Coordination> {
+  return new Map([
     [
       GROUP,
       {
@@ -66,39 +113,17 @@ export function findCoordinatorApi(
         partitionFor: (key) => broker.transactions.shards.partitionFor(key),
       },
     ],
-  ]);
-  return {
-    key: 10,
-    name: "FindCoordinator",
-    minVersion: 0,
-    maxVersion: 6,
-    gaps: ["Share group lookups fail with error 42 (INVALID_REQUEST)."],
-    needs: [
-      inHandler("DESCRIBE", "GROUP"),
-      inHandler("DESCRIBE", "TRANSACTIONAL_ID", "instead, for a transaction coordinator"),
+    [
+      SHARE,
+      {
+        topic: shareStateTopic.name,
+        resourceType: "CLUSTER",
+        keyPattern: SHARE_KEY,
+        creation: new CoordinatorTopicCreation(broker, shareStateTopic),
+        partitionFor: (key) => broker.shareCoordinator.shards.partitionFor(key),
+      },
     ],
-    decode: decodeFindCoordinatorRequest,
-    handle: (request, context) => {
-      const kind = byKeyType.get(request.keyType);
-      if (kind === undefined) {
-        const refused = (key: string): Coordinator =>
-          failed(key, "INVALID_REQUEST", MALFORMED_REQUEST);
-        return inVersion(request, context, refused);
-      }
-      const find = (): FindCoordinatorResponseDraft => response(broker, kind, { request, context });
-      const isMissing = broker.image().topics.byName(kind.topic) === undefined;
-      const keys =
-        context.apiVersion < KEYS_SINCE_VERSION ? [request.key] : request.coordinatorKeys;
-      const isAllowed = (key: string): boolean =>
-        context.access.allows("DESCRIBE", kind.resourceType, key);
-      return isMissing && keys.some(isAllowed) ? kind.creation.create().then(find) : find();
-    },
-    encode: encodeFindCoordinatorResponse,
-    failed: (request, error, message) => {
-      const apiVersion = request.coordinatorKeys.length > 0 ? KEYS_SINCE_VERSION : 0;
-      return inVersion(request, { apiVersion }, (key) => failed(key, error, message));
-    },
-  };
+  ]);
 }
 
 function response(
@@ -108,14 +133,24 @@ function response(
 ): FindCoordinatorResponseDraft {
   const view = new ClusterView(broker.image(), call.context.listenerName);
   return inVersion(call.request, call.context, (key) => {
-    if (may(call.context, "DESCRIBE", kind.resourceType, key))
-      return coordinatorOf(view, kind, key);
+    if (may(call.context, ...permissionFor(kind, key))) return coordinatorOf(view, kind, key);
     const { error, message } = authorizationErrors[kind.resourceType];
     return failed(key, error, call.context.apiVersion < KEYS_SINCE_VERSION ? message : "");
   });
 }
 
+function permissionFor(
+  { resourceType }: Coordination,
+  key: string,
+): [AclOperation, Coordination["resourceType"], string] {
+  return resourceType === "CLUSTER"
+    ? ["CLUSTER_ACTION", resourceType, CLUSTER_NAME]
+    : ["DESCRIBE", resourceType, key];
+}
+
 function coordinatorOf(view: ClusterView, kind: Coordination, key: string): Coordinator {
+  if (kind.keyPattern?.test(key) === false)
+    return failed(key, "INVALID_REQUEST", MALFORMED_REQUEST);
   const topic = view.image.topics.byName(kind.topic);
   const partition = kind.partitionFor(key);
   const leader = partition === undefined ? undefined : topic?.partitions.get(partition)?.leader;

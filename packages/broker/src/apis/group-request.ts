@@ -15,3 +15,14 @@ export function sendGroupRequest<Response>(
   groups.shards.run(groupId, { ...request, done: (response) => later.resolve(response) });
   return later;
 }
+
+/** Like `sendGroupRequest`, for a handler that awaits the result. */
+export function runGroupRequest<Response>(
+  { groups }: Pick<ApiBroker, "groups">,
+  groupId: string,
+  request: Omit<GroupRequest<Response>, "done">,
+): Promise<Response> {
+  return new Promise((resolve) => {
+    groups.shards.run(groupId, { ...request, done: resolve });
+  });
+}

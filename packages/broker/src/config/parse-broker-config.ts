@@ -73,6 +73,7 @@ function withRoleDefaults(given: ReadonlyMap<string, string>): ReadonlyMap<strin
     ["transaction.state.log.min.isr", "2"],
     ["share.coordinator.state.topic.replication.factor", "3"],
     ["share.coordinator.state.topic.min.isr", "2"],
+    ["naru.share.groups.auto.enable", "false"],
     ...given,
   ]);
 }

@@ -67,6 +67,7 @@ export function coordinatorsOf(options: CoordinatorsOptions): Coordinators {
   });
   const groups = groupCoordinatorOf({
     ...options,
+    shareState,
     logger: componentLogger(options.logger, "group-coordinator"),
   });
   const markers = new PartitionMarkers({ replicas, groups, clock });

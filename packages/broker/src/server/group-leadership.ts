@@ -3,6 +3,7 @@ import type { Logger, Runtime } from "@naru/runtime";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import type { GroupConfig, MigrationPolicy } from "../coordinator/group/group-config.ts";
 import { GroupCoordinator } from "../coordinator/group/group-coordinator.ts";
+import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
@@ -19,6 +20,7 @@ export interface GroupLeadershipOptions {
   readonly replicas: Replicas;
   readonly publisher: MetadataPublisher;
   readonly configs: ClusterConfigs;
+  readonly shareState: ShareStatePersister;
 }
 
 /**
@@ -38,6 +40,8 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
     newShortUuid: () => randomUuid(random),
     topics: () => topics.view(publisher.image),
     consumerGroupConfig: (groupId) => configs.consumerGroup(groupId),
+    shareGroupConfig: (groupId) => configs.shareGroup(groupId),
+    shareState: options.shareState,
     partitionCount: () => publisher.image.topics.byName(OFFSETS_TOPIC)?.partitions.size,
     config: () => {
       if (known.of !== configs.broker) known = knownConfig(configs.broker);
@@ -76,5 +80,8 @@ function groupConfigOf(config: BrokerConfig): GroupConfig {
     consumerAssignors: [firstAssignor, ...otherAssignors],
     consumerRegexRefreshIntervalMs: config.groupConsumerRegexRefreshIntervalMs,
     consumerMigrationPolicy: policy.toUpperCase() as MigrationPolicy,
+    shareGroupSizeMax: config.groupShareMaxSize,
+    shareAssignor: config.groupShareAssignors[0]!,
+    shareInitializeRetryIntervalMs: config.groupShareInitializeRetryIntervalMs,
   };
 }

@@ -196,6 +196,9 @@ function replicaSettings(brokers: number): string[] {
     `offsets.topic.replication.factor=${replicas}`,
     `transaction.state.log.replication.factor=${replicas}`,
     `transaction.state.log.min.isr=${inSync}`,
+    `share.coordinator.state.topic.replication.factor=${replicas}`,
+    `share.coordinator.state.topic.min.isr=${inSync}`,
+    "naru.share.groups.auto.enable=true",
   ];
 }
 

@@ -129,4 +129,13 @@ export const naruConfigs = {
       "without waiting for broker.session.timeout.ms. This applies when the broker's " +
       "connection has closed and its port refuses new connections.",
   },
+  "naru.share.groups.auto.enable": {
+    type: "boolean",
+    default: "true",
+    importance: "medium",
+    state: "has-effect",
+    doc:
+      "Whether the broker upgrades the `share.version` feature to 1 when the cluster's first share " +
+      "group is created. With `process.roles=broker`, the default is false.",
+  },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -13,9 +13,13 @@ export interface GroupConfig {
   readonly consumerAssignors: readonly [string, ...string[]];
   readonly consumerRegexRefreshIntervalMs: number;
   readonly consumerMigrationPolicy: MigrationPolicy;
+  readonly shareGroupSizeMax: number;
+  readonly shareAssignor: string;
+  /** Maximum backoff between attempts to initialize share partitions. */
+  readonly shareInitializeRetryIntervalMs: number;
 }
 
-/** Settings that a consumer group may override; else the broker's apply. */
+/** Settings that a consumer or share group may override; else the broker's apply. */
 export interface ConsumerGroupConfig {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;

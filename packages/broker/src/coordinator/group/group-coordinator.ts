@@ -2,33 +2,38 @@ import type { ErrorName } from "@naru/protocol";
 import type { Clock, Logger } from "@naru/runtime";
 import { OFFSETS_TOPIC } from "../../metadata/internal-topics.ts";
 import type { EndMarker } from "../runtime/coordinator-log.ts";
-import type { ShardRequest } from "../runtime/shard.ts";
+import type { Shard, ShardRequest } from "../runtime/shard.ts";
 import { Shards } from "../runtime/shards.ts";
+import type { ShareStatePersister } from "../share/share-state-persister.ts";
 import { topicsChanged } from "./consumer/group-epoch.ts";
 import { GroupMachine } from "./group-machine.ts";
 import type { GroupShardOptions, GroupShardState } from "./group-shard-state.ts";
 import type { GroupRecord } from "./group-step.ts";
 import type { GroupTimer } from "./group-timer.ts";
 import { deleteOffsetsOfTopics } from "./offsets/delete-offsets.ts";
+import { completeOperation } from "./share/complete-operation.ts";
+import { removeDeletedTopics, type StateOperation } from "./share/state-operations.ts";
 
 /** A request to the shard of one group. */
 export type GroupRequest<Response> = ShardRequest<
   GroupShardState,
   GroupRecord,
   GroupTimer,
-  Response
+  Response,
+  StateOperation
 >;
 
 export interface GroupCoordinatorOptions extends GroupShardOptions {
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly shareState: Pick<ShareStatePersister, "initialize" | "delete">;
   /** How many partitions `__consumer_offsets` has; undefined before it exists. */
   partitionCount(): number | undefined;
 }
 
 /** The group coordinator of this broker. */
 export class GroupCoordinator {
-  readonly shards: Shards<GroupShardState, GroupRecord, GroupTimer>;
+  readonly shards: Shards<GroupShardState, GroupRecord, GroupTimer, StateOperation>;
 
   constructor(options: GroupCoordinatorOptions) {
     const { clock, logger } = options;
@@ -38,6 +43,7 @@ export class GroupCoordinator {
       logger,
       partitionCount: () => options.partitionCount(),
       newMachine: () => new GroupMachine(options),
+      perform: (operation, shard) => void perform(options, operation, shard),
     });
   }
 
@@ -57,9 +63,40 @@ export class GroupCoordinator {
   /** Topics were deleted: the offsets committed for them are deleted, too. */
   topicsDeleted(topics: ReadonlySet<string>): void {
     this.shards.runOnAll({
-      run: (context) => deleteOffsetsOfTopics(context, topics),
+      run: (context) => {
+        deleteOffsetsOfTopics(context, topics);
+        for (const group of context.state.groups.values()) {
+          if (group.type === "share") removeDeletedTopics(context, group);
+        }
+      },
       failed: () => {},
       done: () => {},
     });
   }
+}
+
+/** Sends an operation to the share coordinator, and returns the results to the shard. */
+async function perform(
+  { shareState }: GroupCoordinatorOptions,
+  operation: StateOperation,
+  shard: Shard<GroupShardState, GroupRecord, GroupTimer, StateOperation>,
+): Promise<void> {
+  const { kind, groupId, stateEpoch } = operation;
+  const calls = operation.partitions.map(async (each) => {
+    const { topicId, partition, startOffset } = each;
+    const key = { groupId, topicId, partition };
+    const result = await (kind === "initialize"
+      ? shareState.initialize(key, { stateEpoch, startOffset })
+      : shareState.delete(key));
+    return { ...each, ...result };
+  });
+  const results = await Promise.all(calls);
+  shard.run<void>({
+    run: (context, to) => {
+      completeOperation(context, operation, results);
+      context.step.reply(to, undefined);
+    },
+    failed: () => {},
+    done: () => {},
+  });
 }

@@ -18,9 +18,14 @@ import { GroupShardState, type GroupShardOptions } from "./group-shard-state.ts"
 import type { GroupContext, GroupRecord, GroupStep } from "./group-step.ts";
 import { timerKeys, type GroupTimer } from "./group-timer.ts";
 import { expireOffsets } from "./offsets/expire-offsets.ts";
+import { isShareGroupRecord, replayShareGroup } from "./share/replay-share-group.ts";
+import { resumeShareGroup, shareTimerExpired } from "./share/share-heartbeat.ts";
+import type { StateOperation } from "./share/state-operations.ts";
 
-/** Offsets (old and new form), classic groups, consumer groups. Type 4 is only ever removed. */
-const servedTypes: ReadonlySet<number> = new Set([0, 1, 2, 3, 4, 5, 6, 7, 8, 16]);
+/** Offsets (old and new form), classic, consumer and share groups. Type 4 is only ever removed. */
+const servedTypes: ReadonlySet<number> = new Set([
+  0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 12, 13, 14, 15, 16,
+]);
 /** Records whose value holds bytes of a classic group's members, which must be copied. */
 const typesWithBytes: ReadonlySet<number> = new Set([2, 5]);
 
@@ -31,7 +36,12 @@ const writer = new Writer(8_192);
  * One partition of `__consumer_offsets`: replays records into its state, and calls the rules for
  * timers and for the end of a load. Requests call their rules themselves, see `requests/`.
  */
-export class GroupMachine implements CoordinatorMachine<GroupShardState, GroupRecord, GroupTimer> {
+export class GroupMachine implements CoordinatorMachine<
+  GroupShardState,
+  GroupRecord,
+  GroupTimer,
+  StateOperation
+> {
   readonly state: GroupShardState;
   /** The consumer group that the previous record removed. A downgrade recreates it as classic. */
   #removedGroupId: string | undefined;
@@ -57,6 +67,7 @@ export class GroupMachine implements CoordinatorMachine<GroupShardState, GroupRe
     const removedGroupId = this.#removedGroupId;
     this.#removedGroupId = undefined;
     if (isConsumerGroupRecord(record)) return this.#replayConsumerGroup(record);
+    if (isShareGroupRecord(record)) return replayShareGroup(state, record);
     switch (record.type) {
       case "OffsetCommit":
       case "LegacyOffsetCommit":
@@ -105,6 +116,7 @@ export class GroupMachine implements CoordinatorMachine<GroupShardState, GroupRe
     const context = { state: this.state, step };
     for (const group of this.state.groups.values()) {
       if (group.type === "classic") resumeClassicGroup(context, group);
+      else if (group.type === "share") resumeShareGroup(context, group);
       else resumeConsumerGroup(context, group);
     }
     armExpiry(context);
@@ -120,6 +132,7 @@ export class GroupMachine implements CoordinatorMachine<GroupShardState, GroupRe
     const group = this.state.groups.get(timer.groupId);
     if (group?.type === "classic") classicTimerExpired(context, group, timer);
     else if (group?.type === "consumer") consumerTimerExpired(context, group, timer);
+    else if (group?.type === "share") shareTimerExpired(context, group, timer);
   }
 
   #replayConsumerGroup(record: ConsumerGroupRecord): void {

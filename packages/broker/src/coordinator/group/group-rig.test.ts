@@ -20,9 +20,16 @@ import type { GroupTimer } from "./group-timer.ts";
 import type { Group } from "./group.ts";
 import { joinGroup } from "./requests/join-group.ts";
 import { syncGroup } from "./requests/sync-group.ts";
+import type { StateOperation } from "./share/state-operations.ts";
 import { TopicsRig } from "./topics-rig.test.ts";
 
-type Request<Response> = ShardRequest<GroupShardState, GroupRecord, GroupTimer, Response>;
+type Request<Response> = ShardRequest<
+  GroupShardState,
+  GroupRecord,
+  GroupTimer,
+  Response,
+  StateOperation
+>;
 
 /** A log in memory, whose appends are durable at once, when the test says so, or never. */
 export class MemoryLog implements CoordinatorLog {
@@ -96,6 +103,9 @@ export class GroupRig {
     consumerAssignors: ["uniform", "range"],
     consumerRegexRefreshIntervalMs: 600_000,
     consumerMigrationPolicy: "BIDIRECTIONAL",
+    shareGroupSizeMax: 100,
+    shareAssignor: "simple",
+    shareInitializeRetryIntervalMs: 30_000,
   };
   readonly consumerConfig: { -readonly [Key in keyof ConsumerGroupConfig]: number } = {
     sessionTimeoutMs: 45_000,
@@ -103,6 +113,8 @@ export class GroupRig {
     assignmentIntervalMs: 1_000,
   };
   readonly topics = new TopicsRig();
+  /** Operations for the share coordinator that the test has not completed yet. */
+  readonly operations: StateOperation[] = [];
   #ids = 0;
   shard = this.#newShard();
 
@@ -227,17 +239,19 @@ export class GroupRig {
         return `member-${this.#ids}`;
       },
       consumerGroupConfig: () => this.consumerConfig,
+      shareGroupConfig: () => this.consumerConfig,
       topics: () => this.topics,
     });
   }
 
-  #newShard(): Shard<GroupShardState, GroupRecord, GroupTimer> {
+  #newShard(): Shard<GroupShardState, GroupRecord, GroupTimer, StateOperation> {
     return new Shard({
       name: "groups-0",
       log: this.log,
       clock: this.clock,
       logger: { ...silentLogger, error: (what) => assert.fail(what) },
       newMachine: () => this.#newMachine(),
+      perform: (operation) => this.operations.push(operation),
     });
   }
 }
@@ -250,6 +264,10 @@ export function recordsOf(bytes: Uint8Array): GroupRecord[] {
 }
 
 function durableOf(group: Group): unknown {
+  if (group.type === "share") {
+    const { groupEpoch, metadataHash, assignmentEpoch, members, targets, stateTopics } = group;
+    return { groupEpoch, metadataHash, assignmentEpoch, members, targets, stateTopics };
+  }
   return group.type === "classic" ? durableClassic(group) : durableConsumer(group);
 }
 

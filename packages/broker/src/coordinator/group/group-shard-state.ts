@@ -3,12 +3,14 @@ import { ConsumerGroup } from "./consumer/consumer-group.ts";
 import type { ConsumerGroupConfig, GroupConfig } from "./group-config.ts";
 import type { Group } from "./group.ts";
 import { OffsetStore } from "./offsets/offset-store.ts";
+import { ShareGroup } from "./share/share-group.ts";
 import type { TopicsView } from "./topics-view.ts";
 
 /** What the group coordinator needs of its broker. */
 export interface GroupShardOptions {
   config(): GroupConfig;
   consumerGroupConfig(groupId: string): ConsumerGroupConfig;
+  shareGroupConfig(groupId: string): ConsumerGroupConfig;
   topics(): TopicsView;
   /** A random part for the id of a new member of a classic group. */
   newUuid(): string;
@@ -38,6 +40,10 @@ export class GroupShardState {
     return this.#options.consumerGroupConfig(groupId);
   }
 
+  shareGroupConfig(groupId: string): ConsumerGroupConfig {
+    return this.#options.shareGroupConfig(groupId);
+  }
+
   get topics(): TopicsView {
     return this.#options.topics();
   }
@@ -51,7 +57,7 @@ export class GroupShardState {
     return `${prefix}-${this.#options.newUuid()}`;
   }
 
-  /** The group, of either type. A group that does not exist yet is created as a classic one. */
+  /** The group, of any type. A group that does not exist yet is created as a classic one. */
   groupOf(groupId: string): Group {
     return this.groups.get(groupId) ?? this.classicGroupOf(groupId);
   }
@@ -63,6 +69,15 @@ export class GroupShardState {
     const consumer = new ConsumerGroup(groupId);
     this.groups.set(groupId, consumer);
     return consumer;
+  }
+
+  /** Returns the share group with an id, and creates an empty one if there is none. */
+  shareGroupOf(groupId: string): ShareGroup {
+    const group = this.groups.get(groupId);
+    if (group?.type === "share") return group;
+    const share = new ShareGroup(groupId);
+    this.groups.set(groupId, share);
+    return share;
   }
 
   /** The classic group with an id; an empty one is created when there is none yet. */

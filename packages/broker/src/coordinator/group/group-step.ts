@@ -2,11 +2,12 @@ import type { GroupRecordDraft } from "@naru/protocol/messages/group-records";
 import type { Step } from "../runtime/step.ts";
 import type { GroupShardState } from "./group-shard-state.ts";
 import type { GroupTimer } from "./group-timer.ts";
+import type { StateOperation } from "./share/state-operations.ts";
 
 /** A record of `__consumer_offsets`. */
 export type GroupRecord = GroupRecordDraft;
 /** One operation on a shard of `__consumer_offsets`. */
-export type GroupStep = Step<GroupRecord, GroupTimer>;
+export type GroupStep = Step<GroupRecord, GroupTimer, StateOperation>;
 
 /** What a rule of the group coordinator works with. */
 export interface GroupContext {

@@ -5,7 +5,7 @@ export type GroupTimer =
    * it.
    */
   | { readonly kind: "session"; readonly groupId: string; readonly memberId: string }
-  /** The rebalance completes without the members that have not joined. */
+  /** The waiting joins complete, without the missing members or uninitialized partitions. */
   | { readonly kind: "join"; readonly groupId: string }
   /**
    * The first rebalance of an empty group waits again if members have joined; `remainingMs` is the
@@ -27,6 +27,8 @@ export type GroupTimer =
   | { readonly kind: "member-sync"; readonly groupId: string; readonly memberId: string }
   /** Looks for the topics that match the patterns of a consumer group. */
   | { readonly kind: "resolve-patterns"; readonly groupId: string }
+  /** A share group retries the initialization of its partitions. */
+  | { readonly kind: "initialize"; readonly groupId: string }
   | { readonly kind: "expire-offsets" };
 
 export interface RevocationTimer {
@@ -56,5 +58,6 @@ export const timerKeys = {
   memberSync: (groupId: string, memberId: string): string =>
     ["member-sync", groupId, memberId].join(SEPARATOR),
   resolvePatterns: (groupId: string): string => ["resolve-patterns", groupId].join(SEPARATOR),
+  initialize: (groupId: string): string => ["initialize", groupId].join(SEPARATOR),
   expireOffsets: "expire-offsets",
 } as const;

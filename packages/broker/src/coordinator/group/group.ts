@@ -1,5 +1,6 @@
 import type { ClassicGroup } from "./classic/classic-group.ts";
 import type { ConsumerGroup } from "./consumer/consumer-group.ts";
+import type { ShareGroup } from "./share/share-group.ts";
 
-/** A group of either protocol; `type` has the names that ListGroups uses. */
-export type Group = ClassicGroup | ConsumerGroup;
+/** A group of any protocol; `type` has the names that ListGroups uses. */
+export type Group = ClassicGroup | ConsumerGroup | ShareGroup;

@@ -10,6 +10,6 @@ export function isMemberAhead(
   generationIdOrMemberEpoch: number,
 ): boolean {
   const group = groups.get(groupId);
-  const reached = group?.type === "consumer" ? group.groupEpoch : (group?.generationId ?? 0);
+  const reached = group?.type === "classic" ? group.generationId : (group?.groupEpoch ?? 0);
   return generationIdOrMemberEpoch > reached;
 }

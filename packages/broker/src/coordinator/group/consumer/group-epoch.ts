@@ -37,7 +37,7 @@ export function refreshGroupEpoch(
 /** Topics were created, deleted or have grown: groups that read them compute their hash again. */
 export function topicsChanged({ groups }: GroupShardState, topics: ReadonlySet<string>): void {
   for (const group of groups.values()) {
-    if (group.type !== "consumer" || group.isMetadataStale) continue;
+    if (group.type === "classic" || group.isMetadataStale) continue;
     for (const topic of topics) {
       if (group.isSubscribedTo(topic)) group.isMetadataStale = true;
     }

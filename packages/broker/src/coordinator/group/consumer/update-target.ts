@@ -25,7 +25,7 @@ export function updateTarget({ state, step }: GroupContext, group: ConsumerGroup
   for (const memberId of group.members.keys()) {
     const target = assigned.get(memberId) ?? nothing;
     const before = group.targets.get(memberId);
-    if (before === undefined || !isSame(before, target)) {
+    if (before === undefined || !isSameAssignment(before, target)) {
       step.write(targetRecord(groupId, memberId, target));
     }
   }
@@ -77,7 +77,8 @@ function groupToAssign(state: GroupShardState, group: ConsumerGroup): GroupToAss
   };
 }
 
-function isSame(a: PartitionsByTopic, b: PartitionsByTopic): boolean {
+/** Returns whether two assignments contain the same partitions. */
+export function isSameAssignment(a: PartitionsByTopic, b: PartitionsByTopic): boolean {
   if (a.size !== b.size) return false;
   for (const [topicId, partitions] of a) {
     const others = b.get(topicId);

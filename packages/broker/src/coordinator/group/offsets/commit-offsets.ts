@@ -85,6 +85,7 @@ export function failedCommit(
 function commitError(state: GroupShardState, call: OffsetCommitCall): ErrorName | undefined {
   const { groupId, generationIdOrMemberEpoch } = call.request;
   const group = state.groups.get(groupId);
+  if (group?.type === "share") return "GROUP_ID_NOT_FOUND";
   const isEmpty = group === undefined || group.state === "Empty";
   // The request comes from the admin client, or from a consumer that assigns its own partitions.
   if (generationIdOrMemberEpoch < 0 && isEmpty) return undefined;

@@ -5,6 +5,7 @@ import type {
   TxnOffsetCommitResponseDraft,
 } from "@naru/protocol/messages/txn-offset-commit";
 import type { ReplyTo } from "../../runtime/step.ts";
+import type { ClassicGroup } from "../classic/classic-group.ts";
 import { memberError } from "../classic/member-error.ts";
 import { consumerTransactionalCommitError } from "../consumer/check-commit.ts";
 import type { GroupShardState } from "../group-shard-state.ts";
@@ -73,12 +74,20 @@ function transactionalCommitError(
   state: GroupShardState,
   request: TxnOffsetCommitRequest,
 ): ErrorName | undefined {
-  const { groupId, memberId, groupInstanceId, generationId } = request;
+  const { groupId, generationId } = request;
   const group = state.groups.get(groupId);
   if (group === undefined) return generationId < 0 ? undefined : "ILLEGAL_GENERATION";
+  if (group.type === "share") return "GROUP_ID_NOT_FOUND";
   if (group.type === "consumer") {
     return consumerTransactionalCommitError(state, group, request);
   }
+  return classicCommitError(group, request);
+}
+
+function classicCommitError(
+  group: ClassicGroup,
+  { memberId, groupInstanceId, generationId }: TxnOffsetCommitRequest,
+): ErrorName | undefined {
   if (generationId < 0 && group.state === "Empty") return undefined;
   if (generationId < 0 && memberId === "" && groupInstanceId === null) return undefined;
   const error = memberError(group, { memberId, groupInstanceId });

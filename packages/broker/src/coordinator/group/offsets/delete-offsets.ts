@@ -14,7 +14,7 @@ export function deleteOffsets(
 ): void {
   const { groupId } = request;
   const group = state.groups.get(groupId);
-  if (group === undefined) {
+  if (group === undefined || group.type === "share") {
     step.reply(to, failedOffsetDelete("GROUP_ID_NOT_FOUND"));
     return;
   }

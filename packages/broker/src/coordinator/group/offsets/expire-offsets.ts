@@ -10,13 +10,13 @@ import { offsetTombstone } from "./delete-offsets.ts";
  *
  * The retention of an offset begins with its commit. In a classic group that had members it begins
  * when the last member left, so that offsets are kept while the group is in use. Offsets of topics
- * that members subscribe to never expire.
+ * that members subscribe to never expire. Neither do share groups.
  */
 export function expireOffsets(context: GroupContext): void {
   const { state, step } = context;
   step.isDivisible = true;
   for (const group of state.groups.values()) {
-    expireGroup(context, group);
+    if (group.type !== "share") expireGroup(context, group);
   }
 }
 

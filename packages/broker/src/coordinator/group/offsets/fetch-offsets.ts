@@ -42,6 +42,7 @@ export function fetchError(
   },
 ): ErrorName | undefined {
   const group = groups.get(sender.groupId);
+  if (group?.type === "share") return "GROUP_ID_NOT_FOUND";
   return group?.type === "consumer" ? consumerFetchError(group, sender) : undefined;
 }
 

@@ -42,7 +42,7 @@ function joinOrStay(context: GroupContext, call: ConsumerHeartbeatCall): Respons
   const { groupId, memberEpoch } = call.request;
   const existing = context.state.groups.get(groupId);
   if (existing?.type === "consumer") return heartbeatIn(context, existing, call);
-  if (memberEpoch !== JOIN_EPOCH) {
+  if (memberEpoch !== JOIN_EPOCH || existing?.type === "share") {
     const message =
       existing === undefined
         ? `Consumer group ${groupId} not found.`

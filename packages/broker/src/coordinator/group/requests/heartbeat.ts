@@ -17,7 +17,7 @@ export function heartbeat(
 
 function heartbeatError(context: GroupContext, request: HeartbeatRequest): ErrorName {
   const group = context.state.groups.get(request.groupId);
-  if (group === undefined) return "UNKNOWN_MEMBER_ID";
+  if (group === undefined || group.type === "share") return "UNKNOWN_MEMBER_ID";
   return group.type === "consumer"
     ? heartbeatInConsumerGroup(context, group, request)
     : heartbeatInClassicGroup(context.step, group, request);

@@ -11,6 +11,9 @@ import { removeEmptyGroup } from "../remove-empty-group.ts";
 export function joinGroup(context: GroupContext, call: JoinCall): void {
   const { groupId, memberId } = call.request;
   const existing = context.state.groups.get(groupId);
+  if (existing?.type === "share") {
+    return context.step.reply(call.to, failedJoin(memberId, "INCONSISTENT_GROUP_PROTOCOL"));
+  }
   if (existing?.type === "consumer" && existing.state !== "Empty") {
     return joinConsumerGroup(context, existing, call);
   }

@@ -15,7 +15,7 @@ export function leaveGroup(context: GroupContext, { groupId, leavers, to }: Leav
   const group = context.state.groups.get(groupId);
   if (group?.type === "classic") return leaveClassicGroup(context, group, leavers, to);
   const errors =
-    group === undefined
+    group === undefined || group.type === "share"
       ? leavers.map(() => "UNKNOWN_MEMBER_ID" as const)
       : leaveConsumerGroup(context, group, leavers);
   context.step.reply(to, leaveResponse(leavers, errors));

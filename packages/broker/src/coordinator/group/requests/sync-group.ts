@@ -6,7 +6,8 @@ import type { GroupContext } from "../group-step.ts";
 export function syncGroup(context: GroupContext, call: SyncCall): void {
   const { state, step } = context;
   const group = state.groups.get(call.request.groupId);
-  if (group === undefined) return step.reply(call.to, failedSync("UNKNOWN_MEMBER_ID"));
+  if (group === undefined || group.type === "share")
+    return step.reply(call.to, failedSync("UNKNOWN_MEMBER_ID"));
   if (group.type === "classic") return syncClassicGroup(context, group, call);
   const response = syncInConsumerGroup(context, group, call.request);
   step.reply(call.to, "error" in response ? failedSync(response.error) : response);

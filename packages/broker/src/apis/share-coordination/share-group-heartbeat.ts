@@ -1,0 +1,61 @@
+// ShareGroupHeartbeat, api key 76, version 1 (KIP-932).
+import type { ErrorName } from "@naru/protocol";
+import {
+  decodeShareGroupHeartbeatRequest,
+  encodeShareGroupHeartbeatResponse,
+  type ShareGroupHeartbeatRequest,
+  type ShareGroupHeartbeatResponseDraft as Response,
+} from "@naru/protocol/messages/share-group-heartbeat";
+import { isAboutMembers } from "../../coordinator/group/group-step.ts";
+import { isMemberAhead } from "../../coordinator/group/member-ahead.ts";
+import { failedHeartbeat } from "../../coordinator/group/requests/consumer-group-heartbeat.ts";
+import { shareHeartbeatProblem } from "../../coordinator/group/share/check-share-heartbeat.ts";
+import { shareGroupHeartbeat } from "../../coordinator/group/share/share-heartbeat.ts";
+import { may } from "../../security/access.ts";
+import { inHandler, onGroup } from "../../security/needs.ts";
+import type { ApiBroker } from "../api-broker.ts";
+import type { Api } from "../api.ts";
+import { runGroupRequest } from "../group-request.ts";
+import type { ShareFeature } from "./share-feature.ts";
+
+/** Lets a member join, stay in or leave a share group, and returns its assignment. */
+export function shareGroupHeartbeatApi(
+  broker: Pick<ApiBroker, "groups">,
+  feature: ShareFeature,
+): Api<ShareGroupHeartbeatRequest, Response> {
+  return {
+    key: 76,
+    name: "ShareGroupHeartbeat",
+    minVersion: 1,
+    maxVersion: 1,
+    needs: [onGroup("READ"), inHandler("DESCRIBE", "TOPIC", "for every subscribed topic")],
+    decode: decodeShareGroupHeartbeatRequest,
+    handle: async (request, caller) => {
+      const { groupId, memberEpoch, subscribedTopicNames } = request;
+      if (!(subscribedTopicNames ?? []).every((topic) => may(caller, "DESCRIBE", "TOPIC", topic))) {
+        return failed("TOPIC_AUTHORIZATION_FAILED");
+      }
+      const problem = shareHeartbeatProblem(request);
+      if (problem !== undefined) return failed("INVALID_REQUEST", problem);
+      const disabled = await feature.enable();
+      if (disabled !== undefined) return failedHeartbeat(disabled);
+      const call = {
+        request,
+        clientId: caller.clientId ?? "",
+        clientHost: `/${caller.clientHost}`,
+      };
+      return runGroupRequest<Response>(broker, groupId, {
+        run: (context, to) => shareGroupHeartbeat(context, call, to),
+        dependsOn: (record) => isAboutMembers(record, groupId),
+        isAhead: (state) => isMemberAhead(state, groupId, memberEpoch),
+        failed,
+      });
+    },
+    encode: encodeShareGroupHeartbeatResponse,
+    failed: (_request, error) => failed(error),
+  };
+}
+
+function failed(error: ErrorName, message: string | null = null): Response {
+  return failedHeartbeat({ error, message });
+}
