@@ -85,7 +85,9 @@ export async function take(consumer: ShareConsumer, count: number): Promise<Shar
 
 /** Formats records as `value#deliveryCount`, sorted. */
 export function deliveries(records: Iterable<ShareRecord>): string {
-  return Array.from(records, (each) => `${String(each.value)}#${each.deliveryCount}`).toSorted().join(" ");
+  return Array.from(records, (each) => `${String(each.value)}#${each.deliveryCount}`)
+    .toSorted()
+    .join(" ");
 }
 
 /** Returns the values "0", "1" and so on. */

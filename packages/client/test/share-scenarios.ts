@@ -1,6 +1,13 @@
 import assert from "node:assert/strict";
 import { topic, type ShareRecord } from "@naru/client";
-import { deliveries, numbers, SHORT_LOCK_MS, shortLocks, take, type ShareScenario } from "./share-scenario-context.ts";
+import {
+  deliveries,
+  numbers,
+  SHORT_LOCK_MS,
+  shortLocks,
+  take,
+  type ShareScenario,
+} from "./share-scenario-context.ts";
 
 /** The behaviour of the share consumer that is the same on every broker. */
 export const shareScenarios: Readonly<Record<string, ShareScenario>> = {

@@ -14,6 +14,7 @@ import type { ShareCoordinator } from "../coordinator/share/share-coordinator.ts
 import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
+import type { SharePartitions } from "../share/share-partitions.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { RootLogger } from "./root-logger.ts";
 import type { ReplicationThrottle } from "../partition/replication-throttle.ts";
@@ -33,6 +34,8 @@ export interface ApiBroker {
   readonly markers: MarkerWriter;
   /** The share state that this broker coordinates. */
   readonly shareCoordinator: ShareCoordinator;
+  /** The share sessions, and the share partitions that this broker leads. */
+  readonly sharePartitions: SharePartitions;
   /** The share state of the whole cluster. */
   readonly shareState: ShareStatePersister;
   /** Returns the high watermarks of partitions, whichever brokers lead them. */

@@ -178,6 +178,7 @@ export function testContext(apiVersion: number): RequestContext {
     onSent() {},
     onClosed() {},
     holdLaterRequests() {},
+    onDisconnected() {},
     closeConnection() {},
   };
 }

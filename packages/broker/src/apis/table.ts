@@ -13,6 +13,8 @@ import { saslAuthenticateApi } from "./sasl-authenticate.ts";
 import { saslHandshakeApi } from "./sasl-handshake.ts";
 import { addRaftVoterApi } from "./add-raft-voter.ts";
 import { removeRaftVoterApi } from "./remove-raft-voter.ts";
+import { shareAcknowledgeApi } from "./share-acknowledge.ts";
+import { shareFetchApi } from "./share-fetch.ts";
 import { shareCoordinationApis } from "./share-coordination/share-coordination-apis.ts";
 import { unregisterBrokerApi } from "./unregister-broker.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -129,6 +131,8 @@ export function apiTable(broker: ApiBroker, fetchSessions: FetchSessionCache): r
     consumerGroupDescribeApi(broker),
     listConfigResourcesApi(broker),
     describeTopicPartitionsApi(broker),
+    shareFetchApi(broker),
+    shareAcknowledgeApi(broker),
     ...shareCoordinationApis(broker),
   ];
   return apis;

@@ -15,6 +15,10 @@ const helps: Readonly<Record<CounterName, string>> = {
   failedProduceRequests: "Rejected appends, except for size, checksum and storage errors.",
   totalFetchRequests: "Fetches, counted per partition.",
   failedFetchRequests: "Fetches that could not read the log.",
+  totalShareFetchRequests: "Share fetches, counted per partition.",
+  failedShareFetchRequests: "Share fetches that failed on the leader.",
+  totalShareAcknowledgementRequests: "Share acknowledgements, counted per partition.",
+  failedShareAcknowledgementRequests: "Share acknowledgements that failed on the leader.",
 };
 const counterNames = Object.keys(helps) as CounterName[];
 
@@ -60,6 +64,10 @@ export class TopicMetrics {
     yield ["", topics.reduce((sum, each) => sum + each.counters[counter], this.#deleted[counter])];
     // Kafka reports replication only for the whole broker.
     if (counter.startsWith("replication")) return;
-    for (const topic of topics) yield [topic.labels, topic.counters[counter]];
+    for (const topic of topics) {
+      // Most topics have no share group, and would add four idle series each.
+      if (counter.includes("Share") && topic.counters.totalShareFetchRequests === 0) continue;
+      yield [topic.labels, topic.counters[counter]];
+    }
   }
 }

@@ -94,6 +94,8 @@ export interface RequestContext extends Caller {
    * dropped.
    */
   onClosed(callback: () => void): void;
+  /** Calls back when the connection ends, even after the response. Call it once per connection. */
+  onDisconnected(callback: () => void): void;
   /**
    * Holds later requests of the connection until this one is answered, for a pipelined request that
    * must not be overtaken.

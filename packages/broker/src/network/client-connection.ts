@@ -94,6 +94,7 @@ export class ClientConnection
   /** It waits for `turnCame`. */
   #hasGivenWay = false;
   #state: "open" | "ending" | "over" = "open";
+  #onDisconnected: (() => void)[] | undefined;
   #isPaused = false;
   /** Ending because the server closes, not because of what the client sent. */
   #isGraceful = false;
@@ -221,6 +222,11 @@ export class ClientConnection
     if (this.#state !== "open") return;
     this.#shared.warn(`${this.connectionId}: ${reason}. The connection is closed.`);
     this.endAfterResponse();
+  }
+
+  onDisconnected(callback: () => void): void {
+    if (this.#state === "over") callback();
+    else (this.#onDisconnected ??= []).push(callback);
   }
 
   endAfterResponse(): void {
@@ -401,6 +407,7 @@ export class ClientConnection
     this.#shared.memory.released(this);
     this.#responses.abandonAll();
     this.#outbox.close();
+    for (const callback of this.#onDisconnected ?? []) callback();
     this.#shared.ended(this);
   }
 

@@ -14,6 +14,8 @@ export interface RequestOrigin {
   readonly login?: SaslAuthenticator | undefined;
   readonly clientSoftware: ClientSoftware;
   closeConnection(reason: string): void;
+  /** A forwarded request has no connection of its own. */
+  onDisconnected?(callback: () => void): void;
 }
 
 export interface RequestHead {
@@ -97,6 +99,10 @@ export class InFlightRequest implements RequestContext {
   onClosed(callback: () => void): void {
     if (this.#isAbandoned) callback();
     else (this.#closed ??= []).push(callback);
+  }
+
+  onDisconnected(callback: () => void): void {
+    this.#origin.onDisconnected?.(callback);
   }
 
   holdLaterRequests(): void {

@@ -20,6 +20,10 @@ export class TopicCounters {
   failedProduceRequests = 0;
   totalFetchRequests = 0;
   failedFetchRequests = 0;
+  totalShareFetchRequests = 0;
+  failedShareFetchRequests = 0;
+  totalShareAcknowledgementRequests = 0;
+  failedShareAcknowledgementRequests = 0;
 
   /** Counts an append on the leader. As in Kafka, a duplicate batch counts again. */
   appended({ error, firstOffset, lastOffset }: AppendResult, sizeBytes: number): void {

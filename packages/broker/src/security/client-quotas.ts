@@ -76,6 +76,11 @@ export class ClientQuotas {
     return throttleMs;
   }
 
+  /** Counts fetched bytes that are sent even if the client is over its quota. */
+  delivered(client: QuotaClient, bytes: number, nowMs: number): number {
+    return charge(this.#fetched.of(client), bytes, nowMs);
+  }
+
   /** The most bytes that one Fetch can have without being throttled for ever. */
   fetchBytesMax(client: QuotaClient): number {
     const perSecond = this.#fetched.of(client)?.perSecond ?? Number.POSITIVE_INFINITY;

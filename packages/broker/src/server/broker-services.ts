@@ -19,6 +19,7 @@ import type { ShareGroupConfig } from "../config/share-group-config.ts";
 import type { ShareCoordinator } from "../coordinator/share/share-coordinator.ts";
 import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
+import { SharePartitions } from "../share/share-partitions.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
@@ -63,6 +64,7 @@ export class BrokerServices implements ApiBroker {
   readonly shareCoordinator: ShareCoordinator;
   readonly shareState: ShareStatePersister;
   readonly latestOffsets: ApiBroker["latestOffsets"];
+  readonly sharePartitions: SharePartitions;
   readonly leaderThrottle: ReplicationThrottle;
   readonly selectsReplicaByRack: boolean;
   readonly #options: BrokerServicesOptions;
@@ -81,6 +83,12 @@ export class BrokerServices implements ApiBroker {
     this.shareCoordinator = options.shareCoordinator;
     this.shareState = options.shareState;
     this.latestOffsets = options.latestOffsets;
+    this.sharePartitions = new SharePartitions({
+      clock: options.clock,
+      persister: options.shareState,
+      sessionsMax: options.configs.broker.groupShareMaxShareSessions,
+      configOf: (groupId) => this.shareGroupConfig(groupId),
+    });
     this.leaderThrottle = throttleOf("leader", options);
     this.selectsReplicaByRack = options.configs.broker.replicaSelectorClass !== null;
   }

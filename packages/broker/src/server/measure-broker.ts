@@ -1,5 +1,6 @@
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { ReplicaMetrics } from "../metrics/replica-metrics.ts";
+import { sharePartitionFamilies } from "../metrics/share-partition-metrics.ts";
 import type { BrokerParts } from "./running-broker.ts";
 
 /** Adds the metrics of a broker that has started, and marks it as running. */
@@ -19,6 +20,7 @@ export function measureBroker(metrics: NodeMetrics, parts: BrokerParts): void {
     for (const topic of delta.topics.deleted) metrics.topics.remove(topic);
   });
   metrics.sources.push(metrics.topics, ofReplicas);
+  metrics.sources.push({ families: () => sharePartitionFamilies(parts.sharePartitions) });
   metrics.listeners.servers.push(parts.server);
   metrics.storage.journal = parts.logs.journal;
   metrics.storage.cleaner = parts.housekeeping.cleaner;

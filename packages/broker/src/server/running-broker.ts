@@ -1,6 +1,7 @@
 import { deferred, isDiskError, messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { ListenerAddress, SocketServer } from "../network/socket-server.ts";
 import type { BrokerLifecycle } from "./broker-lifecycle.ts";
+import type { SharePartitions } from "../share/share-partitions.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import type { Broker } from "./broker.ts";
@@ -40,6 +41,7 @@ export interface BrokerParts {
   readonly server: SocketServer;
   readonly advertised: readonly ListenerAddress[];
   readonly coordinators: Coordinators;
+  readonly sharePartitions: SharePartitions;
   readonly isInMemory: boolean;
   readonly security: NodeSecurity;
   readonly users: Pick<BrokerOptions, "security" | "firstUser">;

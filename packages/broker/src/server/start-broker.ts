@@ -209,7 +209,7 @@ class BrokerStart {
     this.#throwIfFailed();
     publisher.onPublished((delta) => lifecycle.published(delta));
     const parts = { ...local, ...how, data, logs, replication, lifecycle, coordinators, security };
-    return this.#serve({ ...parts, server, advertised });
+    return this.#serve({ ...parts, server, advertised, sharePartitions: services.sharePartitions });
   }
 
   /** Starts to accept requests and to run periodic tasks. */

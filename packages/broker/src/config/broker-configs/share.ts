@@ -160,8 +160,8 @@ export const shareConfigs = {
     default: "2000",
     valid: { kind: "range", min: 1 },
     importance: "medium",
-    state: "does-not-apply",
-    doc: "Maximum number of share sessions of the broker. Share groups are not supported.",
+    state: "has-effect",
+    doc: "Maximum number of share sessions on the broker. Each share consumer that fetches from it has one.",
   },
   "group.share.max.size": {
     type: "int",
@@ -264,6 +264,6 @@ export const shareConfigs = {
     default: "1000",
     importance: "medium",
     state: "does-not-apply",
-    doc: "Purge interval of Kafka's purgatory for ShareFetch requests. Share groups are not supported.",
+    doc: "Purge interval of Kafka's purgatory for ShareFetch requests. Naru removes delayed requests when they complete.",
   },
 } as const satisfies Record<string, ConfigDefinition>;

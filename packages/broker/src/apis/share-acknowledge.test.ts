@@ -1,0 +1,124 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { batch } from "../log/log-rig.test.ts";
+import { sharePartitionFamilies } from "../metrics/share-partition-metrics.ts";
+import { prometheusText } from "../metrics/prometheus-text.ts";
+import {
+  ACCEPT,
+  ack,
+  Member,
+  REJECT,
+  RELEASE,
+  RENEW,
+  shareRig,
+  topicsOf,
+  type ShareRig,
+} from "./share-rig.test.ts";
+
+/** Member `a` has acquired all records. */
+async function acquired(records: number): Promise<{ rig: ShareRig; a: Member; b: Member }> {
+  const rig = await shareRig();
+  await rig.append("jobs", batch({ records }));
+  const [a, b] = [new Member(rig, "a"), new Member(rig, "b")];
+  await a.fetch();
+  await b.fetch();
+  return { rig, a, b };
+}
+
+test("acknowledgements are stored as Apache Kafka stores them", async () => {
+  const { rig, a, b } = await acquired(6);
+  const mixed = ack(0, 5, ACCEPT, ACCEPT, RELEASE, ACCEPT, REJECT, ACCEPT);
+  assert.equal(await a.fetch({ topics: topicsOf(0, mixed) }), "2-2/2");
+  await a.acknowledge([], { shareSessionEpoch: -1 });
+  assert.equal(await b.fetch(), "2-2/3");
+  assert.equal(await b.acknowledge([ack(2, 2, ACCEPT)], { shareSessionEpoch: -1 }), "NONE");
+  const writes = rig.writes.map(({ startOffset, deliveryCompleteCount, stateBatches }) => [
+    startOffset,
+    deliveryCompleteCount,
+    ...stateBatches.map(
+      (each) =>
+        `${each.firstOffset}-${each.lastOffset}:${each.deliveryState}/${each.deliveryCount}`,
+    ),
+  ]);
+  assert.deepEqual(writes, [
+    [0, 5, "0-1:2/1", "2-2:0/1", "3-3:2/1", "4-4:4/1", "5-5:2/1"],
+    [2, 3, "2-2:0/2"],
+    [2, 4, "2-2:2/3"],
+  ]);
+  assert.deepEqual(rig.sharePartitions.all(), []);
+});
+
+test("records that keep failing are delivered in halves, and finally alone", async () => {
+  const { a } = await acquired(8);
+  const deliveries = ["0-7/1"];
+  while (deliveries.length < 20 && deliveries.at(-1) !== "") {
+    const [first, last] = deliveries.at(-1)!.split(/\D/).map(Number);
+    deliveries.push(await a.fetch({ topics: topicsOf(0, ack(first!, last!, RELEASE)) }));
+  }
+  assert.equal(
+    deliveries.join(" "),
+    "0-7/1 0-7/2 0-7/3 0-3/4 0-0/5 1-1/5 2-2/5 3-3/5 4-7/4 4-4/5 5-5/5 6-6/5 7-7/5 ",
+  );
+});
+
+test("invalid acknowledgements change nothing, whatever the size of their ranges", async () => {
+  const { rig, a, b } = await acquired(6);
+  const invalid = [
+    ack(3, 2, ACCEPT),
+    ack(0, 1, ACCEPT),
+    ack(1, 2),
+    ack(1, 3, ACCEPT, ACCEPT),
+    ack(1, 1, 5),
+    ack(1, 1, -1),
+    ack(1, 1, RENEW),
+    ack(1, 6, ACCEPT),
+    ack(1, 2 ** 52, ACCEPT),
+    ack(-(2 ** 52), 1, ACCEPT),
+  ];
+  for (const each of invalid)
+    assert.equal(await a.acknowledge([ack(0, 0, ACCEPT), each]), "INVALID_REQUEST");
+  assert.equal(await b.acknowledge([ack(0, 0, ACCEPT)]), "INVALID_RECORD_STATE");
+  assert.deepEqual(rig.writes, []);
+  assert.equal(await a.acknowledge([ack(0, 5, ACCEPT)]), "NONE");
+});
+
+test("an expired lock wakes a waiting fetch, and a renewed lock does not expire", async () => {
+  const { rig, a, b } = await acquired(3);
+  await rig.clock.advance(20_000);
+  assert.equal(await a.acknowledge([ack(0, 0, RENEW)], { isRenewAck: true }), "NONE");
+  assert.equal(await b.fetch({ maxWaitMs: 15_000 }), "1-2/2");
+  assert.equal(await a.acknowledge([ack(0, 1, ACCEPT)]), "INVALID_RECORD_STATE");
+  rig.config = { ...rig.config, isRenewEnabled: false };
+  assert.equal(
+    await a.acknowledge([ack(0, 0, RENEW)], { isRenewAck: true }),
+    "INVALID_RECORD_STATE",
+  );
+  assert.equal(await a.acknowledge([ack(0, 0, ACCEPT)]), "NONE");
+  const metrics = [...prometheusText(sharePartitionFamilies(rig.sharePartitions))].join("");
+  assert.match(
+    metrics,
+    /acquisitionlocktimeout_total\{group="workers",topic="jobs",partition="0"\} 2\n/,
+  );
+  assert.match(metrics, /recordacknowledgements_total\{acktype="Accept"\} 1\n/);
+  assert.match(metrics, /sharesessionscount 2\n/);
+});
+
+test("after a failed write the member still holds its records", async () => {
+  const { rig, a, b } = await acquired(2);
+  rig.coordinatorError = "COORDINATOR_NOT_AVAILABLE";
+  assert.equal(await a.acknowledge([ack(0, 1, RELEASE)]), "COORDINATOR_NOT_AVAILABLE");
+  assert.equal(await b.fetch(), "");
+  const closing = { shareSessionEpoch: -1 };
+  assert.equal(await a.acknowledge([ack(0, 1, ACCEPT)], closing), "COORDINATOR_NOT_AVAILABLE");
+  rig.coordinatorError = undefined;
+  assert.equal(await b.fetch(), "0-1/2");
+});
+
+test("a fenced write discards the loaded state", async () => {
+  const { rig, a } = await acquired(4);
+  rig.coordinatorError = "FENCED_STATE_EPOCH";
+  assert.equal(await a.acknowledge([ack(0, 3, ACCEPT)]), "NOT_LEADER_OR_FOLLOWER");
+  rig.coordinatorError = undefined;
+  rig.stored = { stateEpoch: 3, startOffset: 2, stateBatches: [] };
+  assert.equal(await a.fetch(), "2-3/1");
+});

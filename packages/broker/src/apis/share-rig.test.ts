@@ -1,0 +1,172 @@
+// A partition leader with real logs on a simulated disk, a scripted share coordinator, and members
+// that call the share APIs through the codecs.
+import { errorByCode } from "@naru/protocol";
+import {
+  decodeShareAcknowledgeResponse,
+  encodeShareAcknowledgeRequest,
+} from "@naru/protocol/messages/share-acknowledge";
+import {
+  decodeShareFetchResponse,
+  encodeShareFetchRequest,
+  type ShareFetchRequestDraft,
+  type ShareFetchResponse,
+} from "@naru/protocol/messages/share-fetch";
+import { emptyLayers } from "../config/config-layers.ts";
+import { effectiveShareGroupConfig, type ShareGroupConfig } from "../config/share-group-config.ts";
+import type {
+  ShareStateFailure,
+  ShareStateUpdate,
+  StoredShareState,
+} from "../coordinator/share/share-state-persister.ts";
+import { SHARE_VERSION } from "../metadata/feature-levels.ts";
+import type { AcknowledgementBatch } from "../share/acknowledgements.ts";
+import { SharePartitions } from "../share/share-partitions.ts";
+import { call, testContext, topicId } from "./api-rig.test.ts";
+import type { AnyApi, RequestContext } from "./api.ts";
+import { recordRig, type RecordRig } from "./record-rig.test.ts";
+import { shareAcknowledgeApi } from "./share-acknowledge.ts";
+import { shareFetchApi } from "./share-fetch.ts";
+import type { ShareBroker } from "./share-request.ts";
+
+export const JOBS = topicId("j");
+export const [ACCEPT, RELEASE, REJECT, RENEW] = [1, 2, 3, 4];
+const WRITE_MS = 10;
+
+export type ShareRig = RecordRig &
+  ShareBroker & {
+    config: ShareGroupConfig;
+    /** What the coordinator returns. A write changes only its start offset. */
+    stored: StoredShareState;
+    coordinatorError: ShareStateFailure["error"] | undefined;
+    readonly writes: ShareStateUpdate[];
+  };
+
+/** Creates the leader of the two partitions of the topic `jobs`, with room for four sessions. */
+export async function shareRig(
+  config: Partial<ShareGroupConfig> = {},
+  options: Parameters<typeof recordRig>[1] = {},
+): Promise<ShareRig> {
+  const records = await recordRig({ jobs: 2 }, options);
+  const { clock, metadata } = records;
+  const levels = metadata.features.levels.set(SHARE_VERSION, 1);
+  records.metadata = { ...metadata, features: { ...metadata.features, levels } };
+  const failure = (): ShareStateFailure | undefined =>
+    rig.coordinatorError && { error: rig.coordinatorError, message: null };
+  const rig: ShareRig = Object.assign(records, {
+    config: { ...effectiveShareGroupConfig(new Map(), emptyLayers), ...config },
+    stored: { stateEpoch: 2, startOffset: 0, stateBatches: [] },
+    coordinatorError: undefined,
+    writes: [],
+    shareGroupConfig: () => rig.config,
+    sharePartitions: new SharePartitions({
+      clock,
+      sessionsMax: 4,
+      configOf: () => rig.config,
+      persister: {
+        read: async () => failure() ?? { error: "NONE", ...rig.stored },
+        write: async (_key, update) => {
+          await new Promise<void>((resolve) => void clock.schedule(WRITE_MS, resolve));
+          if (rig.coordinatorError !== undefined) return failure()!;
+          rig.writes.push(update);
+          rig.stored = { ...rig.stored, startOffset: update.startOffset };
+          return { error: "NONE" };
+        },
+      },
+    }),
+  });
+  return rig;
+}
+
+/** Creates an acknowledgement batch. */
+export function ack(
+  firstOffset: number,
+  lastOffset: number,
+  ...acknowledgeTypes: number[]
+): AcknowledgementBatch {
+  return { firstOffset, lastOffset, acknowledgeTypes };
+}
+
+/** Creates the `topics` of a request that names one partition. */
+export function topicsOf(
+  partitionIndex: number,
+  ...acknowledgementBatches: AcknowledgementBatch[]
+): ShareFetchRequestDraft["topics"] {
+  return [{ topicId: JOBS, partitions: [{ partitionIndex, acknowledgementBatches }] }];
+}
+
+/** Formats the errors of a response, and its acquired ranges as `first-last/deliveryCount`. */
+export function summaryOf({ errorCode, responses }: ShareFetchResponse): string {
+  const partitions = responses.flatMap((topic) => topic.partitions);
+  const codes = [
+    errorCode,
+    ...partitions.flatMap((each) => [each.acknowledgeErrorCode, each.errorCode]),
+  ];
+  const ranges = partitions.flatMap((each) => each.acquiredRecords);
+  return [
+    ...codes.filter((code) => code !== 0).map((code) => errorByCode(code)),
+    ...ranges.map((range) => `${range.firstOffset}-${range.lastOffset}/${range.deliveryCount}`),
+  ].join(" ");
+}
+
+/** One connection of a member. */
+export class Member {
+  epoch = 0;
+  readonly context: RequestContext;
+  readonly #rig: ShareRig;
+  readonly #memberId: string;
+  readonly #onDisconnected: (() => void)[] = [];
+
+  constructor(rig: ShareRig, memberId: string, context: Partial<RequestContext> = {}) {
+    this.#rig = rig;
+    this.#memberId = memberId;
+    this.context = {
+      ...testContext(2),
+      connectionId: memberId,
+      onDisconnected: (callback) => void this.#onDisconnected.push(callback),
+      ...context,
+    };
+  }
+
+  /** Sends a ShareFetch without advancing the clock. */
+  send(fields: Partial<ShareFetchRequestDraft> = {}, version = 2): Promise<ShareFetchResponse> {
+    const codec = { encode: encodeShareFetchRequest, decode: decodeShareFetchResponse };
+    const limits = { maxWaitMs: 500, minBytes: 1, maxRecords: 500, batchSize: 500 };
+    const request = {
+      ...this.#header(),
+      ...limits,
+      topics: topicsOf(0),
+      forgottenTopicsData: [],
+      ...fields,
+    };
+    return call(this.#bound(shareFetchApi(this.#rig)), codec, { version, request });
+  }
+
+  async fetch(fields: Partial<ShareFetchRequestDraft> = {}): Promise<string> {
+    return summaryOf(await this.#rig.clock.run(this.send(fields)));
+  }
+
+  /** Sends a ShareAcknowledge for partition 0, and returns the name of its error. */
+  async acknowledge(
+    batches: AcknowledgementBatch[],
+    fields: { isRenewAck?: boolean; shareSessionEpoch?: number } = {},
+  ): Promise<string> {
+    const codec = { encode: encodeShareAcknowledgeRequest, decode: decodeShareAcknowledgeResponse };
+    const request = { ...this.#header(), topics: topicsOf(0, ...batches), ...fields };
+    const api = this.#bound(shareAcknowledgeApi(this.#rig));
+    const { errorCode, responses } = await this.#rig.call(api, codec, { version: 2, request });
+    return errorByCode(errorCode || responses[0]!.partitions[0]!.errorCode);
+  }
+
+  disconnect(): void {
+    for (const callback of this.#onDisconnected) callback();
+  }
+
+  #header(): { groupId: string; memberId: string; shareSessionEpoch: number } {
+    this.epoch += 1;
+    return { groupId: "workers", memberId: this.#memberId, shareSessionEpoch: this.epoch - 1 };
+  }
+
+  #bound(api: AnyApi): AnyApi {
+    return { ...api, handle: (request) => api.handle(request, this.context) };
+  }
+}

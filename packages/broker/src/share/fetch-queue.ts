@@ -1,0 +1,183 @@
+import type { ApiError } from "@naru/protocol";
+import type { Clock } from "@naru/runtime";
+import type { ShareGroupConfig } from "../config/share-group-config.ts";
+import type { ReadResult } from "../log/log.ts";
+import type { Partition } from "../partition/partition.ts";
+import type { AcquiredRange, AcquireLimits } from "./acquisition.ts";
+import { sizeOf, type OffsetRange } from "./record-window.ts";
+import type { SharePartitionState } from "./share-partition-state.ts";
+import { ShareRead } from "./share-read.ts";
+
+const READ_BYTES_MIN = 16_384;
+/** The estimate before the first read. */
+const INITIAL_BYTES_PER_RECORD = 2_048;
+/** Reads this much more than the estimate, because record sizes vary. */
+const READ_MARGIN = 1.25;
+
+/** What a ShareFetch request can still take. Deliveries from its partitions reduce it. */
+export interface FetchBudget extends AcquireLimits {
+  maxRecords: number;
+  maxBytes: number;
+  minBytes: number;
+  /** The first batch of a response may exceed `maxBytes`. */
+  isEmpty: boolean;
+}
+
+/** Acquired records, and the batches that contain them. */
+export interface Delivery {
+  readonly acquired: readonly AcquiredRange[];
+  readonly records: readonly Uint8Array[];
+  /** Holds the memory of `records`. */
+  readonly read: Pick<ReadResult, "release">;
+}
+
+/** One partition of a ShareFetch request. It gets at most one delivery or failure. */
+export interface QueuedFetch {
+  readonly memberId: string;
+  readonly budget: Readonly<FetchBudget>;
+  /** Returns whether records should be acquired now that so many bytes are available. */
+  accepts(availableBytes: number): boolean;
+  deliver(delivery: Delivery): void;
+  fail(error: ApiError): void;
+}
+
+interface FetchQueueOptions {
+  readonly clock: Clock;
+  readonly partition: Partition;
+  config(): ShareGroupConfig;
+  /** undefined while the state is loading. */
+  state(): SharePartitionState | undefined;
+  stateChanged(): void;
+}
+
+/** The fetches that wait for a share partition. They are served in order, one read at a time. */
+export class FetchQueue {
+  readonly #options: FetchQueueOptions;
+  readonly #fetches = new Set<QueuedFetch>();
+  #coldRead: Promise<void> | undefined;
+  #isScheduled = false;
+  #wakeCount = 0;
+  #bytesPerRecord = INITIAL_BYTES_PER_RECORD;
+  #bytesPerBatch = 0;
+
+  constructor(options: FetchQueueOptions) {
+    this.#options = options;
+  }
+
+  get size(): number {
+    return this.#fetches.size;
+  }
+
+  /** Queues a fetch and serves the queue. Returns a promise while a read waits for the disk. */
+  add(fetch: QueuedFetch): Promise<void> | undefined {
+    this.#fetches.add(fetch);
+    this.#serve();
+    return this.#coldRead;
+  }
+
+  remove(fetch: QueuedFetch): void {
+    this.#fetches.delete(fetch);
+  }
+
+  /** Serves the queue at the end of this event-loop iteration. */
+  wake(): void {
+    this.#wakeCount += 1;
+    if (this.#isScheduled || this.#fetches.size === 0) return;
+    this.#isScheduled = true;
+    this.#options.clock.atEndOfTurn(() => {
+      this.#isScheduled = false;
+      this.#serve();
+    });
+  }
+
+  failAll(error: ApiError): void {
+    for (const fetch of this.#fetches) fetch.fail(error);
+    this.#fetches.clear();
+  }
+
+  #serve(fetches = this.#fetches.values()): void {
+    const state = this.#options.state();
+    if (state === undefined || this.#coldRead !== undefined) return;
+    try {
+      state.advanceTo(this.#options.partition.log.logStartOffset);
+      for (const fetch of fetches) {
+        const offsets = state.nextRead(fetch.budget.maxRecords);
+        if (offsets === undefined || offsets.firstOffset >= this.#endOffset()) break;
+        const read = this.#read(offsets, fetch.budget);
+        if (read instanceof Promise) {
+          this.#coldRead = read
+            .then((result) => this.#offer(fetch, result, offsets))
+            .catch((error: unknown) => this.#readFailed(error))
+            .then(this.#resumeAfterRead(fetches));
+          break;
+        }
+        this.#offer(fetch, read, offsets);
+      }
+    } catch (error) {
+      this.#readFailed(error);
+    }
+    this.#options.stateChanged();
+  }
+
+  #resumeAfterRead(rest: SetIterator<QueuedFetch>): () => void {
+    const wakeCount = this.#wakeCount;
+    return () => {
+      this.#coldRead = undefined;
+      // Starting over without a reason would repeat the read for a fetch that declined it.
+      this.#serve(wakeCount === this.#wakeCount ? rest : undefined);
+    };
+  }
+
+  /** Reads about as much as can be acquired. Clients allow 50 MB for a few hundred records. */
+  #read(offsets: OffsetRange, budget: FetchBudget): ReadResult | Promise<ReadResult> {
+    const estimate = (sizeOf(offsets) * this.#bytesPerRecord + this.#bytesPerBatch) * READ_MARGIN;
+    const wantedBytes = Math.max(READ_BYTES_MIN, budget.minBytes, Math.ceil(estimate));
+    return this.#options.partition.read({
+      startOffset: offsets.firstOffset,
+      maxOffset: this.#endOffset(),
+      maxBytes: Math.min(budget.maxBytes, wantedBytes),
+      minOneBatch: budget.isEmpty,
+    });
+  }
+
+  #offer(fetch: QueuedFetch, result: ReadResult, { firstOffset }: OffsetRange): void {
+    const { isEmpty, maxBytes } = fetch.budget;
+    // During a cold read, the fetch may have ended or received records of another partition.
+    const isWanted = this.#fetches.has(fetch) && (isEmpty || result.bytes <= maxBytes);
+    let delivery: Delivery | undefined;
+    try {
+      if (isWanted && result.bytes > 0) delivery = this.#acquire(fetch, result, firstOffset);
+    } finally {
+      if (delivery === undefined) result.release();
+    }
+    if (delivery === undefined) return;
+    this.#fetches.delete(fetch);
+    fetch.deliver(delivery);
+  }
+
+  #acquire(fetch: QueuedFetch, result: ReadResult, startOffset: number): Delivery | undefined {
+    const { clock, partition } = this.#options;
+    const read = new ShareRead(result, startOffset);
+    this.#bytesPerRecord = result.bytes / (read.endOffset - read.ranges[0]!.firstOffset);
+    this.#bytesPerBatch = result.bytes / read.ranges.length;
+    const availableBytes = read.endOffset < this.#endOffset() ? Infinity : result.bytes;
+    const state = this.#options.state();
+    if (state === undefined || !fetch.accepts(availableBytes)) return undefined;
+    if (this.#options.config().isolationLevel === "read_committed") read.excludeAborted(partition);
+    const event = { memberId: fetch.memberId, nowMs: clock.monotonicMs() };
+    const acquired = state.acquire(read.ranges, fetch.budget, event);
+    if (acquired.length > 0) return { acquired, records: read.batchesOf(acquired), read: result };
+    // Everything was archived. A timer keeps a long aborted transaction from blocking the broker.
+    clock.schedule(0, () => this.wake());
+    return undefined;
+  }
+
+  #endOffset(): number {
+    return this.#options.partition.endFor(this.#options.config().isolationLevel);
+  }
+
+  #readFailed(error: unknown): void {
+    const message = "The log could not be read.";
+    this.failAll({ error: this.#options.partition.errorOf(error), message });
+  }
+}

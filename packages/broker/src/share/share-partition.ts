@@ -1,0 +1,224 @@
+import type { ApiError, ErrorName } from "@naru/protocol";
+import type { Clock, Timer } from "@naru/runtime";
+import type { ShareGroupConfig } from "../config/share-group-config.ts";
+import type {
+  SharePartitionKey,
+  ShareStateFailure,
+  ShareStatePersister,
+  ShareStateResult,
+  StoredShareState,
+} from "../coordinator/share/share-state-persister.ts";
+import type { Partition, PartitionWaiter } from "../partition/partition.ts";
+import type { Acknowledgement } from "./acknowledgements.ts";
+import { FetchQueue } from "./fetch-queue.ts";
+import { resetOffset } from "./reset-offset.ts";
+import { notAcquired, SharePartitionState, type StateWrite } from "./share-partition-state.ts";
+
+const RETRY_BACKOFF_MS = 500;
+const notLeader: ApiError = { error: "NOT_LEADER_OR_FOLLOWER", message: null };
+/** The result of an operation that succeeded. */
+export const noError: ApiError = { error: "NONE", message: null };
+
+/** The share coordinator's errors that invalidate the loaded state, and what clients receive. */
+const fatalErrors: Partial<Record<ErrorName, ErrorName>> = {
+  FENCED_LEADER_EPOCH: "NOT_LEADER_OR_FOLLOWER",
+  FENCED_STATE_EPOCH: "NOT_LEADER_OR_FOLLOWER",
+  UNKNOWN_TOPIC_OR_PARTITION: "UNKNOWN_TOPIC_OR_PARTITION",
+  // The state was never initialized, or has been deleted.
+  INVALID_REQUEST: "UNKNOWN_SERVER_ERROR",
+  CLUSTER_AUTHORIZATION_FAILED: "UNKNOWN_SERVER_ERROR",
+};
+
+interface SharePartitionOptions {
+  readonly clock: Clock;
+  readonly persister: Pick<ShareStatePersister, "read" | "write">;
+  readonly groupId: string;
+  readonly partition: Partition;
+  config(): ShareGroupConfig;
+  /** Whether the group has a share session on this broker. */
+  isInUse(): boolean;
+  onUnloaded(): void;
+}
+
+/** Loads, stores and times the state of one share partition, during one leader epoch. */
+export class SharePartition implements PartitionWaiter {
+  readonly key: SharePartitionKey;
+  readonly partition: Partition;
+  readonly fetches: FetchQueue;
+  /** The number of records whose lock has expired. */
+  lockTimeoutCount = 0;
+  readonly #options: SharePartitionOptions;
+  readonly #leaderEpoch: number;
+  #state: SharePartitionState | undefined;
+  #stateEpoch = -1;
+  #storedStartOffset = -1;
+  #isLoading = false;
+  #isWriting = false;
+  #isUnloaded = false;
+  /** The requests that wait for the next write. */
+  #waiting: ((result: ApiError) => void)[] = [];
+  #retryTimer: Timer | undefined;
+  #lockTimer: { readonly timer: Timer; readonly atMs: number } | undefined;
+
+  constructor(options: SharePartitionOptions) {
+    const { groupId, partition } = options;
+    this.#options = options;
+    this.key = { groupId, topicId: partition.topicId, partition: partition.index };
+    this.partition = partition;
+    this.#leaderEpoch = partition.leaderEpoch;
+    this.fetches = new FetchQueue({
+      ...options,
+      state: () => (this.#isLoading ? undefined : this.#state),
+      stateChanged: () => this.#stateChanged(),
+    });
+    partition.addWaiter(this);
+  }
+
+  /** undefined until the state is loaded. */
+  get window(): SharePartitionState["window"] | undefined {
+    return this.#state?.window;
+  }
+
+  /**
+   * Reads the stored state. Nothing notifies a leader of an offset reset or a deleted group, so the
+   * read is repeated for each new session, and replaces the loaded state if that is stale.
+   */
+  async load(): Promise<void> {
+    if (this.#isLoading) return;
+    this.#isLoading = true;
+    const knownStartOffset = this.#storedStartOffset;
+    const stored = await this.#read();
+    this.#isLoading = false;
+    if (this.#isUnloaded) return;
+    if (stored.error !== "NONE") this.#failed(stored);
+    else if (
+      stored.isReset ||
+      stored.stateEpoch !== this.#stateEpoch ||
+      stored.startOffset < knownStartOffset
+    ) {
+      this.#failWaiting(notLeader);
+      this.#state = new SharePartitionState(stored, () => this.#options.config());
+      this.#stateEpoch = stored.stateEpoch;
+      this.#storedStartOffset = stored.startOffset;
+    }
+    this.#stateChanged();
+    this.fetches.wake();
+  }
+
+  /** Resolves once the acknowledgements are durable, or have failed together. */
+  acknowledge(memberId: string, ranges: readonly Acknowledgement[]): ApiError | Promise<ApiError> {
+    if (this.#state === undefined) return notAcquired(ranges[0]!.firstOffset);
+    const nowMs = this.#options.clock.monotonicMs();
+    const outcome = this.#state.acknowledge(ranges, { memberId, nowMs });
+    if (typeof outcome === "object") return outcome;
+    const result =
+      outcome === "done" ? noError : new Promise<ApiError>((done) => void this.#waiting.push(done));
+    this.#stateChanged();
+    return result;
+  }
+
+  /** Releases the records of a member whose session has ended. */
+  releaseMember(memberId: string): void {
+    this.#state?.releaseMember(memberId);
+    this.#stateChanged();
+    this.fetches.wake();
+  }
+
+  progressed({ isLeader, leaderEpoch }: Partition): void {
+    if (isLeader && leaderEpoch === this.#leaderEpoch) this.fetches.wake();
+    else this.unload();
+  }
+
+  /** Discards the state, and fails the waiting requests. */
+  unload(error = notLeader): void {
+    if (this.#isUnloaded) return;
+    this.#isUnloaded = true;
+    this.#state = undefined;
+    this.#lockTimer?.timer.cancel();
+    this.#retryTimer?.cancel();
+    this.partition.removeWaiter(this);
+    this.#options.onUnloaded();
+    this.#failWaiting(error);
+    this.fetches.failAll(error);
+  }
+
+  async #read(): Promise<ShareStateResult<StoredShareState & { isReset?: true }>> {
+    const { persister, clock } = this.#options;
+    const stored = await persister.read(this.key, this.#leaderEpoch);
+    if (stored.error !== "NONE" || stored.startOffset >= 0 || this.#isUnloaded) return stored;
+    const { autoOffsetReset } = this.#options.config();
+    const startOffset = await resetOffset(this.partition, autoOffsetReset, clock.nowMs()).catch(
+      (error: unknown) => this.unload({ error: this.partition.errorOf(error), message: null }),
+    );
+    if (startOffset === undefined) return stored;
+    // Stored at once. With `latest`, the next load would skip the records produced in between.
+    const initial = { startOffset, stateBatches: [], deliveryCompleteCount: 0 };
+    const written = await this.#persist(initial, stored.stateEpoch);
+    return written.error === "NONE" ? { ...stored, startOffset, isReset: true } : written;
+  }
+
+  #stateChanged(): void {
+    this.#scheduleLockTimer();
+    // After a failure, only an acknowledgement writes before the backoff has passed.
+    if (this.#isWriting || (this.#retryTimer !== undefined && this.#waiting.length === 0)) return;
+    const write = this.#state?.takeWrite();
+    if (write !== undefined) void this.#write(this.#state!, write);
+    else if (!this.#isLoading && !this.#options.isInUse()) this.unload();
+  }
+
+  async #write(state: SharePartitionState, write: StateWrite): Promise<void> {
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    this.#isWriting = true;
+    const written = await this.#persist(write, this.#stateEpoch);
+    this.#isWriting = false;
+    state.completeWrite(written.error === "NONE" ? "stored" : "failed");
+    if (state === this.#state) {
+      if (written.error === "NONE") this.#storedStartOffset = write.startOffset;
+      else this.#failed(written);
+    }
+    for (const done of waiting) done(written.error === "NONE" ? noError : clientError(written));
+    this.#stateChanged();
+    this.fetches.wake();
+  }
+
+  #persist(write: StateWrite, stateEpoch: number): Promise<ShareStateResult> {
+    const { startOffset, stateBatches, deliveryCompleteCount } = write;
+    const leaderEpoch = this.#leaderEpoch;
+    const update = { stateEpoch, leaderEpoch, startOffset, stateBatches, deliveryCompleteCount };
+    return this.#options.persister.write(this.key, update);
+  }
+
+  /** While the coordinator is unavailable, fetches wait instead of failing. */
+  #failed(failure: ShareStateFailure): void {
+    const isFatal = failure.error in fatalErrors || !this.#options.isInUse();
+    if (isFatal) return this.unload(clientError(failure));
+    this.#retryTimer ??= this.#options.clock.schedule(RETRY_BACKOFF_MS, () => {
+      this.#retryTimer = undefined;
+      void this.load();
+    });
+  }
+
+  #failWaiting(error: ApiError): void {
+    for (const done of this.#waiting.splice(0)) done(error);
+  }
+
+  /** One timer serves all locks. It may fire early, which is cheaper than moving it each time. */
+  #scheduleLockTimer(): void {
+    const atMs = this.#state?.nextExpiryMs ?? Infinity;
+    if (atMs >= (this.#lockTimer?.atMs ?? Infinity)) return;
+    const { clock } = this.#options;
+    this.#lockTimer?.timer.cancel();
+    const timer = clock.schedule(Math.max(0, Math.ceil(atMs - clock.monotonicMs())), () => {
+      this.#lockTimer = undefined;
+      this.lockTimeoutCount += this.#state?.expireLocks(clock.monotonicMs()) ?? 0;
+      this.#stateChanged();
+      this.fetches.wake();
+    });
+    this.#lockTimer = { timer, atMs };
+  }
+}
+
+function clientError({ error, message }: ShareStateFailure): ApiError {
+  return { error: fatalErrors[error] ?? "COORDINATOR_NOT_AVAILABLE", message };
+}

@@ -1,0 +1,82 @@
+import type { ApiError } from "@naru/protocol";
+import type { Clock } from "@naru/runtime";
+import type { ShareGroupConfig } from "../config/share-group-config.ts";
+import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
+import type { Partition } from "../partition/partition.ts";
+import type { Acknowledgement } from "./acknowledgements.ts";
+import { sizeOf } from "./record-window.ts";
+import { notAcquired } from "./share-partition-state.ts";
+import { SharePartition } from "./share-partition.ts";
+import { ShareSessions, type ShareMember } from "./share-sessions.ts";
+
+interface SharePartitionsOptions {
+  readonly clock: Clock;
+  readonly persister: Pick<ShareStatePersister, "read" | "write">;
+  readonly sessionsMax: number;
+  configOf(groupId: string): ShareGroupConfig;
+}
+
+/**
+ * The share partitions that this broker leads: Kafka's SharePartitionManager. They stay loaded only
+ * while their group has a session here, so the session limit also bounds their number.
+ */
+export class SharePartitions {
+  readonly sessions: ShareSessions;
+  /** The number of records that were acknowledged successfully, by type. */
+  readonly acknowledgedCounts = { gap: 0, accept: 0, release: 0, reject: 0, renew: 0 };
+  readonly #options: SharePartitionsOptions;
+  readonly #byGroup = new Map<string, Map<Partition, SharePartition>>();
+
+  constructor(options: SharePartitionsOptions) {
+    this.#options = options;
+    this.sessions = new ShareSessions({
+      sessionsMax: options.sessionsMax,
+      onClosed: ({ groupId, memberId }) => {
+        for (const each of this.#byGroup.get(groupId)?.values() ?? []) each.releaseMember(memberId);
+      },
+    });
+  }
+
+  all(): SharePartition[] {
+    return [...this.#byGroup.values()].flatMap((ofGroup) => [...ofGroup.values()]);
+  }
+
+  /** Returns the share partition of a partition that this broker leads, which may be loading. */
+  open(groupId: string, partition: Partition): SharePartition {
+    const ofGroup = this.#byGroup.get(groupId) ?? new Map<Partition, SharePartition>();
+    const known = ofGroup.get(partition);
+    if (known !== undefined) return known;
+    const created = new SharePartition({
+      clock: this.#options.clock,
+      persister: this.#options.persister,
+      groupId,
+      partition,
+      config: () => this.#options.configOf(groupId),
+      isInUse: () => this.sessions.hasGroup(groupId),
+      onUnloaded: () => {
+        ofGroup.delete(partition);
+        if (ofGroup.size === 0) this.#byGroup.delete(groupId);
+      },
+    });
+    this.#byGroup.set(groupId, ofGroup.set(partition, created));
+    void created.load();
+    return created;
+  }
+
+  /** Applies at least one acknowledgement now, and resolves when the result is durable. */
+  async acknowledge(
+    { groupId, memberId }: ShareMember,
+    partition: Partition,
+    ranges: readonly Acknowledgement[],
+  ): Promise<ApiError> {
+    const sharePartition = this.#byGroup.get(groupId)?.get(partition);
+    if (sharePartition === undefined) return notAcquired(ranges[0]!.firstOffset);
+    const startOffset = sharePartition.window?.startOffset ?? 0;
+    const result = await sharePartition.acknowledge(memberId, ranges);
+    if (result.error !== "NONE") return result;
+    for (const range of ranges) {
+      if (range.firstOffset >= startOffset) this.acknowledgedCounts[range.type] += sizeOf(range);
+    }
+    return result;
+  }
+}

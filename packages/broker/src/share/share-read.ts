@@ -1,0 +1,82 @@
+import {
+  batchAttributes,
+  batchBaseOffset,
+  batchLastOffset,
+  batchLengthBytes,
+  CONTROL_BIT,
+  int64At,
+  PRODUCER_ID_AT,
+  TRANSACTIONAL_BIT,
+} from "@naru/protocol";
+import type { ReadResult } from "../log/log.ts";
+import type { Partition } from "../partition/partition.ts";
+import type { LogRange } from "./acquisition.ts";
+import type { OffsetRange } from "./record-window.ts";
+
+interface LocatedRange extends LogRange {
+  isDeliverable: boolean;
+  readonly chunk: Uint8Array;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The batches of one read from the log, and the gaps between them. Only headers are parsed. */
+export class ShareRead {
+  readonly ranges: LocatedRange[] = [];
+  /** One past the last offset that was read. */
+  readonly endOffset: number;
+  readonly #startOffset: number;
+
+  constructor({ chunks }: Pick<ReadResult, "chunks">, startOffset: number) {
+    let nextOffset = startOffset;
+    for (const chunk of chunks) {
+      for (let start = 0, end = 0; start < chunk.length; start = end) {
+        const firstOffset = batchBaseOffset(chunk, start);
+        if (firstOffset > nextOffset) {
+          const gap = { firstOffset: nextOffset, lastOffset: firstOffset - 1 };
+          this.ranges.push({ ...gap, isDeliverable: false, chunk, start, end });
+        }
+        const lastOffset = batchLastOffset(chunk, start);
+        end += batchLengthBytes(chunk, start);
+        this.ranges.push({ firstOffset, lastOffset, isDeliverable: true, chunk, start, end });
+        nextOffset = lastOffset + 1;
+      }
+    }
+    this.#startOffset = startOffset;
+    this.endOffset = nextOffset;
+  }
+
+  /** Marks the batches of aborted transactions. Clients acknowledge the markers as gaps. */
+  excludeAborted(partition: Pick<Partition, "abortedTransactions">): void {
+    const aborted = partition
+      .abortedTransactions(this.#startOffset, this.endOffset)
+      .toSorted((left, right) => right.firstOffset - left.firstOffset);
+    const abortedProducers = new Set<number>();
+    for (const range of this.ranges) {
+      const attributes = batchAttributes(range.chunk, range.start);
+      if (!range.isDeliverable || (attributes & TRANSACTIONAL_BIT) === 0) continue;
+      while (aborted.length > 0 && aborted.at(-1)!.firstOffset <= range.lastOffset) {
+        abortedProducers.add(aborted.pop()!.producerId);
+      }
+      if (abortedProducers.size === 0) continue;
+      const producerId = int64At(range.chunk, range.start + PRODUCER_ID_AT);
+      if ((attributes & CONTROL_BIT) === 0) range.isDeliverable = !abortedProducers.has(producerId);
+      else abortedProducers.delete(producerId);
+    }
+  }
+
+  /** Returns views of the batches that contain acquired records. */
+  batchesOf(acquired: readonly OffsetRange[]): Uint8Array[] {
+    const slices: { chunk: Uint8Array; start: number; end: number }[] = [];
+    let index = 0;
+    for (const { firstOffset, lastOffset, chunk, start, end } of this.ranges) {
+      while (index < acquired.length && acquired[index]!.lastOffset < firstOffset) index += 1;
+      if (index === acquired.length) break;
+      if (acquired[index]!.firstOffset > lastOffset) continue;
+      const previous = slices.at(-1);
+      if (previous?.chunk === chunk && previous.end === start) previous.end = end;
+      else slices.push({ chunk, start, end });
+    }
+    return slices.map(({ chunk, start, end }) => chunk.subarray(start, end));
+  }
+}
