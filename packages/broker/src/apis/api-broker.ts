@@ -14,7 +14,7 @@ import type { ShareCoordinator } from "../coordinator/share/share-coordinator.ts
 import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
-import type { SharePartitions } from "../share/share-partitions.ts";
+import type { SharePartitions } from "../share-partition/share-partitions.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { RootLogger } from "./root-logger.ts";
 import type { ReplicationThrottle } from "../partition/replication-throttle.ts";

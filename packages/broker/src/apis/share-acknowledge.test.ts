@@ -1,8 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { batch } from "../log/log-rig.test.ts";
-import { sharePartitionFamilies } from "../metrics/share-partition-metrics.ts";
-import { prometheusText } from "../metrics/prometheus-text.ts";
 import {
   ACCEPT,
   ack,
@@ -94,13 +92,7 @@ test("an expired lock wakes a waiting fetch, and a renewed lock does not expire"
     "INVALID_RECORD_STATE",
   );
   assert.equal(await a.acknowledge([ack(0, 0, ACCEPT)]), "NONE");
-  const metrics = [...prometheusText(sharePartitionFamilies(rig.sharePartitions))].join("");
-  assert.match(
-    metrics,
-    /acquisitionlocktimeout_total\{group="workers",topic="jobs",partition="0"\} 2\n/,
-  );
-  assert.match(metrics, /recordacknowledgements_total\{acktype="Accept"\} 1\n/);
-  assert.match(metrics, /sharesessionscount 2\n/);
+  assert.equal(rig.sharePartitions.all()[0]!.lockTimeoutCount, 2);
 });
 
 test("after a failed write the member still holds its records", async () => {

@@ -8,7 +8,7 @@ import {
   type ShareAcknowledgeResponseDraft,
   type ShareAcknowledgeResponsePartitionDataDraft as PartitionData,
 } from "@naru/protocol/messages/share-acknowledge";
-import { CLOSE_EPOCH } from "../share/share-sessions.ts";
+import { CLOSE_EPOCH } from "../share-partition/share-sessions.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { acknowledgeAll, memberOf, shareNeeds, type ShareBroker } from "./share-request.ts";
 import { failedShareRequest, ShareResponse } from "./share-response.ts";

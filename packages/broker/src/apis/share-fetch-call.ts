@@ -1,10 +1,15 @@
 import type { ApiError } from "@naru/protocol";
 import type { ShareFetchRequest } from "@naru/protocol/messages/share-fetch";
 import type { Partition } from "../partition/partition.ts";
-import type { Delivery, FetchBudget, FetchQueue, QueuedFetch } from "../share/fetch-queue.ts";
-import { sizeOf } from "../share/record-window.ts";
-import { noError } from "../share/share-partition.ts";
-import type { SessionPartition, ShareSession } from "../share/share-sessions.ts";
+import type {
+  Delivery,
+  FetchBudget,
+  FetchQueue,
+  QueuedFetch,
+} from "../share-partition/fetch-queue.ts";
+import { sizeOf } from "../share-partition/record-window.ts";
+import { noError } from "../share-partition/share-partition.ts";
+import type { SessionPartition, ShareSession } from "../share-partition/share-sessions.ts";
 import { bytesOf } from "./fetched-bytes.ts";
 import { findShareLeader, type ShareCall, type SharePartitionId } from "./share-request.ts";
 

@@ -8,9 +8,9 @@ import {
   type ShareFetchResponseDraft,
   type ShareFetchResponsePartitionDataDraft as PartitionData,
 } from "@naru/protocol/messages/share-fetch";
-import { invalidRequest } from "../share/acknowledgements.ts";
-import { noError } from "../share/share-partition.ts";
-import { CLOSE_EPOCH, OPEN_EPOCH, type ShareSession } from "../share/share-sessions.ts";
+import { invalidRequest } from "../share-partition/acknowledgements.ts";
+import { noError } from "../share-partition/share-partition.ts";
+import { CLOSE_EPOCH, OPEN_EPOCH, type ShareSession } from "../share-partition/share-sessions.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { topicImageOf } from "./find-leader.ts";
 import { acquireModes, ShareFetchCall, type FetchResult } from "./share-fetch-call.ts";

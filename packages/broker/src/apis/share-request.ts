@@ -6,9 +6,9 @@ import {
   invalidRequest,
   parseAcknowledgements,
   type AcknowledgementBatch,
-} from "../share/acknowledgements.ts";
-import { noError } from "../share/share-partition.ts";
-import type { ShareMember } from "../share/share-sessions.ts";
+} from "../share-partition/acknowledgements.ts";
+import { noError } from "../share-partition/share-partition.ts";
+import type { ShareMember } from "../share-partition/share-sessions.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import type { RequestContext } from "./api.ts";
 import { findLeader, isTopicRefused } from "./find-leader.ts";

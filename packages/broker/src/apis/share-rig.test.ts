@@ -19,8 +19,8 @@ import type {
   StoredShareState,
 } from "../coordinator/share/share-state-persister.ts";
 import { SHARE_VERSION } from "../metadata/feature-levels.ts";
-import type { AcknowledgementBatch } from "../share/acknowledgements.ts";
-import { SharePartitions } from "../share/share-partitions.ts";
+import type { AcknowledgementBatch } from "../share-partition/acknowledgements.ts";
+import { SharePartitions } from "../share-partition/share-partitions.ts";
 import { call, testContext, topicId } from "./api-rig.test.ts";
 import type { AnyApi, RequestContext } from "./api.ts";
 import { recordRig, type RecordRig } from "./record-rig.test.ts";

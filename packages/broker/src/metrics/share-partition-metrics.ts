@@ -1,5 +1,5 @@
-import type { SharePartition } from "../share/share-partition.ts";
-import type { SharePartitions } from "../share/share-partitions.ts";
+import type { SharePartition } from "../share-partition/share-partition.ts";
+import type { SharePartitions } from "../share-partition/share-partitions.ts";
 import { families, labels, type Family, type Sample } from "./prometheus-text.ts";
 
 const ackTypes = {

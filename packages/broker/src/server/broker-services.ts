@@ -19,7 +19,7 @@ import type { ShareGroupConfig } from "../config/share-group-config.ts";
 import type { ShareCoordinator } from "../coordinator/share/share-coordinator.ts";
 import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
-import { SharePartitions } from "../share/share-partitions.ts";
+import { SharePartitions } from "../share-partition/share-partitions.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";

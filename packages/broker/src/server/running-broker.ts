@@ -1,7 +1,7 @@
 import { deferred, isDiskError, messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { ListenerAddress, SocketServer } from "../network/socket-server.ts";
 import type { BrokerLifecycle } from "./broker-lifecycle.ts";
-import type { SharePartitions } from "../share/share-partitions.ts";
+import type { SharePartitions } from "../share-partition/share-partitions.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import type { Broker } from "./broker.ts";

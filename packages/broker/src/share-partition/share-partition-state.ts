@@ -182,6 +182,8 @@ export class SharePartitionState {
     for (const run of runs) {
       if (isFinal((run.pending ?? run).state)) deliveryCompleteCount += sizeOf(run);
     }
+    // The field is an int32, and a gap in a compacted log can be larger.
+    deliveryCompleteCount = Math.min(deliveryCompleteCount, 2 ** 31 - 1);
     return { startOffset, stateBatches, deliveryCompleteCount };
   }
 
