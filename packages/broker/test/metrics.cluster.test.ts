@@ -71,6 +71,32 @@ test("traffic, errors and syncs are counted, and totals outlive a deleted topic"
   client.close();
 });
 
+test("share sessions, in-flight records and acknowledgements are counted", async () => {
+  await using broker = await startBroker({ config });
+  await using kafka = new Kafka({
+    bootstrapServers: broker.bootstrapServers,
+    logger: silentLogger,
+  });
+  await kafka.admin().createTopic({ name: "jobs" });
+  await kafka.producer().sendAll(["a", "b", "c"].map((value) => ({ topic: "jobs", value })));
+  await kafka
+    .admin()
+    .alterShareGroupOffsets("g", [{ topic: "jobs", partition: 0, startOffset: 0 }]);
+  const consumer = kafka.shareConsumer({
+    groupId: "g",
+    topics: ["jobs"],
+    shareAcknowledgementMode: "explicit",
+  });
+  const [first] = await consumer.poll({ timeoutMs: WAIT_MS });
+  await consumer.reject(first!);
+  await assertMetrics(broker, {
+    kafka_server_sharesessioncache_sharesessionscount: 1,
+    'kafka_server_sharegroupmetrics_recordacknowledgements_total{acktype="Reject"}': 1,
+    'kafka_server_sharepartitionmetrics_inflightmessagecount{group="g",topic="jobs",partition="0"}': 2,
+    [`${TOPIC}totalshareacknowledgementrequests_total{topic="jobs"}`]: 1,
+  });
+});
+
 test("a broker is alive but unready during recovery and from the start of a shutdown", async () => {
   // Virtual time stands still while the real HTTP requests are in flight.
   const sim = simulatedRuntime({ seed: 1 });

@@ -4,7 +4,7 @@ import { batchesIn } from "@naru/protocol";
 import { batch, marker } from "../log/log-rig.test.ts";
 import { image } from "../partition/partition-rig.test.ts";
 import { fullAccess } from "../security/access.ts";
-import { withBroker, withTopic } from "./api-rig.test.ts";
+import { withBroker } from "./api-rig.test.ts";
 import {
   ACCEPT,
   ack,
@@ -166,7 +166,7 @@ test("a leader change ends a waiting share fetch, which names the new leader", a
   const waiting = new Member(rig, "a").send();
   await rig.clock.advance(10);
   const moved = { leader: 2, leaderEpoch: 4, partitionEpoch: 6, replicas: [1, 2], isr: [1, 2] };
-  rig.metadata = withTopic(withBroker(rig.metadata, { id: 2 }), "jobs", [moved]);
+  rig.metadata = withBroker(rig.metadata, { id: 2 });
   rig.partition("jobs").become(image(moved), 1);
   const response = await waiting;
   assert.equal(summaryOf(response), "NOT_LEADER_OR_FOLLOWER");

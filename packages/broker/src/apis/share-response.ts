@@ -3,6 +3,8 @@ import { topicImageOf } from "./find-leader.ts";
 import { endpointsOf, type NodeEndpointResponse } from "./node-endpoints.ts";
 import type { ShareCall, SharePartitionId } from "./share-request.ts";
 
+const NO_LEADER = { leaderId: -1, leaderEpoch: -1 };
+
 /** Groups the partitions of a response by topic, and adds the addresses of new leaders. */
 export class ShareResponse<PartitionData> {
   readonly #call: ShareCall;
@@ -24,13 +26,15 @@ export class ShareResponse<PartitionData> {
     id: SharePartitionId,
     ...results: ApiError[]
   ): { leaderId: number; leaderEpoch: number } {
-    const hasMoved = results.some(({ error }) => error === "NOT_LEADER_OR_FOLLOWER");
-    const image = hasMoved
-      ? topicImageOf(this.#call.broker, id)?.partitions.get(id.index)
-      : undefined;
-    if (image === undefined) return { leaderId: -1, leaderEpoch: -1 };
-    this.#leaderIds.push(image.leader);
-    return { leaderId: image.leader, leaderEpoch: image.leaderEpoch };
+    if (!results.some(({ error }) => error === "NOT_LEADER_OR_FOLLOWER")) return NO_LEADER;
+    const { broker } = this.#call;
+    const image = topicImageOf(broker, id)?.partitions.get(id.index);
+    const fromImage = image && { leaderId: image.leader, leaderEpoch: image.leaderEpoch };
+    // A replica ends its waiting fetches before the image with the new leader is published.
+    const { leaderId, leaderEpoch } =
+      broker.replicas.byId(id.topicId, id.index) ?? fromImage ?? NO_LEADER;
+    this.#leaderIds.push(leaderId);
+    return { leaderId, leaderEpoch };
   }
 
   build(): ShareResponseDraft<PartitionData> {

@@ -171,7 +171,7 @@ export class SharePartitionState {
     this.#unwritten ??= [];
   }
 
-  /** Returns the changes since the last write, if any. Call `completeWrite` before the next call. */
+  /** Returns the changes since the last write, if any. `completeWrite` must follow each write. */
   takeWrite(): StateWrite | undefined {
     if (this.#unwritten === undefined) return undefined;
     const { startOffset, runs } = this.#window;

@@ -8,6 +8,7 @@ import { batchOf, textRecord } from "@naru/harness/wire/topic";
 import { inSecuredWorld } from "./simulated-secure-broker.ts";
 
 const acls: TestAcl[] = [{ user: "*", allow: ["ALL"], topic: "*" }];
+const groupAcl: TestAcl = { user: "*", allow: ["READ"], group: "g" };
 
 async function produceBytes(talk: RawSession, bytes: number): Promise<number> {
   const partitionData = [{ index: 0, records: batchOf([textRecord(null, "x".repeat(bytes))]) }];
@@ -54,6 +55,25 @@ test("a consumer reads everything, at the rate of its quota", () =>
     const seconds = await secondsOf(sim, read());
     assert.equal(offsets.length, 50);
     assert.ok(seconds >= 90 && seconds < 200, `${seconds} s for 100 KB at 1 KB/s`);
+  }));
+
+test("a share consumer receives each record once, at the rate of its quota", () =>
+  inSecuredWorld({ acls: [...acls, groupAcl] }, async ({ admin, talk, sim, client }) => {
+    const bob = await talk("bob");
+    for (let count = 0; count < 50; count += 1) await produceBytes(bob, 2_000);
+    await admin.alterShareGroupOffsets("g", [{ topic: "orders-a", partition: 0, startOffset: 0 }]);
+    await admin.alterClientQuotas([
+      { entity: { user: "alice" }, quotas: { consumer_byte_rate: 1_000 } },
+    ]);
+    await using kafka = client("alice");
+    const read = async (): Promise<void> => {
+      for await (const record of kafka.shareConsumer({ groupId: "g", topics: ["orders-a"] })) {
+        assert.equal(record.deliveryCount, 1);
+        if (record.offset === 49) break;
+      }
+    };
+    const seconds = await secondsOf(sim, read());
+    assert.ok(seconds >= 60 && seconds < 200, `${seconds} s for 100 KB at 1 KB/s`);
   }));
 
 test("new topics are refused while the mutation quota is overdrawn; old clients only wait", () =>
