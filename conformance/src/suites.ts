@@ -24,6 +24,7 @@ import { clientOlderKafka } from "./clients/naru/client-older-kafka.suite.ts";
 import { clientPartitioners } from "./clients/naru/client-partitioners.suite.ts";
 import { clientSticky } from "./clients/naru/client-sticky.suite.ts";
 import { client } from "./clients/naru/client.suite.ts";
+import { shareClients } from "./clients/third-party/share-clients.suite.ts";
 import { kafkaPythonSuite } from "./clients/third-party/kafka-python.suite.ts";
 import { kafkaTs } from "./clients/third-party/kafka-ts.suite.ts";
 import { kafkajs } from "./clients/third-party/kafkajs.suite.ts";
@@ -120,6 +121,7 @@ export const suites: readonly Suite[] = [
   fromKafkajs,
   kafkaTs,
   kafkaPythonSuite,
+  shareClients,
   platformatic,
   install,
   container,

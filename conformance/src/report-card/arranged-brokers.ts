@@ -164,6 +164,11 @@ export class ArrangedBrokers implements AsyncDisposable {
       "transaction.state.log.num.partitions": 5,
       "transaction.state.log.replication.factor": replicas,
       "transaction.state.log.min.isr": Math.min(replicas, 2),
+      "share.coordinator.state.topic.num.partitions": 5,
+      "share.coordinator.state.topic.replication.factor": replicas,
+      "share.coordinator.state.topic.min.isr": Math.min(replicas, 2),
+      // Apache Kafka enables share groups when it formats a cluster, and ignores this key.
+      "naru.share.groups.auto.enable": true,
       "group.initial.rebalance.delay.ms": 0,
       ...this.#securitySettings(),
       ...settings,

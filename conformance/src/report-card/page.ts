@@ -7,6 +7,7 @@ import { foreignSuites } from "./suites/all.ts";
 import { programs } from "./suites/programs.ts";
 import { reportedBugs } from "./suites/reported-bugs.ts";
 import { registryClients } from "./suites/schema-registry.ts";
+import { shareConsumers } from "./suites/share-consumers.ts";
 import type { Verdicts } from "./verdicts.ts";
 
 export const PAGE = "docs/reference/report-card.md";
@@ -101,6 +102,13 @@ function ownScenarios(): string {
 ${ownCases(programs, "program")}
 
 ${ownCases(registryClients, "schema registry client")}
+
+## Share consumers
+
+\`npm run conformance -- --suite share-clients --target apache-kafka\` runs the same checks on
+Apache Kafka. franz-go's share group tests are part of its rows above.
+
+${ownCases(shareConsumers, "check")}
 
 ## Public bug reports
 

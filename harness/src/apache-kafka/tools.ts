@@ -17,6 +17,8 @@ const toolClasses = {
   "kafka-e2e-latency": "org.apache.kafka.tools.EndToEndLatency",
   "kafka-verifiable-producer": "org.apache.kafka.tools.VerifiableProducer",
   "kafka-verifiable-consumer": "org.apache.kafka.tools.VerifiableConsumer",
+  "kafka-share-consumer-perf-test": "org.apache.kafka.tools.ShareConsumerPerformance",
+  "kafka-verifiable-share-consumer": "org.apache.kafka.tools.VerifiableShareConsumer",
   "kafka-dump-log": "org.apache.kafka.tools.DumpLogSegments",
   "kafka-features": "org.apache.kafka.tools.FeatureCommand",
   "kafka-metadata-quorum": "org.apache.kafka.tools.MetadataQuorumCommand",

@@ -8,6 +8,7 @@ import { reportedBugs } from "./reported-bugs.ts";
 import { rskafka } from "./rskafka.ts";
 import { sarama } from "./sarama.ts";
 import { confluentSchemaRegistry, registryClients } from "./schema-registry.ts";
+import { shareConsumers } from "./share-consumers.ts";
 
 /** Other projects' own tests, in the order of the page. */
 export const foreignSuites: readonly ForeignSuite[] = [
@@ -26,5 +27,6 @@ export const allSuites: readonly ForeignSuite[] = [
   ...foreignSuites,
   programs,
   registryClients,
+  shareConsumers,
   reportedBugs,
 ];

@@ -17,7 +17,6 @@ const common = {
   needs: [tests],
   concurrency: 3,
   leftOut: [
-    "Share group tests are skipped because Naru does not support share groups (KIP-932).",
     "`TestOAuthAuth` is skipped because it uses unsigned tokens, which Naru rejects.",
     "The `kadm` module has no tests that use a broker.",
     "The tests that copy records between topics use 50,000 records instead of 500,000.",
@@ -29,7 +28,7 @@ const common = {
 export const franzGo: ForeignSuite = {
   ...common,
   name: "franz-go",
-  inCi: /^(?!Test(GroupETL|TxnEtl|Client_Produce)$)/,
+  inCi: /^(?!Test(GroupETL|ShareGroupETL|TxnEtl|Client_Produce)$)/,
   arrangement: {
     nodeIds: [1],
     listeners: { PLAINTEXT: {}, SASL_PLAINTEXT: {} },

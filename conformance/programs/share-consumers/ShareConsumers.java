@@ -1,0 +1,51 @@
+import java.time.Duration;
+import java.util.*;
+import org.apache.kafka.clients.consumer.*;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/** Runs KafkaShareConsumer by commands. share-clients.suite.ts describes them. */
+public class ShareConsumers {
+  static final Map<String, KafkaShareConsumer<String, String>> consumers = new HashMap<>();
+  static final Map<String, ConsumerRecords<String, String>> polled = new HashMap<>();
+
+  public static void main(String[] args) {
+    for (var input = new Scanner(System.in); input.hasNextLine(); ) {
+      var words = List.of(input.nextLine().split(" "));
+      try {
+        System.out.println(run(words.get(0), words.get(1), words.subList(2, words.size())));
+      } catch (RuntimeException error) {
+        System.out.println(error);
+      }
+    }
+  }
+
+  static String run(String id, String command, List<String> words) {
+    var consumer = consumers.get(id);
+    var result = new StringJoiner(" ").setEmptyValue("ok");
+    switch (command) {
+      case "open" -> {
+        var config = new HashMap<String, Object>();
+        for (var word : words) config.put(word.split("=")[0], word.split("=")[1]);
+        var text = new StringDeserializer();
+        consumers.put(id, new KafkaShareConsumer<>(config, text, text));
+        consumers.get(id).subscribe(List.of((String) config.get("group.id")));
+      }
+      case "poll" -> {
+        var records = consumer.poll(Duration.ofSeconds(40));
+        polled.put(id, records);
+        for (var record : records) result.add(record.value() + "/" + record.deliveryCount().get());
+      }
+      case "commit" -> {
+        var records = polled.get(id).iterator();
+        for (var word : words) consumer.acknowledge(records.next(), AcknowledgeType.valueOf(word));
+        for (var error : consumer.commitSync().values()) {
+          error.map(org.apache.kafka.common.protocol.Errors::forException)
+              .ifPresent(each -> result.add(each.name()));
+        }
+      }
+      case "close" -> consumer.close();
+      default -> throw new IllegalArgumentException(command);
+    }
+    return result.toString();
+  }
+}

@@ -1,0 +1,37 @@
+"""Runs confluent-kafka's ShareConsumer by commands. share-clients.suite.ts describes them."""
+
+import sys
+import time
+
+from confluent_kafka import AcknowledgeType, ShareConsumer
+
+consumers = {}
+polled = {}
+
+
+def run(name, command, *words):
+    consumer = consumers.get(name)
+    if command == "open":
+        config = dict(word.split("=") for word in words)
+        consumers[name] = ShareConsumer(config)
+        consumers[name].subscribe([config["group.id"]])
+    elif command == "poll":
+        deadline = time.monotonic() + 40
+        polled[name] = []
+        while not polled[name] and time.monotonic() < deadline:
+            polled[name] = list(consumer.poll(1))
+        return [f"{each.value().decode()}/{each.delivery_count()}" for each in polled[name]]
+    elif command == "commit":
+        for record, word in zip(polled[name], words):
+            consumer.acknowledge(record, AcknowledgeType[word])
+        return [error.args[0].name() for error in consumer.commit_sync().values() if error]
+    elif command == "close":
+        consumer.close()
+    return []
+
+
+for line in sys.stdin:
+    try:
+        print(" ".join(run(*line.split())) or "ok", flush=True)
+    except Exception as error:
+        print(repr(error), flush=True)
