@@ -57,7 +57,9 @@ export class Kafka {
     options: ShareConsumerOptions<T>,
   ): ShareConsumer<ShareRecord<T>> {
     const all = withDefaults(options, shareDefaults(this.#defaults.consumer));
-    return this.#keep(new ShareConsumer<ShareRecord<T>>(this.#cluster, all));
+    return this.#keep(
+      new ShareConsumer<ShareRecord<T>>(this.#cluster, all, this.#defaults.consumer),
+    );
   }
 
   /** The defaults for producers, consumers and libraries built on them. */

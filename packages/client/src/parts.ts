@@ -42,3 +42,5 @@ export type {
 } from "./producer/partition-producer.ts";
 export type { WriteTerms } from "./producer/producer-batch.ts";
 export { isRetriable } from "./retry.ts";
+export { groupConfigOptions } from "./share/share-consumer-options.ts";
+export { clusterBehind } from "./kafka.ts";

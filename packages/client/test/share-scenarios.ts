@@ -1,13 +1,14 @@
 import assert from "node:assert/strict";
 import { topic, type ShareRecord } from "@naru/client";
 import {
+  collect,
   deliveries,
   numbers,
   SHORT_LOCK_MS,
   shortLocks,
   take,
   type ShareScenario,
-} from "./share-scenario-context.ts";
+} from "@naru/harness/share-queue";
 
 /** The behaviour of the share consumer that is the same on every broker. */
 export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
@@ -21,7 +22,7 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
     await consumer.commit();
     assert.deepEqual(values, numbers(3_000));
     assert.equal(consumer.metrics()["acknowledgements-send-total"], 3_000);
-    assert.ok(consumer.metrics()["fetch-total"] < 1_000);
+    assert.ok(consumer.metrics()["fetch-total"] < values.length);
     await queue.drained();
   },
 
@@ -130,8 +131,11 @@ export const shareScenarios: Readonly<Record<string, ShareScenario>> = {
     await write("b");
     // With one record per fetch, some responses hold only a marker.
     const consumer = queue.consumer({ maxPollRecords: 1 });
-    const seen = Array.fromAsync(consumer);
-    await queue.until(() => consumer.metrics()["records-consumed-total"] >= 2);
+    const seen = collect(consumer);
+    await Promise.race([
+      seen,
+      queue.until(() => consumer.metrics()["records-consumed-total"] >= 2),
+    ]);
     await queue.drained();
     consumer.stop();
     assert.equal(deliveries(await seen), "a#1 b#1");

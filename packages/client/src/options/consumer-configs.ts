@@ -147,7 +147,7 @@ export const consumerConfigs = {
     valid: { kind: "one-of", values: ["implicit", "explicit"] },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Applies only to `kafka.shareConsumer`.",
+    doc: "Set it in code, as an option of `kafka.shareConsumer`.",
   },
   "share.acquire.mode": {
     type: "string",
@@ -155,7 +155,7 @@ export const consumerConfigs = {
     valid: { kind: "one-of", values: ["BATCH_OPTIMIZED", "RECORD_LIMIT"], ignoreCase: true },
     importance: "medium",
     state: "does-not-apply",
-    doc: "Applies only to `kafka.shareConsumer`.",
+    doc: "Set it in code, as an option of `kafka.shareConsumer`.",
   },
   "fetch.min.bytes": {
     type: "int",

@@ -24,6 +24,12 @@ export interface ShareSettings extends ConfigValues<typeof shareConsumerConfigs>
   readonly maxDecompressedBatchBytes: number;
 }
 
+/** Consumer options that a share group takes from its configuration on the broker. */
+export const groupConfigOptions = [
+  { option: "autoOffsetReset", key: "share.auto.offset.reset" },
+  { option: "isolationLevel", key: "share.isolation.level" },
+] as const;
+
 const PLACE = "share consumer options";
 const NO_OFFSETS = "A share group acknowledges records instead of committing offsets.";
 const BROKER_ASSIGNS = "The group coordinator assigns the partitions.";

@@ -4,6 +4,7 @@ import { abortable, type CallOptions } from "../abortable.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { ConsumeLoop } from "../consumer/consume-loop.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
+import type { ConsumerKeyOptions } from "../generated/options.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AcknowledgeType } from "./acknowledgements.ts";
 import { AcquisitionLock } from "./acquisition-lock.ts";
@@ -39,10 +40,14 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
   #closed: Promise<void> | undefined;
 
   /** The caller keeps ownership of `cluster`. `close` does not close it. */
-  constructor(cluster: Cluster, options: ShareConsumerOptions<string | Topic>) {
+  constructor(
+    cluster: Cluster,
+    options: ShareConsumerOptions<string | Topic>,
+    defaults: ConsumerKeyOptions = {},
+  ) {
     this.#cluster = cluster;
     this.#clock = cluster.runtime.clock;
-    this.#reader = new ShareReader(cluster, options);
+    this.#reader = new ShareReader(cluster, options, defaults);
   }
 
   [Symbol.asyncIterator](): AsyncIterableIterator<R> {

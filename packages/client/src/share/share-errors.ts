@@ -16,7 +16,6 @@ export function groupError(
   error: ErrorName,
   detail: string | null,
 ): ProtocolError {
-  if (error === "UNSUPPORTED_VERSION") return unsupportedError(groupId);
   const reason =
     error === "GROUP_ID_NOT_FOUND"
       ? "The id belongs to another type of group. Choose another groupId."

@@ -4,9 +4,11 @@ import type { Cluster } from "../cluster/cluster.ts";
 import { serdesOf, subscriptionOf } from "../consumer/consumer-options.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import { diagnostics } from "../diagnostics.ts";
+import type { ConsumerKeyOptions } from "../generated/options.ts";
 import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AcquisitionLock } from "./acquisition-lock.ts";
+import { checkGroupDefaults } from "./group-defaults.ts";
 import type { SharePartition } from "./partition-locks.ts";
 import { ShareBuffer, type LockedRecord } from "./share-buffer.ts";
 import {
@@ -30,7 +32,11 @@ export class ShareReader {
   readonly #fetchers = new Map<number, ShareFetcher>();
   readonly #onAssignment: ShareConsumerOptions["onAssignment"];
 
-  constructor(cluster: Cluster, options: ShareConsumerOptions<string | Topic>) {
+  constructor(
+    cluster: Cluster,
+    options: ShareConsumerOptions<string | Topic>,
+    defaults: ConsumerKeyOptions,
+  ) {
     const { clock, random } = cluster.runtime;
     this.settings = shareSettings(options);
     const serdes = serdesOf(options.topics);
@@ -51,6 +57,8 @@ export class ShareReader {
       ...this.#parts,
       subscription: subscriptionOf(options.topics),
       onChange: (assignment) => {
+        if (this.assignment === undefined)
+          void checkGroupDefaults(cluster, settings.groupId, defaults);
         this.#route(assignment);
         this.#report(assignment.map(({ topic, partition }) => ({ topic, partition })));
       },
@@ -114,7 +122,7 @@ export class ShareReader {
       timeoutMs: this.settings.maxLockRenewalMs / 2,
       isCancelled: () => !records.some(({ lock }) => lock.isHeld),
     });
-    for (const record of records) if (record.lock.isHeld) await record.decode(retries);
+    for (const record of records) if (record.lock.state !== "lost") await record.decode(retries);
   }
 }
 

@@ -116,6 +116,7 @@ export class ShareSession {
   #checked<Response extends ShareAcknowledgeResponse>(response: Response): Response {
     const { cluster, settings } = this.#member;
     const error = errorByCode(response.errorCode);
+    if (error === "UNSUPPORTED_VERSION") throw unsupportedError(settings.groupId);
     if (error !== "NONE") throw groupError(settings.groupId, error, response.errorMessage);
     cluster.metadata.learnBrokers(response.nodeEndpoints);
     return response;

@@ -1,7 +1,7 @@
 import type { Kafka, ShareConsumer, ShareConsumerOptions, ShareRecord } from "@naru/client";
 
-/** The lock duration of scenarios that wait for a renewal or an expiry. */
-export const SHORT_LOCK_MS = 4_000;
+/** For scenarios that wait for a renewal or an expiry. A renewal may be 6 s late. */
+export const SHORT_LOCK_MS = 9_000;
 export const shortLocks = { "share.record.lock.duration.ms": String(SHORT_LOCK_MS) };
 
 /** The broker settings that the scenarios need. */
@@ -93,4 +93,11 @@ export function deliveries(records: Iterable<ShareRecord>): string {
 /** Returns the values "0", "1" and so on. */
 export function numbers(count: number): string[] {
   return Array.from({ length: count }, (_, index) => String(index));
+}
+
+/** Reads an iterable to its end. */
+export async function collect<Item>(items: AsyncIterable<Item>): Promise<Item[]> {
+  const all: Item[] = [];
+  for await (const item of items) all.push(item);
+  return all;
 }
