@@ -42,6 +42,11 @@ export interface ListenerOptions {
   readonly id?: string | undefined;
   /** The consumer group. Without one, each process reads every partition from the beginning. */
   readonly groupId?: string | undefined;
+  /**
+   * With "share", `groupId` names a share group (KIP-932). Any number of processes can then read
+   * one partition, without ordering or transactions. Default: "consumer".
+   */
+  readonly groupType?: "consumer" | "share" | undefined;
   /** Maximum records processed concurrently in this process, across partitions. Default: 1. */
   readonly concurrency?: number | undefined;
   /** The ordering guarantee: per partition, per key within a partition, or none. */

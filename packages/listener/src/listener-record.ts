@@ -1,10 +1,12 @@
-import type { ConsumerRecord, RecordHeaders, RecordOf, Topic } from "@naru/client";
+import type { ConsumerRecord, RecordHeaders, RecordOf, ShareDelivery, Topic } from "@naru/client";
 import type { Delivery, Failure, RawRecord } from "./delivery/delivery.ts";
 
 /** The fields that a listener adds to a consumed record. */
 export interface Attempt {
   /** The attempt number for this record in the listener's group, starting at 1. */
   readonly attempt: number;
+  /** The number of times that a share group has acquired the record. undefined in other groups. */
+  readonly deliveryCount?: number | undefined;
   /** The error of the previous attempt, or undefined on the first attempt. */
   readonly failure: Failure | undefined;
   /**
@@ -18,6 +20,11 @@ export type ListenerRecord<T extends string | Topic = string> = RecordOf<T> & At
 
 /** The type of a handler's first argument: a string, or the output of the topic's value serde. */
 export type MessageOf<T extends string | Topic> = T extends string ? string : RecordOf<T>["value"];
+
+/** Returns the delivery count of a record from a share group. */
+export function deliveryCountOf(record: RawRecord & Partial<ShareDelivery>): number | undefined {
+  return record.deliveryCount;
+}
 
 /** A record for one call of a handler. Key and value are decoded when they are first read. */
 export class HandledRecord implements ConsumerRecord<string, unknown, unknown>, Attempt {
@@ -47,6 +54,10 @@ export class HandledRecord implements ConsumerRecord<string, unknown, unknown>, 
 
   get offset(): number {
     return this.#record.offset;
+  }
+
+  get deliveryCount(): number | undefined {
+    return deliveryCountOf(this.#record);
   }
 
   get timestamp(): number {

@@ -5,7 +5,7 @@ import { HandlerCall, type AnyHandler } from "./delivery/handler-call.ts";
 import type { ContainerOptions } from "./delivery/container-options.ts";
 import type { Delivery } from "./delivery/delivery.ts";
 import { withHandlerTimeout } from "./delivery/handler-timeout.ts";
-import { ListenerContainer } from "./delivery/listener-container.ts";
+import { ListenerContainer, type Container } from "./delivery/listener-container.ts";
 import { RetryInPlace } from "./delivery/retry-in-place.ts";
 import type { Call } from "./delivery/attempts.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
@@ -14,6 +14,8 @@ import { RecordProcessing, type Work } from "./record-processing.ts";
 import { RetryContainers } from "./retry-topics/retry-containers.ts";
 import { topicChain } from "./retry-topics/topic-chain.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
+import { DeliveryLimit } from "./share/delivery-limit.ts";
+import { ShareContainer } from "./share/share-container.ts";
 import { ListenerMonitor } from "./telemetry/listener-monitor.ts";
 import { traced } from "./telemetry/traced-call.ts";
 import { Replier } from "./template/replier.ts";
@@ -28,7 +30,7 @@ export class Listener {
   readonly #watch: ListenerMonitor;
   /** Where the handler is a module. */
   readonly #module: ModuleHandler | undefined;
-  readonly #source: ListenerContainer;
+  readonly #source: ListenerContainer | ShareContainer;
   readonly #processes: RecordProcessing;
   readonly #retries: RetryContainers | undefined;
   readonly #typed: Map<string, Topic>;
@@ -37,7 +39,7 @@ export class Listener {
   #startError: string | undefined;
 
   constructor(kafka: Kafka, settings: ListenerSettings, handler: AnyHandler | URL) {
-    const { topics, consumer, groupId, retry, batch: isBatch = false } = settings;
+    const { topics, consumer, groupId, batch: isBatch = false } = settings;
     const { logger, runtime } = kafka;
     const { clock, random } = runtime;
     const events = new Emitter<ListenerEvents>(logger);
@@ -79,10 +81,13 @@ export class Listener {
             processes: this.#processes,
           });
     const policy =
-      this.#retries?.policy ?? new RetryInPlace({ ...retry, clock, random, logger, events });
+      this.#retries?.policy ??
+      new RetryInPlace({ ...retryOf(settings), clock, random, logger, events });
     const work = { call, isBatch, policy };
-    const process = this.#processes.of(settings.reply === true ? answered(container, work) : work);
-    this.#source = new ListenerContainer({ ...container, process });
+    this.#source = this.#createSource(
+      container,
+      settings.reply === true ? answered(container, work) : work,
+    );
   }
 
   get id(): string {
@@ -185,7 +190,10 @@ export class Listener {
     await Promise.all([this.#module?.close(), this.#processes.close()]);
   }
 
-  /** Pauses the given partitions, or all partitions, until `resume`. Does not cause a rebalance. */
+  /**
+   * Pauses the given partitions, or all partitions, until `resume`. Does not cause a rebalance.
+   * In a share group, the listener can only pause as a whole, and leaves the group meanwhile.
+   */
   pause(...partitions: readonly TopicPartition[]): void {
     const places = partitions.length === 0 ? undefined : partitions;
     for (const each of this.#containers) each.pause(places);
@@ -196,7 +204,24 @@ export class Listener {
     for (const each of this.#containers) each.resume(places);
   }
 
-  get #containers(): readonly ListenerContainer[] {
+  #createSource(
+    container: Omit<ContainerOptions, "process">,
+    work: Work,
+  ): ListenerContainer | ShareContainer {
+    const { groupType, groupId = "", retryableTopic } = this.settings;
+    if (groupType !== "share")
+      return new ListenerContainer({ ...container, process: this.#processes.of(work) });
+    const hasDeadLetters = retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT";
+    const deliveryLimit = hasDeadLetters ? new DeliveryLimit(this.#kafka, groupId) : undefined;
+    const call = deliveryLimit?.guard(work.call) ?? work.call;
+    return new ShareContainer({
+      ...container,
+      deliveryLimit,
+      process: this.#processes.plain({ ...work, call }),
+    });
+  }
+
+  get #containers(): readonly Container[] {
     return [this.#source, ...(this.#retries?.all ?? [])];
   }
 
@@ -209,7 +234,8 @@ export class Listener {
     await this.#retries?.addObsoleteTopics(({ source, suffix }, container) => {
       const typed = this.#typed.get(source);
       if (typed !== undefined) this.#typed.set(source + suffix, typed);
-      container.copyPausesOf(this.#source);
+      if (this.#source instanceof ListenerContainer) container.copyPausesOf(this.#source);
+      else if (this.#source.isPaused) container.pause();
     });
   }
 
@@ -220,6 +246,11 @@ export class Listener {
     const names = missing.join(", ");
     throw new Error(`listener '${this.id}' cannot start because there is no topic ${names}.`);
   }
+}
+
+/** A share group cannot stop a partition at a rejected record. Any limit makes it skip one. */
+function retryOf({ retry, groupType }: ListenerSettings): ListenerSettings["retry"] {
+  return groupType === "share" ? { ...retry, attempts: retry?.attempts ?? Infinity } : retry;
 }
 
 type Limit = "concurrency" | "ordering" | "commitIntervalMs" | "maxBufferedBytes";

@@ -4,7 +4,7 @@ import { ForwardingWriter } from "./delivery/forwarding-writer.ts";
 import type { RecordsCall } from "./delivery/failed-records.ts";
 import { recordAttempts, type Call, type FailurePolicy } from "./delivery/attempts.ts";
 import { withSerdeOutages } from "./delivery/serde-outages.ts";
-import type { Process } from "./delivery/work-queue.ts";
+import type { PlainProcess, Process } from "./delivery/work-queue.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
 import { ListenerTransactions } from "./transactions/listener-transactions.ts";
 import { TransactionalAttempts } from "./transactions/transactional-attempts.ts";
@@ -38,14 +38,17 @@ export class RecordProcessing {
     this.#copies = new ForwardingWriter(kafka);
   }
 
-  of({ call, isBatch, policy: configured }: Work): Process {
-    const policy = withSerdeOutages(configured, this.#kafka);
+  of(work: Work): Process {
     const { transactions } = this;
-    if (transactions !== undefined) {
-      const records = isBatch ? (call as RecordsCall) : one(call);
-      const options = { kafka: this.#kafka, call: records, policy, transactions };
-      return new TransactionalAttempts(options).process;
-    }
+    if (transactions === undefined) return this.plain(work);
+    const policy = withSerdeOutages(work.policy, this.#kafka);
+    const call = work.isBatch ? (work.call as RecordsCall) : one(work.call);
+    return new TransactionalAttempts({ kafka: this.#kafka, call, policy, transactions }).process;
+  }
+
+  /** Creates a processing function that uses no transactions. */
+  plain({ call, isBatch, policy: configured }: Work): PlainProcess {
+    const policy = withSerdeOutages(configured, this.#kafka);
     return isBatch
       ? batchAttempts(call as RecordsCall, policy, this.#copies)
       : recordAttempts(call, policy, this.#copies);

@@ -6,7 +6,7 @@ import {
   type RecordsCall,
 } from "../delivery/failed-records.ts";
 import { isCopy, type FailurePolicy } from "../delivery/attempts.ts";
-import type { Process, Verdict } from "../delivery/work-queue.ts";
+import type { PlainProcess, Verdict } from "../delivery/work-queue.ts";
 
 /**
  * Processes a batch. After a full or partial failure, each failed record is handled separately.
@@ -16,7 +16,7 @@ export function batchAttempts(
   call: RecordsCall,
   policy: FailurePolicy,
   copies: ForwardingWriter,
-): Process {
+): PlainProcess {
   const judge = async ({ delivery, thrown }: FailedRecord): Promise<Verdict> => {
     const fate = await policy.failed(delivery, thrown);
     return isCopy(fate) ? copies.write(delivery, fate) : fate;

@@ -1,6 +1,6 @@
 import type { ForwardingWriter } from "./forwarding-writer.ts";
 import type { Copy, Delivery } from "./delivery.ts";
-import type { Process, Verdict } from "./work-queue.ts";
+import type { PlainProcess, Verdict } from "./work-queue.ts";
 
 /** Calls the handler once for a delivery. An exception or a rejection is a failed attempt. */
 export type Call = (delivery: Delivery) => unknown;
@@ -21,7 +21,7 @@ export function recordAttempts(
   call: Call,
   policy: FailurePolicy,
   copies: ForwardingWriter,
-): Process {
+): PlainProcess {
   const failed = async (delivery: Delivery, thrown: unknown): Promise<Verdict> => {
     // It comes again, here or at another member: a copy would be one more.
     if (delivery.isAbandoned) return "stop";

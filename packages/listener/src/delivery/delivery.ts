@@ -5,6 +5,9 @@ import type { CopyForm } from "./forwarding-producer.ts";
 /** A record as the client hands it out, without serdes: key and value are bytes. */
 export type RawRecord = ConsumerRecord;
 
+/** Records that were delivered together. Those of a share group have no `origin`. */
+type DeliveredBatch = Pick<ConsumerBatch<RawRecord>, "records"> & Partial<ConsumerBatch<RawRecord>>;
+
 /** What was wrong with the last try, as the next one and dead letters are told. */
 export interface Failure {
   readonly name: string;
@@ -43,7 +46,7 @@ export class Delivery {
   /** The record; of a batch the first. */
   readonly record: RawRecord;
   /** What the consumer handed out, with this record in it. */
-  readonly batch: ConsumerBatch<RawRecord>;
+  readonly batch: DeliveredBatch;
   /** The offset after its last record. */
   readonly nextOffset: number;
   /** How often a handler was called with it, this time included. */
@@ -75,7 +78,7 @@ export class Delivery {
   #abort: AbortController | undefined;
   #endReason: Error | undefined;
 
-  constructor(record: RawRecord, batch: ConsumerBatch<RawRecord>, nextOffset: number) {
+  constructor(record: RawRecord, batch: DeliveredBatch, nextOffset: number) {
     this.record = record;
     this.batch = batch;
     this.nextOffset = nextOffset;

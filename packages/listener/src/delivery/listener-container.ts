@@ -5,7 +5,22 @@ import type { Delivery } from "./delivery.ts";
 import { ListenerConsumer } from "./listener-consumer.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
-const CLOSE_TIMEOUT_MS = 30_000;
+export const CLOSE_TIMEOUT_MS = 30_000;
+
+/** The state of an assigned partition, for `Listener.state`. */
+export type PartitionState = Pick<
+  PartitionWorker,
+  "topic" | "partition" | "position" | "isPaused"
+> &
+  Partial<Pick<PartitionWorker, "isClosed" | "stoppedBy" | "fetchError">>;
+
+/** The source of a listener's records: a consumer group or a share group. */
+export interface Container extends Pick<
+  ListenerContainer,
+  "start" | "pause" | "resume" | "open" | "close" | "failure"
+> {
+  readonly workers: Iterable<PartitionState>;
+}
 
 /**
  * Has each record of its topics worked on, as one member of its group: Spring's

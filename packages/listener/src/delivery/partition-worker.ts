@@ -1,4 +1,4 @@
-import type { ConsumerBatch, TopicPartition } from "@naru/client";
+import type { TopicPartition } from "@naru/client";
 import { assert, Fifo } from "@naru/runtime";
 import { Delivery, type Lane, type RawRecord } from "./delivery.ts";
 import {
@@ -132,7 +132,7 @@ export class PartitionWorker implements TopicPartition {
    * Returns one delivery for all records of a batch. The batch is split around records that the
    * previous member processed, and where offset metadata could not describe a partial result.
    */
-  together(batch: ConsumerBatch<RawRecord>): Delivery[] {
+  together(batch: Delivery["batch"]): Delivery[] {
     const parts: RawRecord[][] = [];
     let wasDone: boolean | undefined;
     for (const record of batch.records) {

@@ -22,6 +22,9 @@ export type Outcome = Verdict | PartlyDone;
 /** Works on a delivery. What it throws is the listener's own fault, and stops the partition. */
 export type Process = (delivery: Delivery, work: PartitionWorker) => Outcome | Promise<Outcome>;
 
+/** A `Process` without transactions, which needs no partition. */
+export type PlainProcess = (delivery: Delivery) => Outcome | Promise<Outcome>;
+
 export interface WorkQueueOptions {
   readonly clock: Clock;
   /** Deliveries in work at once, over all partitions. */

@@ -1,6 +1,6 @@
 import type { ContainerOptions } from "../delivery/container-options.ts";
 import { HandlerCall, type AnyHandler } from "../delivery/handler-call.ts";
-import { ListenerContainer } from "../delivery/listener-container.ts";
+import { ListenerContainer, type Container } from "../delivery/listener-container.ts";
 import type { Call, FailurePolicy } from "../delivery/attempts.ts";
 import type { ListenerOptions } from "../listener-options.ts";
 import type { RecordProcessing } from "../record-processing.ts";
@@ -111,7 +111,7 @@ export class RetryContainers {
   }
 
   /** Starts the chain, and the source as soon as no member of the chain can skip a copy. */
-  async start(source: ListenerContainer, isStopped: () => boolean): Promise<void> {
+  async start(source: Container, isStopped: () => boolean): Promise<void> {
     const isWhole = this.#options.retryableTopic?.autoStartDltHandler !== false;
     const containers = isWhole ? this.all : [...this.retries, ...this.#obsolete.values()];
     const started = Promise.all(containers.map((each) => each.start()));

@@ -1,4 +1,5 @@
 import type { ConfigProblem } from "@naru/config";
+import type { ListenerOptions } from "../listener-options.ts";
 import { chainProblem } from "../retry-topics/topic-chain.ts";
 import { retryableTopicRules } from "./listener-rules.ts";
 import type { ListenerSettings } from "./listener-settings.ts";
@@ -77,7 +78,8 @@ const conflicts: readonly Conflict[] = [
     };
   },
 
-  ({ batch, transactional, ordering }) => {
+  ({ batch, transactional, ordering, groupType }) => {
+    if (groupType === "share") return undefined;
     if ((batch !== true && transactional !== true) || ordering === "partition") return undefined;
     const cause = batch === true ? "batch" : "transactional";
     const problem = `ordering is '${ordering}', but ${cause} requires 'partition'.`;
@@ -118,6 +120,31 @@ export function noRetryTopics({
   if (retry !== undefined) return "retry is also set. Use only one of the two options.";
   if (reply === true) return "reply is set, and a request is attempted only once.";
   return undefined;
+}
+
+/** Returns the options of a `listen` call that a share group cannot honour. */
+export function findShareConflicts(
+  settings: ListenerSettings,
+  own: ListenerOptions,
+): ConfigProblem[] {
+  if (settings.groupType !== "share") return [];
+  const reasons = {
+    ordering:
+      settings.ordering !== "none" &&
+      "a share group delivers records in any order. Use a consumer group.",
+    transactional:
+      settings.transactional === true &&
+      "acknowledgements cannot be part of a transaction. Use a consumer group.",
+    commitIntervalMs:
+      own.commitIntervalMs !== undefined &&
+      settings.retryableTopic === undefined &&
+      "each record is acknowledged as soon as it is processed. Remove the option.",
+  };
+  return Object.entries(reasons).flatMap(([key, reason]) =>
+    reason === false
+      ? []
+      : { key, problem: `${key} cannot be used with groupType 'share': ${reason}` },
+  );
 }
 
 export function findConflicts(

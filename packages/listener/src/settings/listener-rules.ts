@@ -77,6 +77,7 @@ export const retryableTopicRules: OptionRules<RetryableTopicOptions> = {
 export const listenerRules: OptionRules<ListenerOptions> = {
   id: text,
   groupId: text,
+  groupType: oneOf("consumer", "share"),
   concurrency: wholeNumber(1),
   ordering: oneOf("partition", "key", "none"),
   retry: optionsOf<RetryOptions>({ attempts: wholeNumber(1), backoff: optionsOf(backoffRules) }),

@@ -3,7 +3,8 @@ import { ConfigError, type ConfigProblem } from "@naru/config";
 import { isErrorNamed } from "@naru/runtime";
 import { locateModule } from "@naru/runtime/node";
 import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
-import { findConflicts, noRetryTopics } from "./conflicts.ts";
+import { shareConsumerOptions } from "../share/share-group-setup.ts";
+import { findConflicts, findShareConflicts, noRetryTopics } from "./conflicts.ts";
 import { listenerRules } from "./listener-rules.ts";
 import {
   defaultSettings,
@@ -33,12 +34,14 @@ export function readListener(call: ListenCall): ListenerSettings {
   const isTaken = others.some(({ id }) => id === name);
   const id = options.id ?? (isTaken ? `${name}/${subscriptionText(topics)}` : name);
   const own = given(options);
+  if (own.groupType === "share") own.ordering ??= "none";
   const defaults = defaultsFor({ ...own, topics, groupId }, { common, handler });
   const settings = { ...defaults, ...own, id, groupId, topics };
   const problems = [
     ...judgeOptions(options, listenerRules),
     ...judgeHandler(handler, settings),
     ...findConflicts(settings, others),
+    ...findShareConflicts(settings, own),
     ...judgeConsumer(kafka, settings),
   ];
   if (problems.length === 0) return settings;
@@ -88,8 +91,17 @@ function judgeHandler(handler: unknown, settings: ListenerSettings): ConfigProbl
 }
 
 /** The client knows its own options: it judges them when a consumer is made, before it connects. */
-function judgeConsumer(kafka: Kafka, { consumer, groupId }: ListenerSettings): ConfigProblem[] {
+function judgeConsumer(kafka: Kafka, settings: ListenerSettings): ConfigProblem[] {
+  const { consumer, groupId, groupType, topics } = settings;
   try {
+    if (groupType === "share") {
+      const options = shareConsumerOptions({
+        ...consumer,
+        groupId,
+        topics: topics.pattern ?? topics.names,
+      });
+      void kafka.shareConsumer(options).close();
+    }
     void kafka.consumer({ ...consumer, groupId, enableAutoCommit: false }).close();
     return [];
   } catch (error) {

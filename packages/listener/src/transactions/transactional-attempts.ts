@@ -146,7 +146,7 @@ export class TransactionalAttempts {
     { delivery, work }: InWork,
     left: readonly Delivery[],
   ): Promise<void> {
-    const { origin } = delivery.batch;
+    const origin = delivery.batch.origin!;
     const { topic, partition } = work;
     await this.#options.transactions.offsetsSettled();
     if (delivery.isAbandoned || !origin.isOwned()) {

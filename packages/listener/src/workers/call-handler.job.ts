@@ -8,7 +8,7 @@ type Bytes = Uint8Array<ArrayBuffer> | null;
 export interface RecordForThread
   extends
     Omit<ListenerRecord, "headers" | "key" | "value" | "raw" | "signal">,
-    Pick<Attempt, "attempt" | "failure"> {
+    Pick<Attempt, "attempt" | "deliveryCount" | "failure"> {
   readonly headers: readonly (readonly [name: string, value: Bytes])[];
   readonly raw: { readonly key: Bytes; readonly value: Bytes };
 }

@@ -82,6 +82,7 @@ export class ModuleHandler {
         serializedKeySize: record.serializedKeySize,
         serializedValueSize: record.serializedValueSize,
         attempt: record.attempt,
+        deliveryCount: record.deliveryCount,
         failure: record.failure,
         headers: record.headers.map(([name, value]) => [name, moved(value)]),
         raw: { key: moved(raw.key), value: moved(raw.value) },

@@ -1,0 +1,132 @@
+// Runs in virtual time. The conformance suite "client-share" runs the scenarios on Apache Kafka.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Kafka } from "@naru/client";
+import { KafkaListeners, type ListenerOptions } from "@naru/listener";
+import { deferred, silentLogger, type Runtime } from "@naru/runtime";
+import { startCluster, type Cluster } from "@naru/testing";
+import { numbers, shareBrokerSettings, ShareQueue } from "@naru/harness/share-queue";
+import { deadLetterErrors, listen, shareListenerScenarios } from "./share-scenarios.ts";
+
+const never = (): Promise<void> => deferred<void>().promise;
+
+function queueOn({ bootstrapServers }: Cluster, runtime: Runtime): ShareQueue {
+  return new ShareQueue("jobs", new Kafka({ bootstrapServers, runtime, logger: silentLogger }));
+}
+
+async function withQueue(
+  run: (queue: ShareQueue, cluster: Cluster) => Promise<void>,
+): Promise<void> {
+  await using cluster = await startCluster({
+    brokers: 1,
+    config: shareBrokerSettings,
+    time: "virtual",
+  });
+  await cluster.run(() => run(queueOn(cluster, cluster.runtime("client")), cluster));
+}
+
+for (const [name, run] of Object.entries(shareListenerScenarios)) test(name, () => withQueue(run));
+
+test("options that a share group cannot honour are rejected with a reason", async () => {
+  await using kafka = new Kafka();
+  const create = (options: ListenerOptions, topics: string | RegExp = "t") =>
+    new KafkaListeners(kafka).listen(
+      topics,
+      { groupId: "g", groupType: "share", ...options },
+      never,
+    );
+  assert.throws(() => create({ ordering: "key" }), /in any order/);
+  assert.throws(() => create({ transactional: true }), /part of a transaction/);
+  assert.throws(() => create({ commitIntervalMs: 5 }), /as soon as it is processed/);
+  assert.throws(() => create({ groupId: undefined }), /groupId is required/);
+  assert.throws(() => create({ consumer: { groupInstanceId: "i" } }), /no static membership/);
+  assert.throws(() => create({}, /t/), /do not support patterns/);
+  assert.throws(() => create({}).pause({ topic: "t", partition: 0 }), /does not own partitions/);
+});
+
+test("a record that crashes every process ends in the dead-letter topic", () =>
+  withQueue(async (queue, cluster) => {
+    await queue.create(["poison"]);
+    let crashCount = 0;
+    for (let index = 0; index < 5; index += 1) {
+      const machine = cluster.clientMachine(`worker-${index}`);
+      void listen(queueOn(cluster, machine.runtime), { retryableTopic: {} }, () => {
+        crashCount += 1;
+        machine.kill();
+        return never();
+      }).catch(() => {});
+    }
+    await queue.until(() => crashCount >= 4);
+    assert.match((await deadLetterErrors(queue)).join(), /delivery.count.limit \(5\)/);
+    assert.equal(crashCount, 4);
+  }));
+
+test("a lost lock aborts the handler and frees its slot", () =>
+  withQueue(async (queue, cluster) => {
+    await queue.create(["a"]);
+    const signals: AbortSignal[] = [];
+    await listen(queue, {}, (_, { signal }) => (signals.push(signal) === 1 ? never() : undefined));
+    await queue.until(() => signals.length === 1);
+    await cluster.brokers[0]!.kill();
+    await cluster.brokers[0]!.start();
+    await queue.drained();
+    assert.deepEqual(
+      signals.map(({ aborted }) => aborted),
+      [true, false],
+    );
+  }));
+
+test("stop aborts a handler that outlasts the timeout, and a restart redelivers its record", () =>
+  withQueue(async (queue) => {
+    await queue.create(["a"]);
+    const signals: AbortSignal[] = [];
+    const listener = await listen(queue, {}, (_, { signal }) =>
+      signals.push(signal) === 1 ? never() : undefined,
+    );
+    await queue.after(400_000);
+    await listener.stop({ timeoutMs: 1_000 });
+    assert.deepEqual(
+      signals.map(({ aborted }) => aborted),
+      [true],
+    );
+    await listener.start();
+    await queue.drained();
+    assert.equal(signals.length, 2);
+  }));
+
+test("a restart receives the records that were sent while the group was empty", () =>
+  withQueue(async (queue) => {
+    await queue.create([], { "share.auto.offset.reset": "latest" });
+    const seen: string[] = [];
+    const listener = await listen(queue, {}, (message) => seen.push(message));
+    await listener.stop();
+    await queue.send(["a"]);
+    await listener.start();
+    await queue.drained();
+    assert.deepEqual(seen, ["a"]);
+  }));
+
+test("a paused listener leaves its records to other members", () =>
+  withQueue(async (queue) => {
+    await queue.create([]);
+    const seen: string[] = [];
+    const paused = await listen(queue, {}, () => seen.push("paused"));
+    await queue.until(() => paused.state().assignedPartitions.length === 1);
+    paused.pause();
+    await queue.send(["a"]);
+    await listen(queue, {}, () => seen.push("other"));
+    await queue.drained();
+    assert.deepEqual(seen, ["other"]);
+  }));
+
+test("maxBufferedBytes limits the records that wait for a retry", () =>
+  withQueue(async (queue) => {
+    await queue.create(numbers(10));
+    const seen = new Set<string>();
+    await listen(queue, { maxBufferedBytes: 3 }, (message) => {
+      seen.add(message);
+      throw new Error("failed");
+    });
+    await queue.after(20_000);
+    assert.equal(seen.size, 3);
+  }));
