@@ -22,6 +22,7 @@ import { clientConfigs } from "./clients/naru/client-configs.suite.ts";
 import { clientFailover } from "./clients/naru/client-failover.suite.ts";
 import { clientOlderKafka } from "./clients/naru/client-older-kafka.suite.ts";
 import { clientPartitioners } from "./clients/naru/client-partitioners.suite.ts";
+import { clientShare } from "./clients/naru/client-share.suite.ts";
 import { clientSticky } from "./clients/naru/client-sticky.suite.ts";
 import { client } from "./clients/naru/client.suite.ts";
 import { shareClients } from "./clients/third-party/share-clients.suite.ts";
@@ -108,6 +109,7 @@ export const suites: readonly Suite[] = [
   client,
   clientOlderKafka,
   clientPartitioners,
+  clientShare,
   clientSticky,
   clientFailover,
   listener,

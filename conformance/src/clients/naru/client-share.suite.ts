@@ -1,0 +1,60 @@
+import assert from "node:assert/strict";
+import * as path from "node:path";
+import { Kafka } from "@naru/client";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import { repository } from "@naru/harness/brokers/naru";
+import { describeFailure, run } from "@naru/harness/processes";
+import { silentLogger } from "@naru/runtime";
+import {
+  shareBrokerSettings,
+  ShareQueue,
+  take,
+  type ShareScenario,
+} from "@naru/harness/share-queue";
+import { shareScenarios } from "../../../../packages/client/test/share-scenarios.ts";
+import { shareListenerScenarios } from "../../../../packages/listener/test/share-scenarios.ts";
+import { bothTargets, type Suite } from "../../runner/suite.ts";
+
+const example = path.join(repository, "examples/job-queue/src/main.ts");
+const LIMIT_MS = 120_000;
+
+/** The share consumer and share listeners behave the same on both brokers. */
+export const clientShare: Suite = {
+  name: "client-share",
+  about: "the share consumer, listeners in a share group, and examples/job-queue",
+  targets: bothTargets,
+  needs: [],
+  checkLimitMs: LIMIT_MS,
+  async run({ target, check }) {
+    const settings = shareBrokerSettings;
+    // The harness's default format predates share groups.
+    await using broker = await (target.name === "naru"
+      ? target.start({ settings })
+      : startKafka({ settings, format: [] }));
+    let count = 0;
+    const play = (title: string, scenario: ShareScenario): Promise<void> =>
+      check(title, async () => {
+        const kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
+        count += 1;
+        await using queue = new ShareQueue(`queue${count}`, kafka);
+        await scenario(queue);
+      });
+    // This runs alone, so that no short lock is held while the broker creates its internal topics.
+    await play("the first share group of a cluster receives a record", async (queue) => {
+      await queue.create(["a"]);
+      const consumer = queue.consumer();
+      await consumer.accept(await take(consumer, 1));
+      await queue.drained();
+    });
+    const scenarios = Object.entries({ ...shareScenarios, ...shareListenerScenarios });
+    await Promise.all(scenarios.map(([title, scenario]) => play(title, scenario)));
+    if (target.name !== "naru") return;
+    await check("examples/job-queue runs", async () => {
+      const words = ["--conditions=@naru/source", example];
+      const finished = await run(process.execPath, words, { limitMs: LIMIT_MS });
+      if (finished.code !== 0) throw new Error(describeFailure("node", words, finished));
+      assert.match(finished.stdout, /^Resized 59 of 60 images\.$/m);
+      assert.match(finished.stdout, /^Dead letter: 13\.png is not an image$/m);
+    });
+  },
+};
