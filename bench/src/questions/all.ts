@@ -20,6 +20,7 @@ import { loginTimeQuestion } from "./login-time.ts";
 import { secureStartQuestion } from "./secure-start.ts";
 import { securityQuestion } from "./security.ts";
 import { serdesQuestion } from "./serdes.ts";
+import { shareGroupsQuestion } from "./share-groups.ts";
 import { testClusterQuestion } from "./test-cluster.ts";
 import { streamsQuestion, streamsRestartQuestion } from "./streams.ts";
 import { transactionsQuestion } from "./transactions.ts";
@@ -41,6 +42,7 @@ export const questions: readonly Question[] = [
   streamsRestartQuestion,
   transactionsQuestion,
   groupsQuestion,
+  shareGroupsQuestion,
   quorumQuestion,
   moveQuestion,
   securityQuestion,

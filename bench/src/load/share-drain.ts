@@ -1,0 +1,72 @@
+import { WireConnection, type Address } from "@naru/harness/wire/connection";
+import { apis, errorByCode } from "@naru/protocol";
+import {
+  decodeShareFetchResponse,
+  encodeShareFetchRequest,
+  type ShareFetchResponseAcquiredRecords as AcquiredRecords,
+} from "@naru/protocol/messages/share-fetch";
+
+const MEMBER_COUNT = 4;
+const ACCEPT = 1;
+const RECORD_LIMIT = 1;
+const shareFetch = {
+  api: apis.ShareFetch,
+  encode: encodeShareFetchRequest,
+  decode: decodeShareFetchResponse,
+};
+
+interface ShareLoad {
+  /** A group whose state for partition 0 is initialized. */
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly maxRecords: number;
+  readonly maxBytes: number;
+  /** The load ends after this time, or shortly before this many records. */
+  readonly durationMs: number;
+  readonly recordCount: number;
+}
+
+/** Fetches and accepts records without decoding them. Returns the number of accepted records. */
+export async function drainShareGroup(broker: Address, load: ShareLoad): Promise<number> {
+  const { groupId, topicId, maxRecords } = load;
+  const endMs = performance.now() + load.durationMs;
+  let count = 0;
+  const member = async (memberId: string): Promise<void> => {
+    using connection = await WireConnection.open(broker);
+    let acquired: AcquiredRecords[] = [];
+    for (let epoch = 0, isLast = false; !isLast; epoch += 1) {
+      isLast =
+        epoch > 0 &&
+        (performance.now() > endMs || count + MEMBER_COUNT * maxRecords > load.recordCount);
+      const acknowledgementBatches = acquired.map(({ firstOffset, lastOffset }) => ({
+        firstOffset,
+        lastOffset,
+        acknowledgeTypes: [ACCEPT],
+      }));
+      const response = await connection.response(shareFetch, 2, {
+        groupId,
+        memberId,
+        shareSessionEpoch: isLast ? -1 : epoch,
+        maxWaitMs: 500,
+        minBytes: 1,
+        maxBytes: load.maxBytes,
+        maxRecords,
+        batchSize: maxRecords,
+        shareAcquireMode: RECORD_LIMIT,
+        topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }],
+        forgottenTopicsData: [],
+      });
+      acquired = acquiredBy(response);
+      for (const range of acquired) count += range.lastOffset - range.firstOffset + 1;
+    }
+  };
+  await Promise.all(Array.from({ length: MEMBER_COUNT }, (_, index) => member(`member-${index}`)));
+  return count;
+}
+
+function acquiredBy(response: ReturnType<typeof decodeShareFetchResponse>): AcquiredRecords[] {
+  const partition = response.responses[0]?.partitions[0];
+  const errorCode = response.errorCode || partition?.errorCode || partition?.acknowledgeErrorCode;
+  if (errorCode) throw new Error(`ShareFetch failed with ${errorByCode(errorCode)}.`);
+  return partition?.acquiredRecords ?? [];
+}
