@@ -96,6 +96,7 @@ export const brokerLayers: Readonly<Record<string, readonly string[]>> = {
     "log",
     "config",
     "metadata",
+    "coordinator",
     "controller",
     "partition",
     "share-partition",

@@ -13,7 +13,7 @@ import { HopelessError, until, within } from "../waiting.ts";
 /** Timeout of every wait. It is long because many Java processes share the machine. */
 export const PATIENCE_MS = 180_000;
 /** Flags of `kafka-storage format` for a cluster that Naru brokers can join. */
-const JOINABLE = ["--feature", "share.version=0", "--feature", "streams.version=0"];
+const JOINABLE = ["--feature", "streams.version=0"];
 
 export type Kind = "java" | "naru";
 type Settings = Readonly<Record<string, string | number>>;
@@ -38,6 +38,7 @@ const commonSettings: Settings = {
   "controller.listener.names": "CONTROLLER",
   "offsets.topic.num.partitions": 4,
   "transaction.state.log.num.partitions": 4,
+  "share.coordinator.state.topic.num.partitions": 4,
   "group.initial.rebalance.delay.ms": 0,
   "log.cleaner.dedupe.buffer.size": 4_194_304,
   "auto.create.topics.enable": "false",

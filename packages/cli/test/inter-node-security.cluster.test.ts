@@ -41,7 +41,7 @@ test("nodes log in to each other by the SCRAM user that kafka-storage has made",
   );
   const words = [
     "format --standalone -t MkU3OEVBNTcwNTJENDM2Qg",
-    "--feature share.version=0 --feature streams.version=0",
+    "--feature streams.version=0",
     `--add-scram ${mechanism}=[name=node,password=secret]`,
   ].join(" ");
   await output(path.join(naruCommand, "..", "kafka-storage.sh"), [...words.split(" "), "-c", file]);

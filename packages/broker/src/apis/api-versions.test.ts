@@ -56,13 +56,14 @@ test("features with a lowest level of 0 are left out of responses of version 3",
     "group.version",
     "kraft.version",
     "metadata.version",
+    "share.version",
     "transaction.version",
   ]);
 });
 
 test("finalized features are told with the offset of the metadata image", async () => {
   const { api, broker } = rig();
-  const levels = SortedMap.empty<string, number>().set("share.version", 1);
+  const levels = SortedMap.empty<string, number>().set("streams.version", 1);
   broker.metadata = { ...broker.metadata, offset: 42, features: { metadataVersion: 27, levels } };
   const response = await call(api, codec, { version: 4, request: software });
   assert.equal(response.finalizedFeaturesEpoch, 42);

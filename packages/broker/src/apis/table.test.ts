@@ -38,6 +38,6 @@ test("only Produce is advertised from a lower version, for librdkafka", () => {
 test("the compatibility page has a row for every API of Kafka's brokers", () => {
   const page = compatibilityPage();
   assert.match(page, /\| 3 \| Metadata \| 0-13 \| 0-13 \| {2}\|/);
-  assert.match(page, /\| 76 \| ShareGroupHeartbeat \| 1 \| no \|/);
+  assert.match(page, /\| 88 \| StreamsGroupHeartbeat \| 0 \| no \|/);
   assert.doesNotMatch(page, /BrokerHeartbeat/);
 });

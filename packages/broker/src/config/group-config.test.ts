@@ -73,10 +73,20 @@ describe("altering a group", () => {
     );
   });
 
+  test("validates the keys of share groups", () => {
+    const reset = "share.auto.offset.reset";
+    assert.equal(set({ [reset]: "by_duration:PT1H" }), `${reset}=by_duration:PT1H`);
+    for (const value of ["none", "by_duration:", "by_duration:-PT1H"]) {
+      assert.match(set({ [reset]: value }), /^INVALID_CONFIG: .*earliest, latest or by_duration/);
+    }
+    assert.match(set({ "share.delivery.count.limit": "11" }), /group\.share\.max\.delivery/);
+    assert.match(set({ "share.record.lock.duration.ms": "1000" }), /group\.share\.min\.record/);
+  });
+
   test("refuses keys of groups that are not served, whatever the value", () => {
     assert.match(
-      set({ "share.session.timeout.ms": "45000" }),
-      /share\.session\.timeout\.ms is not/,
+      set({ "streams.session.timeout.ms": "45000" }),
+      /streams\.session\.timeout\.ms is not/,
     );
     assert.match(
       set({ "streams.num.standby.replicas": "1" }),

@@ -1,5 +1,6 @@
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { ReplicaMetrics } from "../metrics/replica-metrics.ts";
+import { shareCoordinatorFamilies } from "../metrics/share-coordinator-metrics.ts";
 import { sharePartitionFamilies } from "../metrics/share-partition-metrics.ts";
 import type { BrokerParts } from "./running-broker.ts";
 
@@ -21,6 +22,7 @@ export function measureBroker(metrics: NodeMetrics, parts: BrokerParts): void {
   });
   metrics.sources.push(metrics.topics, ofReplicas);
   metrics.sources.push({ families: () => sharePartitionFamilies(parts.sharePartitions) });
+  metrics.sources.push({ families: () => shareCoordinatorFamilies(parts.coordinators) });
   metrics.listeners.servers.push(parts.server);
   metrics.storage.journal = parts.logs.journal;
   metrics.storage.cleaner = parts.housekeeping.cleaner;

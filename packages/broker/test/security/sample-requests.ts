@@ -13,6 +13,7 @@ export interface SampleTopic {
 type Samples = (version: number, topics: readonly SampleTopic[]) => object[];
 
 export const GROUP = "billing";
+export const SHARE_GROUP = "queue";
 export const TRANSACTIONAL_ID = "payments";
 
 const member = { groupId: GROUP, memberId: "stranger", generationId: 7 };
@@ -68,6 +69,22 @@ const configs: Samples = (_, topics) => {
     }),
   );
   return [{ resources, validateOnly: true }];
+};
+
+const shareOffsets = (topics: readonly SampleTopic[], partitions: readonly unknown[]): object[] =>
+  [GROUP, SHARE_GROUP].map((groupId) => ({
+    groupId,
+    topics: topics.map(({ name }) => ({ topicName: name, partitions })),
+  }));
+
+const shareState: Samples = (_, topics) => {
+  const partitions = [{ ...partition, stateEpoch: 0, startOffset: 0, stateBatches: [] }];
+  return [{ groupId: SHARE_GROUP, topics: named(topics, { partitions }) }];
+};
+
+const shareSession: Samples = () => {
+  const limits = { maxWaitMs: 0, minBytes: 0, maxRecords: 1, batchSize: 1 };
+  return [{ ...member, ...limits, shareSessionEpoch: 7, topics: [], forgottenTopicsData: [] }];
 };
 
 export const sampleRequests: Partial<Record<ApiName, Samples>> = {
@@ -220,4 +237,22 @@ export const sampleRequests: Partial<Record<ApiName, Samples>> = {
     { clusterId: null, timeoutMs: 5_000, voterId: 77, voterDirectoryId: ONE_UUID, listeners: [] },
   ],
   RemoveRaftVoter: () => [{ clusterId: null, voterId: 77, voterDirectoryId: ONE_UUID }],
+  ShareGroupHeartbeat: (_, topics) =>
+    topics.map(({ name }) => ({ ...member, memberEpoch: 7, subscribedTopicNames: [name] })),
+  ShareGroupDescribe: () => [
+    { groupIds: [GROUP, SHARE_GROUP, "other"], includeAuthorizedOperations: true },
+  ],
+  ShareFetch: shareSession,
+  ShareAcknowledge: shareSession,
+  InitializeShareGroupState: shareState,
+  ReadShareGroupState: shareState,
+  WriteShareGroupState: shareState,
+  DeleteShareGroupState: shareState,
+  ReadShareGroupStateSummary: shareState,
+  DescribeShareGroupOffsets: (_, topics) => [
+    { groups: shareOffsets(topics, [0]) },
+    { groups: [GROUP, SHARE_GROUP, "other"].map((groupId) => ({ groupId, topics: null })) },
+  ],
+  AlterShareGroupOffsets: (_, topics) => shareOffsets(topics, [{ ...partition, startOffset: 0 }]),
+  DeleteShareGroupOffsets: (_, topics) => shareOffsets(topics, []),
 };

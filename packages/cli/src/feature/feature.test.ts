@@ -51,7 +51,10 @@ const failures = [
     "feature downgrade metadata.version=26",
     /newer version\. No changes .*\nUse 'naru feature upgrade' to change the level/,
   ],
-  ["feature upgrade share.version=1", /share\.version\. Local controller 1 does not support this/],
+  [
+    "feature upgrade streams.version=1",
+    /streams\.version\. Local controller 1 does not support this/,
+  ],
 ] as const;
 
 for (const [line, message] of failures) {

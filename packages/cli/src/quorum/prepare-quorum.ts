@@ -21,10 +21,10 @@ async function prepareNewCluster(site: QuorumSite, options: StartOptions): Promi
   const { kafka, folder, services } = site;
   const clusterId = randomUuid(services.runtime.random);
   const first = await placeControllers(site, options, { clusterId, takenIds: [] });
-  // Naru brokers serve neither share groups nor groups of streams, which are on from 4.2.
+  // Naru brokers do not support streams groups, which Kafka enables from 4.2.
   const words = /^4\.[01]\./.test(kafka.version)
     ? ["--feature", `${ELIGIBLE_LEADER_REPLICAS}=1`]
-    : ["--feature", "share.version=0", "--feature", "streams.version=0"];
+    : ["--feature", "streams.version=0"];
   // Nor can they read the metadata of later releases.
   if (!/^4\.[0-3]\./.test(kafka.version)) words.push("--release-version", "4.3");
   const file = new KafkaControllers(site, [first]).writeProperties(first);

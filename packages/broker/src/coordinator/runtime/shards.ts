@@ -2,7 +2,7 @@ import { coordinatorPartition, type ErrorName } from "@naru/protocol";
 import type { Clock, Logger } from "@naru/runtime";
 import type { CoordinatorLog } from "./coordinator-log.ts";
 import type { CoordinatorMachine } from "./coordinator-machine.ts";
-import { Shard, type ShardContext, type ShardRequest } from "./shard.ts";
+import { Shard, type ShardContext, type ShardRequest, type ShardState } from "./shard.ts";
 import type { Step } from "./step.ts";
 
 export interface ShardsOptions<State, Rec, Timer, Effect = never> {
@@ -112,6 +112,10 @@ export class Shards<State, Rec, Timer, Effect = never> {
         },
       });
     }
+  }
+
+  countIn(state: ShardState): number {
+    return [...this.#led.values()].filter(({ shard }) => shard.state === state).length;
   }
 
   /** The state of each active shard. What it shows may not be durable yet. */

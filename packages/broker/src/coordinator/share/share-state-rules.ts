@@ -89,7 +89,8 @@ export function writeState(
   if (!fitsInSnapshot(context.step, stored, update)) {
     return invalid("The share state exceeds max.message.bytes of __share_group_state.");
   }
-  writeUpdate(context, stored, update);
+  // Only a read raises the leader epoch.
+  writeUpdate(context, stored, { ...update, leaderEpoch: UNSET });
   return success;
 }
 

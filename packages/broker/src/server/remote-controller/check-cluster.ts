@@ -14,7 +14,6 @@ import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
 
 /** What stops working when a feature that Naru lacks is switched off. */
 const losses: Readonly<Record<string, string>> = {
-  "share.version": "share groups (KafkaShareConsumer, KIP-932)",
   "streams.version": "Kafka Streams with group.protocol=streams (KIP-1071)",
 };
 

@@ -66,6 +66,7 @@ export function partitionsText(
 /** One line on the state of the group. */
 export function groupText(group: Group | undefined): string {
   if (group === undefined) return "none";
+  if (group.type === "share") return "share";
   if (group.type === "classic") {
     const memberIds = [...group.members.keys()].join(", ");
     return `classic ${group.state}, generation ${group.generationId}, [${memberIds}]`;

@@ -109,7 +109,7 @@ class World {
     const epoch = group.type === "classic" ? group.generationId : group.groupEpoch;
     assert.ok(epoch >= this.#epoch, `epoch ${epoch} after ${this.#epoch}`);
     this.#epoch = epoch;
-    if (group.type === "classic") return;
+    if (group.type !== "consumer") return;
     const held = [...group.members.values()].flatMap(({ assigned, pendingRevocation }) =>
       [assigned, pendingRevocation].flatMap((owned) =>
         [...owned.values()].flatMap((partitions) => [...partitions.keys()]),

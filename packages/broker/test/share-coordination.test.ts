@@ -1,0 +1,157 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Kafka } from "@naru/client";
+import { RawSession } from "@naru/harness/security/raw-session";
+import type { ApiVersionsResponse } from "@naru/protocol/messages/api-versions";
+import type { ShareGroupHeartbeatResponse } from "@naru/protocol/messages/share-group-heartbeat";
+import { silentLogger } from "@naru/runtime";
+import { startCluster, type Cluster, type ClusterOptions } from "@naru/testing";
+import { sampleRequests, GROUP as groupId } from "./security/sample-requests.ts";
+
+const topic = "jobs";
+const join = { groupId, memberId: "a", memberEpoch: 0, subscribedTopicNames: [topic] };
+const fromStart = [{ topic, partition: 0, startOffset: 0 }];
+
+async function inCluster(
+  options: ClusterOptions,
+  script: (world: { cluster: Cluster; kafka: Kafka; raw: RawSession }) => Promise<void>,
+): Promise<void> {
+  await using cluster = await startCluster({ brokers: 1, time: "virtual", seed: 1, ...options });
+  await cluster.run(async () => {
+    await cluster.createTopic(topic, { numPartitions: 1 });
+    await using kafka = new Kafka({
+      bootstrapServers: cluster.bootstrapServers,
+      runtime: cluster.runtime("app"),
+      logger: silentLogger,
+    });
+    using raw = await RawSession.open(
+      cluster.runtime("raw").network,
+      cluster.bootstrapServers.split(",")[0]!,
+    );
+    await raw.ask("FindCoordinator", { coordinatorKeys: [groupId] });
+    await script({ cluster, kafka, raw });
+  });
+}
+
+async function isFinalized(raw: RawSession): Promise<boolean> {
+  const software = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
+  const { finalizedFeatures } = await raw.ask<ApiVersionsResponse>("ApiVersions", software);
+  return finalizedFeatures.some(({ name }) => name === "share.version");
+}
+
+async function setLevel(raw: RawSession, level: 0 | 1): Promise<void> {
+  const update = { feature: "share.version", maxVersionLevel: level, upgradeType: 2 - level };
+  assert.equal(await raw.errorsOf("UpdateFeatures", { featureUpdates: [update] }), "NONE");
+}
+
+async function assigned(raw: RawSession): Promise<unknown> {
+  const { assignment } = await raw.ask<ShareGroupHeartbeatResponse>("ShareGroupHeartbeat", join);
+  return assignment?.topicPartitions.flatMap(({ partitions }) => partitions);
+}
+
+test("the first join finalizes share.version, and a later downgrade is respected", () =>
+  inCluster({}, async ({ kafka, raw }) => {
+    await assert.rejects(kafka.admin().describeShareGroups([groupId]), /not found/);
+    assert.deepEqual(await kafka.admin().listShareGroupOffsets(groupId), []);
+    assert.equal(
+      await raw.errorsOf("ShareGroupHeartbeat", { ...join, memberId: "" }),
+      "INVALID_REQUEST",
+    );
+    assert.equal(await isFinalized(raw), false);
+    assert.deepEqual(await assigned(raw), [0]);
+    assert.equal(await isFinalized(raw), true);
+    await setLevel(raw, 0);
+    assert.equal(await raw.errorsOf("ShareGroupHeartbeat", join), "UNSUPPORTED_VERSION");
+  }));
+
+test("without automatic enabling, the error names the upgrade command", () =>
+  inCluster({ config: { "naru.share.groups.auto.enable": false } }, async ({ raw }) => {
+    const { errorMessage } = await raw.ask<ShareGroupHeartbeatResponse>(
+      "ShareGroupHeartbeat",
+      join,
+    );
+    assert.match(errorMessage!, /naru feature upgrade share\.version=1/);
+    await setLevel(raw, 1);
+    assert.deepEqual(await assigned(raw), [0]);
+  }));
+
+test("assignments and offsets follow a topic that grows, is deleted and is created again", () =>
+  inCluster({ config: { "group.share.assignment.interval.ms": 0 } }, async ({ kafka, raw }) => {
+    const admin = kafka.admin();
+    const starts = async (): Promise<number[]> =>
+      (await admin.listShareGroupOffsets(groupId))
+        .map(({ startOffset }) => startOffset)
+        .filter((offset) => offset >= 0);
+    await admin.alterShareGroupOffsets(groupId, fromStart);
+    assert.deepEqual(await assigned(raw), [0]);
+    await raw.ask("CreatePartitions", {
+      topics: [{ name: topic, count: 2, assignments: null }],
+      timeoutMs: 5_000,
+      validateOnly: false,
+    });
+    assert.deepEqual([await assigned(raw), await starts()], [[0, 1], [0]]);
+    await admin.deleteTopics([topic]);
+    assert.deepEqual([await assigned(raw), await starts()], [[], []]);
+    await admin.createTopic({ name: topic, numPartitions: 1 });
+    assert.deepEqual([await assigned(raw), await starts()], [[0], []]);
+    await admin.deleteTopics([topic]);
+    await raw.ask("ShareGroupHeartbeat", { ...join, memberEpoch: -1 });
+    await admin.deleteShareGroups([groupId]);
+    assert.deepEqual(await admin.listGroups(), []);
+  }));
+
+test("requests of the other group protocols cannot take over an empty share group", () =>
+  inCluster({}, async ({ kafka, raw }) => {
+    await kafka.admin().alterShareGroupOffsets(groupId, fromStart);
+    const topics = [await kafka.admin().describeTopic(topic)];
+    const joining = { memberEpoch: 0, rebalanceTimeoutMs: 9_000, topicPartitions: [] };
+    for (const [api, version, expected] of [
+      ["JoinGroup", 9, "INCONSISTENT_GROUP_PROTOCOL"],
+      ["Heartbeat", 4, "UNKNOWN_MEMBER_ID"],
+      ["ConsumerGroupHeartbeat", 1, "GROUP_ID_NOT_FOUND"],
+      ["OffsetCommit", 9, "GROUP_ID_NOT_FOUND"],
+      ["OffsetDelete", 0, "GROUP_ID_NOT_FOUND"],
+    ] as const) {
+      const [request] = sampleRequests[api]!(version, topics);
+      assert.equal(await raw.errorsOf(api, { ...request, ...joining }, version), expected, api);
+    }
+  }));
+
+for (const brokers of [1, 3]) {
+  test(`confirmed acknowledgements survive pruning and a power loss of ${brokers} brokers`, () =>
+    inCluster(
+      {
+        brokers,
+        config: {
+          "share.coordinator.state.topic.num.partitions": 1,
+          "share.coordinator.snapshot.update.records.per.snapshot": 1,
+          "share.coordinator.state.topic.prune.interval.ms": 1_000,
+        },
+      },
+      async ({ cluster, kafka }) => {
+        await kafka.admin().alterShareGroupOffsets(groupId, fromStart);
+        await kafka.producer().send(["a", "b", "c", "d"].map((value) => ({ topic, value })));
+        const consumer = kafka.shareConsumer({
+          groupId,
+          topics: [topic],
+          shareAcknowledgementMode: "explicit",
+        });
+        const [, b, , d] = await consumer.poll({ timeoutMs: 60_000 });
+        await consumer.accept(b!);
+        await cluster.runtime("raw").clock.after(2_000);
+        const [first] = await kafka
+          .admin()
+          .listOffsets([{ topic: "__share_group_state", partition: 0, spec: "earliest" }]);
+        assert.ok(first!.offset > 0);
+        await consumer.accept(d!);
+        await cluster.losePower();
+        await cluster.heal();
+        const again = await consumer.poll({ timeoutMs: 120_000 });
+        assert.deepEqual(
+          again.map(({ offset }) => offset),
+          [0, 2],
+        );
+        assert.equal((await kafka.admin().listShareGroupOffsets(groupId))[0]?.lag, 2);
+      },
+    ));
+}
