@@ -12,6 +12,7 @@ import { createTopic } from "@naru/harness/wire/topic";
 import { segmentsOf } from "./equal-replicas.ts";
 import { interrupt, quorumPort, CliSession } from "./cli-session.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
+import { ShareQueue, shareQueueSettings } from "../storage/share-queue.ts";
 
 const OLDER_VERSIONS = ["4.0.2", "4.1.2", "4.2.1"];
 /** The second broker is only there to be refused. */
@@ -27,9 +28,16 @@ export const anyQuorum: Suite = {
   async run({ check, isLong, note }) {
     using tools = new KafkaTools();
     await check(`${kafkaVersion}: the refusal's own line lets the broker in`, async () => {
-      await using nodes = await MixedNodes.create({ ...TWO_BROKERS, format: [] });
-      await followAdvice(nodes, tools, /share\.version=1, streams\.version=1.*share groups/is);
+      await using nodes = await MixedNodes.create({
+        ...TWO_BROKERS,
+        format: [],
+        settings: { ...shareQueueSettings, "offsets.topic.replication.factor": 1 },
+      });
+      await followAdvice(nodes, tools, /finalized streams\.version=1,.*Kafka Streams/is);
       await serves(nodes, "orders");
+      const queue = new ShareQueue();
+      await queue.create(nodes.kafka);
+      await queue.round(nodes.kafka);
     });
     if (!isLong)
       return note(

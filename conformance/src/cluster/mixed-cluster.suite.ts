@@ -13,9 +13,20 @@ import { apacheKafka } from "@naru/harness/prerequisites";
 import { newFolder } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
+import { enableShareGroups, ShareQueue, shareQueueSettings } from "../storage/share-queue.ts";
 
 const LIMIT_MS = 60_000;
 const RECORDS = 1_000;
+const coordinatorSettings = {
+  ...shareQueueSettings,
+  "share.coordinator.state.topic.replication.factor": "2",
+  "offsets.topic.replication.factor": "2",
+  "offsets.topic.num.partitions": "2",
+};
+const onBothBrokers = [
+  [1, 2],
+  [2, 1],
+];
 
 /** Naru's controller, with a broker of ours and one of Apache Kafka beside each other. */
 export const mixedCluster: Suite = {
@@ -31,6 +42,7 @@ export const mixedCluster: Suite = {
       config: { "node.id": 100 },
     });
     const settings = {
+      ...coordinatorSettings,
       "process.roles": "broker",
       "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
     };
@@ -61,13 +73,19 @@ export const mixedCluster: Suite = {
     await check("both are unfenced, lead and follow", async () => {
       await admin.createTopic({
         name: "orders",
-        replicasAssignments: [
-          [1, 2],
-          [2, 1],
-        ],
+        replicasAssignments: onBothBrokers,
       });
       await producer.send(records);
       await untilInSync([1, 2]);
+    });
+    // With two partitions in each topic, each broker coordinates one of these groups, and each data
+    // partition has one share coordinator on each broker.
+    const queue = new ShareQueue(["a", "b"]);
+    await check("each broker stores share state at the other's share coordinator", async () => {
+      await enableShareGroups(brokers[0]!);
+      await queue.create(kafka, { replicasAssignments: onBothBrokers });
+      await queue.round(kafka);
+      await queue.round(kafka);
     });
     for (const [index, name] of ["ours", "Apache Kafka's"].entries()) {
       await check(
@@ -77,9 +95,15 @@ export const mixedCluster: Suite = {
           await producer.send(records);
           running.use(await starts[index]!());
           await untilInSync([2 - index, 2 - index]);
+          await untilAllInSync(kafka);
+          await queue.round(kafka);
         },
       );
     }
+    await check("each broker deletes share state at the other's share coordinator", async () => {
+      await admin.electLeaders("preferred");
+      await queue.delete(kafka);
+    });
     await check("every record is there once, and the logs are equal", async () => {
       for (const partition of [0, 1]) {
         const [end] = await admin.listOffsets([{ topic: "orders", partition }]);
@@ -94,6 +118,16 @@ export const mixedCluster: Suite = {
   },
 };
 
+async function untilAllInSync(kafka: Kafka): Promise<void> {
+  await until("the share topics in sync", LIMIT_MS, async () => {
+    const topics = await kafka
+      .admin()
+      .describeTopics(["jobs", "__consumer_offsets", "__share_group_state"]);
+    assert.ok(topics.every(({ partitions }) => partitions.every(({ isr }) => isr.length === 2)));
+    return true;
+  });
+}
+
 /** Formats the folder of a Java broker, and returns how it is started. */
 async function formatTheirs({
   host,
@@ -104,6 +138,7 @@ async function formatTheirs({
   const port = await freePort();
   const properties = path.join(newFolder("properties"), "server.properties");
   const settings = {
+    ...coordinatorSettings,
     "process.roles": "broker",
     "node.id": "2",
     listeners: `PLAINTEXT://127.0.0.1:${port}`,

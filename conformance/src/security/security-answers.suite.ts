@@ -20,9 +20,11 @@ import { checkSameTools, untilApplied } from "./tool-comparison.ts";
 import {
   GROUP,
   sampleRequests,
+  SHARE_GROUP,
   TRANSACTIONAL_ID,
   type SampleTopic,
 } from "../../../packages/broker/test/security/sample-requests.ts";
+import { enableShareGroups, shareQueueSettings } from "../storage/share-queue.ts";
 
 const { network } = nodeRuntime();
 const users = ["nobody", "viewer", "worker", "member", "denied", "prefixed", "local"];
@@ -36,6 +38,7 @@ const acls = [
     cluster: "kafka-cluster",
   }),
   ...grant("worker", ["read", "write"], { topic: "orders-a", ...own }),
+  ...grant("worker", ["read", "delete"], { group: SHARE_GROUP }),
   ...grant("member", ["all"], own),
   ...grant("denied", ["all"], { topic: "*", group: "*" }),
   ...grant("denied", ["create", "delete", "read"], { topic: "*" }, deny),
@@ -61,6 +64,7 @@ export const securityAnswers: Suite = {
       "listener.name.sasl_plaintext.plain.connections.max.reauth.ms": "3600000",
       "connection.failed.authentication.delay.ms": "0",
       "log.retention.ms": "-1",
+      ...shareQueueSettings,
     };
     const options = { keys: await TestKeys.make(folder), users, settings };
     await using naru = await startSecured("naru", options);
@@ -80,7 +84,7 @@ export const securityAnswers: Suite = {
   },
 };
 
-/** Topics, a group with offsets, an open transaction, and the ACLs. */
+/** Topics, groups with offsets, an open transaction, and the ACLs. */
 async function furnish(secured: SecuredBroker): Promise<SampleTopic[]> {
   const admin = secured.kafka.admin();
   const names = ["orders-a", "secret"];
@@ -103,6 +107,14 @@ async function furnish(secured: SecuredBroker): Promise<SampleTopic[]> {
       (await talk.errorsOf("AddPartitionsToTxn", { transactions: [transaction] })) === "NONE" ||
       undefined
     );
+  });
+  await enableShareGroups(secured.broker);
+  await until("a share group", 60_000, async () => {
+    await admin.alterShareGroupOffsets(
+      SHARE_GROUP,
+      names.map((topic) => ({ topic, partition: 0, startOffset: 0 })),
+    );
+    return true;
   });
   await untilApplied(secured);
   const known = await Promise.all(

@@ -8,14 +8,22 @@ import { apacheKafka } from "@naru/harness/prerequisites";
 import { within } from "@naru/harness/waiting";
 import { WireConnection } from "@naru/harness/wire/connection";
 import type { Suite } from "../runner/suite.ts";
-import { append, checkFilling, fill, type Filling } from "./sample-batches.ts";
+import { append, checkFilling, fill, type Filling as Records } from "./sample-batches.ts";
+import { enableShareGroups, ShareQueue, shareQueueSettings } from "./share-queue.ts";
 
 type Start = (options: StartOptions) => Promise<RunningBroker>;
 type End = "stop" | "kill";
 
+interface Filling {
+  readonly records: Records;
+  readonly queue: ShareQueue;
+}
+
 const USER = "ann";
 const quotas = [{ entity: { user: USER }, quotas: { producer_byte_rate: 1_000_000 } }];
 const credential = { mechanism: "SCRAM-SHA-256", iterations: 4_096 } as const;
+
+const settings = { ...shareQueueSettings, "offsets.topic.num.partitions": "1" };
 
 const REFUSAL_LIMIT_MS = 10_000;
 
@@ -25,7 +33,7 @@ export const folderSwap: Suite = {
   about: "Apache Kafka starts on Naru's data directory, and Naru starts on it afterwards",
   targets: ["naru"],
   needs: [apacheKafka],
-  limitMs: 240_000,
+  limitMs: 480_000,
   async run({ check, folder }) {
     for (const end of ["stop", "kill"] as const) {
       const shared = path.join(folder, `from-naru-${end}`);
@@ -63,40 +71,52 @@ export const folderSwap: Suite = {
 };
 
 async function filledBy(start: Start, folder: string, end: End): Promise<Filling> {
-  await using broker = await start({ folder });
+  await using broker = await start({ folder, settings });
   using connection = await WireConnection.open(broker);
   // Both write the starts of logs once a minute: a kill may undo what DeleteRecords did.
-  const filling = await fill(connection, { deletesRecords: end === "stop" });
-  await checkFilling(connection, filling);
-  await withAdmin(broker, async (admin) => {
+  const records = await fill(connection, { deletesRecords: end === "stop" });
+  await checkFilling(connection, records);
+  const queue = new ShareQueue();
+  await withClient(broker, async (kafka) => {
+    const admin = kafka.admin();
     await admin.alterClientQuotas(quotas);
     await admin.alterUserScramCredentials([{ ...credential, user: USER, password: "secret" }]);
+    // Naru enables share groups on first use.
+    if (start === startKafka) await enableShareGroups(broker);
+    await queue.create(kafka);
+    await queue.round(kafka);
   });
   await broker[end]();
-  return filling;
+  return { records, queue };
 }
 
-async function takeOver(start: Start, folder: string, filling: Filling, end: End): Promise<void> {
-  await using broker = await start({ folder });
+async function takeOver(
+  start: Start,
+  folder: string,
+  { records, queue }: Filling,
+  end: End,
+): Promise<void> {
+  await using broker = await start({ folder, settings });
   using connection = await WireConnection.open(broker);
-  await checkFilling(connection, filling);
-  await withAdmin(broker, async (admin) => {
+  await checkFilling(connection, records);
+  await withClient(broker, async (kafka) => {
+    const admin = kafka.admin();
     assert.deepEqual(await admin.describeClientQuotas(), quotas);
     const [user] = await admin.describeUserScramCredentials();
     assert.deepEqual(user, { user: USER, credentials: [credential] });
+    await queue.round(kafka);
   });
-  await append(connection, filling, `after ${broker.pid}`);
-  await checkFilling(connection, filling);
+  await append(connection, records, `after ${broker.pid}`);
+  await checkFilling(connection, records);
   await broker[end]();
 }
 
-/** Quotas and credentials lie in the metadata log alone. */
-async function withAdmin(
+async function withClient(
   { bootstrap }: RunningBroker,
-  work: (admin: ReturnType<Kafka["admin"]>) => Promise<void>,
+  work: (kafka: Kafka) => Promise<void>,
 ): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers: bootstrap });
-  await work(kafka.admin());
+  await work(kafka);
 }
 
 async function checkLocks(folder: string): Promise<void> {

@@ -194,11 +194,11 @@ export const endingQuestions: readonly Question[] = [
   },
 ]);
 
-/** Share and streams groups are not served here, nor metadata versions older than Kafka 4.0. */
+/** Naru supports neither streams groups nor metadata versions older than Kafka 4.0. */
 function commonFeatures(text: string): string {
   return text
     .split("\n")
-    .filter((line) => !/^Feature: (share|streams)\.version/.test(line))
+    .filter((line) => !line.startsWith("Feature: streams.version"))
     .map((line) => line.replace(/(metadata\.version.*MinVersion: )\S+/, "$1<oldest>"))
     .map((line) => line.replace(/Epoch: \d+/, "Epoch: <n>"))
     .join("\n");

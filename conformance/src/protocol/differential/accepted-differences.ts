@@ -35,6 +35,31 @@ const REFUSED = new RegExp(
 export const accepted: readonly Accepted[] = [
   {
     kind: "decision",
+    api: /^Share(Fetch|Acknowledge)$/,
+    path: /^errorMessage$/,
+    naru: /^Group authorization failed\.$/,
+    kafka: /^null$/,
+    because: "Naru adds the error's standard message.",
+  },
+  {
+    kind: "decision",
+    api: /^ShareGroupDescribe$/,
+    path: /groupEpoch$/,
+    naru: ANY,
+    kafka: /^1$/,
+    because: "Decision 0047: an offset reset raises the group epoch.",
+  },
+  {
+    kind: "decision",
+    api: /^AlterShareGroupOffsets$/,
+    path: /topicId$/,
+    naru: /^none$/,
+    kafka: /^id of /,
+    at: /^security/,
+    because: "Naru does not reveal the id of a topic that the client may not read.",
+  },
+  {
+    kind: "decision",
     api: /^Login$/,
     path: /(SCRAM, unknown user|old librdkafka|wrong token|after the handshake|another mechanism)$/,
     naru: ANY,
