@@ -6,6 +6,7 @@ import { operator } from "./operator.ts";
 import { differingReplicas } from "./replica-logs.ts";
 import { CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 import { Commits } from "./workloads/commits.ts";
+import { Jobs } from "./workloads/jobs.ts";
 import { Numbers } from "./workloads/numbers.ts";
 import { Prices } from "./workloads/prices.ts";
 import { Transfers } from "./workloads/transfers.ts";
@@ -30,6 +31,10 @@ const BACKGROUND_WRITES = { "naru.background.write.min.bytes": "0" };
 
 export interface LifeOptions extends Pick<Stage, "faults"> {
   readonly seed: number;
+  /** Runs the usual workloads in the seeds that would test undetectable damage. */
+  readonly skipsHiddenDamage?: boolean;
+  /** Whether the share group workload runs. Default: true. */
+  readonly hasShareGroup?: boolean;
   readonly logger?: Logger;
   readonly config?: Readonly<Record<string, string>>;
   /** Hears what goes wrong, and when. */
@@ -48,6 +53,8 @@ export interface Life {
  */
 export async function clusterLife({
   seed,
+  skipsHiddenDamage,
+  hasShareGroup = true,
   logger,
   config = {},
   faults,
@@ -60,11 +67,12 @@ export async function clusterLife({
     ...(logger && { logger }),
   });
   const { clock } = cluster.sim;
-  const isHidden = faults === undefined && seed % 30 === 29;
+  const isHidden = !skipsHiddenDamage && faults === undefined && seed % 30 === 29;
   const life = isHidden
     ? hiddenDamageLife(cluster)
     : live(cluster, {
         hasMoves,
+        hasShareGroup,
         cancelsMoves: hasMoves && faults === undefined && seed % 9 !== 4,
         faults,
         tell: (line) => tell(`${Math.round(clock.monotonicMs())} ms: ${line}`),
@@ -80,8 +88,10 @@ async function live(
   cluster: SimulatedCluster,
   {
     hasMoves,
+    hasShareGroup,
     ...given
-  }: Pick<Stage, "tell" | "faults" | "cancelsMoves"> & { readonly hasMoves: boolean },
+  }: Pick<Stage, "tell" | "faults" | "cancelsMoves"> &
+    Record<"hasMoves" | "hasShareGroup", boolean>,
 ): Promise<Findings> {
   const { clock } = cluster.sim;
   const [calm, over] = [new AbortController(), new AbortController()];
@@ -93,6 +103,7 @@ async function live(
     new Transfers(stage),
     new Commits(stage),
     new Prices(stage),
+    ...(hasShareGroup ? [new Jobs(stage)] : []),
   ];
   const topics = workloads.flatMap((workload) => workload.topics);
   const kafka = cluster.kafka("judge", patient);
@@ -101,13 +112,15 @@ async function live(
       .admin()
       .createTopic({ numPartitions: PARTITIONS.length, replicationFactor: 3, ...topic });
   }
+  for (const workload of workloads) await workload.prepare?.(kafka);
   const trouble = async (): Promise<void> => {
     await nemesis(stage, { forMs: FAULTS_MS, acknowledgement: () => numbers.acknowledgement });
     calm.abort();
     clock.schedule(CALM_MS, () => over.abort());
   };
+  const internal = hasShareGroup ? [...INTERNAL, "__share_group_state"] : INTERNAL;
   const moves = hasMoves
-    ? [operator(stage, [...topics, ...INTERNAL.map((name) => ({ name }))])]
+    ? [operator(stage, [...topics, ...internal.map((name) => ({ name }))])]
     : [];
   await Promise.all([trouble(), ...moves, ...workloads.map((workload) => workload.run())]);
   await cluster.startAll();

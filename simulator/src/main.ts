@@ -20,6 +20,7 @@ const { values } = parseArgs({
     from: { type: "string" },
     seed: { type: "string" },
     streams: { type: "boolean", default: false },
+    "no-hidden-damage": { type: "boolean", default: false },
     verbose: { type: "boolean", default: false },
   },
 });
@@ -43,10 +44,12 @@ const tellSum = (): void =>
 for (; count < countMax && hours < hoursMax && performance.now() < endMs; count += 1) {
   if (count > 0 && count % SEEDS_PER_LINE === 0) tellSum();
   const seed = first + count;
-  const command = `npm run simulate -- ${values.streams ? "--streams " : ""}--seed ${seed}`;
+  const flags = (["streams", "no-hidden-damage"] as const).filter((name) => values[name]);
+  const command = `npm run simulate -- ${flags.map((name) => `--${name} `).join("")}--seed ${seed}`;
   begin(command);
   const { findings, livedMs } = await (values.streams ? streamsLife : clusterLife)({
     seed,
+    skipsHiddenDamage: values["no-hidden-damage"],
     ...(isOne && { tell: log }),
     ...(logger && { logger }),
   });

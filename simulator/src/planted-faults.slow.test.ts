@@ -14,20 +14,23 @@ import { InSyncReplicas } from "../../packages/broker/src/partition/in-sync-repl
 import { Partition } from "../../packages/broker/src/partition/partition.ts";
 import { ReplicaFetchers } from "../../packages/broker/src/replication/replica-fetchers.ts";
 import { BrokerLifecycle } from "../../packages/broker/src/server/broker-lifecycle.ts";
+import { ClusterShareState } from "../../packages/broker/src/server/share/cluster-share-state.ts";
+import { SharePartitionState } from "../../packages/broker/src/share-partition/share-partition-state.ts";
 import { clusterLife } from "./cluster-life.ts";
 
 const SEEDS = 300;
+const SHARE_GROUP = { firstSeed: 3, hasShareGroup: true };
 const LOSS = /unsafe replica|lost write|inconsistent offset|taken back/;
 
 async function assertFound(
   context: TestContext,
   expected: RegExp,
   showing: RegExp,
-  firstSeed = 1,
+  { firstSeed = 1, hasShareGroup = false } = {},
 ): Promise<void> {
   const faults = process.env["NARU_ALL_FAULTS"] === undefined ? showing : undefined;
   for (let seed = firstSeed; seed < firstSeed + SEEDS; seed += 1) {
-    const { findings } = await clusterLife({ seed, faults });
+    const { findings } = await clusterLife({ seed, faults, hasShareGroup });
     const finding = findings.find((each) => expected.test(each));
     if (finding !== undefined) return context.diagnostic(`seed ${seed}: ${finding}`);
   }
@@ -140,6 +143,38 @@ describe("a planted fault is found", () => {
     await assertFound(context, /lost commit|eos copy/, /cut off/);
   });
 
+  test("a released share record is archived", async (context) => {
+    plant(
+      context,
+      [SharePartitionState.prototype, "acknowledge"],
+      (_, acknowledge) => (ranges, sender) =>
+        acknowledge(
+          ranges.map((range) => (range.type === "release" ? { ...range, type: "reject" } : range)),
+          sender,
+        ),
+    );
+    await assertFound(context, /unfinished record: .* was dropped/, /^kill/, SHARE_GROUP);
+  });
+
+  test("an acknowledgement is confirmed without its state batches being stored", async (context) => {
+    plant(
+      context,
+      [ClusterShareState.prototype, "write"],
+      (_, write) => (key, update) => write(key, { ...update, stateBatches: [] }),
+    );
+    await assertFound(context, /redelivery/, /^kill/, SHARE_GROUP);
+  });
+
+  test("record locks expire early", async (context) => {
+    plant(context, [SharePartitionState.prototype, "nextExpiryMs"], (_, atMs) => atMs - 14_500);
+    plant(
+      context,
+      [SharePartitionState.prototype, "expireLocks"],
+      (_, expire) => (nowMs) => expire(nowMs + 14_500),
+    );
+    await assertFound(context, /double lock/, /^kill/, SHARE_GROUP);
+  });
+
   test("a damaged broker registers as if it had everything", async (context) => {
     plant(
       context,
@@ -170,7 +205,7 @@ describe("a planted fault is found", () => {
   test("tombstones expire while a replica is away", async (context) => {
     context.mock.setter(Log.prototype, "keepsTombstones", () => {});
     // Few seeds show this fault, and each takes seconds. The search starts at one that does.
-    await assertFound(context, /replicas differ/, /away for days|reset/, 29);
+    await assertFound(context, /replicas differ/, /away for days|reset/, { firstSeed: 29 });
   });
 
   test("a broker that lost power loses its place in the ELR", async (context) => {

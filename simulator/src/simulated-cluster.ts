@@ -27,6 +27,12 @@ const BROKER_CONFIG: Config = {
   "transaction.state.log.replication.factor": 3,
   "transaction.state.log.num.partitions": 3,
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": 1_000,
+  "naru.share.groups.auto.enable": true,
+  "share.coordinator.state.topic.num.partitions": 3,
+  // Short, so that snapshots and pruning happen during the faults.
+  "share.coordinator.snapshot.update.records.per.snapshot": 10,
+  "share.coordinator.cold.partition.snapshot.interval.ms": 20_000,
+  "share.coordinator.state.topic.prune.interval.ms": 15_000,
   "group.initial.rebalance.delay.ms": 0,
   "log.retention.ms": -1,
   // Small, so that it wraps around and fills up.

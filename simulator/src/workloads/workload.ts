@@ -29,6 +29,8 @@ export interface Stage {
 /** Clients that work under the faults, and the promises that were made to them. */
 export interface Workload {
   readonly topics: readonly NewTopic[];
+  /** Called once the topics exist, before the faults begin. */
+  prepare?(kafka: Kafka): Promise<void>;
   run(): Promise<unknown>;
   /** Called when all is healed and in sync. */
   check(kafka: Kafka): Promise<Findings>;

@@ -1,0 +1,104 @@
+// The invariants of share groups, as pure functions of what the members sent and received.
+//
+// Locks are not replicated. A leader that was replaced and does not know it yet can therefore still
+// deliver records, although it cannot store acknowledgements. Kafka has the same limit, and the
+// checks exempt such deliveries.
+import { groupBy } from "@naru/runtime";
+import type { Findings, Read } from "./checkers.ts";
+
+type Place = Pick<Read, "partition" | "offset">;
+
+/** One acquisition of a record by a member. */
+export interface Delivery extends Place {
+  readonly memberId: string;
+  readonly deliveryCount: number;
+  /** undefined unless the broker led the partition in one epoch from request to response. */
+  readonly leaderEpoch: number | undefined;
+  readonly requestedMs: number;
+  readonly receivedMs: number;
+  /** The lock was certainly valid from `receivedMs` until this time. */
+  heldUntilMs: number;
+}
+
+/** An acceptance or a rejection that a member has sent. */
+export interface Completion extends Place {
+  /** Infinity if the broker has not confirmed it. It may still have taken effect. */
+  confirmedMs: number;
+}
+
+/** The history of one share group on one topic. */
+export interface ShareHistory {
+  readonly deliveries: Delivery[];
+  readonly completions: Completion[];
+  /** Fetches without a response. Each may have used up a delivery attempt. */
+  readonly lostFetchTimesMs: number[];
+}
+
+/** Every record is accepted, rejected or archived at the delivery limit. */
+export function unfinishedRecords(
+  { deliveries, completions, lostFetchTimesMs }: ShareHistory,
+  log: readonly Place[],
+  deliveryCountLimit: number,
+): Findings {
+  const completed = new Set(completions.map(nameOf));
+  const byRecord = groupBy(deliveries, nameOf);
+  return log.map(nameOf).flatMap((name) => {
+    const seen = byRecord.get(name) ?? [{ deliveryCount: 0, requestedMs: 0 }];
+    const mayBeArchived = seen.some(
+      ({ deliveryCount, requestedMs }) =>
+        deliveryCount + lostFetchTimesMs.filter((ms) => ms >= requestedMs).length >=
+        deliveryCountLimit,
+    );
+    if (completed.has(name) || mayBeArchived) return [];
+    return [
+      `unfinished record: ${name} was dropped after ${seen.at(-1)!.deliveryCount} deliveries.`,
+    ];
+  });
+}
+
+/** No fetch that is sent after a confirmed acceptance or rejection returns the record. */
+export function redeliveries({ deliveries, completions }: ShareHistory): Findings {
+  const byRecord = groupBy(completions, nameOf);
+  return deliveries.flatMap((delivery) => {
+    const { leaderEpoch, requestedMs } = delivery;
+    const earlier = byRecord
+      .get(nameOf(delivery))
+      ?.find(({ confirmedMs }) => confirmedMs < requestedMs);
+    if (earlier === undefined || leaderEpoch === undefined) return [];
+    return [
+      `redelivery: ${nameOf(delivery)} was completed at ${Math.round(earlier.confirmedMs)} ms and fetched at ${Math.round(requestedMs)} ms.`,
+    ];
+  });
+}
+
+/** Within a leader epoch, no member receives a record while another holds a valid lock on it. */
+export function doubleLocks({ deliveries }: ShareHistory): Findings {
+  const byLeaders = deliveries.filter(({ leaderEpoch }) => leaderEpoch !== undefined);
+  const groups = groupBy(
+    byLeaders,
+    (each) => `${nameOf(each)} in leader epoch ${each.leaderEpoch}`,
+  );
+  return [...groups].flatMap(([name, all]) =>
+    all.flatMap((a, index) =>
+      all
+        .slice(index + 1)
+        .filter((b) => a.memberId !== b.memberId && overlap(a, b))
+        .map(
+          (b) =>
+            `double lock: ${a.memberId} and ${b.memberId} held ${name} at ${Math.round(b.receivedMs)} ms.`,
+        ),
+    ),
+  );
+}
+
+/** `later` was received after `earlier`, but may have been acquired and lost before it. */
+function overlap(earlier: Delivery, later: Delivery): boolean {
+  const isAcquiredAfter = later.requestedMs > earlier.receivedMs;
+  const isStillHeld = later.heldUntilMs > later.receivedMs;
+  return later.receivedMs < earlier.heldUntilMs && (isAcquiredAfter || isStillHeld);
+}
+
+/** Returns `partition-offset`. */
+export function nameOf({ partition, offset }: Place): string {
+  return `${partition}-${offset}`;
+}
