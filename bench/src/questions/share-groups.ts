@@ -41,10 +41,10 @@ export const shareGroupsQuestion: Question = {
       "Default settings. Records have 100 bytes, in batches of 16 KB. Each measurement uses a new group.",
     );
     report.line(
-      "Rows named by MaxRecords and MaxBytes: four raw connections fetch with record_limit, and accept with their next fetch.",
+      "Rows with MaxRecords and MaxBytes: four raw connections fetch with record_limit and accept.",
     );
     report.line(
-      `Warm-up with that load: Apache Kafka ${KAFKA_WARM_UP_MS / 1_000} s, Naru ${NARU_WARM_UP_MS / 1_000} s. Other rows use Naru's client.`,
+      `Warm-up: Kafka ${KAFKA_WARM_UP_MS / 1_000} s, Naru ${NARU_WARM_UP_MS / 1_000} s. Other rows use Naru's client.`,
     );
     const subjects = running.map(({ broker }) => new Subject(broker));
     for (const [index, subject] of subjects.entries()) {
@@ -132,7 +132,7 @@ class Subject {
     };
   }
 
-  /** Returns the sum of the workers' rates, from the time when all of them have received a record. */
+  /** Returns the sum of the workers' rates, once all of them have received a record. */
   async #work(workerCount: number): Promise<number> {
     const groupId = await this.#newGroup();
     const active = new Set<number>();

@@ -18,6 +18,7 @@ import { isOfLog } from "./world.ts";
 const WAIT_MS = 60_000;
 const config = { "naru.metrics.port": 0 };
 const TOPIC = "kafka_server_brokertopicmetrics_";
+const SHARE_PARTITION = "kafka_server_sharepartitionmetrics_";
 const REQUEST = "kafka_network_requestmetrics_";
 const CONTROLLER = "kafka_controller_kafkacontroller_";
 
@@ -92,7 +93,7 @@ test("share sessions, in-flight records and acknowledgements are counted", async
   await assertMetrics(broker, {
     kafka_server_sharesessioncache_sharesessionscount: 1,
     'kafka_server_sharegroupmetrics_recordacknowledgements_total{acktype="Reject"}': 1,
-    'kafka_server_sharepartitionmetrics_inflightmessagecount{group="g",topic="jobs",partition="0"}': 2,
+    [`${SHARE_PARTITION}inflightmessagecount{group="g",topic="jobs",partition="0"}`]: 2,
     [`${TOPIC}totalshareacknowledgementrequests_total{topic="jobs"}`]: 1,
   });
 });

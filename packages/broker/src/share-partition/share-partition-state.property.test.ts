@@ -145,7 +145,9 @@ class Model {
 
   deleteRecords(logStartOffset: number): void {
     this.state.advanceTo(logStartOffset);
-    this.records.fill({ state: "final", count: 0, expiresMs: 0 }, 0, logStartOffset);
+    for (let offset = 0; offset < logStartOffset; offset += 1) {
+      this.records[offset] = { state: "final", count: 0, expiresMs: 0 };
+    }
   }
 
   tickAndCompare(): void {

@@ -68,8 +68,8 @@ test("released records that compaction has removed are archived (KAFKA-17351)", 
     return bytes;
   });
   assert.deepEqual(acquire(state, new ShareRead({ chunks }, 0).ranges), [
-    `${1e12}-${1e12}/1`,
-    `${2e12}-${2e12}/1`,
+    "1000000000000-1000000000000/1",
+    "2000000000000-2000000000000/1",
   ]);
   assert.equal(state.window.startOffset, 1e12);
   assert.equal(state.takeWrite()?.deliveryCompleteCount, 2 ** 31 - 1);
