@@ -66,7 +66,8 @@ export function redeliveries({ deliveries, completions }: ShareHistory): Finding
       ?.find(({ confirmedMs }) => confirmedMs < requestedMs);
     if (earlier === undefined || leaderEpoch === undefined) return [];
     return [
-      `redelivery: ${nameOf(delivery)} was completed at ${Math.round(earlier.confirmedMs)} ms and fetched at ${Math.round(requestedMs)} ms.`,
+      `redelivery: ${nameOf(delivery)} was completed at ${Math.round(earlier.confirmedMs)} ms ` +
+        `and fetched at ${Math.round(requestedMs)} ms.`,
     ];
   });
 }

@@ -61,22 +61,10 @@ export const mixedCluster: Suite = {
       partition: number % 2,
       value: `order ${number}`,
     }));
-    const untilInSync = (leaders: readonly number[]): Promise<boolean> =>
-      until("both in sync", LIMIT_MS, async () => {
-        const { partitions } = await admin.describeTopic("orders");
-        assert.deepEqual(
-          partitions.map(({ leader, isr }) => [leader, isr.length]),
-          leaders.map((leader) => [leader, 2]),
-        );
-        return true;
-      });
     await check("both are unfenced, lead and follow", async () => {
-      await admin.createTopic({
-        name: "orders",
-        replicasAssignments: onBothBrokers,
-      });
+      await admin.createTopic({ name: "orders", replicasAssignments: onBothBrokers });
       await producer.send(records);
-      await untilInSync([1, 2]);
+      await untilInSync(kafka, [1, 2]);
     });
     // With two partitions in each topic, each broker coordinates one of these groups, and each data
     // partition has one share coordinator on each broker.
@@ -94,7 +82,7 @@ export const mixedCluster: Suite = {
           await brokers[index]!.kill();
           await producer.send(records);
           running.use(await starts[index]!());
-          await untilInSync([2 - index, 2 - index]);
+          await untilInSync(kafka, [2 - index, 2 - index]);
           await untilAllInSync(kafka);
           await queue.round(kafka);
         },
@@ -117,6 +105,17 @@ export const mixedCluster: Suite = {
     });
   },
 };
+
+async function untilInSync(kafka: Kafka, leaders: readonly number[]): Promise<void> {
+  await until("both in sync", LIMIT_MS, async () => {
+    const { partitions } = await kafka.admin().describeTopic("orders");
+    assert.deepEqual(
+      partitions.map(({ leader, isr }) => [leader, isr.length]),
+      leaders.map((leader) => [leader, 2]),
+    );
+    return true;
+  });
+}
 
 async function untilAllInSync(kafka: Kafka): Promise<void> {
   await until("the share topics in sync", LIMIT_MS, async () => {

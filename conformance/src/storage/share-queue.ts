@@ -124,7 +124,7 @@ export async function enableShareGroups({
   ]);
 }
 
-/** Broker settings for a small state topic with frequent snapshots, and assignments without delay. */
+/** Broker settings for a small state topic with frequent snapshots, and fast assignment. */
 export const shareQueueSettings = {
   "share.coordinator.state.topic.num.partitions": "2",
   "share.coordinator.state.topic.replication.factor": "1",

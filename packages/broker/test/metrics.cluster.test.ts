@@ -92,6 +92,9 @@ test("share sessions, in-flight records and acknowledgements are counted", async
   await consumer.reject(first!);
   await assertMetrics(broker, {
     kafka_server_sharesessioncache_sharesessionscount: 1,
+    'kafka_server_group_coordinator_metrics_share_group_count{state="Stable"}': 1,
+    'kafka_server_share_coordinator_metrics_num_partitions{state="active"}': 50,
+    kafka_server_share_coordinator_metrics_write_total: 1,
     'kafka_server_sharegroupmetrics_recordacknowledgements_total{acktype="Reject"}': 1,
     [`${SHARE_PARTITION}inflightmessagecount{group="g",topic="jobs",partition="0"}`]: 2,
     [`${TOPIC}totalshareacknowledgementrequests_total{topic="jobs"}`]: 1,

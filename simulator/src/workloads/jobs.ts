@@ -124,7 +124,8 @@ export class Jobs implements Workload {
         return new Map(led.map(([partition, { leaderEpoch }]) => [partition, leaderEpoch]));
       },
     });
-    return cluster.kafka(name, { ...patient, runtime: { ...machine, network } });
+    const runtime = Object.create(machine, { network: { value: network } }) as typeof machine;
+    return cluster.kafka(name, { ...patient, runtime });
   }
 }
 

@@ -9,7 +9,7 @@ import {
 } from "@naru/protocol/messages/delete-groups";
 import { deleteGroup } from "../coordinator/group/requests/delete-group.ts";
 import { deleteShareGroup } from "../coordinator/group/share/share-offsets.ts";
-import type { OperationOutcome } from "../coordinator/group/share/state-operations.ts";
+import type { OperationOutcome } from "../coordinator/group/share/operation-effect.ts";
 import { may } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";

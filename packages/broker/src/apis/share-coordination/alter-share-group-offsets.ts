@@ -10,7 +10,7 @@ import { alterShareOffsets } from "../../coordinator/group/share/share-offsets.t
 import type {
   OperationOutcome,
   OperationPartition,
-} from "../../coordinator/group/share/state-operations.ts";
+} from "../../coordinator/group/share/operation-effect.ts";
 import { UNSET } from "../../coordinator/share/share-shard-state.ts";
 import { authorizationErrors, may } from "../../security/access.ts";
 import { inHandler, onGroup } from "../../security/needs.ts";

@@ -8,7 +8,7 @@ import {
 } from "@naru/protocol/messages/delete-share-group-offsets";
 import { groupBy } from "@naru/runtime";
 import { deleteShareOffsets } from "../../coordinator/group/share/share-offsets.ts";
-import type { OperationOutcome } from "../../coordinator/group/share/state-operations.ts";
+import type { OperationOutcome } from "../../coordinator/group/share/operation-effect.ts";
 import { authorizationErrors, may } from "../../security/access.ts";
 import { inHandler, onGroup } from "../../security/needs.ts";
 import type { ApiBroker } from "../api-broker.ts";

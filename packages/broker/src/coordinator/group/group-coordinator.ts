@@ -12,7 +12,8 @@ import type { GroupRecord } from "./group-step.ts";
 import type { GroupTimer } from "./group-timer.ts";
 import { deleteOffsetsOfTopics } from "./offsets/delete-offsets.ts";
 import { completeOperation } from "./share/complete-operation.ts";
-import { removeDeletedTopics, type StateOperation } from "./share/state-operations.ts";
+import type { StateOperation } from "./share/operation-effect.ts";
+import { removeDeletedTopics } from "./share/state-operations.ts";
 
 /** A request to the shard of one group. */
 export type GroupRequest<Response> = ShardRequest<

@@ -20,7 +20,7 @@ import { timerKeys, type GroupTimer } from "./group-timer.ts";
 import { expireOffsets } from "./offsets/expire-offsets.ts";
 import { isShareGroupRecord, replayShareGroup } from "./share/replay-share-group.ts";
 import { resumeShareGroup, shareTimerExpired } from "./share/share-heartbeat.ts";
-import type { StateOperation } from "./share/state-operations.ts";
+import type { StateOperation } from "./share/operation-effect.ts";
 
 /** Offsets (old and new form), classic, consumer and share groups. Type 4 is only ever removed. */
 const servedTypes: ReadonlySet<number> = new Set([

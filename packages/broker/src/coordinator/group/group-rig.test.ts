@@ -20,7 +20,7 @@ import type { GroupTimer } from "./group-timer.ts";
 import type { Group } from "./group.ts";
 import { joinGroup } from "./requests/join-group.ts";
 import { syncGroup } from "./requests/sync-group.ts";
-import type { StateOperation } from "./share/state-operations.ts";
+import type { StateOperation } from "./share/operation-effect.ts";
 import { TopicsRig } from "./topics-rig.test.ts";
 
 type Request<Response> = ShardRequest<

@@ -2,7 +2,7 @@ import type { GroupRecordDraft } from "@naru/protocol/messages/group-records";
 import type { Step } from "../runtime/step.ts";
 import type { GroupShardState } from "./group-shard-state.ts";
 import type { GroupTimer } from "./group-timer.ts";
-import type { StateOperation } from "./share/state-operations.ts";
+import type { StateOperation } from "./share/operation-effect.ts";
 
 /** A record of `__consumer_offsets`. */
 export type GroupRecord = GroupRecordDraft;

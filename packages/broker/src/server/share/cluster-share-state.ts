@@ -39,7 +39,7 @@ import { NO_LEADER } from "../../metadata/partition-image.ts";
 import type { OtherBrokers } from "../other-brokers.ts";
 import { ShareStateSender } from "./share-state-sender.ts";
 
-/** Longer than a coordinator failover with default settings, and shorter than a client's timeout. */
+/** Longer than a default coordinator failover, and shorter than a client's timeout. */
 const RETRY_MS_MAX = 15_000;
 const RETRY_BACKOFF = { initialMs: 10, maxMs: 500 };
 

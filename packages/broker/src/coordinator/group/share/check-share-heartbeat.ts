@@ -2,7 +2,8 @@ import type { ApiError } from "@naru/protocol";
 import type { ShareGroupHeartbeatRequest as Request } from "@naru/protocol/messages/share-group-heartbeat";
 import { JOIN_EPOCH, LEAVE_EPOCH } from "../consumer/consumer-member.ts";
 import type { GroupShardState } from "../group-shard-state.ts";
-import { findShareGroup, type ShareMember } from "./share-group.ts";
+import { findShareGroup } from "./find-share-group.ts";
+import type { ShareMember } from "./share-group.ts";
 
 /** Partition leaders reject longer ids. */
 const MEMBER_ID_LENGTH_MAX = 36;

@@ -6,7 +6,8 @@ import { bumpGroupEpoch } from "./share-assignment.ts";
 import type { ShareGroup } from "./share-group.ts";
 import { completeJoins, refreshGroup } from "./share-heartbeat.ts";
 import { groupNotEmpty } from "./share-offsets.ts";
-import { recordResults, type PartitionResult, type StateOperation } from "./state-operations.ts";
+import type { PartitionResult, StateOperation } from "./operation-effect.ts";
+import { recordResults } from "./state-operations.ts";
 
 const INITIAL_BACKOFF_MS = 100;
 

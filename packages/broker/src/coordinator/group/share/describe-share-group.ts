@@ -2,7 +2,7 @@ import { codeOf, type ErrorName } from "@naru/protocol";
 import type { ShareGroupDescribeResponseDescribedGroupDraft as DescribedGroup } from "@naru/protocol/messages/share-group-describe";
 import type { GroupShardState } from "../group-shard-state.ts";
 import { partitionLists } from "./share-group-records.ts";
-import { findShareGroup } from "./share-group.ts";
+import { findShareGroup } from "./find-share-group.ts";
 
 /** ShareGroupDescribe: describes one share group. Deleted topics are omitted. */
 export function describeShareGroup(state: GroupShardState, groupId: string): DescribedGroup {

@@ -1,13 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ErrorName } from "@naru/protocol";
 import type { ShareGroupHeartbeatResponseDraft as Response } from "@naru/protocol/messages/share-group-heartbeat";
 import { GroupRig, errorOf, untagged } from "../group-rig.test.ts";
 import { failedHeartbeat } from "../requests/consumer-group-heartbeat.ts";
 import { completeOperation } from "./complete-operation.ts";
 import { shareGroupHeartbeat } from "./share-heartbeat.ts";
 import { deleteShareGroup } from "./share-offsets.ts";
-import type { OperationOutcome } from "./state-operations.ts";
+import type { OperationOutcome } from "./operation-effect.ts";
 
 const groupId = "workers";
 
@@ -54,7 +53,7 @@ class Rig extends GroupRig {
   }
 
   /** Completes the oldest operation with these errors, by partition, and describes it. */
-  complete(...errors: ErrorName[]): string {
+  complete(...errors: ("NONE" | "COORDINATOR_NOT_AVAILABLE")[]): string {
     const operation = this.operations.shift()!;
     const results = operation.partitions.map((each) => ({
       ...each,

@@ -1,9 +1,7 @@
-import type { ApiError } from "@naru/protocol";
 import type { ShareGroupHeartbeatResponseDraft } from "@naru/protocol/messages/share-group-heartbeat";
 import type { ReplyTo } from "../../runtime/step.ts";
 import type { PartitionsByTopic } from "../consumer/assignor.ts";
-import type { GroupShardState } from "../group-shard-state.ts";
-import type { StateOperation } from "./state-operations.ts";
+import type { StateOperation } from "./operation-effect.ts";
 
 /** A member of a share group. */
 export interface ShareMember {
@@ -75,15 +73,4 @@ export class ShareGroup {
   targetOf(memberId: string): PartitionsByTopic {
     return this.targets.get(memberId) ?? NO_PARTITIONS;
   }
-}
-
-/** Returns the share group with this id, or Kafka's error. */
-export function findShareGroup(
-  { groups }: GroupShardState,
-  groupId: string,
-): ShareGroup | ApiError {
-  const group = groups.get(groupId);
-  if (group?.type === "share") return group;
-  const problem = group === undefined ? "not found" : "is not a share group";
-  return { error: "GROUP_ID_NOT_FOUND", message: `Group ${groupId} ${problem}.` };
 }

@@ -3,13 +3,10 @@ import type { ReplyTo } from "../../runtime/step.ts";
 import type { GroupShardState } from "../group-shard-state.ts";
 import type { GroupContext } from "../group-step.ts";
 import { bumpGroupEpoch } from "./share-assignment.ts";
-import { findShareGroup, type ShareGroup } from "./share-group.ts";
-import {
-  partitionsOf,
-  startOperation,
-  type OperationOutcome,
-  type OperationPartition,
-} from "./state-operations.ts";
+import { findShareGroup } from "./find-share-group.ts";
+import type { ShareGroup } from "./share-group.ts";
+import type { OperationOutcome, OperationPartition } from "./operation-effect.ts";
+import { partitionsOf, startOperation } from "./state-operations.ts";
 
 /** The error for an admin request to a group that has members. */
 export const groupNotEmpty: ApiError = {

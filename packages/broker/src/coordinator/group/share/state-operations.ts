@@ -6,40 +6,14 @@
 // state. Initialization discards acknowledgements. It is therefore retried only for partitions that
 // were never assigned, and a group has one operation in flight at a time. A delayed initialization
 // is fenced by its state epoch. A delayed deletion is not: Kafka's request carries no epoch.
-import type { ApiError } from "@naru/protocol";
 import { groupBy } from "@naru/runtime";
-import type { ReplyTo } from "../../runtime/step.ts";
 import { UNSET } from "../../share/share-shard-state.ts";
-import type { ShareStateResult } from "../../share/share-state-persister.ts";
 import { existingTopics } from "../consumer/group-epoch.ts";
 import type { GroupContext } from "../group-step.ts";
 import type { SubscribedTopic } from "../topics-view.ts";
+import type { OperationPartition, PartitionResult, StateOperation } from "./operation-effect.ts";
 import { stateTopicsRecord } from "./share-group-records.ts";
 import type { ShareGroup, StateTopic } from "./share-group.ts";
-
-/** A partition of an operation. The start offset applies only to an initialization. */
-export interface OperationPartition {
-  readonly topicId: string;
-  readonly topicName: string;
-  readonly partition: number;
-  readonly startOffset: number;
-}
-
-/** The share coordinator's result for one partition. */
-export type PartitionResult = OperationPartition & ShareStateResult;
-
-/** The results of an operation, or the error of the whole group. */
-export type OperationOutcome = readonly PartitionResult[] | ApiError;
-
-/** The effect that sends requests to the share coordinator. */
-export interface StateOperation {
-  readonly kind: "initialize" | "delete-offsets" | "delete-group";
-  readonly groupId: string;
-  readonly stateEpoch: number;
-  readonly partitions: readonly OperationPartition[];
-  /** The admin request that waits for the outcome. */
-  readonly to?: ReplyTo<OperationOutcome>;
-}
 
 const withoutState = { initializing: new Set<number>(), initialized: new Set<number>() };
 
