@@ -8,7 +8,6 @@ import {
 
 const MEMBER_COUNT = 4;
 const ACCEPT = 1;
-const RECORD_LIMIT = 1;
 const shareFetch = {
   api: apis.ShareFetch,
   encode: encodeShareFetchRequest,
@@ -21,6 +20,8 @@ interface ShareLoad {
   readonly topicId: string;
   readonly maxRecords: number;
   readonly maxBytes: number;
+  /** Selects `record_limit` instead of `batch_optimized`. */
+  readonly isLimited: boolean;
   /** The load ends after this time, or shortly before this many records. */
   readonly durationMs: number;
   readonly recordCount: number;
@@ -35,9 +36,7 @@ export async function drainShareGroup(broker: Address, load: ShareLoad): Promise
     using connection = await WireConnection.open(broker);
     let acquired: AcquiredRecords[] = [];
     for (let epoch = 0, isLast = false; !isLast; epoch += 1) {
-      isLast =
-        epoch > 0 &&
-        (performance.now() > endMs || count + MEMBER_COUNT * maxRecords > load.recordCount);
+      isLast = epoch > 0 && (performance.now() > endMs || count > 0.99 * load.recordCount);
       const acknowledgementBatches = acquired.map(({ firstOffset, lastOffset }) => ({
         firstOffset,
         lastOffset,
@@ -52,7 +51,7 @@ export async function drainShareGroup(broker: Address, load: ShareLoad): Promise
         maxBytes: load.maxBytes,
         maxRecords,
         batchSize: maxRecords,
-        shareAcquireMode: RECORD_LIMIT,
+        shareAcquireMode: load.isLimited ? 1 : 0,
         topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }],
         forgottenTopicsData: [],
       });

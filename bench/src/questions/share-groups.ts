@@ -22,11 +22,11 @@ const WINDOW_MS = 1_500;
 /** The JVM needs tens of thousands of requests to compile the share fetch path. */
 const KAFKA_WARM_UP_MS = 60_000;
 const NARU_WARM_UP_MS = 5_000;
-/** Kafka's cost per fetch grows with `MaxBytes`, whose default in Java is 50 MB. */
+/** The last row has Java's defaults. Kafka's cost per fetch grows with `MaxBytes`. */
 const fetchSizes = [
-  { name: "500 records, 80 KB", maxRecords: 500, maxBytes: 81_920 },
-  { name: "10 records, 32 KB", maxRecords: 10, maxBytes: 32_768 },
-  { name: "500 records, 50 MB", maxRecords: 500, maxBytes: 52_428_800 },
+  { name: "500 records, 80 KB", maxRecords: 500, maxBytes: 81_920, isLimited: false },
+  { name: "10 records, 32 KB", maxRecords: 10, maxBytes: 32_768, isLimited: true },
+  { name: "500 records, 50 MB", maxRecords: 500, maxBytes: 52_428_800, isLimited: false },
 ];
 type FetchSize = (typeof fetchSizes)[number];
 
@@ -41,7 +41,7 @@ export const shareGroupsQuestion: Question = {
       "Default settings. Records have 100 bytes, in batches of 16 KB. Each measurement uses a new group.",
     );
     report.line(
-      "Rows with MaxRecords and MaxBytes: four raw connections fetch with record_limit and accept.",
+      "Rows with MaxRecords and MaxBytes: four raw connections fetch and accept. 500 uses batch_optimized, 10 uses record_limit.",
     );
     report.line(
       `Warm-up: Kafka ${KAFKA_WARM_UP_MS / 1_000} s, Naru ${NARU_WARM_UP_MS / 1_000} s. Other rows use Naru's client.`,
