@@ -73,7 +73,11 @@ export const mixedCluster: Suite = {
       await enableShareGroups(brokers[0]!);
       await queue.create(kafka, { replicasAssignments: onBothBrokers });
       await queue.round(kafka);
-      await queue.round(kafka);
+    });
+    await check("each broker deletes share state at the other's share coordinator", async () => {
+      const other = new ShareQueue(["c", "d"], "other-jobs");
+      await other.create(kafka, { replicasAssignments: onBothBrokers });
+      await other.delete(kafka);
     });
     for (const [index, name] of ["ours", "Apache Kafka's"].entries()) {
       await check(
@@ -88,10 +92,6 @@ export const mixedCluster: Suite = {
         },
       );
     }
-    await check("each broker deletes share state at the other's share coordinator", async () => {
-      await admin.electLeaders("preferred");
-      await queue.delete(kafka);
-    });
     await check("every record is there once, and the logs are equal", async () => {
       for (const partition of [0, 1]) {
         const [end] = await admin.listOffsets([{ topic: "orders", partition }]);

@@ -5,7 +5,6 @@ import { output } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 
 const LIMIT_MS = 90_000;
-const TOPIC = "jobs";
 
 /**
  * Share groups whose state must survive a change of brokers. Each round leaves one released record
@@ -13,20 +12,22 @@ const TOPIC = "jobs";
  */
 export class ShareQueue {
   readonly #groupIds: readonly string[];
+  readonly #topic: string;
   #partitions: number[] = [];
   #round = 0;
 
-  constructor(groupIds: readonly string[] = ["workers"]) {
+  constructor(groupIds: readonly string[] = ["workers"], topic = "jobs") {
+    this.#topic = topic;
     this.#groupIds = groupIds;
   }
 
   /** Creates the topic and the groups. */
   async create(kafka: Kafka, topic: Omit<NewTopic, "name"> = {}): Promise<void> {
     const admin = kafka.admin();
-    await admin.createTopic({ name: TOPIC, ...topic });
+    await admin.createTopic({ name: this.#topic, ...topic });
     this.#partitions = topic.replicasAssignments?.map((_, partition) => partition) ?? [0];
     const offsets = this.#partitions.map((partition) => ({
-      topic: TOPIC,
+      topic: this.#topic,
       partition,
       startOffset: 0,
     }));
@@ -42,7 +43,7 @@ export class ShareQueue {
   /** Produces three records to each partition, and checks what each group receives. */
   async round(kafka: Kafka): Promise<void> {
     const records = this.#partitions.flatMap((partition) =>
-      ["release", "accept", "reject"].map((value) => ({ topic: TOPIC, partition, value })),
+      ["release", "accept", "reject"].map((value) => ({ topic: this.#topic, partition, value })),
     );
     await kafka.producer().send(records);
     await Promise.all(this.#groupIds.map((groupId) => this.#consume(kafka, groupId)));
@@ -53,7 +54,7 @@ export class ShareQueue {
   async delete(kafka: Kafka): Promise<void> {
     const admin = kafka.admin();
     await admin.deleteShareGroups(this.#groupIds);
-    const partitions = this.#partitions.map((partition) => ({ topic: TOPIC, partition }));
+    const partitions = this.#partitions.map((partition) => ({ topic: this.#topic, partition }));
     const offsets = await admin.listShareGroupOffsets(
       this.#groupIds.map((groupId) => ({ groupId, partitions })),
     );
@@ -73,7 +74,7 @@ export class ShareQueue {
     {
       await using consumer = kafka.shareConsumer({
         groupId,
-        topics: [TOPIC],
+        topics: [this.#topic],
         shareAcknowledgementMode: "explicit",
         fetchMaxWaitMs: 50,
       });

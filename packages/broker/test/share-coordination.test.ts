@@ -64,6 +64,12 @@ test("the first join finalizes share.version, and a later downgrade is respected
     assert.equal(await raw.errorsOf("ShareGroupHeartbeat", join), "UNSUPPORTED_VERSION");
   }));
 
+test("a partition leader accepts a fetch before it has seen the automatic upgrade", () =>
+  inCluster({}, async ({ raw }) => {
+    const [request] = sampleRequests.ShareFetch!(2, []);
+    assert.equal(await raw.errorsOf("ShareFetch", { ...request, shareSessionEpoch: 0 }), "NONE");
+  }));
+
 test("without automatic enabling, the error names the upgrade command", () =>
   inCluster({ config: { "naru.share.groups.auto.enable": false } }, async ({ raw }) => {
     const { errorMessage } = await raw.ask<ShareGroupHeartbeatResponse>(

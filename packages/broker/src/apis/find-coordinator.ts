@@ -21,7 +21,7 @@ import { CoordinatorTopicCreation } from "./coordinator-topic-creation.ts";
 import { MALFORMED_REQUEST } from "./malformed-request.ts";
 import { offsetsTopic } from "./offsets-topic-creation.ts";
 import { shareStateTopic } from "./share-state-topic-creation.ts";
-import { areShareGroupsEnabled } from "./share-groups-enabled.ts";
+import { isShareVersionFinalized } from "./share-groups-enabled.ts";
 import { transactionTopic } from "./transaction-topic-creation.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -77,7 +77,7 @@ export function findCoordinatorApi(
         return inVersion(request, context, refused);
       }
       const find = (): FindCoordinatorResponseDraft => response(broker, kind, { request, context });
-      if (request.keyType === SHARE && !areShareGroupsEnabled(broker)) return find();
+      if (request.keyType === SHARE && !isShareVersionFinalized(broker)) return find();
       const isMissing = broker.image().topics.byName(kind.topic) === undefined;
       const keys =
         context.apiVersion < KEYS_SINCE_VERSION ? [request.key] : request.coordinatorKeys;

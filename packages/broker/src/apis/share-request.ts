@@ -20,7 +20,13 @@ const REQUEST_PARTITIONS_MAX = 50_000;
 /** The broker as ShareFetch and ShareAcknowledge see it. */
 export type ShareBroker = Pick<
   ApiBroker,
-  "clock" | "replicas" | "image" | "fetchMaxBytes" | "sharePartitions" | "shareGroupConfig"
+  | "clock"
+  | "replicas"
+  | "image"
+  | "config"
+  | "fetchMaxBytes"
+  | "sharePartitions"
+  | "shareGroupConfig"
 >;
 
 /** The fields that ShareFetch and ShareAcknowledge have in common. */

@@ -1,9 +1,8 @@
 import { errorByCode, type ApiError } from "@naru/protocol";
 import { controllerCalls } from "../../controller/controller-calls.ts";
 import { SHARE_VERSION } from "../../metadata/feature-levels.ts";
-import { SHARE_STATE_TOPIC } from "../../metadata/internal-topics.ts";
 import type { ApiBroker } from "../api-broker.ts";
-import { areShareGroupsEnabled } from "../share-groups-enabled.ts";
+import { areShareGroupsEnabled, isShareVersionFinalized } from "../share-groups-enabled.ts";
 
 type Broker = Pick<ApiBroker, "image" | "config" | "controller" | "logger">;
 
@@ -29,16 +28,12 @@ export class ShareFeature {
 
   /** Whether share groups are enabled, or will be on first use. */
   get isAvailable(): boolean {
-    const broker = this.#broker;
-    if (areShareGroupsEnabled(broker)) return true;
-    // If the state topic exists, an operator has disabled share groups after they were used.
-    const wasUsed = broker.image().topics.byName(SHARE_STATE_TOPIC) !== undefined;
-    return broker.config().naruShareGroupsAutoEnable && !wasUsed;
+    return areShareGroupsEnabled(this.#broker);
   }
 
   /** Enables share groups if necessary. Returns the error if they remain disabled. */
   async enable(): Promise<ApiError | undefined> {
-    if (areShareGroupsEnabled(this.#broker)) return undefined;
+    if (isShareVersionFinalized(this.#broker)) return undefined;
     if (!this.isAvailable) return shareGroupsDisabled;
     this.#upgrade ??= this.#requestUpgrade().finally(() => {
       this.#upgrade = undefined;
