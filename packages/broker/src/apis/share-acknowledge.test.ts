@@ -86,7 +86,7 @@ test("an expired lock wakes a waiting fetch, and a renewed lock does not expire"
   assert.equal(await a.acknowledge([ack(0, 0, RENEW)], { isRenewAck: true }), "NONE");
   assert.equal(await b.fetch({ maxWaitMs: 15_000 }), "1-2/2");
   assert.equal(await a.acknowledge([ack(0, 1, ACCEPT)]), "INVALID_RECORD_STATE");
-  rig.config = { ...rig.config, isRenewEnabled: false };
+  rig.groupConfig = { ...rig.groupConfig, isRenewEnabled: false };
   assert.equal(
     await a.acknowledge([ack(0, 0, RENEW)], { isRenewAck: true }),
     "INVALID_RECORD_STATE",

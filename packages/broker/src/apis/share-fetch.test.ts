@@ -73,7 +73,7 @@ test("a full window blocks share fetches until its first record is acknowledged"
   const waiting = b.send(recordLimit(500));
   await a.acknowledge([ack(0, 0, ACCEPT)]);
   assert.equal(summaryOf(await rig.clock.run(waiting)), "100-199/1");
-  rig.config = { ...rig.config, partitionMaxRecordLocks: 150 };
+  rig.groupConfig = { ...rig.groupConfig, partitionMaxRecordLocks: 150 };
   assert.equal(await a.fetch(recordLimit(500)), "200-249/1");
 });
 

@@ -11,6 +11,7 @@ import {
   type ShareFetchRequestDraft,
   type ShareFetchResponse,
 } from "@naru/protocol/messages/share-fetch";
+import { resolveBrokerConfig } from "../config/broker-config.ts";
 import { emptyLayers } from "../config/config-layers.ts";
 import { effectiveShareGroupConfig, type ShareGroupConfig } from "../config/share-group-config.ts";
 import type {
@@ -34,7 +35,7 @@ const WRITE_MS = 10;
 
 export type ShareRig = RecordRig &
   ShareBroker & {
-    config: ShareGroupConfig;
+    groupConfig: ShareGroupConfig;
     /** What the coordinator returns. A write changes only its start offset. */
     stored: StoredShareState;
     coordinatorError: ShareStateFailure["error"] | undefined;
@@ -53,15 +54,16 @@ export async function shareRig(
   const failure = (): ShareStateFailure | undefined =>
     rig.coordinatorError && { error: rig.coordinatorError, message: null };
   const rig: ShareRig = Object.assign(records, {
-    config: { ...effectiveShareGroupConfig(new Map(), emptyLayers), ...config },
+    config: () => resolveBrokerConfig(emptyLayers),
+    groupConfig: { ...effectiveShareGroupConfig(new Map(), emptyLayers), ...config },
     stored: { stateEpoch: 2, startOffset: 0, stateBatches: [] },
     coordinatorError: undefined,
     writes: [],
-    shareGroupConfig: () => rig.config,
+    shareGroupConfig: () => rig.groupConfig,
     sharePartitions: new SharePartitions({
       clock,
       sessionsMax: 4,
-      configOf: () => rig.config,
+      configOf: () => rig.groupConfig,
       persister: {
         read: async () => failure() ?? { error: "NONE", ...rig.stored },
         write: async (_key, update) => {
