@@ -56,6 +56,7 @@ import { groupRecords } from "./consumer-groups/group-records.suite.ts";
 import { groupRules } from "./consumer-groups/group-rules.suite.ts";
 import { groupSwap } from "./consumer-groups/group-swap.suite.ts";
 import { rollingUpgrade } from "./consumer-groups/rolling-upgrade.suite.ts";
+import { shareToolParity } from "./kafka-tools/share-tool-parity.suite.ts";
 import { adminToolParity } from "./kafka-tools/admin-tool-parity.suite.ts";
 import { consoleToolParity } from "./kafka-tools/console-tool-parity.suite.ts";
 import { kafkaAdminTools } from "./kafka-tools/kafka-admin-tools.suite.ts";
@@ -151,6 +152,7 @@ export const suites: readonly Suite[] = [
   mixedKills,
   damagedReplica,
   adminToolParity,
+  shareToolParity,
   consoleToolParity,
   perfToolParity,
   lab,

@@ -1,6 +1,7 @@
 import type { Command, CommandDeclaration, OptionDeclaration } from "./command.ts";
 import { commands } from "./commands.ts";
 import { flags as consoleConsumerFlags } from "./kafka-tools/kafka-console-consumer/flags.ts";
+import { flags as shareConsumerFlags } from "./kafka-tools/kafka-console-share-consumer/flags.ts";
 import { flags as consoleProducerFlags } from "./kafka-tools/kafka-console-producer/flags.ts";
 import { flags as aclsFlags } from "./kafka-tools/kafka-acls/flags.ts";
 import { flags as storageFlags } from "./kafka-tools/kafka-storage/flags.ts";
@@ -190,6 +191,15 @@ const lookAlikes: readonly LookAlike[] = [
       "--group email-send-group --reset-offsets --topic orders:0,1 --to-earliest --execute",
       "--list --state",
     ],
+  },
+  {
+    name: "kafka-console-share-consumer",
+    text: [
+      "Output and exit codes are those of `kafka-console-consumer.sh`. A new group starts at the end of the topic, unless its",
+      "`share.auto.offset.reset` is set. Unlike Kafka's tool, it acquires no more records than `--max-messages` by default.",
+    ],
+    flags: shareConsumerFlags,
+    examples: ["--topic jobs --group workers --formatter-property print.delivery=true"],
   },
   {
     name: "kafka-share-groups",

@@ -41,6 +41,20 @@ test("a shift of only the committed partition is planned", async () => {
   ]);
 });
 
+test("a share group is reset from its start offset", async () => {
+  const place = { topic: "orders", partition: 0 };
+  await admin.alterShareGroupOffsets("workers", [{ ...place, startOffset: 2 }]);
+  const offsets = await page.ask("resetPlan", {
+    group: "workers",
+    partition: "0",
+    to: "shift",
+    value: 1,
+  });
+  assert.equal((await page.post("resetOffsets", { group: "workers", offsets })).status, 200);
+  const [after] = await admin.listShareGroupOffsets({ groupId: "workers", partitions: [place] });
+  assert.deepEqual([after!.startOffset, after!.lag], [3, 1]);
+});
+
 for (const [to, value, expected] of [
   ["earliest", 0, 1],
   ["latest", 0, 4],

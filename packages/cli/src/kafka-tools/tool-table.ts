@@ -44,4 +44,7 @@ export const kafkaTools = {
     (await import("./kafka-groups/kafka-groups.ts")).kafkaGroups,
   "kafka-share-groups": async (): Promise<KafkaTool> =>
     (await import("./kafka-share-groups/kafka-share-groups.ts")).kafkaShareGroups,
+  "kafka-console-share-consumer": async (): Promise<KafkaTool> =>
+    (await import("./kafka-console-share-consumer/kafka-console-share-consumer.ts"))
+      .kafkaConsoleShareConsumer,
 } as const;

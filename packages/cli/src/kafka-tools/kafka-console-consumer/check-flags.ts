@@ -6,7 +6,7 @@ import {
   wordProperties,
   type Properties,
 } from "../framework/client-properties.ts";
-import { UsageError } from "../framework/given-flags.ts";
+import { UsageError, type GivenFlags } from "../framework/given-flags.ts";
 import { withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import type { FlagName, Given } from "./flags.ts";
@@ -29,24 +29,17 @@ export function checkFlags(given: Given): void {
   if (!given.has("bootstrap-server")) {
     throw withUsage('Missing required argument "[bootstrap-server]"');
   }
-  const pairs = [
-    ["consumer-property", "command-property"],
-    ["consumer.config", "command-config"],
-  ] as const;
-  for (const [older, newer] of pairs) {
-    if (given.has(older) && given.has(newer)) {
-      throw withUsage(`Options --${older} and --${newer} cannot be specified together.`);
-    }
-  }
 }
 
 /** Returns the flag name that was used. A deprecated name prints Kafka's warning. */
-export function oldOrNew(
-  given: Given,
-  [older, newer]: readonly [FlagName, FlagName],
+export function oldOrNew<Name extends string>(
+  given: GivenFlags<Name>,
+  [older, newer]: readonly [Name, Name],
   io: Pick<Io, "out">,
-): FlagName {
+): Name {
   if (!given.has(older)) return newer;
+  if (given.has(newer))
+    throw withUsage(`Options --${older} and --${newer} cannot be specified together.`);
   io.out(
     `Option --${older} is deprecated and will be removed in a future version. Use --${newer} instead.`,
   );
@@ -55,12 +48,14 @@ export function oldOrNew(
 
 /** Returns the consumer properties that the user supplied. */
 export async function givenProperties(
-  given: Given,
+  given: GivenFlags<FlagName | "consumer-config">,
   services: Services,
   io: Pick<Io, "out">,
 ): Promise<Properties> {
   const words = oldOrNew(given, ["consumer-property", "command-property"], io);
-  const config = oldOrNew(given, ["consumer.config", "command-config"], io);
+  // The share consumer spells the deprecated flag with a hyphen.
+  const deprecated = given.has("consumer-config") ? "consumer-config" : "consumer.config";
+  const config = oldOrNew(given, [deprecated, "command-config"], io);
   const inFile = await fileProperties(given.text(config), services);
   const inWords = wordProperties(given.all(words));
   checkGroup(given, [inFile, inWords]);

@@ -1,4 +1,4 @@
-import type { ConsumerRecord } from "@naru/client";
+import type { ConsumerRecord, ShareDelivery } from "@naru/client";
 import type { Properties } from "../framework/client-properties.ts";
 import { deserializerOf, type Deserializer } from "./deserializers.ts";
 import type { MessageFormatter } from "./message-formatter.ts";
@@ -35,7 +35,7 @@ function columnsOf(properties: Properties): Column[] {
     };
   };
   const [key, value, header] = [shown("key"), shown("value"), shown("headers")];
-  const text = (of: (record: ConsumerRecord) => string): Column => {
+  const text = (of: (record: ConsumerRecord & Partial<ShareDelivery>) => string): Column => {
     return (record) => [Buffer.from(of(record))];
   };
   const separator = bytesOf(properties, "headers.separator", ",");
@@ -43,8 +43,8 @@ function columnsOf(properties: Properties): Column[] {
     ["timestamp", text(({ timestampType, timestamp }) => `${timestampType}:${timestamp}`)],
     ["partition", text(({ partition }) => `Partition:${partition}`)],
     ["offset", text(({ offset }) => `Offset:${offset}`)],
-    // Kafka's console consumer knows neither of the two: it drops them on the way here.
-    ["delivery", text(() => "Delivery:NOT_PRESENT")],
+    ["delivery", text(({ deliveryCount }) => `Delivery:${deliveryCount ?? "NOT_PRESENT"}`)],
+    // Kafka's console consumers do not pass the leader epoch to the formatter.
     ["epoch", text(() => "Epoch:NOT_PRESENT")],
     ["headers", headersColumn(header, separator)],
     ["key", (record) => [key(record.key)]],

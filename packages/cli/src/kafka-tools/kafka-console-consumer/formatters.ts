@@ -1,10 +1,14 @@
-import type { Properties } from "../framework/client-properties.ts";
+import type { Io } from "../../io.ts";
+import type { Services } from "../../services.ts";
+import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
 import { withUsage } from "../framework/tool.ts";
+import { oldOrNew } from "./check-flags.ts";
+import type { Given } from "./flags.ts";
 import { coordinatorFormatter } from "./coordinator-formatter.ts";
 import { defaultFormatter } from "./default-formatter.ts";
 import type { MessageFormatter } from "./message-formatter.ts";
 
-export const DEFAULT_FORMATTER = "org.apache.kafka.tools.consumer.DefaultMessageFormatter";
+const DEFAULT_FORMATTER = "org.apache.kafka.tools.consumer.DefaultMessageFormatter";
 const PACKAGE = "org.apache.kafka.tools.consumer.";
 const NOTHING = new Uint8Array(0);
 
@@ -18,8 +22,32 @@ const formatters: Readonly<Record<string, (properties: Properties) => MessageFor
   TransactionLogMessageFormatter: () => coordinatorFormatter("transactions"),
 };
 
+/** Returns the formatter that the flags select and configure. */
+export async function givenFormatter(
+  given: Given,
+  services: Services,
+  io: Pick<Io, "out">,
+): Promise<MessageFormatter> {
+  const className = given.text("formatter") ?? DEFAULT_FORMATTER;
+  return formatterOf(className, await formatterProperties(given, services, io));
+}
+
+async function formatterProperties(
+  given: Given,
+  services: Services,
+  io: Pick<Io, "out">,
+): Promise<Properties> {
+  const words = oldOrNew(given, ["property", "formatter-property"], io);
+  const properties = new Map(await fileProperties(given.text("formatter-config"), services));
+  for (const kind of ["key", "value"] as const) {
+    const className = given.text(`${kind}-deserializer`);
+    if (className !== undefined) properties.set(`${kind}.deserializer`, className);
+  }
+  return new Map([...properties, ...wordProperties(given.all(words))]);
+}
+
 /** Returns a formatter by its Java class name. As in Kafka, an unknown name is a usage error. */
-export function formatterOf(className: string, properties: Properties): MessageFormatter {
+function formatterOf(className: string, properties: Properties): MessageFormatter {
   const name = className.startsWith(PACKAGE) ? className.slice(PACKAGE.length) : "";
   const known = Object.hasOwn(formatters, name) ? formatters[name] : undefined;
   if (known === undefined) throw withUsage(className);

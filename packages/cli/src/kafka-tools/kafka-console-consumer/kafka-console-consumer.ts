@@ -1,18 +1,11 @@
 import { Consumer, type Cluster, type KafkaOptions } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
-import { exitCodeOfStop, orFailure, runTool, withUsage } from "../framework/tool.ts";
+import { exitCodeOfStop, orFailure, runTool } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import {
-  checkFlags,
-  givenProperties,
-  oldOrNew,
-  settingsOfConsumer,
-  startOffset,
-} from "./check-flags.ts";
+import { checkFlags, givenProperties, settingsOfConsumer, startOffset } from "./check-flags.ts";
 import { Consumption } from "./consumption.ts";
 import { flags, type Given } from "./flags.ts";
-import { DEFAULT_FORMATTER, formatterOf } from "./formatters.ts";
+import { givenFormatter } from "./formatters.ts";
 import { includePattern } from "./include-pattern.ts";
 
 /** Printed for every group that uses the classic protocol. */
@@ -42,10 +35,7 @@ async function run(given: Given, services: Services, io: Io): Promise<number> {
   const settings = settingsOfConsumer(given, properties, { io, services });
   const offset = startOffset(given);
   const timeoutMs = given.integer("timeout-ms", Number.MAX_SAFE_INTEGER) ?? -1;
-  const formatter = formatterOf(
-    given.text("formatter") ?? DEFAULT_FORMATTER,
-    await formatterProperties(given, services, io),
-  );
+  const formatter = await givenFormatter(given, services, io);
   const maxMessages = given.integer("max-messages") ?? -1;
   const server = given.text("bootstrap-server") ?? "";
   const cluster = await services.connect(server, settings);
@@ -67,23 +57,6 @@ async function run(given: Given, services: Services, io: Io): Promise<number> {
     if (given.has("enable-systest-events")) io.out("shutdown_complete");
   }
   return exitCodeOfStop(services);
-}
-
-async function formatterProperties(
-  given: Given,
-  services: Services,
-  io: Pick<Io, "out">,
-): Promise<Properties> {
-  if (given.has("property") && given.has("formatter-property")) {
-    throw withUsage("Options --property and --formatter-property cannot be specified together.");
-  }
-  const words = oldOrNew(given, ["property", "formatter-property"], io);
-  const properties = new Map(await fileProperties(given.text("formatter-config"), services));
-  for (const kind of ["key", "value"] as const) {
-    const className = given.text(`${kind}-deserializer`);
-    if (className !== undefined) properties.set(`${kind}.deserializer`, className);
-  }
-  return new Map([...properties, ...wordProperties(given.all(words))]);
 }
 
 interface Call {

@@ -1,0 +1,76 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CommandRig } from "../command-rig.test.ts";
+
+const GROUP = "--bootstrap-server localhost:9092 --group workers";
+
+/** A topic with the records a, b and c, and a share group at its start. */
+async function queue() {
+  const rig = await CommandRig.start({
+    "offsets.topic.num.partitions": 1,
+    "share.coordinator.state.topic.num.partitions": 1,
+  });
+  const manage = (line: string) => rig.kafkaTool("kafka-share-groups", `${GROUP} ${line}`);
+  const consume = (line = "") =>
+    rig.kafkaTool(
+      "kafka-console-share-consumer",
+      `${GROUP} --topic jobs --timeout-ms 2000 --formatter-property print.delivery=true ${line}`,
+    );
+  await rig.line("topic create jobs");
+  await rig.line("produce jobs", "a\nb\nc\n");
+  await manage("--reset-offsets --topic jobs --to-earliest --execute");
+  return { rig, manage, consume };
+}
+
+test("the console share consumer releases, rejects and accepts only what it prints", async () => {
+  const { consume } = await queue();
+  assert.equal((await consume("--max-messages 1 --release")).out, "Delivery:1\ta\n");
+  assert.equal((await consume("--max-messages 1 --reject")).out, "Delivery:2\ta\n");
+  const rest = await consume();
+  assert.equal(rest.out, "Delivery:1\tb\nDelivery:1\tc\n");
+  assert.match(rest.err, /TimeoutException\nProcessed a total of 2 messages/);
+  assert.equal((await consume()).out, "");
+});
+
+test("a record that cannot be formatted stays in the queue unless it is to be rejected", async () => {
+  const { consume } = await queue();
+  const asLong =
+    "--max-messages 1 --value-deserializer org.apache.kafka.common.serialization.LongDeserializer";
+  assert.equal((await consume(asLong)).code, 1);
+  assert.equal((await consume(`${asLong} --reject-message-on-error`)).code, 0);
+  assert.equal((await consume()).out, "Delivery:1\tb\nDelivery:1\tc\n");
+});
+
+test("the console share consumer applies share properties and rejects consumer properties", async () => {
+  const { consume } = await queue();
+  const refused = await consume("--command-property auto.offset.reset=earliest");
+  assert.equal(refused.code, 1);
+  assert.match(refused.err, /share\.auto\.offset\.reset/);
+  await consume("--max-messages 1 --command-property share.acquire.mode=batch_optimized");
+  assert.equal((await consume()).out, "Delivery:2\tb\nDelivery:2\tc\n");
+});
+
+test("naru group and naru lag show, reset and delete a share group", async () => {
+  const { rig, consume } = await queue();
+  await consume("--max-messages 2");
+  assert.match((await rig.line("group list")).out, /workers +Empty +share/);
+  assert.match(
+    (await rig.line("group describe workers")).out,
+    /share group, Empty.*\n.*START-OFFSET +END-OFFSET +LAG\njobs +0 +\d +3 +1\n/,
+  );
+  assert.match((await rig.line("group members workers")).err, /has no members/);
+  assert.match((await rig.line("lag --once")).out, /workers \(share\) +1 /);
+  await rig.line("group reset-offsets workers --to 1");
+  assert.equal((await consume()).out, "Delivery:1\tb\nDelivery:1\tc\n");
+  assert.equal((await rig.line("group delete workers")).code, 0);
+  assert.match((await rig.line("group describe workers")).err, /does not exist/);
+});
+
+test("kafka-share-groups leaves dry runs and consumer groups unchanged", async () => {
+  const { rig, manage } = await queue();
+  await manage("--reset-offsets --all-topics --to-latest --dry-run");
+  assert.match((await manage("--describe")).out, /jobs +0 +0 +3\n/);
+  await rig.line("group reset-offsets billing --to 0 --topic jobs");
+  assert.match((await manage("--delete --group billing")).out, /'billing' is not a share group/);
+  assert.match((await rig.line("group list")).out, /TYPE\nbilling.*\n$/);
+});

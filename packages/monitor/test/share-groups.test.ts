@@ -1,0 +1,54 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { HOUR_MS } from "@naru/monitor/words";
+import type { LagFixture } from "./lag-fixture.ts";
+import { withSimulatedFixture } from "./simulated-fixture.ts";
+
+/** Creates ten old records and a share group at their start. Returns a factory of members. */
+async function createQueue(fixture: LagFixture) {
+  const { name, kafka, admin } = fixture;
+  await fixture.create();
+  await fixture.write(10, { ageMs: HOUR_MS });
+  await admin.alterShareGroupOffsets(name, [{ topic: name, partition: 0, startOffset: 0 }]);
+  return () =>
+    kafka.shareConsumer({ groupId: name, topics: [name], shareAcknowledgementMode: "explicit" });
+}
+
+test("a share group with more members than partitions is healthy once its records are accepted", () =>
+  withSimulatedFixture(async (fixture) => {
+    const join = await createQueue(fixture);
+    const stopped = await fixture.watch();
+    assert.deepEqual([stopped.isShareGroup, stopped.health, stopped.lag], [true, "down", 10]);
+    const member = join();
+    await member.accept(await member.poll());
+    await join().poll();
+    const { health, cause, lag, waitingMs, partitions } = await fixture.until(
+      ({ memberCount }) => memberCount === 2,
+    );
+    assert.deepEqual(
+      [health, cause.kind, lag, waitingMs, partitions[0]!.member],
+      ["ok", "keepsUp", 0, 0, null],
+    );
+  }));
+
+test("deleting the accepted records of a share group is no loss, and a reset restores its lag", () =>
+  withSimulatedFixture(async (fixture) => {
+    const { name: topic, admin } = fixture;
+    const member = (await createQueue(fixture))();
+    await member.accept(await member.poll());
+    await member.close();
+    await admin.deleteRecords([{ topic, partition: 0, beforeOffset: 6 }]);
+    assert.equal((await fixture.watch()).health, "ok");
+    await admin.alterShareGroupOffsets(topic, [{ topic, partition: 0, startOffset: 6 }]);
+    assert.equal((await fixture.until(({ lag }) => lag === 4)).lostRecords, 0);
+  }));
+
+test("a share group that holds one record is stalled, and its lag omits the accepted records", () =>
+  withSimulatedFixture(async (fixture) => {
+    const member = (await createQueue(fixture))();
+    await member.accept((await member.poll()).slice(1));
+    await fixture.watch();
+    const { lag, reason } = await fixture.until(({ health }) => health === "stalled");
+    assert.equal(lag, 1);
+    assert.match(reason, /stuck at offset 0/);
+  }));
