@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
+import { startKafka } from "@naru/harness/apache-kafka/server";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { silentLogger } from "@naru/runtime";
 import { bothTargets, type Suite } from "../runner/suite.ts";
@@ -56,7 +57,10 @@ export const shareToolParity: Suite = {
   targets: bothTargets,
   needs: [apacheKafka],
   async run({ target, check }) {
-    await using broker = await target.start({ settings });
+    // The harness's default format predates share groups.
+    await using broker = await (target.name === "naru"
+      ? target.start({ settings })
+      : startKafka({ settings, format: [] }));
     using tools = new BothTools(broker);
     await using kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
     await createGroups(kafka);
