@@ -63,6 +63,15 @@ test("a compatible reader accepts every document that the writer accepts", () =>
         undefined,
       );
     }),
-    { numRuns: 500 },
+    {
+      numRuns: 500,
+      examples: [
+        [
+          { additionalProperties: false, properties: { a: {} } },
+          { patternProperties: { a: false } },
+          {},
+        ],
+      ],
+    },
   );
 });

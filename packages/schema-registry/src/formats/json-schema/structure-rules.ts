@@ -61,7 +61,8 @@ function propertyProblems(name: string, pair: SchemaPair): Problems {
   const [read, written] = [pair.reader, pair.writer].map((schema) =>
     membersOf(schema, "properties").get(name),
   );
-  if (read !== undefined && written !== undefined) return pair.compare(read, written);
+  if (read !== undefined && written !== undefined)
+    return [...pair.compare(read, written), ...patternProblems(name, written, pair)];
   if (read === undefined) {
     const problems = undeclaredSchemas(pair.reader, name).flatMap((schema) =>
       pair.compare(schema, written!),
@@ -81,6 +82,18 @@ function propertyProblems(name: string, pair: SchemaPair): Problems {
     `The writer allows any value for the undeclared property ${quoted(name)}, but the reader restricts it. ` +
       `Use "additionalProperties": false from the first version, ${OR_LENIENT}`,
   );
+}
+
+/** A declared property must also satisfy the schema of each pattern that matches its name. */
+function patternProblems(
+  name: string,
+  declared: Json,
+  { reader, writer, compare }: SchemaPair,
+): Problems {
+  const written = patternSchemas(writer, name);
+  return patternSchemas(reader, name)
+    .filter((read) => written.every((each) => compare(read, each).length > 0))
+    .flatMap((read) => compare(read, declared));
 }
 
 /** Compares the schemas of the properties that neither side declares. */
@@ -139,9 +152,13 @@ function isEquivalent(keyword: string, pair: SchemaPair): boolean {
 
 /** Returns the schemas that apply to a property that is not in `properties`. */
 function undeclaredSchemas(schema: JsonObject, name: string): Json[] {
+  const matching = patternSchemas(schema, name);
+  return matching.length > 0 ? matching : [restOf(schema)];
+}
+
+function patternSchemas(schema: JsonObject, name: string): Json[] {
   const patterns = [...membersOf(schema, "patternProperties")];
-  const matching = patterns.filter(([pattern]) => compile(pattern).test(name));
-  return matching.length > 0 ? matching.map(([, each]) => each) : [restOf(schema)];
+  return patterns.filter(([pattern]) => compile(pattern).test(name)).map(([, each]) => each);
 }
 
 function compile(pattern: string): RegExp {
