@@ -77,7 +77,7 @@ function wrongConfigs(configs: ConfigTexts, layers: BrokerConfigLayers): string 
 }
 
 function outOfBounds(configs: ConfigTexts, layers: BrokerConfigLayers): string | undefined {
-  for (const key of boundedGroupKeys) {
+  for (const key of boundedGroupKeys.filter((each) => configs.has(each))) {
     const value = Number(effectiveGroupText(configs, layers, key));
     const { min, max, minKey, maxKey } = boundsOf(layers, key);
     if (value < min) return `${key} must be greater than or equal to ${minKey}`;
@@ -86,6 +86,7 @@ function outOfBounds(configs: ConfigTexts, layers: BrokerConfigLayers): string |
   for (const type of ["consumer", "share"] as const) {
     const sessionKey = `${type}.session.timeout.ms` as const;
     const heartbeatKey = `${type}.heartbeat.interval.ms` as const;
+    if (!configs.has(sessionKey) && !configs.has(heartbeatKey)) continue;
     const sessionMs = Number(effectiveGroupText(configs, layers, sessionKey));
     const heartbeatMs = Number(effectiveGroupText(configs, layers, heartbeatKey));
     if (sessionMs <= heartbeatMs) return `${sessionKey} must be greater than ${heartbeatKey}`;

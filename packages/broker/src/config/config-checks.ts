@@ -68,29 +68,28 @@ const generalChecks: readonly ConfigCheck[] = [
 ];
 
 const groupChecks: readonly ConfigCheck[] = [
-  ...boundedGroupKeys.map((key): ConfigCheck => {
-    const keys = [`group.${key}`, ...boundKeys[key]] as const;
-    return {
-      keys,
-      broken: (config) =>
-        outOfBounds(keys, [
-          numberOf(config, keys[0]),
-          numberOf(config, keys[1]),
-          numberOf(config, keys[2]),
-        ]),
-    };
-  }),
-  ...(["consumer", "share"] as const).map((type): ConfigCheck => {
-    const heartbeatKey = `group.${type}.heartbeat.interval.ms` as const;
-    const sessionKey = `group.${type}.session.timeout.ms` as const;
-    return {
-      keys: [heartbeatKey, sessionKey],
-      broken: (config) =>
-        numberOf(config, heartbeatKey) >= numberOf(config, sessionKey)
-          ? `${heartbeatKey} must be less than ${sessionKey}`
-          : undefined,
-    };
-  }),
+  // Earlier releases started with any share default, so those bounds apply only to overrides.
+  ...boundedGroupKeys
+    .filter((key) => key.startsWith("consumer."))
+    .map((key): ConfigCheck => {
+      const keys = [`group.${key}`, ...boundKeys[key]] as const;
+      return {
+        keys,
+        broken: (config) =>
+          outOfBounds(keys, [
+            numberOf(config, keys[0]),
+            numberOf(config, keys[1]),
+            numberOf(config, keys[2]),
+          ]),
+      };
+    }),
+  {
+    keys: ["group.consumer.heartbeat.interval.ms", "group.consumer.session.timeout.ms"],
+    broken: ({ groupConsumerHeartbeatIntervalMs, groupConsumerSessionTimeoutMs }) =>
+      groupConsumerHeartbeatIntervalMs >= groupConsumerSessionTimeoutMs
+        ? "group.consumer.heartbeat.interval.ms must be less than group.consumer.session.timeout.ms"
+        : undefined,
+  },
   {
     keys: ["group.coordinator.rebalance.protocols"],
     broken: ({ groupCoordinatorRebalanceProtocols: protocols }) =>

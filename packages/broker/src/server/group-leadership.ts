@@ -81,7 +81,6 @@ function groupConfigOf(config: BrokerConfig): GroupConfig {
     consumerRegexRefreshIntervalMs: config.groupConsumerRegexRefreshIntervalMs,
     consumerMigrationPolicy: policy.toUpperCase() as MigrationPolicy,
     shareGroupSizeMax: config.groupShareMaxSize,
-    shareAssignor: config.groupShareAssignors[0]!,
     shareInitializeRetryIntervalMs: config.groupShareInitializeRetryIntervalMs,
   };
 }

@@ -74,3 +74,15 @@ test("kafka-share-groups leaves dry runs and consumer groups unchanged", async (
   assert.match((await manage("--delete --group billing")).out, /'billing' is not a share group/);
   assert.match((await rig.line("group list")).out, /TYPE\nbilling.*\n$/);
 });
+
+test("a broker starts with share settings that earlier releases accepted", async () => {
+  const rig = await CommandRig.start({
+    "group.share.assignors": "com.example.Assignor",
+    "group.share.record.lock.duration.ms": 5_000,
+  });
+  const altered = await rig.kafkaTool(
+    "kafka-configs",
+    `${GROUP} --alter --add-config consumer.session.timeout.ms=50000`,
+  );
+  assert.equal(altered.code, 0, altered.err);
+});

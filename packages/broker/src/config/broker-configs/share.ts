@@ -5,10 +5,10 @@ export const shareConfigs = {
   "group.share.assignors": {
     type: "list",
     default: "simple",
-    valid: { kind: "list-of", values: ["simple"], nonEmpty: true },
+    valid: { kind: "non-empty" },
     importance: "medium",
-    state: "has-effect",
-    doc: "Assignors of share groups.",
+    state: "does-not-apply",
+    doc: "Assignors of share groups. Naru always uses `simple`.",
   },
   "group.share.assignment.interval.ms": {
     type: "int",

@@ -14,7 +14,6 @@ export interface GroupConfig {
   readonly consumerRegexRefreshIntervalMs: number;
   readonly consumerMigrationPolicy: MigrationPolicy;
   readonly shareGroupSizeMax: number;
-  readonly shareAssignor: string;
   /** Maximum backoff between attempts to initialize share partitions. */
   readonly shareInitializeRetryIntervalMs: number;
 }

@@ -104,7 +104,6 @@ export class GroupRig {
     consumerRegexRefreshIntervalMs: 600_000,
     consumerMigrationPolicy: "BIDIRECTIONAL",
     shareGroupSizeMax: 100,
-    shareAssignor: "simple",
     shareInitializeRetryIntervalMs: 30_000,
   };
   readonly consumerConfig: { -readonly [Key in keyof ConsumerGroupConfig]: number } = {

@@ -8,14 +8,14 @@ import { findShareGroup } from "./find-share-group.ts";
 export function describeShareGroup(state: GroupShardState, groupId: string): DescribedGroup {
   const group = findShareGroup(state, groupId);
   if ("error" in group) return undescribedShareGroup(groupId, group.error, group.message);
-  const { topics, config } = state;
+  const { topics } = state;
   return {
     errorCode: 0,
     groupId,
     groupState: group.state,
     groupEpoch: group.groupEpoch,
     assignmentEpoch: group.assignmentEpoch,
-    assignorName: config.shareAssignor,
+    assignorName: "simple",
     members: Array.from(group.members.values(), (member) => {
       const topicPartitions = partitionLists(member.assigned).flatMap(({ topicId, partitions }) => {
         const topicName = topics.byId(topicId)?.name;
