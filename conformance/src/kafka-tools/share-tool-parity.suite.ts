@@ -29,7 +29,6 @@ const queries = [
   "--delete --group missing",
   "--delete-offsets --group busy --topic jobs",
   "--delete-offsets --group idle --topic missing",
-  "--reset-offsets --group busy --topic jobs --to-latest --execute",
   "--reset-offsets --group idle --all-topics --to-latest --dry-run",
   "--reset-offsets --group idle --topic jobs:0 --to-datetime 2099-01-01T00:00:00.000 --dry-run",
   "--reset-offsets --group idle --topic jobs --to-latest",
@@ -66,6 +65,14 @@ export const shareToolParity: Suite = {
     await createGroups(kafka);
     for (const query of queries)
       await check(query, () => tools.same("kafka-share-groups", query.split(" ")));
+    await check("a group with members is not reset", async () => {
+      const words = "--reset-offsets --group busy --topic jobs --to-latest --execute".split(" ");
+      const theirs = await tools.theirsAlone("kafka-share-groups", words);
+      for (const { code, stderr } of [theirs, await tools.ours("kafka-share-groups", words)]) {
+        assert.equal(code, 1);
+        assert.match(stderr, /Share group 'busy' is not empty/);
+      }
+    });
     for (const [tool, line, expected] of lifecycle) {
       await check(`${tool} ${line}`, async () => {
         const theirs = await tools.theirs(tool, `--group java ${line}`.split(" "));

@@ -14,6 +14,8 @@ const served = `
   forceTerminateTransaction incrementalAlterConfigs listConfigResources listConsumerGroupOffsets
   listGroups listOffsets listPartitionReassignments listTopics listTransactions
   removeMembersFromConsumerGroup removeRaftVoter unregisterBroker updateFeatures
+  alterShareGroupOffsets deleteShareGroupOffsets deleteShareGroups describeShareGroups
+  listShareGroupOffsets
 `;
 
 const left: Readonly<Record<string, string>> = {
