@@ -1,3 +1,6 @@
+/** A random ID in URL-safe Base64. It can contain text that another mask matches. */
+const ID = /(?<![\w-])([\w-]{22})(?![\w-])/g;
+
 /** The width of columns stays: an id and a port are as long in every run. */
 const masks: readonly (readonly [RegExp, string])[] = [
   [/127\.0\.0\.1:\d{4,5}/g, "127.0.0.1:<port>"],
@@ -9,6 +12,14 @@ const masks: readonly (readonly [RegExp, string])[] = [
 
 /** What a tool printed, without what differs from run to run. */
 export function plainly(text: string): string {
+  // Splitting on a capture group puts the IDs at the odd indexes.
+  return text
+    .split(ID)
+    .map((part, index) => (index % 2 === 1 ? part : masked(part)))
+    .join("");
+}
+
+function masked(text: string): string {
   return masks.reduce((plain, [pattern, mask]) => plain.replaceAll(pattern, mask), text);
 }
 
@@ -24,5 +35,5 @@ export function withoutNumbers(text: string): string {
 
 /** Ids of topics, directories and clusters. */
 export function withoutIds(text: string): string {
-  return text.replaceAll(/(?<![\w-])[\w-]{22}(?![\w-])/g, "<id>");
+  return text.replaceAll(ID, "<id>");
 }
