@@ -17,7 +17,13 @@ const rights = [
   ["write", "topic", "t-retry"],
 ] as const;
 
-for (const groupProtocol of ["classic", "consumer"] as const) {
+const protocols = {
+  classic: { consumer: { groupProtocol: "classic" } },
+  consumer: { consumer: { groupProtocol: "consumer" } },
+  share: { groupType: "share" },
+} as const;
+
+for (const [groupProtocol, protocolOptions] of Object.entries(protocols)) {
   for (const [operation, resourceType, resourceName] of rights) {
     const denial: AclBinding = {
       ...everybody,
@@ -34,7 +40,7 @@ for (const groupProtocol of ["classic", "consumer"] as const) {
         const done = new Set<string>();
         const options = {
           groupId: "g",
-          consumer: { groupProtocol },
+          ...protocolOptions,
           retryableTopic: { attempts: 2 },
         };
         listeners.listen("t", options, async (message, { attempt }) => {
@@ -58,7 +64,7 @@ for (const groupProtocol of ["classic", "consumer"] as const) {
     test(`a listener without ${right} does not start, protocol ${groupProtocol}`, () =>
       withAcls(async ({ kafka, listeners }) => {
         await kafka.admin().createAcls([denial]);
-        listeners.listen("t", { groupId: "g", consumer: { groupProtocol } }, () => {});
+        listeners.listen("t", { groupId: "g", ...protocolOptions }, () => {});
         const started = Promise.race([listeners.start(), kafka.runtime.clock.after(30_000)]);
         await assert.rejects(started, {
           code: `${resourceType.toUpperCase()}_AUTHORIZATION_FAILED`,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { startBroker, type Broker } from "@naru/broker";
 import { Kafka } from "@naru/client";
-import { KafkaListeners, type ListenerEvents } from "@naru/listener";
+import { KafkaListeners, type ListenerEvents, type ListenerOptions } from "@naru/listener";
 import { deferred, silentLogger } from "@naru/runtime";
 
 const handler = new URL("./testdata/resize.ts", import.meta.url);
@@ -15,7 +15,7 @@ before(async () => {
 after(() => broker.close());
 
 /** The errors of the tries, up to one that the module itself has thrown. */
-async function failuresOf(message: string): Promise<string[]> {
+async function failuresOf(message: string, overrides: ListenerOptions = {}): Promise<string[]> {
   const { bootstrapServers } = broker;
   await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
   await kafka.admin().createTopic({ name: message, numPartitions: 1 });
@@ -28,6 +28,7 @@ async function failuresOf(message: string): Promise<string[]> {
     handlerTimeoutMs: message === "hang" || message === "busy" ? 5_000 : undefined,
     retry: { backoff: { delay: 1 } },
     consumer: { autoOffsetReset: "earliest" },
+    ...overrides,
   } as const;
   const listener = listeners.listen(message, options, handler);
   listener.on("failed", ({ error }: ListenerEvents["failed"]) => {
@@ -44,9 +45,15 @@ test("the default export of a module is called on a thread, with the whole recor
   assert.deepEqual(await failuresOf("plain"), ["RangeError: on a thread: k 5 1 0; undefined"]);
 });
 
+test("a listener in a share group also calls the module on a thread", async () => {
+  assert.deepEqual(await failuresOf("share", { groupType: "share" }), [
+    "RangeError: on a thread: k 5 1 0; undefined",
+  ]);
+});
+
 test("a thread that ends is a failed try, and so are a Hold and an attempt that is too late", async () => {
   const messages = ["crash", "hold", "hang", "busy"];
-  const [crash, hold, hang, busy] = await Promise.all(messages.map(failuresOf));
+  const [crash, hold, hang, busy] = await Promise.all(messages.map((each) => failuresOf(each)));
   assert.equal(crash?.[0], "Error: workers: a thread exited with code 7 during a job.");
   assert.equal(hold?.[0], "Hold: not yet");
   const late = "TimeoutError: the handler timed out after 5000 ms (handlerTimeoutMs).";

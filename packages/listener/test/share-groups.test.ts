@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
-import { KafkaListeners, type ListenerOptions } from "@naru/listener";
+import { KafkaListeners, KafkaTemplate, type ListenerOptions } from "@naru/listener";
 import { deferred, silentLogger, type Runtime } from "@naru/runtime";
 import { startCluster, type Cluster } from "@naru/testing";
 import { numbers, shareBrokerSettings, ShareQueue } from "@naru/harness/share-queue";
@@ -59,6 +59,22 @@ test("a record that crashes every process ends in the dead-letter topic", () =>
     await queue.until(() => crashCount >= 4);
     assert.match((await deadLetterErrors(queue)).join(), /delivery.count.limit \(5\)/);
     assert.equal(crashCount, 4);
+  }));
+
+test("a reply carries the handler's result or error, and the request is processed once", () =>
+  withQueue(async (queue) => {
+    await queue.create([]);
+    const seen: string[] = [];
+    await listen(queue, { reply: true }, (message) => {
+      seen.push(message);
+      if (message === "bad") throw new Error("out of stock");
+      return message.toUpperCase();
+    });
+    const template = new KafkaTemplate(queue.kafka);
+    assert.equal(await template.sendAndReceive("jobs", "k", "good"), "GOOD");
+    await assert.rejects(template.sendAndReceive("jobs", "k", "bad"), /out of stock/);
+    await queue.drained();
+    assert.deepEqual(seen, ["good", "bad"]);
   }));
 
 test("a lost lock aborts the handler and frees its slot", () =>

@@ -1,5 +1,6 @@
 import type { ConsumerOptions, Kafka, ShareConsumerOptions } from "@naru/client";
 import { groupConfigOptions } from "@naru/client/parts";
+import { ProtocolError } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
 import { hasCode } from "../delivery/forwarding-producer.ts";
 
@@ -17,12 +18,13 @@ export function shareConsumerOptions(consumer: ConsumerOptions): ShareConsumerOp
 /** Applies the listener's options to the group's configuration, and sets missing start offsets. */
 export async function prepareShareGroup(kafka: Kafka, consumer: ConsumerOptions): Promise<void> {
   const group = shareConsumerOptions(consumer);
-  const [reset] = await Promise.all(
-    groupConfigOptions.map(({ option, key }) => {
+  const [reset] = await Promise.all([
+    ...groupConfigOptions.map(({ option, key }) => {
       const value = consumer[option] ?? kafka.defaults.consumer?.[option];
       return applyGroupConfig(kafka, group.groupId, { option, key, value });
     }),
-  );
+    ...group.topics.map((topic) => checkReadAccess(kafka, topic)),
+  ]);
   if (reset !== "earliest" && reset !== "latest") return;
   for (const topic of group.topics) {
     await setStartOffsets(kafka, { groupId: group.groupId, topic, spec: reset }).catch(
@@ -32,6 +34,21 @@ export async function prepareShareGroup(kafka: Kafka, consumer: ConsumerOptions)
           `listener: the first fetch sets the start of ${topic}. ${messageOf(error)}`,
         );
       },
+    );
+  }
+}
+
+/** Joining needs only the Describe ACL, so a missing Read ACL would show only after `start`. */
+async function checkReadAccess(kafka: Kafka, topic: string): Promise<void> {
+  const description = await kafka
+    .admin()
+    .describeTopic(topic, { includeAuthorizedOperations: true })
+    // The topic may not exist yet. Joining reports any other problem.
+    .catch(() => undefined);
+  if (description?.authorizedOperations?.includes("read") === false) {
+    throw new ProtocolError(
+      "TOPIC_AUTHORIZATION_FAILED",
+      `TOPIC_AUTHORIZATION_FAILED: the listener needs the Read ACL on topic ${topic}.`,
     );
   }
 }
