@@ -222,6 +222,19 @@ test("records of aborted and open transactions are marked, and Kafka's own topic
   assert.deepEqual(plan, [{ topic: "deals", partition: 0, committed: 3, offset: 0, endOffset: 5 }]);
 });
 
+test("the records of __share_group_state are decoded", async () => {
+  await kafka.admin().createTopic({ name: "jobs" });
+  await kafka
+    .admin()
+    .alterShareGroupOffsets("decoded", [{ topic: "jobs", partition: 0, startOffset: 3 }]);
+  const { values } = await page.search({
+    topic: "__share_group_state",
+    mode: "cel",
+    filter: 'record.key.groupId == "decoded"',
+  });
+  assert.match(values[0]!, /"startOffset":3/);
+});
+
 test("100 MB, a million headers and a decompression bomb are shown as far as they go", async () => {
   const value = Buffer.alloc(100_000_000, "a");
   await fill("large", [

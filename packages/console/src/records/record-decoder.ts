@@ -1,5 +1,6 @@
 import type { RecordHeader } from "@naru/protocol";
 import { decodeGroupRecord } from "@naru/protocol/messages/group-records";
+import { decodeShareRecord } from "@naru/protocol/messages/share-records";
 import { decodeTransactionRecord } from "@naru/protocol/messages/transaction-records";
 import { messageOf } from "@naru/runtime";
 import { findSchemaId, jsonOf, schemaHeaderName, type SchemaId } from "@naru/schema-registry/tools";
@@ -15,6 +16,7 @@ const internalTopics = new Map<
   (key: Uint8Array, value: Uint8Array | null) => { type: string; key: unknown; value: unknown }
 >([
   ["__consumer_offsets", decodeGroupRecord],
+  ["__share_group_state", decodeShareRecord],
   ["__transaction_state", decodeTransactionRecord],
 ]);
 
