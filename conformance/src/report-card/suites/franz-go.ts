@@ -28,7 +28,9 @@ const common = {
 export const franzGo: ForeignSuite = {
   ...common,
   name: "franz-go",
-  inCi: /^(?!Test(GroupETL|ShareGroupETL|TxnEtl|Client_Produce)$)/,
+  // The regex test has a race: it stops after any two topics, and one can be __consumer_offsets.
+  // The other excluded tests are too slow for CI.
+  inCi: /^(?!Test(GroupETL|ShareGroupETL|TxnEtl|Client_Produce|848RegexBrokerResolves)$)/,
   arrangement: {
     nodeIds: [1],
     listeners: { PLAINTEXT: {}, SASL_PLAINTEXT: {} },
