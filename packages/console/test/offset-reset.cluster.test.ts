@@ -4,6 +4,7 @@ import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { startConsole } from "@naru/console";
 import { ConsoleClient } from "@naru/harness/console/console-client";
+import { numbers, ShareQueue, take } from "@naru/harness/share-queue";
 import { silentLogger } from "@naru/runtime";
 
 const broker = await startBroker({ memory: true, config: { "offsets.topic.num.partitions": 1 } });
@@ -53,6 +54,21 @@ test("a share group is reset from its start offset", async () => {
   assert.equal((await page.post("resetOffsets", { group: "workers", offsets })).status, 200);
   const [after] = await admin.listShareGroupOffsets({ groupId: "workers", partitions: [place] });
   assert.deepEqual([after!.startOffset, after!.lag], [3, 1]);
+});
+
+test("a preview counts the records that a share group has finished", async () => {
+  const queue = new ShareQueue("jobs", kafka);
+  await queue.create(numbers(7));
+  await using member = queue.explicitConsumer();
+  const [first, ...others] = await take(member, 7);
+  const shift = async () => {
+    const plan = await page.ask("resetPlan", { group: "jobs", to: "shift", value: -1 });
+    return plan.map(({ committed, offset }) => ({ committed, offset }));
+  };
+  await member.accept(others);
+  assert.deepEqual(await shift(), [{ committed: 6, offset: 0 }], "the first record is not skipped");
+  await member.accept(first!);
+  assert.deepEqual(await shift(), [{ committed: 7, offset: 6 }]);
 });
 
 for (const [to, value, expected] of [

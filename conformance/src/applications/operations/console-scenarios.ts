@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import type { Kafka } from "@naru/client";
 import { createManyTopics, writeVisits } from "@naru/harness/console/sample-data";
+import { numbers, ShareQueue, take } from "@naru/harness/share-queue";
 import { LagFixture } from "../../../../packages/monitor/test/lag-fixture.ts";
 import type { Visitor } from "./console-browser.ts";
 
@@ -159,6 +160,27 @@ export const visits: Readonly<
     await visitor.audit("broker");
   },
 };
+
+/** Opens a share group with a member, then resets its offsets. */
+export async function resetShareGroup(visitor: Visitor, kafka: Kafka): Promise<void> {
+  const queue = new ShareQueue("workers", kafka);
+  await queue.create(numbers(7));
+  await using member = queue.explicitConsumer();
+  await member.accept(await take(member, 7));
+  await visitor.open("groups");
+  await visitor.sees("Share group");
+  await visitor.open("groups/workers");
+  await visitor.sees("workers-0");
+  await visitor.audit("share-group");
+  await member.close();
+  await visitor.press("button", "Reset offsets");
+  await visitor.press("button", "Preview");
+  await visitor.sees("Records to reprocess: 7.");
+  await visitor.audit("share-reset");
+  await visitor.press("button", "Commit these offsets");
+  await visitor.page.getByRole("dialog").waitFor({ state: "detached" });
+  assert.equal((await kafka.admin().listShareGroupOffsets("workers"))[0]?.lag, 7);
+}
 
 /** Last of all, for it makes the cluster slow to start. */
 export async function findTopicAmongMany(

@@ -11,7 +11,7 @@ import { command } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { Visitor } from "./console-browser.ts";
-import { findTopicAmongMany, visits } from "./console-scenarios.ts";
+import { findTopicAmongMany, resetShareGroup, visits } from "./console-scenarios.ts";
 import { compareSchemas } from "./console-schemas.ts";
 import { WAIT_MS } from "./metrics-backends.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
@@ -58,6 +58,9 @@ export const consoleSuite: Suite = {
     });
     for (const [name, visit] of Object.entries(visits))
       await check(name, () => visit(visitor, kafka, { isLong }));
+    // The harness formats Apache Kafka without share groups.
+    if (target.name === "naru")
+      await check("a share group is shown and reset", () => resetShareGroup(visitor, kafka));
     await check("two versions of a schema are compared", () =>
       compareSchemas(visitor, kafka, registry.url),
     );

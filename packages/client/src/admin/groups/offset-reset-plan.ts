@@ -32,6 +32,7 @@ export interface ResetRequest {
 
 /** A partition's offsets before the reset. */
 interface PartitionOffsets extends TopicPartition {
+  /** In the plan for a share group, the end offset minus the lag, as in the monitor. */
   readonly committed: number | null;
   readonly startOffset: number;
   readonly endOffset: number;
@@ -71,18 +72,19 @@ export async function planOffsetReset(
   // ListOffsets gives negative timestamps other meanings.
   const times =
     target.to === "time" ? await list({ timestamp: Math.max(0, target.timestampMs) }) : [];
-  const commits = await currentOffsets(admin, request, options);
-  const committed = new Map(commits.map((each) => [nameOfPartition(each), each.offset]));
+  const listed = await currentOffsets(admin, request, options);
+  const current = new Map(listed.map((each) => [nameOfPartition(each), each]));
   const notes: ResetPlan["notes"] = [];
   const offsets = partitions.map(({ topic, partition }, index) => {
-    const before = {
-      topic,
-      partition,
-      committed: committed.get(nameOfPartition({ topic, partition })) ?? null,
-      startOffset: starts[index]!,
-      endOffset: ends[index]!,
-    };
-    return { ...before, offset: newOffset(target, before, times[index] ?? -1, notes) };
+    const [startOffset, endOffset] = [starts[index]!, ends[index]!];
+    const { offset: stored = null, lag = -1 } =
+      current.get(nameOfPartition({ topic, partition })) ?? {};
+    // A share group's stored start offset trails its last acknowledgement.
+    const committed = stored === null || lag < 0 ? stored : Math.max(stored, endOffset - lag);
+    // While there is lag, any record from the start offset on may be unfinished.
+    const origin = lag === 0 && target.to === "shift" ? committed : stored;
+    const before = { topic, partition, committed: origin, startOffset, endOffset };
+    return { ...before, committed, offset: newOffset(target, before, times[index] ?? -1, notes) };
   });
   return { offsets, notes };
 }
@@ -91,7 +93,7 @@ async function currentOffsets(
   admin: Admin,
   { groupId, isShareGroup = false }: ResetRequest,
   options: AdminCallOptions,
-): Promise<NewOffset[]> {
+): Promise<(NewOffset & { readonly lag?: number })[]> {
   if (!isShareGroup) return admin.listConsumerGroupOffsets(groupId, options);
   const offsets = await admin.listShareGroupOffsets(groupId, options);
   return offsets
