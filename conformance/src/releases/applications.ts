@@ -1,4 +1,4 @@
-// The applications whose state the `applications` fixture holds. They take the packages as
+// The applications whose state the fixtures hold. They take the packages as
 // arguments, so that the same code runs on a release and on today's packages.
 import * as path from "node:path";
 import type * as Client from "@naru/client";
@@ -14,13 +14,22 @@ export const jobOptions = {
   consumer: { autoOffsetReset: "earliest" },
 } as const;
 
+export const shareOptions = {
+  groupId: "workers",
+  topics: ["jobs"],
+  shareAcknowledgementMode: "explicit",
+} as const;
+export const shareWords: string[] = ["--set=share.coordinator.state.topic.num.partitions=2"];
+
+type Packages = Pick<typeof Client, "serdes" | "topic"> &
+  Pick<typeof Streams, "KafkaStreams" | "StreamsBuilder">;
+
 /** The keys of the topic `words`. */
 export const words: readonly string[] = ["a", "b", "a", "c", "a"];
 
 /** Creates a streams application that counts the keys of the topic `words`. */
 export function wordCount(
-  packages: Pick<typeof Client, "serdes" | "topic"> &
-    Pick<typeof Streams, "KafkaStreams" | "StreamsBuilder">,
+  packages: Packages,
   kafka: Client.Kafka,
   directory: string,
 ): { streams: Streams.KafkaStreams; countOf: (word: string) => Promise<unknown> } {
@@ -36,4 +45,33 @@ export function wordCount(
     commitIntervalMs: 100,
   });
   return { streams, countOf: async (word) => streams.store(counts).get(word) };
+}
+
+/** One value for each tag of the default format of streams state. */
+export const taggedValue: object = {
+  date: new Date(86_400_000),
+  set: new Set(["a"]),
+  map: new Map([[1, 2n ** 60n]]),
+  bytes: [Buffer.from("b"), Uint8Array.of(7)],
+  lookalike: { $type: "Date", value: Infinity },
+};
+
+/** Creates a streams application that stores `taggedValue` for each key of the topic `words`. */
+export function taggedState(
+  { serdes, topic, KafkaStreams, StreamsBuilder }: Packages,
+  kafka: Client.Kafka,
+  directory: string,
+): { streams: Streams.KafkaStreams; stateOf: (word: string) => Promise<unknown> } {
+  const builder = new StreamsBuilder();
+  const table = builder
+    .stream(topic("words", { key: serdes.string, value: serdes.string }))
+    .groupByKey()
+    .aggregate(
+      (): object => ({}),
+      () => taggedValue,
+      { store: "tagged" },
+    );
+  const stateDir = path.join(directory, "streams");
+  const streams = new KafkaStreams(kafka, builder, { applicationId: "tagged", stateDir });
+  return { streams, stateOf: async (word) => streams.store(table).get(word) };
 }

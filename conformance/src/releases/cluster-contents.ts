@@ -11,6 +11,14 @@ export function clientOf(directory: string, bootstrapServers: string): Kafka {
   return new Kafka({ ...login, bootstrapServers });
 }
 
+/** The record that a follower of the `saved-records` fixture has truncated. */
+export const TRUNCATED_VALUE = "only on one replica";
+
+/** Returns the paths of the files in which the brokers of a cluster saved truncated records. */
+export function savedFiles(directory: string): string[] {
+  return fs.globSync(path.join(directory, "data/*/*committed.log"));
+}
+
 /** What clients can see of a cluster's stored data, one fact a line. */
 export async function contentsOf(
   kafka: Kafka,
@@ -46,7 +54,8 @@ export async function contentsOf(
       add(isolationLevel, topic, partition, offset, timestamp, digest.slice(0, 16));
     }
   }
-  for (const { groupId } of await admin.listGroups()) {
+  for (const { groupId, type } of await admin.listGroups()) {
+    if (type === "share") continue;
     for (const each of await admin.listConsumerGroupOffsets(groupId)) {
       add("offset", groupId, each.topic, each.partition, each.offset, each.metadata);
     }

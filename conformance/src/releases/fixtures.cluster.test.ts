@@ -9,12 +9,24 @@ import { Kafka, serdes, topic } from "@naru/client";
 import { KafkaListeners } from "@naru/listener";
 import { startMonitor, type LagHistory } from "@naru/monitor";
 import { nodeRuntime } from "@naru/runtime/node";
+import { startSchemaRegistry } from "@naru/schema-registry";
+import { SchemaRegistryClient, avro, jsonSchema, protobuf } from "@naru/schema-registry/serdes";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { repository } from "@naru/harness/brokers/naru";
 import { endAllProcesses, output } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
-import { JOB_COUNT, jobOptions, unfinishedJobs, wordCount } from "./applications.ts";
-import { clientOf, contentsOf } from "./cluster-contents.ts";
+import {
+  JOB_COUNT,
+  jobOptions,
+  shareOptions,
+  shareWords,
+  taggedState,
+  taggedValue,
+  unfinishedJobs,
+  wordCount,
+} from "./applications.ts";
+import { TRUNCATED_VALUE, clientOf, contentsOf, savedFiles } from "./cluster-contents.ts";
+import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
 import { startNaru } from "./started-naru.ts";
 
 interface Opened {
@@ -32,6 +44,14 @@ const fixtures: Record<
   cluster: { words: ["--brokers=3"], checks: [appendsAfterOldRecords] },
   secure: { words: ["--secure"], checks: [appendsAfterOldRecords, enforcesAcls] },
   applications: { checks: [keepsMonitorHistory, resumesStreams, resumesListener] },
+  journal: { checks: [appendsAfterOldRecords] },
+  registry: { checks: [servesSchemas] },
+  "share-group": { words: shareWords, checks: [resumesShareGroup] },
+  "tagged-state": { checks: [readsTaggedState] },
+  "saved-records": {
+    words: ["--brokers=3", `--set=naru.saved.records.retention.ms=${Number.MAX_SAFE_INTEGER}`],
+    checks: [appendsAfterOldRecords, keepsSavedRecords],
+  },
 };
 
 after(() => {
@@ -129,4 +149,47 @@ async function resumesListener({ kafka }: Opened) {
   await listeners.start();
   await last.promise;
   assert.deepEqual(handled, [...unfinishedJobs, JOB_COUNT]);
+}
+
+async function servesSchemas({ kafka, directory, bootstrapServers }: Opened) {
+  await using server = await startSchemaRegistry({ bootstrapServers, port: 0 });
+  const registry = new SchemaRegistryClient(server.url);
+  for (const invoices of invoiceTopics({ topic, avro, jsonSchema, protobuf }, registry)) {
+    await kafka.producer().send({ topic: invoices, value: invoice });
+    await using consumer = kafka.consumer({ topics: [invoices], autoOffsetReset: "earliest" });
+    const values = await Array.fromAsync(consumer.records({ until: "end" }), ({ value }) => value);
+    assert.partialDeepStrictEqual(values, [invoice, invoice]);
+  }
+  // The new records have registered no schema and no version.
+  const written = fs.readFileSync(path.join(directory, "schemas.json"), "utf8");
+  assert.deepEqual(await schemasOf(registry), JSON.parse(written));
+  const config = await registry.request("GET", "/config/avro-prefix-value");
+  assert.partialDeepStrictEqual(config, { compatibilityLevel: "FULL" });
+}
+
+async function resumesShareGroup({ kafka }: Opened) {
+  await kafka.producer().send({ topic: "jobs", value: "new" });
+  await using consumer = kafka.shareConsumer(shareOptions);
+  const deliveries: number[][] = [];
+  for await (const { offset, deliveryCount } of consumer) {
+    deliveries.push([offset, deliveryCount]);
+    if (offset === JOB_COUNT) break;
+  }
+  assert.deepEqual(deliveries, [...unfinishedJobs.map((offset) => [offset, 2]), [JOB_COUNT, 1]]);
+}
+
+async function readsTaggedState({ kafka, directory }: Opened) {
+  // The second directory is empty, so its state is restored from the changelog.
+  for (const [restoredCount, place] of [directory, newFolder("restored")].entries()) {
+    const application = taggedState({ serdes, topic, KafkaStreams, StreamsBuilder }, kafka, place);
+    await using streams = application.streams;
+    await streams.start();
+    assert.equal(streams.metrics()["restore-total"], restoredCount);
+    assert.deepEqual(await application.stateOf("a"), taggedValue);
+  }
+}
+
+async function keepsSavedRecords({ directory }: Opened) {
+  const [file] = savedFiles(directory);
+  assert.ok((await fs.promises.readFile(file!)).includes(TRUNCATED_VALUE));
 }

@@ -17,19 +17,26 @@ interface Example {
 
 const flights = { prints: /Both topics hold the 200,000 flights of the file/ };
 
+const secondRelease = {
+  "email-send": { prints: /264 sent at try 1/ },
+  flights,
+  "losing-a-broker": { prints: /acknowledged, and lost +0 / },
+  "nestjs-kafkajs": { prints: /12 items cost 48[^]*order 1: billed/ },
+  "orders-and-payments": { words: ["--orders", "100", "--kills", "1"], prints: /once/ },
+  "orders-and-payments-streams": { words: ["--orders", "600", "--kills", "1"], prints: /once/ },
+};
+
 /** Every example of every release, by commit and directory. */
 const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
   "991a72d": {
     flights,
     "orders-and-payments": { words: ["--orders", "1000", "--kills", "1"], prints: /once/ },
   },
-  "72ff1c0": {
-    "email-send": { prints: /264 sent at try 1/ },
-    flights,
-    "losing-a-broker": { prints: /acknowledged, and lost +0 / },
-    "nestjs-kafkajs": { prints: /12 items cost 48[^]*order 1: billed/ },
-    "orders-and-payments": { words: ["--orders", "100", "--kills", "1"], prints: /once/ },
-    "orders-and-payments-streams": { words: ["--orders", "600", "--kills", "1"], prints: /once/ },
+  "72ff1c0": secondRelease,
+  a4d27f1e: {
+    ...secondRelease,
+    "job-queue": { prints: /Resized 59 of 60 images/ },
+    "schema-evolution": { prints: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
   },
 };
 
@@ -56,7 +63,7 @@ export const releasedExamples: Suite = {
   about: "the examples of every release, unchanged, against today's packages",
   targets: ["naru"],
   needs: [history],
-  limitMs: 5 * LIMIT_MS,
+  limitMs: 8 * LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run(context) {
     for (const [commit, examples] of Object.entries(releases)) {

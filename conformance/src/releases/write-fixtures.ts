@@ -8,12 +8,24 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type * as Client from "@naru/client";
 import type * as Listener from "@naru/listener";
 import type * as Monitor from "@naru/monitor";
+import type * as Registry from "@naru/schema-registry";
+import type * as Serdes from "@naru/schema-registry/serdes";
 import type * as Streams from "@naru/streams";
 import { endAllProcesses, output } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
 import { checkOut } from "../../../tools/releases/checkout.ts";
-import { JOB_COUNT, jobOptions, unfinishedJobs, wordCount, words } from "./applications.ts";
-import { clientOf, contentsOf } from "./cluster-contents.ts";
+import {
+  JOB_COUNT,
+  jobOptions,
+  shareOptions,
+  shareWords,
+  taggedState,
+  unfinishedJobs,
+  wordCount,
+  words,
+} from "./applications.ts";
+import { TRUNCATED_VALUE, clientOf, contentsOf, savedFiles } from "./cluster-contents.ts";
+import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
 import { startNaru } from "./started-naru.ts";
 
 const WAIT_MS_MAX = 60_000;
@@ -32,23 +44,29 @@ type Fill = (
   place: { directory: string; bootstrapServers: string },
 ) => Promise<void>;
 
-async function writeFixture(
-  name: string,
-  fill: Fill,
-  startWords: readonly string[] = [],
-): Promise<void> {
+interface FixtureOptions {
+  /** Arguments of `naru start`. */
+  readonly words?: readonly string[];
+  readonly isKilled?: boolean;
+  readonly beforeStart?: (directory: string) => Promise<void>;
+  readonly afterStop?: (directory: string) => void;
+}
+
+async function writeFixture(name: string, fill: Fill, options: FixtureOptions = {}): Promise<void> {
   const archive = path.join(import.meta.dirname, "testdata", commit!, `${name}.tar.gz`);
   if (fs.existsSync(archive)) return;
   const directory = newFolder(name);
+  await options.beforeStart?.(directory);
   {
-    await using naru = await startNaru({ sources, directory, words: startWords });
+    await using naru = await startNaru({ sources, directory, words: options.words ?? [] });
     const kafka = clientOf(directory, naru.bootstrapServers);
     await fill(kafka, { directory, bootstrapServers: naru.bootstrapServers });
     const contents = await contentsOf(kafka, { isSecure: name === "secure" });
     fs.writeFileSync(path.join(directory, "contents.txt"), contents.join("\n"));
-    if (name === "killed") await naru.kill();
+    if (options.isKilled === true) await naru.kill();
     await kafka.close({ timeoutMs: 1_000 });
   }
+  options.afterStop?.(directory);
   fs.mkdirSync(path.dirname(archive), { recursive: true });
   await output("tar", ["-czf", archive, "."], { cwd: directory });
   console.log(`wrote ${archive}`);
@@ -98,7 +116,7 @@ async function fillBroker(kafka: Client.Kafka): Promise<void> {
   }
 }
 
-/** Not for a kill: as in Kafka, the log start offset is only written at the next checkpoint. */
+/** Not for a kill: older releases write the log start offset only at the next checkpoint. */
 async function fillAndDeleteRecords(kafka: Client.Kafka): Promise<void> {
   await fillBroker(kafka);
   await kafka.admin().deleteRecords([{ topic: "orders", partition: 1, beforeOffset: 2 }]);
@@ -122,14 +140,15 @@ async function fillSecure(kafka: Client.Kafka): Promise<void> {
   ]);
 }
 
+/** Returns the exports of the release's modules, which are named by their directories. */
+async function load<Exports>(...directories: string[]): Promise<Exports> {
+  const files = directories.map((each) => path.join(sources, "packages", each, "index.ts"));
+  return Object.assign({}, ...(await Promise.all(files.map((file) => import(file))))) as Exports;
+}
+
 const runApplications: Fill = async (kafka, { directory, bootstrapServers }) => {
-  const load = (name: string): Promise<object> =>
-    import(path.join(sources, `packages/${name}/src/index.ts`));
-  const modules = await Promise.all(["client", "listener", "monitor", "streams"].map(load));
-  const release = Object.assign({}, ...modules) as typeof Client &
-    typeof Listener &
-    typeof Monitor &
-    typeof Streams;
+  type Exports = typeof Client & typeof Listener & typeof Monitor & typeof Streams;
+  const release = await load<Exports>("client/src", "listener/src", "monitor/src", "streams/src");
   await kafka.admin().createTopics([{ name: "words" }, { name: "jobs" }]);
   await using producer = kafka.producer();
   await producer.send(words.map((key) => ({ topic: "words", key, value: "" })));
@@ -158,6 +177,83 @@ const runApplications: Fill = async (kafka, { directory, bootstrapServers }) => 
   fs.writeFileSync(path.join(directory, "history.json"), JSON.stringify(read().points.slice(0, 2)));
 };
 
+/** Concurrent writes to several partitions are synced through the journal. */
+const fillJournal: Fill = async (kafka) => {
+  await kafka.admin().createTopic({ name: "orders", numPartitions: 3 });
+  await using producer = kafka.producer();
+  for (let index = 0; index < 20; index += 1) {
+    const value = `order ${index}`;
+    await producer.send([0, 1, 2].map((partition) => ({ topic: "orders", partition, value })));
+  }
+};
+
+/** Removes the end of each segment, as a power loss would. Only the journal has those records. */
+function loseUnsyncedBytes(directory: string): void {
+  for (const file of fs.globSync(path.join(directory, "data/orders-*/*.log"))) {
+    fs.truncateSync(file, Math.floor(fs.statSync(file).size * 0.75));
+  }
+}
+
+/** Gives one of three brokers records that the others lack, so that it has to truncate them. */
+async function divergeOneBroker(directory: string): Promise<void> {
+  const run = async (place: string, work: (kafka: Client.Kafka) => Promise<unknown>) => {
+    await using naru = await startNaru({ sources, directory: place, words: ["--brokers=3"] });
+    await using kafka = clientOf(place, naru.bootstrapServers);
+    await work(kafka);
+  };
+  await run(directory, fillBroker);
+  const copy = newFolder("diverged");
+  fs.cpSync(directory, copy, { recursive: true });
+  const record = { topic: "orders", partition: 1, value: TRUNCATED_VALUE };
+  await run(copy, (kafka) => kafka.producer().send(record));
+  const segment = fs.globSync("data/*/orders-1/*.log", { cwd: copy }).toSorted()[0]!;
+  fs.copyFileSync(path.join(copy, segment), path.join(directory, segment));
+}
+
+const awaitTruncation: Fill = (_, { directory }) =>
+  until(() => Promise.resolve(savedFiles(directory).length > 0));
+
+const fillRegistry: Fill = async (kafka, { directory, bootstrapServers }) => {
+  type Exports = typeof Client & typeof Registry & typeof Serdes;
+  const modules = ["client/src", "schema-registry/src", "schema-registry/src/serdes"];
+  const release = await load<Exports>(...modules);
+  await using server = await release.startSchemaRegistry({ bootstrapServers, port: 0 });
+  const registry = new release.SchemaRegistryClient(server.url);
+  await using released = new release.Kafka({ bootstrapServers });
+  for (const topic of invoiceTopics(release, registry)) {
+    await kafka.admin().createTopic({ name: topic.name });
+    await released.producer().send({ topic, value: invoice });
+  }
+  await registry.request("PUT", "/config/avro-prefix-value", { compatibility: "FULL" });
+  await registry.request("POST", "/subjects/retired/versions", { schema: '"string"' });
+  await registry.request("DELETE", "/subjects/retired");
+  fs.writeFileSync(path.join(directory, "schemas.json"), JSON.stringify(await schemasOf(registry)));
+};
+
+const fillShareGroup: Fill = async (kafka) => {
+  await kafka.admin().createTopic({ name: "jobs" });
+  const set = { "share.auto.offset.reset": "earliest" };
+  await kafka.admin().incrementalAlterConfigs([{ type: "group", name: shareOptions.groupId, set }]);
+  await using producer = kafka.producer();
+  await producer.send(Array.from({ length: JOB_COUNT }, () => ({ topic: "jobs", value: "job" })));
+  await using consumer = kafka.shareConsumer(shareOptions);
+  for await (const record of consumer) {
+    if (!unfinishedJobs.includes(record.offset)) await consumer.accept(record);
+    if (record.offset === JOB_COUNT - 1) break;
+  }
+};
+
+const fillTaggedState: Fill = async (kafka, { directory, bootstrapServers }) => {
+  const release = await load<typeof Client & typeof Streams>("client/src", "streams/src");
+  await kafka.admin().createTopic({ name: "words" });
+  await kafka.producer().send({ topic: "words", key: "a", value: "" });
+  await using released = new release.Kafka({ bootstrapServers });
+  const { streams, stateOf } = taggedState(release, released, directory);
+  await streams.start();
+  await until(async () => (await stateOf("a")) !== null);
+  await streams.close();
+};
+
 async function until(isReached: () => Promise<boolean>): Promise<void> {
   const signal = AbortSignal.timeout(WAIT_MS_MAX);
   while (!(await isReached())) await sleep(100, undefined, { signal });
@@ -175,12 +271,22 @@ function extendCertificates(file: string): void {
 
 const has = (file: string): boolean => fs.existsSync(path.join(sources, "packages", file));
 await writeFixture("stopped", fillAndDeleteRecords);
-await writeFixture("killed", fillAndLeaveTransactionOpen);
+await writeFixture("killed", fillAndLeaveTransactionOpen, { isKilled: true });
 if (has("cli/src/start/start-cluster.ts"))
-  await writeFixture("cluster", fillAndDeleteRecords, ["--brokers=3"]);
+  await writeFixture("cluster", fillAndDeleteRecords, { words: ["--brokers=3"] });
 if (has("cli/src/secure")) {
   extendCertificates(path.join(sources, "packages/cli/src/secure/certificates.ts"));
-  await writeFixture("secure", fillSecure, ["--secure"]);
+  await writeFixture("secure", fillSecure, { words: ["--secure"] });
 }
 if (has("streams")) await writeFixture("applications", runApplications);
+if (has("broker/src/log/journal")) {
+  await writeFixture("journal", fillJournal, { isKilled: true, afterStop: loseUnsyncedBytes });
+  await writeFixture("registry", fillRegistry);
+  await writeFixture("share-group", fillShareGroup, { words: shareWords });
+  await writeFixture("tagged-state", fillTaggedState);
+  await writeFixture("saved-records", awaitTruncation, {
+    words: ["--brokers=3"],
+    beforeStart: divergeOneBroker,
+  });
+}
 process.exit(0);
