@@ -157,7 +157,8 @@ async function servesSchemas({ kafka, directory, bootstrapServers }: Opened) {
   for (const invoices of invoiceTopics({ topic, avro, jsonSchema, protobuf }, registry)) {
     await kafka.producer().send({ topic: invoices, value: invoice });
     await using consumer = kafka.consumer({ topics: [invoices], autoOffsetReset: "earliest" });
-    const values = await Array.fromAsync(consumer.records({ until: "end" }), ({ value }) => value);
+    const values = [];
+    for await (const { value } of consumer.records({ until: "end" })) values.push(value);
     assert.partialDeepStrictEqual(values, [invoice, invoice]);
   }
   // The new records have registered no schema and no version.
