@@ -32,7 +32,7 @@ const formats = {
 export function invoiceTopics(
   packages: Pick<typeof Client, "topic"> & Pick<typeof Serdes, keyof typeof formats>,
   registry: Serdes.SchemaRegistryClient,
-): Client.Topic<string, unknown, object>[] {
+): Client.Topic[] {
   const header = { valueSchemaIdSerializer: "HeaderSchemaIdSerializer" } as const;
   return (["avro", "protobuf", "jsonSchema"] as const).flatMap((format) =>
     Object.entries({ prefix: {}, header }).map(([name, options]) => {
