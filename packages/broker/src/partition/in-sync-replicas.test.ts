@@ -70,6 +70,7 @@ describe("replicas in sync", () => {
     assert.equal(changeOf(replicas, { highWatermark: 70 }), undefined);
     fetched(replicas, 3, 80);
     assert.equal(changeOf(replicas, { highWatermark: 90 }), undefined);
+    fetched(replicas, 3, 80);
     assert.deepEqual(changeOf(replicas, { highWatermark: 70 }), [1, 2, 3]);
   });
 
@@ -90,9 +91,32 @@ describe("replicas in sync", () => {
     fetched(replicas, 3, 100);
     const fenced = new Map(active).set(3, { epoch: 13, isActive: false });
     assert.equal(changeOf(replicas, { brokers: fenced }), undefined);
+    fetched(replicas, 3, 100);
     const newer = new Map(active).set(3, { epoch: 99, isActive: true });
     assert.equal(changeOf(replicas, { brokers: newer }), undefined);
+    assert.equal(changeOf(replicas), undefined, "unfencing alone adds no follower");
+    fetched(replicas, 3, 100);
     assert.deepEqual(changeOf(replicas), [1, 2, 3]);
+  });
+
+  test("only a fetch that was received after a follower left adds it again", () => {
+    const replicas = led([1, 2, 3]);
+    const fetch = { replicaId: 3, offset: 100, brokerEpoch: 13, nowMs: 5, receivedMs: 5 };
+    replicas.fetched(fetch, 100);
+    replicas.take({ replicas: [1, 2, 3], isr: [1, 2] });
+    assert.equal(changeOf(replicas), undefined);
+    replicas.fetched({ ...fetch, nowMs: 505 }, 100);
+    assert.equal(changeOf(replicas), undefined, "the same long poll has ended");
+    fetched(replicas, 3, 100, 506);
+    assert.deepEqual(changeOf(replicas), [1, 2, 3]);
+  });
+
+  test("a follower that fetches without progress is not added at a stalled high watermark", () => {
+    const replicas = led([1]);
+    for (const nowMs of [2 * LAG_MS, 3 * LAG_MS]) {
+      fetched(replicas, 2, 90, nowMs);
+      assert.equal(changeOf(replicas, { nowMs, highWatermark: 90 }), undefined);
+    }
   });
 
   test("in a new leader epoch everybody shows anew what it has", () => {
@@ -116,6 +140,7 @@ test("a lone replica lets its first follower in only when its own log is synced"
     broker: () => ({ epoch: 7, isActive: true }),
   };
   assert.equal(replicas.change({ ...view, leaderEndOffset: 4 }), undefined);
+  replicas.fetched({ replicaId: 2, offset: 10, brokerEpoch: 7, nowMs: 0 }, 10);
   assert.equal(replicas.change({ ...view, leaderEndOffset: 10 })?.length, 2);
 });
 

@@ -12,6 +12,7 @@
  *   - the high watermark never passes what a member of the maximal ISR has
  *   - it stands still while fewer replicas than min.insync.replicas are in sync (KIP-966)
  *   - a replica is let in by what its present life has fetched in the present leader epoch
+ *   - only a fetch that was received after a replica left the ISR adds it again
  *   - nobody is let in while the leader's own disk lacks something below the high watermark, as
  *     that of a lone replica may
  */
@@ -63,6 +64,10 @@ interface Follower {
   fetchedMs: number;
   /** When its last request came. */
   receivedMs: number;
+  /** `receivedMs` when it left the ISR. That request may still be waiting, and is read again. */
+  receivedBeforeLeavingMs: number;
+  /** Whether it has fetched since it left the ISR, and since the ISR was last evaluated. */
+  isCandidate: boolean;
   /** The leader's end at its last fetch. */
   leaderEndOffset: number;
   /** Its last fetch began where the leader had ended at the one before. */
@@ -105,6 +110,11 @@ export class InSyncReplicas {
     { replicas, isr }: Pick<PartitionImage, "replicas" | "isr">,
     epoch?: { readonly startOffset: number; readonly nowMs: number },
   ): void {
+    for (const [id, follower] of this.#followers) {
+      if (!this.#committed.includes(id) || isr.includes(id)) continue;
+      follower.receivedBeforeLeavingMs = follower.receivedMs;
+      follower.isCandidate = false;
+    }
     this.#committed = isr;
     this.#newcomers = this.#newcomers.filter((id) => !isr.includes(id));
     this.#wanted = undefined;
@@ -125,6 +135,8 @@ export class InSyncReplicas {
         brokerEpoch: -1,
         fetchedMs: 0,
         receivedMs: 0,
+        receivedBeforeLeavingMs: -1,
+        isCandidate: false,
         leaderEndOffset: 0,
         keepsUp: false,
         isAwaited: false,
@@ -190,6 +202,7 @@ export class InSyncReplicas {
     follower.brokerEpoch = brokerEpoch;
     follower.fetchedMs = nowMs;
     follower.receivedMs = fetch.receivedMs ?? nowMs;
+    follower.isCandidate = follower.receivedMs > follower.receivedBeforeLeavingMs;
     follower.leaderEndOffset = leaderEndOffset;
   }
 
@@ -218,12 +231,14 @@ export class InSyncReplicas {
     const wanted: WantedReplica[] = [at.own];
     for (const [id, follower] of this.#followers) {
       const broker = at.broker(id);
-      const isRight = this.#committed.includes(id)
-        ? follower.endOffset === at.leaderEndOffset ||
-          at.nowMs - follower.caughtUpMs <= at.lagTimeMaxMs
-        : at.leaderEndOffset >= at.highWatermark &&
-          this.#mayJoin(follower, broker, at.highWatermark);
-      if (isRight) wanted.push({ brokerId: id, brokerEpoch: broker?.epoch ?? -1 });
+      const isCaughtUp =
+        follower.endOffset === at.leaderEndOffset ||
+        at.nowMs - follower.caughtUpMs <= at.lagTimeMaxMs;
+      // Below min.insync.replicas the high watermark stands still, so reaching it is not enough.
+      if (isCaughtUp && (this.#committed.includes(id) || this.#mayJoin(follower, broker, at))) {
+        wanted.push({ brokerId: id, brokerEpoch: broker?.epoch ?? -1 });
+      }
+      follower.isCandidate = false;
     }
     const isSame =
       wanted.length === this.#committed.length &&
@@ -249,8 +264,10 @@ export class InSyncReplicas {
     }
   }
 
-  #mayJoin(follower: Follower, broker: ReplicaBroker | undefined, highWatermark: number): boolean {
-    const hasAll = follower.endOffset >= Math.max(highWatermark, this.#epochStartOffset);
+  #mayJoin(follower: Follower, broker: ReplicaBroker | undefined, at: LeaderView): boolean {
+    const isFetching = follower.isCandidate && at.nowMs - follower.receivedMs <= at.lagTimeMaxMs;
+    if (!isFetching || at.leaderEndOffset < at.highWatermark) return false;
+    const hasAll = follower.endOffset >= Math.max(at.highWatermark, this.#epochStartOffset);
     return hasAll && isPresent(follower, broker);
   }
 
