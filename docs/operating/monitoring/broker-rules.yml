@@ -20,6 +20,12 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.job }} has {{ $value }} active controllers."
+      - alert: NaruControllerUnreachable
+        expr: naru_controller_heartbeat_age_seconds > 9
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "No controller has accepted a heartbeat from {{ $labels.instance }} for {{ $value | humanizeDuration }}."
       - alert: NaruBrokerFenced
         expr: kafka_controller_kafkacontroller_fencedbrokercount > 0
         for: 1m

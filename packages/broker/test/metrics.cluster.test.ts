@@ -200,6 +200,33 @@ test("a broker that misses its heartbeats is unready", async () => {
   await assertMetrics(broker, { naru_ready: 0 });
 });
 
+test("a broker without a controller stays ready, and reports the age of its last heartbeat", async () => {
+  const sim = simulatedRuntime({ seed: 1 });
+  const options = { runtime: sim, config: { "node.id": 100 } };
+  const controller = await sim.run(startController(options));
+  const remote = {
+    "process.roles": "broker",
+    "controller.quorum.bootstrap.servers": "localhost:9093",
+  };
+  const port = await freePort();
+  const starting = startBroker({ runtime: sim, config: { ...remote, "naru.metrics.port": port } });
+  await until("the endpoint", WAIT_MS, () => probe(port, "/healthz"));
+  const broker = await sim.run(starting);
+  const ageAfter = async (ms: number) => {
+    await sim.run(sim.clock.after(ms));
+    return (await scrape(broker.metricsUrl!)).get("naru_controller_heartbeat_age_seconds")!;
+  };
+  try {
+    await sim.run(controller.close());
+    assert.ok((await ageAfter(60_000)) >= 60);
+    await assertMetrics(broker, { naru_ready: 1 });
+    await sim.run(startController(options));
+    assert.ok((await ageAfter(5_000)) < 3);
+  } finally {
+    await Promise.all([broker.close(), sim.run(sim.clock.after(WAIT_MS))]);
+  }
+});
+
 test("a failed authentication is counted", async () => {
   await using broker = await startBroker({ config, security: { users: { alice: "secret" } } });
   const sasl = { mechanism: "SCRAM-SHA-512", username: "alice", password: "wrong" } as const;

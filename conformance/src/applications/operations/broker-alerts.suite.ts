@@ -89,8 +89,16 @@ export const brokerAlerts: Suite = {
         await untilFiring(prometheus, threshold === 1 ? ["NaruDiskSpaceLow"] : []);
       }
     });
+    controller.signal("SIGKILL");
+    await check("a lost controller fires alerts", () => checkControllerOutage(prometheus));
   },
 };
+
+async function checkControllerOutage(prometheus: Served): Promise<void> {
+  const alerts = ["NaruControllerUnreachable", "NaruNoActiveController", "NaruNodeDown"];
+  await untilFiring(prometheus, alerts);
+  assert.equal((await query(prometheus, "naru_ready == 1")).length, 3);
+}
 
 /** Shortens the one-minute delays. The alerts that a busy machine could cause have longer ones. */
 function writeRules(folder: string, freeDiskThreshold: number): string {

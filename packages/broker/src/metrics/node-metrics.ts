@@ -29,6 +29,8 @@ export class NodeMetrics {
   readonly sources: { families(): Iterable<Family> }[];
   /** Returns whether the cluster metadata lists this broker as fenced or unregistered. */
   isFenced = (): boolean => false;
+  /** Readiness ignores this, because brokers keep serving during a controller outage. */
+  heartbeatAgeSeconds = (): number | undefined => undefined;
   readonly #process: ProcessMetrics;
   readonly #isBroker: boolean;
   #state: NodeState = "starting";
@@ -56,6 +58,10 @@ export class NodeMetrics {
   *families(): Iterable<Family> {
     yield* families("", {
       naru_ready: ["1 while /readyz succeeds.", () => Number(this.readiness === "ready")],
+      naru_controller_heartbeat_age_seconds: [
+        "Time since a controller last accepted a heartbeat from this broker.",
+        () => this.heartbeatAgeSeconds(),
+      ],
       kafka_server_kafkaserver_brokerstate: [
         "1 starting, 2 recovering, 3 running, 6 in controlled shutdown, 7 shutting down.",
         () => (this.#isBroker ? states[this.#state] : undefined),

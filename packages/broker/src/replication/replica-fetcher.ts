@@ -42,6 +42,7 @@ export interface FetcherConfig {
   readonly replicaFetchResponseMaxBytes: number;
   readonly replicaFetchWaitMaxMs: number;
   readonly replicaFetchBackoffMs: number;
+  readonly replicaLagTimeMaxMs: number;
   readonly replicaSocketTimeoutMs: number;
 }
 
@@ -246,13 +247,14 @@ export class ReplicaFetcher {
     if (maxWaitMs > 0) this.#longPoll = {};
     const asked = ready.map(({ partition }) => partition);
     const maxBytesOf = this.#options.throttled.shares(asked, config.replicaFetchMaxBytes);
-    const request = connection.request(fetchCall, {
+    const draft = {
       replicaState: { replicaId: this.#options.nodeId, replicaEpoch: this.#options.brokerEpoch() },
       maxWaitMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,
       ...this.#session.next(asked.map((each) => askFor(each, maxBytesOf(each)))),
-    });
+    };
+    const request = connection.request(fetchCall, draft, { timeoutMs: this.#timeoutMs(asked) });
     const response = await request.finally(() => {
       this.#longPoll?.interrupt?.cancel();
       this.#longPoll = undefined;
@@ -275,6 +277,17 @@ export class ReplicaFetcher {
     const ends = await Promise.allSettled(working);
     const failed = ends.find((each) => each.status === "rejected");
     if (failed !== undefined) throw failed.reason;
+  }
+
+  /**
+   * An in-sync follower replaces a silent connection before the leader removes it from the ISR. A
+   * retry gets the whole timeout, in case the link is only slow.
+   */
+  #timeoutMs(partitions: readonly Partition[]): number {
+    const config = this.#options.config();
+    const isUrgent = this.#failures.size === 0 && partitions.some((each) => each.isFollowerInSync);
+    const urgentMs = config.replicaFetchWaitMaxMs + config.replicaLagTimeMaxMs / 2;
+    return Math.min(config.replicaSocketTimeoutMs, isUrgent ? urgentMs : Infinity);
   }
 
   /**

@@ -52,6 +52,7 @@ export class BrokerLifecycle {
   #wantsShutDown = false;
   /** As the last heartbeat has reported it. */
   #isCordoned = false;
+  #acceptedMs = 0;
   #timer: Timer | undefined;
   #isStopped = false;
   readonly #stopped = deferred<undefined>();
@@ -65,6 +66,11 @@ export class BrokerLifecycle {
   /** The offset of this registration in the metadata log; -1 before it. */
   get brokerEpoch(): number {
     return this.#brokerEpoch;
+  }
+
+  /** The time since the controller last accepted a heartbeat. */
+  get heartbeatAgeMs(): number {
+    return this.#options.clock.monotonicMs() - this.#acceptedMs;
   }
 
   get identity(): { readonly brokerId: number; readonly brokerEpoch: number } {
@@ -206,10 +212,13 @@ export class BrokerLifecycle {
     return undefined;
   }
 
-  #beatLater(): void {
+  /** The interval counts from a heartbeat's start, so one that times out is retried at once. */
+  #beatLater(elapsedMs = 0): void {
     if (this.#isStopped) return;
-    this.#timer = this.#options.clock.schedule(this.#options.heartbeatIntervalMs, () => {
-      void this.#beat().then(() => this.#beatLater());
+    const { clock, heartbeatIntervalMs } = this.#options;
+    this.#timer = clock.schedule(Math.max(0, heartbeatIntervalMs - elapsedMs), () => {
+      const startedMs = clock.monotonicMs();
+      void this.#beat().then(() => this.#beatLater(clock.monotonicMs() - startedMs));
     });
   }
 
@@ -230,6 +239,7 @@ export class BrokerLifecycle {
       const error = errorByCode(response.errorCode);
       if (error === "NONE") {
         this.#problem = undefined;
+        this.#acceptedMs = this.#options.clock.monotonicMs();
         return response;
       }
       this.#warn(`The controller rejected a heartbeat with ${error}. ${reasonOf(error)}`);
@@ -251,7 +261,8 @@ const reasons: Partial<Record<ErrorName, string>> = {
     "Another process has an active session with this node id. If that process was killed, " +
     "its session expires after broker.session.timeout.ms (9 s by default). If it is still " +
     "running, stop it or choose another --node-id.",
-  KAFKA_STORAGE_ERROR: "The controller's disk is full. Free disk space there.",
+  KAFKA_STORAGE_ERROR:
+    "The controller's disk is full. Free disk space there, or stop that node and run 'naru free-space'.",
   INVALID_REGISTRATION:
     "Another broker may have the same directory.id in meta.properties. Do not copy a data " +
     "directory between brokers. Start each new broker with an empty directory.",

@@ -18,7 +18,8 @@ const PROBE_AGAIN_MS = [10, 100, 1_000];
  */
 export class CrashedBrokerDetector {
   readonly #options: CrashedBrokerDetectorOptions;
-  readonly #connections = new Map<string, number>();
+  /** The connection of each broker's last heartbeat. An earlier one may never be seen to close. */
+  readonly #connections = new Map<number, string>();
   readonly #stop = new AbortController();
 
   constructor(options: CrashedBrokerDetectorOptions) {
@@ -35,14 +36,13 @@ export class CrashedBrokerDetector {
   }
 
   heardOf(brokerId: number, connectionId: string): void {
-    this.#connections.set(connectionId, brokerId);
+    this.#connections.set(brokerId, connectionId);
   }
 
   connectionEnded(connectionId: string): void {
-    const brokerId = this.#connections.get(connectionId);
-    this.#connections.delete(connectionId);
-    // It may have another one by now.
-    if (brokerId === undefined || [...this.#connections.values()].includes(brokerId)) return;
+    const [brokerId] = [...this.#connections].find(([, id]) => id === connectionId) ?? [];
+    if (brokerId === undefined) return;
+    this.#connections.delete(brokerId);
     this.#options.controller.lostConnection(brokerId);
     // It rejects after `close`, and after a failure of the metadata log, which was reported.
     this.#look(brokerId).catch(() => {});

@@ -23,6 +23,7 @@ export function measureBroker(metrics: NodeMetrics, parts: BrokerParts): void {
   metrics.sources.push(metrics.topics, ofReplicas);
   metrics.sources.push({ families: () => sharePartitionFamilies(parts.sharePartitions) });
   metrics.sources.push({ families: () => shareCoordinatorFamilies(parts.coordinators) });
+  metrics.heartbeatAgeSeconds = () => parts.lifecycle.heartbeatAgeMs / 1_000;
   metrics.listeners.servers.push(parts.server);
   metrics.storage.journal = parts.logs.journal;
   metrics.storage.cleaner = parts.housekeeping.cleaner;

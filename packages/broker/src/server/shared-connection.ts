@@ -21,6 +21,11 @@ export class SharedConnection {
     return this.#opening;
   }
 
+  /** Closes the connection unless a request is in flight. The next caller opens a new one. */
+  disconnectIfIdle(): void {
+    if (this.#connection?.isIdle === true) this.#connection.close();
+  }
+
   /** Fails the requests that are under way, and all later ones. */
   close(): void {
     this.#stop.abort();

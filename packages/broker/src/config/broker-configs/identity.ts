@@ -133,7 +133,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Time a broker waits for a response from one controller before it tries the next.",
+    doc: "Time a broker waits for metadata from a controller before it reconnects or tries the next controller.",
   },
   "controller.quorum.retry.backoff.ms": {
     type: "int",
@@ -171,7 +171,7 @@ export const identityConfigs = {
     default: "2000",
     importance: "medium",
     state: "has-effect",
-    doc: "Interval between the broker's heartbeats to the controller.",
+    doc: "Interval between the broker's heartbeats to the controller. Also the timeout of a heartbeat, which is at least 500 ms.",
   },
   "broker.session.timeout.ms": {
     type: "int",

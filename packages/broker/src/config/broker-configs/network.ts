@@ -91,8 +91,8 @@ export const networkConfigs = {
     type: "long",
     default: "10000",
     importance: "medium",
-    state: "does-not-apply",
-    doc: "Initial timeout for connecting to another node. Naru does not use this setting.",
+    state: "has-effect",
+    doc: "Time a broker waits for a connection to the controller, if there is only one.",
   },
   "socket.connection.setup.timeout.max.ms": {
     type: "long",

@@ -70,7 +70,9 @@ export const replicationConfigs = {
     default: "30000",
     importance: "high",
     state: "has-effect",
-    doc: "Time a follower waits for a response before it reconnects.",
+    doc:
+      "Time a follower waits for a response before it reconnects. " +
+      "An in-sync follower first waits about half of `replica.lag.time.max.ms`.",
   },
   "replica.socket.receive.buffer.bytes": {
     type: "int",

@@ -49,14 +49,9 @@ export class ControllerAddress {
     return this.#count > 1;
   }
 
-  /**
-   * How long a controller may be silent. A heartbeat must find the next leader within a session.
-   */
+  /** How long a controller may be silent. A broker must reconnect within its session. */
   get timeoutMs(): number {
-    const { config } = this.#options;
-    return this.hasSeveral
-      ? config.controllerQuorumRequestTimeoutMs
-      : config.controllerSocketTimeoutMs;
+    return this.#options.config.controllerQuorumRequestTimeoutMs;
   }
 
   /** Takes the present voters, each at the listener that this broker uses. */
@@ -91,7 +86,11 @@ export class ControllerAddress {
     const { runtime, config } = this.#options;
     const known = [...new Set([...this.#configured, ...this.#voters])];
     const address = addressOf(this.#leader ?? known[this.#next++ % known.length]!);
-    const timeouts = { connectTimeoutMs: this.timeoutMs, requestTimeoutMs: this.timeoutMs };
+    // With several controllers, the next one must be tried within the session.
+    const connectTimeoutMs = this.hasSeveral
+      ? this.timeoutMs
+      : config.socketConnectionSetupTimeoutMs;
+    const timeouts = { connectTimeoutMs, requestTimeoutMs: this.timeoutMs };
     try {
       const options = {
         runtime,

@@ -78,10 +78,18 @@ export async function findQuorum(
 }
 
 /** Rejects unless this controller leads, and knows what is committed. */
-export async function describeQuorum(connection: BrokerConnection): Promise<LedQuorum> {
-  const { topics, nodes, errorCode } = await connection.request(controllerCalls.describeQuorum, {
+export async function describeQuorum(
+  connection: BrokerConnection,
+  options?: { readonly timeoutMs: number },
+): Promise<LedQuorum> {
+  const request = {
     topics: [{ topicName: CLUSTER_METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }],
-  });
+  };
+  const { topics, nodes, errorCode } = await connection.request(
+    controllerCalls.describeQuorum,
+    request,
+    options,
+  );
   const partition = topics[0]?.partitions[0];
   if (partition?.errorCode !== 0 || partition.highWatermark < 0) {
     const error = errorCode === 0 ? "NOT_CONTROLLER" : errorByCode(errorCode);

@@ -1,5 +1,5 @@
 import type { ApiCall, BrokerConnection } from "@naru/connection";
-import { codeOf, isProtocolError, ProtocolError } from "@naru/protocol";
+import { apis, codeOf, isProtocolError, ProtocolError } from "@naru/protocol";
 import { deferred, messageOf, type Clock } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 import { controllerApiOf } from "../../controller/controller-apis.ts";
@@ -13,12 +13,17 @@ import type { FollowedMetadata } from "./followed-metadata.ts";
 import { forward } from "./forward.ts";
 
 const RETRY_MS = 100;
+/** A very short heartbeat interval must still allow for a round trip and a sync. */
+const HEARTBEAT_TIMEOUT_MS_MIN = 500;
 
 export interface RemoteControllerOptions {
   readonly address: ControllerAddress;
   readonly metadata: FollowedMetadata;
   readonly clock: Clock;
-  readonly config: Pick<BrokerConfig, "controllerSocketTimeoutMs" | "requestTimeoutMs">;
+  readonly config: Pick<
+    BrokerConfig,
+    "controllerSocketTimeoutMs" | "requestTimeoutMs" | "brokerHeartbeatIntervalMs"
+  >;
 }
 
 /**
@@ -27,7 +32,8 @@ export interface RemoteControllerOptions {
  */
 export class RemoteController implements ControllerChannel {
   readonly #options: RemoteControllerOptions;
-  /** Two, because a connection serves one request at a time, and heartbeats must not wait. */
+  /** A connection serves one request at a time, and a timeout fails all of its requests. */
+  readonly #heartbeats: SharedConnection;
   readonly #own: SharedConnection;
   readonly #forwarding: SharedConnection;
   #isClosed = false;
@@ -39,6 +45,7 @@ export class RemoteController implements ControllerChannel {
       await options.metadata.checked();
       return options.address.connect(signal);
     };
+    this.#heartbeats = new SharedConnection(connect);
     this.#own = new SharedConnection(connect);
     this.#forwarding = new SharedConnection(connect);
   }
@@ -56,9 +63,10 @@ export class RemoteController implements ControllerChannel {
     draft: RequestDraft,
     origin?: RequestOrigin,
   ): Promise<Response> {
+    if (call.api.key === apis.BrokerHeartbeat.key) return this.#heartbeat(call, draft);
     const timeoutMs = this.#options.config.controllerSocketTimeoutMs;
     const response = await (origin === undefined
-      ? this.#once((connection) => connection.request(call, draft, { timeoutMs }))
+      ? this.#once(this.#own, (connection) => connection.request(call, draft, { timeoutMs }))
       : this.#atLeader((connection) => forward(connection, call, draft, { origin, timeoutMs })));
     // The change is committed, also when this broker cannot learn of it now.
     if (controllerApiOf(call).isPublished) await this.#untilApplied().catch(() => {});
@@ -67,15 +75,35 @@ export class RemoteController implements ControllerChannel {
 
   close(): void {
     this.#isClosed = true;
+    this.#heartbeats.close();
     this.#own.close();
     this.#forwarding.close();
   }
 
+  /** As in Kafka, a heartbeat times out when the next one is due, long before the session does. */
+  async #heartbeat<RequestDraft, Response>(
+    call: ApiCall<RequestDraft, Response>,
+    draft: RequestDraft,
+  ): Promise<Response> {
+    const { brokerHeartbeatIntervalMs, controllerSocketTimeoutMs } = this.#options.config;
+    const intervalMs = Math.max(brokerHeartbeatIntervalMs, HEARTBEAT_TIMEOUT_MS_MIN);
+    const timeoutMs = Math.min(intervalMs, controllerSocketTimeoutMs);
+    try {
+      return await this.#once(this.#heartbeats, (each) => each.request(call, draft, { timeoutMs }));
+    } catch (error) {
+      // The other connections may be dead too, and their next request would wait much longer.
+      this.#own.disconnectIfIdle();
+      this.#forwarding.disconnectIfIdle();
+      throw error;
+    }
+  }
+
   /** The broker's own requests are repeated by their callers, which know what a repeat means. */
   async #once<Response>(
+    shared: SharedConnection,
     send: (connection: BrokerConnection) => Promise<Response>,
   ): Promise<Response> {
-    const response = await send(await this.#own.get());
+    const response = await send(await shared.get());
     const { errorCode } = response as { readonly errorCode?: number };
     if (errorCode !== codeOf("NOT_CONTROLLER")) return response;
     // A leader that resigns may still have written the change, as when its response is lost.
@@ -110,7 +138,8 @@ export class RemoteController implements ControllerChannel {
   /** The answer names no offset: what was committed by now includes what it speaks of. */
   async #untilApplied(): Promise<void> {
     const { metadata, clock, config } = this.#options;
-    const { highWatermark } = await this.#atLeader(describeQuorum);
+    const timeoutMs = config.controllerSocketTimeoutMs;
+    const { highWatermark } = await this.#atLeader((each) => describeQuorum(each, { timeoutMs }));
     const late = deferred<void>();
     const timer = clock.schedule(config.requestTimeoutMs, late.resolve);
     await Promise.race([metadata.applied(highWatermark), late.promise]);
