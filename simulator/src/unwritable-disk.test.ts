@@ -150,6 +150,9 @@ ordersTest(
       .incrementalAlterConfigs([{ type: "topic", name: "orders", set: { "segment.ms": "1000" } }]);
     await rig.sendSegments(1, 1, 1);
     for (const name of BROKERS) rig.cluster.losePower(name);
+    // Rebuilding an index needs space.
+    const index = "/data/orders-0/00000000000000000000.timeindex";
+    for (const name of BROKERS) await rig.cluster.disk(name).unlink(index);
     const frees = BROKERS.map((name) => fill(rig, name));
     await rig.start(...BROKERS);
     assert.equal(rig.leader, -1);

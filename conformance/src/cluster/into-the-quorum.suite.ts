@@ -27,6 +27,7 @@ export const intoTheQuorum: Suite = {
       assert.deepEqual(fs.readdirSync(naru.folder), []);
     });
     await check("a single node becomes a cluster, and loses nothing", () => fromOneNode(context));
+    await check("the quorum enforces the ACLs and defaults of the migrated node", keepsSettings);
     if (!isLong)
       return note("--all adds: kill -9 at every step, brokers that run on, three machines");
     await check(
@@ -83,6 +84,31 @@ async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
   assert.match(await naru.refused(alone), /naru start --controllers localhost:\d+/);
   // The one address that the broker is given may be that of the dead controller.
   await naru.start(`${alone} ${controllers}`);
+}
+
+async function keepsSettings(): Promise<void> {
+  await using naru = new CliSession();
+  const port = await quorumPort();
+  const [alone, at] = [`start --port ${port - 1}`, `--bootstrap-server localhost:${port - 1}`];
+  const node = await naru.start(
+    `${alone} --set num.partitions=4 --set allow.everyone.if.no.acl.found=true ` +
+      "--set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  );
+  await naru.run(`topic create orders ${at}`);
+  await naru.run(`acl allow ANONYMOUS --consume orders --group reports ${at}`);
+  await interrupt(node);
+  const move = `quorum start --from ./naru-data --host localhost --port ${port}`;
+  assert.match(await naru.refused(`${move} --set authorizer.class.name=`), /--allow-no-authorizer/);
+  const quorum = await naru.start(move);
+  await naru.start(`${alone} --controllers localhost:${port}`);
+  assert.match(await naru.refused(`topic alter orders --config retention.ms=1 ${at}`), /authoriz/i);
+  await naru.run(`topic create later --replication-factor 1 ${at}`);
+  assert.ok(fs.existsSync(path.join(naru.folder, "naru-data/later-3")));
+  const join = `quorum start --join localhost:${port} --port ${port + 100} --data-dir ./second`;
+  assert.match(await naru.refused(join), /has an authorizer, but this controller has none/);
+  await interrupt(quorum);
+  const open = naru.launch(`${move} --set authorizer.class.name=`);
+  await eventually("the warning", () => assert.match(open.stderr, /Warning: .* contains ACLs/));
 }
 
 async function hasSafeSettings(bootstrapServers: string): Promise<void> {

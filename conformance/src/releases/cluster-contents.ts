@@ -54,8 +54,7 @@ export async function contentsOf(
       add(isolationLevel, topic, partition, offset, timestamp, digest.slice(0, 16));
     }
   }
-  for (const { groupId, type } of await admin.listGroups()) {
-    if (type === "share") continue;
+  for (const { groupId } of (await admin.listGroups()).filter(({ type }) => type !== "share")) {
     for (const each of await admin.listConsumerGroupOffsets(groupId)) {
       add("offset", groupId, each.topic, each.partition, each.offset, each.metadata);
     }

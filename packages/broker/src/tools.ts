@@ -11,7 +11,9 @@ export { BOOTSTRAP_CHECKPOINT, formatFolder } from "./server/data-folder/format-
 export { METADATA_FOLDER } from "./server/data-folder/partition-folders.ts";
 export {
   handOverQuorum,
+  readControllerSettings,
   readIdentity,
+  readImage,
   readNodes,
   writeIdentity,
 } from "./server/metadata-log/controller-folder.ts";
@@ -26,3 +28,11 @@ export { javaAddress } from "./security/addresses.ts";
 export type { ScramUpsertion } from "./controller/alter-scram-credentials.ts";
 export { resolvePlaceholders } from "./server/broker-options.ts";
 export { parseBrokerConfig } from "./config/parse-broker-config.ts";
+export {
+  ACLS_NOT_ENFORCED,
+  checkReplacement,
+  hasAuthorizer,
+  type ControllerSettings,
+} from "./config/controller-settings.ts";
+export { configResourceTypes } from "./metadata/configs-image.ts";
+export { StoppedLogs, type Deletion, type TopicSize } from "./server/data-folder/stopped-logs.ts";

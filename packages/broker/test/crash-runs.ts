@@ -1,7 +1,7 @@
 // Turning the machine off before one disk call of a broker's life, and looking at what is left.
 import type { DiskErrorCode } from "@naru/runtime";
 import { SimulatedRandom, simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
-import { Promises, live, machineOf } from "./broker-life.ts";
+import { Promises, live, machineOf, startAt } from "./broker-life.ts";
 import { checkPromises } from "./kept-promises-rig.test.ts";
 
 /**
@@ -71,4 +71,27 @@ export async function failAt(
   });
   if (!wasReached) return "not reached";
   return hasLived ? "lived on" : "failed";
+}
+
+/** Fails one sync of the life, restarts without a reboot, and then cuts the power. */
+export async function failSync(syncNumber: number): Promise<"failed" | "not reached"> {
+  const sim = simulatedRuntime({ seed: syncNumber });
+  const machine = machineOf(sim, sim.node("broker").disk, "first life");
+  const promises = new Promises();
+  let syncCount = 0;
+  machine.disk.failAt(({ kind }) => kind.startsWith("sync") && ++syncCount === syncNumber, "EIO");
+  await sim.run(live(sim, machine, promises)).catch((error: unknown) => {
+    if (syncCount < syncNumber) throw error;
+  });
+  if (syncCount < syncNumber) return "not reached";
+  const restarted = machine.kill();
+  try {
+    await sim.run(startAt(restarted).then((broker) => broker.close()));
+    // The clean shutdown has declared everything durable, including the acks=1 records.
+    promises.isClean = true;
+    await sim.run(checkPromises(sim, restarted.crash(), promises));
+  } catch (cause) {
+    throw new Error(`sync ${syncNumber} failed`, { cause });
+  }
+  return "failed";
 }

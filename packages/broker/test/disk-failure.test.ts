@@ -140,9 +140,9 @@ describe("a disk that is full", () => {
         const { client, machine, send, sim, lines } = world;
         await client.createTopic("orders");
         for (const value of ["a", "b", "c"]) await send(orders, value);
-        await client.deleteRecords(orders, 2);
         const ofCheckpoint = ({ path }: { path: string }): boolean => path.includes(name);
         const makeRoom = machine.disk.failAt(ofCheckpoint, "ENOSPC");
+        await client.deleteRecords(orders, 2);
         await sim.clock.after(3_000);
         assert.ok(lines.some((line) => line.includes(name)));
         assert.equal((await send(orders, "d")).error, "NONE");

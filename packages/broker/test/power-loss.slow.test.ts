@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { crashAt } from "./crash-runs.ts";
+import { crashAt, failSync } from "./crash-runs.ts";
 
 const OUTCOMES = 4;
 /** The second crash: somewhere in the start that recovers from the first one. */
@@ -25,3 +25,9 @@ test(
     }
   },
 );
+
+test("a restart after any failed sync makes the data durable", { timeout: 600_000 }, async () => {
+  let syncNumber = 1;
+  while ((await failSync(syncNumber)) === "failed") syncNumber += 1;
+  assert.ok(syncNumber > 100, `${syncNumber} syncs`);
+});

@@ -82,3 +82,32 @@ export function isOfLog(name: string, kind: DiskCall["kind"]): (call: DiskCall) 
   return (call) =>
     call.kind === kind && call.path.includes(`/${name}/`) && call.path.endsWith(".log");
 }
+
+/** Kills the broker, lets `change` work on its files, and starts it without a reboot. */
+export async function afterKill(
+  world: World,
+  change?: (disk: SimulatedDisk) => unknown,
+): Promise<World> {
+  const { disk } = world.machine.kill();
+  await change?.(disk);
+  return world.restart(disk);
+}
+
+/** Returns the values of a partition. */
+export async function valuesOf({ client }: World, place: Place): Promise<string[]> {
+  return [...(await client.fetchAll(place)).records.values()];
+}
+
+/** Writes three segments of three records to a new topic. Each value is its offset. */
+export async function fillSegments(
+  { client, send, sim }: World,
+  place: Place,
+  configs: Record<string, string> = {},
+): Promise<void> {
+  const small = { "segment.ms": "1000", "index.interval.bytes": "1" };
+  await client.createTopic(place.topic, { configs: { ...small, ...configs } });
+  for (let offset = 0; offset < 9; offset += 1) {
+    await send(place, String(offset));
+    if (offset % 3 === 2) await sim.clock.after(1_500);
+  }
+}

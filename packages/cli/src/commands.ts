@@ -4,6 +4,7 @@ import { command, type Command } from "./command.ts";
 import { consumeDeclaration } from "./consume/consume-options.ts";
 import * as dlt from "./dlt/dlt-options.ts";
 import * as feature from "./feature/feature-options.ts";
+import { freeSpaceDeclaration } from "./free-space/free-space-options.ts";
 import * as group from "./group/group-options.ts";
 import { healthDeclaration } from "./health/health-options.ts";
 import { lagDeclaration } from "./lag/lag-options.ts";
@@ -28,6 +29,7 @@ import {
 export const commands: readonly Command[] = [
   command(startDeclaration, async () => (await import("./start/start.ts")).start),
   command(healthDeclaration, async () => (await import("./health/health.ts")).health),
+  command(freeSpaceDeclaration, async () => (await import("./free-space/free-space.ts")).freeSpace),
   command(createDeclaration, async () => (await import("./topic/create-topics.ts")).createTopics),
   command(listDeclaration, async () => (await import("./topic/list-topics.ts")).listTopics),
   command(

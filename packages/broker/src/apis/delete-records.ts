@@ -23,8 +23,8 @@ const UP_TO_HIGH_WATERMARK = -1;
 const LOOK_AGAIN_MS = 20;
 
 /**
- * Raises the log start offset of partitions. The response waits for all replicas that are alive, so
- * that no fail-over brings the records back.
+ * Raises the log start offset of partitions. The response waits until it is durable on all live
+ * replicas, so that no crash or failover brings the records back.
  */
 export function deleteRecordsApi(
   broker: Broker,
@@ -72,7 +72,19 @@ async function deleteFrom(
     after: partition.log.logStartOffset,
   };
   caller.guard.changed(caller, [{ what: "log start offset", ...change }]);
-  const { partitionIndex } = asked;
+  // Any other failure of the disk is already stopping the broker.
+  const isDurable = await partition.log.syncLogStartOffset().catch(() => false);
+  if (!isDurable && partition.isLeader) return failed(asked, "KAFKA_STORAGE_ERROR");
+  return awaitFollowers(broker, partition, { ...asked, offset }, deadlineMs);
+}
+
+async function awaitFollowers(
+  broker: Broker,
+  partition: Partition,
+  asked: AskedPartition,
+  deadlineMs: number,
+): Promise<PartitionResponse> {
+  const { partitionIndex, offset } = asked;
   while (partition.isLeader) {
     const lowWatermark = lowWatermarkOf(broker, partition);
     if (lowWatermark >= offset) return { partitionIndex, lowWatermark, errorCode: 0 };

@@ -39,21 +39,33 @@ export function describeConfigsApi(
   broker: Broker,
 ): Api<DescribeConfigsRequest, DescribeConfigsResponseDraft> {
   return {
-    key: 32,
-    name: "DescribeConfigs",
-    minVersion: 1,
-    maxVersion: 4,
+    ...describingWith(
+      (resource, caller) =>
+        configRefusal(caller, "DESCRIBE_CONFIGS", resource) ?? configsOf(broker, resource),
+    ),
     gaps: ["A broker has one logger, `root`."],
     needs: [
       inHandler("DESCRIBE_CONFIGS", "TOPIC"),
       inHandler("DESCRIBE_CONFIGS", "GROUP"),
       inHandler("DESCRIBE_CONFIGS", "CLUSTER", "for brokers and loggers"),
     ],
+  };
+}
+
+/** Returns the part of the API that brokers and controllers share. */
+export function describingWith(
+  find: (resource: Resource, caller: Caller) => DescribedConfig[] | ApiError,
+): Omit<Api<DescribeConfigsRequest, DescribeConfigsResponseDraft>, "needs"> {
+  return {
+    key: 32,
+    name: "DescribeConfigs",
+    minVersion: 1,
+    maxVersion: 4,
     decode: decodeDescribeConfigsRequest,
     handle: (request, context) => ({
       throttleTimeMs: 0,
       results: request.resources.map((resource) =>
-        describeResource(broker, request, resource, context),
+        describeResource(request, resource, find(resource, context)),
       ),
     }),
     encode: encodeDescribeConfigsResponse,
@@ -65,12 +77,10 @@ export function describeConfigsApi(
 }
 
 function describeResource(
-  broker: Broker,
   request: DescribeConfigsRequest,
   resource: Resource,
-  caller: Caller,
+  found: DescribedConfig[] | ApiError,
 ): ResourceResponse {
-  const found = configRefusal(caller, "DESCRIBE_CONFIGS", resource) ?? configsOf(broker, resource);
   if (!Array.isArray(found)) return refused(resource, found);
   return {
     errorCode: 0,

@@ -8,6 +8,7 @@ import {
   type BrokerConfigLayers,
   type ConfigTexts,
 } from "./config-layers.ts";
+import { controllerSettingKeys } from "./controller-settings.ts";
 import { effectiveGroupText } from "./group-config.ts";
 import { groupConfigs, type GroupConfigDefinition, type GroupConfigKey } from "./group-configs.ts";
 import { effectiveTopicText, type TopicConfigKey } from "./topic-config.ts";
@@ -86,6 +87,14 @@ function describeTopicKey(
   }
   const value = effectiveTopicText(overrides, layers, name);
   return described({ name, value, synonyms, definition, readOnly: false });
+}
+
+/** Describes the keys that a replacement of the controller inherits, including internal ones. */
+export function describeControllerSettings(layers: BrokerConfigLayers): DescribedConfig[] {
+  return controllerSettingKeys.map((name) => {
+    const [value, synonyms] = [effectiveText(layers, name), synonymsOf(name, layers)];
+    return described({ name, value, synonyms, definition: brokerConfigs[name], readOnly: true });
+  });
 }
 
 /** The keys of a group, whether there is one of that name or not: 17, and what else was set. */

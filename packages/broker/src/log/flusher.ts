@@ -10,6 +10,8 @@ export interface FlushedLog {
   /** Writes the leader epochs, which must be durable before the recovery point moves. */
   writeEpochs(): Promise<void>;
   readonly epochsAreWritten: boolean;
+  /** Called after a sync that included a closed segment. */
+  segmentSynced(): void;
   failed(error: unknown): void;
 }
 
@@ -150,12 +152,14 @@ export class Flusher {
       try {
         const active = this.#log.activeSegment;
         this.#coveredSegment = { segment: active, sizeBytes: active.sizeBytes };
-        if (this.hasSealed) await this.#syncAfterRoll();
+        const hasRolled = this.hasSealed;
+        if (hasRolled) await this.#syncAfterRoll();
         await active.sync({ indexes: false });
         this.#syncedSegment = this.#coveredSegment;
         this.#syncedEndOffset = Math.max(this.#syncedEndOffset, this.#covers);
         if (!this.#log.epochsAreWritten) await this.#log.writeEpochs();
         if (this.#log.epochsAreWritten) this.#recoveryPoint = this.#covers;
+        if (hasRolled && !this.#isStopped) this.#log.segmentSynced();
       } catch (error) {
         this.#failed(error);
         return;

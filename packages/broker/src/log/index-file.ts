@@ -100,6 +100,12 @@ export class IndexFile {
     this.#memory = undefined;
   }
 
+  /** Empties the file. The entries stay in memory. */
+  discard(): void {
+    this.reopen();
+    this.#open().truncate(0);
+  }
+
   async sync(): Promise<void> {
     await this.#open().sync();
   }

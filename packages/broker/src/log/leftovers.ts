@@ -23,6 +23,7 @@ import {
   offsetFileName,
   parseOffsetFileName,
 } from "./file-names.ts";
+import { isLogStartMarker } from "./log-start-marker.ts";
 import { walkHeaders } from "./segment-scan.ts";
 
 /** Tidies the folder; returns the names of what was removed or renamed. */
@@ -58,7 +59,7 @@ function unfinished(all: readonly string[]): string[] {
   );
   return all.filter(
     (name) =>
-      name.endsWith(DELETED_SUFFIX) ||
+      (name.endsWith(DELETED_SUFFIX) && !isLogStartMarker(name)) ||
       name.endsWith(CLEANED_SUFFIX) ||
       (name.endsWith(SWAP_SUFFIX) && offsetOf(name) >= firstCleaned),
   );

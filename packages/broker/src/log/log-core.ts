@@ -2,6 +2,7 @@ import { DiskError, assert, isDiskError } from "@naru/runtime";
 import type { Logger, Runtime, Timer } from "@naru/runtime";
 
 import type { BufferPool } from "./buffer-pool.ts";
+import { unlessDiskFull } from "./disk-full.ts";
 import type { EpochCheckpoint } from "./epoch-checkpoint.ts";
 import { Flusher } from "./flusher.ts";
 import type { Journal } from "./journal/journal.ts";
@@ -9,6 +10,7 @@ import { JournaledLog } from "./journal/journaled-log.ts";
 import type { LeaderEpochCache } from "./leader-epoch-cache.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { LoadedLog } from "./log-loader.ts";
+import type { LogStartMarker } from "./log-start-marker.ts";
 import type { LogTail } from "./log-tail.ts";
 import type { ProducerSnapshots } from "./producer-snapshots.ts";
 import type { ProducerState } from "./producer-state.ts";
@@ -37,6 +39,8 @@ export interface LogParts {
   readonly onDiskFailure: (error: DiskError) => void;
   readonly onUnwritable: (reason: string) => void;
   readonly checkpointLogStart: () => Promise<void>;
+  readonly onSegmentSynced: () => void;
+  readonly startMarker: LogStartMarker;
 }
 
 /**
@@ -125,10 +129,11 @@ export class LogCore {
   }
 
   /** Closes the active segment, which has nothing staged, and goes on in a new one. */
-  startSegment(baseOffset: number): void {
+  startSegment(baseOffset: number, { writesIndexes }: { writesIndexes: boolean }): void {
     const { context, producers, snapshots } = this.parts;
     const old = this.activeSegment;
-    old.seal();
+    if (writesIndexes) old.seal();
+    else old.discardIndexFiles();
     snapshots.write(baseOffset, producers.entries);
     this.segments.add(Segment.create(context, baseOffset));
     this.flusher.rolled(old);
@@ -140,6 +145,20 @@ export class LogCore {
     this.highWatermark = Math.max(this.highWatermark, offset);
     this.parts.epochs.truncateFromStart(offset);
     this.parts.producers.logStartMoved(offset);
+  }
+
+  /** Makes the log start offset durable. Resolves to false if not even an empty file fits. */
+  async syncLogStart(): Promise<boolean> {
+    const { checkpointLogStart, startMarker } = this.parts;
+    if (!(await unlessDiskFull(checkpointLogStart))) {
+      return await unlessDiskFull(() => startMarker.raise(this.logStartOffset));
+    }
+    await startMarker.remove();
+    return true;
+  }
+
+  segmentSynced(): void {
+    this.parts.onSegmentSynced();
   }
 
   /** Throws when the offsets are out of order, which would be a bug in Naru. */

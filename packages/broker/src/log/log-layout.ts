@@ -4,6 +4,14 @@ import type { LogCore } from "./log-core.ts";
 import { locate } from "./log-reader.ts";
 import { walkHeaders } from "./segment-scan.ts";
 
+/** Offsets that are missing between two segments. `endOffset` is exclusive. */
+export interface Gap {
+  /** The base offset of the segment before the gap. */
+  readonly segmentOffset: number;
+  readonly startOffset: number;
+  readonly endOffset: number;
+}
+
 /** Answers where the records of a log are in its segment files. */
 export class LogLayout {
   readonly #core: LogCore;
@@ -28,20 +36,27 @@ export class LogLayout {
     return Math.max(0, this.#bytesBefore(endOffset) - this.#bytesBefore(startOffset));
   }
 
-  /** Returns the base offset of the first closed segment that is cut short or lacks a successor. */
-  findIncompleteSegment(): number | undefined {
+  /** The log start offset that was recorded on a full disk, or 0. */
+  get markedStartOffset(): number {
+    return this.#core.parts.startMarker.offset ?? 0;
+  }
+
+  /** Returns the gap after each closed segment that is cut short or lacks its successor. */
+  findGaps(): Gap[] {
     const { all } = this.#core.segments;
     let isCompacted: boolean | undefined;
-    return all.slice(0, -1).find((segment, index) => {
-      const { endOffset, isWhole } = segment.readEndOffset();
-      if (!isWhole) return true;
-      if (endOffset >= all[index + 1]!.baseOffset) return false;
+    return all.slice(0, -1).flatMap((segment, index) => {
+      const { endOffset: startOffset, isWhole } = segment.readEndOffset();
+      const endOffset = all[index + 1]!.baseOffset;
+      const gap = { segmentOffset: segment.baseOffset, startOffset, endOffset };
+      if (!isWhole) return gap;
+      if (startOffset >= endOffset) return [];
       const { timestamp, offset } = segment.largest;
       // The indexes know a record that the file does not have.
-      if (segment.wasLonger || (timestamp > 0 && offset >= endOffset)) return true;
+      if (segment.wasLonger || (timestamp > 0 && offset >= startOffset)) return gap;
       isCompacted ??= this.#isCompacted();
-      return !isCompacted;
-    })?.baseOffset;
+      return isCompacted ? [] : gap;
+    });
   }
 
   /** Compaction leaves gaps between segments, which remain after cleanup.policy has changed. */

@@ -4,7 +4,8 @@
  *
  *   clean stop     everything is trusted; damaged indexes are rebuilt, the log's end is read
  *   unclean stop   every batch from the segment of the recovery point on is verified; the
- *                  first bad one and all behind it are cut off
+ *                  first bad one and all behind it are cut off; the batches above the recovery
+ *                  point are rewritten and synced, because readable does not mean durable
  *   either         producers come from the newest good snapshot and the log behind it
  */
 import type { Workers } from "@naru/runtime";
@@ -29,6 +30,7 @@ export interface LoadOptions {
   readonly cleanShutdown: boolean;
   readonly recoveryPoint: number;
   readonly cutsCompactedAtGap?: boolean;
+  readonly acceptsGaps?: boolean;
   readonly logStartOffset: number;
   readonly cleanedOffset?: number | undefined;
   readonly producers: ProducerState;
@@ -146,6 +148,7 @@ class LogLoader {
     const snapshot = await snapshots.loadNewest(trustedEnd);
     const firstOffset = this.#found[0]?.segment.baseOffset ?? 0;
     producers.reset(Math.max(snapshot?.offset ?? firstOffset, 0), snapshot?.entries);
+    if (!this.#options.cleanShutdown) await snapshots.rewriteFrom(producers.endOffset);
     const replayFrom = epochsAreLost ? firstOffset : producers.endOffset;
     for (let index = 0; index < verifyFrom; index += 1) {
       const end = this.#found[index + 1]?.segment.baseOffset ?? trustedEnd;
@@ -162,28 +165,42 @@ class LogLoader {
     const recoveryPoint = this.#options.cleanShutdown
       ? Number.POSITIVE_INFINITY
       : this.#options.recoveryPoint;
+    const { acceptsGaps = false, recoveryWorkers } = this.#options;
     let endOffset = trustedEnd;
     for (let index = from; index < this.#found.length; index += 1) {
       const { segment } = this.#found[index]!;
-      const isHole = index > from && this.#isHole(endOffset, segment.baseOffset);
-      if (!isHole) {
-        const startOffset = Math.max(endOffset, segment.baseOffset);
-        const nextBaseOffset =
-          this.#found[index + 1]?.segment.baseOffset ?? Number.POSITIVE_INFINITY;
-        const limits = { startOffset, nextBaseOffset, recoveryPoint };
-        const verified = await verifySegment(segment, state, limits, this.#options.recoveryWorkers);
-        endOffset = verified.endOffset;
-        this.#segmentsVerified += 1;
-        this.#bytesVerified += verified.bytesVerified;
-        this.#bytesTruncated += verified.bytesTruncated;
-        // There may be thousands. `#makeDurable` opens each again for its sync.
-        segment.closeFiles();
-      }
-      if (!isHole && this.#bytesTruncated === 0) continue;
+      if (this.#isHole(endOffset, segment.baseOffset)) return await this.#endAt(endOffset, index);
+      if (endOffset < segment.baseOffset) await this.#skipProducersTo(segment.baseOffset);
+      const startOffset = Math.max(endOffset, segment.baseOffset);
+      const nextBaseOffset = this.#found[index + 1]?.segment.baseOffset ?? Number.POSITIVE_INFINITY;
+      const limits = { startOffset, nextBaseOffset, recoveryPoint, acceptsGaps };
+      const verified = await verifySegment(segment, state, limits, recoveryWorkers);
+      endOffset = verified.endOffset;
+      this.#segmentsVerified += 1;
+      this.#bytesVerified += verified.bytesVerified;
+      this.#bytesTruncated += verified.bytesTruncated;
+      // There may be thousands. `#makeDurable` opens each again for its sync.
+      segment.closeFiles();
+      if (verified.bytesTruncated === 0) continue;
+      if (endOffset >= recoveryPoint) return await this.#endAt(endOffset, index + 1);
       this.#truncatedFrom = endOffset;
-      await this.#removeFrom(isHole ? index : index + 1);
     }
     return endOffset;
+  }
+
+  /** Removes the segments from `index` on, and returns `endOffset`. */
+  async #endAt(endOffset: number, index: number): Promise<number> {
+    this.#truncatedFrom = endOffset;
+    await this.#removeFrom(index);
+    return endOffset;
+  }
+
+  /** A transaction whose marker was lost in a gap would stay open without the next snapshot. */
+  async #skipProducersTo(offset: number): Promise<void> {
+    const { producers, snapshots, cleanShutdown, recoveryPoint } = this.#options;
+    if (!cleanShutdown && offset > recoveryPoint) return;
+    const snapshot = await snapshots.loadNewest(offset);
+    if (snapshot?.offset === offset) producers.reset(offset, snapshot.entries);
   }
 
   /**
@@ -195,8 +212,9 @@ class LogLoader {
     const { context, cleanShutdown, recoveryPoint, cutsCompactedAtGap = false } = this.#options;
     if (cleanShutdown || (context.config().cleanupCompact && !cutsCompactedAtGap)) return false;
     if (endOffset >= nextBaseOffset || nextBaseOffset <= recoveryPoint) return false;
-    if (endOffset < recoveryPoint) throw missing(context.folder, { endOffset, recoveryPoint });
-    return true;
+    if (endOffset >= recoveryPoint) return true;
+    if (this.#options.acceptsGaps === true) return false;
+    throw missing(context.folder, { endOffset, recoveryPoint });
   }
 
   /** One past the last record of the segments that are not verified. */
@@ -267,7 +285,7 @@ function missing(
     {
       path: folder,
       segmentOffset: endOffset,
-      hint: "This is the only replica. Restore the files from a backup.",
+      hint: "Restart the broker so that it copies the records from the leader.",
     },
   );
 }

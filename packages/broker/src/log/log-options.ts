@@ -25,6 +25,8 @@ export interface LogOptions {
    * must be known, and other replicas must have the rest.
    */
   readonly cutsCompactedAtGap?: boolean;
+  /** Whether recovery keeps the segments after a missing or shortened one, instead of failing. */
+  readonly acceptsGaps?: boolean;
   /** From `log-start-offset-checkpoint`; 0 when not known. */
   readonly logStartOffset: number;
   /** From `cleaner-offset-checkpoint`; undefined for a log that was never cleaned. */
@@ -46,6 +48,8 @@ export interface LogOptions {
   onDiskFailure(error: DiskError): void;
   /** Called while the disk is full or hangs, so that another replica can take over. */
   onUnwritable?(reason: string): void;
-  /** Awaited before retention deletes segments, so that the next start does not miss them. */
+  /** Writes `log-start-offset-checkpoint`. */
   checkpointLogStart?(): Promise<void>;
+  /** Called when the recovery point has passed the end of a segment. */
+  onSegmentSynced?(): void;
 }

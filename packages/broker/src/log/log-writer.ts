@@ -199,14 +199,14 @@ export class LogWriter implements StagedLog {
   }
 
   /** Closes the active segment and begins a new one; false when the disk has no room for it. */
-  roll(baseOffset = this.#core.logEndOffset): boolean {
+  roll(baseOffset = this.#core.logEndOffset, { writesIndexes = true } = {}): boolean {
     this.writeStaged();
     if (this.#isRefusing || this.#background?.state === "abandoned") return false;
     const core = this.#core;
     const old = core.activeSegment;
     if (old.baseOffset === baseOffset) return true;
     try {
-      core.startSegment(baseOffset);
+      core.startSegment(baseOffset, { writesIndexes });
       return true;
     } catch (error) {
       if (!isDiskError(error)) throw error;
@@ -217,6 +217,11 @@ export class LogWriter implements StagedLog {
       }
       return false;
     }
+  }
+
+  /** Like `roll`, for a segment that is deleted next. This needs no free block. */
+  rollForDeletion(): boolean {
+    return this.roll(this.#core.logEndOffset, { writesIndexes: false });
   }
 
   #contextOf({

@@ -11,7 +11,6 @@ import { cleanableOf } from "./cleaner/cleanable.ts";
 import type { CleanableLog } from "./cleaner/cleanable.ts";
 import type { CleaningReport } from "./cleaner/cleaning-report.ts";
 import { recallEarlierBatches } from "./earlier-batches.ts";
-import { deletedFolderName, parentOf } from "./file-names.ts";
 import type { EpochEndOffset } from "./leader-epoch-cache.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { LogCore } from "./log-core.ts";
@@ -26,6 +25,7 @@ import { producerView } from "./producer-view.ts";
 import type { ProducerView } from "./producer-view.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
 import { retain } from "./retention.ts";
+import { markFolderDeleted } from "./segment-removal.ts";
 import { findByTimestamp, findLargestTimestamp } from "./timestamp-lookup.ts";
 import type { TimestampedOffset } from "./timestamp-lookup.ts";
 import { restartLog, truncateLog, type SaveSegment } from "./truncation.ts";
@@ -48,7 +48,6 @@ export type { TimestampedOffset } from "./timestamp-lookup.ts";
 export { SyncQueue } from "./sync-queue.ts";
 export { WriteTurn } from "./write-turn.ts";
 
-const RANDOM_ID_BYTES = 16;
 /** A longer sync or write counts as a hanging disk. The default of replica.lag.time.max.ms. */
 const SYNC_MS_MAX = 30_000;
 
@@ -276,6 +275,11 @@ export class Log {
     this.#core.raiseLogStart(Math.min(offset, this.#core.highWatermark));
   }
 
+  /** Makes the log start offset durable. Resolves to false if the disk or a close prevents that. */
+  syncLogStartOffset(): Promise<boolean> {
+    return this.#core.exclusively(async () => !this.#isClosed && (await this.#core.syncLogStart()));
+  }
+
   /**
    * Truncates the log to `offset`, or to the start of the batch that holds it. The recovery point
    * falls, too: lower its checkpoint first.
@@ -295,7 +299,7 @@ export class Log {
     return await core.exclusively(async () => {
       // It may have been deleted while it waited its turn.
       if (this.#isClosed) return 0;
-      return await retain(core, nowMs, () => this.#writer.roll());
+      return await retain(core, nowMs, () => this.#writer.rollForDeletion());
     });
   }
 
@@ -397,14 +401,10 @@ export class Log {
    * removed, unless the timer in `removals` is cancelled: the next start then does it.
    */
   async delete(removals: Set<Timer> = new Set()): Promise<void> {
-    const { disk, clock, random } = this.#options.runtime;
-    const { folder, topic, partition, logger } = this.#options;
+    const { runtime, folder, logger } = this.#options;
+    const { disk, clock } = runtime;
     await this.close({ clean: false });
-    const uniqueId = Buffer.from(random.bytes(new Uint8Array(RANDOM_ID_BYTES))).toString("hex");
-    const parent = parentOf(folder);
-    const gone = `${parent}/${deletedFolderName(topic, partition, uniqueId)}`;
-    disk.rename(folder, gone);
-    await disk.syncFolder(parent);
+    const gone = await markFolderDeleted(runtime, folder, this.#options);
     const timer: Timer = clock.schedule(this.#core.config.fileDeleteDelayMs, () => {
       removals.delete(timer);
       // The next start removes the rest.

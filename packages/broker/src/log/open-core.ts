@@ -7,6 +7,7 @@ import type { LogConfig } from "./log-config.ts";
 import { LogCore } from "./log-core.ts";
 import { loadLog } from "./log-loader.ts";
 import type { LogOptions } from "./log-options.ts";
+import { LogStartMarker } from "./log-start-marker.ts";
 import { LogTail } from "./log-tail.ts";
 import { claimFolder } from "./partition-metadata.ts";
 import { ProducerSnapshots } from "./producer-snapshots.ts";
@@ -54,8 +55,11 @@ export async function openCore(
     onDiskFailure: (error: DiskError) => options.onDiskFailure(error),
     onUnwritable: (reason: string) => options.onUnwritable?.(reason),
     checkpointLogStart: async () => await options.checkpointLogStart?.(),
+    onSegmentSynced: () => options.onSegmentSynced?.(),
+    startMarker: new LogStartMarker(disk, folder),
   };
-  const loaded = await loadLog({ ...options, ...parts });
+  const logStartOffset = Math.max(options.logStartOffset, parts.startMarker.offset ?? 0);
+  const loaded = await loadLog({ ...options, ...parts, logStartOffset });
   const recoveryPoint = loaded.logEndOffset;
   const core = new LogCore(parts, loaded, { config: options.config, recoveryPoint });
   core.cleanedOffset = options.cleanedOffset;

@@ -4,6 +4,8 @@ import type { Disk } from "@naru/runtime";
 import { SNAPSHOT_SUFFIX, offsetFileName, parseOffsetFileName } from "./file-names.ts";
 import type { ProducerEntry } from "./producer-entry.ts";
 import { decodeProducerSnapshot, encodeProducerSnapshot } from "./producer-snapshot.ts";
+import { rewriteFile } from "./rewrite-file.ts";
+import { withFile } from "./with-file.ts";
 
 /** 256 MiB: over five million producers. */
 const FILE_BYTES_MAX = 268_435_456;
@@ -81,11 +83,13 @@ export class ProducerSnapshots {
 
   async sync(offset: number): Promise<void> {
     if (!this.#offsets.includes(offset)) return;
-    const file = this.#disk.open(this.#path(offset), { mode: "existing" });
-    try {
-      await file.sync();
-    } finally {
-      file.close();
+    await withFile(this.#disk, this.#path(offset), (file) => file.sync());
+  }
+
+  /** Rewrites the snapshots from `offset` on, in case an earlier write-back has failed. */
+  async rewriteFrom(offset: number): Promise<void> {
+    for (const each of this.#offsets) {
+      if (each >= offset) await withFile(this.#disk, this.#path(each), rewriteFile);
     }
   }
 

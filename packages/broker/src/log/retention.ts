@@ -9,9 +9,11 @@ import type { Segment } from "./segment.ts";
  */
 export async function retain(core: LogCore, nowMs: number, roll: () => boolean): Promise<number> {
   let deleted = 0;
-  const deleteFirst = async (count: number, reason: string): Promise<void> => {
+  const deleteFirst = async (dueCount: number, reason: string): Promise<void> => {
     // There is always a segment to append to.
-    if (count === 0 || (count === core.segments.count && !roll())) return;
+    const keepsActive = dueCount === core.segments.count && !roll();
+    const count = keepsActive ? dueCount - 1 : dueCount;
+    if (count === 0) return;
     await deleteOldest(core, count, reason);
     deleted += count;
   };
@@ -46,8 +48,9 @@ function surplusCount(core: LogCore): number {
 function belowStartCount(core: LogCore): number {
   const { segments, logEndOffset, logStartOffset } = core;
   return countWhile(core, (segment, index) => {
-    // The active segment goes only when time or size say so.
-    return segment !== segments.active && segments.endOffset(index, logEndOffset) <= logStartOffset;
+    // As in Kafka, the active segment is kept, unless the disk was too full for the checkpoint.
+    const isKept = segment === segments.active && core.parts.startMarker.offset === undefined;
+    return !isKept && segments.endOffset(index, logEndOffset) <= logStartOffset;
   });
 }
 
@@ -74,7 +77,7 @@ async function deleteOldest(core: LogCore, count: number, reason: string): Promi
   // The name of a segment that has just been begun is durable first: a crash that kept the
   // deletions and not that name would give its offsets to other records.
   await core.syncFolder();
-  await core.parts.checkpointLogStart();
+  await core.syncLogStart();
   await core.journaled.leave();
   for (const segment of gone) {
     const paths = await segment.markDeleted(() => core.syncFolder());

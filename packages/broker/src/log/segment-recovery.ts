@@ -8,25 +8,38 @@ import {
   batchLengthBytes,
   computeBatchCrc,
 } from "@naru/protocol";
-import type { Workers } from "@naru/runtime";
+import type { DiskFile, Workers } from "@naru/runtime";
 
 import type { BufferPool } from "./buffer-pool.ts";
 import { CorruptLogError } from "./corrupt-log-error.ts";
 import type { LeaderEpochCache } from "./leader-epoch-cache.ts";
 import type { ProducerState } from "./producer-state.ts";
 import { isOldMessage } from "./old-message.ts";
-import { scanBatches, type BatchVisitor } from "./segment-scan.ts";
+import { rewriteFile } from "./rewrite-file.ts";
+import { scanBatches, type BatchVisitor, type ScanEnd } from "./segment-scan.ts";
 import type { Segment } from "./segment.ts";
 import { headBytesOf, verifyBatchesJob } from "./verify-batches.job.ts";
 
 /** A smaller segment is verified sooner than a thread has started. */
 const THREAD_BYTES_MIN = 8_388_608;
+/** The default of `socket.request.max.bytes`, which limits the size of a batch. */
+const CUT_BATCH_BYTES_MAX = 104_857_600;
+/** The position of the length field in a batch. */
+const LENGTH_POSITION = 8;
 
 /** The state that is rebuilt from the batches of a log. */
 export interface Replayed {
   readonly producers: ProducerState;
   readonly epochs: LeaderEpochCache;
   readonly pool: BufferPool;
+}
+
+export interface SegmentLimits {
+  readonly startOffset: number;
+  readonly nextBaseOffset: number;
+  readonly recoveryPoint: number;
+  /** Whether a file that has lost its end is accepted below the recovery point. */
+  readonly acceptsGaps: boolean;
 }
 
 export interface VerifiedSegment {
@@ -55,12 +68,12 @@ export async function replaySegment(
  * the file off at the first one that is not whole and undamaged and behind the one before.
  *
  * Below `limits.recoveryPoint` everything had been made durable: damage there is not the trace of a
- * crash, and nothing is cut.
+ * crash, and no whole batch is cut. The batches above it are rewritten, and need a sync.
  */
 export async function verifySegment(
   segment: Segment,
   state: Replayed,
-  limits: { startOffset: number; nextBaseOffset: number; recoveryPoint: number },
+  limits: SegmentLimits,
   workers?: Workers,
 ): Promise<VerifiedSegment> {
   let endOffset = limits.startOffset;
@@ -91,14 +104,11 @@ export async function verifySegment(
   );
   const bytesTruncated = fileBytes - end.position;
   if (end.found !== "end") {
-    const found = problem ?? describeFrame(end.found);
-    refuseIfDurable(segment, { found, at: end.position, endOffset }, limits.recoveryPoint);
-    if (end.found === "old-magic" && isOldMessage(frameAt(segment, end.position))) {
-      throw oldMagic(segment, end.position);
-    }
+    checkTruncation(segment, { ...end, problem, endOffset }, limits);
     segment.file.truncate(end.position);
   }
   segment.sizeBytes = end.position;
+  await rewriteFile(segment.file, segment.locate(limits.recoveryPoint)?.position ?? end.position);
   return { endOffset, bytesVerified: end.position, bytesTruncated };
 }
 
@@ -155,15 +165,47 @@ function crcProblem(bytes: Uint8Array, position: number): string | undefined {
   return undefined;
 }
 
-function refuseIfDurable(
+/** Throws unless the segment may be truncated where its scan has ended. */
+function checkTruncation(
+  segment: Segment,
+  end: ScanEnd & { readonly problem: string | undefined; readonly endOffset: number },
+  { recoveryPoint, acceptsGaps }: SegmentLimits,
+): void {
+  const { position: at, endOffset } = end;
+  if (endOffset < recoveryPoint) {
+    if (acceptsGaps && end.found === "truncated" && isCutShort(segment.file, at)) return;
+    const found = end.problem ?? describeFrame(end.found);
+    throw corruption(segment, { found, at, endOffset }, recoveryPoint);
+  }
+  if (end.found === "old-magic" && isOldMessage(frameAt(segment, at))) throw oldMagic(segment, at);
+}
+
+/**
+ * Returns whether a file really ends inside the batch at `position`. A corrupt length field looks
+ * the same, but then that batch or a later one is intact.
+ */
+function isCutShort(file: DiskFile, position: number): boolean {
+  if (file.bytes - position > CUT_BATCH_BYTES_MAX) return false;
+  const rest = Buffer.allocUnsafe(file.bytes - position);
+  if (file.readAt(rest, position) < LOG_OVERHEAD_BYTES) return true;
+  rest.writeInt32BE(rest.length - LOG_OVERHEAD_BYTES, LENGTH_POSITION);
+  return !rest.some(
+    (_, at) =>
+      batchFrameAt(rest, at, rest.length) === "whole" && crcProblem(rest, at) === undefined,
+  );
+}
+
+function corruption(
   segment: Segment,
   damage: { found: string; at: number; endOffset: number },
   recoveryPoint: number,
-): void {
-  if (damage.endOffset >= recoveryPoint) return;
-  throw new CorruptLogError(
+): CorruptLogError {
+  const proof = Number.isFinite(recoveryPoint)
+    ? `durable up to ${recoveryPoint}`
+    : "closed cleanly";
+  return new CorruptLogError(
     `${segment.path}: record batch at byte ${damage.at} ${damage.found}. The log is intact ` +
-      `up to offset ${damage.endOffset}, but was durable up to ${recoveryPoint}, so this is ` +
+      `up to offset ${damage.endOffset}, but was ${proof}, so this is ` +
       "corruption and not an interrupted write. The partition cannot be opened.",
     {
       path: segment.path,

@@ -248,12 +248,15 @@ export class Segment {
   readEndOffset(): { endOffset: number; isWhole: boolean } {
     let endOffset = this.baseOffset;
     let end = 0;
-    const { position } = this.offsetIndex.lastEntry;
-    walkHeaders(this.file, { from: position, to: this.sizeBytes }, (bytes, at, filePosition) => {
-      endOffset = batchLastOffset(bytes, at) + 1;
-      end = filePosition + batchLengthBytes(bytes, at);
-      return false;
-    });
+    // The file may end inside the last indexed batch. It is then read from its start.
+    for (const from of [this.offsetIndex.lastEntry.position, 0]) {
+      walkHeaders(this.file, { from, to: this.sizeBytes }, (bytes, at, filePosition) => {
+        endOffset = batchLastOffset(bytes, at) + 1;
+        end = filePosition + batchLengthBytes(bytes, at);
+        return false;
+      });
+      if (end > 0) break;
+    }
     return { endOffset, isWhole: end === this.sizeBytes };
   }
 
@@ -336,6 +339,12 @@ export class Segment {
     }
     this.offsetIndex.file.seal();
     this.timeIndex.file.seal();
+  }
+
+  /** Empties the index files of the active segment, so that a start would rebuild them. */
+  discardIndexFiles(): void {
+    this.offsetIndex.file.discard();
+    this.timeIndex.file.discard();
   }
 
   /**

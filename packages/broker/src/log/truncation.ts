@@ -41,6 +41,7 @@ export type SaveSegment = (segment: Pick<Segment, "path" | "baseOffset">) => Pro
 export async function restartLog(core: LogCore, offset: number, save?: SaveSegment): Promise<void> {
   const { context, epochs, producers, snapshots } = core.parts;
   await core.journaled.leave();
+  await core.parts.startMarker.remove();
   const gone = core.segments.takeFrom(0);
   core.tail.clear();
   core.logStartOffset = offset;

@@ -254,6 +254,8 @@ export class Partition {
     if (this.highWatermark > before) this.#notify();
     if (leader.logStartOffset > this.log.logStartOffset) {
       this.log.raiseLogStartOffset(leader.logStartOffset);
+      // The next fetch reports this offset, and the leader then responds to DeleteRecords.
+      await this.log.syncLogStartOffset();
     }
     return "NONE";
   }

@@ -51,6 +51,7 @@ export async function openControllerListener(
     metadataLog,
     endpoint,
     image: () => controller.image,
+    configLayers: () => options.security.layers,
     kraftVersion: () => metadataLog.quorum.kraftVersion,
   });
   const server = await SocketServer.listen({

@@ -32,6 +32,9 @@ import type { LastIncarnation } from "./data-folder/synced-incarnations.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
 import { nameOf, type Logs } from "./logs.ts";
 
+const LOST =
+  "This is the only replica, so the missing records are lost. The remaining records are served.";
+
 export interface DamageCheck {
   readonly logger: Logger;
   readonly folder: DataFolder;
@@ -81,7 +84,7 @@ export async function findDamage(check: DamageCheck): Promise<DamageReport> {
       if (damage === undefined) return;
       const consequence = isReplicated(replica)
         ? "This replica will copy the records from the leader, and cannot become leader while another replica may have more records."
-        : "This is the only replica, so the missing records are lost.";
+        : LOST;
       logger.error(`${nameOf(replica)}: ${damage} ${consequence}`);
     },
   );
@@ -168,7 +171,11 @@ function isElectable({ folder }: Pick<DamageCheck, "folder">, { image }: Assigne
 async function checkLog(check: DamageCheck, replica: AssignedReplica): Promise<string | undefined> {
   const { logs, last } = check;
   const config = check.configOf(replica.topic);
-  if (!isReplicated(replica)) return checkEnd(check, replica, await logs.open(replica, config));
+  if (isOnlyCopy(check, replica)) {
+    const log = await logs.open(replica, config);
+    logGaps(check, replica, log);
+    return checkEnd(check, replica, log);
+  }
   const wasDamaged = logs.rebuilds.has(replica) ? "the log is still damaged." : undefined;
   // Fetching from the end restores neither tombstones that have expired since, nor old segments.
   if (config.cleanupCompact && last.isUnknown) await logs.rebuilds.request(replica);
@@ -183,9 +190,33 @@ async function checkLog(check: DamageCheck, replica: AssignedReplica): Promise<s
 
 /** The same checks without a repair, for a broker that has registered already. */
 function checkLater(check: DamageCheck, replica: AssignedReplica, log: Log): string | undefined {
-  if (!isReplicated(replica)) return undefined;
-  if (log.layout.findIncompleteSegment() !== undefined) return "a segment is incomplete.";
-  return checkStart(check, replica, log) ?? checkEnd(check, replica, log);
+  if (isReplicated(replica)) {
+    if (log.layout.findGaps().length > 0) return "a segment is incomplete.";
+    return checkStart(check, replica, log) ?? checkEnd(check, replica, log);
+  }
+  logGaps(check, replica, log);
+  const damage = checkEnd(check, replica, log);
+  if (damage !== undefined) check.logger.error(`${nameOf(replica)}: ${damage} ${LOST}`);
+  return undefined;
+}
+
+/** Replicas that a reassignment is still filling cannot repair this one. */
+function isOnlyCopy({ folder }: DamageCheck, { image }: AssignedReplica): boolean {
+  const { replicas, adding, isr, elr } = image;
+  const isFilling = (id: number): boolean => adding.includes(id) && ![...isr, ...elr].includes(id);
+  return replicas.every((id) => id === folder.nodeId || isFilling(id));
+}
+
+/** A gap in an only replica is permanent, so it must not make every registration unclean. */
+function logGaps(check: DamageCheck, replica: ReplicaId, log: Log): void {
+  const gaps = log.layout
+    .findGaps()
+    .filter(({ startOffset, endOffset }) => endOffset > Math.max(startOffset, log.logStartOffset))
+    .map(({ startOffset, endOffset }) => `offsets ${startOffset} to ${endOffset - 1} are missing.`);
+  const inside = gaps.length > 0 ? gaps : [checkOrphans(log)];
+  for (const damage of [checkStart(check, replica, log), ...inside]) {
+    if (damage !== undefined) check.logger.error(`${nameOf(replica)}: ${damage} ${LOST}`);
+  }
 }
 
 /** Other replicas have the records from a damaged batch on, so the log is cut there. */
@@ -197,7 +228,7 @@ async function openIntactPart(
   let offset: number | undefined;
   try {
     const log = await logs.open(replica, config, { isReplicated: true });
-    offset = log.layout.findIncompleteSegment();
+    offset = log.layout.findGaps()[0]?.segmentOffset;
     if (offset === undefined) return { log };
   } catch (error) {
     if (isErrorNamed(error, "CorruptLogError")) offset = (error as CorruptLogError).segmentOffset;
@@ -213,9 +244,10 @@ async function openIntactPart(
 
 function checkStart({ logs }: DamageCheck, replica: ReplicaId, log: Log): string | undefined {
   const name = nameOf(replica);
-  const expected = logs.checkpoints.offsetOf("logStart", name) ?? Infinity;
+  const { firstOffset, markedStartOffset } = log.layout;
+  const checkpointed = logs.checkpoints.offsetOf("logStart", name) ?? Infinity;
+  const expected = Math.max(checkpointed, markedStartOffset);
   const durableEnd = logs.checkpoints.offsetOf("recoveryPoint", name) ?? 0;
-  const { firstOffset } = log.layout;
   if (expected >= Math.min(firstOffset, durableEnd)) return undefined;
   return `the segments from offset ${expected} to ${firstOffset - 1} are missing.`;
 }

@@ -1,6 +1,5 @@
 import { isDiskError } from "@naru/runtime";
-import type { Disk, DiskError, Logger, Runtime, Timer, Workers } from "@naru/runtime";
-import { LOG_SUFFIX, offsetFileName, parseOffsetFileName } from "../log/file-names.ts";
+import type { Disk, Logger, Runtime, Timer, Workers } from "@naru/runtime";
 import type { HotTail } from "../log/hot-tail.ts";
 import { JOURNAL_BYTES_MIN, Journal } from "../log/journal/journal.ts";
 import { JOURNAL_FILE } from "../log/journal/journal-format.ts";
@@ -11,6 +10,8 @@ import { OpenSegments } from "../log/open-segments.ts";
 import { SyncQueue } from "../log/sync-queue.ts";
 import { describeRecoveries } from "../log/recovery-report.ts";
 import type { SavedRecords } from "../log/saved-records.ts";
+import { segmentsIn } from "../log/segment-files.ts";
+import { markFolderDeleted } from "../log/segment-removal.ts";
 import type { WriteTurn } from "../log/write-turn.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
@@ -36,7 +37,7 @@ export interface LogsOptions {
   readonly journalBytes: number;
   readonly saved: SavedRecords;
   readonly onSync?: SyncObserver | undefined;
-  onDiskFailure(error: DiskError): void;
+  onDiskFailure(error: unknown): void;
   /** The disk is full or hangs. */
   onUnwritable(replica: ReplicaId, reason: string): void;
 }
@@ -85,6 +86,11 @@ export class Logs {
     return this.#journal;
   }
 
+  /** Whether a full disk has prevented the recovery of a log. The next start must repeat it. */
+  get hasUnrecovered(): boolean {
+    return this.#checks.size > 0 && this.#options.folder.cleanShutdown === undefined;
+  }
+
   get saved(): SavedRecords {
     return this.#options.saved;
   }
@@ -107,6 +113,7 @@ export class Logs {
   async checkpointRecoveryPoints(): Promise<void> {
     await this.#journal?.checkpoint();
     await this.checkpoints.write(["recoveryPoint"]);
+    await this.checkpoints.removeStale();
   }
 
   /**
@@ -173,6 +180,7 @@ export class Logs {
       recoveryPoint: recoveryPoint ?? 0,
       cleanShutdown: this.#options.folder.cleanShutdown !== undefined,
       cutsCompactedAtGap: isReplicated && recoveryPoint !== undefined,
+      acceptsGaps: !isReplicated,
     };
     return this.#open.get(name)?.log ?? (await this.#load(replica, how));
   }
@@ -199,7 +207,7 @@ export class Logs {
 
   /** Postpones a damage check. If it then finds damage, `open` fails, which stops the broker. */
   checkWhenOpened(replica: ReplicaId, check: (log: Log) => string | undefined): void {
-    this.#checks.set(`${replica.topicId} ${replica.partition}`, check);
+    this.#checks.set(keyOf(replica), check);
   }
 
   /** Saves the segments of an open log and empties it, so that all of it is fetched again. */
@@ -227,6 +235,7 @@ export class Logs {
   async delete(replicas: readonly ReplicaId[]): Promise<void> {
     const names = new Set(replicas.map(nameOf));
     const logs = [...names].flatMap((name) => this.#open.get(name)?.log ?? []);
+    const unopened = replicas.filter((replica) => !this.#open.has(nameOf(replica)));
     for (const name of names) this.#open.delete(name);
     try {
       await this.checkpoints.forget((name) => names.has(name));
@@ -234,6 +243,7 @@ export class Logs {
       // Entries without a log would look stale to the next start.
       if (logs.some((log) => log.isInJournal)) await this.#journal?.checkpoint();
       for (const log of logs) await log.delete(this.#removals);
+      for (const replica of unopened) await this.#deleteUnopened(replica);
     } finally {
       for (const log of logs) await log.close({ clean: false });
     }
@@ -275,8 +285,30 @@ export class Logs {
     await this.#journal?.close();
     for (const timer of this.#removals) timer.cancel();
     this.#removals.clear();
-    if (options.clean) await this.checkpoints.write();
+    await (options.clean ? this.checkpoints.write() : this.checkpoints.settled());
     this.#open.clear();
+  }
+
+  /** Above the checkpointed recovery point, a lost segment looks like an interrupted write. */
+  #checkpointSoon(): void {
+    for (const checkpoint of ["recoveryPoint", "logStart"] as const) {
+      this.checkpoints.writeIfSpace([checkpoint]).catch((error: unknown) => this.#failed(error));
+    }
+  }
+
+  #failed(error: unknown): void {
+    // The journal may have the only durable copy of the last records.
+    this.#journal?.stop();
+    this.#options.onDiskFailure(error);
+  }
+
+  /** Removes the directory of a log that a full disk has kept from opening. */
+  async #deleteUnopened(replica: ReplicaId): Promise<void> {
+    const { runtime, folder } = this.#options;
+    const path = `${folder.path}/${nameOf(replica)}`;
+    this.#checks.delete(keyOf(replica));
+    if (runtime.disk.stat(path) === undefined) return;
+    await runtime.disk.removeFolder(await markFolderDeleted(runtime, path, replica));
   }
 
   async #close(name: string): Promise<void> {
@@ -286,12 +318,16 @@ export class Logs {
 
   async #load(
     { topic, partition, topicId }: ReplicaId,
-    how: Pick<LogOptions, "config" | "recoveryPoint" | "cleanShutdown" | "cutsCompactedAtGap">,
+    how: Pick<
+      LogOptions,
+      "config" | "recoveryPoint" | "cleanShutdown" | "cutsCompactedAtGap" | "acceptsGaps"
+    >,
   ): Promise<Log> {
     const { runtime, logger, folder, tail, turn, decompressedBatchBytesMax } = this.#options;
     const replica = { topic, partition, topicId };
     const name = nameOf(replica);
     const path = `${folder.path}/${name}`;
+    if (runtime.disk.stat(path) === undefined) await this.checkpoints.removeStale();
     const log = await Log.open({
       ...replica,
       ...how,
@@ -309,16 +345,13 @@ export class Logs {
       onSync: this.#options.onSync,
       turn,
       decompressedBatchBytesMax,
-      onDiskFailure: (error) => {
-        // The journal may have the only durable copy of this log's last records.
-        this.#journal?.stop();
-        this.#options.onDiskFailure(error);
-      },
+      onDiskFailure: (error) => this.#failed(error),
       onUnwritable: (reason) => this.#options.onUnwritable(replica, reason),
-      checkpointLogStart: () => this.checkpoints.writeIfSpace(["logStart"]),
+      checkpointLogStart: () => this.checkpoints.write(["logStart"]),
+      onSegmentSynced: () => this.#checkpointSoon(),
     });
-    const damage = this.#checks.get(`${topicId} ${partition}`)?.(log);
-    this.#checks.delete(`${topicId} ${partition}`);
+    const damage = this.#checks.get(keyOf(replica))?.(log);
+    this.#checks.delete(keyOf(replica));
     if (damage !== undefined) {
       await log.close({ clean: false });
       const hint =
@@ -332,18 +365,13 @@ export class Logs {
   }
 }
 
-/** The segment files in the directory of a log, oldest first. */
-function segmentsIn(disk: Disk, path: string): { path: string; baseOffset: number }[] {
-  return disk.list(path).flatMap(({ name }) => {
-    const baseOffset = parseOffsetFileName(name)?.offset ?? -1;
-    const isSegment = name === offsetFileName(baseOffset, LOG_SUFFIX);
-    return isSegment ? [{ path: `${path}/${name}`, baseOffset }] : [];
-  });
-}
-
 /** Whether all segments in a folder are empty. */
 function holdsNoRecords(disk: Disk, path: string): boolean {
   return disk.list(path).every(({ name, bytes }) => !name.endsWith(".log") || bytes === 0);
+}
+
+function keyOf({ topicId, partition }: ReplicaId): string {
+  return `${topicId} ${partition}`;
 }
 
 interface OpenLog extends ReplicaId {

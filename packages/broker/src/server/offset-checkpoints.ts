@@ -1,7 +1,9 @@
-import { isDiskError, type Disk, type Logger } from "@naru/runtime";
+import type { Disk, Logger } from "@naru/runtime";
 import { readOffsetCheckpoint, writeOffsetCheckpoint } from "../log/checkpoint-file.ts";
 import type { PartitionOffset } from "../log/checkpoint-file.ts";
+import { unlessDiskFull } from "../log/disk-full.ts";
 import type { Log } from "../log/log.ts";
+import { removeFiles } from "../log/segment-removal.ts";
 
 /** Kafka's checkpoint files, in the order in which they are written. */
 const fileNames = {
@@ -10,6 +12,9 @@ const fileNames = {
   highWatermark: "replication-offset-checkpoint",
   cleanedOffset: "cleaner-offset-checkpoint",
 } as const;
+
+/** An empty file that exists while a full disk keeps entries of deleted logs in the checkpoints. */
+const STALE_MARKER = "naru-stale-checkpoints";
 
 export type Checkpoint = keyof typeof fileNames;
 const checkpoints = Object.keys(fileNames) as Checkpoint[];
@@ -34,6 +39,8 @@ export interface OffsetCheckpointsOptions {
 /**
  * The offset checkpoints of a data directory. The next start takes them as proof of what the logs
  * had, so an entry is lowered or removed before its log is shortened or deleted.
+ *
+ * The entries have no topic ID. No log may be created while the files list a deleted one.
  */
 export class OffsetCheckpoints {
   /** Whether the recovery points could be read at the start. They list the logs that must exist. */
@@ -43,12 +50,19 @@ export class OffsetCheckpoints {
   readonly #written = new Map<Checkpoint, string>();
   /** Upper limits for the logs that are being shortened. */
   readonly #ceilings = new Map<string, number>();
+  /** Writes that have not started yet, which further callers share. */
+  readonly #queued = new Map<Checkpoint, Promise<void>>();
+  #hasStaleEntries: boolean;
   #writing: Promise<void> = Promise.resolve();
 
   constructor(options: OffsetCheckpointsOptions) {
     this.#options = options;
     const readable = checkpoints.filter((checkpoint) => this.#read(checkpoint));
     this.listsLogs = readable.includes("recoveryPoint");
+    const isMissing = (name: string): boolean =>
+      options.disk.stat(`${options.path}/${name}`) === undefined;
+    this.#hasStaleEntries = !isMissing(STALE_MARKER);
+    if (this.#hasStaleEntries) this.#remove(isMissing);
   }
 
   offsetOf(checkpoint: Checkpoint, name: string): number | undefined {
@@ -58,31 +72,53 @@ export class OffsetCheckpoints {
   /** Writes one checkpoint after the other, and skips those that have not changed. */
   async write(which: readonly Checkpoint[] = checkpoints): Promise<void> {
     for (const checkpoint of which) {
-      const writing = this.#writing.then(() => this.#writeNow(checkpoint));
-      // The next write waits for the end of this one, and does not need its error.
-      this.#writing = writing.catch(() => {});
+      const writing =
+        this.#queued.get(checkpoint) ??
+        this.#inOrder(() => {
+          this.#queued.delete(checkpoint);
+          return this.#writeNow(checkpoint);
+        });
+      this.#queued.set(checkpoint, writing);
       await writing;
     }
   }
 
   /** Like `write`, but a full disk leaves the files to the next periodic write. */
   async writeIfSpace(which?: readonly Checkpoint[]): Promise<void> {
-    try {
-      await this.write(which);
-    } catch (error) {
-      if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-    }
+    await unlessDiskFull(() => this.write(which));
   }
 
-  /** Removes the entries of logs that are not open. */
-  async forget(isGone: (name: string) => boolean): Promise<void> {
-    const changed = checkpoints.filter((checkpoint) => {
-      const offsets = this.#offsets.get(checkpoint)!;
-      const gone = [...offsets.keys()].filter(isGone);
-      for (const name of gone) offsets.delete(name);
-      return gone.length > 0;
+  /** Removes the entries of logs that are not open. A full disk leaves that to `removeStale`. */
+  forget(isGone: (name: string) => boolean): Promise<void> {
+    const { disk, path } = this.#options;
+    return this.#inOrder(async () => {
+      const isWritten = await unlessDiskFull(async () => {
+        for (const checkpoint of this.#remove(isGone)) await this.#writeNow(checkpoint);
+      });
+      if (isWritten) return;
+      this.#hasStaleEntries = true;
+      await unlessDiskFull(async () => {
+        disk.open(`${path}/${STALE_MARKER}`, { mode: "any" }).close();
+        await disk.syncFolder(path);
+      });
     });
-    await this.writeIfSpace(changed);
+  }
+
+  /** Resolves when the files list no deleted log. Rejects if the disk is still full. */
+  async removeStale(): Promise<void> {
+    if (!this.#hasStaleEntries) return;
+    const { disk, path } = this.#options;
+    await this.#inOrder(async () => {
+      for (const checkpoint of checkpoints) await this.#writeNow(checkpoint);
+      await removeFiles(disk, [`${path}/${STALE_MARKER}`]);
+      await disk.syncFolder(path);
+      this.#hasStaleEntries = false;
+    });
+  }
+
+  /** Resolves when the writes that were requested so far have ended. */
+  settled(): Promise<void> {
+    return this.#writing;
   }
 
   /** Records that logs which are not open yet were durable up to these offsets. */
@@ -108,6 +144,23 @@ export class OffsetCheckpoints {
     } finally {
       this.#ceilings.delete(name);
     }
+  }
+
+  #inOrder(work: () => Promise<void>): Promise<void> {
+    const writing = this.#writing.then(work);
+    // The next write waits for the end of this one, and does not need its error.
+    this.#writing = writing.catch(() => {});
+    return writing;
+  }
+
+  /** Removes entries from memory, and returns the checkpoints that had any. */
+  #remove(isGone: (name: string) => boolean): Checkpoint[] {
+    return checkpoints.filter((checkpoint) => {
+      const offsets = this.#offsets.get(checkpoint)!;
+      const gone = [...offsets.keys()].filter(isGone);
+      for (const name of gone) offsets.delete(name);
+      return gone.length > 0;
+    });
   }
 
   /** Returns whether the file exists and is readable. */

@@ -3,11 +3,13 @@ import type { ControllerChannel } from "../controller/controller-channel.ts";
 import { EmbeddedController } from "../controller/embedded-controller.ts";
 import type { ElectionIntervals } from "../controller/periodic-elections.ts";
 import type { BrokerConfig } from "../config/broker-config.ts";
+import { ACLS_NOT_ENFORCED, controllerSettingsOf } from "../config/controller-settings.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { UncleanElections } from "../metadata/elections.ts";
 import { featuresOfNewControllers } from "../metadata/feature-levels.ts";
 import { openControllerListener, type ControllerListener } from "./controller-listener.ts";
 import { readBootstrapRecords } from "./data-folder/bootstrap-checkpoint.ts";
+import { recordSettings } from "./data-folder/controller-settings-file.ts";
 import { DataFolder, type DataFolderOptions } from "./data-folder/data-folder.ts";
 import type { VoterEndpoint } from "./data-folder/format-folder.ts";
 import { logPartitionChanges } from "./log-partition-changes.ts";
@@ -81,10 +83,12 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
     metadataLog = await MetadataLog.open({
       ...node,
       directoryId,
+      wasClean: folder.cleanShutdown !== undefined,
       config: metadataLogConfigOf(config),
     });
     controller = await startEmbedded(options, folder, metadataLog);
     await options.security.start(controller, { disk: runtime.disk, path: folder.path });
+    await recordSettings(runtime.disk, folder, controllerSettingsOf(options.settings.layers.fixed));
     if (voterEndpoint !== undefined) {
       listener = await openControllerListener({
         ...options,
@@ -165,6 +169,8 @@ async function startEmbedded(
     elections: electionIntervals(config),
     guard: options.security,
   });
+  if (controller.image.acls.size > 0 && !options.security.hasAuthorizer)
+    logger.warn(ACLS_NOT_ENFORCED);
   controller.subscribe((delta) => logUnsupportedMetadata(delta, logger));
   controller.subscribe((delta) => logClusterChanges(delta, logger));
   controller.subscribe((delta) => logPartitionChanges(delta, logger));

@@ -190,7 +190,7 @@ export class RunningBroker implements Broker {
     await logs.close({ clean: true });
     await data.close();
     this.#throwIfFailed();
-    await data.folder.markClean({ brokerEpoch: lifecycle.brokerEpoch });
+    if (!logs.hasUnrecovered) await data.folder.markClean({ brokerEpoch: lifecycle.brokerEpoch });
     await this.#release();
   }
 

@@ -1,5 +1,5 @@
 import { randomUuid } from "@naru/protocol";
-import { silentLogger, type Runtime } from "@naru/runtime";
+import { DiskError, isDiskError, silentLogger, type Runtime } from "@naru/runtime";
 // Loaded with this module, not at the first start: by then a test may have faked the timers.
 import { completeRuntime, nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { FetchSessionCache } from "../apis/fetch-session-cache.ts";
@@ -30,7 +30,7 @@ import { nameOf } from "./logs.ts";
 import { misplacedReplicas } from "./misplaced-replicas.ts";
 import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
 import { joinCluster } from "./remote-controller/join-cluster.ts";
-import { openData, type OpenedData } from "./opened-data.ts";
+import { dataPathOf, openData, type OpenedData } from "./opened-data.ts";
 import { ProducerIds } from "./producer-ids.ts";
 import { publishedController } from "./published-controller.ts";
 import { closeReplication } from "./replication.ts";
@@ -82,8 +82,19 @@ export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
     await start?.undo();
     await metricsEndpoint?.close();
     if (options.runtime === undefined) await runtime.workers.close();
-    throw error;
+    throw withFullDiskAdvice(error, dataPathOf(settings.config));
   }
+}
+
+function withFullDiskAdvice(cause: unknown, path: string): unknown {
+  if (!isDiskError(cause) || cause.code !== "ENOSPC") return cause;
+  const hint = `To delete old records while the broker is stopped, run: naru free-space --data-dir ${path}`;
+  return new DiskError(`${cause.message} ${hint}`, {
+    code: "ENOSPC",
+    path: cause.path,
+    hint,
+    cause,
+  });
 }
 
 /**

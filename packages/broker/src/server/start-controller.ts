@@ -1,6 +1,9 @@
-import { componentLogger, deferred, silentLogger } from "@naru/runtime";
+import { componentLogger, deferred, silentLogger, type Disk } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
+import { controllerSettingsOf } from "../config/controller-settings.ts";
+import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { readControllerOptions, usesMemory, type BrokerOptions } from "./broker-options.ts";
+import { INHERITED_SETTINGS, readSettings } from "./data-folder/controller-settings-file.ts";
 import { restoreController } from "./metadata-log/restore-controller.ts";
 import { dataPathOf, openData, type OpenedData } from "./opened-data.ts";
 import { NodeSecurity } from "./security/node-security.ts";
@@ -14,6 +17,8 @@ export interface ControllerOptions extends BrokerOptions {
    * lost. `dataDir` must be empty. It is rebuilt from the most complete copy of the metadata log.
    */
   readonly restoreFrom?: readonly string[];
+  /** Allows `restoreFrom` although the metadata has ACLs and the controller has no authorizer. */
+  readonly allowNoAuthorizer?: boolean;
 }
 
 /** A running standalone controller for brokers in other processes. */
@@ -38,34 +43,26 @@ const MEMORY_FOLDER = "/naru-controller";
 export async function startController(asked: ControllerOptions): Promise<Controller> {
   const given = asked.runtime ?? nodeRuntime();
   const options = { ...asked, security: withSuperuser(asked.security, given.random) };
-  const { logger = silentLogger, restoreFrom = [] } = options;
+  const { logger = silentLogger } = options;
   const isInMemory = usesMemory(options);
-  const settings = readControllerOptions(
-    isInMemory ? { ...options, dataDir: MEMORY_FOLDER } : options,
-  );
-  for (const note of settings.notes) logger.warn(note);
+  const placed = isInMemory ? { ...options, dataDir: MEMORY_FOLDER } : options;
+  const own = readControllerOptions(placed);
+  for (const note of own.notes) logger.warn(note);
   const runtime = isInMemory ? withMemoryDisk(given) : given;
   const stopped = deferred<void>();
   // A failure during the start is thrown by the start.
   stopped.promise.catch(() => {});
-  const endpoint = await openMetricsEndpoint(runtime, logger, settings);
+  const endpoint = await openMetricsEndpoint(runtime, logger, own);
   const { metrics, url: metricsUrl } = endpoint ?? {};
   let data: OpenedData;
   try {
+    const settings = await prepareDirectory(runtime.disk, placed, own);
     const security = new NodeSecurity({
       runtime: given,
       logger: componentLogger(logger, "security"),
       settings,
       metrics,
     });
-    if (restoreFrom.length > 0) {
-      await restoreController({
-        disk: runtime.disk,
-        logger,
-        path: dataPathOf(settings.config),
-        from: restoreFrom,
-      });
-    }
     data = await openData({
       runtime,
       logger,
@@ -101,4 +98,24 @@ export async function startController(asked: ControllerOptions): Promise<Control
   const { nodeId, clusterId } = data.folder;
   const { host, port } = data.controllerEndpoint!;
   return { nodeId, clusterId, host, port, metricsUrl, closed, close, [Symbol.asyncDispose]: close };
+}
+
+/** Restores the data directory if requested, and returns the settings with the inherited ones. */
+async function prepareDirectory(
+  disk: Disk,
+  options: ControllerOptions,
+  settings: ParsedBrokerConfig,
+): Promise<ParsedBrokerConfig> {
+  const { logger = silentLogger, restoreFrom: from = [], allowNoAuthorizer = false } = options;
+  const path = dataPathOf(settings.config);
+  const own = controllerSettingsOf(settings.layers.fixed);
+  if (from.length > 0)
+    await restoreController({ disk, logger, path, from, own, allowNoAuthorizer });
+  const source = `${path}/${INHERITED_SETTINGS}`;
+  const inherited = Object.entries(readSettings(disk, source) ?? {})
+    .filter(([key]) => !Object.hasOwn(own, key))
+    .map(([key, value]) => ({ key, value, source }));
+  if (inherited.length === 0) return settings;
+  const configEntries = [...inherited, ...(options.configEntries ?? [])];
+  return readControllerOptions({ ...options, configEntries });
 }

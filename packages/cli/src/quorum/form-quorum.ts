@@ -1,13 +1,14 @@
 import { ELIGIBLE_LEADER_REPLICAS } from "@naru/broker/tools";
 import { voterOf, type KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
 import type { LocalController } from "./quorum-directory.ts";
+import { propertiesOf } from "./quorum-settings.ts";
 
 /**
  * Makes running controllers voters, one at a time, and gives a new cluster its settings. Returns
  * false when a controller of another machine has joined under the same node id first.
  */
 export async function formQuorum(site: QuorumSite, running: KafkaControllers): Promise<boolean> {
-  const { folder, io, properties } = site;
+  const { folder, io } = site;
   for (const controller of folder.plan.controllers) {
     const { nodeId, state } = controller;
     if (!running.running.has(nodeId)) continue;
@@ -23,7 +24,7 @@ export async function formQuorum(site: QuorumSite, running: KafkaControllers): P
   }
   if (folder.plan.stage === "configured") return true;
   await running.atLeader("the cluster configuration", async ({ admin }) => {
-    const set = { "min.insync.replicas": properties["min.insync.replicas"]! };
+    const set = { "min.insync.replicas": propertiesOf(site)["min.insync.replicas"]! };
     await admin.incrementalAlterConfigs([{ type: "broker", name: "", set }]);
     await admin.updateFeatures([{ name: ELIGIBLE_LEADER_REPLICAS, level: 1, type: "upgrade" }]);
   });

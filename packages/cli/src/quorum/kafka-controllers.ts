@@ -3,12 +3,11 @@ import { isIP } from "node:net";
 import { isLoopbackHost, readIdentity, type Voter } from "@naru/broker/tools";
 import type { KafkaOptions } from "@naru/client";
 import { messageOf } from "@naru/runtime";
-import type { Io } from "../io.ts";
 import type { JavaProcess } from "../local-cluster/java-process.ts";
 import { propertiesText, type KafkaHome } from "../local-cluster/kafka-home.ts";
 import { addressText } from "../name-of.ts";
-import type { Services } from "../services.ts";
-import type { LocalController, QuorumDirectory } from "./quorum-directory.ts";
+import type { LocalController } from "./quorum-directory.ts";
+import { propertiesOf, type SettingsSite } from "./quorum-settings.ts";
 import { withLeader, type QuorumLeader } from "./with-leader.ts";
 
 const LISTENER = "CONTROLLER";
@@ -17,13 +16,8 @@ const TRY_AGAIN_MS = 200;
 const TELL_EVERY_MS = 20_000;
 
 /** What every step of `quorum start` works with. */
-export interface QuorumSite {
-  readonly services: Services;
-  readonly io: Io;
+export interface QuorumSite extends SettingsSite {
   readonly kafka: KafkaHome;
-  readonly folder: QuorumDirectory;
-  /** Kafka's keys for every controller. They win over those that are written here. */
-  readonly properties: Readonly<Record<string, string>>;
   /** How this command connects to the controllers. */
   readonly settings: KafkaOptions;
   /** --join */
@@ -48,7 +42,7 @@ export class KafkaControllers {
 
   /** Writes the settings of a controller, and returns their file. */
   writeProperties({ nodeId, port }: LocalController): string {
-    const { folder, properties } = this.#site;
+    const { folder } = this.#site;
     const { host } = folder.plan;
     const dataDir = folder.dataDirOf({ nodeId });
     const text = propertiesText({
@@ -59,7 +53,7 @@ export class KafkaControllers {
       "advertised.listeners": `${LISTENER}://${addressText({ host, port })}`,
       "controller.listener.names": LISTENER,
       "controller.quorum.bootstrap.servers": this.addresses,
-      ...properties,
+      ...propertiesOf(this.#site),
     });
     const file = `${dataDir}.properties`;
     const header = "# Overwritten by every 'naru quorum start'. Use --set to change a property.\n";

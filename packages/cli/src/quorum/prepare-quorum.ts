@@ -1,8 +1,9 @@
-import { ELIGIBLE_LEADER_REPLICAS } from "@naru/broker/tools";
+import { ELIGIBLE_LEADER_REPLICAS, hasAuthorizer } from "@naru/broker/tools";
 import { randomUuid } from "@naru/protocol";
 import { KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
 import { placeControllers } from "./place-controllers.ts";
 import type { StartOptions } from "./quorum-options.ts";
+import { isAuthorizing } from "./quorum-settings.ts";
 import { completeTakeOver, oldNodeIn, takeOver } from "./take-over.ts";
 
 /** Makes the folders of this machine's controllers, unless an earlier start has. */
@@ -45,6 +46,14 @@ async function prepareJoining(site: QuorumSite, options: StartOptions): Promise<
         "0), which cannot add voters. Migrate a Naru controller with 'naru quorum start " +
         "--from DIR'. Upgrade a static quorum with 'kafka-features.sh upgrade --feature " +
         "kraft.version=1'.",
+    );
+  }
+  const mustCheck = !options.allowNoAuthorizer && !hasAuthorizer(site.properties);
+  if (mustCheck && (await others.atLeader("that quorum", ({ admin }) => isAuthorizing(admin)))) {
+    throw new Error(
+      `The quorum at ${site.join} has an authorizer, but this controller has none, so ACLs would ` +
+        "not be enforced while it leads. Set the same authorizer.class.name and super.users " +
+        "with --set, or add --allow-no-authorizer.",
     );
   }
   const takenIds = [...quorum.voters, ...quorum.observers].map(({ replicaId }) => replicaId);

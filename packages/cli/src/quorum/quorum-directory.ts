@@ -10,7 +10,7 @@
  * quorum.json is replaced atomically after each step, so a start after kill -9 resumes from there.
  */
 import * as path from "node:path";
-import { METADATA_FOLDER, replaceFile } from "@naru/broker/tools";
+import { METADATA_FOLDER, replaceFile, type ControllerSettings } from "@naru/broker/tools";
 import type { Disk, DiskLock } from "@naru/runtime";
 
 export interface LocalController {
@@ -31,6 +31,8 @@ export interface QuorumPlan {
   readonly controllers: readonly LocalController[];
   /** With --from: the path to which the old node's metadata is renamed when it is retired. */
   readonly retired?: string;
+  /** With --from: the settings of the old controller, which are defaults for the new ones. */
+  readonly inherited?: ControllerSettings;
 }
 
 const PLAN = "quorum.json";

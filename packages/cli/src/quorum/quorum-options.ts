@@ -67,6 +67,11 @@ export const startDeclaration = {
       value: "KEY=VALUE",
       doc: "Set a Kafka property on the controllers. May be repeated.",
     },
+    {
+      name: "allow-no-authorizer",
+      kind: "switch",
+      doc: "With --from or --join: continue although the cluster uses authorization and this controller will not.",
+    },
     ...secureOptions,
     {
       name: "insecure-listen",

@@ -12,8 +12,8 @@ import { checkPorts } from "./place-controllers.ts";
 import { prepareQuorum } from "./prepare-quorum.ts";
 import { QuorumDirectory, type LocalController } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
+import { warnOfUnenforcedAcls } from "./quorum-settings.ts";
 
-const defaults = { "default.replication.factor": "3", "min.insync.replicas": "2" };
 /** The plan in the quorum's folder decides these. */
 const ownKeys = new Set([
   "process.roles",
@@ -38,7 +38,7 @@ export async function startQuorum(
   const set = checkedFlags(options);
   const kafka = await KafkaHome.find(options.kafkaHome);
   const { settings, properties: secured } = await secureQuorum(options, services);
-  const properties = { ...defaults, ...secured, ...set };
+  const properties = { ...secured, ...set };
   const folder = new QuorumDirectory(services.runtime.disk, options.dataDir);
   const site = { services, io, kafka, folder, properties, settings, join: options.join };
   try {
@@ -95,6 +95,7 @@ async function run(site: QuorumSite, options: StartOptions): Promise<number | un
   const controllers = new KafkaControllers(site, present);
   try {
     if (present.length === 0) return 1;
+    await warnOfUnenforcedAcls(site, folder.dataDirOf(present[0]!));
     io.err(`Starting Apache Kafka ${site.kafka.version}.`);
     controllers.start();
     if (!(await formQuorum(site, controllers))) return undefined;

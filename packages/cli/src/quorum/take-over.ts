@@ -27,6 +27,7 @@ import { KafkaControllers, voterOf, type QuorumSite } from "./kafka-controllers.
 import { freePort, placeControllers, type Neighbours } from "./place-controllers.ts";
 import type { LocalController } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
+import { inheritSettings } from "./quorum-settings.ts";
 
 /** The node that --from names. */
 export interface OldNode {
@@ -62,6 +63,7 @@ export async function takeOver(
   const lock = disk.lock(`${old.path}/.lock`);
   try {
     const { voter, brokerIds } = await copyOldMetadata(site, old);
+    await inheritSettings(site, old.path, options);
     const { clusterId, nodeId } = old;
     const kept = brokerIds.includes(nodeId) ? undefined : placeOf(voter, options);
     const first = await placeControllers(site, options, { clusterId, takenIds: brokerIds, kept });

@@ -12,6 +12,7 @@ function entries(options: Partial<StartOptions>, text = file): Promise<string[]>
     memory: false,
     brokers: undefined,
     role: undefined,
+    allowNoAuthorizer: false,
     restoreFrom: [],
     console: false,
     consolePort: undefined,

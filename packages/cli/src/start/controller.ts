@@ -69,6 +69,7 @@ export async function controller(
     ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
     ...(options.port === undefined ? {} : { port: options.port }),
     restoreFrom: options.restoreFrom.map((folder) => resolve(folder)),
+    allowNoAuthorizer: options.allowNoAuthorizer,
     configEntries,
     insecureListen: options.insecureListen,
     logger: componentLogger(io.logger, "controller"),

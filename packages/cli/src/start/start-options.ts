@@ -45,6 +45,11 @@ export const startDeclaration = {
         "directory. Repeat for every broker.",
     },
     {
+      name: "allow-no-authorizer",
+      kind: "switch",
+      doc: "With --restore-from: continue although the cluster has ACLs that this controller will not enforce.",
+    },
+    {
       name: "controllers",
       kind: "text",
       value: "HOST:PORT",

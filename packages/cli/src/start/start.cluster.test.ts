@@ -98,6 +98,7 @@ test("a signal that comes during the start stops the broker once it is complete"
     memory: true,
     brokers: undefined,
     role: undefined,
+    allowNoAuthorizer: false,
     restoreFrom: [],
     console: false,
     consolePort: undefined,

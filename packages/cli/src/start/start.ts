@@ -150,6 +150,8 @@ function clashOf(options: StartOptions): string | undefined {
   }
   if (options.resetPassword && isGiven["--role"])
     return "--reset-password can only be used when starting a broker.";
+  if (options.allowNoAuthorizer && options.restoreFrom.length === 0)
+    return "--allow-no-authorizer requires --restore-from.";
   if (options.restoreFrom.length > 0 && !isGiven["--role"]) {
     return "--restore-from rebuilds a controller's data directory and requires --role controller.";
   }

@@ -17,7 +17,7 @@ const codes = new Map<string, DiskErrorCode>([
 ]);
 
 const hints = new Map<DiskErrorCode, string>([
-  ["ENOSPC", "Free space on the volume, or lower the retention of its topics."],
+  ["ENOSPC", "Free space on the volume, or enlarge it."],
   [
     "EACCES",
     "Grant read and write permission on this path to the user that runs this process (id " +

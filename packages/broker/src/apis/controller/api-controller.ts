@@ -32,7 +32,7 @@ export interface MetadataSource {
 /** The controller as the APIs of its own listener see it. */
 export interface ApiController extends Pick<
   ApiBroker,
-  "controller" | "image" | "kraftVersion" | "nodeId" | "clusterId"
+  "controller" | "image" | "kraftVersion" | "nodeId" | "clusterId" | "configLayers"
 > {
   readonly clock: Clock;
   readonly logger: Logger;

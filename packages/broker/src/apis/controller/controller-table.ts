@@ -5,6 +5,7 @@ import { saslAuthenticateApi } from "../sasl-authenticate.ts";
 import { saslHandshakeApi } from "../sasl-handshake.ts";
 import { requestTable } from "../table.ts";
 import type { ApiController } from "./api-controller.ts";
+import { describeControllerSettingsApi } from "./describe-controller-settings.ts";
 import { describeControllersApi } from "./describe-controllers.ts";
 import { envelopeApi } from "./envelope.ts";
 import { fetchMetadataApi } from "./fetch-metadata.ts";
@@ -21,6 +22,7 @@ export function controllerTable(controller: ApiController): readonly AnyApi[] {
     fetchSnapshotApi(controller),
     envelopeApi(controller, requestTable(forwarded)),
     describeControllersApi(controller),
+    describeControllerSettingsApi(controller),
     describeAclsApi(controller),
     saslHandshakeApi(),
     saslAuthenticateApi(),

@@ -2,7 +2,9 @@ import { isDiskError, type Disk, type DiskFile } from "@naru/runtime";
 import { parentOf } from "../file-names.ts";
 import {
   BLOCK_BYTES,
+  HEAD_BYTES,
   JOURNAL_VERSION,
+  encodeFileBytes,
   encodeHeader,
   paddedBytes,
   sealFrame,
@@ -24,6 +26,7 @@ export class JournalFile {
   readonly #bytesMax: number;
   #first: JournalPosition = { position: BLOCK_BYTES, sequence: 1 };
   #end = this.#first;
+  #recordedBytes = 0;
 
   private constructor(file: DiskFile, options: { journalId: number; bytesMax: number }) {
     this.#file = file;
@@ -94,17 +97,26 @@ export class JournalFile {
     const header = { version: JOURNAL_VERSION, journalId, firstSequence: first.sequence };
     this.#file.writeAt(encodeHeader(header), 0);
     await this.#file.sync();
+    this.#recordSize();
     this.#first = first;
     // Starting over keeps the file small while the load is light.
     if (this.isEmpty) this.#first = this.#end = { ...first, position: BLOCK_BYTES };
   }
 
-  sync(): Promise<void> {
-    return this.#file.sync();
+  async sync(): Promise<void> {
+    await this.#file.sync();
+    this.#recordSize();
   }
 
   close(): void {
     this.#file.close();
+  }
+
+  /** Must follow a sync, or a power loss could leave the file shorter than its header says. */
+  #recordSize(): void {
+    if (this.#recordedBytes === this.#file.bytes) return;
+    this.#recordedBytes = this.#file.bytes;
+    this.#file.writeAt(encodeFileBytes(this.#recordedBytes), HEAD_BYTES);
   }
 
   /** The end never catches up with the first frame, so equal positions mean an empty ring. */

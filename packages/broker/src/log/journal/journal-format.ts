@@ -3,6 +3,7 @@
  * Each frame starts on a block of its own, so that a torn write damages no earlier frame.
  *
  *   header  crc:uint32 version:int32 journalId:int64 firstSequence:int64
+ *           fileBytes:int32
  *   frame   crc:uint32 length:int32  journalId:int64 sequence:int64  entry...
  *   entry   key:int32 generation:int32 baseOffset:int64 endOffset:int64 position:int32 length:int32
  *           bytes
@@ -11,6 +12,9 @@
  * frame. Frames below `firstSequence` are obsolete. The journal id is random, so records that a
  * client sends cannot pass for a frame. The header lies in one sector, which a disk writes
  * atomically.
+ *
+ * `fileBytes` is a size that the file has durably reached, or 0, and reveals a file that was cut
+ * short. It is outside the CRC, so that older versions of Naru can read the header.
  *
  * Not detected: damage to the last frame, which looks like a torn write.
  */
@@ -53,7 +57,7 @@ export interface Entry extends EntryHead {
 export interface JournalContent {
   /** The entries up to the first missing frame, oldest first. */
   readonly entries: readonly Entry[];
-  /** Whether a frame is missing although a later one exists. */
+  /** Whether a frame is missing although a later one exists, or the file was cut short. */
   readonly hasGap: boolean;
 }
 
@@ -67,6 +71,13 @@ export function encodeHeader({ version, journalId, firstSequence }: JournalHeade
   putInt32(header, 4, version);
   seal(header, { journalId, sequence: firstSequence });
   return header;
+}
+
+/** Returns the header's `fileBytes` field, which belongs at position `HEAD_BYTES`. */
+export function encodeFileBytes(fileBytes: number): Uint8Array {
+  const field = new Uint8Array(4);
+  putInt32(field, 0, fileBytes);
+  return field;
 }
 
 /** Returns undefined for a file without an intact header. */
@@ -104,7 +115,8 @@ export function readEntries(file: Buffer, header: JournalHeader): JournalContent
     if (frame === undefined || !takeEntries(frame, entries)) return { entries, hasGap: true };
     frames.delete(sequence);
   }
-  return { entries, hasGap: false };
+  const isCutShort = file.length < BLOCK_BYTES || file.length < file.readInt32BE(HEAD_BYTES);
+  return { entries, hasGap: isCutShort };
 }
 
 function frameAt(rest: Buffer, { journalId, firstSequence }: JournalHeader): Buffer | undefined {

@@ -10,8 +10,10 @@
  */
 import { groupBy, type Disk, type DiskFile, type Logger, type Runtime } from "@naru/runtime";
 import { CorruptLogError } from "../corrupt-log-error.ts";
-import { LOG_SUFFIX, offsetFileName } from "../file-names.ts";
+import { LOG_SUFFIX, offsetFileName, parentOf } from "../file-names.ts";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
+import { LogStartMarker } from "../log-start-marker.ts";
+import { withFile } from "../with-file.ts";
 import {
   JOURNAL_FILE,
   JOURNAL_VERSION,
@@ -51,7 +53,8 @@ export async function replayJournal<Log extends { readonly path: string }>(
   const { header, entries, hasGap } = await readJournal(disk, path);
   const marked = logs.flatMap((log) => markersIn(disk, log.path).map((each) => ({ log, ...each })));
   const own = marked.filter(({ journalId }) => journalId === header?.journalId);
-  const isLost = hasGap || own.length < marked.length;
+  // Without a marker, no log relied on the journal. Its creation may have been interrupted.
+  const isLost = (hasGap && own.length > 0) || own.length < marked.length;
   if (isLost) await recordLoss(disk, folder);
 
   const byKey = groupBy(entries, ({ key }) => key);
@@ -71,7 +74,7 @@ export async function replayJournal<Log extends { readonly path: string }>(
 
   for (const { key } of own) byKey.delete(key);
   const isKept = isIncomplete || byKey.size > 0;
-  if (!isKept && header !== undefined && entries.length > 0) await empty(disk, path, header);
+  if (!isKept && header !== undefined) await empty(disk, path, header);
   await forEachConcurrently(marked, CONCURRENCY, async ({ log, ...marker }) => {
     await disk.unlink(`${log.path}/${markerName(marker)}`);
     await disk.syncFolder(log.path);
@@ -80,6 +83,16 @@ export async function replayJournal<Log extends { readonly path: string }>(
   if (isKept) keep(options, { isStale: !isIncomplete, staleCount: byKey.size });
   else await disk.unlink(path);
   await disk.syncFolder(folder);
+}
+
+/** Returns the end offset of a log's last entry in the journal, or 0. Writes nothing. */
+export async function journaledEndOffset(disk: Disk, logPath: string): Promise<number> {
+  const [marker] = markersIn(disk, logPath);
+  if (marker === undefined) return 0;
+  const { header, entries } = await readJournal(disk, `${parentOf(logPath)}/${JOURNAL_FILE}`);
+  if (header?.journalId !== marker.journalId) return 0;
+  const last = entries.findLast(({ key }) => key === marker.key);
+  return last?.generation === marker.generation ? last.endOffset : 0;
 }
 
 /** Returns whether a replay found the journal missing or damaged. */
@@ -116,7 +129,7 @@ function markersIn(disk: Disk, path: string): JournalMarker[] {
   return disk.list(path).flatMap(({ name }) => parseMarkerName(name) ?? []);
 }
 
-/** Stops at an entry whose segment lacks bytes that were synced before it. */
+/** Skips the entries whose segment lacks bytes that were synced before them. */
 async function replayLog(
   disk: Disk,
   folder: string,
@@ -125,26 +138,32 @@ async function replayLog(
   const result = { restoredBytes: 0, isComplete: true };
   for (const [baseOffset, ofSegment] of groupBy(entries, (entry) => entry.baseOffset)) {
     const path = `${folder}/${offsetFileName(baseOffset, LOG_SUFFIX)}`;
-    if (disk.stat(path) === undefined) return { ...result, isComplete: false };
+    if (disk.stat(path) === undefined) {
+      const logStartOffset = new LogStartMarker(disk, folder).offset ?? 0;
+      result.isComplete &&= baseOffset < logStartOffset;
+      continue;
+    }
     await withFile(disk, path, async (file) => {
       for (const entry of ofSegment) {
-        result.isComplete &&= entry.position <= file.bytes;
-        if (result.isComplete) result.restoredBytes += restore(file, entry);
+        if (entry.position > file.bytes) result.isComplete = false;
+        else result.restoredBytes += restore(file, entry);
       }
-      // After a kill the file has all the bytes, but only in the page cache.
       await file.sync();
     });
   }
   return result;
 }
 
-/** Returns the number of bytes written, which is 0 if the file already has them. */
+/**
+ * Writes an entry even if its bytes are readable: after a failed sync, they may be only in the page
+ * cache. Returns the size of the entry if the file lacked it, and otherwise 0.
+ */
 function restore(file: DiskFile, { bytes, position }: Entry): number {
   const found = Buffer.allocUnsafe(bytes.length);
-  if (file.readAt(found, position) === bytes.length && found.equals(bytes)) return 0;
+  const wasReadable = file.readAt(found, position) === bytes.length && found.equals(bytes);
   if (file.bytes < position + bytes.length) file.truncate(position + bytes.length);
   file.writeAt(bytes, position);
-  return bytes.length;
+  return wasReadable ? 0 : bytes.length;
 }
 
 async function empty(disk: Disk, path: string, header: JournalHeader): Promise<void> {
@@ -166,17 +185,4 @@ function keep(
       "older version of Naru has opened these logs since, or their directories were removed."
     : "some entries could not be replayed, because the journal or a segment is damaged.";
   logger.warn(`${path}: ${cause} The journal was renamed to ${kept}, and can be deleted.`);
-}
-
-async function withFile(
-  disk: Disk,
-  path: string,
-  work: (file: DiskFile) => Promise<unknown>,
-): Promise<void> {
-  const file = disk.open(path, { mode: "existing" });
-  try {
-    await work(file);
-  } finally {
-    file.close();
-  }
 }

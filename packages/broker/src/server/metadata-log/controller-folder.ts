@@ -1,6 +1,9 @@
 /** What `naru quorum start` does to the folder of a controller that is not running. */
 import { silentLogger, type Runtime } from "@naru/runtime";
+import type { ControllerSettings } from "../../config/controller-settings.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
+import { emptyImage, type MetadataImage } from "../../metadata/metadata-image.ts";
+import { CONTROLLER_SETTINGS, readSettings } from "../data-folder/controller-settings-file.ts";
 import type { Voter } from "../data-folder/format-folder.ts";
 import {
   formatMetaProperties,
@@ -53,6 +56,21 @@ export async function readNodes(
   );
   const brokerIds = Array.from(image.brokers.values(), ({ id }) => id);
   return { voters: quorum.isInLog ? (quorum.voters ?? []) : [], brokerIds };
+}
+
+/** Returns the cluster metadata in a stopped node's directory, without changing any file. */
+export async function readImage({ disk }: Runtime, path: string): Promise<MetadataImage> {
+  const folder = `${path}/${METADATA_FOLDER}`;
+  if (disk.stat(folder) === undefined) return emptyImage;
+  return (await readStoredMetadata(disk, folder, silentLogger, { isReadOnly: true })).image;
+}
+
+/** Returns the settings of the controller that last ran in a directory, if it recorded them. */
+export function readControllerSettings(
+  { disk }: Runtime,
+  path: string,
+): ControllerSettings | undefined {
+  return readSettings(disk, `${path}/${CONTROLLER_SETTINGS}`);
 }
 
 /**

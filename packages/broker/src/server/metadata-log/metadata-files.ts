@@ -1,6 +1,8 @@
 import { BATCH_HEADER_BYTES, RecordBatch } from "@naru/protocol";
 import { isDiskError, type DiskFile } from "@naru/runtime";
 import { formatCheckpoint, replaceFile } from "../../log/checkpoint-file.ts";
+import { rewriteFile } from "../../log/rewrite-file.ts";
+import { withFile } from "../../log/with-file.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import { newSegment, type LogEnd } from "./metadata-segments.ts";
 import { MetadataSnapshots, type SnapshotsOptions } from "./metadata-snapshots.ts";
@@ -34,6 +36,16 @@ export class MetadataFiles {
     return this.#end;
   }
 
+  /** Makes the batches that were read after an unclean shutdown durable. */
+  async recover(): Promise<void> {
+    const last = this.snapshots.segments.at(-1);
+    if (last === undefined) return;
+    await withFile(this.#options.runtime.disk, last.path, async (file) => {
+      await rewriteFile(file);
+      await file.sync();
+    });
+  }
+
   /** Notes in `leader-epoch-checkpoint` that the next batch begins an epoch. */
   async beginEpoch(epoch: number): Promise<void> {
     const { runtime, folder } = this.#options;
@@ -52,7 +64,11 @@ export class MetadataFiles {
       const file = await this.#activeFor(bytes.length, end.timestampMs);
       this.#noteSpace({ isFull: !appendWhole(file, bytes) });
       if (this.#isDiskFull) return "disk-full";
-      await file.sync();
+      await file.sync().catch((error: unknown) => {
+        // A thinly provisioned volume reports ENOSPC only now, and a broker then appends again.
+        if (isDiskError(error) && error.code === "ENOSPC") file.truncate(file.bytes - bytes.length);
+        throw error;
+      });
       this.snapshots.wrote(bytes.length);
       this.#end = end;
       return "committed";

@@ -32,6 +32,8 @@ export interface MetadataLogOptions {
   readonly nodeId: number;
   readonly directoryId: string;
   readonly config: MetadataLogConfig;
+  /** Whether the last shutdown is known to have been clean. */
+  readonly wasClean?: boolean;
   /** Where brokers reach this node; left out when it has no controller listener. */
   readonly voterEndpoint?: VoterEndpoint | undefined;
 }
@@ -58,7 +60,9 @@ export class MetadataLog implements MetadataSource {
     const folder = `${options.path}/${METADATA_FOLDER}`;
     disk.makeFolder(folder);
     const stored = await readStoredMetadata(disk, folder, options.logger);
-    return new MetadataLog(options, folder, stored);
+    const log = new MetadataLog(options, folder, stored);
+    if (options.wasClean !== true) await log.#files.recover();
+    return log;
   }
 
   private constructor(options: MetadataLogOptions, folder: string, stored: StoredMetadata) {

@@ -1,6 +1,6 @@
 import { DataFolderError, RESTORE_METADATA } from "../data-folder/data-folder-error.ts";
 import type { Disk, DiskFile, Logger } from "@naru/runtime";
-import { offsetFileName, parseOffsetFileName } from "../../log/file-names.ts";
+import { offsetFileName } from "../../log/file-names.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import { readMetadataBatch } from "./metadata-batch.ts";
 
@@ -8,19 +8,6 @@ import { readMetadataBatch } from "./metadata-batch.ts";
 export interface MetadataSegment {
   readonly baseOffset: number;
   readonly path: string;
-}
-
-/** The segments of a folder, oldest first. */
-export function segmentsIn(disk: Disk, folder: string): MetadataSegment[] {
-  const segments: MetadataSegment[] = [];
-  for (const { name, kind } of disk.list(folder)) {
-    const parsed = parseOffsetFileName(name);
-    if (kind !== "file" || parsed === undefined || name !== offsetFileName(parsed.offset, ".log")) {
-      continue;
-    }
-    segments.push({ baseOffset: parsed.offset, path: `${folder}/${name}` });
-  }
-  return segments;
 }
 
 /** Removes a segment with the indexes that Kafka keeps beside it. */
@@ -51,6 +38,7 @@ export function readSegment(
     readonly file: DiskFile;
     readonly segment: MetadataSegment;
     readonly isLast: boolean;
+    readonly isReadOnly: boolean;
     readonly logger: Logger;
   },
   start: LogEnd,
@@ -80,7 +68,7 @@ export function readSegment(
         `${finding} This is the result of an interrupted write. The log is intact up to offset ` +
           `${end.offset} and is truncated there (${bytes.length - at} bytes).`,
       );
-      file.truncate(at);
+      if (!options.isReadOnly) file.truncate(at);
       return end;
     }
     onBatch(batch);

@@ -1,5 +1,12 @@
 import type { Disk, Logger } from "@naru/runtime";
+import { checkReplacement, type ControllerReplacement } from "../../config/controller-settings.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
+import {
+  CONTROLLER_SETTINGS,
+  INHERITED_SETTINGS,
+  formatSettings,
+  readSettings,
+} from "../data-folder/controller-settings-file.ts";
 import { DataFolderError } from "../data-folder/data-folder-error.ts";
 import {
   formatMetaProperties,
@@ -14,7 +21,7 @@ import { readStoredMetadata, type StoredMetadata } from "./stored-metadata.ts";
 const FILE_BYTES_MAX = 0x7fff_ffff;
 const COPIED_FILES = /\.log$|\.checkpoint$|^partition\.metadata$/;
 
-export interface RestoreOptions {
+export interface RestoreOptions extends Pick<ControllerReplacement, "own" | "allowNoAuthorizer"> {
   readonly disk: Disk;
   readonly logger: Logger;
   /** The controller's new data folder. */
@@ -57,6 +64,7 @@ export async function restoreController(options: RestoreOptions): Promise<void> 
       other.end.offset > one.end.offset ? other : one,
     );
     meta = identityOf(best, candidates);
+    await inheritSettings(options, best, candidates);
     disk.rename(best.folder, `${path}/${METADATA_FOLDER}`);
     logger.warn(describe(best, candidates));
   } finally {
@@ -65,6 +73,23 @@ export async function restoreController(options: RestoreOptions): Promise<void> 
   await disk.syncFolder(path);
   await replaceFile(disk, `${path}/${META_PROPERTIES}`, Buffer.from(formatMetaProperties(meta)));
   await disk.syncFolder(path.slice(0, path.lastIndexOf("/")) || "/");
+}
+
+/** Each start of a controller begins an epoch, so only the last epoch's settings are current. */
+async function inheritSettings(
+  options: RestoreOptions,
+  best: Candidate,
+  candidates: readonly Candidate[],
+): Promise<void> {
+  const { disk, logger, path } = options;
+  const inherited = [best, ...candidates]
+    .filter(({ end }) => end.epoch === best.end.epoch)
+    .map(({ source }) => readSettings(disk, `${source}/${CONTROLLER_SETTINGS}`))
+    .find((settings) => settings !== undefined);
+  const message = checkReplacement({ ...options, inherited, hasAcls: best.image.acls.size > 0 });
+  if (message !== undefined) logger.warn(message);
+  if (inherited === undefined) return;
+  await replaceFile(disk, `${path}/${INHERITED_SETTINGS}`, Buffer.from(formatSettings(inherited)));
 }
 
 /** The files are copied first, because reading them cuts off a torn tail. */

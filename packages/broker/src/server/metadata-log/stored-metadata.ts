@@ -5,6 +5,7 @@ import {
   decodeMetadataRecord,
   metadataRecordTypes,
 } from "@naru/protocol/messages/metadata-records";
+import { segmentsIn } from "../../log/segment-files.ts";
 import {
   METADATA_VERSION_MAX,
   METADATA_VERSION_MIN,
@@ -16,7 +17,7 @@ import { MetadataReplay } from "../../metadata/metadata-replay.ts";
 import { DataFolderError, RESTORE_METADATA } from "../data-folder/data-folder-error.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import type { LogEnd, MetadataSegment } from "./metadata-segments.ts";
-import { readSegment, removeSegment, segmentsIn } from "./metadata-segments.ts";
+import { readSegment, removeSegment } from "./metadata-segments.ts";
 import type { FoundQuorum } from "./quorum-of-folder.ts";
 import { noQuorum, quorumAfter } from "./quorum-of-folder.ts";
 import type { SnapshotId } from "./snapshot-file.ts";
@@ -46,14 +47,15 @@ export function noStoredMetadata(): StoredMetadata {
   return { ...new StoredMetadataReader("", silentLogger).result(), segments: [], snapshots: [] };
 }
 
-/** Reads all of it: every batch is checked, a torn tail is cut off, leftovers are removed. */
+/** Reads and checks every batch. Unless read-only, it also removes a torn tail and leftovers. */
 export async function readStoredMetadata(
   disk: Disk,
   folder: string,
   logger: Logger,
+  { isReadOnly = false } = {},
 ): Promise<StoredMetadata> {
   const entries = disk.list(folder);
-  await removeLeftovers(disk, folder, entries);
+  if (!isReadOnly) await removeLeftovers(disk, folder, entries);
   const reader = new StoredMetadataReader(folder, logger);
   const snapshots = entries.flatMap(({ name }) => parseSnapshotName(name) ?? []);
   const snapshot = newestGoodSnapshot(disk, { folder, snapshots, logger });
@@ -66,13 +68,14 @@ export async function readStoredMetadata(
     const file = disk.open(segment.path, { mode: "existing" });
     try {
       const isLast = segment === segments.at(-1);
-      end = readSegment({ file, segment, isLast, logger }, end, (batch) => reader.batch(batch));
+      const options = { file, segment, isLast, isReadOnly, logger };
+      end = readSegment(options, end, (batch) => reader.batch(batch));
     } finally {
       file.close();
     }
   }
   reader.checkKnown();
-  if (end.offset < reader.end.offset) {
+  if (end.offset < reader.end.offset && !isReadOnly) {
     // The snapshot was fetched from a leader, and is newer than the whole log.
     for (const segment of segments) await removeSegment(disk, segment);
     segments = [];

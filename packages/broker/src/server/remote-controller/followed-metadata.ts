@@ -14,7 +14,7 @@ import {
   decodeMetadataRecord,
   type MetadataRecord,
 } from "@naru/protocol/messages/metadata-records";
-import { deferred, isDiskError, type Deferred, type Logger } from "@naru/runtime";
+import { deferred, isDiskError, type Deferred, type Logger, type Runtime } from "@naru/runtime";
 import type { SnapshotId } from "../../apis/controller/api-controller.ts";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import { UncleanElections } from "../../metadata/elections.ts";
@@ -25,12 +25,15 @@ import {
 } from "../../metadata/metadata-delta.ts";
 import { emptyImage, type MetadataImage } from "../../metadata/metadata-image.ts";
 import { MetadataReplay } from "../../metadata/metadata-replay.ts";
+import { recordSettings } from "../data-folder/controller-settings-file.ts";
+import type { DataFolder } from "../data-folder/data-folder.ts";
 import { RESTORE_CONTROLLER } from "../data-folder/data-folder-error.ts";
 import { readMetadataBatch, type MetadataBatch } from "../metadata-log/metadata-batch.ts";
 import type { LogEnd } from "../metadata-log/metadata-segments.ts";
 import { noQuorum, quorumAfter, type FoundQuorum } from "../metadata-log/quorum-of-folder.ts";
 import { readSnapshot } from "../metadata-log/snapshot-file.ts";
 import type { ControllerAddress } from "./controller-address.ts";
+import { describeSettings } from "./describe-settings.ts";
 import type { CopiedBatch, MetadataCopy } from "./metadata-copy.ts";
 
 const fetchCall = apiCall(
@@ -54,6 +57,7 @@ type RecordWatcher = (
 ) => void;
 
 export interface FollowedMetadataOptions {
+  readonly runtime: Pick<Runtime, "disk">;
   readonly address: ControllerAddress;
   readonly nodeId: number;
   readonly logger: Logger;
@@ -80,7 +84,7 @@ export class FollowedMetadata {
   readonly #stop = new AbortController();
   #replay = new MetadataReplay(emptyImage);
   #quorum: FoundQuorum = noQuorum;
-  #directoryId: string = ZERO_UUID;
+  #folder: DataFolder | undefined;
   #leaderEpoch = 0;
   /** Fetched and not committed yet. */
   #open: (CopiedBatch & { readonly batch: MetadataBatch })[] = [];
@@ -105,9 +109,9 @@ export class FollowedMetadata {
   }
 
   /** The data folder is open: the copy is written from now on. */
-  keepIn(folder: { readonly directoryId: string }): Promise<void> {
-    this.#directoryId = folder.directoryId;
-    return this.#options.copy.open();
+  keepIn(folder: DataFolder): Promise<void> {
+    this.#folder = folder;
+    return this.#options.copy.open({ wasClean: folder.cleanShutdown !== undefined });
   }
 
   /** Resolves when a controller is followed; rejects when the next attempt at that fails. */
@@ -177,12 +181,23 @@ export class FollowedMetadata {
     this.#open = [];
     this.#leaderEpoch = this.#applied.epoch;
     try {
-      while (!signal.aborted) await this.#fetch(connection);
+      for (let hasSettings = false; !signal.aborted;) {
+        await this.#fetch(connection);
+        hasSettings ||= await this.#copySettings(connection);
+      }
     } finally {
       this.#options.address.lost(connection.address);
       signal.removeEventListener("abort", end);
       end();
     }
+  }
+
+  /** Stores the controller's settings for a restore. Resolves to false if it is too early. */
+  async #copySettings(connection: BrokerConnection): Promise<boolean> {
+    if (!this.#isChecked || this.#folder === undefined) return false;
+    const settings = await describeSettings(connection, this.#quorum.voters?.[0]?.voterId ?? -1);
+    await recordSettings(this.#options.runtime.disk, this.#folder, settings);
+    return true;
   }
 
   #uncheck(error: unknown): void {
@@ -197,7 +212,7 @@ export class FollowedMetadata {
     const request = {
       clusterId,
       // Without its directory id the leader would list this broker as a second observer.
-      replicaState: { replicaId: this.#directoryId === ZERO_UUID ? -1 : nodeId, replicaEpoch: -1 },
+      replicaState: { replicaId: this.#folder === undefined ? -1 : nodeId, replicaEpoch: -1 },
       maxWaitMs: WAIT_MS,
       minBytes: 0,
       maxBytes: BYTES_MAX,
@@ -213,7 +228,7 @@ export class FollowedMetadata {
               lastFetchedEpoch: epoch,
               logStartOffset: -1,
               partitionMaxBytes: 0,
-              replicaDirectoryId: this.#directoryId,
+              replicaDirectoryId: this.#folder?.directoryId ?? ZERO_UUID,
               highWatermark: this.#applied.offset,
             },
           ],

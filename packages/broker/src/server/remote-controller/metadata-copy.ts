@@ -62,9 +62,10 @@ export class MetadataCopy {
   }
 
   /** Writes from now on, beginning with what has waited. */
-  open(): Promise<void> {
+  async open({ wasClean }: { readonly wasClean: boolean }): Promise<void> {
+    if (!wasClean) await this.#inTurn(() => this.#files.recover());
     this.#isOpen = true;
-    return this.append([]);
+    await this.append([]);
   }
 
   /** Resolves when the batches are synced, or must wait. */

@@ -113,7 +113,7 @@ export class NodeSecurity implements ServerSecurity {
       this.#decoyKey = await this.#readDecoyKey(folder.disk, `${folder.path}/${DECOY_KEY_FILE}`);
     controller.subscribe((delta) => this.#follow(delta));
     if (this.listeners.hasTls) this.#watchStores();
-    const names = [...this.#layers.broker.keys(), ...this.#layers.clusterDefault.keys()];
+    const names = [...this.layers.broker.keys(), ...this.layers.clusterDefault.keys()];
     for (const name of names.filter((key) => isLoginKey(listenerConfigBase(key) ?? key))) {
       this.#options.logger.warn(
         `${name} has a dynamic value, which Naru ignores. Set it in the configuration file.`,
@@ -148,11 +148,12 @@ export class NodeSecurity implements ServerSecurity {
    */
   checkStores(layers: BrokerConfigLayers, listenerName: string): string | undefined {
     const problem = this.listeners.storeProblem(layers, listenerName);
-    if (problem === undefined) this.listeners.reload(this.#layers);
+    if (problem === undefined) this.listeners.reload(this.layers);
     return problem;
   }
 
-  get #layers(): BrokerConfigLayers {
+  /** The static and dynamic configuration of this node. */
+  get layers(): BrokerConfigLayers {
     const { config, layers } = this.#options.settings;
     const valuesOf = (name: string): ConfigTexts =>
       this.#image.configs.of(configResourceTypes.BROKER, name);
@@ -172,13 +173,13 @@ export class NodeSecurity implements ServerSecurity {
     this.quotas.follow(image.clientQuotas);
     if (hasChanged) for (const watcher of this.#watchers) watcher();
     if (configs.some(({ type }) => type === configResourceTypes.BROKER))
-      this.listeners.reload(this.#layers);
+      this.listeners.reload(this.layers);
   }
 
   /** Contents are compared, not times: a mounted secret changes by a link that is swapped. */
   #watchStores(): void {
     this.#storeCheck = this.#options.runtime.clock.schedule(STORE_CHECK_MS, () => {
-      this.listeners.reload(this.#layers);
+      this.listeners.reload(this.layers);
       this.#watchStores();
     });
   }

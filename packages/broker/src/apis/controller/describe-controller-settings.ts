@@ -1,0 +1,26 @@
+// DescribeConfigs on a controller's listener, api key 32, versions 1-4.
+import { describeControllerSettings } from "../../config/describe-configs.ts";
+import { configResourceTypes } from "../../metadata/configs-image.ts";
+import { onCluster } from "../../security/needs.ts";
+import type { AnyApi } from "../api.ts";
+import { describingWith } from "../describe-configs.ts";
+import type { ApiController } from "./api-controller.ts";
+
+/** Describes the settings that brokers store for a restore. They include `super.users`. */
+export function describeControllerSettingsApi(
+  controller: Pick<ApiController, "nodeId" | "configLayers">,
+): AnyApi {
+  return {
+    ...describingWith(({ resourceType, resourceName }) =>
+      resourceType === configResourceTypes.BROKER && resourceName === String(controller.nodeId)
+        ? describeControllerSettings(controller.configLayers())
+        : {
+            error: "INVALID_REQUEST",
+            message:
+              "A Naru controller describes only its own settings. Send this request to a broker.",
+          },
+    ),
+    gaps: ["Only the controller's own settings that a restore carries over."],
+    needs: [onCluster("CLUSTER_ACTION")],
+  };
+}

@@ -1,0 +1,130 @@
+import type { Disk, DiskLock, Runtime } from "@naru/runtime";
+import { isInternalTopic } from "../../apis/find-leader.ts";
+import { DELETED_SUFFIX } from "../../log/file-names.ts";
+import { segmentsIn } from "../../log/segment-files.ts";
+import { trimStoppedLog } from "../../log/trim-stopped-log.ts";
+import { configResourceTypes } from "../../metadata/configs-image.ts";
+import { readIdentity, readImage } from "../metadata-log/controller-folder.ts";
+import { DataFolderError } from "./data-folder-error.ts";
+import { partitionFoldersIn } from "./partition-folders.ts";
+
+/** The size of a topic's files in one data directory. */
+export interface TopicSize {
+  readonly topic: string;
+  readonly bytes: number;
+}
+
+/** The oldest segments of one log. */
+export interface Deletion {
+  /** `<topic>-<partition>` */
+  readonly name: string;
+  /** The base offset of the first segment that is kept, or undefined if none is. */
+  readonly beforeOffset: number | undefined;
+  readonly bytes: number;
+}
+
+/** Frees space in the data directory of a stopped broker. No method needs a free block. */
+export class StoppedLogs {
+  readonly #runtime: Runtime;
+  readonly #disk: Disk;
+  readonly #path: string;
+  readonly #lock: DiskLock;
+
+  /** Locks the directory until `release`. Throws if a broker is using it. */
+  constructor(runtime: Runtime, path: string) {
+    if (readIdentity(runtime, path) === undefined) {
+      const message = `${path} is not a data directory: meta.properties is missing. Check --data-dir.`;
+      throw new DataFolderError("NOT_A_DATA_FOLDER", message);
+    }
+    this.#runtime = runtime;
+    this.#disk = runtime.disk;
+    this.#path = path;
+    this.#lock = runtime.disk.lock(`${path}/.lock`);
+  }
+
+  /** Removes the files of topics and segments that were already deleted. Returns their size. */
+  async removeDeleted(): Promise<number> {
+    let bytes = 0;
+    for (const { name, kind } of partitionFoldersIn(this.#disk, this.#path)) {
+      const folder = `${this.#path}/${name}`;
+      for (const file of this.#disk.list(folder)) {
+        const isDeleted = kind === "delete" || file.name.endsWith(DELETED_SUFFIX);
+        // The markers of the journal and of the log start have that suffix too, and are empty.
+        if (!isDeleted || file.bytes === 0) continue;
+        await this.#disk.unlink(`${folder}/${file.name}`);
+        bytes += file.bytes;
+      }
+    }
+    return bytes;
+  }
+
+  /** Returns the topics, largest first. */
+  topics(): TopicSize[] {
+    const sizes = new Map<string, number>();
+    for (const { name, topic } of this.#logs()) {
+      for (const { bytes } of this.#disk.list(`${this.#path}/${name}`)) {
+        sizes.set(topic, (sizes.get(topic) ?? 0) + bytes);
+      }
+    }
+    const all = Array.from(sizes, ([topic, bytes]) => ({ topic, bytes }));
+    return all.toSorted((a, b) => b.bytes - a.bytes);
+  }
+
+  /** Selects the oldest segments of a topic, until they have `bytesMin` or none is left. */
+  async plan(topic: string, bytesMin: number): Promise<Deletion[]> {
+    await this.#checkDeletable(topic);
+    const logs = this.#logs()
+      .filter((log) => log.topic === topic)
+      .map(({ name }) => ({
+        name,
+        kept: segmentsIn(this.#disk, `${this.#path}/${name}`),
+        bytes: 0,
+      }));
+    for (let total = 0; total < bytesMin;) {
+      const [oldest] = logs
+        .filter(({ kept }) => kept.some(({ bytes }) => bytes > 0))
+        .toSorted((a, b) => a.kept[0]!.modifiedMs - b.kept[0]!.modifiedMs);
+      if (oldest === undefined) break;
+      const { bytes } = oldest.kept.shift()!;
+      oldest.bytes += bytes;
+      total += bytes;
+    }
+    return logs
+      .filter(({ bytes }) => bytes > 0)
+      .map(({ name, kept, bytes }) => ({ name, beforeOffset: kept[0]?.baseOffset, bytes }));
+  }
+
+  /** Deletes the segments, and returns the offset at which the log now starts. */
+  delete({ name, beforeOffset }: Deletion): Promise<number> {
+    return trimStoppedLog(this.#disk, `${this.#path}/${name}`, beforeOffset);
+  }
+
+  release(): void {
+    this.#lock.release();
+  }
+
+  #logs(): { name: string; topic: string }[] {
+    return partitionFoldersIn(this.#disk, this.#path).filter(({ kind }) => kind === "log");
+  }
+
+  async #checkDeletable(name: string): Promise<void> {
+    const { topics, configs } = await readImage(this.#runtime, this.#path);
+    const topic = topics.byName(name);
+    if (topic === undefined) {
+      throw new Error(`Topic ${name} does not exist. Omit --topic to list the topics.`);
+    }
+    const policy = configs.of(configResourceTypes.TOPIC, name).get("cleanup.policy") ?? "delete";
+    if (isInternalTopic(name) || !policy.includes("delete")) {
+      throw new Error(
+        `Topic ${name} is compacted or internal, so its oldest records may be current state. ` +
+          "Choose another topic, or enlarge the volume.",
+      );
+    }
+    if ([...topic.partitions.values()].some(({ replicas }) => replicas.length > 1)) {
+      throw new Error(
+        `Topic ${name} is replicated, and its replicas must not diverge. Choose another topic, ` +
+          "or remove the directory of a partition that has another in-sync replica.",
+      );
+    }
+  }
+}

@@ -1,0 +1,41 @@
+import { apiCall, type BrokerConnection } from "@naru/connection";
+import { apis } from "@naru/protocol";
+import {
+  decodeDescribeConfigsResponse,
+  encodeDescribeConfigsRequest,
+} from "@naru/protocol/messages/describe-configs";
+import {
+  controllerSettingKeys,
+  type ControllerSettings,
+} from "../../config/controller-settings.ts";
+import { configSources } from "../../config/describe-configs.ts";
+import { configResourceTypes } from "../../metadata/configs-image.ts";
+
+const describeConfigsCall = apiCall(
+  apis.DescribeConfigs,
+  encodeDescribeConfigsRequest,
+  decodeDescribeConfigsResponse,
+);
+
+/** Requests the settings of a Naru controller. Resolves to undefined if they are not available. */
+export async function describeSettings(
+  connection: BrokerConnection,
+  nodeId: number,
+): Promise<ControllerSettings | undefined> {
+  const { versions } = connection;
+  // Only Apache Kafka's controllers vote, and they hide super.users.
+  if (versions.has(apis.Vote.key) || !versions.has(apis.DescribeConfigs.key)) return undefined;
+  const resource = {
+    resourceType: configResourceTypes.BROKER,
+    resourceName: String(nodeId),
+    configurationKeys: controllerSettingKeys,
+  };
+  const request = { resources: [resource], includeSynonyms: true, includeDocumentation: false };
+  const [result] = (await connection.request(describeConfigsCall, request)).results;
+  if (result?.errorCode !== 0) return undefined;
+  const entries = result.configs
+    .flatMap(({ synonyms }) => synonyms)
+    .filter(({ source }) => source === configSources.STATIC_BROKER_CONFIG)
+    .map(({ name, value }) => [name, value ?? ""] as const);
+  return Object.fromEntries(entries);
+}

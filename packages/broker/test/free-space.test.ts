@@ -1,0 +1,58 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
+import { trimStoppedLog } from "../src/log/trim-stopped-log.ts";
+import { StoppedLogs } from "../src/server/data-folder/stopped-logs.ts";
+import { connect, machineOf, orders, startAt } from "./broker-life.ts";
+import { JournalRig } from "./journal-rig.test.ts";
+import { loggerInto } from "./kept-promises-rig.test.ts";
+import { batchOf } from "./test-client.ts";
+
+for (const [bytes, left] of [
+  [1, [1, 2, 3]],
+  [Infinity, [3]],
+] as const) {
+  test(`a node starts on a full disk after at least ${bytes} bytes were deleted`, async () => {
+    const sim = simulatedRuntime({ seed: 1 });
+    const batch = () => batchOf(["x".repeat(10_000)], { timestamp: sim.clock.nowMs() });
+    await sim.run(async () => {
+      const disk = new SimulatedDisk({ clock: sim.clock, capacityBytes: 100_000 });
+      const first = machineOf(sim, disk, "first");
+      const client = await connect(sim, await startAt(first));
+      await client.createTopic("orders", { configs: { "segment.ms": "1000" } });
+      for (let count = 0; count < 3; count += 1) {
+        await client.produce(orders, batch());
+        await sim.clock.after(1_500);
+      }
+      disk.open("/other", { mode: "new" }).append([new Uint8Array(disk.space("/").usableBytes)]);
+      const second = first.kill();
+      await assert.rejects(startAt(second), /run: naru free-space --data-dir \/data/);
+
+      const logs = new StoppedLogs(second, "/data");
+      for (const deletion of await logs.plan("orders", bytes)) await logs.delete(deletion);
+      const lines: string[] = [];
+      const again = await connect(sim, await startAt(second.crash(), loggerInto(lines)));
+      await again.produce(orders, batchOf(["new"], { timestamp: sim.clock.nowMs() }));
+      assert.deepEqual([...(await again.fetchAll(orders)).records.keys()], left);
+      assert.doesNotMatch(lines.join(), /missing/);
+    });
+  });
+}
+
+test("emptying a log reuses no offset from the journal, and keeps the other logs' entries", async () => {
+  const rig = new JournalRig();
+  await rig.sim.run(async () => {
+    await rig.startJournaling();
+    await rig.rounds(3);
+    const { logEndOffset } = rig.log(0);
+    rig.losePower();
+    await rig.removing(
+      0,
+      () => true,
+      () => trimStoppedLog(rig.disk, "/data/t-0", undefined),
+    );
+    await rig.start();
+    await rig.check();
+    assert.equal(rig.log(0).logStartOffset, logEndOffset);
+  });
+});

@@ -1,0 +1,44 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { CommandRig } from "../command-rig.test.ts";
+
+const COMMAND = "free-space --data-dir /broker-1";
+
+async function filled(racks = "a") {
+  const rig = await CommandRig.startCluster(racks);
+  await rig.line(`topic create orders gone --replication-factor ${racks.length}`);
+  await rig.line("topic create prices --config cleanup.policy=compact");
+  for (const topic of ["orders", "gone"]) await rig.line(`produce ${topic}`, "a\nb\n");
+  await rig.line("topic delete gone");
+  assert.match((await rig.line(COMMAND)).err, /locked/);
+  await rig.sim.run(rig.brokers.get(1)!.close());
+  return rig;
+}
+
+test("free-space lists the topics, and deletes records only after a confirmation", async () => {
+  const rig = await filled();
+  const listed = await rig.line(COMMAND);
+  assert.match(listed.err, /Removed .* already deleted/);
+  assert.match(listed.out, /^TOPIC +SIZE\norders .*\nprices .*\n$/);
+  assert.equal((await rig.line(`${COMMAND} --topic orders`, "no\n")).code, 1);
+  assert.equal((await rig.line(COMMAND)).out, listed.out);
+  const deleted = await rig.line(`${COMMAND} --topic orders`, "yes\n");
+  assert.match(deleted.out, /orders-0 +all .*\norders-0 now starts at offset 2/);
+  assert.match((await rig.line(`${COMMAND} --topic orders --yes`)).err, /has no records/);
+});
+
+test("free-space rejects unsafe topics and invalid options", async () => {
+  const rig = await filled("ab");
+  for (const [flags, message] of [
+    ["--topic orders", /is replicated/],
+    ["--topic prices", /is compacted/],
+    ["--topic order", /does not exist/],
+    ["--topic orders --bytes much", /expected a size/],
+    ["--bytes 1GB", /requires --topic/],
+  ] as const) {
+    const { code, err } = await rig.line(`${COMMAND} --yes ${flags}`);
+    assert.match(err, message);
+    assert.equal(code, 1);
+  }
+  assert.match((await rig.line("free-space --data-dir /none")).err, /not a data directory/);
+});

@@ -1,0 +1,70 @@
+import { resolve } from "node:path";
+import { StoppedLogs, type Deletion, type TopicSize } from "@naru/broker/tools";
+import { bytesText, parseBytes } from "@naru/lab/tools";
+import type { Io } from "../io.ts";
+import { isConfirmed } from "../is-confirmed.ts";
+import { refuse } from "../lab/flag-values.ts";
+import type { Services } from "../services.ts";
+import { table, type Column } from "../table.ts";
+import type { FreeSpaceOptions } from "./free-space-options.ts";
+
+const size: Column<{ readonly bytes: number }> = {
+  title: "SIZE",
+  isNumber: true,
+  cell: ({ bytes }) => bytesText(bytes),
+};
+const topicColumns: Column<TopicSize>[] = [{ title: "TOPIC", cell: ({ topic }) => topic }, size];
+const deletionColumns: Column<Deletion>[] = [
+  { title: "PARTITION", cell: ({ name }) => name },
+  {
+    title: "RECORDS",
+    cell: ({ beforeOffset }) =>
+      beforeOffset === undefined ? "all" : `before offset ${beforeOffset}`,
+  },
+  size,
+];
+
+/** Runs `free-space`, which works on the files of a stopped broker. */
+export async function freeSpace(
+  options: FreeSpaceOptions,
+  services: Services,
+  io: Io,
+): Promise<number> {
+  const { topic, bytes = "100MB" } = options;
+  if (topic === undefined && options.bytes !== undefined)
+    throw new Error("--bytes requires --topic.");
+  const bytesMin = parseBytes(bytes) || refuse("bytes", bytes, "a size such as 500MB or 10GB");
+  const logs = new StoppedLogs(services.runtime, resolve(options.dataDir));
+  try {
+    const removedBytes = await logs.removeDeleted();
+    if (removedBytes > 0) io.err(`Removed ${bytesText(removedBytes)} that were already deleted.`);
+    if (topic !== undefined)
+      return await deleteOldest(logs, await logs.plan(topic, bytesMin), options, io);
+    for (const line of table(topicColumns, logs.topics())) io.out(line);
+    io.err("To delete the oldest records of a topic, add --topic NAME.");
+    return 0;
+  } finally {
+    logs.release();
+  }
+}
+
+async function deleteOldest(
+  logs: StoppedLogs,
+  deletions: readonly Deletion[],
+  { topic, yes }: FreeSpaceOptions,
+  io: Io,
+): Promise<number> {
+  if (deletions.length === 0) throw new Error(`Topic ${topic} has no records in this directory.`);
+  for (const line of table(deletionColumns, deletions)) io.out(line);
+  if (!yes && !(await isConfirmed("Permanently delete these records?", io))) {
+    io.err("No records were deleted.");
+    return 1;
+  }
+  for (const deletion of deletions) {
+    io.out(`${deletion.name} now starts at offset ${await logs.delete(deletion)}.`);
+  }
+  io.err(
+    "Start the broker, and lower retention.ms or retention.bytes before the disk fills again.",
+  );
+  return 0;
+}

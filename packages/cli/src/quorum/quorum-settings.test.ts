@@ -1,0 +1,65 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startBroker } from "@naru/broker";
+import { Kafka } from "@naru/client";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { QuorumDirectory } from "./quorum-directory.ts";
+import {
+  inheritSettings,
+  propertiesOf,
+  warnOfUnenforcedAcls,
+  type SettingsSite,
+} from "./quorum-settings.ts";
+
+const security = { acls: [{ user: "reader", allow: ["READ"], topic: "orders" }] } as const;
+const config = { "num.partitions": 6, "default.replication.factor": 1 };
+
+/** Runs a node with ACLs, stops it, and prepares its migration. */
+async function migrate(
+  properties: Record<string, string>,
+  { isRecorded = true, allowNoAuthorizer = false } = {},
+) {
+  const runtime = simulatedRuntime({ seed: 1 });
+  const lines: string[] = [];
+  return runtime.run(async () => {
+    const broker = await startBroker({ runtime, dataDir: "/old", security, config });
+    const admin = new Kafka({ ...broker.clientOptions(), runtime }).admin();
+    await admin.incrementalAlterConfigs([
+      { type: "broker", name: "", set: { "min.insync.replicas": "3" } },
+    ]);
+    await broker.close();
+    if (!isRecorded) await runtime.disk.unlink("/old/naru-controller-settings.json");
+    const folder = new QuorumDirectory(runtime.disk, "/quorum");
+    const io = { err: (line: string) => void lines.push(line) };
+    const site = { services: { runtime }, io, folder, properties } as unknown as SettingsSite;
+    await inheritSettings(site, "/old", { allowNoAuthorizer, host: "a" });
+    folder.release();
+    const restarted = { ...site, folder: new QuorumDirectory(runtime.disk, "/quorum") };
+    await warnOfUnenforcedAcls(restarted, "/old");
+    return { settings: propertiesOf(restarted), printed: lines.join("\n") };
+  });
+}
+
+test("a quorum keeps the old controller's settings, below its own", async () => {
+  const { settings, printed } = await migrate({ "super.users": "User:ANONYMOUS" });
+  assert.deepEqual(settings, {
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+    "super.users": "User:ANONYMOUS",
+    "num.partitions": "6",
+    "default.replication.factor": "3",
+    "min.insync.replicas": "3",
+  });
+  assert.match(printed, /other machines with: --set authorizer.*super.users=User:ANONYMOUS/);
+  assert.doesNotMatch(printed, /Warning/);
+});
+
+test("a migration fails if the authorizer would reject the controllers themselves", async () => {
+  await assert.rejects(migrate({}), /Add --secure, or add User:ANONYMOUS/);
+});
+
+test("a migration that would drop the authorizer needs the override, and then warns", async () => {
+  await assert.rejects(migrate({}, { isRecorded: false }), /--allow-no-authorizer/);
+  await assert.rejects(migrate({ "authorizer.class.name": "" }), /--allow-no-authorizer/);
+  const { printed } = await migrate({}, { isRecorded: false, allowNoAuthorizer: true });
+  assert.match(printed, /settings of the previous controller are unknown[^]*Warning: .* ACLs/);
+});

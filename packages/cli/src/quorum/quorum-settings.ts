@@ -1,0 +1,94 @@
+import {
+  ACLS_NOT_ENFORCED,
+  checkReplacement,
+  configResourceTypes,
+  hasAuthorizer,
+  readControllerSettings,
+  readImage,
+  type ControllerSettings,
+} from "@naru/broker/tools";
+import type { PublicAdmin } from "@naru/client/tools";
+import { messageOf } from "@naru/runtime";
+import type { Io } from "../io.ts";
+import type { Services } from "../services.ts";
+import { shellWord } from "../shell-word.ts";
+import type { QuorumDirectory } from "./quorum-directory.ts";
+import type { StartOptions } from "./quorum-options.ts";
+
+const MIN_ISR = "min.insync.replicas";
+const ANONYMOUS = "User:ANONYMOUS";
+const defaults = { "default.replication.factor": "3", [MIN_ISR]: "2" };
+
+/** The sources of a quorum's settings. */
+export interface SettingsSite {
+  readonly services: Services;
+  readonly io: Io;
+  readonly folder: QuorumDirectory;
+  /** Kafka's keys from --secure and --set. */
+  readonly properties: ControllerSettings;
+}
+
+/** Returns the effective settings of this machine's controllers. */
+export function propertiesOf({ folder, properties }: SettingsSite): ControllerSettings {
+  return { ...defaults, ...folder.plan.inherited, ...properties };
+}
+
+/** Stores the settings of the controller in `oldPath` as the quorum's defaults. */
+export async function inheritSettings(
+  site: SettingsSite,
+  oldPath: string,
+  { allowNoAuthorizer, host }: Pick<StartOptions, "allowNoAuthorizer" | "host">,
+): Promise<void> {
+  const { services, io, folder, properties: own } = site;
+  const recorded = readControllerSettings(services.runtime, oldPath);
+  const { acls, configs } = await readImage(services.runtime, oldPath);
+  const minIsr = configs.of(configResourceTypes.BROKER, "").get(MIN_ISR);
+  const old = Object.entries({ ...recorded, ...(minIsr !== undefined && { [MIN_ISR]: minIsr }) });
+  // A single node needed these to be 1, and the purpose of the migration is to replicate.
+  const entries = old.filter(([key, value]) => !(key in defaults && value === "1"));
+  const inherited = Object.fromEntries(entries);
+  const replacement = { own, allowNoAuthorizer, hasAcls: acls.size > 0 };
+  const message = checkReplacement({ ...replacement, inherited: recorded && inherited });
+  const principals = Array.from(acls.records(), ({ record }) => record.principal);
+  checkNodesAuthorized({ ...inherited, ...own }, principals);
+  await folder.save({ inherited });
+  if (message !== undefined) io.err(message);
+  if (host === undefined || entries.length === 0) return;
+  const flags = entries.map(([key, value]) => `--set ${shellWord(`${key}=${own[key] ?? value}`)}`);
+  io.err(`Start the controllers on other machines with: ${flags.join(" ")}`);
+}
+
+/** Controllers that reject each other's requests would never form a quorum. */
+function checkNodesAuthorized(settings: ControllerSettings, principals: readonly string[]): void {
+  if (!hasAuthorizer(settings) || "listener.security.protocol.map" in settings) return;
+  if (settings["allow.everyone.if.no.acl.found"]?.toLowerCase() === "true") return;
+  const named = [...principals, ...(settings["super.users"] ?? "").split(";")];
+  if (named.some((each) => [ANONYMOUS, "User:*"].includes(each.trim()))) return;
+  throw new Error(
+    "The cluster uses an authorizer, which would reject the unauthenticated connections between " +
+      `the new controllers. Add --secure, or add ${ANONYMOUS} to their super.users with --set.`,
+  );
+}
+
+/** Resolves to whether the active controller has an authorizer. */
+export async function isAuthorizing(admin: PublicAdmin): Promise<boolean> {
+  try {
+    await admin.describeAcls();
+    return true;
+  } catch (error) {
+    if ((error as { code?: string }).code === "SECURITY_DISABLED") return false;
+    throw error;
+  }
+}
+
+/** Warns if a stopped controller's metadata has ACLs, and it is to start without an authorizer. */
+export async function warnOfUnenforcedAcls(site: SettingsSite, dataDir: string): Promise<void> {
+  if (hasAuthorizer(propertiesOf(site))) return;
+  try {
+    const { acls } = await readImage(site.services.runtime, dataDir);
+    if (acls.size > 0) site.io.err(`Warning: ${ACLS_NOT_ENFORCED}`);
+  } catch (error) {
+    // Apache Kafka may still be able to read the directory.
+    site.io.err(`Could not check whether the cluster has ACLs. ${messageOf(error)}`);
+  }
+}
