@@ -1,10 +1,11 @@
 import { messageOf, type Logger } from "@naru/runtime";
 import type { Findings } from "./checkers.ts";
 import { hiddenDamageLife } from "./hidden-damage-life.ts";
+import { MembershipWatch } from "./membership-watch.ts";
 import { nemesis, shuffledBrokers } from "./nemesis.ts";
 import { operator } from "./operator.ts";
 import { differingReplicas } from "./replica-logs.ts";
-import { CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
+import { BROKERS, CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 import { Commits } from "./workloads/commits.ts";
 import { Jobs } from "./workloads/jobs.ts";
 import { Numbers } from "./workloads/numbers.ts";
@@ -94,7 +95,11 @@ async function live(
     Record<"hasMoves" | "hasShareGroup", boolean>,
 ): Promise<Findings> {
   const { clock } = cluster.sim;
-  const [calm, over] = [new AbortController(), new AbortController()];
+  const [calm, over, settled] = [
+    new AbortController(),
+    new AbortController(),
+    new AbortController(),
+  ];
   const stage = { ...given, cluster, calm: calm.signal, over: over.signal };
   await cluster.startAll();
   const numbers = new Numbers(stage);
@@ -113,8 +118,14 @@ async function live(
       .createTopic({ numPartitions: PARTITIONS.length, replicationFactor: 3, ...topic });
   }
   for (const workload of workloads) await workload.prepare?.(kafka);
+  const membership = new MembershipWatch(cluster);
+  void membership.watch(settled.signal);
   const trouble = async (): Promise<void> => {
-    await nemesis(stage, { forMs: FAULTS_MS, acknowledgement: () => numbers.acknowledgement });
+    await nemesis(stage, {
+      forMs: FAULTS_MS,
+      acknowledgement: () => numbers.acknowledgement,
+      membership,
+    });
     calm.abort();
     clock.schedule(CALM_MS, () => over.abort());
   };
@@ -126,7 +137,12 @@ async function live(
   await cluster.startAll();
   await cluster.inSync(kafka, [...new Set([...topics.map(({ name }) => name), ...COMPARED])]);
   await clock.after(SETTLE_MS);
-  const findings: Findings = [];
+  // The cluster is healthy now, so every seed checks that silent connections fence no broker.
+  membership.mayFenceUntilMs = 0;
+  for (const name of BROKERS) cluster.sim.links.silence(name, CONTROLLER);
+  await clock.after(SETTLE_MS);
+  settled.abort();
+  const { findings } = membership;
   for (const workload of workloads) findings.push(...(await workload.check(kafka)));
   await kafka.close();
   findings.push(...(await differingReplicas(cluster, COMPARED)));

@@ -1,4 +1,5 @@
 import { decodeMetadataRecord } from "@naru/protocol/messages/metadata-records";
+import type { MetadataDelta } from "../../packages/broker/src/metadata/metadata-delta.ts";
 import {
   emptyImage,
   type MetadataImage,
@@ -12,7 +13,8 @@ export class ControllerImage {
   readonly #replay = new MetadataReplay(emptyImage);
   #replayedBytes = 0;
 
-  read(disk: SimulatedDisk): MetadataImage {
+  /** Calls `onDelta` for each batch since the last call. */
+  read(disk: SimulatedDisk, onDelta?: (delta: MetadataDelta) => void): MetadataImage {
     // No run is long enough for a second segment.
     const [bytes] = disk.syncedFiles("/data/__cluster_metadata-0", /\.log$/);
     for (;;) {
@@ -21,7 +23,9 @@ export class ControllerImage {
       this.#replayedBytes += batch.bytes;
       if (batch.controlTypes !== undefined) continue;
       const records = batch.values.map((value) => decodeMetadataRecord(value));
-      this.#replay.batch(records, { lastOffset: batch.nextOffset - 1, epoch: batch.epoch });
+      const end = { lastOffset: batch.nextOffset - 1, epoch: batch.epoch };
+      const delta = this.#replay.batch(records, end);
+      if (delta !== undefined) onDelta?.(delta);
     }
   }
 }

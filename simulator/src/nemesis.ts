@@ -7,6 +7,7 @@ import {
   restoreDirectory,
   shortenSegment,
 } from "./disk-damage.ts";
+import type { MembershipWatch } from "./membership-watch.ts";
 import { BROKERS, CONTROLLER, isDiskFull, type SimulatedCluster } from "./simulated-cluster.ts";
 import { CLIENTS, type Stage } from "./workloads/workload.ts";
 
@@ -40,6 +41,11 @@ const DAY_MS = 90_000_000;
 const CLEANING_MS = 25_000;
 /** Longer than a broker's session. */
 const FENCING_MS = 10_000;
+/** Long enough for the ISR to shrink, and for its next evaluation. */
+const REPLICATION_CUT_MS_MAX = 75_000;
+/** How long after its end a fault can still get a broker fenced. A hanging disk takes longest. */
+const AFTERMATH_MS = HANG_MS + FENCING_MS;
+const SYNCED_FILES = [/./, /\.log$/, /numbers.*\.log$/, /naru-journal$|__cluster_metadata/];
 const DAMAGED_LOGS = ["numbers-0", "numbers-1", "transfers-2", "prices-0", "__consumer_offsets-0"];
 
 type Faults = Readonly<Record<string, (harm: Harm) => void | Promise<void>>>;
@@ -65,8 +71,24 @@ const damages: Faults = {
   },
 };
 
+/** Every broker can still reach the controller, so none may be fenced. */
+const controllerSparingFaults: Faults = {
+  "connections go silent": ({ cluster, node }) => {
+    for (const other of NODES) cluster.sim.links.silence(other, node);
+  },
+  "replication path cut": async ({ cluster, random, brokers: [one, ...others] }) => {
+    cluster.sim.links.partition([one], others.slice(random.integer(2)));
+    await cluster.sim.clock.after(random.integer(REPLICATION_CUT_MS_MAX));
+  },
+};
+
 const faults: Faults = {
   ...damages,
+  ...controllerSparingFaults,
+  "failed sync, then a restart without a reboot": ({ cluster, random, node, undo }) => {
+    cluster.failNextSync(node, pick(random, SYNCED_FILES));
+    undo(() => cluster.kill(node));
+  },
   kill: ({ cluster, node }) => cluster.kill(node),
   "power cut": ({ cluster, node }) => cluster.losePower(node),
   "power cut of all": async ({ cluster, acknowledgement }) => {
@@ -159,10 +181,15 @@ async function damage(
   start(cluster, one);
 }
 
+interface NemesisOptions extends Pick<Harm, "acknowledgement"> {
+  readonly forMs: number;
+  readonly membership?: Pick<MembershipWatch, "mayFenceUntilMs">;
+}
+
 /** Does harm for a time, one or two faults at a time, and heals all in the end. */
 export async function nemesis(
   { cluster, tell, cancelsMoves, faults: chosen = /./ }: Stage,
-  { forMs, acknowledgement }: { readonly forMs: number } & Pick<Harm, "acknowledgement">,
+  { forMs, acknowledgement, membership = { mayFenceUntilMs: 0 } }: NemesisOptions,
 ): Promise<void> {
   const { clock, links } = cluster.sim;
   const random = cluster.sim.random.fork("nemesis");
@@ -187,6 +214,7 @@ export async function nemesis(
       const brokers = shuffledBrokers(random);
       const node = random.integer(NODES.length) === 0 ? CONTROLLER : brokers[0];
       tell(`${name}: ${node} (${brokers.join()})`);
+      if (!(name in controllerSparingFaults)) membership.mayFenceUntilMs = Infinity;
       await faults[name]!({ ...tools, brokers, node });
       await clock.after(random.integer(pick(random, FAULT_MS_MAX)));
     }
@@ -197,6 +225,10 @@ export async function nemesis(
       await clock.after(random.integer(1_000));
       start(cluster, name);
     }
+    membership.mayFenceUntilMs = Math.min(
+      membership.mayFenceUntilMs,
+      clock.monotonicMs() + AFTERMATH_MS,
+    );
     tell("healed");
   }
 }

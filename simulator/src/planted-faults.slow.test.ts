@@ -10,12 +10,17 @@ import { JournalFile } from "../../packages/broker/src/log/journal/journal-file.
 import { Log } from "../../packages/broker/src/log/log.ts";
 import { SavedRecords } from "../../packages/broker/src/log/saved-records.ts";
 import { LOST_DIRECTORY } from "../../packages/broker/src/metadata/partition-image.ts";
-import { InSyncReplicas } from "../../packages/broker/src/partition/in-sync-replicas.ts";
+import {
+  InSyncReplicas,
+  type FollowerFetch,
+} from "../../packages/broker/src/partition/in-sync-replicas.ts";
 import { Partition } from "../../packages/broker/src/partition/partition.ts";
 import { ReplicaFetchers } from "../../packages/broker/src/replication/replica-fetchers.ts";
 import { BrokerLifecycle } from "../../packages/broker/src/server/broker-lifecycle.ts";
 import { ClusterShareState } from "../../packages/broker/src/server/share/cluster-share-state.ts";
 import { SharePartitionState } from "../../packages/broker/src/share-partition/share-partition-state.ts";
+import { BrokerConnection } from "../../packages/connection/src/broker-connection.ts";
+import { SimulatedDiskFile } from "../../packages/runtime/src/simulated/simulated-disk-file.ts";
 import { clusterLife } from "./cluster-life.ts";
 
 const SEEDS = 300;
@@ -86,6 +91,49 @@ describe("a planted fault is found", () => {
       sync().catch(() => {});
     });
     await assertFound(context, LOSS, /slow disk|power cut/);
+  });
+
+  test("recovery does not write bytes that it can read", async (context) => {
+    plant(
+      context,
+      [SimulatedDiskFile.prototype, "writeAt"],
+      (file, writeAt) => (bytes, position) => {
+        const found = Buffer.alloc(bytes.length);
+        file.readAt(found, position);
+        if (!file.path.includes("numbers") || !found.equals(bytes)) writeAt(bytes, position);
+      },
+    );
+    await assertFound(context, LOSS, /failed sync/);
+  });
+
+  test("a follower rejoins the ISR on its last fetch", async (context) => {
+    const lastFetches = new WeakMap<InSyncReplicas, FollowerFetch[]>();
+    plant(context, [InSyncReplicas.prototype, "fetched"], (replicas, fetched) => (fetch, end) => {
+      const others = lastFetches
+        .get(replicas)
+        ?.filter((each) => each.replicaId !== fetch.replicaId);
+      lastFetches.set(replicas, [...(others ?? []), fetch]);
+      fetched(fetch, end);
+    });
+    plant(context, [InSyncReplicas.prototype, "change"], (replicas, change) => (view) => {
+      const { nowMs } = view;
+      for (const fetch of lastFetches.get(replicas) ?? []) {
+        if (!replicas.counts(fetch.replicaId))
+          replicas.fetched({ ...fetch, nowMs, receivedMs: nowMs }, fetch.offset);
+      }
+      return change(view);
+    });
+    await assertFound(context, /rejoin without a fetch/, /replication path/);
+  });
+
+  test("a heartbeat waits longer than the session lasts", async (context) => {
+    plant(
+      context,
+      [BrokerConnection.prototype, "request"],
+      (_, request) => (call, draft, options) =>
+        request(call, draft, call.api.name === "BrokerHeartbeat" ? { timeoutMs: 30_000 } : options),
+    );
+    await assertFound(context, /needless fencing/, /silent/);
   });
 
   test("a replica is let in by the offset of its earlier life", async (context) => {

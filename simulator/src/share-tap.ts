@@ -11,6 +11,7 @@ import {
   type ShareFetchResponse,
 } from "@naru/protocol/messages/share-fetch";
 import type { Clock, Network } from "@naru/runtime";
+import { frameSplitter } from "./frame-splitter.ts";
 import { nameOf, type Completion, type Delivery, type ShareHistory } from "./share-checkers.ts";
 
 const [ACCEPT, REJECT, RENEW] = [1, 3, 4];
@@ -177,16 +178,4 @@ class SessionTap {
       }
     }
   }
-}
-
-function frameSplitter(take: (frame: Buffer) => void): (chunks: readonly Uint8Array[]) => void {
-  let bytes = Buffer.alloc(0);
-  return (chunks) => {
-    bytes = Buffer.concat([bytes, ...chunks]);
-    while (bytes.length >= 4 && bytes.length >= 4 + bytes.readInt32BE(0)) {
-      const end = 4 + bytes.readInt32BE(0);
-      take(bytes.subarray(4, end));
-      bytes = bytes.subarray(end);
-    }
-  };
 }

@@ -9,6 +9,7 @@ import {
 } from "@naru/runtime/simulated";
 import type { MetadataImage } from "../../packages/broker/src/metadata/metadata-image.ts";
 import { ControllerImage } from "./controller-image.ts";
+import { tapFetches } from "./fetch-tap.ts";
 
 type Config = Readonly<Record<string, string | number | boolean>>;
 
@@ -62,6 +63,9 @@ export class SimulatedCluster {
   readonly #running = new Map<string, Promise<Broker | Controller>>();
   readonly #stopped = new WeakSet<Promise<Broker | Controller>>();
   readonly #image = new ControllerImage();
+  readonly #lastFetchesMs = new Map<string, number>();
+  /** The disks on which `failNextSync` has failed a sync. */
+  readonly #failedDisks = new WeakSet<SimulatedDisk>();
   /** The broker that was damaged last, and its broker epoch at that time. */
   #damaged: { readonly id: number; readonly epoch: number } | undefined;
   /** Programs that ended without a fault of the simulation. */
@@ -111,6 +115,7 @@ export class SimulatedCluster {
       // What a machine that is off still does is nobody's concern.
       if (this.#running.get(name) !== running) return;
       this.#running.delete(name);
+      if (this.#failedDisks.has(this.disk(name))) return;
       // A start and a clean stop must write. On a full disk they fail, and the broker says so.
       if (isDiskFull(error) && (!hasStarted || this.#stopped.has(running))) return;
       this.failures.push(`${name} has ended by itself: ${String(error)}`);
@@ -129,6 +134,21 @@ export class SimulatedCluster {
   /** As `kill -9`: the disk keeps what was written. */
   kill(name: string): void {
     this.#ended(name, this.machine(name).kill());
+  }
+
+  /** Fails the next sync of a matching file, which stops the node. A kill cancels this. */
+  failNextSync(name: string, files: RegExp): void {
+    const disk = this.disk(name);
+    disk.failAt(({ kind, path }) => {
+      if (kind !== "sync" || !files.test(path) || this.#failedDisks.has(disk)) return false;
+      this.#failedDisks.add(disk);
+      return true;
+    }, "EIO");
+  }
+
+  /** Returns when a Fetch request of a follower last arrived at a leader, or -1. */
+  lastFetchMs({ leaderId, followerId }: Record<"leaderId" | "followerId", number>): number {
+    return this.#lastFetchesMs.get(`b${leaderId} ${followerId}`) ?? -1;
   }
 
   /** The program is killed, and its machine gets an empty disk. */
@@ -213,8 +233,13 @@ export class SimulatedCluster {
   }
 
   #startBroker(name: string): Promise<Broker> {
+    const { clock, crypto, disk, random, workers, network } = this.machine(name);
+    const tapped = tapFetches(network, (followerId) => {
+      this.#lastFetchesMs.set(`${name} ${followerId}`, this.sim.clock.monotonicMs());
+    });
     return startBroker({
       ...this.#placed(name, 9092),
+      runtime: { clock, crypto, disk, random, workers, network: tapped },
       config: {
         ...BROKER_CONFIG,
         "node.id": Number(name.slice(1)),

@@ -36,6 +36,7 @@ export class SimulatedNetwork {
   readonly #listeners = new Map<string, { readonly port: number; readonly accept: Accept }>();
   readonly #connections = new Set<SimulatedConnection>();
   readonly #blocked = new Set<string>();
+  readonly #silent = new WeakSet<SimulatedConnection>();
   /** Machines whose program is paused: connections are accepted, and nothing is read. */
   readonly #paused = new Set<string>();
   readonly #unplugged = new Set<string>();
@@ -99,6 +100,18 @@ export class SimulatedNetwork {
   cut(a: string, b: string): void {
     for (const connection of this.#connections) {
       if (connection.localHost === a && connection.remoteHost === b) connection.cut();
+    }
+  }
+
+  /**
+   * Permanently drops all packets of the open connections between two machines, like a firewall
+   * that has lost its state. Neither end sees a reset, and new connections work.
+   */
+  silence(a: string, b: string): void {
+    this.#options.trace?.note(`net silence ${a} ${b}`);
+    for (const connection of this.#connections) {
+      const used = link(connection.localHost, connection.remoteHost);
+      if (used === link(a, b) || used === link(b, a)) this.#silent.add(connection);
     }
   }
 
@@ -201,14 +214,17 @@ export class SimulatedNetwork {
   }
 
   #end(local: Address, remote: Address): SimulatedConnection {
-    const connection = new SimulatedConnection({
+    const connection: SimulatedConnection = new SimulatedConnection({
       clock: this.#options.clock,
       random: this.#options.random.fork(`${local.host}:${local.port}>${remote.port}`),
       trace: this.#options.trace,
       latencyMsMax: this.#options.latencyMsMax,
       local,
       remote,
-      isBlocked: () => this.#isBlocked(local.host, remote.host) || this.#paused.has(remote.host),
+      isBlocked: () =>
+        this.#isBlocked(local.host, remote.host) ||
+        this.#paused.has(remote.host) ||
+        this.#silent.has(connection),
       forget: (closed) => this.#connections.delete(closed),
     });
     this.#connections.add(connection);
