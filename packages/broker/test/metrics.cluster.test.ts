@@ -217,6 +217,7 @@ test("a broker without a controller stays ready, and reports the age of its last
     return (await scrape(broker.metricsUrl!)).get("naru_controller_heartbeat_age_seconds")!;
   };
   try {
+    assert.ok((await ageAfter(5_000)) < 3);
     await sim.run(controller.close());
     assert.ok((await ageAfter(60_000)) >= 60);
     await assertMetrics(broker, { naru_ready: 1 });

@@ -96,7 +96,13 @@ export class IndexFile {
     if (memory === undefined) return;
     const file = this.#open();
     if (file.bytes > 0) file.truncate(0);
-    if (this.#count > 0) file.append([memory.subarray(0, this.#count * this.#entryBytes)]);
+    try {
+      if (this.#count > 0) file.append([memory.subarray(0, this.bytes)]);
+    } catch (error) {
+      // Part of a time index would pass for a whole one, and make the segment expire early.
+      file.truncate(0);
+      throw error;
+    }
     this.#memory = undefined;
   }
 
