@@ -68,3 +68,29 @@ ordersTest(
     await rig.cluster.inSync(rig.kafka, ["orders"]);
   },
 );
+
+ordersTest("a slow disk does not delay a broker's reconnection", {}, async (rig) => {
+  rig.cluster.sim.links.silence("b3", CONTROLLER);
+  rig.cluster.disk("b3").slowBy(12_000);
+  await rig.stop("b2");
+  await rig.wait(30_000);
+  assert.deepEqual(rig.logged(/Fencing broker 3/), []);
+});
+
+ordersTest("heartbeats that time out at a slow controller still count", {}, async (rig) => {
+  rig.cluster.disk(CONTROLLER).slowBy(12_000);
+  await rig.kafka.admin().createTopic({ name: "slow" });
+  await rig.wait();
+  assert.notDeepEqual(rig.logged(/BrokerHeartbeat timed out/), []);
+  assert.deepEqual(rig.logged(/Fencing/), []);
+});
+
+ordersTest("a controller that was paused fences no broker", {}, async (rig) => {
+  for (const pauseMs of [5_000, 8_500, 12_000, 40_000]) {
+    rig.cluster.machine(CONTROLLER).pause();
+    await rig.wait(pauseMs);
+    rig.cluster.machine(CONTROLLER).resume();
+    await rig.wait();
+  }
+  assert.deepEqual(rig.logged(/Fencing/), []);
+});

@@ -65,6 +65,13 @@ export class BrokerSessions {
     session.metadataOffset = metadataOffset;
   }
 
+  /** Extends the sessions by a time in which this process could not receive heartbeats. */
+  paused({ fromMs, toMs }: { readonly fromMs: number; readonly toMs: number }): void {
+    for (const session of this.#sessions.values()) {
+      session.lastContactMs = Math.min(toMs, session.lastContactMs + Math.max(0, toMs - fromMs));
+    }
+  }
+
   /** The connection of its heartbeats has ended. */
   lost(id: number): void {
     const session = this.#sessions.get(id);

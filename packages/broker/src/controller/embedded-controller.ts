@@ -39,6 +39,8 @@ export interface EmbeddedControllerOptions {
 
 /** The time between checks whether a snapshot is due. */
 const SNAPSHOT_CHECK_MS = 60_000;
+/** A check that runs late reveals a pause of this process, so checks must be frequent. */
+const CHECKS_PER_SESSION = 4;
 const FULL_DISK_RETRY_MS = 1_000;
 
 /**
@@ -206,16 +208,19 @@ export class EmbeddedController implements ControllerChannel {
     }
   }
 
-  /** One timer for all sessions, due when the first of them may expire. */
+  /** One timer for all sessions, due at the latest when the first of them may expire. */
   #armExpiry(delayMsMin = 0): void {
     if (this.#expiryTimer !== undefined || this.#isClosed) return;
     const { clock } = this.#options.runtime;
     const atMs = this.#sessions.nextExpiryMs(this.#commits.workingImage);
     if (atMs === undefined) return;
+    const nowMs = clock.monotonicMs();
+    const checkMs = Math.min(atMs - nowMs, this.#config.sessionTimeoutMs / CHECKS_PER_SESSION);
     // A session has not expired yet in its last millisecond.
-    const delayMs = Math.max(delayMsMin, atMs - clock.monotonicMs()) + 1;
+    const delayMs = Math.max(delayMsMin, checkMs) + 1;
     this.#expiryTimer = scheduleExpiry(clock, delayMs, () => {
       this.#expiryTimer = undefined;
+      this.#sessions.paused({ fromMs: nowMs + delayMs, toMs: clock.monotonicMs() });
       if (!this.#isClosed) this.#fenceExpired();
     });
   }

@@ -260,12 +260,13 @@ export class FollowedMetadata {
     if (snapshotId.endOffset > this.#applied.offset)
       await this.#loadSnapshot(snapshotId, connection);
     else if (records !== null && !this.#append(records)) return this.#diverged();
-    await this.#commitTo(answer.highWatermark);
     this.#isChecked = true;
     this.#hasToldOutdated = false;
     this.#check?.resolve();
     this.#check = undefined;
     this.#options.address.answers(connection.address);
+    // This comes last, because heartbeats wait for the check and must not wait for the disk.
+    await this.#commitTo(answer.highWatermark);
   }
 
   #redirect({ errorCode, currentLeader }: PartitionAnswer, { nodeEndpoints }: FetchResponse): void {
