@@ -76,7 +76,8 @@ export class ProtobufCompatibility {
       ...reader.field
         .filter(({ number }) => !written.has(number))
         .flatMap((field) => under(field.name, required(field, "REQUIRED_FIELD_ADDED"))),
-      ...oneofProblems(reader, writer),
+      ...removedFromOneofs(reader, writer),
+      ...movedIntoOneofs(reader, writer),
     ];
   }
 
@@ -110,36 +111,46 @@ export class ProtobufCompatibility {
   }
 }
 
-function oneofProblems(reader: DescriptorProto, writer: DescriptorProto): Problems {
-  const written = byNumber(writer);
-  const writerOneofs = groupBy(writer.field, (field) => oneofOf(writer, field));
-  return [...groupBy(reader.field, (field) => oneofOf(reader, field))].flatMap(([name, fields]) => {
-    if (name === undefined) return [];
-    const numbers = new Set(fields.map(({ number }) => number));
-    const removed = writerOneofs.get(name)?.find(({ number }) => !numbers.has(number));
-    if (removed !== undefined)
-      return under(
+/** A field may leave its oneof, and a whole oneof may be removed, but not a part of one. */
+function removedFromOneofs(reader: DescriptorProto, writer: DescriptorProto): Problems {
+  const [read, readerOneofs] = [byNumber(reader), oneofsOf(reader)];
+  return [...oneofsOf(writer)].flatMap(([name, fields]) => {
+    const removed = fields.filter(({ number }) => !read.has(number));
+    if (removed.length === fields.length && !readerOneofs.has(name)) return [];
+    return removed.flatMap((field) =>
+      under(
         name,
         problem(
           "ONEOF_FIELD_REMOVED",
-          `Only the writer has '${removed.name}' in this oneof. Keep the field in the oneof.`,
+          `Only the writer has the field '${field.name}' of this oneof. Keep the field.`,
         ),
-      );
-    // The writer can set two of the fields at once unless they all come from one oneof.
-    const origins = new Set(
-      fields
-        .flatMap(({ number }) => written.get(number) ?? [])
-        .map((field) => oneofOf(writer, field) ?? field),
+      ),
     );
-    if (origins.size < 2) return [];
+  });
+}
+
+/** The writer can set two fields of a reader's oneof at once, unless they come from one oneof. */
+function movedIntoOneofs(reader: DescriptorProto, writer: DescriptorProto): Problems {
+  const written = byNumber(writer);
+  return [...oneofsOf(reader)].flatMap(([name, fields]) => {
+    const origins = fields
+      .flatMap(({ number }) => written.get(number) ?? [])
+      .map((field) => oneofOf(writer, field) ?? field);
+    if (new Set(origins).size < 2) return [];
+    const movedCount = origins.filter((origin) => typeof origin !== "string").length;
     return under(
       name,
       problem(
-        writerOneofs.has(name) ? "FIELD_MOVED_TO_EXISTING_ONEOF" : "MULTIPLE_FIELDS_MOVED_TO_ONEOF",
+        movedCount > 1 ? "MULTIPLE_FIELDS_MOVED_TO_ONEOF" : "FIELD_MOVED_TO_EXISTING_ONEOF",
         "The writer can set several fields of the reader's oneof at once. Use new field numbers in the oneof.",
       ),
     );
   });
+}
+
+function oneofsOf(message: DescriptorProto): Map<string, Field[]> {
+  const members = message.field.filter((field) => oneofOf(message, field) !== undefined);
+  return groupBy(members, (field) => oneofOf(message, field)!);
 }
 
 function byNumber(message: DescriptorProto): Map<number, Field> {

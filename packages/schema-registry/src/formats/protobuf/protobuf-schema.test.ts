@@ -84,6 +84,12 @@ test("fields are compared by number and wire encoding", () => {
       "FIELD_MOVED_TO_EXISTING_ONEOF",
     ],
     ["oneof o { N a = 1; }", "oneof o { N a = 1; N b = 2; }", "ONEOF_FIELD_REMOVED"],
+    ["oneof renamed { N a = 1; }", "oneof o { N a = 1; N b = 2; }", "ONEOF_FIELD_REMOVED"],
+    ["N a = 1;", "oneof o { N a = 1; N b = 2; }", "ONEOF_FIELD_REMOVED"],
+    ["oneof o { N b = 2; }", "oneof o { N a = 1; }", "ONEOF_FIELD_REMOVED"],
+    ["oneof o { N a = 1; } N b = 2;", "oneof o { N a = 1; N b = 2; }", ""],
+    ["oneof o { N a = 1; } oneof p { N b = 2; }", "oneof o { N a = 1; N b = 2; }", ""],
+    ["", "oneof o { N a = 1; N b = 2; }", ""],
   ] as const)
     assert.equal(kinds(message(reader), message(writer)), expected, reader);
   assert.equal(kinds(parse("package a;"), parse("package b;")), "PACKAGE_CHANGED");
