@@ -1,18 +1,67 @@
 import { createHash } from "node:crypto";
 import { parseJson, printJson } from "../formats/exact-json.ts";
-import type { SchemaContent } from "../store/schema-records.ts";
+import { isObject, type SchemaContent } from "../store/schema-records.ts";
 
-/** Returns the MD5 of a schema's text, references, metadata and rule set as a UUID. */
-export function schemaGuid({ schema, references = [], metadata, ruleSet }: SchemaContent): string {
+/** Returns Confluent's GUID: the MD5 of a schema's text, references, metadata and rule set. */
+export function schemaGuid(content: SchemaContent): string {
+  const { metadata, ruleSet } = content;
+  return guidOf(content, [metadata && metadataText(metadata), ruleSet && ruleSetText(ruleSet)]);
+}
+
+/** Returns the GUID that earlier releases issued, if it differs. Record headers may contain it. */
+export function legacyGuid(content: SchemaContent): string | undefined {
+  const parts = [content.metadata, content.ruleSet].map((part) => part && sortedJson(part));
+  return parts.some(Boolean) ? guidOf(content, parts) : undefined;
+}
+
+function guidOf(
+  { schema, references = [] }: SchemaContent,
+  parts: readonly (string | undefined)[],
+): string {
   const hash = createHash("md5").update(schema);
   const int32 = Buffer.alloc(4);
   for (const { name, subject, version } of references) {
     int32.writeInt32BE(version);
     hash.update(name).update(subject).update(int32);
   }
-  for (const part of [metadata, ruleSet])
-    if (part !== undefined) hash.update(`\x01${sortedJson(part)}`);
+  for (const part of parts) if (part !== undefined) hash.update(`\x01${part}`);
   return uuidOf(hash.digest());
+}
+
+function metadataText(metadata: object): string {
+  const { tags, properties, sensitive } = metadata as Record<string, unknown>;
+  return concatenated(tags, properties, sensitive);
+}
+
+function ruleSetText(ruleSet: object): string {
+  const { migrationRules, domainRules, encodingRules, enableAt } = ruleSet as Record<
+    string,
+    unknown
+  >;
+  const rules = [migrationRules, domainRules, encodingRules].flat().filter(isObject);
+  return rules.map(ruleText).join("") + concatenated(enableAt);
+}
+
+function ruleText(rule: Record<string, unknown>): string {
+  const { name, doc, kind, mode, type, tags, params, expr, onSuccess, onFailure, disabled } = rule;
+  return (
+    concatenated(name, doc, kind ?? "TRANSFORM", mode ?? "WRITEREAD", type, tags, params) +
+    concatenated(expr, onSuccess, onFailure, disabled === true ? "\x01" : "")
+  );
+}
+
+/** Joins values without separators. An array is a sorted set, and an object a sorted map. */
+function concatenated(...values: unknown[]): string {
+  const textOf = (value: unknown): unknown => {
+    if (Array.isArray(value))
+      return [...new Set(value.map((item) => concatenated(item)))].sort().join("");
+    if (!isObject(value)) return value;
+    return Object.keys(value)
+      .sort()
+      .map((key) => concatenated(key, value[key]))
+      .join("");
+  };
+  return values.map(textOf).join("");
 }
 
 /** Formats 16 bytes as a UUID. */

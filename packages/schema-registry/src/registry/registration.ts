@@ -136,7 +136,9 @@ function storing(state: RegistryState, added: StoredVersion): Change<StoredVersi
       "NOT_PERMITTED",
       `Ids and versions cannot exceed ${INT32_MAX}. Use IMPORT mode to choose unused ones.`,
     );
-  const record = versionRecord(added);
+  // Earlier releases compute another guid for metadata and rules, but they honor a stored one.
+  const md5 = Buffer.from(added.guid.replaceAll("-", ""), "hex").toString("base64");
+  const record = versionRecord(added.metadata || added.ruleSet ? { ...added, md5 } : added);
   if (Buffer.byteLength(record.value!) > SCHEMA_BYTES_MAX) rejectTooLarge();
   const superseded = state
     .versions(added.subject)

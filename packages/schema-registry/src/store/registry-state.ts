@@ -1,5 +1,5 @@
 import { schemaTypes } from "../formats/parse-schema.ts";
-import { schemaGuid, uuidOf } from "../node/schema-guid.ts";
+import { legacyGuid, schemaGuid, uuidOf } from "../node/schema-guid.ts";
 import {
   MAX_ID_SUBJECT,
   maxIdRecord,
@@ -28,7 +28,7 @@ export class RegistryState {
   /** Configurations and modes by subject. The global one has the key undefined. */
   readonly configs = new Map<string | undefined, SubjectConfig>();
   readonly modes = new Map<string | undefined, { readonly mode?: string }>();
-  /** The highest id ever assigned, including deleted schemas and aborted writes. */
+  /** The highest id ever assigned, including deleted schemas, skipped records and aborted writes. */
   maxId = 0;
   /** Increases with every change. */
   revision = 0;
@@ -64,10 +64,12 @@ export class RegistryState {
 
   /** Applies a committed record. Throws if the record is malformed or not supported. */
   replay(record: SchemaRecord): void {
+    const value = record.value === null ? undefined : parseObject(record.value);
+    // Topics contain data with this id even if the record is skipped.
+    this.#raiseMaxId(value?.["id"]);
     const key: RecordKey = parseObject(record.key);
     const { keytype, subject } = key;
     if (subject?.startsWith(":.")) throw new Error("schema contexts are not supported");
-    const value = record.value === null ? undefined : parseObject(record.value);
     this.revision += 1;
     this.#abortedKeys.delete(record.key);
     if (keytype === "SCHEMA") this.#replayVersion(key as Required<RecordKey>, value);
@@ -123,7 +125,6 @@ export class RegistryState {
       subject,
       version,
     } as SchemaVersion;
-    this.#raiseMaxId(read.id);
     const isValid =
       [subject, read.schema].every((text) => typeof text === "string") &&
       [version, read.id].every(Number.isInteger);
@@ -164,7 +165,7 @@ export class RegistryState {
     this.#remove(stored);
     const versions = this.#subjects.get(stored.subject) ?? new Map<number, StoredVersion>();
     this.#subjects.set(stored.subject, versions.set(stored.version, stored));
-    for (const key of [stored.id, stored.guid])
+    for (const key of identifiersOf(stored))
       this.#holders.set(key, (this.#holders.get(key) ?? new Set<StoredVersion>()).add(stored));
   }
 
@@ -174,10 +175,14 @@ export class RegistryState {
     const versions = this.#subjects.get(stored.subject)!;
     versions.delete(stored.version);
     if (versions.size === 0) this.#subjects.delete(stored.subject);
-    for (const key of [stored.id, stored.guid]) {
+    for (const key of identifiersOf(stored)) {
       const holders = this.#holders.get(key)!;
       holders.delete(stored);
       if (holders.size === 0) this.#holders.delete(key);
     }
   }
+}
+
+function identifiersOf(stored: StoredVersion): Set<number | string> {
+  return new Set([stored.id, stored.guid, legacyGuid(stored) ?? stored.guid]);
 }

@@ -35,7 +35,7 @@ export interface SchemaVersion extends SchemaContent {
   readonly version: number;
   readonly id: number;
   readonly deleted: boolean;
-  /** The guid in base64, if the registry that wrote the record stored it. */
+  /** The guid in base64. Without it, the guid is computed from the content. */
   readonly md5?: string | undefined;
 }
 

@@ -138,6 +138,26 @@ registryTest("instances that fence each other complete every write", async (r, c
   await r.expect("GET /subjects/s/versions/latest", { version: 20 });
 });
 
+registryTest("the ids of skipped records are not reused", async (r) => {
+  const skipped = [
+    stored(":.prod:a", 10),
+    { ...stored("b", 20), key: "not JSON" },
+    { ...stored("c", 30), value: '{"id":30,"schemaType":"XML","schema":"<c/>"}' },
+  ];
+  for (const [index, each] of skipped.entries()) {
+    const id = 10 * (index + 1);
+    await r.kafka.producer().send({ ...each, topic });
+    await r.expect(`POST /subjects/s${id}/versions`, { id: id + 1 }, record(`R${id}`));
+    await r.rejects(`GET /schemas/ids/${id}`, 40403);
+  }
+});
+
+registryTest("a GUID that earlier releases would not compute is stored", async (r) => {
+  const { guid } = await r.send(REGISTER, { schema: '"int"', metadata: {} });
+  const { md5 } = JSON.parse((await readUncommitted(r.kafka))[0]!.value!) as { md5: string };
+  assert.equal(Buffer.from(md5, "base64").toString("hex"), String(guid).replaceAll("-", ""));
+});
+
 registryTest("an instance stops writing if its topic is recreated", async (r, cluster) => {
   await r.expect(REGISTER, {}, record("R", "a"));
   await r.kafka.admin().deleteTopic(topic);
