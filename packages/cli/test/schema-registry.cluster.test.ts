@@ -49,6 +49,12 @@ test("naru schema manages the schemas of naru start --schema-registry", async ()
   assert.match(await schema("register x/a a.proto"), /version 1 of x\/a, with ID 1/);
   assert.match(await schema("register b b.proto --reference a.proto=x/a"), /ID 2/);
   assert.match(await schema("check b a.proto", 1), /not compatible.*MESSAGE_REMOVED at \/B/s);
+  assert.match(await schema("check x/a a.proto --require-subject"), /is compatible with x\/a/);
+  assert.match(await schema("check typo a.proto"), /^Subject typo does not exist/);
+  assert.match(
+    await schema("check typo a.proto --require-subject --json", 1),
+    /"subjectExists":false/,
+  );
   assert.equal(await schema("get x/a"), 'syntax = "proto2";\n\nmessage A {}\n');
   assert.equal(await schema("delete b"), "Soft-deleted version 1 of b.\n");
   assert.match(await schema("list"), /^SUBJECT.*\nx\/a +1 +1 +PROTOBUF\n$/);
@@ -64,20 +70,20 @@ test("a signal stops a registry that is waiting for Kafka", async () => {
   assert.equal((await child.exited).code, 0);
 });
 
-test("with --secure, every user can read and only the topic's writers can write", async () => {
+test("with --secure, every user can read and changes require ACLs", async () => {
   const ports = [await freePort(), await freePort(), await freePort()];
   const listeners = ["SASL_SSL", "INTERNAL", "CONTROLLER"]
     .map((name, index) => `${name}://127.0.0.1:${ports[index]}`)
     .join();
   await using registry = await serve(
-    `start --secure --memory --port ${ports[0]} --schema-registry-port 0 ` +
+    `start --secure --memory --port ${ports[0]} --schema-registry-port 0 --subject-acls ` +
       `--set listeners=${listeners} --set advertised.listeners=${listeners}`,
   );
   const admin = "--command-config naru-secure/admin.properties";
   write("a.avsc", '"int"');
   write("password", "a-long-test-password");
   await naru(`schema register a a.avsc --schema-registry ${registry.url} ${admin}`);
-  for (const user of ["reader", "writer"])
+  for (const user of ["reader", "writer", "shop"])
     await naru(`user create ${user} --password-file password ${admin}`);
   await naru(`acl allow writer --produce _schemas ${admin}`);
   await using standalone = await serve(
@@ -93,6 +99,30 @@ test("with --secure, every user can read and only the topic's writers can write"
     await assert.rejects(as("reader").request("DELETE", "/config"), { status: 403 });
     await as("writer").request("DELETE", "/config");
   }
+
+  await naru(`acl allow shop --produce orders --produce shop/* ${admin}`);
+  const asShop = ({ url }: { url: string }): RestClient =>
+    new RestClient({ url, ssl, basicAuthUserInfo: "shop:a-long-test-password" });
+  const register = (subject: string, server = registry): Promise<unknown> =>
+    asShop(server).request("POST", `/subjects/${subject}/versions`, { schema: '"long"' });
+  await assert.rejects(register("orders-value", standalone), /read-only access/);
+  for (const subject of ["orders-key", "orders-value", "shop%2Fmoney.proto"])
+    await register(subject);
+  for (const subject of ["a", "orders-eu-value"])
+    await assert.rejects(register(subject), { status: 403 });
+  for (const [operation, request] of Object.entries({
+    ALTER_CONFIGS: () => asShop(registry).request("PUT", "/config/orders-value", {}),
+    DELETE: () => asShop(registry).request("DELETE", "/subjects/orders-value"),
+  })) {
+    await assert.rejects(request(), { status: 403 });
+    await naru(`acl allow shop --operation ${operation} --topic orders ${admin}`);
+    await request();
+  }
+});
+
+test("--subject-acls is rejected without authentication", async () => {
+  assert.match(await naru("schema-registry --subject-acls", 1), /requires --authenticate/);
+  assert.match(await naru("start --memory --port 0 --subject-acls", 1), /requires --secure/);
 });
 
 test("the registry of naru start logs in the format of --log-format", async () => {

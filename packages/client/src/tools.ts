@@ -23,6 +23,7 @@ export { listGroupsCall } from "./admin/groups/list-groups.ts";
 export { listOffsetsCall } from "./admin/offsets.ts";
 export { fetchBatchesCall } from "./admin/partitions/fetch-batches.ts";
 export type { FetchedBatches } from "./admin/partitions/fetch-batches.ts";
+export { authorizedTopicOperations } from "./admin/topics/describe-topics.ts";
 export { kafkaOptionsOf } from "./config/kafka-options-of.ts";
 export { Admin as PublicAdmin } from "./admin/admin.ts";
 export { clientConfigs } from "./options/client-configs.ts";

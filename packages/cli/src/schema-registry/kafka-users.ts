@@ -1,6 +1,8 @@
 import { createHmac, randomBytes } from "node:crypto";
-import { Kafka, type KafkaOptions } from "@naru/client";
+import { Kafka, type AclOperation, type KafkaOptions } from "@naru/client";
+import { authorizedTopicOperations, clusterBehind } from "@naru/client/tools";
 import { silentLogger, type Runtime } from "@naru/runtime";
+import type { SubjectChange } from "@naru/schema-registry";
 
 /** A changed password or ACL takes effect within this time. */
 const CACHE_MS = 10_000;
@@ -8,13 +10,27 @@ const CACHED_MAX = 1_000;
 const CONCURRENT_LOGINS = 8;
 const LOGIN_TIMEOUT_MS = 10_000;
 
-type Access = "read" | "write" | undefined;
+/** The ACL that each change requires on the subject's topic. */
+const requiredOperations = {
+  register: "write",
+  delete: "delete",
+  configure: "alterConfigs",
+} as const satisfies Record<SubjectChange["operation"], AclOperation>;
+
+type Access = "read" | "write" | ((change: SubjectChange) => Promise<boolean>) | undefined;
+
+interface Credentials {
+  readonly username: string;
+  readonly password: string;
+}
 
 interface KafkaUsersOptions {
   /** Client options for a SASL listener. */
   readonly client: KafkaOptions;
   readonly mechanism: "PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512";
   readonly topic: string;
+  /** Also authorizes changes to a subject with the ACLs of the subject's topic. */
+  readonly subjectAcls: boolean;
   readonly runtime: Runtime;
 }
 
@@ -45,10 +61,26 @@ export function kafkaUsers(
   };
 }
 
-async function accessOf(
+async function accessOf(options: KafkaUsersOptions, credentials: Credentials): Promise<Access> {
+  const operations = await operationsOf(options, credentials);
+  if (operations === undefined) return undefined;
+  if (operations.includes("write")) return "write";
+  if (!options.subjectAcls) return "read";
+  // Each check opens a connection, so a user's checks run one at a time.
+  let previous: Promise<unknown> = Promise.resolve();
+  return async ({ operation, subject }) => {
+    const topic = subject.replace(/(?<=.)-(key|value)$/, "");
+    const granted = previous.then(() => operationsOf({ ...options, topic }, credentials));
+    previous = granted.catch(() => undefined);
+    return (await granted)?.includes(requiredOperations[operation]) ?? false;
+  };
+}
+
+/** Returns a user's authorized operations on a topic, or undefined if the credentials are wrong. */
+async function operationsOf(
   { client, mechanism, topic, runtime }: KafkaUsersOptions,
-  credentials: { username: string; password: string },
-): Promise<Access> {
+  credentials: Credentials,
+): Promise<readonly string[] | undefined> {
   const kafka = new Kafka({
     ...client,
     runtime,
@@ -56,14 +88,12 @@ async function accessOf(
     sasl: { mechanism, ...credentials },
   });
   try {
-    const { authorizedOperations } = await kafka
-      .admin()
-      .describeTopic(topic, { includeAuthorizedOperations: true, timeoutMs: LOGIN_TIMEOUT_MS });
-    return authorizedOperations?.includes("write") ? "write" : "read";
+    const cluster = clusterBehind(kafka);
+    return await cluster.withRetries("Metadata", () => authorizedTopicOperations(cluster, topic), {
+      timeoutMs: LOGIN_TIMEOUT_MS,
+    });
   } catch (error) {
-    const { code } = error as { code?: string };
-    if (code === "TOPIC_AUTHORIZATION_FAILED") return "read";
-    if (code === "SASL_AUTHENTICATION_FAILED") return undefined;
+    if ((error as { code?: string }).code === "SASL_AUTHENTICATION_FAILED") return undefined;
     throw error;
   } finally {
     await kafka.close();

@@ -14,12 +14,19 @@ async function serve({
   tls,
   logPort,
   publicHost,
+  subjectAcls,
   port = REGISTRY_PORT,
 }: RegistryThreadData): Promise<void> {
   const runtime = nodeRuntime();
   const accessOf =
     users &&
-    kafkaUsers({ client: users, mechanism: "SCRAM-SHA-512", topic: SCHEMAS_TOPIC, runtime });
+    kafkaUsers({
+      client: users,
+      mechanism: "SCRAM-SHA-512",
+      topic: SCHEMAS_TOPIC,
+      subjectAcls,
+      runtime,
+    });
   // The console reads schemas with a password that exists only in this process.
   const consolePassword = randomUUID();
   const isConsole = (password: string): boolean =>

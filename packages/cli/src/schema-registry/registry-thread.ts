@@ -20,6 +20,7 @@ export interface RegistryThreadData extends ConsoleClients {
   readonly port: number | undefined;
   /** The advertised host name. Without one, the registry listens on localhost. */
   readonly publicHost: string | undefined;
+  readonly subjectAcls: boolean;
   readonly tls: TlsOptions | undefined;
   /** Receives `[level, message]`, so that --log-level and --log-format apply to the registry. */
   readonly logPort: MessagePort;
@@ -54,6 +55,7 @@ export async function withRegistry(
     tls,
     logPort: logPortOf(componentLogger(io.logger, "schema-registry")),
     port: options.schemaRegistryPort,
+    subjectAcls: options.subjectAcls,
     publicHost: options.host[0],
   };
   const thread = new Worker(

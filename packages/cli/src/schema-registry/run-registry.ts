@@ -14,10 +14,12 @@ export async function runRegistry(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const { host, port, topic, insecureListen, tlsCert, tlsKey } = options;
+  const { host, port, topic, insecureListen, tlsCert, tlsKey, subjectAcls } = options;
   const { runtime, readText, stop } = services;
   if (tlsKey !== undefined && tlsCert === undefined)
     throw new Error("--tls-key requires --tls-cert.");
+  if (subjectAcls && !options.authenticate)
+    throw new Error("--subject-acls requires --authenticate.");
   const { settings, notes } = await settingsIn(options.commandConfig, services);
   for (const note of notes) io.err(note);
   const client = {
@@ -42,7 +44,7 @@ export async function runRegistry(
         ? undefined
         : { cert: await readText(tlsCert), key: await readText(tlsKey ?? tlsCert) },
     authenticate: options.authenticate
-      ? kafkaUsers({ client, mechanism: mechanismOf(settings), topic, runtime })
+      ? kafkaUsers({ client, mechanism: mechanismOf(settings), topic, subjectAcls, runtime })
       : undefined,
   });
   notice.cancel();

@@ -1,10 +1,16 @@
 import { extname } from "node:path";
-import { RestClient, subjectPath, type SchemaVersion } from "@naru/schema-registry/tools";
+import {
+  RestClient,
+  subjectPath,
+  type SchemaRegistryError,
+  type SchemaVersion,
+} from "@naru/schema-registry/tools";
 import { printText, type Io } from "../io.ts";
 import { settingsIn, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import { registryConnection } from "./registry-connection.ts";
 import type {
+  CheckOptions,
   DeleteOptions,
   GetOptions,
   ListOptions,
@@ -12,6 +18,7 @@ import type {
 } from "./schema-options.ts";
 
 const CONCURRENT_REQUESTS_MAX = 16;
+const SUBJECT_NOT_FOUND = 40401;
 const typesByExtension: Readonly<Record<string, string>> = {
   ".avsc": "avro",
   ".json": "json",
@@ -93,7 +100,7 @@ export async function registerSchema(
 
 /** Runs `schema check`. */
 export async function checkSchema(
-  options: SchemaFileOptions,
+  options: CheckOptions,
   services: Services,
   io: Io,
 ): Promise<number> {
@@ -104,12 +111,19 @@ export async function checkSchema(
     is_compatible: boolean;
     messages?: string[];
   }>("POST", `/compatibility${pathOf(subject)}/versions?verbose=true&normalize=${normalize}`, body);
-  if (options.json) io.out(JSON.stringify({ subject, isCompatible, messages }));
+  // A registry reports any valid schema as compatible with a subject that has no versions.
+  const subjectExists = await hasSubject(client, subject);
+  if (options.json) io.out(JSON.stringify({ subject, subjectExists, isCompatible, messages }));
   else {
-    io.out(`${file} is ${isCompatible ? "" : "not "}compatible with ${subject}.`);
+    const is = isCompatible ? "is" : "is not";
+    io.out(
+      subjectExists
+        ? `${file} ${is} compatible with ${subject}.`
+        : `Subject ${subject} does not exist. ${file} ${is} valid as its first version.`,
+    );
     for (const message of messages) io.out(`  ${message}`);
   }
-  return isCompatible ? 0 : 1;
+  return isCompatible && (subjectExists || !options.requireSubject) ? 0 : 1;
 }
 
 /** Runs `schema delete`. */
@@ -135,6 +149,16 @@ export async function deleteSchema(
 async function connect(options: ListOptions, services: Services): Promise<RestClient> {
   const { settings } = await settingsIn(options.commandConfig, services);
   return new RestClient({ ...registryConnection(options.schemaRegistry, settings), maxRetries: 0 });
+}
+
+async function hasSubject(client: RestClient, subject: string): Promise<boolean> {
+  try {
+    await client.request("GET", `${pathOf(subject)}/versions`);
+    return true;
+  } catch (error) {
+    if ((error as SchemaRegistryError).errorCode === SUBJECT_NOT_FOUND) return false;
+    throw error;
+  }
 }
 
 function pathOf(subject: string, version?: string | number): string {

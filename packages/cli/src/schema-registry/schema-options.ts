@@ -45,6 +45,11 @@ export const serverDeclaration = {
       doc: "Require the name and password of a Kafka user. Changes also require the WRITE ACL on the topic.",
     },
     {
+      name: "subject-acls",
+      kind: "switch",
+      doc: "With --authenticate, also allow changes to a subject based on the ACLs of the subject's topic.",
+    },
+    {
       name: "insecure-listen",
       kind: "switch",
       doc: "Allow a non-loopback address without TLS or without authentication.",
@@ -136,8 +141,20 @@ export const checkDeclaration = {
   summary: "Check a schema's compatibility without registering it.",
   details: "Exits with code 1 if the schema is invalid or incompatible.",
   arguments: [subject, file],
-  options: schemaFileOptions,
-  examples: [{ line: "naru schema check orders-value order.avsc", doc: "Check a change in CI." }],
+  options: [
+    {
+      name: "require-subject",
+      kind: "switch",
+      doc: "Also exit with code 1 if the subject does not exist.",
+    },
+    ...schemaFileOptions,
+  ],
+  examples: [
+    {
+      line: "naru schema check orders-value order.avsc --require-subject",
+      doc: "Check a change in CI.",
+    },
+  ],
 } as const satisfies CommandDeclaration;
 
 export const deleteDeclaration = {
@@ -163,4 +180,5 @@ export type ServerOptions = OptionsOf<typeof serverDeclaration>;
 export type ListOptions = OptionsOf<typeof listDeclaration>;
 export type GetOptions = OptionsOf<typeof getDeclaration>;
 export type SchemaFileOptions = OptionsOf<typeof registerDeclaration>;
+export type CheckOptions = OptionsOf<typeof checkDeclaration>;
 export type DeleteOptions = OptionsOf<typeof deleteDeclaration>;

@@ -18,6 +18,7 @@ function entries(options: Partial<StartOptions>, text = file): Promise<string[]>
     consolePort: undefined,
     schemaRegistry: false,
     schemaRegistryPort: undefined,
+    subjectAcls: false,
     controllers: undefined,
     nodeId: undefined,
     config: "file",

@@ -91,6 +91,11 @@ export const startDeclaration = {
       doc: "Port for the schema registry. 0 selects a free port. Default with --schema-registry: 8081.",
     },
     {
+      name: "subject-acls",
+      kind: "switch",
+      doc: "With --secure and --schema-registry, also allow changes to a subject based on the ACLs of the subject's topic.",
+    },
+    {
       name: "config",
       kind: "text",
       value: "FILE",

@@ -104,6 +104,7 @@ test("a signal that comes during the start stops the broker once it is complete"
     consolePort: undefined,
     schemaRegistry: false,
     schemaRegistryPort: undefined,
+    subjectAcls: false,
     controllers: undefined,
     nodeId: undefined,
     config: undefined,

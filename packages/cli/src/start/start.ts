@@ -148,6 +148,8 @@ function clashOf(options: StartOptions): string | undefined {
   ) {
     return "--host, --reset-password and --secure-dir require --secure.";
   }
+  if (options.subjectAcls && !(isGiven["--secure"] && isGiven["--schema-registry"]))
+    return "--subject-acls requires --secure and --schema-registry.";
   if (options.resetPassword && isGiven["--role"])
     return "--reset-password can only be used when starting a broker.";
   if (options.allowNoAuthorizer && options.restoreFrom.length === 0)

@@ -26,7 +26,10 @@ export interface SchemaRegistryServerOptions extends Omit<
   readonly topic?: string | undefined;
   /** Certificate and key for HTTPS. The `ssl` option applies to the connection to Kafka. */
   readonly tls?: Pick<TlsOptions, "cert" | "key" | "pfx" | "passphrase"> | undefined;
-  /** Requires HTTP basic authentication. Called for every request. */
+  /**
+   * Requires HTTP basic authentication. Called for every request. Returns `read`, `write`, a
+   * function that authorizes each change to a subject, or undefined for wrong credentials.
+   */
   readonly authenticate?: Authenticate | undefined;
   /** Allows a non-loopback `host` without `tls` or without `authenticate`. */
   readonly insecureListen?: boolean | undefined;

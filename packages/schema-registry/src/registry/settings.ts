@@ -14,16 +14,18 @@ export const compatibilityLevels = [
 ] as const;
 export const modes = ["READWRITE", "READONLY", "READONLY_OVERRIDE", "IMPORT"] as const;
 
-/** Returns the subject's configuration, or else the global one. Only the level is inherited. */
+/** Returns the configuration that applies to a subject. Unset fields have their global value. */
 export function configOf(
   { configs }: RegistryState,
   subject: string | undefined,
 ): SubjectConfig & { compatibilityLevel: string } {
-  const global = configs.get(undefined);
-  return {
-    compatibilityLevel: global?.compatibilityLevel ?? "BACKWARD",
-    ...(configs.get(subject) ?? global),
-  };
+  return { compatibilityLevel: "BACKWARD", ...configs.get(undefined), ...configs.get(subject) };
+}
+
+/** Returns the fields that were set for a subject, and the level, which clients always expect. */
+export function ownConfigOf(state: RegistryState, subject: string | undefined): SubjectConfig {
+  const { compatibilityLevel } = configOf(state, subject);
+  return { compatibilityLevel, ...state.configs.get(subject) };
 }
 
 /** Returns the mode that applies to a subject. */

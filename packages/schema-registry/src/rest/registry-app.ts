@@ -4,10 +4,10 @@ import { messageOf } from "@naru/runtime";
 import { Hono, type Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { InvalidSchemaError, quoted } from "../formats/invalid-schema-error.ts";
-import { RegistryError, reject } from "../registry-error.ts";
+import { RegistryError } from "../registry-error.ts";
 import { SchemaResolver } from "../registry/schema-resolver.ts";
 import type { SchemaStore } from "../store/schema-store.ts";
-import { accessOf, type AccessOptions } from "./request-access.ts";
+import { accessOf, authorize, type Access, type AccessOptions } from "./request-access.ts";
 import type { Registry, Routes } from "./route.ts";
 import { schemaRoutes } from "./schema-routes.ts";
 import { settingRoutes } from "./setting-routes.ts";
@@ -23,16 +23,6 @@ const UNSUPPORTED = /^\/(contexts|exporters|associations|dek-registry)\b/;
 export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOptions = {}): Hono {
   const { state } = store;
   const resolver = new SchemaResolver(state);
-  const readOnly: Registry["change"] = async (decide) => {
-    // Serializers register on first use, so a reader may register a schema that already exists.
-    const { records, result } = decide();
-    return records.length === 0
-      ? result
-      : reject(
-          "FORBIDDEN",
-          "This user has read-only access. Changes require write access to the schemas topic.",
-        );
-  };
   const app = new Hono({ strict: false });
   // Health checks send no credentials.
   app.get("/", (c) => c.body("{}", 200, HEADERS));
@@ -44,7 +34,7 @@ export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOpt
   })) {
     const [method, path] = route.split(" ") as [string, string];
     app.on(method, path, async (c) => {
-      const change = (await accessOf(c, options)) === "write" ? store.change.bind(store) : readOnly;
+      const change = authorizedChange(store, await accessOf(c, options));
       const outage = await store.refresh();
       try {
         const result = await handle(c, { state, resolver, change });
@@ -76,6 +66,18 @@ export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOpt
     );
   });
   return app;
+}
+
+function authorizedChange(store: SchemaStore, access: Access): Registry["change"] {
+  return async (target, decide) => {
+    if (access !== "write") {
+      // Serializers register on first use, so any user may register a schema that already exists.
+      const { records, result } = decide();
+      if (records.length === 0) return result;
+      await authorize(access, target);
+    }
+    return store.change(decide);
+  };
 }
 
 function serverRoutes(kafka: Kafka): Routes {

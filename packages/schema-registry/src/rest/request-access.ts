@@ -1,7 +1,18 @@
 import type { Context } from "hono";
+import { quoted } from "../formats/invalid-schema-error.ts";
 import { reject } from "../registry-error.ts";
 
-type Access = "read" | "write";
+/** A change that affects one subject. An alias has already been replaced with its subject. */
+export interface SubjectChange {
+  readonly operation: "register" | "delete" | "configure";
+  readonly subject: string;
+}
+
+/** The extent of a change. Only `write` access allows a change to the whole registry. */
+export type ChangeTarget = SubjectChange | "registry";
+
+/** `write` allows all changes, and `read` none. A function authorizes each change to a subject. */
+export type Access = "read" | "write" | ((change: SubjectChange) => boolean | Promise<boolean>);
 
 /** Returns the access of a user, or undefined if the credentials are wrong. */
 export type Authenticate = (
@@ -34,9 +45,31 @@ export async function accessOf(
   const encoded = /^Basic +(\S+)$/i.exec(req.header("authorization") ?? "")?.[1] ?? "";
   const credentials = /^([^:]+):(.+)$/s.exec(Buffer.from(encoded, "base64").toString());
   const access = credentials && (await authenticate(credentials[1]!, credentials[2]!));
-  if (access === "read" || access === "write") return access;
+  if (access === "read" || access === "write" || typeof access === "function") return access;
   return reject(
     "UNAUTHENTICATED",
     "Authentication failed. Send a valid user name and password with HTTP basic authentication.",
   );
+}
+
+/** Rejects a change that a user without `write` access may not make. */
+export async function authorize(
+  access: Exclude<Access, "write">,
+  target: ChangeTarget,
+): Promise<void> {
+  if (access === "read")
+    reject(
+      "FORBIDDEN",
+      "This user has read-only access. Changes require write access to the schemas topic.",
+    );
+  if (target === "registry")
+    reject(
+      "FORBIDDEN",
+      "Global settings, modes and imports require write access to the schemas topic.",
+    );
+  if (!(await access(target)))
+    reject(
+      "FORBIDDEN",
+      `This user is not authorized to ${target.operation} subject ${quoted(target.subject)}. Check the ACLs of the subject's topic.`,
+    );
 }

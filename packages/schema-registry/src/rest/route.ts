@@ -1,14 +1,15 @@
 import type { Context } from "hono";
 import type { SchemaResolver } from "../registry/schema-resolver.ts";
+import type { Decide } from "../store/fenced-writer.ts";
 import type { RegistryState, StoredVersion } from "../store/registry-state.ts";
-import type { SchemaStore } from "../store/schema-store.ts";
+import type { ChangeTarget } from "./request-access.ts";
 
 /** The registry, as a request handler uses it. */
 export interface Registry {
   readonly state: RegistryState;
   readonly resolver: SchemaResolver;
-  /** Commits a change. Rejects the request if it has records and the caller may only read. */
-  readonly change: SchemaStore["change"];
+  /** Commits a change. Rejects the request if it has records and the caller is not authorized. */
+  readonly change: <Result>(target: ChangeTarget, decide: Decide<Result>) => Promise<Result>;
 }
 
 /** Handlers by method and path. A string result is sent unchanged, and any other as JSON. */

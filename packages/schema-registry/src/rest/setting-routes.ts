@@ -7,9 +7,11 @@ import {
   configOf,
   modeOf,
   modes,
+  ownConfigOf,
   requireWritable,
 } from "../registry/settings.ts";
 import { settingRecord, type SubjectConfig } from "../store/schema-records.ts";
+import type { ChangeTarget } from "./request-access.ts";
 import { bodyOf, flag, subjectName, unqualified } from "./request-input.ts";
 import type { Routes } from "./route.ts";
 
@@ -27,9 +29,10 @@ const configFields = {
 export const settingRoutes: Routes = {
   "GET /config/:subject?": (c, { state }) => {
     const subject = scopeOf(c);
-    if (subject !== undefined && !state.configs.has(subject) && !flag(c, "defaultToGlobal"))
+    if (flag(c, "defaultToGlobal")) return configOf(state, subject);
+    if (subject !== undefined && !state.configs.has(subject))
       reject("CONFIG_NOT_FOUND", noSetting(subject, "configuration"));
-    return configOf(state, subject);
+    return ownConfigOf(state, subject);
   },
 
   "PUT /config/:subject?": async (c, { state, change }) => {
@@ -39,7 +42,7 @@ export const settingRoutes: Routes = {
     if (rest.alias && subject === undefined)
       reject("INVALID_SUBJECT", "An alias requires a subject in the path.");
     if (rest.alias) subjectName(rest.alias);
-    return change(() => {
+    return change(configuring(subject), () => {
       requireWritable(state, subject);
       const config = {
         ...state.configs.get(subject),
@@ -51,14 +54,14 @@ export const settingRoutes: Routes = {
   },
 
   "DELETE /config/:subject?": (c, { state, change }) =>
-    change(() => {
+    change(configuring(scopeOf(c)), () => {
       const subject = scopeOf(c);
       if (subject !== undefined && !state.configs.has(subject))
         reject("SUBJECT_NOT_FOUND", noSetting(subject, "configuration"));
       requireWritable(state, subject);
       return {
         records: [settingRecord("CONFIG", subject, undefined)],
-        result: configOf(state, subject),
+        result: ownConfigOf(state, subject),
       };
     }),
 
@@ -74,7 +77,8 @@ export const settingRoutes: Routes = {
     const mode =
       choiceOf(modes, (await bodyOf(c))["mode"]) ??
       reject("INVALID_MODE", `"mode" must be one of ${modes.join(", ")}.`);
-    return change(() => {
+    // IMPORT mode purges versions and assigns ids, and a mode overrides a global READONLY.
+    return change("registry", () => {
       const clears = mode === "IMPORT" && modeOf(state, subject) !== mode && !flag(c, "force");
       return {
         records: [
@@ -87,7 +91,7 @@ export const settingRoutes: Routes = {
   },
 
   "DELETE /mode/:subject?": (c, { state, change }) =>
-    change(() => {
+    change("registry", () => {
       const subject = scopeOf(c);
       if (subject !== undefined && !state.modes.has(subject))
         reject("SUBJECT_NOT_FOUND", noSetting(subject, "mode"));
@@ -103,6 +107,10 @@ export const settingRoutes: Routes = {
 function scopeOf(c: Context): string | undefined {
   const name = unqualified(c.req.param("subject") ?? "");
   return name === "" ? undefined : subjectName(name);
+}
+
+function configuring(subject: string | undefined): ChangeTarget {
+  return subject === undefined ? "registry" : { operation: "configure", subject };
 }
 
 function noSetting(subject: string, setting: "configuration" | "mode"): string {

@@ -102,22 +102,29 @@ export const subjectRoutes: Routes = {
 
   "POST /subjects/:subject/versions": async (c, registry) => {
     const request = await requestOf(c, registry);
+    const { subject, id } = request;
+    // All subjects share the ids, so choosing one affects the whole registry.
+    const target = id === undefined ? ({ operation: "register", subject } as const) : "registry";
     const { subject: _, ...response } = await versionResponse(
       c,
       registry,
-      await registry.change(() => register(registry.resolver, request)),
+      await registry.change(target, () => register(registry.resolver, request)),
     );
     return response;
   },
 
   "DELETE /subjects/:subject": (c, registry) => {
     const deletion = { subject: subjectOf(c, registry), isPermanent: flag(c, "permanent") };
-    return registry.change(() => deleteSubject(registry.state, deletion));
+    return registry.change({ operation: "delete", subject: deletion.subject }, () =>
+      deleteSubject(registry.state, deletion),
+    );
   },
 
   "DELETE /subjects/:subject/versions/:version": (c, registry) => {
     const deletion = { subject: subjectOf(c, registry), isPermanent: flag(c, "permanent") };
-    return registry.change(() => deleteVersion(registry.state, versionOf(c), deletion));
+    return registry.change({ operation: "delete", subject: deletion.subject }, () =>
+      deleteVersion(registry.state, versionOf(c), deletion),
+    );
   },
 
   "POST /compatibility/subjects/:subject/versions/:version?": async (c, registry) => {

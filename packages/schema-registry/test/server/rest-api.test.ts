@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { record, registryTest, SimulatedRegistry } from "./simulated-registry.ts";
 
 const REGISTER = "POST /subjects/s/versions";
@@ -197,3 +198,72 @@ registryTest("a reader can register only schemas that already exist", async (ope
   await r.rejects("DELETE /subjects/s", 40301);
   await r.rejects("PUT /mode", 40301, { mode: "READONLY" });
 });
+
+registryTest(
+  "a user can be authorized for single operations on single subjects",
+  async (open, cluster) => {
+    const granted = new Set(["register s", "configure mine", "delete mine"]);
+    const r = await SimulatedRegistry.start(cluster, "secure", {
+      authenticate:
+        () =>
+        async ({ operation, subject }) =>
+          granted.has(`${operation} ${subject}`),
+    });
+    r.headers = { authorization: `Basic ${btoa("bob:secret")}` };
+    await r.expect(REGISTER, { id: 1 }, first);
+    await r.rejects("POST /subjects/other/versions", 40301, first);
+    await r.expect("PUT /config/mine", {}, { alias: "s" });
+    for (const path of ["subjects/s", "subjects/s/versions/1", "subjects/mine", "config", "mode"])
+      await r.rejects(`DELETE /${path}`, 40301);
+    for (const path of ["config", "config/s"]) await r.rejects(`PUT /${path}`, 40301, {});
+    await r.rejects("PUT /mode/mine", 40301, { mode: "IMPORT" });
+    await open.expect("PUT /mode?force=true", {}, { mode: "IMPORT" });
+    await r.rejects(REGISTER, 40301, { ...second, id: 7 });
+    granted.add("delete s");
+    await r.expect("DELETE /subjects/s", [1]);
+  },
+);
+
+registryTest("a subject inherits each global setting that it does not override", async (r) => {
+  const global = {
+    compatibilityPolicy: "LENIENT",
+    compatibilityGroup: "major",
+    validateNewSchemas: false,
+  };
+  const own = { compatibilityLevel: "FULL", normalize: false };
+  await r.expect("PUT /config", {}, { ...global, normalize: true });
+  await r.expect("PUT /config/s", {}, own);
+  assert.deepEqual(await r.send("GET /config/s"), own);
+  assert.deepEqual(await r.send("GET /config/s?defaultToGlobal=true"), { ...global, ...own });
+  await r.expect(REGISTER, { id: 1 }, record("invalid-name"));
+  await r.expect("PUT /config", {}, { compatibility: "FORWARD" });
+  await r.expect("PUT /config/other", {}, { normalize: false });
+  await r.expect("GET /config/other", { compatibilityLevel: "FORWARD" });
+});
+
+registryTest(
+  "a GUID hashes metadata and rules like Confluent, and older GUIDs resolve",
+  async (r) => {
+    const body = {
+      schema: '"int"',
+      metadata: { sensitive: ["b"], properties: { b: "2", a: "1" }, tags: { f: ["Y", "X"] } },
+      ruleSet: {
+        domainRules: [
+          { disabled: true, params: { k: "v" }, type: "ENCRYPT", name: "d", doc: null },
+        ],
+        migrationRules: [{ expr: "$", mode: "UPGRADE", name: "m" }],
+      },
+    };
+    const guid = createHash("md5")
+      .update('"int"\x01fXYa1b2b\x01mTRANSFORMUPGRADE$dTRANSFORMWRITEREADENCRYPTkv\x01')
+      .digest("hex")
+      .replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+    const ofEarlierRelease = "483e3eb8-0fa8-b9f6-c648-9439a928caf6";
+    const routes = [guid, ofEarlierRelease].map((each) => `GET /schemas/guids/${each}`);
+    await r.expect(REGISTER, { guid }, body);
+    await r.expect("DELETE /subjects/s", [1]);
+    for (const route of routes) await r.expect(route, body);
+    await r.expect("DELETE /subjects/s?permanent=true", [1]);
+    for (const route of routes) await r.rejects(route, 40403);
+  },
+);

@@ -69,6 +69,19 @@ export function describeTopicsOf(
   };
 }
 
+/** Returns the operations that the client may perform on a topic, which need not exist. */
+export async function authorizedTopicOperations(
+  cluster: Cluster,
+  name: string,
+): Promise<(AclOperation | "unknown")[]> {
+  const { topics } = await cluster.requestAny(metadataCall, {
+    topics: [{ name }],
+    allowAutoTopicCreation: false,
+    includeTopicAuthorizedOperations: true,
+  });
+  return authorizedOperationsOf(topics[0]?.topicAuthorizedOperations ?? 0) ?? [];
+}
+
 function descriptionOf(topic: DescribedTopic): TopicDescription {
   return {
     name: topic.name ?? "",
