@@ -142,14 +142,6 @@ function clashOf(options: StartOptions): string | undefined {
   const clash = clashes.find((flags) => flags.every((flag) => isGiven[flag]));
   if (clash !== undefined)
     return `${clash.join(" and ")} cannot be used together. Remove one of them.`;
-  if (
-    !options.secure &&
-    (options.host.length > 0 || options.resetPassword || options.secureDir !== undefined)
-  ) {
-    return "--host, --reset-password and --secure-dir require --secure.";
-  }
-  if (options.subjectAcls && !(isGiven["--secure"] && isGiven["--schema-registry"]))
-    return "--subject-acls requires --secure and --schema-registry.";
   if (options.resetPassword && isGiven["--role"])
     return "--reset-password can only be used when starting a broker.";
   if (options.allowNoAuthorizer && options.restoreFrom.length === 0)
@@ -157,6 +149,15 @@ function clashOf(options: StartOptions): string | undefined {
   if (options.restoreFrom.length > 0 && !isGiven["--role"]) {
     return "--restore-from rebuilds a controller's data directory and requires --role controller.";
   }
+  return secureFlagProblem(options);
+}
+
+function secureFlagProblem(options: StartOptions): string | undefined {
+  const { secure, host, resetPassword, secureDir, subjectAcls } = options;
+  if (!secure && (host.length > 0 || resetPassword || secureDir !== undefined))
+    return "--host, --reset-password and --secure-dir require --secure.";
+  if (subjectAcls && !(secure && wantsRegistry(options)))
+    return "--subject-acls requires --secure and --schema-registry.";
   return undefined;
 }
 

@@ -42,7 +42,11 @@ export async function accessOf(
       "Without authentication, the Host header must be a local name or an IP address. Use --insecure-listen to allow others.",
     );
   }
-  const encoded = /^Basic +(\S+)$/i.exec(req.header("authorization") ?? "")?.[1] ?? "";
+  return basicAccess(req.header("authorization") ?? "", authenticate);
+}
+
+async function basicAccess(header: string, authenticate: Authenticate): Promise<Access> {
+  const encoded = /^Basic +(\S+)$/i.exec(header)?.[1] ?? "";
   const credentials = /^([^:]+):(.+)$/s.exec(Buffer.from(encoded, "base64").toString());
   const access = credentials && (await authenticate(credentials[1]!, credentials[2]!));
   if (access === "read" || access === "write" || typeof access === "function") return access;

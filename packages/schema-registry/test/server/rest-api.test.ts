@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
 import { record, registryTest, SimulatedRegistry } from "./simulated-registry.ts";
 
 const REGISTER = "POST /subjects/s/versions";
@@ -254,10 +253,8 @@ registryTest(
         migrationRules: [{ expr: "$", mode: "UPGRADE", name: "m" }],
       },
     };
-    const guid = createHash("md5")
-      .update('"int"\x01fXYa1b2b\x01mTRANSFORMUPGRADE$dTRANSFORMWRITEREADENCRYPTkv\x01')
-      .digest("hex")
-      .replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+    // The MD5 of '"int"\x01fXYa1b2b\x01mTRANSFORMUPGRADE$dTRANSFORMWRITEREADENCRYPTkv\x01'.
+    const guid = "ed17d0ca-de29-73ee-c10d-f6620afa80eb";
     const ofEarlierRelease = "483e3eb8-0fa8-b9f6-c648-9439a928caf6";
     const routes = [guid, ofEarlierRelease].map((each) => `GET /schemas/guids/${each}`);
     await r.expect(REGISTER, { guid }, body);
