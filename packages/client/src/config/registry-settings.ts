@@ -5,7 +5,7 @@ const REGISTRY_KEYS = [
   /^(?:schema\.registry|basic\.auth|bearer\.auth|request\.header)\./,
   /^(?:latest\.cache|use\.latest|use\.schema)\./,
   /^(?:auto\.register\.schemas|normalize\.schemas|max\.schemas\.per\.subject)$/,
-  /^(?:avro\.fail\.on|json\.fail\.invalid|specific\.avro|specific\.protobuf)\./,
+  /^(?:avro\.fail\.on|json\.fail\.invalid|protobuf\.max|specific\.avro|specific\.protobuf)\./,
   /\.(?:name\.strategy|schema\.id\.(?:de)?serializer|compatibility\.strict)$/,
 ];
 /** Without a registry, these are more likely to be mistakes for Kafka's keys. */

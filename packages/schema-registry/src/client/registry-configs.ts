@@ -152,6 +152,12 @@ export const serdeConfigs = {
     ...flag,
     doc: "Validate JSON in both directions (true) or in neither (false). Default: only when serializing.",
   },
+  "protobuf.max.decoded.bytes": {
+    ...count,
+    default: "134217728",
+    valid: { kind: "range", min: 1 },
+    doc: "Maximum estimated memory of one deserialized Protobuf key or value. A larger one is rejected.",
+  },
   "id.compatibility.strict": strictness,
   "latest.compatibility.strict": strictness,
   "specific.avro.reader": javaType,

@@ -8,13 +8,14 @@ import type { Decode, Encoder } from "./codec.ts";
 import { jsonFormat, jsonPayload } from "./json/json-codec.ts";
 import { protobufFormat, protobufJsonDecoder } from "./protobuf/protobuf-codec.ts";
 import { serdeOf } from "./registry-serde.ts";
-import { serdeSettings } from "./serde-options.ts";
+import { serdeSettings, type SerdeSettings } from "./serde-options.ts";
 import type { ProtobufOptions } from "./serdes.ts";
 
 /** Returns a decoder from data in any of the three formats to JSON text. */
-export function jsonTextDecoder(writer: SchemaSource): Decode<string> {
+export function jsonTextDecoder(writer: SchemaSource, settings?: SerdeSettings): Decode<string> {
   if (writer.type === "JSON") return jsonPayload;
-  if (writer.type === "PROTOBUF") return protobufJsonDecoder(writer);
+  if (writer.type === "PROTOBUF")
+    return protobufJsonDecoder(writer, settings?.protobufMaxDecodedBytes);
   const decode = avroDecoder(writer, { rejectsTrailingData: true });
   return (bytes, header) => jsonOf(decode(bytes, header));
 }
@@ -35,6 +36,6 @@ export function jsonTextSerde(
       encode: (text, prefix) => inner.encode(inner.parseJson(text as string), prefix),
     };
   };
-  const codec = { encoder, decoder: jsonTextDecoder };
+  const codec = { encoder, decoder: (writer: SchemaSource) => jsonTextDecoder(writer, settings) };
   return serdeOf({ lookups: new SchemaLookups(rest), settings, codec, own: undefined });
 }

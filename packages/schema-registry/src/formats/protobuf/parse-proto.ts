@@ -1,7 +1,8 @@
 import { fromBinary } from "@bufbuild/protobuf";
 import * as pb from "@bufbuild/protobuf/wkt";
-import { messageOf } from "@naru/runtime";
+import { groupBy, messageOf } from "@naru/runtime";
 import { InvalidSchemaError } from "../invalid-schema-error.ts";
+import type { SchemaSource } from "../schema-format.ts";
 import { builtInText } from "./built-in-protos.ts";
 import { linkProto } from "./link-proto.ts";
 import { ProtoOptions, registryOf } from "./proto-options.ts";
@@ -35,6 +36,31 @@ interface ParseOptions {
   readonly imports?: ProtoImports;
   /** Skips validation and drops invalid options, which other registries accept. */
   readonly isStored?: boolean;
+}
+
+/**
+ * Parses a schema and its references, for both the registry and the serdes. If the references
+ * contain two versions of a file, the first is used, unless the schema needs the later one.
+ */
+export function parseWithReferences({
+  text,
+  references = [],
+  isStored = false,
+}: SchemaSource): ProtoSymbols {
+  const parse = (used: typeof references): ProtoSymbols => {
+    const files = new Map<string, pb.FileDescriptorProto>();
+    const imports = withBuiltIns((path) => files.get(path));
+    for (const { name, text } of used)
+      files.set(name, parseProto(text, { name, imports, isStored: true }));
+    return new ProtoSymbols(parseProto(text, { imports, isStored }), imports);
+  };
+  const firsts = Array.from(groupBy(references, ({ name }) => name).values(), ([first]) => first!);
+  try {
+    return parse(firsts);
+  } catch (error) {
+    if (firsts.length === references.length) throw error;
+    return parse(references);
+  }
 }
 
 /** Converts `.proto` text or a base64 descriptor to a descriptor with fully qualified types. */

@@ -15,6 +15,20 @@ export const scalarTypes: ReadonlyMap<string, Type> = new Map(
     .map((type) => [keywordOf(type), type]),
 );
 
+/** Scalar types that share a wire encoding. */
+const interchangeable: readonly (readonly Type[])[] = [
+  [Type.INT32, Type.INT64, Type.UINT32, Type.UINT64, Type.BOOL, Type.ENUM],
+  [Type.SINT32, Type.SINT64],
+  [Type.STRING, Type.BYTES],
+  [Type.FIXED32, Type.SFIXED32],
+  [Type.FIXED64, Type.SFIXED64],
+];
+
+/** Returns the same type for all fields that share a wire encoding. */
+export function encodingOf({ type }: FieldDescriptorProto): Type {
+  return interchangeable.find((types) => types.includes(type))?.[0] ?? type;
+}
+
 /** Returns the name of a type in `.proto` text, such as `int32`. */
 export function keywordOf(type: Type): string {
   return Type[type].toLowerCase();

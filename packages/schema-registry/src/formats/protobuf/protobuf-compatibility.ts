@@ -6,19 +6,11 @@ import {
 } from "@bufbuild/protobuf/wkt";
 import { groupBy } from "@naru/runtime";
 import { Comparison, problem, under, type Problems } from "../comparison.ts";
-import { keywordOf, oneofOf } from "./proto-fields.ts";
+import { encodingOf, keywordOf, oneofOf } from "./proto-fields.ts";
 import type { ProtoSymbols } from "./proto-symbols.ts";
 
 type Field = FieldDescriptorProto;
 
-/** Scalar types that share a wire encoding. */
-const interchangeable: readonly (readonly Type[])[] = [
-  [Type.INT32, Type.INT64, Type.UINT32, Type.UINT64, Type.BOOL, Type.ENUM],
-  [Type.SINT32, Type.SINT64],
-  [Type.STRING, Type.BYTES],
-  [Type.FIXED32, Type.SFIXED32],
-  [Type.FIXED64, Type.SFIXED64],
-];
 const NEW_NUMBER = "Keep the field unchanged, and add a field with a new number.";
 
 /** Compares two Protobuf files. Messages are matched by name, and fields by number. */
@@ -161,10 +153,6 @@ function kindOf(field: Field, symbols: ProtoSymbols): string {
   const message = symbols.message(field.typeName);
   if (message === undefined) return "scalar";
   return message.options?.mapEntry ? "map" : keywordOf(field.type);
-}
-
-function encodingOf({ type }: Field): Type {
-  return interchangeable.find((types) => types.includes(type))?.[0] ?? type;
 }
 
 function hasLabel(field: Field, { file }: ProtoSymbols): boolean {

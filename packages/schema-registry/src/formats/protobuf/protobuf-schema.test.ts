@@ -64,6 +64,10 @@ test("a file that a Protobuf runtime cannot load is rejected", () => {
     ["int32 a = 1 [(x) = 1];", /Option '\(x\)' is invalid/],
   ] as const)
     assert.throws(() => message(body), error);
+  assert.throws(
+    () => parse("enum E { A = 0; } message M { optional E e = 1 [default = B]; }"),
+    /not a value of its enum/,
+  );
   assert.throws(() => parse('import "a.proto";'), /add a reference/);
 });
 

@@ -1,10 +1,10 @@
 import { toBinary } from "@bufbuild/protobuf";
-import { FileDescriptorProtoSchema, type FileDescriptorProto } from "@bufbuild/protobuf/wkt";
+import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
 import type { Problems } from "../comparison.ts";
 import type { ParsedSchema, SchemaSource } from "../schema-format.ts";
-import { checkingDescriptor, isDescriptor, parseProto, withBuiltIns } from "./parse-proto.ts";
+import { checkingDescriptor, isDescriptor, parseWithReferences } from "./parse-proto.ts";
 import { printProto } from "./print-proto.ts";
-import { ProtoSymbols } from "./proto-symbols.ts";
+import type { ProtoSymbols } from "./proto-symbols.ts";
 import { ProtobufCompatibility } from "./protobuf-compatibility.ts";
 
 /** A Protobuf file, given as `.proto` text or as a base64 descriptor. */
@@ -13,17 +13,14 @@ export class ProtobufSchema implements ParsedSchema {
   readonly #keepsMapEntries: boolean;
 
   constructor({ text, references = [], isStored = false }: SchemaSource) {
-    const files = new Map<string, FileDescriptorProto>();
-    const imports = withBuiltIns((path) => files.get(path));
-    for (const { name, text } of references)
-      files.set(name, parseProto(text, { name, imports, isStored: true }));
     // The registry stores text, so a descriptor is valid only if its text is.
     const source = isDescriptor(text)
-      ? checkingDescriptor(() =>
-          printProto(parseProto(text, { imports }), { imports, keepsMapEntries: true }),
-        )
+      ? checkingDescriptor(() => {
+          const { file, imports } = parseWithReferences({ text, references });
+          return printProto(file, { imports, keepsMapEntries: true });
+        })
       : text;
-    this.#symbols = new ProtoSymbols(parseProto(source, { imports, isStored }), imports);
+    this.#symbols = parseWithReferences({ text: source, references, isStored });
     this.#keepsMapEntries = /\boption\s+map_entry\b/.test(source);
   }
 

@@ -47,14 +47,24 @@ function validateMessage(message: DescriptorProto, place: string): void {
 function validateField(field: FieldDescriptorProto, scope: string, symbols: ProtoSymbols): void {
   const place = quoted(`${scope.slice(1)}.${field.name}`);
   const isRepeated = field.label === Label.REPEATED;
-  if (
-    Object.hasOwn(field, "defaultValue") &&
-    (symbols.file.syntax === "proto3" || isRepeated || field.type === Type.MESSAGE)
-  )
-    throw new InvalidSchemaError(`${place} cannot have a default value. Remove the default.`);
+  if (Object.hasOwn(field, "defaultValue")) validateDefault(field, place, symbols);
   const isMap = isRepeated && field.typeName === `${scope}.${mapEntryNameOf(field.name)}`;
   if (symbols.message(field.typeName)?.options?.mapEntry && !isMap)
     throw new InvalidSchemaError(`${place} uses a map entry as its type. Use map<key, value>.`);
+}
+
+function validateDefault(field: FieldDescriptorProto, place: string, symbols: ProtoSymbols): void {
+  if (
+    symbols.file.syntax === "proto3" ||
+    field.label === Label.REPEATED ||
+    field.type === Type.MESSAGE
+  )
+    throw new InvalidSchemaError(`${place} cannot have a default value. Remove the default.`);
+  const type = symbols.get(field.typeName);
+  if (type?.kind === "enum" && !type.proto.value.some(({ name }) => name === field.defaultValue))
+    throw new InvalidSchemaError(
+      `The default of ${place} is not a value of its enum. Choose one of the values.`,
+    );
 }
 
 function validateEnum(type: EnumDescriptorProto, place: string, file: FileDescriptorProto): void {

@@ -1,7 +1,9 @@
-import { createFileRegistry, type DescMessage, type FileRegistry } from "@bufbuild/protobuf";
-import type { DescriptorProto, FileDescriptorProto } from "@bufbuild/protobuf/wkt";
+import type { DescMessage, Registry } from "@bufbuild/protobuf";
+import type { DescriptorProto } from "@bufbuild/protobuf/wkt";
+import { groupBy } from "@naru/runtime";
 import type { SchemaSource } from "../../client/schema-source.ts";
-import { parseProto, withBuiltIns } from "../../formats/protobuf/parse-proto.ts";
+import { parseWithReferences } from "../../formats/protobuf/parse-proto.ts";
+import { registryOf } from "../../formats/protobuf/proto-options.ts";
 
 /** A message type, and the message indexes that identify it on the wire. */
 export interface IndexedMessage {
@@ -9,20 +11,25 @@ export interface IndexedMessage {
   readonly indexes: readonly number[];
 }
 
+const parsed = new WeakMap<SchemaSource, ProtoFile>();
+
 /** The message types of one schema. */
 export class ProtoFile {
   /** Also contains the imported types. */
-  readonly registry: FileRegistry;
+  readonly registry: Registry;
   /** By their joined indexes, in the order of declaration. */
   readonly #messages = new Map<string, IndexedMessage>();
 
-  constructor({ text, references }: SchemaSource) {
-    const files = new Map<string, FileDescriptorProto>();
-    const imports = withBuiltIns((path) => files.get(path));
-    for (const { name, text } of references)
-      files.set(name, parseProto(text, { name, imports, isStored: true }));
-    const file = parseProto(text, { imports, isStored: true });
-    this.registry = createFileRegistry(file, imports);
+  static of(source: SchemaSource): ProtoFile {
+    if (!parsed.has(source)) parsed.set(source, new ProtoFile(source));
+    return parsed.get(source)!;
+  }
+
+  private constructor({ text, references }: SchemaSource) {
+    const symbols = parseWithReferences({ text, references, isStored: true });
+    const { file } = symbols;
+    this.registry = registryOf(symbols);
+    for (const type of this.registry) if (type.kind === "message") separateProperties(type);
     // The parser lists implicit map entry types last, so they shift no index.
     const visit = (
       protos: readonly DescriptorProto[],
@@ -57,5 +64,16 @@ export class ProtoFile {
     const found = this.#messages.get(indexes.length === 1 ? String(indexes[0]) : indexes.join());
     if (found === undefined) throw new RangeError(`no message has the indexes [${indexes.join()}]`);
     return found.type;
+  }
+}
+
+/** `user_id` and `userId` would share one property, so such fields keep their declared names. */
+function separateProperties({ members, oneofs }: DescMessage): void {
+  for (const scope of [members, ...oneofs.map(({ fields }) => fields)]) {
+    const groups = [...groupBy(scope, ({ localName }) => localName).values()];
+    for (const member of groups.filter(({ length }) => length > 1).flat()) {
+      const { name } = member;
+      Object.assign(member, { localName: name in Object.prototype ? `${name}$` : name });
+    }
   }
 }

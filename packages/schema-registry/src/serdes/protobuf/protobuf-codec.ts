@@ -1,32 +1,36 @@
-import { fromBinary, fromJsonString, toBinary, type DescMessage } from "@bufbuild/protobuf";
+import { fromJsonString, type DescMessage } from "@bufbuild/protobuf";
 import { parseExact } from "@naru/client/tools";
+import { serdeConfigs } from "../../client/registry-configs.ts";
 import type { SchemaSource } from "../../client/schema-source.ts";
 import { protoImportPaths } from "../../formats/protobuf/parse-proto.ts";
 import { jsonOf } from "../avro/avro-json.ts";
 import type { Decode, Encoder } from "../codec.ts";
 import type { SerdeFormat } from "../registry-serde.ts";
 import { readMessageIndexes } from "../wire-format.ts";
+import { MemoryBudget } from "./input.ts";
+import { MessageReader } from "./message-reader.ts";
+import { MessageWriter } from "./message-writer.ts";
 import { ProtoFile } from "./proto-file.ts";
 import { protobufJson } from "./protobuf-json.ts";
-import { toMessage } from "./to-message.ts";
 
-/** Returns Protobuf's binary encoding for one message type, by `@bufbuild/protobuf`. */
+/** Returns Protobuf's binary encoding for one message type. */
 export function protobufFormat(message: string | undefined): SerdeFormat {
   return {
     type: "PROTOBUF",
     namesIn: protoImportPaths,
-    codec(source) {
-      const reader = source && new ProtoFile(source).named(message).type;
-      const name = reader?.typeName ?? message;
+    codec(source, { protobufMaxDecodedBytes }) {
+      const own = source && ProtoFile.of(source).named(message).type;
+      const name = own?.typeName ?? message;
       return {
-        encoder: (schema) => encoder(new ProtoFile(schema), name),
+        encoder: (schema) => encoder(ProtoFile.of(schema), name, own),
         decoder(writer) {
-          const file = new ProtoFile(writer);
+          const file = ProtoFile.of(writer);
           const expected = name === undefined ? undefined : file.named(name).type;
-          return decoder(file, (type, payload) => {
+          return decoder(file, (type, bytes, start) => {
             if (type !== (expected ?? type))
               throw new TypeError(`the message type is ${type.typeName}, expected ${name}`);
-            return fromBinary(reader ?? type, payload);
+            const budget = new MemoryBudget(protobufMaxDecodedBytes);
+            return MessageReader.of(own ?? type).decode(bytes, start, budget);
           });
         },
       };
@@ -35,32 +39,46 @@ export function protobufFormat(message: string | undefined): SerdeFormat {
 }
 
 /** Returns a decoder to JSON text. */
-export function protobufJsonDecoder(writer: SchemaSource): Decode<string> {
-  const file = new ProtoFile(writer);
-  return decoder(file, (type, payload) =>
-    protobufJson(type, fromBinary(type, payload), file.registry),
+export function protobufJsonDecoder(
+  writer: SchemaSource,
+  maxDecodedBytes: number = Number(serdeConfigs["protobuf.max.decoded.bytes"].default),
+): Decode<string> {
+  const file = ProtoFile.of(writer);
+  return decoder(file, (type, bytes, start) =>
+    protobufJson(type, bytes.subarray(start), file.registry, new MemoryBudget(maxDecodedBytes)),
   );
 }
 
-function encoder(file: ProtoFile, name: string | undefined): Encoder {
+function encoder(file: ProtoFile, name: string | undefined, own: DescMessage | undefined): Encoder {
   const { type, indexes } = file.named(name);
-  const convert = toMessage(type);
+  const [mapped, direct] = [MessageWriter.of(own ?? type, type), MessageWriter.of(type, type)];
   return {
     recordName: type.typeName,
     messageIndexes: indexes,
     // Large integers are quoted first, because the runtime's parser would round them.
     parseJson: (text) =>
       fromJsonString(type, jsonOf(parseExact(text)), { registry: file.registry }),
-    encode: (value, prefix) => Buffer.concat([prefix, toBinary(type, convert(value))]),
+    encode(value, prefix) {
+      try {
+        return mapped.encode(value, prefix);
+      } catch (error) {
+        try {
+          // The value may have the shape of the selected schema instead of the serde's own.
+          return direct.encode(value, prefix);
+        } catch {
+          throw error;
+        }
+      }
+    },
   };
 }
 
 function decoder<Value>(
   file: ProtoFile,
-  read: (type: DescMessage, payload: Buffer) => Value,
+  read: (type: DescMessage, bytes: Buffer, start: number) => Value,
 ): Decode<Value> {
   return (bytes, header) => {
     const { indexes, end } = readMessageIndexes(header ?? bytes);
-    return read(file.at(indexes), header === undefined ? bytes.subarray(end) : bytes);
+    return read(file.at(indexes), bytes, header === undefined ? end : 0);
   };
 }

@@ -1,10 +1,4 @@
-import {
-  toJson,
-  type DescField,
-  type DescMessage,
-  type Message,
-  type Registry,
-} from "@bufbuild/protobuf";
+import { toJson, type DescField, type DescMessage, type Registry } from "@bufbuild/protobuf";
 import {
   isReflectList,
   isReflectMap,
@@ -12,16 +6,36 @@ import {
   reflect,
   type ReflectMessage,
 } from "@bufbuild/protobuf/reflect";
-import { FeatureSet_FieldPresence } from "@bufbuild/protobuf/wkt";
+import { FeatureSet_FieldPresence, type Any } from "@bufbuild/protobuf/wkt";
 import { jsonOf } from "../avro/avro-json.ts";
+import type { MemoryBudget } from "./input.ts";
+import { MessageReader } from "./message-reader.ts";
+
+/** The copy of a field that becomes JSON, and its text. */
+const FIELD_BYTES = 32;
 
 /**
- * Returns a message in Protobuf's JSON mapping, with the schema's field names. Unlike `toJson`,
- * it writes safe 64-bit integers as numbers, so that filters can compare them, and never fails.
+ * Decodes a message to Protobuf's JSON mapping, with the schema's field names. Unlike `toJson`,
+ * it writes safe 64-bit integers as numbers, so that filters can compare them, and it shows
+ * every message that can be decoded.
  */
-export function protobufJson(type: DescMessage, message: Message, registry: Registry): string {
+export function protobufJson(
+  type: DescMessage,
+  data: Uint8Array,
+  registry: Registry,
+  budget: MemoryBudget,
+): string {
+  const ofData = (desc: DescMessage, bytes: Uint8Array): unknown =>
+    ofMessage(reflect(desc, MessageReader.of(desc).decode(bytes, 0, budget)));
   const ofMessage = (each: ReflectMessage): unknown => {
     try {
+      if (each.desc.typeName === "google.protobuf.Any") {
+        // `toJson` decodes the content without a limit, so it must fit the budget first.
+        const { typeUrl, value } = each.message as Any;
+        const content = registry.getMessage(typeUrl.split("/").at(-1)!);
+        budget.use(value.length);
+        if (content !== undefined) ofData(content, value);
+      }
       if (each.desc.typeName.startsWith("google.protobuf."))
         return toJson(each.desc, each.message, { registry, useProtoFieldName: true });
     } catch {
@@ -30,6 +44,7 @@ export function protobufJson(type: DescMessage, message: Message, registry: Regi
     const shown = each.fields.filter(
       (field) => each.isSet(field) || field.presence === FeatureSet_FieldPresence.IMPLICIT,
     );
+    budget.use(FIELD_BYTES * shown.length);
     return Object.fromEntries(shown.map((field) => [field.name, ofField(field, each.get(field))]));
   };
   const ofField = (field: DescField, value: unknown): unknown => {
@@ -39,5 +54,5 @@ export function protobufJson(type: DescMessage, message: Message, registry: Regi
       return Object.fromEntries(Array.from(value, ([key, item]) => [key, ofField(field, item)]));
     return field.enum?.value[value as number]?.name ?? value;
   };
-  return jsonOf(ofMessage(reflect(type, message)));
+  return jsonOf(ofData(type, data));
 }
