@@ -81,6 +81,7 @@ import type { Suite } from "./runner/suite.ts";
 import { schemaRegistryClients } from "./schema-registry/clients.suite.ts";
 import { schemaFormats } from "./schema-registry/formats.suite.ts";
 import { schemaRegistryKills } from "./schema-registry/kills.suite.ts";
+import { protobufValues } from "./schema-registry/protobuf-values.suite.ts";
 import { schemaSerdes } from "./schema-registry/serdes.suite.ts";
 import { clientLogin } from "./security/client-login.suite.ts";
 import { clientTrust } from "./security/client-trust.suite.ts";
@@ -227,4 +228,5 @@ export const suites: readonly Suite[] = [
   schemaRegistryClients,
   schemaRegistryKills,
   schemaSerdes,
+  protobufValues,
 ];
