@@ -28,7 +28,7 @@ export class RegistryState {
   /** Configurations and modes by subject. The global one has the key undefined. */
   readonly configs = new Map<string | undefined, SubjectConfig>();
   readonly modes = new Map<string | undefined, { readonly mode?: string }>();
-  /** The highest id ever assigned, including deleted schemas, skipped records and aborted writes. */
+  /** The highest id ever seen, including deleted schemas, skipped records and aborted writes. */
   maxId = 0;
   /** Increases with every change. */
   revision = 0;
