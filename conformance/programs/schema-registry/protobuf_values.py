@@ -82,17 +82,6 @@ def scalar_value(field, item):
     return {"$": ["bigint", str(item)]} if is_long and isinstance(item, int) else item
 
 
-def json_value(value):
-    kind = value.WhichOneof("kind")
-    if kind == "struct_value":
-        return {key: json_value(item) for key, item in value.struct_value.fields.items()}
-    if kind == "list_value":
-        return [json_value(item) for item in value.list_value.values]
-    if kind in (None, "null_value"):
-        return None
-    return scalar_value(value.DESCRIPTOR.fields_by_name[kind], getattr(value, kind))
-
-
 class Writing:
     """Builds a random value, and sets the same fields in a message."""
 
@@ -181,7 +170,7 @@ class Reading:
         for unknown in UnknownFieldSet(message):
             self.note_difference(descriptor.fields_by_number.get(unknown.field_number), unknown)
         if descriptor.full_name == "google.protobuf.Struct":
-            return {key: json_value(item) for key, item in message.fields.items()}
+            return {key: self.json_value(item) for key, item in message.fields.items()}
         value = {"$typeName": descriptor.full_name}
         for field in descriptor.fields:
             item = getattr(message, field.name)
@@ -192,6 +181,14 @@ class Reading:
             elif not field.has_presence or message.HasField(field.name):
                 put(value, field, self.item(field, item))
         return value
+
+    def json_value(self, value):
+        kind = value.WhichOneof("kind")
+        if kind == "list_value":
+            return [self.json_value(item) for item in value.list_value.values]
+        if kind in (None, "null_value"):
+            return None
+        return self.item(value.DESCRIPTOR.fields_by_name[kind], getattr(value, kind))
 
     def item(self, field, item):
         return self.value(item) if field.message_type else scalar_value(field, item)
