@@ -36,8 +36,12 @@ export class Input extends BinaryReader {
 
   /** Reads a tag, and checks the length that may follow it. */
   nextTag(): number {
-    this.#requireUint32();
-    const tag = this.uint32();
+    let tag = this.data[this.pos]!;
+    if (tag < 0x80) this.pos += 1;
+    else {
+      this.#requireUint32();
+      tag = this.uint32();
+    }
     if (tag >>> 3 === 0) throw new RangeError("a field has the number 0");
     if (wireTypeIn(tag) === WireType.LengthDelimited) this.#requireUint32();
     return tag;

@@ -148,6 +148,8 @@ function singularReader(field: DescField): ReadField {
   const read = valueReader(field);
   const isMessage = field.message !== undefined;
   const closedEnum = field.enum?.open === false ? field.enum.value : undefined;
+  if (oneof === undefined && !isMessage && closedEnum === undefined)
+    return (input, message) => void (message[name] = read(input));
   const previousIn = (message: Fields): unknown => {
     if (oneof === undefined) return Object.hasOwn(message, name) ? message[name] : undefined;
     const selected = message[oneof] as { case: unknown; value: unknown };
