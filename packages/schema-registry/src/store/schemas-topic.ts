@@ -1,5 +1,6 @@
 import type { Kafka } from "@naru/client";
 import { clusterBehind } from "@naru/client/tools";
+import { ProtocolError } from "@naru/protocol";
 
 const REPLICATION_FACTOR = 3;
 
@@ -10,7 +11,12 @@ const REPLICATION_FACTOR = 3;
 export async function prepareTopic(kafka: Kafka, name: string): Promise<number> {
   const admin = kafka.admin();
   const cluster = clusterBehind(kafka);
-  await cluster.withRetries(`Describing ${name}`, () => cluster.refresh([name]));
+  await cluster.withRetries(`Describing ${name}`, async () => {
+    await cluster.refresh([name]);
+    // A broker that is starting may not list itself yet.
+    if (cluster.metadata.brokers.size === 0)
+      throw new ProtocolError("LEADER_NOT_AVAILABLE", "The cluster has no active broker.");
+  });
   if (cluster.metadata.errorOf(name) === "UNKNOWN_TOPIC_OR_PARTITION") {
     try {
       await admin.createTopic({
