@@ -44,6 +44,7 @@ function rig(groupVersion: number) {
   broker.metadata = { ...broker.metadata, features: { ...features, levels } };
   const nothing = (): never => assert.fail("no machine is made");
   const groups = new GroupCoordinator({
+    latestOffsets: async () => new Map(),
     clock: new SimulatedClock(),
     logger: silentLogger,
     partitionCount: () => 1,

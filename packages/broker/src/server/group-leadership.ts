@@ -10,6 +10,8 @@ import type { ClusterConfigs } from "./cluster-configs.ts";
 import { GroupTopics, changedTopics } from "./group-topics.ts";
 import { followLeadership } from "./shard-leadership.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
+import type { OtherBrokers } from "./other-brokers.ts";
+import { latestOffsets } from "./share/latest-offsets.ts";
 import { uuidText } from "./uuid-text.ts";
 
 const MS_PER_MINUTE = 60_000;
@@ -20,6 +22,8 @@ export interface GroupLeadershipOptions {
   readonly replicas: Replicas;
   readonly publisher: MetadataPublisher;
   readonly configs: ClusterConfigs;
+  readonly nodeId: number;
+  readonly others: OtherBrokers;
   readonly shareState: ShareStatePersister;
 }
 
@@ -42,6 +46,10 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
     consumerGroupConfig: (groupId) => configs.consumerGroup(groupId),
     shareGroupConfig: (groupId) => configs.shareGroup(groupId),
     shareState: options.shareState,
+    latestOffsets: async (topicId, partitions) => {
+      const topic = publisher.image.topics.byId(topicId);
+      return topic === undefined ? new Map() : latestOffsets(options, topic, partitions);
+    },
     partitionCount: () => publisher.image.topics.byName(OFFSETS_TOPIC)?.partitions.size,
     config: () => {
       if (known.of !== configs.broker) known = knownConfig(configs.broker);

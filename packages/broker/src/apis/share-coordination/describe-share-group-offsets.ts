@@ -34,7 +34,7 @@ interface Query {
 
 const noOffsets: Offsets = { startOffset: UNSET, leaderEpoch: 0, lag: UNSET, errorCode: 0 };
 
-/** Returns the start offset and lag of share partitions. Both are -1 before the first fetch. */
+/** Returns the start offset and lag of share partitions. Both are -1 until a start is chosen. */
 export function describeShareGroupOffsetsApi(
   broker: Broker,
   feature: ShareFeature,

@@ -1,10 +1,11 @@
 import type { ErrorName } from "@naru/protocol";
-import type { Clock, Logger } from "@naru/runtime";
+import { groupBy, type Clock, type Logger } from "@naru/runtime";
 import { OFFSETS_TOPIC } from "../../metadata/internal-topics.ts";
 import type { EndMarker } from "../runtime/coordinator-log.ts";
 import type { Shard, ShardRequest } from "../runtime/shard.ts";
 import { Shards } from "../runtime/shards.ts";
-import type { ShareStatePersister } from "../share/share-state-persister.ts";
+import { UNSET } from "../share/share-shard-state.ts";
+import type { ShareStatePersister, ShareStateResult } from "../share/share-state-persister.ts";
 import { topicsChanged } from "./consumer/group-epoch.ts";
 import { GroupMachine } from "./group-machine.ts";
 import type { GroupShardOptions, GroupShardState } from "./group-shard-state.ts";
@@ -12,7 +13,7 @@ import type { GroupRecord } from "./group-step.ts";
 import type { GroupTimer } from "./group-timer.ts";
 import { deleteOffsetsOfTopics } from "./offsets/delete-offsets.ts";
 import { completeOperation } from "./share/complete-operation.ts";
-import type { StateOperation } from "./share/operation-effect.ts";
+import type { OperationPartition, StateOperation } from "./share/operation-effect.ts";
 import { removeDeletedTopics } from "./share/state-operations.ts";
 
 /** A request to the shard of one group. */
@@ -28,6 +29,11 @@ export interface GroupCoordinatorOptions extends GroupShardOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly shareState: Pick<ShareStatePersister, "initialize" | "delete">;
+  /** Returns the high watermark or the error of each partition. It never rejects. */
+  latestOffsets(
+    topicId: string,
+    partitions: readonly number[],
+  ): Promise<ReadonlyMap<number, number | ErrorName>>;
   /** How many partitions `__consumer_offsets` has; undefined before it exists. */
   partitionCount(): number | undefined;
 }
@@ -78,19 +84,41 @@ export class GroupCoordinator {
 
 /** Sends an operation to the share coordinator, and returns the results to the shard. */
 async function perform(
-  { shareState }: GroupCoordinatorOptions,
+  options: GroupCoordinatorOptions,
   operation: StateOperation,
   shard: Shard<GroupShardState, GroupRecord, GroupTimer, StateOperation>,
 ): Promise<void> {
   const { kind, groupId, stateEpoch } = operation;
-  const calls = operation.partitions.map(async (each) => {
-    const { topicId, partition, startOffset } = each;
+  const unresolved = operation.partitions.filter(({ startOffset }) => startOffset === "latest");
+  const latest = new Map(
+    Array.from(
+      groupBy(unresolved, ({ topicId }) => topicId),
+      ([topicId, all]) => [
+        topicId,
+        options.latestOffsets(
+          topicId,
+          all.map(({ partition }) => partition),
+        ),
+      ],
+    ),
+  );
+  const send = async ({
+    topicId,
+    partition,
+    startOffset,
+  }: Omit<OperationPartition, "topicName">): Promise<ShareStateResult> => {
     const key = { groupId, topicId, partition };
-    const result = await (kind === "initialize"
-      ? shareState.initialize(key, { stateEpoch, startOffset })
-      : shareState.delete(key));
-    return { ...each, ...result };
-  });
+    if (kind !== "initialize") return options.shareState.delete(key);
+    const offset =
+      startOffset === "latest" ? (await latest.get(topicId)!).get(partition) : startOffset;
+    // Without the Describe ACL for this broker, the partition leader chooses at the first fetch.
+    if (offset === "TOPIC_AUTHORIZATION_FAILED")
+      return send({ topicId, partition, startOffset: UNSET });
+    if (typeof offset !== "number")
+      return { error: "OFFSET_NOT_AVAILABLE", message: offset ?? null };
+    return options.shareState.initialize(key, { stateEpoch, startOffset: offset });
+  };
+  const calls = operation.partitions.map(async (each) => ({ ...each, ...(await send(each)) }));
   const results = await Promise.all(calls);
   shard.run<void>({
     run: (context, to) => {

@@ -238,7 +238,7 @@ export class GroupRig {
         return `member-${this.#ids}`;
       },
       consumerGroupConfig: () => this.consumerConfig,
-      shareGroupConfig: () => this.consumerConfig,
+      shareGroupConfig: () => ({ ...this.consumerConfig, autoOffsetReset: "latest" }),
       topics: () => this.topics,
     });
   }

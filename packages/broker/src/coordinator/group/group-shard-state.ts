@@ -6,11 +6,15 @@ import { OffsetStore } from "./offsets/offset-store.ts";
 import { ShareGroup } from "./share/share-group.ts";
 import type { TopicsView } from "./topics-view.ts";
 
+type ShareConfig = ConsumerGroupConfig & {
+  readonly autoOffsetReset: "earliest" | "latest" | { readonly durationMs: number };
+};
+
 /** What the group coordinator needs of its broker. */
 export interface GroupShardOptions {
   config(): GroupConfig;
   consumerGroupConfig(groupId: string): ConsumerGroupConfig;
-  shareGroupConfig(groupId: string): ConsumerGroupConfig;
+  shareGroupConfig(groupId: string): ShareConfig;
   topics(): TopicsView;
   /** A random part for the id of a new member of a classic group. */
   newUuid(): string;
@@ -40,7 +44,7 @@ export class GroupShardState {
     return this.#options.consumerGroupConfig(groupId);
   }
 
-  shareGroupConfig(groupId: string): ConsumerGroupConfig {
+  shareGroupConfig(groupId: string): ShareConfig {
     return this.#options.shareGroupConfig(groupId);
   }
 

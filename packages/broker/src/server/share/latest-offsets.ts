@@ -7,6 +7,7 @@ import {
 import { groupBy } from "@naru/runtime";
 import { NO_LEADER } from "../../metadata/partition-image.ts";
 import type { TopicImage } from "../../metadata/topics-image.ts";
+import type { Partition } from "../../partition/partition.ts";
 import type { Replicas } from "../../partition/replicas.ts";
 import type { OtherBrokers } from "../other-brokers.ts";
 
@@ -36,12 +37,16 @@ export async function latestOffsets(
   const entries = Array.from(byLeader, async ([leader, indexes]): Promise<Entry[]> => {
     if (leader === NO_LEADER) return indexes.map((index) => [index, "LEADER_NOT_AVAILABLE"]);
     if (leader !== nodeId) return requestOffsets(others, leader, topic.name, indexes);
-    return indexes.map((index) => [
-      index,
-      replicas.byId(topic.id, index)?.highWatermark ?? "LEADER_NOT_AVAILABLE",
-    ]);
+    return indexes.map((index) => [index, localOffset(replicas.byId(topic.id, index))]);
   });
   return new Map((await Promise.all(entries)).flat());
+}
+
+/** The high watermark of a new leader can trail that of the previous one (KIP-207). */
+function localOffset(partition: Partition | undefined): number | ErrorName {
+  if (partition?.isLeader !== true) return "LEADER_NOT_AVAILABLE";
+  const { highWatermark, inSync } = partition;
+  return highWatermark < inSync.epochStartOffset ? "OFFSET_NOT_AVAILABLE" : highWatermark;
 }
 
 async function requestOffsets(

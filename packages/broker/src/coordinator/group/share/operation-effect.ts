@@ -7,7 +7,7 @@ export interface OperationPartition {
   readonly topicId: string;
   readonly topicName: string;
   readonly partition: number;
-  readonly startOffset: number;
+  readonly startOffset: number | "latest";
 }
 
 /** The share coordinator's result for one partition. */

@@ -78,11 +78,12 @@ export function stateTopicsRecord(
   stateTopics: ReadonlyMap<string, StateTopic>,
 ): GroupRecord {
   const topics = Array.from(stateTopics, ([topicId, topic]) => ({ topicId, ...topic }));
+  const isNew = (topic: StateTopic): boolean => topic.initialized.size === 0 && !topic.isDeleting;
   const [initializingTopics = [], initializedTopics = []] = (
     ["initializing", "initialized"] as const
   ).map((phase) =>
     topics
-      .filter((topic) => topic[phase].size > 0)
+      .filter((topic) => topic[phase].size > 0 || (phase === "initializing" && isNew(topic)))
       .map(({ topicId, topicName, [phase]: partitions }) => ({
         topicId,
         topicName,

@@ -196,3 +196,43 @@ test("a member that joins during a deletion gets newly initialized partitions", 
   assert.equal(rig.complete(), "initialize 0,1");
   assert.equal(rig.heartbeat("b"), "[0,1], next in 5000");
 });
+
+function startOffsets({ operations }: Rig): string {
+  return operations
+    .at(-1)!
+    .partitions.map(({ startOffset }) => startOffset)
+    .join();
+}
+
+test("a new coordinator still starts existing partitions at the end, and added ones at 0", () => {
+  const rig = new Rig();
+  rig.heartbeat("a");
+  assert.equal(startOffsets(rig), "latest,latest");
+  rig.topics.grow("jobs", 3);
+  for (const _ of [1, 2]) {
+    rig.restart();
+    rig.heartbeat("a", 0);
+    assert.equal(startOffsets(rig), "latest,latest,0");
+  }
+});
+
+test("a topic that is created after the subscription starts at 0, even if the member leaves", () => {
+  const rig = new Rig();
+  rig.topics.delete("jobs");
+  rig.heartbeat("a");
+  rig.topics.create("jobs", 2);
+  rig.heartbeat("a", -1);
+  assert.equal(startOffsets(rig), "0,0");
+  rig.restart();
+  rig.heartbeat("b");
+  assert.deepEqual([rig.operations.length, startOffsets(rig)], [2, "0,0"]);
+});
+
+test("a member that joins during a deletion does not replay the topic", () => {
+  const rig = withMember();
+  rig.heartbeat("a", -1);
+  rig.deleteGroup();
+  rig.heartbeat("b");
+  rig.complete();
+  assert.equal(startOffsets(rig), "latest,latest");
+});

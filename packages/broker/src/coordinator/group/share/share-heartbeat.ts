@@ -17,7 +17,12 @@ import {
 } from "./share-assignment.ts";
 import { memberRecord, memberTombstones, partitionLists } from "./share-group-records.ts";
 import type { ShareGroup, ShareMember } from "./share-group.ts";
-import { initializeNewPartitions, removeDeletedTopics } from "./state-operations.ts";
+import {
+  addCreatedTopics,
+  addExistingTopics,
+  initializeNewPartitions,
+  removeDeletedTopics,
+} from "./state-operations.ts";
 
 /** Maximum time a join waits for initialization, so that its response can carry the assignment. */
 const JOIN_WAIT_MS_MAX = 500;
@@ -104,7 +109,7 @@ export function shareTimerExpired(
   }
 }
 
-/** Stores a new or changed member. The first member's record creates the group. */
+/** Stores a new or changed member. The first member creates the group. */
 function updateMember(context: GroupContext, call: ShareHeartbeatCall): ApiError | undefined {
   const { state, step } = context;
   const { groupId, memberId, memberEpoch } = call.request;
@@ -124,9 +129,11 @@ function updateMember(context: GroupContext, call: ShareHeartbeatCall): ApiError
     };
   }
   step.isDivisible = true;
+  const group = state.shareGroupOf(groupId);
+  addCreatedTopics(context, group);
+  addExistingTopics(context, group, after.subscribedTopicNames);
   step.write(record);
   if (hasSameTopics) return undefined;
-  const group = state.shareGroupOf(groupId);
   group.isMetadataStale = true;
   const change = before === undefined ? "joined" : "changed its subscription";
   bumpGroupEpoch(context, group, `member ${memberId} ${change}`);
@@ -181,6 +188,8 @@ function removeMember(
 ): void {
   const { step } = context;
   const { groupId, waitingJoins } = group;
+  // This may be the last subscriber of a topic that was created since its previous heartbeat.
+  initializeNewPartitions(context, group);
   for (const record of memberTombstones(groupId, memberId)) step.write(record);
   bumpGroupEpoch(context, group, `member ${memberId} ${reason}`);
   step.cancel(timerKeys.session(groupId, memberId));

@@ -2,10 +2,14 @@
 //
 //   (none) -> initializing -> initialized -> deleting -> (none)
 //
-// The intent is durable before a request is sent, so a group lists every partition that may have
+// The intent is durable before a request is sent, so a group lists every topic that may have
 // state. Initialization discards acknowledgements. It is therefore retried only for partitions that
 // were never assigned, and a group has one operation in flight at a time. A delayed initialization
-// is fenced by its state epoch. A delayed deletion is not: Kafka's request carries no epoch.
+// is fenced by a later state epoch. A delayed deletion is not: Kafka's request carries no epoch.
+//
+// `initializing` has only the partitions that existed when the group subscribed to their topic.
+// They start by `share.auto.offset.reset`. All records of any other partition are newer than the
+// subscription, so it starts at offset 0. The distinction survives retries and failovers.
 import { groupBy } from "@naru/runtime";
 import { UNSET } from "../../share/share-shard-state.ts";
 import { existingTopics } from "../consumer/group-epoch.ts";
@@ -27,33 +31,62 @@ export function partitionsOf({ id, name, partitionCount }: SubscribedTopic): Ope
   }));
 }
 
+/** Lists topics that the group is about to use, with the partitions that they already have. */
+export function addExistingTopics(
+  context: GroupContext,
+  group: ShareGroup,
+  names: Iterable<string>,
+): void {
+  const topics = existingTopics(context.state, new Set(names));
+  addTopics(
+    context,
+    group,
+    topics.filter(({ id }) => !group.stateTopics.has(id)),
+  );
+}
+
+/** Lists the topics that were created after the group had subscribed to them. */
+export function addCreatedTopics(context: GroupContext, group: ShareGroup): void {
+  const topics = existingTopics(context.state, group.subscribedTopics)
+    .filter(({ id }) => !group.stateTopics.has(id))
+    .map(({ id, name }) => ({ id, name, partitionCount: 0 }));
+  addTopics(context, group, topics);
+}
+
 /** Starts to initialize the subscribed partitions that have no state yet. */
 export function initializeNewPartitions(context: GroupContext, group: ShareGroup): void {
+  addCreatedTopics(context, group);
   if (group.operation !== undefined || group.isBackingOff) return;
-  const partitions = existingTopics(context.state, group.subscribedTopics)
+  const { state } = context;
+  // Resolved now. The first fetch would skip the records that are produced until then.
+  const reset =
+    state.shareGroupConfig(group.groupId).autoOffsetReset === "latest" ? "latest" : UNSET;
+  const partitions = existingTopics(state, group.subscribedTopics)
     .flatMap((topic) => partitionsOf(topic))
-    .filter(
-      ({ topicId, partition }) => !group.stateTopics.get(topicId)?.initialized.has(partition),
-    );
+    .flatMap((each): OperationPartition[] => {
+      const { initializing, initialized, isDeleting } = group.stateTopics.get(each.topicId)!;
+      if (initialized.has(each.partition)) return [];
+      return [{ ...each, startOffset: isDeleting || initializing.has(each.partition) ? reset : 0 }];
+    });
   if (partitions.length > 0) startOperation(context, group, { kind: "initialize", partitions });
 }
 
 /** Records the intent of an operation. Its requests are sent once that record is durable. */
 export function startOperation(
-  { step }: GroupContext,
+  { state, step }: GroupContext,
   group: ShareGroup,
   operation: Omit<StateOperation, "groupId" | "stateEpoch">,
 ): void {
   const { groupId, groupEpoch } = group;
   const topics = new Map(group.stateTopics);
-  for (const [topicId, partitions] of groupBy(operation.partitions, (each) => each.topicId)) {
-    const { topicName } = partitions[0]!;
-    if (operation.kind === "initialize") {
-      const { initializing, initialized } = topics.get(topicId) ?? withoutState;
-      const all = [...initializing, ...partitions.map(({ partition }) => partition)];
-      topics.set(topicId, stateTopic(topicName, all, initialized));
-    } else {
+  for (const { topicId, topicName } of operation.partitions) {
+    if (operation.kind !== "initialize") {
       topics.set(topicId, { topicName, ...withoutState, isDeleting: true });
+    } else if (topics.get(topicId)?.isDeleting !== false) {
+      topics.set(
+        topicId,
+        newStateTopic(topicName, state.topics.byId(topicId)?.partitionCount ?? 0),
+      );
     }
   }
   step.write(stateTopicsRecord(groupId, topics));
@@ -75,7 +108,8 @@ export function recordResults(
     if (!topic.isDeleting) {
       const initialized = new Set([...topic.initialized, ...done]);
       topics.set(topicId, stateTopic(topic.topicName, [...topic.initializing], initialized));
-    } else if (done.length === ofTopic.length) {
+    } else if (done.length === ofTopic.length && !group.isSubscribedTo(topic.topicName)) {
+      // The topic of a member that joined meanwhile stays listed, or it would count as created.
       topics.delete(topicId);
     }
   }
@@ -88,6 +122,23 @@ export function removeDeletedTopics({ state, step }: GroupContext, group: ShareG
   const kept = [...group.stateTopics].filter(([topicId]) => topics.byId(topicId) !== undefined);
   if (kept.length < group.stateTopics.size)
     step.write(stateTopicsRecord(group.groupId, new Map(kept)));
+}
+
+function addTopics(
+  { step }: GroupContext,
+  group: ShareGroup,
+  added: readonly Omit<SubscribedTopic, "racksOf">[],
+): void {
+  if (added.length === 0) return;
+  const topics = new Map(group.stateTopics);
+  for (const { id, name, partitionCount } of added)
+    topics.set(id, newStateTopic(name, partitionCount));
+  step.write(stateTopicsRecord(group.groupId, topics));
+}
+
+function newStateTopic(topicName: string, partitionCount: number): StateTopic {
+  const partitions = Array.from({ length: partitionCount }, (_, partition) => partition);
+  return stateTopic(topicName, partitions, new Set());
 }
 
 function stateTopic(
