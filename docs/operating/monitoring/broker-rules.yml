@@ -90,6 +90,11 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has a hanging transaction. Run 'naru transaction find-hanging'."
+      - alert: NaruShareRecordsArchived
+        expr: increase(naru_share_delivery_limit_archived_records_total[15m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} archived unprocessed records of a share group. Its log lists the offsets."
       - alert: NaruCompactionFailed
         expr: kafka_log_logcleanermanager_uncleanable_partitions_count > 0
         for: 5m

@@ -88,7 +88,7 @@ test("share sessions, in-flight records and acknowledgements are counted", async
     topics: ["jobs"],
     shareAcknowledgementMode: "explicit",
   });
-  const [first] = await consumer.poll({ timeoutMs: WAIT_MS });
+  const [first, second] = await consumer.poll({ timeoutMs: WAIT_MS });
   await consumer.reject(first!);
   await assertMetrics(broker, {
     kafka_server_sharesessioncache_sharesessionscount: 1,
@@ -99,6 +99,9 @@ test("share sessions, in-flight records and acknowledgements are counted", async
     [`${SHARE_PARTITION}inflightmessagecount{group="g",topic="jobs",partition="0"}`]: 2,
     [`${TOPIC}totalshareacknowledgementrequests_total{topic="jobs"}`]: 1,
   });
+  await consumer.release(second!);
+  for (const _ of [2, 3, 4, 5]) await consumer.release(await consumer.poll({ timeoutMs: WAIT_MS }));
+  await assertMetrics(broker, { naru_share_delivery_limit_archived_records_total: 1 });
 });
 
 test("a broker is alive but unready during recovery and from the start of a shutdown", async () => {

@@ -95,11 +95,17 @@ test("assignments and offsets follow a topic that grows, is deleted and is creat
       timeoutMs: 5_000,
       validateOnly: false,
     });
-    assert.deepEqual([await assigned(raw), await starts()], [[0, 1], [0]]);
+    assert.deepEqual(
+      [await assigned(raw), await starts()],
+      [
+        [0, 1],
+        [0, 0],
+      ],
+    );
     await admin.deleteTopics([topic]);
     assert.deepEqual([await assigned(raw), await starts()], [[], []]);
     await admin.createTopic({ name: topic, numPartitions: 1 });
-    assert.deepEqual([await assigned(raw), await starts()], [[0], []]);
+    assert.deepEqual([await assigned(raw), await starts()], [[0], [0]]);
     await admin.deleteTopics([topic]);
     await raw.ask("ShareGroupHeartbeat", { ...join, memberEpoch: -1 });
     await admin.deleteShareGroups([groupId]);
@@ -160,4 +166,49 @@ for (const brokers of [1, 3]) {
         assert.equal((await kafka.admin().listShareGroupOffsets(groupId))[0]?.lag, 2);
       },
     ));
+}
+
+test("resetting one partition does not replay the other partitions of the topic", () =>
+  inCluster({}, async ({ kafka, raw }) => {
+    await kafka.admin().createPartitions([{ name: topic, totalCount: 2 }]);
+    await kafka.producer().send({ topic, partition: 1, value: "old" });
+    await kafka.admin().alterShareGroupOffsets(groupId, fromStart);
+    await assigned(raw);
+    assert.equal((await kafka.admin().listShareGroupOffsets(groupId))[1]?.startOffset, 1);
+  }));
+
+test("records that reuse the offsets of lost records are delivered, even if they precede a fetch", () =>
+  inCluster({ writeBackMs: 600_000 }, async ({ cluster, kafka }) => {
+    const consumeAll = async (): Promise<string> => {
+      await using consumer = kafka.shareConsumer({ groupId, topics: [topic] });
+      const records = await consumer.poll({ timeoutMs: 60_000 });
+      await consumer.commit();
+      return records.map(({ value }) => String(value)).join();
+    };
+    await kafka.admin().alterShareGroupOffsets(groupId, fromStart);
+    await kafka.producer({ acks: 1, enableIdempotence: false }).send({ topic, value: "lost" });
+    assert.equal(await consumeAll(), "lost");
+    await cluster.losePower();
+    await cluster.heal();
+    await kafka.producer().send(["a", "b"].map((value) => ({ topic, value })));
+    assert.deepEqual([await cluster.values(topic), await consumeAll()], [["a", "b"], "a,b"]);
+  }));
+
+for (const compressionType of ["none", "gzip"] as const) {
+  test(`offsets that compaction removed inside a batch are not acquired, ${compressionType}`, () =>
+    inCluster({}, async ({ cluster, kafka }) => {
+      const set = { "cleanup.policy": "compact", "segment.ms": "1000" };
+      await kafka.admin().incrementalAlterConfigs([{ type: "topic", name: topic, set }]);
+      for (const keys of ["aaaabcccc", "c", "d"]) {
+        await kafka
+          .producer({ compressionType })
+          .send(Array.from(keys, (key) => ({ topic, key, value: key.repeat(500) })));
+        await cluster.runtime("raw").clock.after(20_000);
+      }
+      await kafka.admin().alterShareGroupOffsets(groupId, fromStart);
+      const records = await kafka
+        .shareConsumer({ groupId, topics: [topic] })
+        .poll({ maxRecords: 3 });
+      assert.equal(records.map(({ key }) => String(key)).join(), "a,b,c");
+    }));
 }

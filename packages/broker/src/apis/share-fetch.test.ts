@@ -10,6 +10,7 @@ import {
   ack,
   JOBS,
   Member,
+  REJECT,
   RELEASE,
   shareRig,
   summaryOf,
@@ -238,4 +239,32 @@ test("a share session ends with its own connection, not with an earlier one (KAF
   await rig.clock.advance(10);
   second.disconnect();
   assert.deepEqual((await rig.clock.run(Promise.all(waiting))).map(summaryOf), ["", "0-0/2"]);
+});
+
+test("records archived at the delivery limit are counted, and logged once per interval", async () => {
+  const rig = await shareRig({ deliveryCountLimit: 1, recordLockDurationMs: 1_000 });
+  await rig.append("jobs", batch({ records: 6 }));
+  const [a, b] = [new Member(rig, "a"), new Member(rig, "b")];
+  await a.fetch(recordLimit(4));
+  await b.fetch();
+  await a.acknowledge([ack(0, 2, RELEASE, ACCEPT, REJECT)]);
+  b.disconnect();
+  await rig.clock.advance(2_000);
+  assert.deepEqual([rig.sharePartitions.exhaustedCount, rig.warnings.length], [4, 1]);
+  await rig.clock.advance(30_000);
+  assert.deepEqual(
+    rig.warnings.map((line) => /in (jobs[^.]+)/.exec(line)?.[1]),
+    ["jobs-0, offsets 0", "jobs-0, offsets 4-5, 3"],
+  );
+});
+
+test("a start offset beyond the end of the log hides no new record", async () => {
+  const rig = await shareRig();
+  await rig.append("jobs", batch({ records: 2 }));
+  rig.stored = { ...rig.stored, startOffset: 50 };
+  const member = new Member(rig, "a");
+  assert.equal(await member.fetch(), "");
+  await rig.append("jobs", batch());
+  assert.equal(await member.fetch(), "2-2/1");
+  assert.match(rig.warnings.join(), /restarts at offset 2/);
 });

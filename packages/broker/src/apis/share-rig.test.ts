@@ -11,6 +11,7 @@ import {
   type ShareFetchRequestDraft,
   type ShareFetchResponse,
 } from "@naru/protocol/messages/share-fetch";
+import { silentLogger } from "@naru/runtime";
 import { resolveBrokerConfig } from "../config/broker-config.ts";
 import { emptyLayers } from "../config/config-layers.ts";
 import { effectiveShareGroupConfig, type ShareGroupConfig } from "../config/share-group-config.ts";
@@ -40,6 +41,7 @@ export type ShareRig = RecordRig &
     stored: StoredShareState;
     coordinatorError: ShareStateFailure["error"] | undefined;
     readonly writes: ShareStateUpdate[];
+    readonly warnings: string[];
   };
 
 /** Creates the leader of the two partitions of the topic `jobs`, with room for four sessions. */
@@ -59,12 +61,20 @@ export async function shareRig(
     stored: { stateEpoch: 2, startOffset: 0, stateBatches: [] },
     coordinatorError: undefined,
     writes: [],
+    warnings: [],
     shareGroupConfig: () => rig.groupConfig,
     sharePartitions: new SharePartitions({
       clock,
       sessionsMax: 4,
       configOf: () => rig.groupConfig,
+      logger: { ...silentLogger, warn: (line) => void rig.warnings.push(line) },
       persister: {
+        initialize: async (_key, initial) => {
+          rig.stored = { ...initial, stateBatches: [] };
+          return { error: "NONE" };
+        },
+        readSummary: async () =>
+          failure() ?? { error: "NONE", leaderEpoch: 0, deliveryCompleteCount: 0, ...rig.stored },
         read: async () => failure() ?? { error: "NONE", ...rig.stored },
         write: async (_key, update) => {
           await new Promise<void>((resolve) => void clock.schedule(WRITE_MS, resolve));

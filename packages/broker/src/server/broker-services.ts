@@ -85,6 +85,7 @@ export class BrokerServices implements ApiBroker {
     this.latestOffsets = options.latestOffsets;
     this.sharePartitions = new SharePartitions({
       clock: options.clock,
+      logger: options.logger,
       persister: options.shareState,
       sessionsMax: options.configs.broker.groupShareMaxShareSessions,
       configOf: (groupId) => this.shareGroupConfig(groupId),

@@ -165,7 +165,8 @@ export class FetchQueue {
     if (state === undefined || !fetch.accepts(availableBytes)) return undefined;
     if (this.#options.config().isolationLevel === "read_committed") read.excludeAborted(partition);
     const event = { memberId: fetch.memberId, nowMs: clock.monotonicMs() };
-    const acquired = state.acquire(read.ranges, fetch.budget, event);
+    const ranges = fetch.budget.mode === "record_limit" ? read.recordRanges() : read.ranges;
+    const acquired = state.acquire(ranges, fetch.budget, event);
     if (acquired.length > 0) return { acquired, records: read.batchesOf(acquired), read: result };
     // Everything was archived. A timer keeps a long aborted transaction from blocking the broker.
     clock.schedule(0, () => this.wake());

@@ -64,11 +64,18 @@ export interface MemberEvent {
 export class SharePartitionState {
   readonly #window: RecordWindow;
   readonly #settings: () => DeliverySettings;
+  readonly #onExhausted: ((range: OffsetRange) => void) | undefined;
   /** The batches of the next write. If it is empty, the write stores only the start offset. */
   #unwritten: StateBatch[] | undefined;
   #nextWriteId = 0;
 
-  constructor({ startOffset, stateBatches }: StoredState, settings: () => DeliverySettings) {
+  /** `onExhausted` precedes the write that archives the records, which may fail or never return. */
+  constructor(
+    { startOffset, stateBatches }: StoredState,
+    settings: () => DeliverySettings,
+    onExhausted?: (range: OffsetRange) => void,
+  ) {
+    this.#onExhausted = onExhausted;
     this.#window = new RecordWindow(startOffset);
     this.#settings = settings;
     for (const [run, batch] of this.#window.select(stateBatches)) {
@@ -148,7 +155,7 @@ export class SharePartitionState {
     for (const run of this.#window.runs) {
       if (expiryOf(run) > nowMs) continue;
       count += sizeOf(run);
-      this.#changeNow(run, this.#stateAfterRelease(run));
+      this.#changeNow(run, this.#release(run));
     }
     this.#window.compact();
     return count;
@@ -218,7 +225,7 @@ export class SharePartitionState {
         continue;
       }
       const finalState = type === "accept" ? "acknowledged" : "archived";
-      const state = type === "release" ? this.#stateAfterRelease(run) : finalState;
+      const state = type === "release" ? this.#release(run) : finalState;
       run.pending = { state, writeId: this.#nextWriteId };
       this.#store(run, state);
     }
@@ -240,8 +247,11 @@ export class SharePartitionState {
     return { memberId, expiresMs: nowMs + this.#settings().recordLockDurationMs };
   }
 
-  #stateAfterRelease({ deliveryCount }: RecordRun): DeliveryState {
-    return deliveryCount < this.#settings().deliveryCountLimit ? "available" : "archived";
+  /** Returns the state that a release leads to, and reports records that have no delivery left. */
+  #release(run: RecordRun): DeliveryState {
+    if (run.deliveryCount < this.#settings().deliveryCountLimit) return "available";
+    this.#onExhausted?.(run);
+    return "archived";
   }
 
   #changeNow(run: RecordRun, state: DeliveryState): void {

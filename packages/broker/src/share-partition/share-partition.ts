@@ -1,17 +1,21 @@
 import type { ApiError, ErrorName } from "@naru/protocol";
-import type { Clock, Timer } from "@naru/runtime";
+import type { Clock, Logger, Timer } from "@naru/runtime";
 import type { ShareGroupConfig } from "../config/share-group-config.ts";
 import type {
   SharePartitionKey,
   ShareStateFailure,
   ShareStatePersister,
   ShareStateResult,
+  ShareStateSummary,
   StoredShareState,
 } from "../coordinator/share/share-state-persister.ts";
 import type { Partition, PartitionWaiter } from "../partition/partition.ts";
 import type { Acknowledgement } from "./acknowledgements.ts";
+import { ExhaustedRecordsLog } from "./exhausted-records-log.ts";
 import { FetchQueue } from "./fetch-queue.ts";
+import { sizeOf } from "./record-window.ts";
 import { resetOffset } from "./reset-offset.ts";
+import { rewindOffset } from "./rewind-offset.ts";
 import { notAcquired, SharePartitionState, type StateWrite } from "./share-partition-state.ts";
 
 const RETRY_BACKOFF_MS = 500;
@@ -29,15 +33,20 @@ const fatalErrors: Partial<Record<ErrorName, ErrorName>> = {
   CLUSTER_AUTHORIZATION_FAILED: "UNKNOWN_SERVER_ERROR",
 };
 
+type LoadedState = ShareStateResult<StoredShareState & { isReset?: true }>;
+
 interface SharePartitionOptions {
   readonly clock: Clock;
-  readonly persister: Pick<ShareStatePersister, "read" | "write">;
+  readonly logger: Logger;
+  readonly persister: Omit<ShareStatePersister, "delete">;
   readonly groupId: string;
   readonly partition: Partition;
   config(): ShareGroupConfig;
   /** Whether the group has a share session on this broker. */
   isInUse(): boolean;
   onUnloaded(): void;
+  /** Called with the number of records that were archived at the delivery limit. */
+  onExhausted(count: number): void;
 }
 
 /** Loads, stores and times the state of one share partition, during one leader epoch. */
@@ -49,6 +58,9 @@ export class SharePartition implements PartitionWaiter {
   lockTimeoutCount = 0;
   readonly #options: SharePartitionOptions;
   readonly #leaderEpoch: number;
+  readonly #exhausted: ExhaustedRecordsLog;
+  /** The stored state before this leader's first read, which replaces the leader epoch in it. */
+  #inherited: ShareStateSummary | undefined;
   #state: SharePartitionState | undefined;
   #stateEpoch = -1;
   #storedStartOffset = -1;
@@ -66,6 +78,7 @@ export class SharePartition implements PartitionWaiter {
     this.key = { groupId, topicId: partition.topicId, partition: partition.index };
     this.partition = partition;
     this.#leaderEpoch = partition.leaderEpoch;
+    this.#exhausted = new ExhaustedRecordsLog(options);
     this.fetches = new FetchQueue({
       ...options,
       state: () => (this.#isLoading ? undefined : this.#state),
@@ -97,7 +110,15 @@ export class SharePartition implements PartitionWaiter {
       stored.startOffset < knownStartOffset
     ) {
       this.#failWaiting(notLeader);
-      this.#state = new SharePartitionState(stored, () => this.#options.config());
+      this.#state = new SharePartitionState(
+        stored,
+        () => this.#options.config(),
+        (range) => {
+          this.#exhausted.add(range);
+          this.#options.onExhausted(sizeOf(range));
+        },
+      );
+      this.#inherited = undefined;
       this.#stateEpoch = stored.stateEpoch;
       this.#storedStartOffset = stored.startOffset;
     }
@@ -136,16 +157,42 @@ export class SharePartition implements PartitionWaiter {
     this.#state = undefined;
     this.#lockTimer?.timer.cancel();
     this.#retryTimer?.cancel();
+    this.#exhausted.flush();
     this.partition.removeWaiter(this);
     this.#options.onUnloaded();
     this.#failWaiting(error);
     this.fetches.failAll(error);
   }
 
-  async #read(): Promise<ShareStateResult<StoredShareState & { isReset?: true }>> {
-    const { persister, clock } = this.#options;
+  async #read(): Promise<LoadedState> {
+    const { persister } = this.#options;
+    if (this.#state === undefined && this.#inherited === undefined) {
+      const summary = await persister.readSummary(this.key);
+      if (summary.error !== "NONE") return summary;
+      this.#inherited = summary;
+    }
     const stored = await persister.read(this.key, this.#leaderEpoch);
-    if (stored.error !== "NONE" || stored.startOffset >= 0 || this.#isUnloaded) return stored;
+    if (stored.error !== "NONE" || this.#isUnloaded) return stored;
+    if (stored.startOffset < 0) return this.#reset(stored);
+    const startOffset = rewindOffset(this.partition.log, stored, this.#inherited);
+    return startOffset === undefined ? stored : this.#rewind({ ...stored, startOffset });
+  }
+
+  /** A write cannot lower the start offset, so the state is initialized again. */
+  async #rewind({ stateEpoch, startOffset }: StoredShareState): Promise<LoadedState> {
+    const { persister, logger, groupId, partition } = this.#options;
+    const initialized = await persister.initialize(this.key, { stateEpoch, startOffset });
+    if (initialized.error !== "NONE") return initialized;
+    logger.warn(
+      `share group ${groupId}: the stored progress in ${partition.topic}-${partition.index} covers ` +
+        `records that are not in the log. Delivery restarts at offset ${startOffset}.`,
+    );
+    const stored = await persister.read(this.key, this.#leaderEpoch);
+    return stored.error === "NONE" ? { ...stored, isReset: true } : stored;
+  }
+
+  async #reset(stored: LoadedState & { error: "NONE" }): Promise<LoadedState> {
+    const { clock } = this.#options;
     const { autoOffsetReset } = this.#options.config();
     const startOffset = await resetOffset(this.partition, autoOffsetReset, clock.nowMs()).catch(
       (error: unknown) => this.unload({ error: this.partition.errorOf(error), message: null }),

@@ -1,5 +1,5 @@
 import type { ApiError } from "@naru/protocol";
-import type { Clock } from "@naru/runtime";
+import type { Clock, Logger } from "@naru/runtime";
 import type { ShareGroupConfig } from "../config/share-group-config.ts";
 import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import type { Partition } from "../partition/partition.ts";
@@ -11,7 +11,8 @@ import { ShareSessions, type ShareMember } from "./share-sessions.ts";
 
 interface SharePartitionsOptions {
   readonly clock: Clock;
-  readonly persister: Pick<ShareStatePersister, "read" | "write">;
+  readonly logger: Logger;
+  readonly persister: Omit<ShareStatePersister, "delete">;
   readonly sessionsMax: number;
   configOf(groupId: string): ShareGroupConfig;
 }
@@ -24,6 +25,8 @@ export class SharePartitions {
   readonly sessions: ShareSessions;
   /** The number of records that were acknowledged successfully, by type. */
   readonly acknowledgedCounts = { gap: 0, accept: 0, release: 0, reject: 0, renew: 0 };
+  /** The number of records that were archived at the delivery limit. */
+  exhaustedCount = 0;
   readonly #options: SharePartitionsOptions;
   readonly #byGroup = new Map<string, Map<Partition, SharePartition>>();
 
@@ -48,11 +51,15 @@ export class SharePartitions {
     if (known !== undefined) return known;
     const created = new SharePartition({
       clock: this.#options.clock,
+      logger: this.#options.logger,
       persister: this.#options.persister,
       groupId,
       partition,
       config: () => this.#options.configOf(groupId),
       isInUse: () => this.sessions.hasGroup(groupId),
+      onExhausted: (count) => {
+        this.exhaustedCount += count;
+      },
       onUnloaded: () => {
         ofGroup.delete(partition);
         if (ofGroup.size === 0) this.#byGroup.delete(groupId);

@@ -6,12 +6,17 @@ import {
   CONTROL_BIT,
   int64At,
   PRODUCER_ID_AT,
+  RecordBatch,
+  RecordReader,
   TRANSACTIONAL_BIT,
 } from "@naru/protocol";
 import type { ReadResult } from "../log/log.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { LogRange } from "./acquisition.ts";
 import type { OffsetRange } from "./record-window.ts";
+
+/** A larger batch would block the event loop. Clients acknowledge its removed offsets as gaps. */
+const DECOMPRESSED_BYTES_MAX = 4 * 1024 * 1024;
 
 interface LocatedRange extends LogRange {
   isDeliverable: boolean;
@@ -20,7 +25,7 @@ interface LocatedRange extends LogRange {
   readonly end: number;
 }
 
-/** The batches of one read from the log, and the gaps between them. Only headers are parsed. */
+/** The batches of one read from the log, and the gaps between them. */
 export class ShareRead {
   readonly ranges: LocatedRange[] = [];
   /** One past the last offset that was read. */
@@ -65,6 +70,15 @@ export class ShareRead {
     }
   }
 
+  /** Returns the ranges with each compacted batch split into records and removed offsets. */
+  recordRanges(): LogRange[] {
+    return this.ranges.flatMap((range) => {
+      const batch = RecordBatch.at(range.chunk, range.start);
+      if (!range.isDeliverable || batch.count > batch.lastOffsetDelta) return range;
+      return splitAtRecords(batch) ?? range;
+    });
+  }
+
   /** Returns views of the batches that contain acquired records. */
   batchesOf(acquired: readonly OffsetRange[]): Uint8Array[] {
     const slices: { chunk: Uint8Array; start: number; end: number }[] = [];
@@ -79,4 +93,27 @@ export class ShareRead {
     }
     return slices.map(({ chunk, start, end }) => chunk.subarray(start, end));
   }
+}
+
+/** Returns undefined for an unreadable batch, so that no record of it is archived by mistake. */
+function splitAtRecords(batch: RecordBatch): LogRange[] | undefined {
+  if (!batch.crcIsValid) return undefined;
+  const ranges: LogRange[] = [];
+  let firstOffset = batch.baseOffset;
+  const addUpTo = (lastOffset: number, { isDeliverable }: { isDeliverable: boolean }): void => {
+    if (lastOffset < firstOffset) return;
+    ranges.push({ firstOffset, lastOffset, isDeliverable });
+    firstOffset = lastOffset + 1;
+  };
+  try {
+    for (const reader = new RecordReader(batch, DECOMPRESSED_BYTES_MAX); reader.next();) {
+      if (reader.offset < firstOffset || reader.offset > batch.lastOffset) return undefined;
+      addUpTo(reader.offset - 1, { isDeliverable: false });
+      addUpTo(reader.offset, { isDeliverable: true });
+    }
+  } catch {
+    return undefined;
+  }
+  addUpTo(batch.lastOffset, { isDeliverable: false });
+  return ranges;
 }

@@ -1,0 +1,31 @@
+import type {
+  ShareStateSummary,
+  StoredShareState,
+} from "../coordinator/share/share-state-persister.ts";
+import type { Log } from "../log/log.ts";
+import { deliveryStates, sizeOf } from "./record-window.ts";
+
+/**
+ * Returns the offset to restart at, if the stored state covers offsets that the log has lost, as
+ * after an unclean election. New records get those offsets and would count as finished.
+ *
+ * The log may have grown again since. `before` has the epoch of the leader that stored the state,
+ * and the state cannot extend past the end of that epoch. An initial state has no such leader.
+ */
+export function rewindOffset(
+  log: Pick<Log, "logEndOffset" | "endOffsetForEpoch">,
+  { stateEpoch, startOffset, stateBatches }: StoredShareState,
+  before: ShareStateSummary | undefined,
+): number | undefined {
+  const finished = stateBatches.filter((each) => each.deliveryState >= deliveryStates.acknowledged);
+  const finishedCount = finished.reduce((sum, each) => sum + sizeOf(each), 0);
+  const isEpochKnown =
+    finishedCount > 0 &&
+    before?.deliveryCompleteCount === finishedCount &&
+    before.startOffset === startOffset &&
+    before.stateEpoch === stateEpoch;
+  const epochEnd = isEpochKnown ? log.endOffsetForEpoch(before.leaderEpoch).endOffset : -1;
+  const endOffset = epochEnd < 0 ? log.logEndOffset : epochEnd;
+  const lastFinished = finished.at(-1)?.lastOffset ?? startOffset - 1;
+  return lastFinished < endOffset ? undefined : Math.min(startOffset, endOffset);
+}
