@@ -52,3 +52,24 @@ test("a share group that holds one record is stalled, and its lag omits the acce
     assert.equal(lag, 1);
     assert.match(reason, /stuck at offset 0/);
   }));
+
+test("the waiting time of a share group is the age of the record that it holds", () =>
+  withSimulatedFixture(async (fixture) => {
+    const member = (await createQueue(fixture))();
+    await member.accept((await member.poll()).slice(1));
+    await fixture.write(150);
+    await member.accept(await member.poll());
+    const { lag, unread, waitingMs } = await fixture.watch();
+    assert.deepEqual([lag, unread, Math.round(waitingMs! / HOUR_MS)], [1, 1, 1]);
+  }));
+
+test("a start offset that trails the accepted records does not make a new record look old", () =>
+  withSimulatedFixture(async (fixture) => {
+    const member = (await createQueue(fixture))();
+    await fixture.write(150, { ageMs: HOUR_MS });
+    await member.accept(await member.poll());
+    await fixture.watch();
+    await fixture.write(1);
+    const { waitingMs } = await fixture.until(({ lag }) => lag === 1);
+    assert.equal(Math.round(waitingMs! / HOUR_MS), 0);
+  }));

@@ -117,7 +117,11 @@ function take(
     if (oldestUnreadOffset(position) !== offset) continue;
     // It goes on from markers that are known, unless records were deleted between.
     const from = position.nextRecordOffset === offset ? position.offset! : log.startOffset;
-    position.probe = { offset: from, ...found };
+    const shareFrom = position.shareFinishedOffset;
+    position.probe = {
+      offset: shareFrom === undefined ? from : Math.max(shareFrom, log.startOffset),
+      ...found,
+    };
   }
   return positions.filter((position) => isUnprobed(position, nowMs));
 }

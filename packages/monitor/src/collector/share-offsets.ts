@@ -1,6 +1,7 @@
 // A share group has no committed offset, and its stored start offset can trail its last
 // acknowledgement indefinitely. The monitor therefore uses the end offset minus the lag: the offset
-// that the group would have reached if it had completed its records in order.
+// that the group would have reached if it had completed its records in order. Only the age of the
+// oldest unfinished record comes from the start offset.
 import { describeShareGroupOffsetsCall } from "@naru/client/tools";
 import type { DescribeShareGroupOffsetsResponse } from "@naru/protocol/messages/describe-share-group-offsets";
 import { trendStepMs } from "../rules/evaluation-context.ts";
@@ -14,6 +15,8 @@ type DescribedGroup = DescribeShareGroupOffsetsResponse["groups"][number];
 
 /** The fraction of an interval's records that may arrive between two requests of one poll. */
 const SKEW_MAX = 0.1;
+/** The smallest `share.partition.max.record.locks` that a broker allows. */
+const LOCK_WINDOW_MIN = 100;
 
 /** Fetches the progress of every share group. The end offsets must have just been read. */
 export async function readShareOffsets(poll: Poll): Promise<void> {
@@ -45,6 +48,7 @@ function updatePositions(poll: Poll, group: GroupState, { topics }: DescribedGro
       const position = group.positionIn(log);
       if (position.offset === null && position.member === null) group.hasChanged = true;
       const offset = offsetOf(position, progress);
+      position.shareFinishedOffset = finishedOffsetOf(position, { ...progress, offset });
       position.seen({ offset, metadata: "", timeMs: moment.nowMs }, pace);
       position.shareStartOffset = progress.startOffset;
       return position;
@@ -64,4 +68,19 @@ function offsetOf(
   // The coordinator computes the lag from a later end offset. That skew is not progress.
   const skew = SKEW_MAX * (endOffset - (found.endOffset ?? endOffset));
   return Math.abs(offset - previous) <= skew ? previous : offset;
+}
+
+/**
+ * The start offset may belong to a record that was finished long ago. It is used once the group was
+ * seen to progress, or when enough finished records follow it to fill a lock window.
+ */
+function finishedOffsetOf(
+  { offset: previous, shareFinishedOffset: known }: Position,
+  { startOffset, lag, offset }: { startOffset: number; lag: number; offset: number },
+): number | undefined {
+  if (lag === 0) return offset;
+  const hasProgressed = offset !== (previous ?? offset);
+  const mayBeBlocked = offset - startOffset >= LOCK_WINDOW_MIN - 1;
+  if (known === undefined && !hasProgressed && !mayBeBlocked) return undefined;
+  return Math.min(offset, Math.max(startOffset, known ?? 0));
 }

@@ -45,7 +45,7 @@ export function judgePosition(
   const { offset, log } = position;
   if (offset === null || log.endOffset === null || !group.isAnswered) return unknownFigures;
   const waiting = timeLag(position, moment.nowMs);
-  const unread = Math.max(0, log.endOffset - oldestUnreadOffset(position));
+  const unread = Math.max(0, log.endOffset - Math.max(offset, oldestUnreadOffset(position)));
   const rates = ratesOf(position, moment);
   const found = {
     health: "ok" as Health,

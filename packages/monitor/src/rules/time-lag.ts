@@ -1,8 +1,8 @@
 import type { Position } from "../state/position.ts";
 
 /** Returns the offset of the oldest unconsumed record that is still in the log. */
-export function oldestUnreadOffset({ offset, probe, log }: Position): number {
-  const from = Math.max(offset ?? 0, log.startOffset);
+export function oldestUnreadOffset({ offset, shareFinishedOffset, probe, log }: Position): number {
+  const from = Math.max(shareFinishedOffset ?? offset ?? 0, log.startOffset);
   return probe !== undefined && probe.offset <= from ? Math.max(from, probe.recordOffset) : from;
 }
 

@@ -64,6 +64,8 @@ export class Position {
   offset: number | null = null;
   /** The start offset of a share group at the last poll. */
   shareStartOffset: number | undefined;
+  /** A share group has finished all records below this offset. undefined until that is known. */
+  shareFinishedOffset: number | undefined;
   /** The assigned member. In a share group, one of them. */
   member: Member | null = null;
   /** When the offset or its metadata last changed. */
