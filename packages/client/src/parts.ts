@@ -42,5 +42,7 @@ export type {
 } from "./producer/partition-producer.ts";
 export type { WriteTerms } from "./producer/producer-batch.ts";
 export { isRetriable } from "./retry.ts";
-export { groupConfigOptions } from "./share/share-consumer-options.ts";
+export type { AcquisitionLock } from "./share/acquisition-lock.ts";
+export { groupConfigOptions, shareDefaults } from "./share/share-consumer-options.ts";
+export { ShareReader } from "./share/share-reader.ts";
 export { clusterBehind } from "./kafka.ts";

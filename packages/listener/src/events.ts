@@ -30,6 +30,11 @@ export interface ListenerEvents {
     readonly error: Failure;
     readonly topic: string | undefined;
   };
+  /**
+   * A share group delivers the record for the last time, and there is no dead-letter topic. The
+   * broker archives the record unless its handler succeeds in this process.
+   */
+  readonly lastDelivery: { readonly record: RawRecord; readonly deliveryCount: number };
   /** No record has arrived for `idleAfterMs`, and none is queued. Emitted repeatedly. */
   readonly idle: { readonly idleMs: number };
   /** A record has been processing or retrying in place for `stuckAfterMs`. Emitted repeatedly. */

@@ -14,7 +14,7 @@ import { RecordProcessing, type Work } from "./record-processing.ts";
 import { RetryContainers } from "./retry-topics/retry-containers.ts";
 import { topicChain } from "./retry-topics/topic-chain.ts";
 import type { ListenerSettings } from "./settings/listener-settings.ts";
-import { DeliveryLimit } from "./share/delivery-limit.ts";
+import { GroupLimits } from "./share/group-limits.ts";
 import { ShareContainer } from "./share/share-container.ts";
 import { ListenerMonitor } from "./telemetry/listener-monitor.ts";
 import { traced } from "./telemetry/traced-call.ts";
@@ -112,14 +112,14 @@ export class Listener {
       error: this.#status === "failed" ? this.#startError : failure?.message,
       assignedPartitions: workers.map(placeOf),
       pausedPartitions: workers.filter((each) => each.isPaused && !each.stoppedBy).map(placeOf),
-      stoppedPartitions: workers.flatMap(
-        ({ topic, partition, position, stoppedBy, fetchError }) => {
+      stoppedPartitions: workers
+        .flatMap(({ topic, partition, position, stoppedBy, fetchError }) => {
           if (stoppedBy !== undefined) return { topic, partition, ...stoppedBy };
           return fetchError === undefined
             ? []
             : { topic, partition, offset: position, reason: fetchError };
-        },
-      ),
+        })
+        .concat(containers.flatMap((each) => each.blockedPartitions ?? [])),
     };
   }
 
@@ -212,11 +212,12 @@ export class Listener {
     if (groupType !== "share")
       return new ListenerContainer({ ...container, process: this.#processes.of(work) });
     const hasDeadLetters = retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT";
-    const deliveryLimit = hasDeadLetters ? new DeliveryLimit(this.#kafka, groupId) : undefined;
-    const call = deliveryLimit?.guard(work.call) ?? work.call;
+    const limits = new GroupLimits(this.#kafka, groupId);
+    const call = hasDeadLetters ? limits.rejectingLast(work.call) : work.call;
     return new ShareContainer({
       ...container,
-      deliveryLimit,
+      limits,
+      hasDeadLetters,
       process: this.#processes.plain({ ...work, call }),
     });
   }

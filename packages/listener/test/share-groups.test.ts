@@ -3,27 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate, type ListenerOptions } from "@naru/listener";
-import { deferred, silentLogger, type Runtime } from "@naru/runtime";
-import { startCluster, type Cluster } from "@naru/testing";
-import { numbers, shareBrokerSettings, ShareQueue } from "@naru/harness/share-queue";
+import { deferred } from "@naru/runtime";
+import { numbers } from "@naru/harness/share-queue";
+import { queueOn, withQueue } from "./share-cluster.ts";
 import { deadLetterErrors, listen, shareListenerScenarios } from "./share-scenarios.ts";
 
 const never = (): Promise<void> => deferred<void>().promise;
-
-function queueOn({ bootstrapServers }: Cluster, runtime: Runtime): ShareQueue {
-  return new ShareQueue("jobs", new Kafka({ bootstrapServers, runtime, logger: silentLogger }));
-}
-
-async function withQueue(
-  run: (queue: ShareQueue, cluster: Cluster) => Promise<void>,
-): Promise<void> {
-  await using cluster = await startCluster({
-    brokers: 1,
-    config: shareBrokerSettings,
-    time: "virtual",
-  });
-  await cluster.run(() => run(queueOn(cluster, cluster.runtime("client")), cluster));
-}
 
 for (const [name, run] of Object.entries(shareListenerScenarios)) test(name, () => withQueue(run));
 

@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
+import { apacheKafkaMissing } from "@naru/harness/apache-kafka/installation";
 import { startKafka } from "@naru/harness/apache-kafka/server";
 import { repository } from "@naru/harness/brokers/naru";
 import { describeFailure, run } from "@naru/harness/processes";
 import { silentLogger } from "@naru/runtime";
+import { clientMachine } from "@naru/testing";
 import {
   shareBrokerSettings,
   ShareQueue,
@@ -12,6 +14,7 @@ import {
   type ShareScenario,
 } from "@naru/harness/share-queue";
 import { shareScenarios } from "../../../../packages/client/test/share-scenarios.ts";
+import { jobQueueScenarios } from "../../../../packages/listener/test/job-queue-scenarios.ts";
 import { shareListenerScenarios } from "../../../../packages/listener/test/share-scenarios.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
@@ -27,6 +30,7 @@ export const clientShare: Suite = {
   checkLimitMs: LIMIT_MS,
   async run({ target, check }) {
     const settings = shareBrokerSettings;
+    if (target.name !== "naru") assert.equal(await apacheKafkaMissing(), undefined);
     // The harness's default format predates share groups.
     await using broker = await (target.name === "naru"
       ? target.start({ settings })
@@ -47,6 +51,9 @@ export const clientShare: Suite = {
       await queue.drained();
     });
     const scenarios = Object.entries({ ...shareScenarios, ...shareListenerScenarios });
+    for (const [title, scenario] of Object.entries(jobQueueScenarios)) {
+      scenarios.push([title, (queue) => scenario(queue, () => spawn(queue, broker.bootstrap))]);
+    }
     await Promise.all(scenarios.map(([title, scenario]) => play(title, scenario)));
     if (target.name !== "naru") return;
     await check("examples/job-queue runs", async () => {
@@ -58,3 +65,9 @@ export const clientShare: Suite = {
     });
   },
 };
+
+function spawn({ name, kafka }: ShareQueue, bootstrapServers: string) {
+  const machine = clientMachine(kafka.runtime);
+  const own = new Kafka({ bootstrapServers, runtime: machine.runtime, logger: silentLogger });
+  return { ...machine, queue: new ShareQueue(name, own) };
+}

@@ -36,6 +36,8 @@ export class AcquisitionLock implements RecordLock {
   sinceMs: number;
   /** The reason why the lock was lost. */
   error: Error | undefined;
+  /** Called when the lock is lost. It is much cheaper than `signal`. */
+  onLost: ((error: Error) => void) | undefined;
   readonly #session: LockSession;
   #result: Deferred<void> | undefined;
   #abort: AbortController | undefined;
@@ -87,5 +89,6 @@ export class AcquisitionLock implements RecordLock {
     this.error = error;
     this.#result?.reject(error);
     this.#abort?.abort(error);
+    this.onLost?.(error);
   }
 }

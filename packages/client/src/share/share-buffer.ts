@@ -8,7 +8,16 @@ export type LockedRecord = RecordView & {
   readonly lock: AcquisitionLock;
 };
 
+/** An application that is notified of records instead of waiting for them: a listener. */
+export interface ShareSink {
+  /** Returns the number of records to request. It is called when a request is about to be sent. */
+  demand(): number;
+  /** Called when a request has ended, an error is stored, or locks may have expired. */
+  changed(): void;
+}
+
 interface ShareBufferOptions {
+  readonly sink: ShareSink | undefined;
   readonly clock: Clock;
   /** Runs asynchronous serdes, if there are any. It never rejects. */
   readonly decode: ((records: readonly LockedRecord[]) => Promise<void>) | undefined;
@@ -34,6 +43,7 @@ export class ShareBuffer {
 
   /** The number of records to request now. */
   get demand(): number {
+    if (this.#options.sink !== undefined) return this.#options.sink.demand();
     const isEmpty = this.#records.size === 0 && this.#decodingCount === 0;
     return isEmpty && this.#waiters.size > 0 ? this.#maxRecords : 0;
   }
@@ -69,6 +79,7 @@ export class ShareBuffer {
   /** Stores an error for `check`, unless one is already stored. */
   fail(error: Error): void {
     this.#error ??= error;
+    queueMicrotask(() => this.#options.sink?.changed());
     this.notify();
   }
 

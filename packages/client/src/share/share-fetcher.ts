@@ -31,10 +31,11 @@ import {
 import { ErrorReporter } from "../error-reporter.ts";
 import { isRetriable } from "../retry.ts";
 import type { Topic } from "../serdes/topic.ts";
+import { AcknowledgementLinger } from "./acknowledgement-linger.ts";
 import { readAcquired } from "./acquired-records.ts";
 import { AcquisitionLock, type LockSession, type LockTerm } from "./acquisition-lock.ts";
 import { PartitionLocks, type PartitionRequest, type SharePartition } from "./partition-locks.ts";
-import type { ShareBuffer } from "./share-buffer.ts";
+import type { ShareBuffer, ShareSink } from "./share-buffer.ts";
 import { partitionError } from "./share-errors.ts";
 import type { ShareMonitor } from "./share-monitor.ts";
 import { ShareSession, type SessionMember } from "./share-session.ts";
@@ -63,18 +64,22 @@ const WRITE_ERRORS: ReadonlySet<ErrorName> = new Set([
 /** The parts of a share consumer that its fetchers use. */
 export interface ShareFetcherOptions extends SessionMember {
   readonly buffer: ShareBuffer;
+  readonly sink: ShareSink | undefined;
   readonly monitor: ShareMonitor;
   readonly serdes: ReadonlyMap<string, Topic>;
 }
 
 /** A share consumer's requests and locks at one partition leader. */
 export class ShareFetcher implements LockSession {
+  /** Whether a request that can acquire records is in flight. */
+  isFetching = false;
   readonly #options: ShareFetcherOptions;
   readonly #nodeId: number;
   readonly #lane: string;
   readonly #clock: Clock;
   readonly #errorReporter: ErrorReporter;
   readonly #partitions = new Map<string, PartitionLocks>();
+  readonly #linger: AcknowledgementLinger;
   #session: ShareSession | undefined;
   #isRunning = false;
   #failureCount = 0;
@@ -88,6 +93,7 @@ export class ShareFetcher implements LockSession {
     this.#nodeId = nodeId;
     this.#lane = `share-${memberId}-${nodeId}`;
     this.#clock = cluster.runtime.clock;
+    this.#linger = new AcknowledgementLinger(this.#clock, () => this.wake());
     this.#errorReporter = new ErrorReporter(cluster.logger, `share group ${settings.groupId}`);
   }
 
@@ -122,7 +128,7 @@ export class ShareFetcher implements LockSession {
 
   /** Sends the next request at the end of this tick, so that it carries all acknowledgements. */
   wake(): void {
-    if (this.#isRunning) return;
+    if (this.#isRunning || this.#linger.isWaiting()) return;
     this.#isRunning = true;
     this.#clock.atEndOfTurn(() => void this.#run());
   }
@@ -152,7 +158,10 @@ export class ShareFetcher implements LockSession {
     if (request !== undefined)
       await request.catch((error: unknown) => this.#failed(toError(error)));
     this.#isRunning = false;
-    if (request !== undefined) this.wake();
+    this.isFetching = false;
+    if (request === undefined) return;
+    this.#options.sink?.changed();
+    this.wake();
   }
 
   #nextRequest(): Promise<void> | undefined {
@@ -188,15 +197,18 @@ export class ShareFetcher implements LockSession {
   }
 
   async #fetch(session: ShareSession, parts: readonly PartitionRequest[]): Promise<void> {
-    const { buffer, settings, monitor } = this.#options;
+    const { buffer, settings, monitor, sink } = this.#options;
     const isBusy = parts.some(({ partition }) => !partition.isEmpty);
     const maxWaitMs = Math.min(settings.fetchMaxWaitMs, isBusy ? BUSY_WAIT_MS : Infinity);
     const sentMs = this.nowMs();
-    const response = await session.fetch(parts, { maxRecords: buffer.demand, maxWaitMs });
-    monitor.fetches.fetched(this.nowMs() - sentMs);
+    const maxRecords = buffer.demand;
+    this.isFetching = true;
+    const response = await session.fetch(parts, { maxRecords, maxWaitMs });
+    const fetchMs = this.nowMs() - sentMs;
+    monitor.fetches.fetched(fetchMs);
     const results = byPartition(response.responses);
     const term = this.#termOf(response);
-    for (const part of parts) {
+    const locks = parts.flatMap((part) => {
       const data = results.get(keyOf(part.partition.place));
       const result = data && {
         ...data,
@@ -204,8 +216,9 @@ export class ShareFetcher implements LockSession {
         errorMessage: data.acknowledgeErrorMessage,
       };
       if (hasRanges(part)) this.#acknowledged(part, result);
-      if (data !== undefined) this.#fetched(part.partition, data, term);
-    }
+      return data === undefined ? [] : this.#fetched(part.partition, data, term);
+    });
+    if (sink !== undefined && locks.length >= maxRecords) this.#linger.start(locks, fetchMs);
     const all = [...results.values()];
     if (all.every(({ errorCode }) => errorCode === 0)) {
       this.#failureCount = 0;
@@ -213,14 +226,14 @@ export class ShareFetcher implements LockSession {
     } else if (all.every(({ acquiredRecords }) => acquiredRecords.length === 0)) this.#backOff();
   }
 
-  #fetched(partition: PartitionLocks, data: PartitionData, term: LockTerm): void {
+  #fetched(partition: PartitionLocks, data: PartitionData, term: LockTerm): AcquisitionLock[] {
     const { buffer, settings, monitor, serdes } = this.#options;
     const { place } = partition;
     const error = this.#handleError(partition, data);
     if (error?.code === "TOPIC_AUTHORIZATION_FAILED") buffer.fail(error);
     else if (error !== undefined && !LEADER_ERRORS.has(error.code))
       this.#errorReporter.failed(error);
-    if (data.acquiredRecords.length === 0) return;
+    if (data.acquiredRecords.length === 0) return [];
     monitor.fetches.received(data.records?.length ?? 0);
     const { checkCrcs, maxDecompressedBatchBytes } = settings;
     const acquired = readAcquired(place, data, {
@@ -238,6 +251,7 @@ export class ShareFetcher implements LockSession {
     buffer.add(records);
     if (acquired.error !== undefined) buffer.fail(acquired.error);
     this.#scheduleLockCheck();
+    return records.map(({ lock }) => lock);
   }
 
   async #acknowledge(session: ShareSession, parts: readonly PartitionRequest[]): Promise<void> {
@@ -301,6 +315,7 @@ export class ShareFetcher implements LockSession {
     this.#lockCheck ??= this.#clock.schedule(LOCK_CHECK_MS, () => {
       this.#lockCheck = undefined;
       for (const each of this.#all) each.expire(this.nowMs());
+      this.#options.sink?.changed();
       this.wake();
       if (this.#all.some(({ isEmpty }) => !isEmpty)) this.#scheduleLockCheck();
     });

@@ -75,7 +75,7 @@ export class ShareMember {
 
   /** Joins the group, or rejoins it after a fatal error. Does nothing otherwise. */
   start(): void {
-    if (this.#isStarted) return;
+    if (this.#isStarted || this.#leaving.signal.aborted) return;
     this.#isStarted = true;
     void this.#watch.start();
     this.#heartbeats.start(this.#options.settings.retryBackoffMs);

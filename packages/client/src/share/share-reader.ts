@@ -2,6 +2,7 @@ import { randomUuid } from "@naru/protocol";
 import { groupBy, toError, waitAtMost } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import { serdesOf, subscriptionOf } from "../consumer/consumer-options.ts";
+import type { Subscription } from "../consumer/group/group-member.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import { diagnostics } from "../diagnostics.ts";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
@@ -10,7 +11,7 @@ import type { Topic } from "../serdes/topic.ts";
 import type { AcquisitionLock } from "./acquisition-lock.ts";
 import { checkGroupDefaults } from "./group-defaults.ts";
 import type { SharePartition } from "./partition-locks.ts";
-import { ShareBuffer, type LockedRecord } from "./share-buffer.ts";
+import { ShareBuffer, type LockedRecord, type ShareSink } from "./share-buffer.ts";
 import {
   shareSettings,
   type ShareConsumerOptions,
@@ -28,14 +29,19 @@ export class ShareReader {
   /** undefined until the member has joined. */
   assignment: readonly TopicPartition[] | undefined;
   readonly #parts: ShareFetcherOptions;
-  readonly #member: ShareMember;
+  readonly #subscription: Subscription;
+  readonly #defaults: ConsumerKeyOptions;
   readonly #fetchers = new Map<number, ShareFetcher>();
   readonly #onAssignment: ShareConsumerOptions["onAssignment"];
+  #member: ShareMember | undefined;
+  /** Resolves when the earlier memberships have ended. They all have the same member id. */
+  #left = Promise.resolve();
 
   constructor(
     cluster: Cluster,
     options: ShareConsumerOptions<string | Topic>,
     defaults: ConsumerKeyOptions,
+    sink?: ShareSink,
   ) {
     const { clock, random } = cluster.runtime;
     this.settings = shareSettings(options);
@@ -44,26 +50,26 @@ export class ShareReader {
     this.monitor = new ShareMonitor(this.settings.groupId, cluster.logger);
     this.buffer = new ShareBuffer({
       clock,
+      sink,
       decode: isAsync ? (records) => this.#decode(records) : undefined,
       onDemand: () => {
-        this.#member.start();
-        for (const fetcher of this.#fetchers.values()) fetcher.wake();
+        this.join();
+        this.wake();
       },
     });
     const { settings, buffer, monitor } = this;
-    this.#parts = { cluster, settings, buffer, monitor, serdes, memberId: randomUuid(random) };
+    this.#parts = {
+      cluster,
+      settings,
+      buffer,
+      monitor,
+      serdes,
+      sink,
+      memberId: randomUuid(random),
+    };
     this.#onAssignment = options.onAssignment;
-    this.#member = new ShareMember({
-      ...this.#parts,
-      subscription: subscriptionOf(options.topics),
-      onChange: (assignment) => {
-        if (this.assignment === undefined)
-          void checkGroupDefaults(cluster, settings.groupId, defaults);
-        this.#route(assignment);
-        this.#report(assignment.map(({ topic, partition }) => ({ topic, partition })));
-      },
-      onError: (error) => buffer.fail(error),
-    });
+    this.#subscription = subscriptionOf(options.topics);
+    this.#defaults = defaults;
   }
 
   /** The locks that are neither confirmed nor lost. */
@@ -71,18 +77,56 @@ export class ShareReader {
     return [...this.#fetchers.values()].flatMap(({ locks }) => locks);
   }
 
+  /** Whether a request that can acquire records is in flight. */
+  get isFetching(): boolean {
+    return [...this.#fetchers.values()].some(({ isFetching }) => isFetching);
+  }
+
+  /** Called when the demand for records may have grown. */
+  wake(): void {
+    for (const fetcher of this.#fetchers.values()) fetcher.wake();
+  }
+
+  /** Joins the group, or rejoins it after `leave` or a fatal error. Does nothing otherwise. */
+  join(): void {
+    const member = (this.#member ??= new ShareMember({
+      ...this.#parts,
+      subscription: this.#subscription,
+      onChange: (assignment) => {
+        if (this.assignment === undefined)
+          void checkGroupDefaults(this.#parts.cluster, this.settings.groupId, this.#defaults);
+        this.#route(assignment);
+        this.#report(assignment.map(({ topic, partition }) => ({ topic, partition })));
+      },
+      onError: (error) => this.buffer.fail(error),
+    }));
+    void this.#left.then(() => member.start());
+  }
+
+  /** Leaves the partitions to the other members. Locks stay valid, since sessions hold them. */
+  leave(): void {
+    const member = this.#member;
+    if (member === undefined) return;
+    this.#member = undefined;
+    member.stop();
+    this.#left = this.#left.then(() => member.leave()).then(() => member.destroy());
+    this.#route([]);
+    if (this.assignment !== undefined) this.#report([]);
+  }
+
   /** Ends the share sessions and leaves the group. */
   async close(timeoutMs: number): Promise<void> {
     const { clock } = this.#parts.cluster.runtime;
     const fetchers = [...this.#fetchers.values()];
     const deadlineMs = clock.monotonicMs() + timeoutMs;
-    this.#member.stop();
+    const member = this.#member;
+    member?.stop();
     // An empty group can be reset or deleted, so the acknowledgements must complete first.
     await waitAtMost(clock, timeoutMs, Promise.all(fetchers.map((each) => each.close())));
     for (const fetcher of fetchers) fetcher.destroy();
-    await waitAtMost(clock, Math.max(0, deadlineMs - clock.monotonicMs()), this.#member.leave());
-    this.#member.destroy();
-    if (this.assignment !== undefined) this.#report([]);
+    this.leave();
+    await waitAtMost(clock, Math.max(0, deadlineMs - clock.monotonicMs()), this.#left);
+    member?.destroy();
   }
 
   #route(assignment: readonly SharePartition[]): void {

@@ -1,4 +1,5 @@
 import type { TopicPartition } from "@naru/client";
+import type { StoppedPartition } from "../listener-state.ts";
 import { nameOf } from "./partition-workers.ts";
 import type { ContainerOptions } from "./container-options.ts";
 import type { Delivery } from "./delivery.ts";
@@ -20,6 +21,8 @@ export interface Container extends Pick<
   "start" | "pause" | "resume" | "open" | "close" | "failure"
 > {
   readonly workers: Iterable<PartitionState>;
+  /** In a share group, a record can also block a partition that is not assigned. */
+  readonly blockedPartitions?: readonly StoppedPartition[];
 }
 
 /**

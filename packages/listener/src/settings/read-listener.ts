@@ -95,7 +95,7 @@ function judgeConsumer(kafka: Kafka, settings: ListenerSettings): ConfigProblem[
   const { consumer, groupId, groupType, topics } = settings;
   try {
     if (groupType === "share") {
-      const options = shareConsumerOptions({
+      const options = shareConsumerOptions(kafka, {
         ...consumer,
         groupId,
         topics: topics.pattern ?? topics.names,

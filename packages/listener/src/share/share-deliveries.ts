@@ -1,142 +1,231 @@
-import type { ShareConsumer, ShareRecord } from "@naru/client";
-import { deferred, messageOf, toError } from "@naru/runtime";
+/**
+ * Processes acquired records and acknowledges them.
+ *
+ *   acquired -> queued -> running -> accepted
+ *                 ^-- backoff <-'
+ *
+ * A release has no backoff and uses up a delivery, so a record keeps its lock between attempts.
+ * It is released only when the listener closes, or by a pause during its first delivery.
+ */
+import type { ShareReader } from "@naru/client/parts";
+import { ClosedError } from "@naru/protocol";
+import { messageOf, toError } from "@naru/runtime";
 import type { ContainerOptions } from "../delivery/container-options.ts";
-import { Delivery, recordsOf } from "../delivery/delivery.ts";
-import type { Outcome, PlainProcess } from "../delivery/work-queue.ts";
-import type { DeliveryLimit } from "./delivery-limit.ts";
-import type { HandlerSlots } from "./handler-slots.ts";
+import { Delivery } from "../delivery/delivery.ts";
+import { failureOf } from "../delivery/failure.ts";
+import { hasCode } from "../delivery/forwarding-producer.ts";
+import type { Outcome, PlainProcess, Verdict } from "../delivery/work-queue.ts";
+import { FailureBackpressure } from "./failure-backpressure.ts";
+import type { GroupLimits } from "./group-limits.ts";
+import { HandlerQueue } from "./handler-queue.ts";
+import { Job, type AcquiredRecord } from "./job.ts";
+
+const INTERNAL_ERROR_BACKOFF_MS = 10_000;
 
 /** The options of a container that reads from a share group. */
 export interface ShareContainerOptions extends Omit<ContainerOptions, "process"> {
   readonly process: PlainProcess;
-  /** undefined if the listener has no dead-letter topic. */
-  readonly deliveryLimit: DeliveryLimit | undefined;
+  readonly limits: GroupLimits;
+  /** Whether `process` writes a dead letter on a record's last delivery. */
+  readonly hasDeadLetters: boolean;
 }
 
 interface ShareDeliveriesOptions extends ShareContainerOptions {
-  readonly shareConsumer: ShareConsumer;
-  readonly slots: HandlerSlots;
-  /** Called when a delivery has ended. */
-  readonly onEnded: () => void;
+  readonly reader: ShareReader;
+  /** Called when the jobs or the demand may have changed. */
+  readonly onChange: () => void;
 }
 
-/**
- * Processes acquired records and acknowledges them. A record keeps its lock between attempts,
- * because a release has no backoff and uses up one of the group's delivery attempts.
- */
+/** The jobs of one member of a share group. */
 export class ShareDeliveries {
-  /** The size of the keys and values that are being processed or wait for a retry. */
-  sizeBytes = 0;
+  readonly jobs = new Set<Job>();
   readonly #options: ShareDeliveriesOptions;
-  readonly #open = new Map<Delivery, Promise<void>>();
-  /** The functions that end the running backoffs early. */
-  readonly #backoffs = new Set<() => void>();
-  #isDraining = false;
+  readonly #queue: HandlerQueue;
+  readonly #backpressure: FailureBackpressure;
+  #sizeBytes = 0;
+  #phase: "running" | "draining" | "releasing" = "running";
 
   constructor(options: ShareDeliveriesOptions) {
+    const { clock } = options.kafka.runtime;
     this.#options = options;
+    this.#queue = new HandlerQueue({ ...options, clock, start: (job) => void this.#attempt(job) });
+    this.#backpressure = new FailureBackpressure(clock, options.concurrency, options.onChange);
   }
 
-  get open(): Iterable<Delivery> {
-    return this.#open.keys();
+  /** The number of records to acquire. */
+  get demand(): number {
+    const { isBatch, maxBufferedBytes, reader } = this.#options;
+    const { demand } = this.#queue;
+    if (demand === 0 || this.#phase !== "running" || this.#sizeBytes >= maxBufferedBytes) return 0;
+    return Math.min(
+      isBatch ? Infinity : demand,
+      reader.settings.maxPollRecords,
+      this.#backpressure.allowance,
+    );
   }
 
-  /** Starts processing records of one partition. */
-  add(records: readonly ShareRecord[]): void {
-    const { isBatch, deliveryLimit } = this.#options;
-    const batch: ShareRecord[] = [];
+  get isPaused(): boolean {
+    return this.#queue.isPaused;
+  }
+
+  set isPaused(isPaused: boolean) {
+    this.#queue.isPaused = isPaused;
+    for (const job of this.jobs) this.#releaseIfDue(job);
+    this.advance();
+  }
+
+  /** Queues records of one partition. `advance` must follow. */
+  add(records: readonly AcquiredRecord[]): void {
+    const { isBatch, limits } = this.#options;
+    const batch: AcquiredRecord[] = [];
+    this.#backpressure.restartDelay();
     for (const record of records) {
-      if (isBatch && deliveryLimit?.isReachedBy(record) !== true) batch.push(record);
-      else this.#start(deliveryOf([record]));
+      if (isBatch && !limits.isLate(record.deliveryCount)) batch.push(record);
+      else this.#acquired([record]);
     }
-    if (batch.length > 0) this.#start(deliveryOf(batch.toSorted((a, b) => a.offset - b.offset)));
+    if (batch.length > 0) this.#acquired(batch.toSorted((a, b) => a.offset - b.offset));
   }
 
-  /** Waits for the running handlers. Records that wait for an attempt are released. */
-  async drain(): Promise<void> {
-    this.#isDraining = true;
-    for (const end of this.#backoffs) end();
-    while (this.#open.size > 0) await Promise.all(this.#open.values());
+  /** Starts a job if one may start. */
+  advance(): void {
+    this.#queue.startNext();
+    this.#options.onChange();
   }
 
-  #start(delivery: Delivery, retryAtMs?: number): void {
-    const { shareConsumer, kafka, name, onEnded } = this.#options;
-    const records = recordsOf(delivery) as readonly ShareRecord[];
-    const sizeBytes = records.reduce((sum, record) => sum + sizeOf(record), 0);
-    const run = async (): Promise<void> => {
-      const outcome = await this.#attemptWhileLocked(delivery, records, retryAtMs).catch(
-        (error: unknown) => {
-          kafka.logger.error(
-            `listener ${name}: releasing a record after an internal error. ${messageOf(error)}`,
-          );
-          return "stop" as const;
-        },
+  /** Stops acquiring and retrying. Jobs that have had no attempt yet still get one. */
+  drain(): void {
+    this.#phase = "draining";
+    for (const job of this.jobs) {
+      if (job.hasFailed && !job.isRunning) this.#queue.remove(job);
+    }
+    this.advance();
+  }
+
+  /** From now on, releases every job that will get no further attempt. Follows `drain`. */
+  releaseWaiting(): void {
+    this.#phase = "releasing";
+    for (const job of this.jobs) this.#releaseIfDue(job);
+    this.advance();
+  }
+
+  #acquired(records: readonly AcquiredRecord[]): void {
+    const { kafka, name, events } = this.#options;
+    const job = this.#open(new Delivery(records[0]!, { records }, records.at(-1)!.offset + 1));
+    const { record } = job;
+    // A handler could crash the process before the dead letter is written.
+    if (this.#isDeadLetter(job)) return void this.#queue.block(this.#attempt(job));
+    this.#queue.add(job);
+    if (job.isLast) {
+      kafka.logger.warn(
+        `listener ${name}: ${job.name} has reached share.delivery.count.limit (${record.deliveryCount}). ` +
+          "The broker archives it if this process stops before the handler succeeds.",
       );
-      this.#open.delete(delivery);
-      this.sizeBytes -= sizeBytes;
-      if (outcome === "done") void shareConsumer.accept(records);
-      else if (outcome === "stop") void shareConsumer.release(records);
-      else if ("retryAtMs" in outcome) this.#start(delivery, outcome.retryAtMs);
-      else {
-        const { left, verdict } = outcome;
-        const failed = new Set(left.map(({ record }) => record));
-        void shareConsumer.accept(records.filter((record) => !failed.has(record)));
-        for (const each of left)
-          this.#start(each, verdict === "stop" ? undefined : verdict.retryAtMs);
-      }
-      onEnded();
-    };
-    this.sizeBytes += sizeBytes;
-    this.#open.set(delivery, run());
+      events.emit("lastDelivery", { record, deliveryCount: record.deliveryCount });
+    }
+    this.#releaseIfDue(job);
   }
 
-  /** Makes one attempt. A lost lock aborts the handler's signal and frees its slot. */
-  async #attemptWhileLocked(
-    delivery: Delivery,
-    records: readonly ShareRecord[],
-    retryAtMs: number | undefined,
-  ): Promise<Outcome> {
-    const { slots, process, deliveryLimit } = this.#options;
-    const lost = deferred<"stop">();
-    const abandon = ({ target }: Event): void => {
-      delivery.isAbandoned = true;
-      delivery.endTry(toError((target as AbortSignal).reason));
-      lost.resolve("stop");
-    };
-    // A release would archive a record on its last delivery, so its dead letter is still written.
-    const isLast = deliveryLimit?.isReachedBy(delivery.record) === true;
-    const attempt = async (): Promise<Outcome> => {
-      const isCancelled = (this.#isDraining && !isLast) || records.some(({ lock }) => !lock.isHeld);
-      return isCancelled ? "stop" : Promise.race([process(delivery), lost.promise]);
-    };
-    for (const { lock } of records) lock.signal.addEventListener("abort", abandon);
+  #open(delivery: Delivery): Job {
+    const job = new Job(delivery, this.#options.limits);
+    this.jobs.add(job);
+    this.#sizeBytes += job.sizeBytes;
+    for (const { lock } of job.records) lock.onLost = (error) => this.#lockLost(job, error);
+    return job;
+  }
+
+  async #attempt(job: Job): Promise<void> {
+    const { process, kafka, name } = this.#options;
+    const { delivery } = job;
+    let outcome: Outcome;
+    job.isRunning = true;
     try {
-      if (retryAtMs !== undefined) await this.#backOff(retryAtMs, { lost: lost.promise, isLast });
-      return await (isLast || this.#isDraining ? attempt() : slots.run(attempt));
-    } finally {
-      for (const { lock } of records) lock.signal.removeEventListener("abort", abandon);
+      outcome = await (job.isLocked ? process(delivery) : "stop");
+    } catch (error) {
+      kafka.logger.error(
+        `listener ${name}: retrying ${job.name} after an internal error. ${messageOf(error)}`,
+      );
+      outcome = { retryAtMs: kafka.runtime.clock.monotonicMs() + INTERNAL_ERROR_BACKOFF_MS };
+    }
+    job.isRunning = false;
+    if (!this.jobs.has(job)) return;
+    if (typeof outcome === "object" && "left" in outcome) {
+      const failed = new Set(outcome.left.map(({ record }) => record));
+      for (const each of outcome.left) this.#apply(this.#open(each), outcome.verdict);
+      this.#accept(
+        job,
+        job.records.filter((record) => !failed.has(record)),
+      );
+    } else this.#apply(job, outcome);
+    this.advance();
+  }
+
+  #apply(job: Job, verdict: Verdict): void {
+    if (verdict === "done") return this.#accept(job, job.records);
+    if (verdict === "stop" || !job.isLocked) {
+      return this.#release(job, toError(job.record.lock.error ?? "its lock was lost."));
+    }
+    const { clock } = this.#options.kafka.runtime;
+    this.#queue.remove(job);
+    if (!job.hasFailed) this.#backpressure.failed(job);
+    job.hasFailed = true;
+    job.backoff = clock.schedule(Math.max(0, verdict.retryAtMs - clock.monotonicMs()), () => {
+      if (this.#isDeadLetter(job)) void this.#attempt(job);
+      else if (this.#phase === "running") this.#queue.add(job);
+      this.advance();
+    });
+    this.#releaseIfDue(job);
+  }
+
+  #accept(job: Job, records: readonly AcquiredRecord[]): void {
+    this.#remove(job);
+    for (const { lock } of records) lock.acknowledge("accept");
+    if (records.length > 0) this.#backpressure.reset();
+    // A crash before the confirmation would archive or dead-letter a finished job.
+    if (job.isLate && records.length > 0) void this.#queue.block(job.record.lock.result());
+  }
+
+  #releaseIfDue(job: Job): void {
+    if (job.isRunning || this.#isDeadLetter(job)) return;
+    if (this.#phase === "releasing" && (job.hasFailed || this.isPaused)) {
+      this.#release(job, new ClosedError("the listener was closed."));
+    } else if (this.isPaused && job.hasSpareDelivery) {
+      this.#release(job, new Error("the listener was paused."));
     }
   }
 
-  async #backOff(
-    untilMs: number,
-    { lost, isLast }: { lost: Promise<unknown>; isLast: boolean },
-  ): Promise<void> {
-    if (this.#isDraining && !isLast) return;
-    const { clock } = this.#options.kafka.runtime;
-    const { promise, resolve } = deferred<void>();
-    const timer = clock.schedule(Math.max(0, untilMs - clock.monotonicMs()), resolve);
-    this.#backoffs.add(resolve);
-    await Promise.race([promise, lost]);
-    this.#backoffs.delete(resolve);
-    timer.cancel();
+  /** Aborts the handler and frees its slot. A dead letter in flight is still written. */
+  #lockLost(job: Job, error: Error): void {
+    if (!this.jobs.has(job) || (job.isRunning && this.#isDeadLetter(job))) return;
+    job.delivery.isAbandoned = true;
+    this.#release(job, error);
+    if (job.isRunning) job.delivery.endTry(error);
+    // The other locks of the session are dropped first.
+    queueMicrotask(() => this.advance());
   }
-}
 
-function deliveryOf(records: readonly ShareRecord[]): Delivery {
-  return new Delivery(records[0]!, { records }, records.at(-1)!.offset + 1);
-}
+  #release(job: Job, reason: Error): void {
+    const { kafka, name, events } = this.#options;
+    this.#remove(job);
+    for (const { lock } of job.records) lock.acknowledge("release");
+    if (!job.isLast) return;
+    // A new partition leader does not count the interrupted delivery.
+    const isCertain = hasCode(reason, "CLOSED");
+    kafka.logger.error(
+      `listener ${name}: ${job.name} ${isCertain ? "is" : "may be"} archived unprocessed, because ` +
+        `its last delivery ended without a result: ${reason.message}`,
+    );
+    const error = job.delivery.failure ?? failureOf(reason);
+    if (isCertain) events.emit("dead", { record: job.record, error, topic: undefined });
+  }
 
-function sizeOf({ serializedKeySize, serializedValueSize }: ShareRecord): number {
-  return Math.max(0, serializedKeySize) + Math.max(0, serializedValueSize);
+  #remove(job: Job): void {
+    this.jobs.delete(job);
+    this.#queue.remove(job);
+    this.#sizeBytes -= job.sizeBytes;
+    job.backoff?.cancel();
+  }
+
+  #isDeadLetter({ isLast }: Job): boolean {
+    return isLast && this.#options.hasDeadLetters;
+  }
 }

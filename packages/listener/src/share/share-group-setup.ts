@@ -1,23 +1,34 @@
 import type { ConsumerOptions, Kafka, ShareConsumerOptions } from "@naru/client";
-import { groupConfigOptions } from "@naru/client/parts";
+import { groupConfigOptions, shareDefaults } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
-import { hasCode } from "../delivery/forwarding-producer.ts";
+import { setStartOffsets } from "./start-offsets.ts";
 
 /** Returns the options of a listener's share consumer. */
-export function shareConsumerOptions(consumer: ConsumerOptions): ShareConsumerOptions {
+export function shareConsumerOptions(
+  kafka: Kafka,
+  consumer: ConsumerOptions,
+): ShareConsumerOptions {
   const { autoOffsetReset: _reset, isolationLevel: _level, ...keys } = consumer;
+  const given = Object.entries(keys).filter(([, value]) => value !== undefined);
   return {
+    ...shareDefaults(kafka.defaults.consumer),
     // An expired lock would use up a delivery attempt. handlerTimeoutMs limits a handler instead.
     maxLockRenewalMs: Number.MAX_SAFE_INTEGER,
-    ...(keys as ShareConsumerOptions),
+    ...(Object.fromEntries(given) as typeof keys as ShareConsumerOptions),
     shareAcknowledgementMode: "explicit",
   };
 }
 
-/** Applies the listener's options to the group's configuration, and sets missing start offsets. */
-export async function prepareShareGroup(kafka: Kafka, consumer: ConsumerOptions): Promise<void> {
-  const group = shareConsumerOptions(consumer);
+/**
+ * Applies the listener's options to the group's configuration, and sets missing start offsets.
+ * Returns the topics in which the group could still skip new records.
+ */
+export async function prepareShareGroup(
+  kafka: Kafka,
+  consumer: ConsumerOptions,
+): Promise<string[]> {
+  const group = shareConsumerOptions(kafka, consumer);
   const [reset] = await Promise.all([
     ...groupConfigOptions.map(({ option, key }) => {
       const value = consumer[option] ?? kafka.defaults.consumer?.[option];
@@ -25,17 +36,10 @@ export async function prepareShareGroup(kafka: Kafka, consumer: ConsumerOptions)
     }),
     ...group.topics.map((topic) => checkReadAccess(kafka, topic)),
   ]);
-  if (reset !== "earliest" && reset !== "latest") return;
-  for (const topic of group.topics) {
-    await setStartOffsets(kafka, { groupId: group.groupId, topic, spec: reset }).catch(
-      (error: unknown) => {
-        // The group has members, or the topic is missing. Joining reports any other problem.
-        kafka.logger.debug(
-          `listener: the first fetch sets the start of ${topic}. ${messageOf(error)}`,
-        );
-      },
-    );
-  }
+  if (reset === undefined) return [...group.topics];
+  if (reset !== "earliest" && reset !== "latest") return [];
+  const unstarted = await setStartOffsets(kafka, group, reset);
+  return reset === "latest" ? unstarted : [];
 }
 
 /** Joining needs only the Describe ACL, so a missing Read ACL would show only after `start`. */
@@ -76,28 +80,4 @@ async function applyGroupConfig(
       { cause },
     );
   }
-}
-
-/** A broker resolves "latest" at the first fetch, which would skip records sent after `start`. */
-async function setStartOffsets(
-  kafka: Kafka,
-  { groupId, topic, spec }: { groupId: string; topic: string; spec: "earliest" | "latest" },
-): Promise<void> {
-  const admin = kafka.admin();
-  const { partitions } = await admin.describeTopic(topic);
-  // The log offsets are read first, so they cannot be ahead of a process that starts meanwhile.
-  const positions = await admin.listOffsets(
-    partitions.map((_, partition) => ({ topic, partition, spec })),
-    { isolationLevel: "read_committed" },
-  );
-  const started = await admin.listShareGroupOffsets(groupId).catch((error: unknown) => {
-    if (hasCode(error, "GROUP_ID_NOT_FOUND")) return [];
-    throw error;
-  });
-  // Altering discards progress, so even an unknown offset (-1) in this topic rules it out.
-  if (started.some((each) => each.topic === topic)) return;
-  await admin.alterShareGroupOffsets(
-    groupId,
-    positions.map(({ partition, offset }) => ({ topic, partition, startOffset: offset })),
-  );
 }

@@ -1,124 +1,177 @@
-import type { ShareConsumer, TopicPartition } from "@naru/client";
-import { deferred, exponentialBackoffMs, toError, waitAtMost, type Clock } from "@naru/runtime";
+import type { TopicPartition } from "@naru/client";
+import { clusterBehind, ShareReader } from "@naru/client/parts";
+import { ClosedError } from "@naru/protocol";
+import {
+  deferred,
+  exponentialBackoffMs,
+  toError,
+  waitAtMost,
+  type Clock,
+  type Timer,
+} from "@naru/runtime";
 import { hasCode } from "../delivery/forwarding-producer.ts";
+import { CLOSE_TIMEOUT_MS } from "../delivery/listener-container.ts";
 import { nameOf } from "../delivery/partition-workers.ts";
-import type { HandlerSlots } from "./handler-slots.ts";
+import { BlockedPartitions } from "./blocked-partitions.ts";
+import type { AcquiredRecord } from "./job.ts";
 import { ShareDeliveries, type ShareContainerOptions } from "./share-deliveries.ts";
 import { shareConsumerOptions } from "./share-group-setup.ts";
+import { awaitStartOffsets } from "./start-offsets.ts";
 
 const BACKOFF = { initialMs: 1_000, maxMs: 30_000 };
 /** The part of the close timeout that is reserved for acknowledgements and leaving the group. */
 const LEAVING_MS_MAX = 3_000;
+/** How far apart the processes of one deploy may begin to close. */
+const CLOSE_SKEW_MS = 500;
 
-/** One membership of a listener in its share group. It acquires one record for each free slot. */
+/**
+ * A listener's member of a share group, from start to close. While it is paused or closing, it
+ * leaves the group and keeps its locks, so that its partitions go to the other members.
+ */
 export class ShareListenerConsumer {
   readonly deliveries: ShareDeliveries;
-  /** Resolves after the member has left the group. */
-  readonly closed: Promise<void>;
+  readonly blocked: BlockedPartitions;
+  /** Resolves when the group will deliver every new record, or this consumer is closing. */
+  readonly started: Promise<void>;
+  /** Set when this consumer begins to close. */
+  closed: Promise<void> | undefined;
   assignment: readonly TopicPartition[] = [];
   /** The error that closed this consumer. */
   failure: Error | undefined;
   readonly #options: ShareContainerOptions;
-  readonly #slots: HandlerSlots;
   readonly #clock: Clock;
-  readonly #consumer: ShareConsumer;
+  readonly #reader: ShareReader;
+  readonly #keepAlive: Timer;
   readonly #joined = deferred<void>();
-  readonly #stopping = new AbortController();
-  #hasJoined = false;
-  #onCapacity: (() => void) | undefined;
+  readonly #drained = deferred<void>();
+  readonly #closing = new AbortController();
+  /** The entry that `Kafka.close` closes. */
+  readonly #client = {
+    close: ({ timeoutMs = CLOSE_TIMEOUT_MS } = {}): Promise<void> => {
+      if (this.closed === undefined) this.failure = new ClosedError("the Kafka client is closed.");
+      return this.close(timeoutMs);
+    },
+  };
+  #hasStarted = false;
+  #failureCount = 0;
+  #backoff: Timer | undefined;
 
-  constructor(options: ShareContainerOptions, slots: HandlerSlots) {
+  /** `unstartedTopics` are the topics whose start offsets are set only when a member joins. */
+  constructor(options: ShareContainerOptions, unstartedTopics: readonly string[]) {
+    const { kafka, limits } = options;
+    const cluster = clusterBehind(kafka);
     this.#options = options;
-    this.#slots = slots;
-    this.#clock = options.kafka.runtime.clock;
-    this.#consumer = options.kafka.shareConsumer({
-      ...shareConsumerOptions(options.consumer),
-      onAssignment: (partitions) => this.#assigned(partitions),
-    });
-    this.deliveries = new ShareDeliveries({
-      ...options,
-      slots,
-      shareConsumer: this.#consumer,
-      onEnded: () => this.wake(),
-    });
-    this.closed = this.#run();
+    this.#clock = kafka.runtime.clock;
+    const reader = (this.#reader = new ShareReader(
+      cluster,
+      {
+        ...shareConsumerOptions(kafka, options.consumer),
+        onAssignment: (partitions) => this.#assigned(partitions),
+      },
+      {},
+      {
+        demand: () => (this.#backoff === undefined ? this.deliveries.demand : 0),
+        changed: () => {
+          void limits.refresh();
+          this.#receive();
+        },
+      },
+    ));
+    this.deliveries = new ShareDeliveries({ ...options, reader, onChange: () => this.#changed() });
+    this.blocked = new BlockedPartitions(options, this.deliveries);
+    this.#keepAlive = this.#clock.keepAlive();
+    cluster.clients.add(this.#client);
+    this.started = this.#start(unstartedTopics);
   }
 
-  /** Resolves when the member has joined, stopped or failed. */
-  get joined(): Promise<void> {
-    return this.#joined.promise;
+  setPaused({ isPaused }: { readonly isPaused: boolean }): void {
+    this.deliveries.isPaused = isPaused;
+    this.#updateMembership();
   }
 
-  get isStopping(): boolean {
-    return this.#stopping.signal.aborted;
-  }
-
-  /** Called when there may be capacity for more records. */
-  wake(): void {
-    this.#onCapacity?.();
-  }
-
-  /** Acquires no more records, and leaves the group when the running handlers have finished. */
-  stop(): void {
-    this.#stopping.abort();
-    this.#joined.resolve();
-    this.wake();
-  }
-
-  /** Like `stop`, but releases the records of handlers that do not finish in time. */
+  /** Finishes the acquired jobs, and releases those that fail or do not finish in time. */
   async close(timeoutMs: number): Promise<void> {
     const leavingMs = Math.min(LEAVING_MS_MAX, timeoutMs / 4);
-    this.stop();
-    await waitAtMost(this.#clock, timeoutMs - leavingMs, this.closed);
-    await waitAtMost(this.#clock, leavingMs, this.#consumer.close({ timeoutMs: leavingMs }));
+    this.closed ??= this.#close(leavingMs);
+    await waitAtMost(this.#clock, timeoutMs - leavingMs, this.#drained.promise);
+    this.#drained.resolve();
+    await waitAtMost(this.#clock, leavingMs, this.closed);
   }
 
-  async #run(): Promise<void> {
-    for (let failureCount = 0; !this.isStopping;) {
-      try {
-        await this.#poll();
-        failureCount = 0;
-      } catch (error) {
-        if (!this.isStopping) await this.#failed(failureCount, toError(error));
-        failureCount += 1;
-      }
+  async #start(topics: readonly string[]): Promise<void> {
+    const { groupId } = this.#reader.settings;
+    this.#reader.join();
+    await this.#joined.promise;
+    await awaitStartOffsets(this.#options.kafka, { groupId, topics }, this.#closing.signal);
+    this.#hasStarted = true;
+    this.#updateMembership();
+  }
+
+  async #close(leavingMs: number): Promise<void> {
+    this.#closing.abort();
+    this.#joined.resolve();
+    this.#backoff?.cancel();
+    this.#reader.leave();
+    this.deliveries.drain();
+    // Released at once, a job would pass through the open fetch of every other closing process.
+    const releaseMs = this.#reader.settings.fetchMaxWaitMs + CLOSE_SKEW_MS;
+    const timer = this.#clock.schedule(releaseMs, () => this.deliveries.releaseWaiting());
+    await this.#drained.promise;
+    timer.cancel();
+    this.deliveries.isPaused = true;
+    this.deliveries.releaseWaiting();
+    await this.#reader.close(leavingMs);
+    clusterBehind(this.#options.kafka).clients.delete(this.#client);
+    this.#keepAlive.cancel();
+  }
+
+  #updateMembership(): void {
+    if (this.#closing.signal.aborted) return;
+    if (this.deliveries.isPaused && this.#hasStarted) this.#reader.leave();
+    else this.#reader.join();
+  }
+
+  #changed(): void {
+    this.#reader.wake();
+    const isDrained =
+      this.#closing.signal.aborted && this.deliveries.jobs.size === 0 && !this.#reader.isFetching;
+    if (isDrained) this.#drained.resolve();
+  }
+
+  #receive(): void {
+    const { buffer, settings } = this.#reader;
+    const take = (): AcquiredRecord[] => buffer.take(settings.maxPollRecords) as AcquiredRecord[];
+    for (let records = take(); records.length > 0; records = take()) {
+      this.#failureCount = 0;
+      this.blocked.delivered(records[0]!);
+      this.deliveries.add(records);
     }
-    await this.deliveries.drain();
-    await this.#consumer.close();
-  }
-
-  async #poll(): Promise<void> {
-    const { isBatch, maxBufferedBytes, deliveryLimit } = this.#options;
-    // Handlers that finish in the same tick are then refilled by one fetch.
-    await new Promise<void>((resolve) => {
-      this.#clock.atEndOfTurn(resolve);
-    });
-    if (this.isStopping) return;
-    const { freeCount } = this.#slots;
-    if (freeCount === 0 || this.deliveries.sizeBytes >= maxBufferedBytes) {
-      return new Promise((resolve) => {
-        this.#onCapacity = resolve;
-      });
+    try {
+      buffer.check();
+    } catch (error) {
+      if (!this.#closing.signal.aborted) this.#failed(toError(error));
     }
-    void deliveryLimit?.refresh();
-    const { signal } = this.#stopping;
-    this.deliveries.add(
-      await this.#consumer.poll({ signal, maxRecords: isBatch ? Infinity : freeCount }),
-    );
+    this.deliveries.advance();
   }
 
-  async #failed(failureCount: number, error: Error): Promise<void> {
+  #failed(error: Error): void {
     const { kafka, name } = this.#options;
-    if (!this.#hasJoined || hasCode(error, "CLOSED")) {
+    if (this.#reader.assignment === undefined || hasCode(error, "CLOSED")) {
       if (!hasCode(error, "CLOSED"))
         kafka.logger.error(`listener ${name}: stopped until it is restarted. ${error.message}`);
       this.failure = error;
-      this.stop();
-      return;
+      return void this.close(CLOSE_TIMEOUT_MS);
     }
     kafka.logger.error(`listener ${name}: cannot consume records. Retrying. ${error.message}`);
-    const backoffMs = exponentialBackoffMs(failureCount, BACKOFF);
-    await this.#clock.after(backoffMs, this.#stopping.signal).catch(() => {});
+    this.#backoff ??= this.#clock.schedule(
+      exponentialBackoffMs(this.#failureCount, BACKOFF),
+      () => {
+        this.#backoff = undefined;
+        this.#failureCount += 1;
+        this.#updateMembership();
+        this.#reader.wake();
+      },
+    );
   }
 
   #assigned(assignment: readonly TopicPartition[]): void {
@@ -127,7 +180,6 @@ export class ShareListenerConsumer {
     const revoked = this.assignment.filter((each) => !after.has(nameOf(each)));
     const added = assignment.filter((each) => !before.has(nameOf(each)));
     this.assignment = assignment;
-    this.#hasJoined = true;
     this.#joined.resolve();
     if (revoked.length > 0) events.emit("revoked", { partitions: revoked });
     if (added.length > 0) events.emit("assigned", { partitions: added });

@@ -1,0 +1,69 @@
+import type { Kafka } from "@naru/client";
+import { messageOf } from "@naru/runtime";
+import type { Call } from "../delivery/attempts.ts";
+import { Reject } from "../hold-and-reject.ts";
+import { deliveryCountOf } from "../listener-record.ts";
+
+const KEY = "share.delivery.count.limit";
+const MAX_AGE_MS = 60_000;
+
+/** The limits of a share group. They have Kafka's defaults until they are read. */
+export class GroupLimits {
+  deliveryCountLimit = 5;
+  /** A partition delivers no record that is this far ahead of its oldest unfinished one. */
+  lockWindow = 2_000;
+  readonly #kafka: Kafka;
+  readonly #groupId: string;
+  #readAtMs = -Infinity;
+  #hasWarned = false;
+
+  constructor(kafka: Kafka, groupId: string) {
+    this.#kafka = kafka;
+    this.#groupId = groupId;
+  }
+
+  /** Reads the group's configuration, unless it was read recently. Never rejects. */
+  async refresh(): Promise<void> {
+    const { runtime, logger } = this.#kafka;
+    const [name, nowMs] = [this.#groupId, runtime.clock.monotonicMs()];
+    if (nowMs < this.#readAtMs + MAX_AGE_MS) return;
+    this.#readAtMs = nowMs;
+    try {
+      const [config] = await this.#kafka.admin().describeConfigs([{ type: "group", name }]);
+      const limit = Number(config?.entries.get(KEY)?.value);
+      if (!(limit > 1)) throw new Error("The broker does not report it.");
+      this.deliveryCountLimit = limit;
+      this.lockWindow = Number(
+        config?.entries.get("share.partition.max.record.locks")?.value ?? this.lockWindow,
+      );
+    } catch (error) {
+      if (this.#hasWarned) return;
+      this.#hasWarned = true;
+      logger.warn(
+        `listener: cannot read ${KEY} of group ${name}, assuming ${this.deliveryCountLimit}. With a lower limit, ` +
+          `a record can be archived without a dead letter or an event. ${messageOf(error)}`,
+      );
+    }
+  }
+
+  /** Returns whether this is one of the last three deliveries, and not the first. */
+  isLate(deliveryCount: number): boolean {
+    return deliveryCount >= Math.max(2, this.deliveryCountLimit - 2);
+  }
+
+  /** Returns whether the broker archives the record if this delivery ends without a result. */
+  isLast(deliveryCount: number): boolean {
+    return deliveryCount >= this.deliveryCountLimit;
+  }
+
+  /** Wraps a handler call so that a record's last delivery only writes its dead letter. */
+  rejectingLast(call: Call): Call {
+    return (delivery) => {
+      if (!this.isLast(deliveryCountOf(delivery.record) ?? 0)) return call(delivery);
+      throw new Reject(
+        `the record has reached ${KEY} (${this.deliveryCountLimit}). Its earlier deliveries ended without ` +
+          "a result, for example because the process crashed.",
+      );
+    };
+  }
+}

@@ -1,0 +1,117 @@
+/**
+ * Decides when the handler of a job starts, and how many more jobs can be acquired.
+ *
+ * A crash costs one delivery of every record that the process holds. A job on a late delivery may
+ * have caused the earlier crashes, so it runs alone. Until its first attempt has ended it is a
+ * suspect: nothing is acquired, and it starts only when no fetch or acknowledgement is in flight.
+ *
+ * One handler starts per event-loop iteration, so that synchronous handlers do not delay each
+ * other's acknowledgements and lock renewals.
+ */
+import type { AcquisitionLock, ShareReader } from "@naru/client/parts";
+import { waitAtMost, type Clock } from "@naru/runtime";
+import type { Job } from "./job.ts";
+
+/** After an iteration this long, one more is too short for the responses to arrive. */
+const BLOCKING_MS = 50;
+const BLOCKING_WAIT_FRACTION = 0.25;
+
+interface HandlerQueueOptions {
+  readonly clock: Clock;
+  readonly concurrency: number;
+  readonly reader: ShareReader;
+  /** Starts an attempt. `remove` must follow. */
+  readonly start: (job: Job) => void;
+}
+
+/** The jobs that run or are ready to run. A job in backoff is not in the queue. */
+export class HandlerQueue {
+  isPaused = false;
+  readonly #options: HandlerQueueOptions;
+  readonly #waiting = new Set<Job>();
+  readonly #running = new Set<Job>();
+  readonly #firstAttempts = new Set<Job>();
+  readonly #late = new Set<Job>();
+  #blockCount = 0;
+  #isYielding = false;
+
+  constructor(options: HandlerQueueOptions) {
+    this.#options = options;
+  }
+
+  /** The number of jobs to acquire. */
+  get demand(): number {
+    if (this.isPaused || this.#blockCount > 0) return 0;
+    const freeCount = this.#options.concurrency - this.#running.size - this.#waiting.size;
+    if (freeCount > 0 && this.#late.size === 0) return freeCount;
+    // Retries that occupy every slot must not starve the records behind them.
+    return this.#waiting.size > 0 && this.#firstAttempts.size === 0 ? 1 : 0;
+  }
+
+  add(job: Job): void {
+    this.#waiting.add(job);
+    if (!job.hasFailed) this.#firstAttempts.add(job);
+    if (job.isLate) this.#late.add(job);
+  }
+
+  remove(job: Job): void {
+    for (const jobs of [this.#waiting, this.#running, this.#firstAttempts, this.#late])
+      jobs.delete(job);
+  }
+
+  /** Starts and acquires no job until `work` has settled. */
+  async block(work: Promise<unknown>): Promise<void> {
+    this.#blockCount += 1;
+    await Promise.allSettled([work]);
+    this.#blockCount -= 1;
+    this.startNext();
+    this.#options.reader.wake();
+  }
+
+  /** Starts the next job, if it may start now. */
+  startNext(): void {
+    const { clock, start } = this.#options;
+    const job =
+      this.isPaused || this.#isYielding || this.#blockCount > 0 ? undefined : this.#next();
+    if (job === undefined) return;
+    this.#waiting.delete(job);
+    this.#running.add(job);
+    this.#isYielding = true;
+    const startMs = clock.monotonicMs();
+    const resume = (): void => void this.#resume(clock.monotonicMs() - startMs);
+    if (clock.atEndOfNextTurn === undefined) clock.schedule(0, resume);
+    else clock.atEndOfNextTurn(resume);
+    start(job);
+  }
+
+  #next(): Job | undefined {
+    const { concurrency, reader } = this.#options;
+    const [running] = this.#running;
+    if (running?.isLate === true || this.#running.size >= concurrency) return undefined;
+    const [suspect] = [...this.#late].filter(({ hasFailed }) => !hasFailed).sort(compareSuspects);
+    const [oldest] = this.#waiting;
+    const job = suspect ?? oldest;
+    if (job?.isLate === true && running !== undefined) return undefined;
+    if (suspect === undefined) return job;
+    return reader.isFetching || this.#unconfirmed().length > 0 ? undefined : suspect;
+  }
+
+  async #resume(elapsedMs: number): Promise<void> {
+    if (elapsedMs >= BLOCKING_MS) {
+      const confirmed = Promise.allSettled(this.#unconfirmed().map((lock) => lock.result()));
+      await waitAtMost(this.#options.clock, elapsedMs * BLOCKING_WAIT_FRACTION, confirmed);
+    }
+    this.#isYielding = false;
+    this.startNext();
+  }
+
+  #unconfirmed(): AcquisitionLock[] {
+    return this.#options.reader.locks.filter(({ type }) => type !== undefined);
+  }
+}
+
+/** The order reverses with each delivery, so the jobs behind a crashing one next run before it. */
+function compareSuspects({ record: a }: Job, { record: b }: Job): number {
+  const order = a.offset - b.offset || a.partition - b.partition || (a.topic < b.topic ? -1 : 1);
+  return a.deliveryCount - b.deliveryCount || (a.deliveryCount % 2 === 0 ? -order : order);
+}

@@ -1,0 +1,244 @@
+// Runs in virtual time. The conformance suite "client-share" runs the scenarios on Apache Kafka.
+import assert from "node:assert/strict";
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import { test } from "node:test";
+import { KafkaListeners } from "@naru/listener";
+import { deferred } from "@naru/runtime";
+import { deliveries, numbers, take, type ShareQueue } from "@naru/harness/share-queue";
+import { jobQueueScenarios } from "./job-queue-scenarios.ts";
+import { queueOn, withQueue } from "./share-cluster.ts";
+import { deadLetterErrors, listen } from "./share-scenarios.ts";
+
+for (const [name, run] of Object.entries(jobQueueScenarios)) {
+  test(name, () =>
+    withQueue((queue, cluster) => {
+      let count = 0;
+      return run(queue, () => {
+        const machine = cluster.clientMachine(`worker-${(count += 1)}`);
+        return { ...machine, queue: queueOn(cluster, machine.runtime) };
+      });
+    }),
+  );
+}
+
+function fail(): never {
+  throw new Error("failed");
+}
+
+/** Uses up deliveries of the first record. */
+async function release(queue: ShareQueue, count: number): Promise<void> {
+  await using consumer = queue.explicitConsumer();
+  for (const _ of numbers(count)) await consumer.release(await take(consumer, 1));
+}
+
+test("a failing job costs one delivery when eight workers close together", () =>
+  withQueue(async (queue) => {
+    await queue.create(["a"]);
+    const workers = await Promise.all(numbers(8).map(() => listen(queue, {}, fail)));
+    await queue.after(2_000);
+    await Promise.all(workers.map((each) => each.stop()));
+    assert.equal(deliveries(await take(queue.consumer(), 1)), "a#2");
+  }));
+
+test("closing the Kafka client finishes the running job", () =>
+  withQueue(async (queue, cluster) => {
+    await queue.create(["a"]);
+    const other = queueOn(cluster, cluster.runtime("other"));
+    await listen(other, {}, () => queue.after(5_000));
+    await queue.after(1_000);
+    await other.kafka.close();
+    await queue.drained();
+  }));
+
+for (const [name, failingCount, durationMs, backoff] of [
+  ["50 jobs that always fail", 50, 0, undefined],
+  ["retries that occupy every slot", 3, 1_000, { delay: 10 }],
+] as const) {
+  test(`healthy jobs finish behind ${name}`, () =>
+    withQueue(async (queue) => {
+      await queue.create(numbers(failingCount + 10));
+      const done: string[] = [];
+      await listen(queue, { retry: { backoff } }, (job) =>
+        Number(job) < failingCount ? queue.after(durationMs).then(fail) : done.push(job),
+      );
+      await queue.after(10_000);
+      await queue.until(() => done.length === 10);
+    }));
+}
+
+test("a late delivery runs alone, and other jobs run during its backoff", () =>
+  withQueue(async (queue) => {
+    await queue.create(["late", "b", "c"]);
+    await release(queue, 2);
+    const steps: string[] = [];
+    await listen(queue, { concurrency: 4 }, async (job, { attempt }) => {
+      steps.push(`+${job}`);
+      await queue.after(job === "c" ? 2_000 : 1_000);
+      steps.push(`-${job}`);
+      if (job === "late" && attempt === 1) fail();
+    });
+    await queue.drained();
+    assert.equal(steps.join(" "), "+late -late +b +c -b -c +late -late");
+  }));
+
+test("a batch listener receives a late delivery alone", () =>
+  withQueue(async (queue) => {
+    await queue.create(["a", "b"]);
+    await using consumer = queue.explicitConsumer();
+    for (const _ of numbers(2)) await consumer.release(await take(consumer, 2));
+    const seen: string[] = [];
+    await new KafkaListeners(queue.kafka)
+      .listen("jobs", { groupId: "jobs", groupType: "share", batch: true }, (all) =>
+        seen.push(all.join()),
+      )
+      .start();
+    await queue.drained();
+    assert.deepEqual(seen, ["a", "b"]);
+  }));
+
+test("without a dead-letter topic, the start, a last delivery and its timeout are logged", () =>
+  withQueue(async (queue, _, logs) => {
+    await queue.create(["a"]);
+    await release(queue, 4);
+    const worker = await listen(queue, {}, () => deferred().promise);
+    await queue.after(1_000);
+    await worker.stop({ timeoutMs: 1_000 });
+    assert.match(
+      logs.join(),
+      /no dead-letter topic.*jobs-0 at offset 0 has reached.*jobs-0 at offset 0 is archived/,
+    );
+    logs.length = 0;
+    await listen(queue, { retryableTopic: {} }, fail);
+    assert.deepEqual(logs, []);
+  }));
+
+test("a dead letter that cannot be written blocks no other job, and is reported at close", () =>
+  withQueue(async (queue) => {
+    await queue.create(["a", "b"]);
+    await release(queue, 4);
+    const seen: unknown[] = [];
+    const retryableTopic = { dltTopicConfigs: { "max.message.bytes": "1" } };
+    const worker = await listen(queue, { retryableTopic }, (job) => seen.push(job));
+    worker.on("dead", ({ record, topic }) => seen.push([record.offset, topic]));
+    await queue.until(() => seen.length > 0);
+    await worker.stop();
+    assert.deepEqual(seen, ["b", [0, undefined]]);
+  }));
+
+test("state reports a failing job only while it blocks the lock window", () =>
+  withQueue(async (queue) => {
+    await queue.create(numbers(100), { "share.partition.max.record.locks": "100" });
+    let isBroken = true;
+    const worker = await listen(queue, {}, (job) => job === "0" && isBroken && fail());
+    await queue.after(20_000);
+    assert.equal(worker.state().stoppedPartitions.length, 0);
+    await queue.send(["beyond"]);
+    await queue.after(10_000);
+    const { reason, ...place } = worker.state().stoppedPartitions[0]!;
+    assert.deepEqual(place, { topic: "jobs", partition: 0, offset: 0 });
+    assert.match(reason, /from offset 100 on .* failed/);
+    isBroken = false;
+    await queue.drained();
+    assert.equal(worker.state().stoppedPartitions.length, 0);
+  }));
+
+test("each handler starts in its own event-loop iteration", () =>
+  withQueue(async (queue) => {
+    await queue.create(numbers(3));
+    const { clock } = queue.kafka.runtime;
+    const steps: string[] = [];
+    await listen(queue, { concurrency: 3 }, (job) => {
+      steps.push(job);
+      clock.atEndOfTurn(() => steps.push("yield"));
+    });
+    await queue.drained();
+    assert.equal(steps.join(" "), "0 yield 1 yield 2 yield");
+  }));
+
+test("a backlog costs one request for each round of handlers", (context) =>
+  withQueue(async (queue) => {
+    await queue.create(numbers(100));
+    const apis: string[] = [];
+    const onRequest = (message: unknown): void => void apis.push((message as { api: string }).api);
+    subscribe("naru:connection:request", onRequest);
+    context.after(() => unsubscribe("naru:connection:request", onRequest));
+    const done = deferred<void>();
+    await listen(queue, { concurrency: 10 }, (job) =>
+      job === "99" ? done.resolve() : queue.after((Number(job) % 10) / 20),
+    );
+    await done.promise;
+    assert.equal(apis.filter((api) => /^Share(Fetch|Acknowledge)/.test(api)).length, 10);
+  }));
+
+test("a running group skips no job of a new partition, topic or subscription, and replays none", () =>
+  withQueue(async (queue) => {
+    const { kafka } = queue;
+    const seen: string[] = [];
+    const create = (topics: string[]) =>
+      new KafkaListeners(kafka).listen(
+        topics,
+        { groupId: "jobs", groupType: "share", consumer: { allowAutoCreateTopics: false } },
+        (job) => seen.push(job),
+      );
+    await kafka.admin().createTopics([{ name: "jobs" }, { name: "subscribed" }]);
+    await kafka.producer().send({ topic: "subscribed", value: "old" });
+    await create(["jobs", "created"]).start();
+    const paused = create(["subscribed"]);
+    paused.pause();
+    await paused.start();
+    await kafka.producer().send({ topic: "subscribed", value: "a" });
+    await kafka.producer().send({ topic: "created", value: "b" });
+    await kafka.admin().createPartitions([{ name: "jobs", totalCount: 2 }]);
+    await kafka.producer().send({ topic: "jobs", partition: 1, value: "c" });
+    paused.resume();
+    await queue.after(20_000);
+    assert.deepEqual(seen.toSorted(), ["a", "b", "c"]);
+  }));
+
+// OptimalBits/bull#1615, taskforcesh/bullmq#834
+test("a job keeps its lock during a long close, and its failure still becomes a dead letter", () =>
+  withQueue(async (queue) => {
+    await queue.create(["a"]);
+    const worker = await listen(queue, { retryableTopic: { attempts: 1 } }, () =>
+      queue.after(70_000).then(fail),
+    );
+    await queue.after(1_000);
+    await worker.stop({ timeoutMs: 100_000 });
+    assert.deepEqual(await deadLetterErrors(queue), ["failed"]);
+    await queue.drained();
+  }));
+
+// bbc/sqs-consumer#234
+test("a start during a stop keeps the concurrency", () =>
+  withQueue(async (queue) => {
+    await queue.create(["a", "b", "c"]);
+    const steps: string[] = [];
+    const worker = await listen(queue, {}, async (job) => {
+      steps.push(job);
+      await queue.after(5_000);
+      steps.push(job);
+    });
+    await queue.after(1_000);
+    await Promise.all([worker.stop(), worker.start(), worker.start()]);
+    await queue.drained();
+    assert.equal(steps.join(""), "aabbcc");
+  }));
+
+test("a paused listener holds a redelivered job without running it, for longer than its lock", () =>
+  withQueue(async (queue) => {
+    await queue.create(["a"]);
+    await release(queue, 1);
+    const counts: unknown[] = [];
+    const worker = await listen(
+      queue,
+      {},
+      (_, record) => counts.push(record.deliveryCount) === 1 && fail(),
+    );
+    await queue.until(() => counts.length > 0);
+    worker.pause();
+    await queue.after(100_000);
+    assert.equal(counts.length, 1);
+    worker.resume();
+    await queue.drained();
+    assert.deepEqual(counts, [2, 2]);
+  }));
