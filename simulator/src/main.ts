@@ -5,8 +5,10 @@
 //   npm run simulate -- --hours 100          as many as make so much simulated time
 //   npm run simulate -- --seed 17            one again, with its faults; --verbose adds the logs
 //   npm run simulate -- --streams            the same with an application of @naru/streams on top
+//   npm run simulate -- --job-queue          listeners under deploys, outages and crashing jobs
 import { parseArgs } from "node:util";
 import { clusterLife } from "./cluster-life.ts";
+import { simulateJobQueues } from "./job-queue/job-queue.ts";
 import { streamsLife } from "./streams/streams-life.ts";
 import { startWatchdog } from "./watchdog.ts";
 
@@ -19,6 +21,7 @@ const { values } = parseArgs({
     hours: { type: "string" },
     from: { type: "string" },
     seed: { type: "string" },
+    "job-queue": { type: "boolean", default: false },
     streams: { type: "boolean", default: false },
     "no-hidden-damage": { type: "boolean", default: false },
     verbose: { type: "boolean", default: false },
@@ -44,10 +47,13 @@ const tellSum = (): void =>
 for (; count < countMax && hours < hoursMax && performance.now() < endMs; count += 1) {
   if (count > 0 && count % SEEDS_PER_LINE === 0) tellSum();
   const seed = first + count;
-  const flags = (["streams", "no-hidden-damage"] as const).filter((name) => values[name]);
+  const flags = (["streams", "job-queue", "no-hidden-damage"] as const).filter(
+    (name) => values[name],
+  );
   const command = `npm run simulate -- ${flags.map((name) => `--${name} `).join("")}--seed ${seed}`;
   begin(command);
-  const { findings, livedMs } = await (values.streams ? streamsLife : clusterLife)({
+  const life = values.streams ? streamsLife : clusterLife;
+  const { findings, livedMs } = await (values["job-queue"] ? simulateJobQueues : life)({
     seed,
     skipsHiddenDamage: values["no-hidden-damage"],
     ...(isOne && { tell: log }),

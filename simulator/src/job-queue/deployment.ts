@@ -1,0 +1,68 @@
+import type { Kafka, Producer } from "@naru/client";
+import type { Random } from "@naru/runtime";
+import { placeOf, type Entry } from "./ledger.ts";
+import { Worker, type Application } from "./worker.ts";
+
+const ADMIN_ATTEMPTS_MAX = 5;
+const RETRY_MS = 5_000;
+
+/** The workers of a job queue, the producer of its jobs, and its operator. */
+export class Deployment {
+  readonly application: Application;
+  readonly workers: readonly Worker[];
+  readonly kafka: Kafka;
+  /** The partition count of each topic that jobs are sent to. */
+  readonly partitionCounts = new Map<string, number>();
+  readonly #producer: Producer;
+
+  constructor(application: Application, workerCount: number) {
+    this.application = application;
+    this.workers = Array.from(
+      { length: workerCount },
+      (_, at) => new Worker(`worker${at}`, application),
+    );
+    this.kafka = application.cluster.kafka("producer");
+    this.#producer = this.kafka.producer({ lingerMs: 0 });
+  }
+
+  /** Sends jobs to random partitions. */
+  send(random: Random, count: number, job: Partial<Entry> = {}): Promise<Entry[]> {
+    const topics = [...this.partitionCounts.keys()];
+    const sends = Array.from({ length: count }, async () => {
+      const topic = job.topic ?? topics[random.integer(topics.length)]!;
+      const durationMs = random.integer(random.integer(20) === 0 ? 2_000 : 50);
+      const entry = this.application.ledger.add({ topic, durationMs, crashCount: 0, ...job });
+      const partition = random.integer(this.partitionCounts.get(topic)!);
+      const send = () => this.#producer.send({ topic, partition, value: entry.id });
+      // A broker whose metadata trails does not know a new partition yet.
+      entry.place = placeOf(
+        await send().catch(() => this.application.clock.after(RETRY_MS).then(send)),
+      );
+      return entry;
+    });
+    return Promise.all(sends);
+  }
+
+  /** Closes workers at the same moment, and then starts their replacements. */
+  async restart(workers = this.workers): Promise<void> {
+    await this.application.ledger.interrupt(() => Promise.all(workers.map((each) => each.stop())));
+    await Promise.all(workers.map((each) => each.start()));
+  }
+
+  /** Creates a topic or adds partitions. A request that fails may still have taken effect. */
+  async ensurePartitions(name: string, count: number): Promise<void> {
+    const admin = this.kafka.admin();
+    for (let attempt = 0; attempt < ADMIN_ATTEMPTS_MAX; attempt += 1) {
+      const topic = await admin.describeTopic(name).catch(() => undefined);
+      if ((topic?.partitions.length ?? 0) >= count) return;
+      const request =
+        topic === undefined
+          ? admin.createTopic({ name, numPartitions: count })
+          : admin.createPartitions([{ name, totalCount: count }]);
+      const [{ status }] = await Promise.allSettled([request]);
+      if (status === "fulfilled") return;
+      await this.application.clock.after(RETRY_MS);
+    }
+    throw new Error(`Topic ${name} did not get ${count} partitions.`);
+  }
+}

@@ -1,0 +1,103 @@
+import type { ListenerRecord } from "@naru/listener";
+
+const DELIVERY_COUNT_LIMIT = 5;
+/** The part of an outage's backlog that restarts may cost. */
+const BACKLOG_LOSS_MAX = 0.25;
+
+/** What the handler does with a job, and what has happened to the job. */
+export interface Entry {
+  readonly id: string;
+  readonly topic: string;
+  readonly durationMs: number;
+  /** How many more times the job crashes its process. */
+  crashCount: number;
+  /** `topic-partition@offset`, once the broker has acknowledged the job. */
+  place?: string;
+  isFinished?: true;
+  /** The number of interruptions before the job was sent. */
+  readonly sentAfter: number;
+}
+
+type Place = Pick<ListenerRecord, "topic" | "partition" | "offset">;
+
+/** Formats the position of a record. */
+export function placeOf({ topic, partition, offset }: Place): string {
+  return `${topic}-${partition}@${offset}`;
+}
+
+/**
+ * Accounts for every job. A report alone would excuse any loss, so the ledger also checks that each
+ * used delivery has a cause, and that an outage costs little of its backlog.
+ */
+export class Ledger {
+  readonly findings = new Set<string>();
+  readonly entries = new Map<string, Entry>();
+  /** The jobs that each outage began with. */
+  readonly backlogs: Entry[][] = [];
+  /** Shutdowns, crashes and broker failures so far. Processes that close together count once. */
+  interruptionCount = 0;
+  /** The interruption count at which each job was reported as given up, by place. */
+  readonly #givenUp = new Map<string, number>();
+  #ongoingCount = 0;
+
+  /** Counts an interruption, which also affects the jobs that are sent while it lasts. */
+  async interrupt(work: () => Promise<unknown>): Promise<void> {
+    this.interruptionCount += 1;
+    this.#ongoingCount += 1;
+    await work();
+    this.#ongoingCount -= 1;
+  }
+
+  add(job: Pick<Entry, "topic" | "durationMs" | "crashCount">): Entry {
+    const sentAfter = this.interruptionCount - this.#ongoingCount;
+    const entry = { ...job, id: `job-${this.entries.size}`, sentAfter };
+    this.entries.set(entry.id, entry);
+    return entry;
+  }
+
+  /** The acknowledged jobs that are neither handled, dead-lettered nor reported. */
+  get unaccounted(): Entry[] {
+    return [...this.entries.values()].filter(
+      ({ place, isFinished }) => place !== undefined && !isFinished && !this.#givenUp.has(place),
+    );
+  }
+
+  givenUp(place: string): void {
+    if (!this.#givenUp.has(place)) this.#givenUp.set(place, this.interruptionCount);
+  }
+
+  brokerLogged(line: string): void {
+    const [, partition, ranges] = /count\.limit in (\S+), offsets ([\d, -]+)/.exec(line) ?? [];
+    for (const range of ranges?.split(", ") ?? []) {
+      const [first = 0, last = first] = range.split("-").map(Number);
+      for (let offset = first; offset <= last; offset += 1) this.givenUp(`${partition}@${offset}`);
+    }
+  }
+
+  /** Each interruption may cost a delivery, and all pauses together one. */
+  checkDeliveries(
+    entry: Entry,
+    usedCount: number,
+    interruptionCount = this.interruptionCount,
+  ): void {
+    const causeCount = interruptionCount - entry.sentAfter;
+    if (usedCount <= causeCount + 1) return;
+    this.findings.add(
+      `wasted delivery: ${entry.id} used ${usedCount} in ${causeCount} interruptions`,
+    );
+  }
+
+  /** Runs the checks that need the end of the simulation. */
+  close(): void {
+    for (const { id, place } of this.unaccounted) this.findings.add(`lost job: ${id}, ${place}`);
+    for (const entry of this.entries.values()) {
+      const givenUpAt = this.#givenUp.get(entry.place ?? "");
+      if (givenUpAt !== undefined) this.checkDeliveries(entry, DELIVERY_COUNT_LIMIT, givenUpAt);
+    }
+    for (const backlog of this.backlogs) {
+      const { length } = backlog.filter(({ isFinished }) => !isFinished);
+      if (length <= backlog.length * BACKLOG_LOSS_MAX) continue;
+      this.findings.add(`lost backlog: ${length} of ${backlog.length} jobs`);
+    }
+  }
+}
