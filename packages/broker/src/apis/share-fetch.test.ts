@@ -268,3 +268,12 @@ test("a start offset beyond the end of the log hides no new record", async () =>
   assert.equal(await member.fetch(), "2-2/1");
   assert.match(rig.warnings.join(), /restarts at offset 2/);
 });
+
+test("a new leader corrects a stored lag that omits finished records", async () => {
+  const rig = await shareRig();
+  await rig.append("jobs", batch({ records: 2 }));
+  const accepted = { firstOffset: 0, lastOffset: 1, deliveryState: 2, deliveryCount: 1 };
+  rig.stored = { ...rig.stored, stateBatches: [accepted] };
+  assert.equal(await new Member(rig, "a").fetch(), "");
+  assert.equal(rig.stored.startOffset, 2);
+});

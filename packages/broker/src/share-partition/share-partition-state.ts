@@ -178,20 +178,23 @@ export class SharePartitionState {
     this.#unwritten ??= [];
   }
 
+  /**
+   * Schedules a write if the lag of a stored summary differs from that of the loaded state. A write
+   * that timed out may have been applied, and the count of the next one then omitted its records.
+   */
+  checkSummary({ startOffset, deliveryCompleteCount }: Omit<StateWrite, "stateBatches">): void {
+    const finishedCount = this.#window.startOffset + this.#completeCount();
+    if (startOffset + deliveryCompleteCount !== finishedCount) this.#unwritten ??= [];
+  }
+
   /** Returns the changes since the last write, if any. `completeWrite` must follow each write. */
   takeWrite(): StateWrite | undefined {
     if (this.#unwritten === undefined) return undefined;
-    const { startOffset, runs } = this.#window;
+    const { startOffset } = this.#window;
     const stateBatches = this.#unwritten.filter(({ lastOffset }) => lastOffset >= startOffset);
     this.#unwritten = undefined;
     this.#nextWriteId += 1;
-    let deliveryCompleteCount = 0;
-    for (const run of runs) {
-      if (isFinal((run.pending ?? run).state)) deliveryCompleteCount += sizeOf(run);
-    }
-    // The field is an int32, and a gap in a compacted log can be larger.
-    deliveryCompleteCount = Math.min(deliveryCompleteCount, 2 ** 31 - 1);
-    return { startOffset, stateBatches, deliveryCompleteCount };
+    return { startOffset, stateBatches, deliveryCompleteCount: this.#completeCount() };
   }
 
   /** Commits or rolls back the acknowledgements of the write in flight. */
@@ -204,6 +207,15 @@ export class SharePartitionState {
     // Records may have been archived without waiting. The start offset past them is stored again.
     if (outcome === "failed") this.#unwritten ??= [];
     this.#window.compact();
+  }
+
+  #completeCount(): number {
+    let count = 0;
+    for (const run of this.#window.runs) {
+      if (isFinal((run.pending ?? run).state)) count += sizeOf(run);
+    }
+    // The field is an int32, and a gap in a compacted log can be larger.
+    return Math.min(count, 2 ** 31 - 1);
   }
 
   #checkRanges(ranges: readonly Acknowledgement[]): ApiError | undefined {

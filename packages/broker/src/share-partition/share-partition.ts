@@ -118,6 +118,8 @@ export class SharePartition implements PartitionWaiter {
           this.#options.onExhausted(sizeOf(range));
         },
       );
+      if (this.#inherited?.startOffset === stored.startOffset)
+        this.#state.checkSummary(this.#inherited);
       this.#inherited = undefined;
       this.#stateEpoch = stored.stateEpoch;
       this.#storedStartOffset = stored.startOffset;
