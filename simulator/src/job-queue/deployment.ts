@@ -3,7 +3,7 @@ import type { Random } from "@naru/runtime";
 import { placeOf, type Entry } from "./ledger.ts";
 import { Worker, type Application } from "./worker.ts";
 
-const ADMIN_ATTEMPTS_MAX = 5;
+const ADMIN_ATTEMPTS_MAX = 24;
 const RETRY_MS = 5_000;
 
 /** The workers of a job queue, the producer of its jobs, and its operator. */
