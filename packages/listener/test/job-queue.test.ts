@@ -1,9 +1,9 @@
 // Runs in virtual time. The conformance suite "client-share" runs the scenarios on Apache Kafka.
 import assert from "node:assert/strict";
-import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { test } from "node:test";
 import { KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
+import { diagnosticsChannel } from "@naru/runtime/node";
 import { deliveries, numbers, take, type ShareQueue } from "@naru/harness/share-queue";
 import { jobQueueScenarios } from "./job-queue-scenarios.ts";
 import { queueOn, withQueue } from "./share-cluster.ts";
@@ -155,13 +155,12 @@ test("each handler starts in its own event-loop iteration", () =>
     assert.equal(steps.join(" "), "0 yield 1 yield 2 yield");
   }));
 
-test("a backlog costs one request for each round of handlers", (context) =>
+test("a backlog costs one request for each round of handlers", () =>
   withQueue(async (queue) => {
     await queue.create(numbers(100));
     const apis: string[] = [];
-    const onRequest = (message: unknown): void => void apis.push((message as { api: string }).api);
-    subscribe("naru:connection:request", onRequest);
-    context.after(() => unsubscribe("naru:connection:request", onRequest));
+    const requests = diagnosticsChannel<{ api: string }>("naru:connection:request");
+    requests.subscribe(({ api }) => void apis.push(api));
     const done = deferred<void>();
     await listen(queue, { concurrency: 10 }, (job) =>
       job === "99" ? done.resolve() : queue.after((Number(job) % 10) / 20),
