@@ -2,6 +2,7 @@ import type { ConfigEntry } from "@naru/config";
 
 /** The keys of Confluent's serializers. `SchemaRegistryClient` validates their values. */
 const REGISTRY_KEYS = [
+  /^ignore\.rules$/,
   /^(?:schema\.registry|basic\.auth|bearer\.auth|request\.header)\./,
   /^(?:latest\.cache|use\.latest|use\.schema)\./,
   /^(?:auto\.register\.schemas|normalize\.schemas|max\.schemas\.per\.subject)$/,

@@ -32,7 +32,7 @@ export class TopicSchemas {
       .slice(0, Math.max(0, SCHEMAS_PER_TOPIC_MAX - schemas.size))
       .map(async (id) => {
         try {
-          schemas.set(id, await this.#registry.writerSchema(id));
+          schemas.set(id, await this.#registry.writerSchema(id, `${topic}-value`));
         } catch (error) {
           schemas.set(id, { fault: `Cannot fetch schema ${id}. ${messageOf(error)}` });
           this.#registry.rest.settings.runtime.clock.schedule(FAILURE_TTL_MS, () =>

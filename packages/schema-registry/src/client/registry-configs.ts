@@ -60,7 +60,11 @@ export const connectionConfigs = {
     default: "1000",
     doc: "Maximum delay before the first retry. Doubles after each attempt.",
   },
-  "retries.max.wait.ms": { ...count, default: "20000", doc: "Maximum delay before any retry." },
+  "retries.max.wait.ms": {
+    ...count,
+    default: "20000",
+    doc: "Maximum delay before any retry. Also limits `Retry-After`.",
+  },
   "max.schemas.per.subject": {
     ...count,
     default: "1000",
@@ -118,6 +122,11 @@ export const serdeConfigs = {
     ...flag,
     default: "false",
     doc: "Normalize schemas when registering or looking them up.",
+  },
+  "ignore.rules": {
+    ...flag,
+    default: "false",
+    doc: "Ignore data contract rules instead of failing or warning. Fields under an encryption rule are then sent as plain text.",
   },
   "key.subject.name.strategy": {
     ...strategy,

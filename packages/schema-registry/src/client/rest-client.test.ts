@@ -14,14 +14,17 @@ const context = { topic: "t", isKey: false, headers: recordHeaders([]) };
 const one = Buffer.from("000000000102", "hex");
 
 /** A registry that returns these responses in order, and then hangs. */
-function scripted(options: SchemaRegistryClientOptions, ...responses: [number, object?][]) {
+function scripted(
+  options: SchemaRegistryClientOptions,
+  ...responses: [number, object?, number?][]
+) {
   const runtime = simulatedRuntime({ seed: 1 });
   const requests: HttpRequest[] = [];
   const rest = new RestClient({ runtime, logger: silentLogger, ...options }, async (request) => {
     requests.push(request);
     if (responses.length === 0) await runtime.clock.after(1e9, request.signal);
-    const [status, body] = responses.shift()!;
-    return { status, text: JSON.stringify(body) ?? "<html>" };
+    const [status, body, retryAfterMs] = responses.shift()!;
+    return { status, text: JSON.stringify(body) ?? "<html>", retryAfterMs };
   });
   return { runtime, requests, rest, serde: jsonTextSerde(rest) };
 }
@@ -39,6 +42,21 @@ test("a request fails over, is retried, and then prefers the URL that worked", a
   await assert.rejects(rest.request("GET", "/subjects"), { errorCode: 40901, retriable: false });
   assert.equal(requests.map(({ url }) => url.host).join(""), "ababb");
   assert.equal(requests[1]!.path, "/contexts/x/subjects");
+});
+
+test("Retry-After delays retries and new requests, by at most retriesMaxWaitMs", async () => {
+  const { runtime, rest } = scripted(
+    { url: "http://a", maxRetries: 1 },
+    [429, {}, 7_000],
+    [503, {}, 3_600_000],
+    [200, {}],
+  );
+  const startMs = runtime.clock.monotonicMs();
+  const elapsedSec = () => Math.round((runtime.clock.monotonicMs() - startMs) / 1_000);
+  await assert.rejects(runtime.run(rest.request("GET", "/")), { status: 503 });
+  assert.equal(elapsedSec(), 7);
+  await runtime.run(rest.request("GET", "/"));
+  assert.equal(elapsedSec(), 27);
 });
 
 test("a timeout is retriable, and the error has no password", async () => {
@@ -101,6 +119,20 @@ test("the latest version is refreshed in the background, and outlasts an outage"
   assert.deepEqual(ids, [1, 1, 1, 2]);
 });
 
+test("a producer stops when the refreshed version has an encryption rule", async () => {
+  const ruleSet = { domainRules: [{ name: "pii", type: "ENCRYPT" }] };
+  const { runtime, serde } = scripted(
+    { url: "http://a", latestCacheTtlSec: 5 },
+    [200, { id: 1, schema: '"int"' }],
+    [200, { id: 2, schema: '"int"', ruleSet }],
+  );
+  for (const ms of [5_000, 1]) {
+    await serde.serialize("1", context);
+    await runtime.clock.advance(ms);
+  }
+  assert.throws(() => serde.serialize("1", context), /ENCRYPT rule/);
+});
+
 test("Java and Spring files configure the client without warnings", async () => {
   const lines = [
     "schema.registry.url=http://a",
@@ -123,6 +155,7 @@ test("Java and Spring files configure the client without warnings", async () => 
     assert.partialDeepStrictEqual(requests[0]!.headers, {
       authorization: `Basic ${btoa("key:secret")}`,
       "x-team": "shop",
+      "confluent-accept-unknown-properties": "true",
     });
     assert.equal(rest.settings.valueSubjectNameStrategy, "RecordNameStrategy");
   }

@@ -24,6 +24,8 @@ export class RestClient {
   readonly #send: typeof sendHttp;
   /** The index of the URL that responded last. */
   #preferred = 0;
+  /** When each URL's `Retry-After` ends. It also delays new requests, because callers retry too. */
+  readonly #throttledUntilMs = new Map<URL, number>();
 
   constructor(options: SchemaRegistryClientOptions, send = sendHttp) {
     this.settings = registrySettings(options);
@@ -53,7 +55,7 @@ export class RestClient {
   }
 
   async #attempt(url: URL, call: Call): Promise<unknown> {
-    const { status, text } = await this.#exchange(url, call);
+    const { status, text } = await this.#throttledExchange(url, call);
     const json = status === 204 ? null : jsonOf(text);
     if (status < 300 && json !== undefined) return json;
     const { error_code: errorCode, message } = (json ?? {}) as {
@@ -74,6 +76,18 @@ export class RestClient {
     );
   }
 
+  async #throttledExchange(url: URL, call: Call): ReturnType<typeof sendHttp> {
+    const { clock } = this.settings.runtime;
+    const waitMs = (this.#throttledUntilMs.get(url) ?? 0) - clock.monotonicMs();
+    if (waitMs > 0) await clock.after(waitMs);
+    const response = await this.#exchange(url, call);
+    if (response.status >= 400 && response.retryAfterMs !== undefined) {
+      const delayMs = Math.min(response.retryAfterMs, this.settings.retriesMaxWaitMs);
+      this.#throttledUntilMs.set(url, clock.monotonicMs() + delayMs);
+    }
+    return response;
+  }
+
   async #exchange(url: URL, call: Call): ReturnType<typeof sendHttp> {
     const { runtime, ssl, headers, proxyHost: host, proxyPort: port } = this.settings;
     const timeoutMs = this.settings.httpConnectTimeoutMs + this.settings.httpReadTimeoutMs;
@@ -87,6 +101,8 @@ export class RestClient {
         headers: {
           accept: MEDIA_TYPE,
           "content-type": MEDIA_TYPE,
+          // Without this header, Confluent Cloud omits newer fields such as the GUID.
+          "confluent-accept-unknown-properties": "true",
           ...(await this.#authenticate(url)),
           ...headers,
         },

@@ -1,11 +1,23 @@
+import { isMarkedRetriable, messageOf } from "@naru/runtime";
 import { LookupCache } from "./lookup-cache.ts";
 import { subjectPath, type RestClient } from "./rest-client.ts";
 import { SchemaRegistryError } from "./schema-registry-error.ts";
-import type { LocalSchema, SchemaId, SchemaSource, SchemaVersion } from "./schema-source.ts";
+import type {
+  LocalSchema,
+  RuleSet,
+  SchemaId,
+  SchemaSource,
+  SchemaVersion,
+} from "./schema-source.ts";
 
 const REFERENCE_COUNT_MAX = 1_000;
 /** The subject, version or schema does not exist. */
 const NOT_FOUND: readonly unknown[] = [40401, 40402, 40403];
+
+/** The response to a lookup by ID. Only newer registries include the subject. */
+type FoundSchema = Omit<SchemaVersion, "id" | "subject" | "version"> & {
+  readonly subject?: string;
+};
 
 /** How a local schema gets its ID. */
 export interface Registration {
@@ -34,9 +46,13 @@ export class SchemaLookups {
    * Returns the schema that a record names. Only a registry's "not found" blames the record. Every
    * other failure is retriable, including expired credentials and a proxy's 404.
    */
-  async writerSchema(id: SchemaId): Promise<SchemaSource> {
+  async writerSchema(
+    id: SchemaId,
+    subject: string | undefined,
+  ): Promise<SchemaSource & Pick<SchemaVersion, "ruleSet">> {
     try {
-      return await this.sourceOf(await this.byId(id));
+      const found = await this.byId(id, subject);
+      return { ...(await this.sourceOf(found, subject)), ruleSet: found.ruleSet };
     } catch (cause) {
       if (!(cause instanceof SchemaRegistryError) || cause.code !== "REGISTRY_REJECTED")
         throw cause;
@@ -46,8 +62,26 @@ export class SchemaLookups {
     }
   }
 
-  byId(id: SchemaId): Promise<Omit<SchemaVersion, "id" | "subject" | "version">> {
-    return this.#cached(`/schemas/${typeof id === "number" ? "ids" : "guids"}/${id}`);
+  /** Returns a schema. The subject selects the schema context, and each context has its own IDs. */
+  byId(id: SchemaId, subject: string | undefined): Promise<FoundSchema> {
+    if (typeof id === "string") return this.#cached(`/schemas/guids/${id}`);
+    const query = subject === undefined ? "" : `?subject=${encodeURIComponent(subject)}`;
+    return this.#cached(`/schemas/ids/${id}${query}`);
+  }
+
+  /** Returns the rules of a schema from `identify`, for which older registries return only the ID. */
+  async rulesOf(identified: SchemaVersion, subject: string): Promise<RuleSet | undefined> {
+    if (identified.schema !== undefined) return identified.ruleSet;
+    try {
+      return (await this.byId(identified.id, subject)).ruleSet;
+    } catch (error) {
+      if (isMarkedRetriable(error)) throw error;
+      // A producer may lack the right to read, or reach a follower that lacks the new ID.
+      this.rest.settings.logger.warn(
+        `Cannot check subject ${subject} for rules. ${messageOf(error)}`,
+      );
+      return undefined;
+    }
   }
 
   /** Returns a version, even if it is soft-deleted. */
@@ -61,25 +95,25 @@ export class SchemaLookups {
   }
 
   /** Fetches the references of a schema. */
-  async sourceOf(
-    root: Pick<SchemaVersion, "schema" | "schemaType" | "references">,
-  ): Promise<SchemaSource> {
+  async sourceOf(root: FoundSchema, rootSubject = ""): Promise<SchemaSource> {
     const seen = new Set<string>();
     const references: { name: string; text: string }[] = [];
-    const visit = async (schema: typeof root): Promise<void> => {
-      for (const { name, subject, version } of schema.references ?? []) {
-        if (seen.has(name)) continue;
-        if (seen.add(name).size > REFERENCE_COUNT_MAX)
+    const visit = async (schema: FoundSchema, parent: string): Promise<void> => {
+      for (const { name, subject: given, version } of schema.references ?? []) {
+        const subject = inContext(given, { parent });
+        const key = JSON.stringify([name, subject, version]);
+        if (seen.has(key)) continue;
+        if (seen.add(key).size > REFERENCE_COUNT_MAX)
           throw new SchemaRegistryError(
             "INVALID_SCHEMA",
             `The schema has more than ${REFERENCE_COUNT_MAX} references.`,
           );
         const referenced = await this.version(subject, version);
-        await visit(referenced);
+        await visit(referenced, subject);
         references.push({ name, text: referenced.schema });
       }
     };
-    await visit(root);
+    await visit(root, inContext(root.subject ?? "", { parent: rootSubject }));
     return { type: root.schemaType ?? "AVRO", text: root.schema, references };
   }
 
@@ -91,11 +125,12 @@ export class SchemaLookups {
   ): Promise<SchemaVersion> {
     const query = normalize ? "?normalize=true" : "";
     const versions = new Map<LocalSchema, number>();
-    const visit = async (path: string, schema: LocalSchema): Promise<SchemaVersion> => {
+    const visit = async (parent: string, schema: LocalSchema): Promise<SchemaVersion> => {
+      const path = subjectPath(parent);
       const references = [];
       for (const each of schema.imports) {
         if (!versions.has(each))
-          versions.set(each, (await visit(subjectPath(each.subject), each)).version);
+          versions.set(each, (await visit(inContext(each.subject, { parent }), each)).version);
         references.push({ name: each.name, subject: each.subject, version: versions.get(each) });
       }
       const body = { schemaType: schema.type, schema: schema.text, references };
@@ -106,7 +141,7 @@ export class SchemaLookups {
       }
       return this.#cached(path + query, body);
     };
-    return visit(subjectPath(subject), root);
+    return visit(subject, root);
   }
 
   async #cached(path: string, body?: object): Promise<SchemaVersion> {
@@ -121,4 +156,10 @@ export class SchemaLookups {
       );
     });
   }
+}
+
+/** A reference without a context, such as `:.europe:`, is in the context of the referring schema. */
+function inContext(subject: string, { parent }: { parent: string }): string {
+  const [context = ""] = /^:\.[^:]*:/.exec(parent) ?? [];
+  return subject.startsWith(":.") ? subject : context + subject;
 }

@@ -8,7 +8,7 @@ export type SchemaId = number | string;
 export interface SchemaSource {
   readonly type: SchemaType;
   readonly text: string;
-  /** Direct and indirect references, each after its own references. */
+  /** Direct and indirect references, each after its own. If a name repeats, the first applies. */
   readonly references: readonly { readonly name: string; readonly text: string }[];
 }
 
@@ -34,4 +34,19 @@ export interface SchemaVersion {
     readonly subject: string;
     readonly version: number;
   }[];
+  readonly ruleSet?: RuleSet | undefined;
+}
+
+/** The data contract rules of a schema. */
+export type RuleSet = Partial<
+  Record<"domainRules" | "encodingRules" | "migrationRules", readonly Rule[]>
+>;
+
+export interface Rule {
+  readonly name: string;
+  /** The executor, such as ENCRYPT or CEL. */
+  readonly type: string;
+  readonly kind?: "TRANSFORM" | "CONDITION";
+  readonly mode?: "WRITE" | "READ" | "WRITEREAD" | "UPGRADE" | "DOWNGRADE" | "UPDOWN";
+  readonly disabled?: boolean;
 }

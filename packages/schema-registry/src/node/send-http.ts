@@ -21,8 +21,15 @@ export interface HttpRequest {
   readonly signal: AbortSignal;
 }
 
+export interface HttpResponse {
+  readonly status: number;
+  readonly text: string;
+  /** The delay that a valid `Retry-After` header requests. */
+  readonly retryAfterMs?: number | undefined;
+}
+
 /** Sends one request and follows no redirect. Unlike `fetch`, it supports a CA and a proxy. */
-export async function sendHttp(request: HttpRequest): Promise<{ status: number; text: string }> {
+export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
   const outgoing = await open(request);
   const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
     outgoing.on("response", resolve).on("error", reject).end(request.body);
@@ -35,7 +42,22 @@ export async function sendHttp(request: HttpRequest): Promise<{ status: number; 
       throw new Error(`the response is larger than ${RESPONSE_BYTES_MAX} bytes`);
     chunks.push(chunk);
   }
-  return { status: response.statusCode!, text: Buffer.concat(chunks).toString() };
+  return {
+    status: response.statusCode!,
+    text: Buffer.concat(chunks).toString(),
+    retryAfterMs: retryAfterMs(response.headers),
+  };
+}
+
+/** A date is compared with the server's own time, because the clocks may differ. */
+function retryAfterMs({
+  "retry-after": after = "",
+  date = "",
+}: http.IncomingHttpHeaders): number | undefined {
+  const delayMs = /^[\d.]+$/.test(after)
+    ? 1_000 * Number(after)
+    : Date.parse(after) - (Date.parse(date) || Date.now());
+  return delayMs > 0 ? delayMs : undefined;
 }
 
 /** Requests are rare, so each has its own connection and the client never needs closing. */

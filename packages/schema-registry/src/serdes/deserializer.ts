@@ -3,15 +3,36 @@ import type { LookupCache } from "../client/lookup-cache.ts";
 import type { SchemaId } from "../client/schema-source.ts";
 import { compiled, serdeError, type Decode } from "./codec.ts";
 import type { SerdeParts } from "./serializer.ts";
+import { subjectName } from "./subject-name.ts";
 import { readSchemaId, schemaHeaderName } from "./wire-format.ts";
 
-/** Deserializes keys and values. Only the first call for a schema is asynchronous. */
+const TOPICS_MAX = 10_000;
+
+/** Returns a function that gives each topic the deserializer of its subject. */
+export function deserializersByTopic(
+  parts: SerdeParts,
+  part: "key" | "value",
+): (topic: string) => Deserializer {
+  const byTopic = new Map<string, Deserializer>();
+  const create = (topic: string): Deserializer => {
+    const subject = subjectName(parts.settings, { topic, part }, parts.own?.encoder.recordName);
+    const deserializer = new Deserializer(parts, subject);
+    if (byTopic.set(topic, deserializer).size > TOPICS_MAX)
+      byTopic.delete(byTopic.keys().next().value!);
+    return deserializer;
+  };
+  return (topic) => byTopic.get(topic) ?? create(topic);
+}
+
+/** Deserializes the data of one subject. Only the first call for a schema is asynchronous. */
 export class Deserializer {
   readonly #parts: SerdeParts;
+  readonly #subject: string | undefined;
   readonly #byId: LookupCache<SchemaId, Decode>;
 
-  constructor(parts: SerdeParts) {
+  constructor(parts: SerdeParts, subject: string | undefined) {
     this.#parts = parts;
+    this.#subject = subject;
     this.#byId = parts.lookups.createCache();
   }
 
@@ -35,7 +56,8 @@ export class Deserializer {
   }
 
   readonly #load = async (id: SchemaId): Promise<Decode> => {
-    const writer = await this.#parts.lookups.writerSchema(id);
+    const writer = await this.#parts.lookups.writerSchema(id, this.#subject);
+    this.#parts.rules.warn(`Schema ${id}`, writer.ruleSet);
     const decode = compiled(`schema ${id}`, () => this.#parts.codec.decoder(writer));
     return (bytes, header) => {
       try {

@@ -2,8 +2,9 @@ import type { Serde } from "@naru/client";
 import { lookupsOf, type SchemaRegistryClient } from "../client/schema-registry-client.ts";
 import type { SchemaSource, SchemaType } from "../client/schema-source.ts";
 import { compiled, type Codec } from "./codec.ts";
-import { Deserializer } from "./deserializer.ts";
+import { deserializersByTopic } from "./deserializer.ts";
 import { ownSchema } from "./local-schema.ts";
+import { RuleGuard } from "./rule-guard.ts";
 import { serdeSettings, type SchemaOptions, type SerdeSettings } from "./serde-options.ts";
 import { Serializer, type SerdeParts } from "./serializer.ts";
 import { synchronousSerde } from "./synchronous-serde.ts";
@@ -13,7 +14,8 @@ export interface SerdeFormat {
   readonly type: SchemaType;
   /** Returns the names of the other schemas that a text may refer to. */
   readonly namesIn: (text: string) => readonly string[];
-  readonly codec: (reader: SchemaSource | undefined, settings: SerdeSettings) => Codec;
+  /** `own` is the reader schema, and describes the values that every encoder receives. */
+  readonly codec: (own: SchemaSource | undefined, settings: SerdeSettings) => Codec;
 }
 
 /** Creates a serde for one format. Throws if the options or the schema are invalid. */
@@ -37,15 +39,18 @@ export function registrySerde<Value>(
 }
 
 /** Assembles a serde. Only one with its own schema can be used in a state store. */
-export function serdeOf<Value>(parts: SerdeParts): Serde<Value> {
+export function serdeOf<Value>(given: Omit<SerdeParts, "rules">): Serde<Value> {
+  const parts = { ...given, rules: new RuleGuard(given.settings) };
   const keys = new Serializer(parts, "key");
   const values = new Serializer(parts, "value");
-  const deserializer = new Deserializer(parts);
+  const keysOf = deserializersByTopic(parts, "key");
+  const valuesOf = deserializersByTopic(parts, "value");
   const serde: Serde<unknown> = {
     async: true,
     serialize: (value, to) => (to.isKey ? keys : values).serialize(value, to),
-    deserialize: (bytes, from) => deserializer.deserialize(bytes, from),
-    ...(parts.own && { synchronous: (target) => synchronousSerde(parts, deserializer, target) }),
+    deserialize: (bytes, from) =>
+      (from.isKey ? keysOf : valuesOf)(from.topic).deserialize(bytes, from),
+    ...(parts.own && { synchronous: (target) => synchronousSerde(parts, target) }),
   };
   return serde as Serde<Value>;
 }

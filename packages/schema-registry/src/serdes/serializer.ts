@@ -6,7 +6,9 @@ import type { SchemaLookups } from "../client/schema-lookups.ts";
 import type { SchemaVersion } from "../client/schema-source.ts";
 import { compiled, serdeError, type Codec, type Encoder } from "./codec.ts";
 import type { OwnSchema } from "./local-schema.ts";
+import type { RuleGuard } from "./rule-guard.ts";
 import type { SerdeSettings } from "./serde-options.ts";
+import { subjectName } from "./subject-name.ts";
 import { schemaHeaderName, writeSchemaId } from "./wire-format.ts";
 
 /** The prefix of a payload whose schema is identified elsewhere. */
@@ -17,6 +19,7 @@ export interface SerdeParts {
   readonly lookups: SchemaLookups;
   readonly settings: SerdeSettings;
   readonly codec: Codec;
+  readonly rules: RuleGuard;
   readonly own: (OwnSchema & { readonly encoder: Encoder }) | undefined;
 }
 
@@ -26,6 +29,8 @@ export interface WriterSchema {
   readonly encoder: Encoder;
   readonly prefix: Buffer;
   readonly header: Buffer | undefined;
+  /** Fails every send. Unlike a failed lookup, it replaces an older version after a refresh. */
+  readonly ruleError: Error | undefined;
   isExpired: boolean;
 }
 
@@ -57,26 +62,20 @@ export class Serializer {
       registers: settings.autoRegisterSchemas ?? true,
       normalize: settings.normalizeSchemas,
     };
-    return this.#writerSchema(
-      subject,
-      own.encoder,
-      await lookups.identify(subject, own, registration),
-    );
+    const found = await lookups.identify(subject, own, registration);
+    const ruleSet = settings.ignoreRules ? undefined : await lookups.rulesOf(found, subject);
+    return this.#writerSchema(subject, own.encoder, { ...found, ruleSet });
   }
 
-  /** Applies the subject name strategy. */
   subjectOf(topic: string): string {
     const { settings, own } = this.#parts;
-    if (settings.subject !== undefined) return settings.subject;
+    const subject = subjectName(settings, { topic, part: this.#part }, own?.encoder.recordName);
+    if (subject !== undefined) return subject;
     const option = `${this.#part}SubjectNameStrategy` as const;
-    if (settings[option] === "TopicNameStrategy") return `${topic}-${this.#part}`;
-    const name = own?.encoder.recordName;
-    if (name === undefined)
-      throw invalidOption(
-        option,
-        `${settings[option]} requires a schema with a name (in JSON Schema, a title).`,
-      );
-    return settings[option] === "RecordNameStrategy" ? name : `${topic}-${name}`;
+    throw invalidOption(
+      option,
+      `${settings[option]} requires a schema with a name (in JSON Schema, a title).`,
+    );
   }
 
   readonly #select = async (topic: string): Promise<WriterSchema> => {
@@ -85,8 +84,9 @@ export class Serializer {
     const id = settings.useSchemaId;
     if (id === -1 && !(settings.useLatestVersion ?? own === undefined))
       return this.identify(subject);
-    const found = id === -1 ? await lookups.latest(subject) : { ...(await lookups.byId(id)), id };
-    const source = await lookups.sourceOf(found);
+    const found =
+      id === -1 ? await lookups.latest(subject) : { ...(await lookups.byId(id, subject)), id };
+    const source = await lookups.sourceOf(found, subject);
     const schema = this.#writerSchema(
       subject,
       compiled(`schema ${found.id}`, () => codec.encoder(source)),
@@ -99,13 +99,14 @@ export class Serializer {
   #writerSchema(
     subject: string,
     encoder: Encoder,
-    { id, guid }: Pick<SchemaVersion, "id" | "guid">,
+    { id, guid, ruleSet }: Pick<SchemaVersion, "id" | "guid" | "ruleSet">,
   ): WriterSchema {
     const usesHeader =
       this.#parts.settings[`${this.#part}SchemaIdSerializer`] === "HeaderSchemaIdSerializer";
     const prefix = writeSchemaId(id, encoder.messageIndexes);
     const header = usesHeader ? writeSchemaId(guid ?? id, encoder.messageIndexes) : undefined;
-    return { subject, encoder, prefix, header, isExpired: false };
+    const ruleError = this.#parts.rules.checkWriting(subject, ruleSet);
+    return { subject, encoder, prefix, header, ruleError, isExpired: false };
   }
 
   #expireLater(schema: WriterSchema): void {
@@ -131,10 +132,11 @@ export class Serializer {
 
 /** Serializes a value, and replaces or removes a schema header copied from another record. */
 export function write(
-  { subject, encoder, prefix, header }: WriterSchema,
+  { subject, encoder, prefix, header, ruleError }: WriterSchema,
   value: unknown,
   to: SerdeContext,
 ): Buffer {
+  if (ruleError !== undefined) throw ruleError;
   const name = schemaHeaderName(to);
   if (header !== undefined && to.setHeader === undefined)
     throw new TypeError("HeaderSchemaIdSerializer requires a context with setHeader.");

@@ -3,7 +3,7 @@ import { isMarkedRetriable } from "@naru/runtime";
 import { subjectPath } from "../client/rest-client.ts";
 import { SchemaRegistryError } from "../client/schema-registry-error.ts";
 import type { SchemaId } from "../client/schema-source.ts";
-import type { Deserializer } from "./deserializer.ts";
+import { Deserializer } from "./deserializer.ts";
 import { NO_PREFIX, Serializer, write, type SerdeParts } from "./serializer.ts";
 import { readSchemaId } from "./wire-format.ts";
 
@@ -15,13 +15,13 @@ const PRELOADED_VERSIONS_MAX = 100;
  */
 export async function synchronousSerde(
   parts: SerdeParts,
-  deserializer: Deserializer,
   { topic, isKey }: Pick<SerdeContext, "topic" | "isKey">,
 ): Promise<Serde<unknown>> {
   // A fixed subject belongs to the application's topic, and must not gain versions from a store.
   const settings = { ...parts.settings, subject: undefined };
   const serializer = new Serializer({ ...parts, settings }, isKey ? "key" : "value");
   const own = await serializer.identify(serializer.subjectOf(topic));
+  const deserializer = new Deserializer(parts, own.subject);
   const decodeOwn = await deserializer.decoderOf(readSchemaId(own.prefix));
   // A key must keep the bytes that it has in other topics, or joins would not be co-partitioned.
   const isBare = isKey && own.header !== undefined;

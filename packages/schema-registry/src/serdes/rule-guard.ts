@@ -1,0 +1,53 @@
+import { escapeControls } from "@naru/runtime";
+import { SchemaRegistryError } from "../client/schema-registry-error.ts";
+import type { Rule, RuleSet } from "../client/schema-source.ts";
+import type { SerdeSettings } from "./serde-options.ts";
+
+const WARNINGS_MAX = 1_000;
+
+/** Reports the data contract rules of schemas, because the serdes do not execute rules. */
+export class RuleGuard {
+  readonly #settings: SerdeSettings;
+  readonly #reported = new Set<string>();
+
+  constructor(settings: SerdeSettings) {
+    this.#settings = settings;
+  }
+
+  /** Returns an error if a rule must transform the data before it is sent. Otherwise warns. */
+  checkWriting(subject: string, ruleSet: RuleSet | undefined): Error | undefined {
+    const transform = this.#enabled(ruleSet).find(
+      ({ kind, mode }) => kind !== "CONDITION" && (mode ?? "WRITEREAD").startsWith("WRITE"),
+    );
+    if (transform !== undefined)
+      return new SchemaRegistryError(
+        "INVALID_SCHEMA",
+        `Cannot serialize for subject ${subject}: ${labelOf(transform)} must transform the data, and Naru does not execute rules. ` +
+          "Set ignoreRules (ignore.rules) to send the data without the transformation.",
+      );
+    this.warn(`Subject ${subject}`, ruleSet);
+    return undefined;
+  }
+
+  /** Logs each enabled rule once. */
+  warn(owner: string, ruleSet: RuleSet | undefined): void {
+    for (const rule of this.#enabled(ruleSet).map(labelOf)) {
+      if (this.#reported.has(rule) || this.#reported.size === WARNINGS_MAX) continue;
+      this.#reported.add(rule);
+      this.#settings.logger.warn(
+        `${owner} has ${rule}, which Naru does not execute. Set ignoreRules (ignore.rules) to turn off this warning.`,
+      );
+    }
+  }
+
+  #enabled(ruleSet: RuleSet | undefined): Rule[] {
+    if (this.#settings.ignoreRules) return [];
+    return [ruleSet?.domainRules, ruleSet?.encodingRules, ruleSet?.migrationRules]
+      .flatMap((rules) => rules ?? [])
+      .filter(({ disabled }) => disabled !== true);
+  }
+}
+
+function labelOf({ name, type }: Rule): string {
+  return escapeControls(`the ${type} rule "${name}"`);
+}
