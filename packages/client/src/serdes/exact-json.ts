@@ -1,11 +1,11 @@
 /** Every integer beyond 2^53 has at least 16 digits. */
-const MANY_DIGITS = /\d{16}/;
+const MANY_DIGITS = 16;
 /** Strings are matched too, so that the digits inside them are skipped. */
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
 /** Whether valid JSON has an integer that changes when it is parsed and written again. */
 export function hasRoundedInteger(text: string): boolean {
-  if (!MANY_DIGITS.test(text)) return false;
+  if (!hasManyDigits(text)) return false;
   return (text.match(TOKEN) ?? []).some(
     (token) => isLarge(token) && String(Number(token)) !== token,
   );
@@ -13,8 +13,12 @@ export function hasRoundedInteger(text: string): boolean {
 
 /** Like `JSON.parse`, but an integer beyond 2^53 becomes a bigint. */
 export function parseExact(text: string): unknown {
-  const rounded: unknown = JSON.parse(text);
-  if (!MANY_DIGITS.test(text)) return rounded;
+  return restoreLargeIntegers(JSON.parse(text), text);
+}
+
+/** Replaces the integers that `JSON.parse` has rounded with the exact ones from the text. */
+export function restoreLargeIntegers(rounded: unknown, text: string): unknown {
+  if (!hasManyDigits(text)) return rounded;
   // Node 20 gives a reviver no source text, so a second parse reads the large integers as strings.
   const quoted = text.replace(TOKEN, (token) => (isLarge(token) ? `"${token}"` : token));
   return quoted === text ? rounded : withBigInts(rounded, JSON.parse(quoted));
@@ -36,6 +40,17 @@ export function stringifyExact(value: unknown): string {
   let marker = "bigint";
   while (plain.includes(marker)) marker += "_".repeat(marker.length);
   return write(marker).replaceAll(new RegExp(`"${marker}(-?\\d+)"`, "g"), "$1");
+}
+
+/** Checks each window from its end, and so skips most characters, unlike a regular expression. */
+function hasManyDigits(text: string): boolean {
+  for (let start = 0; start + MANY_DIGITS <= text.length;) {
+    let at = start + MANY_DIGITS - 1;
+    while (at >= start && text.charCodeAt(at) >= 0x30 && text.charCodeAt(at) <= 0x39) at -= 1;
+    if (at < start) return true;
+    start = at + 1;
+  }
+  return false;
 }
 
 function isLarge(token: string): boolean {

@@ -11,6 +11,8 @@ const defaults = registrySettings({ url: "http://localhost" });
 /** Data is hexadecimal, and starts after the schema ID. */
 export interface CodecRig {
   readonly write: (value: unknown) => string;
+  /** Writes a value of the serde's own schema, as with useLatestVersion. */
+  readonly writeFrom: (own: SchemaInput, value: unknown) => string;
   readonly read: (hex: string, reader?: SchemaInput) => unknown;
   readonly writeJson: (text: string) => string;
   readonly readJson: (hex: string) => string;
@@ -22,19 +24,20 @@ export function codecRig(
   options: SchemaOptions = {},
 ): CodecRig {
   const settings = serdeSettings(defaults, options);
-  const sourceOf = (schema: SchemaInput) =>
-    ownSchema(format.type, { ...options, schema }, format.namesIn)!;
+  const sourceOf = (schema: SchemaInput) => ownSchema(format, { ...options, schema })!;
   const writer = sourceOf(schema);
   const decode = format.codec(undefined, settings).decoder(writer);
-  const encoder = () => format.codec(writer, settings).encoder(writer);
+  const encoder = (own = writer) => format.codec(own, settings).encoder(writer);
   const bytesOf = (hex: string): Buffer =>
     Buffer.from(`0000000001${hex.replaceAll(" ", "")}`, "hex");
-  const write = (value: unknown): string => {
-    const { encode, messageIndexes } = encoder();
+  const writeWith = (own: typeof writer, value: unknown): string => {
+    const { encode, messageIndexes } = encoder(own);
     return encode(value, writeSchemaId(1, messageIndexes)).toString("hex", 5);
   };
+  const write = (value: unknown): string => writeWith(writer, value);
   return {
     write,
+    writeFrom: (own, value) => writeWith(sourceOf(own), value),
     read: (hex, reader) =>
       (reader ? format.codec(sourceOf(reader), settings).decoder(writer) : decode)(
         bytesOf(hex),

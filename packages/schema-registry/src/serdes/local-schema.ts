@@ -3,38 +3,114 @@ import { decodeText } from "@naru/config";
 import { invalidOption } from "../client/registry-options.ts";
 import type { LocalSchema, SchemaSource, SchemaType } from "../client/schema-source.ts";
 import { compiled } from "./codec.ts";
+import { withoutValidator } from "./json/standard-schema.ts";
 import type { SchemaInput, SchemaOptions } from "./serde-options.ts";
 
 /** A serde's own schema, in the forms for registering and for compiling. */
 export type OwnSchema = LocalSchema & SchemaSource;
 
-/** Links a schema to its references. `namesIn` returns the names that a text may refer to. */
+type Import = LocalSchema["imports"][number];
+type Reference = Pick<Import, "name" | "subject" | "text">;
+
+/** How the schemas of one format refer to each other. */
+export interface Linking {
+  readonly type: SchemaType;
+  /** Returns the names of the other schemas that a text may refer to. */
+  readonly namesIn: (text: string) => readonly string[];
+  /** Resolves names that no reference has literally, such as relative paths. */
+  readonly search?: {
+    /** Throws if a reference is missing. */
+    readonly check: (source: SchemaSource) => unknown;
+    readonly find: (
+      name: string,
+      scope: { from: Reference; references: readonly Reference[] },
+    ) => Reference | undefined;
+  };
+}
+
+/** Links a schema to the references that it uses. */
 export function ownSchema(
-  type: SchemaType,
+  format: Linking,
   { schema, references = [] }: Pick<SchemaOptions, "schema" | "references">,
-  namesIn: (text: string) => readonly string[],
 ): OwnSchema | undefined {
   if (schema === undefined) {
     if (references.length > 0) throw invalidOption("references", "references requires a schema.");
     return undefined;
   }
-  const linked = new Map<string, LocalSchema["imports"][number]>();
-  const link = (input: SchemaInput, parents: readonly string[]): LocalSchema => {
-    const text = schemaText(input);
-    const imports = [...new Set(namesIn(text))].flatMap((name) => {
-      const reference = references.find((each) => each.name === name);
-      if (reference === undefined || name === parents.at(-1)) return [];
-      if (parents.includes(name))
-        throw new Error(`its references form a cycle: ${[...parents, name].join(" -> ")}`);
-      const { subject = name } = reference;
-      if (!linked.has(name))
-        linked.set(name, { ...link(reference.schema, [...parents, name]), name, subject });
-      return [linked.get(name)!];
-    });
-    return { type, text, imports };
+  return compiled("the schema", () => {
+    const textOf = (input: SchemaInput): string => schemaText(withoutValidator(input, format.type));
+    const given = references.map(({ name, subject = name, schema }) => ({
+      name,
+      subject,
+      text: textOf(schema),
+    }));
+    return withReferences(
+      new Linker(format, given).link({ name: "", subject: "", text: textOf(schema) }, []),
+    );
+  });
+}
+
+class Linker {
+  readonly #format: Linking;
+  readonly #references: readonly Reference[];
+  readonly #imports = new Map<string, Import>();
+
+  constructor(format: Linking, references: readonly Reference[]) {
+    this.#format = format;
+    this.#references = references;
+  }
+
+  link(from: Reference, parents: readonly string[]): LocalSchema {
+    const { type, namesIn, search } = this.#format;
+    const references = this.#references;
+    const names = [...new Set(namesIn(from.text))];
+    const linkWith = (find: (name: string) => Reference | undefined): LocalSchema => {
+      const imports = names.flatMap((name) => {
+        const reference = find(name);
+        return reference === undefined || reference === from
+          ? []
+          : this.#import(name, reference, parents);
+      });
+      return { type, text: from.text, imports };
+    };
+    const named = (name: string) => references.find((each) => each.name === name);
+    const literal = linkWith(named);
+    try {
+      // References are part of a schema's identity, so none is added unless it is needed.
+      if (literal.imports.length < names.length) search?.check(withReferences(literal));
+      return literal;
+    } catch {
+      return linkWith((name) => named(name) ?? search?.find(name, { from, references }));
+    }
+  }
+
+  #import(name: string, reference: Reference, parents: readonly string[]): Import {
+    const { subject } = reference;
+    const path = [...parents, reference.name];
+    if (parents.includes(reference.name))
+      throw new Error(`its references form a cycle: ${path.join(" -> ")}`);
+    const linked = this.#imports.get(name) ?? { ...this.link(reference, path), name, subject };
+    const first = this.#imports.get(name) ?? linked;
+    if (first.subject !== subject)
+      throw new Error(
+        `${name} refers to both ${first.subject} and ${subject}. Give each a distinct name`,
+      );
+    this.#imports.set(name, linked);
+    return linked;
+  }
+}
+
+/** Lists the direct and indirect references, each after its own. */
+function withReferences(root: LocalSchema): OwnSchema {
+  const references = new Set<Import>();
+  const visit = ({ imports }: LocalSchema): void => {
+    for (const each of imports) {
+      if (!references.has(each)) visit(each);
+      references.add(each);
+    }
   };
-  const root = compiled("the schema", () => link(schema, []));
-  return { ...root, references: [...linked.values()] };
+  visit(root);
+  return { ...root, references: [...references] };
 }
 
 function schemaText(input: SchemaInput): string {

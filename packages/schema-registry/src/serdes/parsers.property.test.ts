@@ -1,8 +1,8 @@
 // Fuzzes the parts of the serdes that read bytes or text themselves.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { BinaryReader } from "@bufbuild/protobuf/wire";
 import { toError } from "@naru/runtime";
-import avsc from "avsc";
 import fc from "fast-check";
 import { avroFormat } from "./avro/avro-codec.ts";
 import { decimalBytes, decimalText } from "./avro/decimal.ts";
@@ -57,22 +57,13 @@ test("a random identifier is rejected or ends inside its data", () => {
   );
 });
 
-test("longs of every magnitude agree with avsc's byte-wise encoding", () => {
-  const unused = (): number => 0;
-  const oracle = avsc.types.LongType.__with({
-    fromBuffer: (bytes: Buffer) => bytes.readBigInt64LE(),
-    toBuffer: unused,
-    fromJSON: unused,
-    toJSON: unused,
-    isValid: unused,
-    compare: unused,
-  });
+test("longs of every magnitude agree with Protobuf's sint64, which has the same encoding", () => {
   const { write, read } = codecRig(avroFormat, "long");
   fc.assert(
     fc.property(fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), fc.bigInt(0n, 63n), (bits, shift) => {
       const hex = write(bits >> shift);
       assert.equal(read(hex), bits >> shift);
-      assert.equal(oracle.fromBuffer(Buffer.from(hex, "hex")), bits >> shift);
+      assert.equal(new BinaryReader(Buffer.from(hex, "hex")).sint64(), bits >> shift);
     }),
     RUNS,
   );

@@ -3,17 +3,14 @@ import { lookupsOf, type SchemaRegistryClient } from "../client/schema-registry-
 import type { SchemaSource, SchemaType } from "../client/schema-source.ts";
 import { compiled, type Codec } from "./codec.ts";
 import { deserializersByTopic } from "./deserializer.ts";
-import { ownSchema } from "./local-schema.ts";
+import { ownSchema, type Linking } from "./local-schema.ts";
 import { RuleGuard } from "./rule-guard.ts";
 import { serdeSettings, type SchemaOptions, type SerdeSettings } from "./serde-options.ts";
 import { Serializer, type SerdeParts } from "./serializer.ts";
 import { synchronousSerde } from "./synchronous-serde.ts";
 
 /** The part of a serde that depends on the schema format. */
-export interface SerdeFormat {
-  readonly type: SchemaType;
-  /** Returns the names of the other schemas that a text may refer to. */
-  readonly namesIn: (text: string) => readonly string[];
+export interface SerdeFormat extends Linking {
   /** `own` is the reader schema, and describes the values that every encoder receives. */
   readonly codec: (own: SchemaSource | undefined, settings: SerdeSettings) => Codec;
 }
@@ -26,7 +23,7 @@ export function registrySerde<Value>(
 ): Serde<Value> {
   const lookups = lookupsOf(client);
   const settings = serdeSettings(lookups.rest.settings, options);
-  const own = ownSchema(format.type, options, format.namesIn);
+  const own = ownSchema(format, options);
   return compiled("the schema", () => {
     const codec = onlyFor(format.type, format.codec(own, settings));
     return serdeOf({

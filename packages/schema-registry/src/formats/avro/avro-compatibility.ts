@@ -2,6 +2,7 @@ import { Comparison, problem, under, type Problems } from "../comparison.ts";
 import { quoted } from "../invalid-schema-error.ts";
 import {
   elementKeys,
+  isPromotion,
   labelOf,
   simpleNameOf,
   type AvroEnum,
@@ -10,15 +11,6 @@ import {
   type AvroType,
   type NamedType,
 } from "./avro-type.ts";
-
-/** For each reader type, the other writer types that it can read. */
-const promotions: Partial<Record<AvroType["kind"], readonly AvroType["kind"][]>> = {
-  long: ["int"],
-  float: ["int", "long"],
-  double: ["int", "long", "float"],
-  string: ["bytes"],
-  bytes: ["string"],
-};
 
 /** Applies Avro's schema resolution rules. Like Apache Avro, it does not compare logical types. */
 export class AvroCompatibility {
@@ -33,7 +25,7 @@ export class AvroCompatibility {
       return writer.branches.flatMap((branch) => this.problems(reader, branch));
     if (reader.kind === "union") return this.#union(reader.branches, writer);
     if (reader.kind !== writer.kind) {
-      if (promotions[reader.kind]?.includes(writer.kind)) return [];
+      if (isPromotion({ from: writer, to: reader })) return [];
       return problem(
         "TYPE_MISMATCH",
         `The reader's ${labelOf(reader)} cannot read the writer's ${labelOf(writer)}. ` +

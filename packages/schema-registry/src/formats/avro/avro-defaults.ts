@@ -3,16 +3,16 @@ import { InvalidSchemaError, quoted } from "../invalid-schema-error.ts";
 import { labelOf, type AvroType, type NamedType } from "./avro-type.ts";
 
 /** Nested unions of records can make the search for a matching branch exponential. */
-const STEPS_MAX = 1_000_000;
+export const DEFAULT_STEPS_MAX = 1_000_000;
 
 /** Throws if the default value of a field does not match the field's type. */
 export function checkDefaults(types: Iterable<NamedType>): void {
   let stepCount = 0;
   const fits = (type: AvroType, value: Json): boolean => {
     stepCount += type.kind === "record" ? 1 + type.fields.size : 1;
-    if (stepCount > STEPS_MAX)
+    if (stepCount > DEFAULT_STEPS_MAX)
       throw new InvalidSchemaError(
-        `Checking the default values exceeds the limit of ${STEPS_MAX} steps. Simplify them.`,
+        `Checking the default values exceeds the limit of ${DEFAULT_STEPS_MAX} steps. Simplify them.`,
       );
     if (type.kind === "union") return type.branches.some((branch) => fits(branch, value));
     if (Array.isArray(value))

@@ -1,5 +1,6 @@
 import { isStringArray, JsonNumber, parseJson, type Json, type JsonObject } from "../exact-json.ts";
 import { InvalidSchemaError, quoted } from "../invalid-schema-error.ts";
+import type { SchemaSource } from "../schema-format.ts";
 import { checkDefaults } from "./avro-defaults.ts";
 import {
   elementKeys,
@@ -25,22 +26,58 @@ interface Scope {
   readonly place: string;
 }
 
+/**
+ * What a schema is parsed for. Each purpose accepts more than the previous one.
+ *
+ *   new      registration
+ *   stored   also invalid names and defaults, which older registries accepted
+ *   serde    also the dialect of avsc, in which any type may have a name and none needs one
+ *   scan     also undefined types
+ */
+type Purpose = "new" | "stored" | "serde" | "scan";
+
+/** Parses a schema after its references. If several references define a type, the first applies. */
+export function parseAvro({ text, references = [] }: SchemaSource, purpose: Purpose): AvroParser {
+  const imported = new Map<string, NamedType>();
+  for (const reference of references) {
+    const { defined } = new AvroParser(
+      reference.text,
+      imported,
+      purpose === "new" ? "stored" : purpose,
+    );
+    for (const [name, type] of defined) if (!imported.has(name)) imported.set(name, type);
+  }
+  return new AvroParser(text, imported, purpose);
+}
+
+/** Returns the types that a schema defines, and those that it needs from references. */
+export function scanAvro(text: string): Pick<AvroParser, "defined" | "missing"> {
+  return parseAvro({ text }, "scan");
+}
+
 /** Parses one Avro schema, following the specification and Apache Avro's Java implementation. */
 export class AvroParser {
   /** The named types that the schema defines. */
   readonly defined = new Map<string, NamedType>();
+  readonly imported: ReadonlyMap<string, NamedType>;
+  /** The full names that a scan found no definition for, in the order of use. */
+  readonly missing: string[] = [];
   readonly root: AvroType;
-  readonly #imported: ReadonlyMap<string, NamedType>;
-  readonly #isStored: boolean;
+  readonly rootName: string | undefined;
+  readonly #purpose: Purpose;
+  readonly #allowsDialect: boolean;
+  /** The primitives and collections that have a name in the dialect. */
+  readonly #nicknamed = new Map<string, AvroType>();
 
-  constructor(
-    text: string,
-    options: { imported: ReadonlyMap<string, NamedType>; isStored: boolean },
-  ) {
-    this.#imported = options.imported;
-    this.#isStored = options.isStored;
-    this.root = this.#type(parseJson(text), { namespace: "", place: "" });
-    if (!options.isStored) checkDefaults(this.defined.values());
+  constructor(text: string, imported: ReadonlyMap<string, NamedType>, purpose: Purpose) {
+    this.imported = imported;
+    this.#purpose = purpose;
+    this.#allowsDialect = purpose === "serde" || purpose === "scan";
+    const root = this.#type(parseJson(text), { namespace: "", place: "" });
+    this.root = root;
+    this.rootName =
+      "name" in root ? root.name : [...this.#nicknamed].find(([, type]) => type === root)?.[0];
+    if (purpose === "new") checkDefaults(this.defined.values());
   }
 
   #type(json: Json | undefined, scope: Scope): AvroType {
@@ -52,6 +89,13 @@ export class AvroParser {
     if (kind === "record" || kind === "error") return this.#record(json, scope);
     if (kind === "enum") return this.#enum(json, scope);
     if (kind === "fixed") return this.#fixed(json, scope);
+    const type = this.#unnamed(kind, json, scope);
+    if (this.#allowsDialect && optionalText(json, "name"))
+      this.#nicknamed.set(fullNameOf(json, scope), type);
+    return type;
+  }
+
+  #unnamed(kind: string, json: JsonObject, scope: Scope): AvroType {
     const properties = without(json, TYPE_KEYS);
     if (kind !== "array" && kind !== "map") return this.#reference(kind, properties, scope);
     if (!json.has(elementKeys[kind])) fail(scope, `the ${kind} needs "${elementKeys[kind]}"`);
@@ -62,22 +106,26 @@ export class AvroParser {
     const kind = primitives.find((primitive) => primitive === name);
     if (kind !== undefined) return { kind, properties };
     const find = (fullName: string): NamedType | undefined =>
-      this.defined.get(fullName) ?? this.#imported.get(fullName);
+      this.defined.get(fullName) ?? this.imported.get(fullName);
+    const fullName = qualify(name, scope);
+    const found = find(fullName) ?? find(name) ?? this.#nicknamed.get(fullName);
+    if (this.#purpose === "scan") {
+      if (!this.defined.has(fullName)) this.missing.push(fullName);
+      return found ?? { kind: "null", properties };
+    }
     const fix = /^(record|enum|fixed|array|map)$/.test(name)
       ? `Nest the definition, as in "type": {"type": "${name}", ...}`
       : "Define it before its first use, or add a schema reference";
-    return (
-      find(qualify(name, scope)) ??
-      find(name) ??
-      fail(scope, `type ${quoted(name)} is not defined. ${fix}`)
-    );
+    return found ?? fail(scope, `type ${quoted(name)} is not defined. ${fix}`);
   }
 
   #union(json: Json[], scope: Scope): AvroType {
     const branches = json.map((branch) => this.#type(branch, scope));
     if (branches.some(({ kind }) => kind === "union"))
       fail(scope, "a union cannot contain a union. Merge the two");
-    checkUnique(branches.map(labelOf), scope);
+    const nicknamed = new Set(this.#nicknamed.values());
+    if (this.#purpose !== "scan")
+      checkUnique(branches.filter((type) => !nicknamed.has(type)).map(labelOf), scope);
     return { kind: "union", branches };
   }
 
@@ -118,7 +166,10 @@ export class AvroParser {
       doc: optionalText(json, "doc"),
       default: defaultOf(json.get("default"), type),
       order: order === "ascending" ? undefined : order,
-      aliases: [...new Set(aliasesOf(json, scope))],
+      aliases:
+        this.#allowsDialect && typeof json.get("aliases") === "string"
+          ? []
+          : [...new Set(aliasesOf(json, scope))],
       properties: without(json, FIELD_KEYS),
     };
   }
@@ -146,8 +197,9 @@ export class AvroParser {
   }
 
   #named(json: JsonObject, scope: Scope): Named {
-    const namespace = optionalText(json, "namespace") ?? scope.namespace;
-    const name = qualify(requiredText(json, "name", scope), { namespace });
+    if (this.#allowsDialect && !json.has("name"))
+      json.set("name", `(anonymous ${this.defined.size})`);
+    const name = fullNameOf(json, scope);
     if (name.length > NAME_LENGTH_MAX)
       fail(scope, `a type name exceeds ${NAME_LENGTH_MAX} characters`);
     this.#checkNames(name.split("."), scope);
@@ -170,7 +222,7 @@ export class AvroParser {
   }
 
   #checkNames(names: readonly string[], scope: Scope): void {
-    const invalid = this.#isStored ? undefined : names.find((name) => !NAME.test(name));
+    const invalid = this.#purpose !== "new" ? undefined : names.find((name) => !NAME.test(name));
     if (invalid !== undefined)
       fail(
         scope,
@@ -181,6 +233,11 @@ export class AvroParser {
 
 function fail({ place }: Pick<Scope, "place">, problem: string): never {
   throw new InvalidSchemaError(`At ${place === "" ? "the top level" : quoted(place)}: ${problem}.`);
+}
+
+function fullNameOf(json: JsonObject, scope: Scope): string {
+  const namespace = optionalText(json, "namespace") ?? scope.namespace;
+  return qualify(requiredText(json, "name", scope), { namespace });
 }
 
 function qualify(name: string, { namespace }: Pick<Scope, "namespace">): string {

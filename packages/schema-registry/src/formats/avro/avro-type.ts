@@ -56,6 +56,20 @@ export type AvroType =
 /** The attribute that holds the element type of each collection. */
 export const elementKeys = { array: "items", map: "values" } as const;
 
+/** For each reader type, the other writer types that it can read. */
+const promotions: Partial<Record<AvroType["kind"], readonly AvroType["kind"][]>> = {
+  long: ["int"],
+  float: ["int", "long"],
+  double: ["int", "long", "float"],
+  string: ["bytes"],
+  bytes: ["string"],
+};
+
+/** Returns whether schema resolution converts one primitive type to another. */
+export function isPromotion({ from, to }: { from: AvroType; to: AvroType }): boolean {
+  return promotions[to.kind]?.includes(from.kind) ?? false;
+}
+
 /** Returns the part of a full name before its last dot. */
 export function namespaceOf(fullName: string): string {
   return fullName.slice(0, Math.max(0, fullName.lastIndexOf(".")));

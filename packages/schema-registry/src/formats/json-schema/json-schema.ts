@@ -1,5 +1,6 @@
 import type { Problems } from "../comparison.ts";
-import { parseJson, printJson, type Json, type JsonObject } from "../exact-json.ts";
+import { printJson, type Json, type JsonObject } from "../exact-json.ts";
+import { InvalidSchemaError } from "../invalid-schema-error.ts";
 import type { CompatibilityOptions, ParsedSchema, SchemaSource } from "../schema-format.ts";
 import { JsonCompatibility } from "./json-compatibility.ts";
 import { SchemaDocuments } from "./schema-documents.ts";
@@ -9,10 +10,11 @@ export class JsonSchema implements ParsedSchema {
   readonly #root: Json;
   readonly #targets: ReadonlyMap<JsonObject, Json>;
 
-  constructor({ text, references = [] }: SchemaSource) {
-    this.#root = parseJson(text);
-    const documents = new Map(references.map(({ name, text }) => [name, parseJson(text)]));
-    this.#targets = new SchemaDocuments(this.#root, documents).targets;
+  constructor(source: SchemaSource) {
+    const { root, targets, problem } = new SchemaDocuments(source);
+    if (problem !== undefined) throw new InvalidSchemaError(problem);
+    this.#root = root;
+    this.#targets = targets;
   }
 
   canonical(): string {

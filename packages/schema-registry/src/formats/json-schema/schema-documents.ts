@@ -1,82 +1,177 @@
-import type { Json, JsonObject } from "../exact-json.ts";
+import { parseJson, type Json, type JsonObject } from "../exact-json.ts";
 import { InvalidSchemaError, quoted } from "../invalid-schema-error.ts";
+import type { SchemaSource } from "../schema-format.ts";
 import { isSchema, keywords, referenceKeywords } from "./keywords.ts";
 
 const DEFAULT_BASE = "schema://registry/";
 const URI_LENGTH_MAX = 2_048;
+const DEFAULT_DRAFT = 7;
 
-/** Validates a JSON Schema and resolves each `$ref` among its references. Never fetches a URL. */
+/** The position of a subschema. */
+export interface Place {
+  readonly base: string;
+  readonly path: string;
+  /** 4, 6, 7, 2019 or 2020. */
+  readonly draft: number;
+  /** The enclosing document, or the nearest schema with a URI of its own. */
+  readonly resource: Json;
+}
+
+/** Parses a JSON Schema and resolves each `$ref` among its references. Never fetches a URL. */
 export class SchemaDocuments {
+  readonly root: Json;
   /** The schema that each `$ref` points to, by the schema that contains the `$ref`. */
   readonly targets = new Map<JsonObject, Json>();
-  readonly #byName: ReadonlyMap<string, Json>;
+  readonly places = new Map<JsonObject, Place>();
+  /** The references that have no target, by the schema that contains them. */
+  readonly unresolved = new Map<JsonObject, string>();
+  /** The first error. A serde can still use a schema if the error is in an unused definition. */
+  problem: string | undefined;
+  readonly #byName = new Map<string, Json>();
   readonly #byUri = new Map<string, Json>();
-  readonly #places = new Map<Json, { base: string; path: string }>();
+  /** The objects under unknown keywords, which are schemas only if a `$ref` points to them. */
+  readonly #annotations = new Map<JsonObject, Place>();
 
-  constructor(root: Json, references: ReadonlyMap<string, Json>) {
-    this.#byName = references;
-    for (const [name, document] of [...references, ["", root] as const]) {
-      const base = resolveUri(name, { base: DEFAULT_BASE });
-      this.#byUri.set(base, document);
-      this.#visit(document, { base, path: `${name}#` });
-    }
+  constructor({ text, references = [] }: SchemaSource) {
+    this.root = parseJson(text);
+    for (const { name, text } of references)
+      if (!this.#byName.has(name)) this.#byName.set(name, parseJson(text));
+    this.#visitDocuments();
     // Resolving can add schemas under unknown keywords, and this loop then reaches them too.
-    for (const [schema, place] of this.#places) {
+    for (const [schema, place] of this.places) {
       const ref = referenceKeywords
-        .map((name) => (schema as JsonObject).get(name))
+        .map((name) => schema.get(name))
         .find((value) => typeof value === "string");
-      if (ref !== undefined) this.targets.set(schema as JsonObject, this.#resolve(ref, place));
+      if (ref === undefined) continue;
+      const target = this.#resolve(ref, place) ?? this.#findInAnnotations(ref, place);
+      if (target !== undefined) {
+        this.targets.set(schema, target);
+      } else {
+        this.unresolved.set(schema, ref);
+        this.#report(place, notFound(ref));
+      }
     }
   }
 
-  #visit(schema: Json, { base: outer, path }: { base: string; path: string }): void {
-    if (typeof schema === "boolean" || this.#places.has(schema)) return;
+  #visitDocuments(): void {
+    const draft = draftOf(this.root) ?? DEFAULT_DRAFT;
+    for (const [name, resource] of [...this.#byName, ["", this.root] as const]) {
+      const base = documentUri(name);
+      this.#byUri.set(base, resource);
+      this.#visit(resource, {
+        base,
+        path: `${name}#`,
+        draft: draftOf(resource) ?? draft,
+        resource,
+      });
+    }
+    // The name of a reference may also be relative to the `$id` of the root.
+    const root = this.places.get(this.root as JsonObject) ?? { base: DEFAULT_BASE };
+    for (const [name, document] of this.#byName) {
+      const uri = resolveUri(name, root);
+      if (!this.#byUri.has(uri)) this.#byUri.set(uri, document);
+    }
+  }
+
+  #visit(schema: Json, outer: Place): void {
+    if (typeof schema === "boolean") return;
     if (!(schema instanceof Map))
-      throw new InvalidSchemaError(`At ${quoted(path)}: a schema must be an object or a boolean.`);
-    const base = this.#identify(schema, outer);
-    this.#places.set(schema, { base, path });
-    for (const [keyword, value] of schema) {
-      const syntax = keywords.get(keyword);
-      if (syntax === undefined) continue;
-      if (!syntax.accepts(value))
-        throw new InvalidSchemaError(
-          `At ${quoted(path)}: "${keyword}" must be ${syntax.expected}.`,
-        );
-      for (const [suffix, child] of syntax.children?.(value) ?? [])
-        this.#visit(child, { base, path: `${path}/${keyword}${suffix}` });
-    }
+      return this.#report(outer, "a schema must be an object or a boolean");
+    if (this.places.has(schema)) return;
+    const place = this.#identify(schema, outer);
+    this.places.set(schema, place);
+    for (const [keyword, value] of schema) this.#visitKeyword(keyword, value, place);
   }
 
-  /** Indexes a schema by its identifiers, and returns its base URI. */
-  #identify(schema: JsonObject, outer: string): string {
-    const id = schema.get("$id") ?? schema.get("id");
-    const uri = typeof id === "string" ? resolveUri(id, { base: outer }) : outer;
-    if (uri !== outer) this.#byUri.set(uri, schema);
+  #visitKeyword(keyword: string, value: Json, place: Place): void {
+    const syntax = keywords.get(keyword);
+    if (syntax === undefined) {
+      if (value instanceof Map) this.#annotations.set(value, place);
+      return;
+    }
+    if (!syntax.accepts(value))
+      return this.#report(place, `"${keyword}" must be ${syntax.expected}`);
+    for (const [suffix, child] of syntax.children?.(value) ?? [])
+      this.#visit(child, { ...place, path: `${place.path}/${keyword}${suffix}` });
+  }
+
+  /** Indexes a schema by its identifiers. After draft 4, `id` does not start a resource. */
+  #identify(schema: JsonObject, outer: Place): Place {
+    const uri = uriOf(schema, outer) ?? outer.base;
+    if (uri !== outer.base) this.#byUri.set(uri, schema);
     const base = uri.split("#")[0]!;
     for (const anchor of [schema.get("$anchor"), schema.get("$dynamicAnchor")])
       if (typeof anchor === "string") this.#byUri.set(`${base}#${anchor}`, schema);
-    return base;
+    const draft = draftOf(schema) ?? outer.draft;
+    const isResource = base !== outer.base && schema.has(draft === 4 ? "id" : "$id");
+    return { ...outer, base, ...(isResource && { resource: schema, draft }) };
   }
 
-  #resolve(ref: string, { base, path }: { base: string; path: string }): Json {
+  #resolve(ref: string, place: Place): Json | undefined {
     const [name = "", fragment = ""] = ref.split("#");
-    const uri = name === "" ? base : resolveUri(name, { base });
-    const document = this.#byUri.get(uri) ?? this.#byName.get(name) ?? this.#byName.get(ref);
-    if (document === undefined && /^https?:\/\/json-schema\.org\//.test(uri)) return true;
-    const target = document === undefined ? undefined : this.#find(document, fragment);
-    if (target !== undefined) return target;
-    throw new InvalidSchemaError(
-      `At ${quoted(path)}: $ref ${quoted(ref)} was not found. Correct it, or add a schema reference with this name.`,
-    );
+    const uri = name === "" ? place.base : resolveUri(name, place);
+    // A URI is not always unique, so the enclosing resource and the literal name come first.
+    const isLocal = name === "" || uri === this.places.get(place.resource as JsonObject)?.base;
+    const documents = [
+      isLocal ? place.resource : undefined,
+      uri === documentUri(name) ? this.#byName.get(name) : undefined,
+      this.#byUri.get(uri),
+      this.#byName.get(name),
+      this.#byName.get(ref),
+    ].filter((document) => document !== undefined);
+    for (const document of documents) {
+      const target = this.#find(document, fragment);
+      if (target !== undefined) return target;
+    }
+    return /^https?:\/\/json-schema\.org\//.test(uri) && documents.length === 0 ? true : undefined;
   }
 
   #find(document: Json, fragment: string): Json | undefined {
-    const base = this.#places.get(document)?.base ?? DEFAULT_BASE;
+    const place = this.places.get(document as JsonObject);
+    if (place === undefined) return fragment === "" ? document : undefined;
     const target = /^[^/]/.test(fragment) ? undefined : follow(document, fragment);
-    if (!isSchema(target)) return this.#byUri.get(`${base}#${fragment}`);
-    this.#visit(target!, { base, path: `#${fragment}` });
+    if (!isSchema(target))
+      return fragment === "/" ? document : this.#byUri.get(`${place.base}#${fragment}`);
+    this.#visit(target!, { ...place, path: `#${fragment}` });
     return target;
   }
+
+  #findInAnnotations(ref: string, from: Place): Json | undefined {
+    for (const [object, place] of this.#annotations) {
+      this.#annotations.delete(object);
+      if (uriOf(object, place) !== undefined || object.has("$anchor")) this.#visit(object, place);
+      else
+        for (const member of object.values())
+          if (member instanceof Map) this.#annotations.set(member, place);
+    }
+    return this.#resolve(ref, from);
+  }
+
+  #report({ path }: Place, problem: string): void {
+    this.problem ??= `At ${quoted(path)}: ${problem}.`;
+  }
+}
+
+/** Describes a `$ref` that has no target. */
+export function notFound(ref: string): string {
+  return `$ref ${quoted(ref)} was not found. Correct it, or add a schema reference with this name`;
+}
+
+/** Returns the URI of a reference's name, optionally as another reference writes it. */
+export function documentUri(name: string, { from = "" } = {}): string {
+  return resolveUri(name, { base: resolveUri(from, { base: DEFAULT_BASE }) });
+}
+
+function uriOf(schema: JsonObject, outer: Place): string | undefined {
+  const id = schema.get("$id") ?? schema.get("id");
+  return typeof id === "string" ? resolveUri(id, outer) : undefined;
+}
+
+function draftOf(schema: Json): number | undefined {
+  const uri = schema instanceof Map ? schema.get("$schema") : undefined;
+  const draft =
+    typeof uri === "string" ? /(?<=draft-0)[467]|2019(?=-09)|2020(?=-12)/.exec(uri) : null;
+  return draft === null ? undefined : Number(draft[0]);
 }
 
 /** A relative name stays unresolved if the base, such as a URN, has no path. */

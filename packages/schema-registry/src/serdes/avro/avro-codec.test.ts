@@ -34,6 +34,7 @@ test("values have the bytes of the specification, also through JSON text", () =>
     ["bytes", Buffer.from([4, 1, 2]), "040102"],
     [["null", "bytes"], Buffer.from([4]), "020204"],
     [["long", "float", "double"], 2, "040000000000000040"],
+    [[kind, { type: "array", items: "Kind" }], ["B"], "02020200"],
     [events, { $type: "a.Sent", id: 1 }, "0202"],
     [{ type: "map", values: "int" }, JSON.parse('{"__proto__":1}'), "02125f5f70726f746f5f5f0200"],
     [
@@ -63,6 +64,8 @@ test("an invalid value is rejected with its path, and never rounded", () => {
     [money, 100, "is 100, expected a decimal"],
     [logical("int", "date"), "2026-02-30", 'is "2026-02-30", expected a date'],
     [logical("long", "timestamp-millis"), new Date(NaN), "is a Date, expected"],
+    [logical("long", "timestamp-micros"), "2026-02-30T00:00:00Z", 'is "2026-02-30T.*, expected'],
+    ["float", 1e39, "is 1e.39, expected float"],
     [kind, "constructor", 'is "constructor", expected one of A, B'],
     [["int", "string"], true, "is true, expected int or string"],
     [{ type: "map", values: "int" }, new Map([["a", 1]]), "is a Map, expected map"],
@@ -129,6 +132,9 @@ test("huge counts, truncation and trailing bytes are rejected", () => {
   assert.throws(() => rig(doubling).read(""), /more than 200000 values/);
   assert.throws(() => rig(doubling).read("", record("R39", {})), /more than 200000 values/);
   assert.throws(() => rig("string").read("feffffff07 61"), /truncated/);
+  assert.throws(() => rig("int").read("8080808010"), /more than 32 bits/);
+  assert.throws(() => rig("long").read("80808080808080808002"), /more than 64 bits/);
+  assert.throws(() => rig("string").read("01"), /negative/);
   assert.equal(rig("int").read("0202"), 1);
   assert.throws(
     () => codecRig(avroFormat, "int", { avroFailOnTrailingData: true }).read("0202"),
@@ -162,4 +168,90 @@ test("a reader schema applies aliases and an enum's default", () => {
     fields: [{ name: "b", aliases: ["a"], type }],
   };
   assert.deepEqual(rig(record("Old", { a: kind })).read("02", reader), { b: "A" });
+});
+
+test("a mismatch fails only the records that contain it", () => {
+  const array = (items: unknown) => ({ type: "array", items });
+  const cases: [unknown, unknown, unknown, unknown, RegExp][] = [
+    [kind, { ...kind, symbols: ["A"] }, "A", "B", /at R.x, .*no symbol B/],
+    [["null", "int"], "int", 1, null, /at R.x, the reader's int cannot read the writer's null/],
+    [array("int"), array("string"), [], [1], /cannot read/],
+    [["null", record("S", {})], ["null", record("S", { a: "int" })], null, {}, /at S.a, /],
+    [events, events[0], { id: 1 }, { $type: "a.Sent", id: 1 }, /cannot read the writer's a.Sent/],
+  ];
+  for (const [writer, reader, fitting, other, message] of cases) {
+    const { write, read } = rig(record("R", { x: writer }));
+    assert.deepEqual(read(write({ x: fitting }), record("R", { x: reader })), { x: fitting });
+    assert.throws(() => read(write({ x: other }), record("R", { x: reader })), message);
+  }
+});
+
+test("a record is read under another name, unless the name selects a branch", () => {
+  const { read } = rig(record("Other", { n: "int" }));
+  const fields = [
+    { name: "id", aliases: ["n"], type: "int" },
+    { name: "n", type: "long" },
+  ];
+  assert.deepEqual(read("02", { type: "record", name: "R", fields }), { id: 1, n: 1n });
+  assert.throws(() => rig(record("Other", { id: "int" })).read("02", events), /no branch/);
+});
+
+test("resolution does not round, rescale or change the unit of a value", () => {
+  assert.equal(rig("int").read("82808010", "float"), 2 ** 24 + 1);
+  assert.equal(rig(money).read("05", { ...money, scale: 3 }), "0.05");
+  assert.throws(
+    () => rig(logical("int", "time-millis")).read("02", logical("long", "time-micros")),
+    /cannot read time-millis/,
+  );
+});
+
+test("defaults are complete and unshared, and an unusable one fails only when needed", () => {
+  const inner = record("In", { at: logical("long", "timestamp-millis") }, { at: 0 });
+  const reader = {
+    type: "array",
+    items: record("R", { a: "double", b: inner }, { a: "NaN", b: {} }),
+  };
+  const items = rig({ type: "array", items: record("R", {}) }).read("0400", reader) as {
+    b: object;
+  }[];
+  assert.deepEqual(items[0], { a: NaN, b: { at: new Date(0) } });
+  assert.notEqual(items[0].b, items[1]!.b);
+  const { write } = rig(record("R", { price: money, kind }, { price: "0.00", kind: "C" }));
+  assert.equal(write({ price: "0.01", kind: "B" }), "020102");
+  assert.throws(() => write({ kind: "B" }), /price is/);
+  assert.throws(() => write({ price: "0.01" }), /default of field kind/);
+});
+
+test("any field name is data in the generated code", () => {
+  for (const name of ["größe", "a-b", "__proto__", "constructor", '"]`\\\n', "1"]) {
+    const { write, read } = rig(record("my-db.2024.R", { [name]: "int" }, { [name]: 2 }));
+    assert.deepEqual(read(write({ [name]: 1 })), { [name]: 1 });
+    assert.equal(write({}), "04");
+  }
+});
+
+test("a serde's schema may use the dialect of avsc", () => {
+  const fields = [
+    { name: "a", type: { type: "int", name: "Count" }, aliases: "old" },
+    { name: "b", type: "Count" },
+  ];
+  assert.equal(rig({ type: "record", fields }).write({ a: 1, b: 2 }), "0204");
+});
+
+test("a writer's aliases do not affect reading without a reader schema", () => {
+  const fields = [
+    { name: "a", type: "int", aliases: ["b"] },
+    { name: "b", type: "int" },
+  ];
+  assert.deepEqual(rig({ type: "record", name: "R", fields }).read("0204"), { a: 1, b: 2 });
+});
+
+test("a getter may serialize another value", () => {
+  const value = {
+    a: 1,
+    get b() {
+      return rig("int").write(3);
+    },
+  };
+  assert.equal(rig(record("R", { a: "int", b: "string" })).write(value), "02043036");
 });

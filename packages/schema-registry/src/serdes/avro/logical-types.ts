@@ -1,26 +1,18 @@
 /* oxlint-disable no-restricted-globals -- converts dates, and reads no clock */
+import type { AvroType } from "../../formats/avro/avro-type.ts";
+import { printJson } from "../../formats/exact-json.ts";
 import { tagOf } from "../codec.ts";
-import {
-  builtIn,
-  rejected,
-  type CheckArguments,
-  type AvroType,
-  type ParseOptions,
-  type Reader,
-} from "./avsc-types.ts";
 import { DECIMAL_DIGITS_MAX, decimalBytes, decimalText } from "./decimal.ts";
 
 const DAY_MS = 86_400_000;
 /** The range of a Date. Values beyond it, which often stand for infinity, stay integers. */
 const DATE_MS_MAX = 8.64e15;
 
-/** The attributes of a schema that select a logical type. */
-export interface AnnotatedSchema {
-  readonly type?: unknown;
-  readonly logicalType?: string;
+/** The parameters of a logical type. `size` is set if the underlying type is `fixed`. */
+interface AnnotatedSchema {
   readonly precision?: number;
   readonly scale?: number;
-  readonly size?: number;
+  readonly size: number | undefined;
 }
 
 interface Conversion {
@@ -45,63 +37,51 @@ const conversions: Readonly<Record<string, (schema: AnnotatedSchema) => Conversi
   "long timestamp-nanos": () => preciseTimestamp("nanoseconds", 1_000_000n),
 };
 
-/** A type whose values are converted, such as a decimal. */
-export class ConvertedType extends builtIn.LogicalType {
-  readonly conversion: Conversion;
-  readonly logicalType: string | undefined;
+const TIME_UNIT = /^(?:time|timestamp|local-timestamp)-(millis|micros|nanos)$/;
+const byType = new WeakMap<AvroType, Conversion | undefined>();
 
-  constructor(
-    { logicalType, ...underlying }: AnnotatedSchema,
-    options: ParseOptions,
-    conversion: Conversion,
-  ) {
-    super(underlying, options);
-    this.conversion = conversion;
-    this.logicalType = logicalType;
-  }
-
-  /** Truncated bytes are undefined, and avsc reports them afterwards. */
-  _fromValue(stored: unknown): unknown {
-    return stored === undefined ? undefined : this.conversion.read(stored as never);
-  }
-
-  _toValue(value: unknown): unknown {
-    return this.conversion.write(value);
-  }
-
-  /** Reports the original value and this type, instead of the underlying ones. */
-  override _check(value: unknown, ...rest: CheckArguments): boolean {
-    return super._check(value) || rejected(this, value, rest);
-  }
-
-  /** A registry accepts a changed scale or time unit, which must not change the value. */
-  override _update(resolver: Reader, writer: AvroType, options: object): void {
-    const source = writer instanceof ConvertedType ? writer : this;
-    if (source.logicalType !== this.logicalType)
-      throw new TypeError(`cannot read ${source.logicalType} as ${this.logicalType}`);
-    const inner = this.underlyingType!.createResolver(writer, options);
-    resolver._read = (tap) => source._fromValue(inner._read(tap));
-  }
+/** Returns the `logicalType` attribute, or an empty string. */
+export function logicalTypeOf(type: AvroType): string {
+  const name = type.kind === "union" ? undefined : type.properties.get("logicalType");
+  return typeof name === "string" ? name : "";
 }
 
 /** Returns undefined for an unknown or invalid logical type, which Avro requires ignoring. */
-export function logicalTypeOf(
-  schema: AnnotatedSchema,
-  options: ParseOptions,
-): AvroType | undefined {
-  const conversion = conversions[`${String(schema.type)} ${schema.logicalType}`]?.(schema);
-  return conversion && new ConvertedType(schema, options, conversion);
+export function conversionOf(type: AvroType): Conversion | undefined {
+  if (type.kind === "union" || type.properties.size === 0) return undefined;
+  if (!byType.has(type)) {
+    const attributes = JSON.parse(printJson(type.properties)) as object;
+    const size = type.kind === "fixed" ? type.size : undefined;
+    byType.set(type, conversions[`${type.kind} ${logicalTypeOf(type)}`]?.({ ...attributes, size }));
+  }
+  return byType.get(type);
+}
+
+/** Converts a value to the underlying type of its logical type, if there is one. */
+export function storedValue(type: AvroType, value: unknown): unknown {
+  const conversion = conversionOf(type);
+  return conversion === undefined ? value : conversion.write(value);
+}
+
+/** Returns whether the same stored value would stand for different values in two types. */
+export function differInMeaning(...types: [AvroType, AvroType]): boolean {
+  const [first, second] = types.map(
+    (type) =>
+      TIME_UNIT.exec(logicalTypeOf(type))?.[1] ?? (conversionOf(type) && logicalTypeOf(type)),
+  );
+  return first !== undefined && second !== undefined && first !== second;
 }
 
 function decimal({
-  type,
-  precision = DECIMAL_DIGITS_MAX,
+  precision: declared = 0,
   scale = 0,
-  size = 0,
+  size,
 }: AnnotatedSchema): Conversion | undefined {
-  if (!Number.isInteger(scale) || scale < 0 || Math.max(scale, size) > DECIMAL_DIGITS_MAX)
+  if (!Number.isInteger(scale) || scale < 0 || Math.max(scale, size ?? 0) > DECIMAL_DIGITS_MAX)
     return undefined;
-  const shape = { precision, scale, size: type === "fixed" ? size : undefined };
+  // Connectors omit the precision of an unbounded column, or set it to 0.
+  const precision = declared > 0 ? declared : DECIMAL_DIGITS_MAX;
+  const shape = { precision, scale, size };
   return {
     expected: `a decimal string with precision ${precision} and scale ${scale}`,
     read: (bytes: Buffer) => decimalText(bytes, scale),
@@ -149,7 +129,7 @@ function preciseTimestamp(unit: string, unitsPerMs: bigint): Conversion {
     read: (stored) => stored,
     write(value) {
       const ms = timeMsOf(value);
-      return ms === undefined ? value : BigInt(ms) * unitsPerMs;
+      return ms === undefined || Number.isNaN(ms) ? value : BigInt(ms) * unitsPerMs;
     },
   };
 }
@@ -159,5 +139,10 @@ function timeMsOf(value: unknown): number | undefined {
     return tagOf(value) === "Date" ? (value as Date).getTime() : undefined;
   const isIso =
     typeof value === "string" && /^[\d+-]+T[\d:]+(?:\.\d{1,3})?(?:Z|[+-][\d:]+)$/.test(value);
-  return isIso ? Date.parse(value) : undefined;
+  // Date.parse would turn February 30 into March 2.
+  return isIso && !overflowsMonth(value.split("T")[0]!) ? Date.parse(value) : undefined;
+}
+
+function overflowsMonth(day: string): boolean {
+  return !String(dateText(Date.parse(day) / DAY_MS)).startsWith(day);
 }

@@ -1,41 +1,87 @@
-import { parseExact, stringifyExact } from "@naru/client/tools";
-import type { SchemaSource } from "../../client/schema-source.ts";
+import { parseExact, restoreLargeIntegers, stringifyExact } from "@naru/client/tools";
+import { parseJson, printJson } from "../../formats/exact-json.ts";
+import { JsonSchema } from "../../formats/json-schema/json-schema.ts";
+import { documentUri, SchemaDocuments } from "../../formats/json-schema/schema-documents.ts";
 import type { Decode, Encoder } from "../codec.ts";
 import type { SerdeFormat } from "../registry-serde.ts";
 import { schemaIdEnd } from "../wire-format.ts";
-import { jsonValidator } from "./json-validator.ts";
+import { jsonValidator, type Validate } from "./json-validator.ts";
+import { SchemaBundle } from "./schema-bundle.ts";
 
-type Validate = ReturnType<typeof jsonValidator> | undefined;
+/** A deeper value may be circular, which `JSON.stringify` reports. */
+const COPY_DEPTH_MAX = 64;
 
 /** JSON Schema, validated by Ajv. */
 export const jsonFormat: SerdeFormat = {
   type: "JSON",
   namesIn(text) {
     const names: string[] = [];
-    JSON.parse(text, (key, value: unknown) => {
-      if (key === "$ref" && typeof value === "string") names.push(value.split("#")[0]!);
+    JSON.parse(printJson(parseJson(text)), (key, value: unknown) => {
+      if ((key === "$ref" || key === "$dynamicRef") && typeof value === "string")
+        names.push(value.split("#")[0]!);
       return value;
     });
-    return names;
+    return names.filter((name) => name !== "");
   },
-  codec: (reader, { jsonFailInvalidSchema: validates }) => ({
-    encoder: (schema) => encoder(schema, validates === false ? undefined : jsonValidator(schema)),
-    decoder: (writer) => decoder(validates === true ? jsonValidator(reader ?? writer) : undefined),
-  }),
+  search: {
+    check: (source) => new JsonSchema(source),
+    find(name, { from, references }) {
+      const wanted = urisOf(from).map((base) => documentUri(name, { from: base }));
+      return references.find((reference) => urisOf(reference).some((uri) => wanted.includes(uri)));
+    },
+  },
+  codec(source, { jsonFailInvalidSchema: validates }) {
+    const own = source && new SchemaDocuments(source);
+    return {
+      encoder(schema) {
+        const target = schema === source ? own! : new SchemaDocuments(schema);
+        return encoder(target, validates === false ? undefined : validatorOf(target));
+      },
+      decoder(schema) {
+        if (validates !== true) return decoder(undefined);
+        const writer = (): Validate => validatorOf(new SchemaDocuments(schema));
+        return decoder(own === undefined ? writer() : readerValidator(own, writer));
+      },
+    };
+  },
 };
 
 /** Returns the JSON text of a key or value. */
 export const jsonPayload: Decode<string> = (bytes, header) =>
   bytes.toString("utf8", header === undefined ? schemaIdEnd(bytes) : 0);
 
-function encoder(schema: SchemaSource, validate: Validate): Encoder {
+/** A document is known by its name and by its `$id`. */
+function urisOf({ name, text }: { name: string; text: string }): string[] {
+  const root = parseJson(text);
+  const id = root instanceof Map ? (root.get("$id") ?? root.get("id")) : undefined;
+  return [documentUri(name), ...(typeof id === "string" ? [documentUri(id, { from: name })] : [])];
+}
+
+function validatorOf(documents: SchemaDocuments, options = { excusesDefaults: false }): Validate {
+  return jsonValidator(new SchemaBundle(documents, options));
+}
+
+/** A new required property with a default is a compatible change, so older data may lack it. */
+function readerValidator(reader: SchemaDocuments, writer: () => Validate): Validate {
+  const validate = validatorOf(reader);
+  let fallbacks: Validate[] | undefined;
+  return (value) => {
+    if (validate(value) === undefined) return undefined;
+    fallbacks ??= [validatorOf(reader, { excusesDefaults: true }), writer()];
+    return fallbacks.map((each) => each(value)).find((problem) => problem !== undefined);
+  };
+}
+
+function encoder({ root }: SchemaDocuments, validate: Validate | undefined): Encoder {
+  const title = root instanceof Map ? root.get("title") : undefined;
   return {
-    recordName: (JSON.parse(schema.text) as { title?: string }).title,
+    recordName: typeof title === "string" ? title : undefined,
     parseJson: parseExact,
     encode(value, prefix) {
-      const isValid = validate?.(value) === undefined;
-      const text = isValid ? stringify(value) : stringifyExact(value);
-      if (!isValid) checkText(text, validate);
+      const copy = validate && plainCopy(value, 0);
+      const text = stringify(copy ?? value);
+      if (text === undefined) throw new TypeError("the value has no JSON form");
+      check(validate?.(copy ?? JSON.parse(text)));
       const bytes = Buffer.allocUnsafe(prefix.length + Buffer.byteLength(text));
       bytes.set(prefix);
       bytes.write(text, prefix.length);
@@ -44,22 +90,47 @@ function encoder(schema: SchemaSource, validate: Validate): Encoder {
   };
 }
 
-function decoder(validate: Validate): Decode {
+function decoder(validate: Validate | undefined): Decode {
   return (bytes, header) => {
     const text = jsonPayload(bytes, header);
-    const value = parseExact(text);
-    if (validate?.(value) !== undefined) checkText(text, validate);
-    return value;
+    const rounded: unknown = JSON.parse(text);
+    check(validate?.(rounded));
+    return restoreLargeIntegers(rounded, text);
   };
 }
 
-/** Ajv rejects a bigint or a Date, so the verdict on such a value comes from its JSON text. */
-function checkText(text: string, validate: Validate): void {
-  const problem = validate?.(JSON.parse(text));
+function check(problem: string | undefined): void {
   if (problem !== undefined) throw new TypeError(problem);
 }
 
-function stringify(value: unknown): string {
+/**
+ * Returns what parsing a value's JSON would return, but faster. Returns undefined if JSON converts
+ * any part of the value, such as a Date, a class instance or NaN.
+ */
+function plainCopy(value: unknown, depth: number): unknown {
+  if (typeof value === "object") return value === null ? null : copyMembers(value, depth);
+  return typeof value === "string" || typeof value === "boolean" || Number.isFinite(value)
+    ? value
+    : undefined;
+}
+
+function copyMembers(value: object, depth: number): object | undefined {
+  if (depth > COPY_DEPTH_MAX || "toJSON" in value) return undefined;
+  if (Array.isArray(value)) {
+    const items = value.map((item) => plainCopy(item, depth + 1));
+    return items.includes(undefined) ? undefined : items;
+  }
+  if (value.constructor !== Object) return undefined;
+  const copy: Record<string, unknown> = { ...value };
+  for (const key in copy) {
+    const item = plainCopy(copy[key], depth + 1);
+    if (item === undefined) return undefined;
+    if (typeof item === "object") copy[key] = item;
+  }
+  return copy;
+}
+
+function stringify(value: unknown): string | undefined {
   try {
     return "toJSON" in BigInt.prototype ? stringifyExact(value) : JSON.stringify(value);
   } catch {

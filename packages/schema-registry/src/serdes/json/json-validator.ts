@@ -1,49 +1,62 @@
-import { Ajv, type ErrorObject, type Options } from "ajv";
-import draft04 from "ajv-draft-04";
-import { Ajv2019 } from "ajv/dist/2019.js";
+import type { ErrorObject, Options } from "ajv";
 import { Ajv2020 } from "ajv/dist/2020.js";
-import type { SchemaSource } from "../../client/schema-source.ts";
 import { fieldProblem } from "../codec.ts";
+import type { SchemaBundle } from "./schema-bundle.ts";
 
-const drafts = [
-  ["draft-04", draft04.default],
-  ["2019-09", Ajv2019],
-  ["2020-12", Ajv2020],
-] as const;
+/** Allows for the rounding errors of arithmetic, as in 0.1 + 0.2. */
+const MULTIPLE_TOLERANCE = 1e-6;
 
-/** Registered schemas contain other tools' keywords and formats, so both are annotations. */
+/** Returns the first problem of a JSON value. */
+export type Validate = (value: unknown) => string | undefined;
+
 const options: Options = {
   strict: false,
   strictNumbers: true,
-  validateFormats: false,
+  meta: false,
   validateSchema: false,
-  // Without a tolerance, 19.99 is not a multiple of 0.01.
-  multipleOfPrecision: 6,
   verbose: true,
   logger: false,
   code: { regExp: Object.assign(lenientRegExp, { code: "lenientRegExp" }) },
 };
 
-/** Compiles a function that returns the first problem of a value. The default draft is 7. */
-export function jsonValidator({
-  text,
-  references,
-}: SchemaSource): (value: unknown) => string | undefined {
-  const schema = JSON.parse(text) as { $schema?: string; $id?: string };
-  const [draft, Validator] = drafts.find(([name]) => schema.$schema?.includes(name)) ?? [
-    "draft-07",
-    Ajv,
-  ];
-  const ajv = new Validator(options);
-  // Ajv rejects draft 4's `id` in later drafts, where it is only an unknown keyword.
-  if (draft !== "draft-04") ajv.removeKeyword("id");
-  for (const { name, text } of references) {
-    const url = URL.parse(name, schema.$id)?.href ?? name.replace(/^\.\//, "");
-    ajv.addSchema(JSON.parse(text) as object, url);
-  }
-  const validate = ajv.compile(schema);
-  if ("$async" in validate) throw new TypeError("the keyword $async is not supported");
+/** Compiles a bundled schema with Ajv. */
+export function jsonValidator({ schema }: SchemaBundle): Validate {
+  // Telling own properties from inherited ones is slow, and matters only for names like `valueOf`.
+  const text = JSON.stringify(schema);
+  const ownProperties = Object.getOwnPropertyNames(Object.prototype).some((name) =>
+    text.includes(`"${name}"`),
+  );
+  const validate = new Ajv2020({ ...options, ownProperties })
+    .removeKeyword("multipleOf")
+    .addKeyword({
+      keyword: "multipleOf",
+      type: "number",
+      schemaType: "number",
+      errors: false,
+      compile: multipleTest,
+      error: { message: ({ schema: step }) => `must be multiple of ${step}` },
+    })
+    .compile(schema);
   return (value) => (validate(value) ? undefined : problemOf(validate.errors!));
+}
+
+/** Ajv only divides in floating point, where the error grows with the amount. */
+function multipleTest(step: number): (value: number) => boolean {
+  const divisor = decimalOf(step);
+  return (value) => {
+    if (Number.isSafeInteger(value) && Number.isSafeInteger(step)) return value % step === 0;
+    if (Math.abs(value / step - Math.round(value / step)) <= MULTIPLE_TOLERANCE) return true;
+    const { digits, exponent } = decimalOf(value);
+    const shift = exponent - divisor.exponent;
+    return shift >= 0n && (digits * 10n ** shift) % divisor.digits === 0n;
+  };
+}
+
+/** Returns the decimal number that JSON has for a value, without trailing zeros. */
+function decimalOf(value: number): { digits: bigint; exponent: bigint } {
+  const [, whole = "", fraction = "", exponent = 0] =
+    /(\d)\.?(\d*)e(.+)/.exec(value.toExponential()) ?? [];
+  return { digits: BigInt(whole + fraction), exponent: BigInt(Number(exponent) - fraction.length) };
 }
 
 /** Among the branches of a `oneOf`, the deepest error is the most specific. */
@@ -67,11 +80,26 @@ function problemOf(errors: readonly ErrorObject[]): string {
   );
 }
 
-/** Patterns written for Java may have escapes such as `\_`, which Unicode mode rejects. */
-function lenientRegExp(pattern: string, flags: string): RegExp {
-  try {
-    return new RegExp(pattern, flags);
-  } catch {
-    return new RegExp(pattern);
+/**
+ * Patterns written for Java may start with flags, or have escapes such as `\_` that Unicode mode
+ * rejects. A pattern that JavaScript cannot compile fails only the values that need it.
+ */
+function lenientRegExp(pattern: string): Pick<RegExp, "test"> & { toString(): string } {
+  const [prefix = "", flags = ""] = /^\(\?([ims]+)\)/.exec(pattern) ?? [];
+  for (const mode of ["u", ""]) {
+    try {
+      return new RegExp(pattern.slice(prefix.length), flags + mode);
+    } catch {
+      continue;
+    }
   }
+  return {
+    // Ajv identifies a pattern by its text.
+    toString: () => pattern,
+    test() {
+      throw new TypeError(
+        `JavaScript cannot compile the pattern ${pattern}. Change it, or set jsonFailInvalidSchema to false`,
+      );
+    },
+  };
 }

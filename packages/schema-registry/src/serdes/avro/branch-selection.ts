@@ -1,0 +1,73 @@
+// Union values are never wrapped, so that adding a branch does not change their shape. The branch
+// to write therefore follows from the value, or from the record name in its `$type` property.
+import type { AvroRecord, AvroType } from "../../formats/avro/avro-type.ts";
+import { isRecord } from "../codec.ts";
+import { storedValue, conversionOf } from "./logical-types.ts";
+import { scalarOf } from "./scalar-types.ts";
+
+/** Returns the branch to write a value with. A sole candidate validates the value when writing. */
+export function selectBranch(branches: readonly AvroType[], value: unknown): AvroType | undefined {
+  if (value === null) return branches.find(isNull);
+  if (branches.length === 2 && branches.some(isNull)) return branches[isNull(branches[0]!) ? 1 : 0];
+  const candidates = candidatesFor(branches, value).sort((a, b) => rankOf(a) - rankOf(b));
+  if (candidates.length === 1) return candidates[0];
+  return (
+    candidates.find((type) => fits(type, value, { isExact: true })) ??
+    candidates.find((type) => fits(type, value))
+  );
+}
+
+/** Returns whether a type can write a value. An exact fit has no undeclared properties. */
+export function fits(type: AvroType, value: unknown, options = { isExact: false }): boolean {
+  switch (type.kind) {
+    case "union":
+      return candidatesFor(type.branches, value).some((each) => fits(each, value ?? null, options));
+    case "array":
+      return Array.isArray(value) && value.every((item) => fits(type.element, item, options));
+    case "map":
+      return (
+        isRecord(value) && Object.values(value).every((item) => fits(type.element, item, options))
+      );
+    case "record":
+      return isRecord(value) && fitsRecord(type, value, options);
+    default:
+      return scalarOf(type)!.accepts(storedValue(type, value));
+  }
+}
+
+/** Returns a property, but not one that every object inherits, such as `constructor`. */
+export function propertyOf(value: Record<string, unknown>, name: string): unknown {
+  return name in Object.prototype && !Object.hasOwn(value, name) ? undefined : value[name];
+}
+
+function fitsRecord(
+  { fields }: AvroRecord,
+  value: Record<string, unknown>,
+  options: { isExact: boolean },
+): boolean {
+  if (options.isExact && Object.keys(value).some((key) => key !== "$type" && !fields.has(key)))
+    return false;
+  for (const field of fields.values()) {
+    const item = propertyOf(value, field.name);
+    if (item === undefined && field.default !== undefined) continue;
+    if (!fits(field.type, item, options)) return false;
+  }
+  return true;
+}
+
+function candidatesFor(branches: readonly AvroType[], value: unknown): AvroType[] {
+  if (!isRecord(value)) return branches.filter(({ kind }) => kind !== "record");
+  if ("$type" in value && branches.some(({ kind }) => kind === "record"))
+    return branches.filter((type) => "name" in type && type.name === value["$type"]);
+  return branches.filter(({ kind }) => kind === "record" || kind === "map");
+}
+
+/** Types that would change a value come last: a number stays a number, and is not rounded. */
+function rankOf(type: AvroType): number {
+  if (type.kind === "float") return 2;
+  return type.kind === "long" || conversionOf(type) !== undefined ? 1 : 0;
+}
+
+function isNull({ kind }: AvroType): boolean {
+  return kind === "null";
+}

@@ -1,0 +1,222 @@
+/**
+ * Compiles a function that validates a value and writes it as the target type.
+ *
+ * With useLatestVersion or useSchemaId, the target differs from the serde's own type. The own type
+ * then says what a value means: its union branch, the other names of its fields, and its time unit.
+ * It does not validate the value, so a field or a branch that only the target has is still written.
+ */
+import { isUtf8 } from "node:buffer";
+import {
+  isPromotion,
+  labelOf,
+  type AvroField,
+  type AvroRecord,
+  type AvroType,
+} from "../../formats/avro/avro-type.ts";
+import { isRecord } from "../codec.ts";
+import type { BinaryEncoder } from "./binary-encoder.ts";
+import { fits, propertyOf, selectBranch } from "./branch-selection.ts";
+import { generateFunction, literal, oncePerPair } from "./code-generation.ts";
+import { defaultOf } from "./default-values.ts";
+import { InvalidValue } from "./invalid-value.ts";
+import { conversionOf, differInMeaning, logicalTypeOf, storedValue } from "./logical-types.ts";
+import { scalarOf } from "./scalar-types.ts";
+import { branchesOf, matchingBranches, selectsByName } from "./type-matching.ts";
+
+type Write = (output: BinaryEncoder, value: unknown) => void;
+
+interface Pair {
+  readonly target: AvroType;
+  readonly own: AvroType;
+}
+
+/** Compiles the function that writes one value. Branches and elements are compiled on first use. */
+export const datumWriter: (target: AvroType, own: AvroType) => Write = oncePerPair(
+  (target, own): Write => {
+    if (target.kind === "union" && own === target) return unionWriter(target);
+    if (target.kind === "union" || own.kind === "union") return mappingWriter({ target, own });
+    if (target.kind === "record") return recordWriter(target, own.kind === "record" ? own : target);
+    if (!("element" in target)) return scalarWriter({ target, own });
+    const elements = { target: target.element, own: ("element" in own ? own : target).element };
+    return target.kind === "array" ? arrayWriter(elements) : mapWriter(elements);
+  },
+);
+
+/** Returns the branches of the target that correspond to the own type, by the aliases of either. */
+export function counterpartsOf({ target, own }: Pair): AvroType[] {
+  const requiresName = true;
+  const matches = matchingBranches(own, { target, requiresName });
+  if (matches.length > 0) return matches;
+  return branchesOf(target).filter(
+    (branch) => matchingBranches(branch, { target: own, requiresName }).length > 0,
+  );
+}
+
+function unionWriter(union: AvroType): Write {
+  const branches = branchesOf(union);
+  const writes: Write[] = [];
+  return (output, value) => {
+    const branch = selectBranch(branches, value ?? null);
+    if (branch === undefined) throw new InvalidValue(value, union);
+    const index = branches.indexOf(branch);
+    output.int(index);
+    (writes[index] ??= datumWriter(branch, branch))(output, value ?? null);
+  };
+}
+
+/** Finds the branch of a value in the own type, and writes the target's corresponding branch. */
+function mappingWriter({ target, own }: Pair): Write {
+  const requiresName = selectsByName(target) || selectsByName(own);
+  const counterparts = new Map(
+    branchesOf(own).map((from) => [from, counterpartsOf({ target, own: from })]),
+  );
+  return (output, value = null) => {
+    const from = ownBranchOf({ target, own }, value);
+    if (from === undefined) return datumWriter(target, target)(output, value);
+    const matches = counterparts.get(from)!;
+    if (matches.length === 0 && from.kind === "record" && requiresName)
+      throw new InvalidValue(value, `but the schema has no type or alias for ${from.name}`);
+    const to = targetBranchOf(target, matches, value);
+    if (to === undefined) throw new InvalidValue(value, target);
+    if (target.kind === "union") output.int(target.branches.indexOf(to));
+    datumWriter(to, from)(output, value);
+  };
+}
+
+/** Returns undefined for a value that the own type does not describe. */
+function ownBranchOf({ target, own }: Pair, value: unknown): AvroType | undefined {
+  const branch = selectBranch(branchesOf(own), value);
+  if (branch === undefined) return undefined;
+  if (branch.kind === "array") return Array.isArray(value) ? branch : undefined;
+  if (branch.kind !== "record" && branch.kind !== "map")
+    return fits(branch, value) ? branch : undefined;
+  if (!isRecord(value)) return undefined;
+  const { $type = labelOf(branch) } = value;
+  return $type !== labelOf(branch) && branch.kind === "record" && selectsByName(target)
+    ? undefined
+    : branch;
+}
+
+/** A scalar that no counterpart accepts may fit another branch, or need a promotion. */
+function targetBranchOf(
+  target: AvroType,
+  matches: readonly AvroType[],
+  value: unknown,
+): AvroType | undefined {
+  if (target.kind !== "union") return target;
+  if (matches.length === 1 && scalarOf(matches[0]!) === undefined) return matches[0];
+  const fitting = matches.filter((branch) => fits(branch, value));
+  if (fitting.length > 0) return selectBranch(fitting, value) ?? fitting[0];
+  if (matches[0]?.kind === "record") return matches[0];
+  const other = selectBranch(target.branches, value);
+  return other !== undefined && fits(other, value) ? other : (matches[0] ?? other);
+}
+
+function scalarWriter({ target, own }: Pair): Write {
+  const { accepts, write } = scalarOf(target)!;
+  const conversion = conversionOf(target);
+  const isAmbiguous = differInMeaning(own, target);
+  return (output, value) => {
+    if (isAmbiguous && (typeof value === "number" || typeof value === "bigint"))
+      throw new InvalidValue(
+        value,
+        `but cannot write ${logicalTypeOf(own)} as ${logicalTypeOf(target)}`,
+      );
+    const stored = conversion === undefined ? value : conversion.write(value);
+    if (accepts(stored)) return write(output, stored as never);
+    const adapted =
+      conversion === undefined && !isAmbiguous ? adapt({ target, own }, value) : undefined;
+    if (!accepts(adapted)) throw new InvalidValue(value, target);
+    write(output, adapted as never);
+  };
+}
+
+/** Converts a value to the target's representation, if that loses nothing. */
+function adapt({ target, own }: Pair, value: unknown): unknown {
+  // An instance of an enum class stands for the symbol that it prints.
+  if (target.kind === "enum") return (value as object | null)?.toString?.();
+  if (!fits(own, value)) return undefined;
+  const stored = storedValue(own, value);
+  if (own.kind === target.kind) return stored;
+  if (typeof stored === "bigint") return exactNumber(target, stored);
+  if (!isPromotion({ from: own, to: target })) return undefined;
+  if (typeof stored === "number") return exactNumber(target, BigInt(stored));
+  if (typeof stored === "string") return Buffer.from(stored);
+  return isUtf8(stored as Uint8Array) ? Buffer.from(stored as Uint8Array).toString() : undefined;
+}
+
+function exactNumber({ kind }: AvroType, integer: bigint): number | undefined {
+  const rounded = kind === "float" ? Math.fround(Number(integer)) : Number(integer);
+  return BigInt(rounded) === integer ? rounded : undefined;
+}
+
+function arrayWriter({ target, own }: Pair): Write {
+  let write: Write | undefined;
+  return (output, items) => {
+    if (!Array.isArray(items)) throw new InvalidValue(items, "expected array");
+    if (items.length > 0) output.int(items.length);
+    for (let index = 0; index < items.length; index += 1) {
+      try {
+        (write ??= datumWriter(target, own))(output, items[index]);
+      } catch (error) {
+        throw InvalidValue.under(index, error);
+      }
+    }
+    output.int(0);
+  };
+}
+
+function mapWriter({ target, own }: Pair): Write {
+  let write: Write | undefined;
+  return (output, map) => {
+    if (!isRecord(map)) throw new InvalidValue(map, "expected map");
+    const keys = Object.keys(map);
+    if (keys.length > 0) output.int(keys.length);
+    for (const key of keys) {
+      output.string(key);
+      try {
+        (write ??= datumWriter(target, own))(output, map[key]);
+      } catch (error) {
+        throw InvalidValue.under(key, error);
+      }
+    }
+    output.int(0);
+  };
+}
+
+function recordWriter(target: AvroRecord, own: AvroRecord): Write {
+  const writes: Write[] = [];
+  const call = (write: Write): string => `writes[${writes.push(write) - 1}](output, item);`;
+  const ifSupplied = (field: AvroField, { name, type }: AvroField): string => {
+    const property =
+      name in Object.prototype ? "propertyOf(value, name)" : `value[${literal(name)}]`;
+    return `if ((name = ${literal(name)}, item = ${property}) !== undefined) ${call(datumWriter(field.type, type))} else`;
+  };
+  const steps = Array.from(target.fields.values(), (field) => {
+    const source = ownFieldOf(field, own) ?? field;
+    const sources = source.name === field.name ? [source] : [field, source];
+    return `${sources.map((each) => ifSupplied(field, each)).join(" ")} ${call(missingFieldWriter(field, source))}`;
+  });
+  return generateFunction(
+    `(output, value) => {
+      if (!isRecord(value)) throw new InvalidValue(value, target);
+      let name, item;
+      try { ${steps.join("\n")} } catch (error) { throw InvalidValue.under(name, error); }
+    }`,
+    { writes, target, isRecord, propertyOf, InvalidValue },
+  );
+}
+
+function ownFieldOf({ name, aliases }: AvroField, { fields }: AvroRecord): AvroField | undefined {
+  const [found] = [name, ...aliases].flatMap((each) => fields.get(each) ?? []);
+  return found ?? [...fields.values()].find((field) => field.aliases.includes(name));
+}
+
+/** Without a default in either schema, only a union with null accepts a missing value. */
+function missingFieldWriter(field: AvroField, own: AvroField): Write {
+  const source = [field, own].find((each) => each.default !== undefined);
+  const write = datumWriter(field.type, (source ?? field).type);
+  if (source === undefined) return write;
+  const create = defaultOf(source);
+  return (output) => write(output, create());
+}

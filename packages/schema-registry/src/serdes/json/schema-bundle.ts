@@ -1,0 +1,146 @@
+/**
+ * Translates parsed documents of any drafts to one schema of draft 2020-12. The result has only
+ * validation keywords, and every reference has the form `#/$defs/N`. The validator therefore
+ * resolves no URI and selects no draft, and cannot disagree with the registry about either.
+ */
+import { printJson, type Json, type JsonObject } from "../../formats/exact-json.ts";
+import { constraintKeywords, keywords } from "../../formats/json-schema/keywords.ts";
+import { notFound, type SchemaDocuments } from "../../formats/json-schema/schema-documents.ts";
+
+/** A definition is copied for each dynamic scope, and their number can be exponential. */
+const SCOPES_MAX = 1_000;
+const VALIDATING = new Set([
+  ...Object.keys(constraintKeywords),
+  "allOf",
+  "anyOf",
+  "oneOf",
+  "then",
+  "else",
+]);
+const SINCE_2019 = /^(?:unevaluated|dependent[RS]|m..Contains)/;
+
+type Plain = Record<string, unknown>;
+
+/** The outermost schema for each dynamic anchor, and the definitions that were translated with it. */
+interface Scope {
+  readonly anchors: ReadonlyMap<Json, JsonObject>;
+  readonly indexes: Map<Json, number>;
+}
+
+/** A self-contained schema. */
+export class SchemaBundle {
+  readonly schema: object;
+  readonly #documents: SchemaDocuments;
+  readonly #excusesDefaults: boolean;
+  readonly #anchorsByResource = new Map<Json, Map<Json, JsonObject>>();
+  readonly #definitions: [Json, Scope][] = [];
+  #scopeCount = 0;
+
+  /** With `excusesDefaults`, a required property that has a default may be missing. */
+  constructor(documents: SchemaDocuments, { excusesDefaults = false } = {}) {
+    this.#documents = documents;
+    this.#excusesDefaults = excusesDefaults;
+    for (const [schema, { resource }] of documents.places) {
+      const anchor = anchorOf(schema);
+      if (anchor)
+        this.#anchorsByResource.set(
+          resource,
+          new Map(this.#anchorsByResource.get(resource)).set(anchor, schema),
+        );
+    }
+    const root = this.#refer(documents.root, { anchors: new Map(), indexes: new Map() });
+    const $defs: Plain = {};
+    // Translating appends definitions, and this loop then reaches them too.
+    for (const [index, [schema, scope]] of this.#definitions.entries())
+      $defs[index] = this.#translate(schema, scope);
+    this.schema = { ...root, $defs };
+  }
+
+  #refer(target: Json, scope: Scope): Plain {
+    if (!scope.indexes.has(target))
+      scope.indexes.set(target, this.#definitions.push([target, scope]) - 1);
+    return { $ref: `#/$defs/${scope.indexes.get(target)}` };
+  }
+
+  #translate(schema: Json, outer: Scope): unknown {
+    if (!(schema instanceof Map)) return plain(schema);
+    const { draft, resource } = this.#documents.places.get(schema)!;
+    const scope = this.#enter(resource, outer);
+    const result: Plain = {};
+    for (const [keyword, value] of schema)
+      if (applies(keyword, draft)) result[keyword] = this.#keyword(keyword, value, scope);
+    const target = this.#targetOf(schema, scope, draft);
+    if (target !== undefined) addConstraint(result, this.#refer(target, scope));
+    // OpenAPI's keyword.
+    if (schema.get("nullable") === true && "type" in result)
+      result["type"] = [result["type"], "null"].flat();
+    if (this.#excusesDefaults && Array.isArray(result["required"]))
+      result["required"] = result["required"].filter((name: string) => !hasDefault(schema, name));
+    return upgrade(result);
+  }
+
+  #keyword(keyword: string, value: Json, scope: Scope): unknown {
+    const { accepts, children } = keywords.get(keyword)!;
+    if (children === undefined || !accepts(value)) return plain(value);
+    if (Array.isArray(value)) return value.map((item) => this.#translate(item, scope));
+    if (children(value)[0]?.[1] === value) return this.#translate(value, scope);
+    return Object.fromEntries(
+      Array.from(value as JsonObject, ([name, item]) => [name, this.#translate(item, scope)]),
+    );
+  }
+
+  #targetOf(schema: JsonObject, { anchors }: Scope, draft: number): Json | undefined {
+    if (draft < 2019 && !schema.has("$ref")) return undefined;
+    const missing = this.#documents.unresolved.get(schema);
+    if (missing !== undefined) throw new TypeError(notFound(missing));
+    const target = this.#documents.targets.get(schema);
+    if (schema.has("$ref") || !(target instanceof Map)) return target;
+    const ref = schema.get("$dynamicRef");
+    const anchor = typeof ref === "string" ? (ref.split("#")[1] ?? "") : true;
+    return anchorOf(target) === anchor ? (anchors.get(anchor) ?? target) : target;
+  }
+
+  #enter(resource: Json, outer: Scope): Scope {
+    const own = this.#anchorsByResource.get(resource);
+    if (own === undefined || [...own.keys()].every((anchor) => outer.anchors.has(anchor)))
+      return outer;
+    if (++this.#scopeCount > SCOPES_MAX)
+      throw new RangeError(`its dynamic anchors form more than ${SCOPES_MAX} scopes`);
+    return { anchors: new Map([...own, ...outer.anchors]), indexes: new Map() };
+  }
+}
+
+function applies(keyword: string, draft: number): boolean {
+  if (keyword === "prefixItems") return draft >= 2020;
+  return VALIDATING.has(keyword) && (draft >= 2019 || !SINCE_2019.test(keyword));
+}
+
+/** Rewrites the forms that draft 2020-12 or Ajv does not accept. */
+function upgrade({ additionalItems, ...schema }: Plain): Plain | false {
+  if (Array.isArray(schema["items"]))
+    Object.assign(schema, { prefixItems: schema["items"], items: additionalItems });
+  for (const [exclusive, bound] of [
+    ["exclusiveMinimum", "minimum"],
+    ["exclusiveMaximum", "maximum"],
+  ] as const)
+    if (typeof schema[exclusive] === "boolean")
+      schema[exclusive] = schema[exclusive] ? schema[bound] : undefined;
+  return Array.isArray(schema["enum"]) && schema["enum"].length === 0 ? false : schema;
+}
+
+function addConstraint(schema: Plain, constraint: Plain): void {
+  schema["allOf"] = [constraint, schema["allOf"] ?? []].flat();
+}
+
+function anchorOf(schema: JsonObject): Json | undefined {
+  return schema.get("$dynamicAnchor") ?? schema.get("$recursiveAnchor");
+}
+
+function hasDefault(schema: JsonObject, name: string): boolean {
+  const property = (schema.get("properties") as JsonObject | undefined)?.get(name);
+  return property instanceof Map && property.has("default");
+}
+
+function plain(json: Json): unknown {
+  return JSON.parse(printJson(json));
+}

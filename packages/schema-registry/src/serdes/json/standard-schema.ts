@@ -1,0 +1,26 @@
+import type { SchemaType } from "../../client/schema-source.ts";
+import type { SchemaInput } from "../serde-options.ts";
+
+/** The part of Standard JSON Schema (standardschema.dev) that converts a validator. */
+interface Validator {
+  readonly "~standard"?: { readonly jsonSchema?: { output(options: { target: string }): object } };
+}
+
+/** Converts a validator, such as a Zod object, to JSON Schema. Returns other input unchanged. */
+export function withoutValidator(input: SchemaInput, type: SchemaType): SchemaInput {
+  if (typeof input === "string" || !isValidator(input)) return input;
+  const converter = (input as Validator)["~standard"]?.jsonSchema;
+  if (type === "JSON" && converter !== undefined) return converter.output({ target: "draft-07" });
+  throw new TypeError(
+    `it is an object of a validation library. Convert it to a schema of type ${type} first`,
+  );
+}
+
+function isValidator(input: object): boolean {
+  if (!("~standard" in input)) return "_def" in input && "safeParse" in input;
+  // The result of `z.toJSONSchema` also has `~standard`, but is plain data.
+  return (
+    "def" in input ||
+    [input, ...Object.values(input)].some((member) => typeof member === "function")
+  );
+}
