@@ -81,11 +81,15 @@ test("only the registry's own 'not found' makes a record invalid, and is cached 
   ];
   const read = async (serde: ReturnType<typeof jsonTextSerde>) => serde.deserialize(one, context);
   for (const response of outages)
-    await assert.rejects(read(scripted({ url: "http://a", maxRetries: 0 }, response).serde), {
-      retriable: true,
-    });
+    await assert.rejects(
+      read(scripted({ url: "http://a", maxRetries: 0 }, response, response).serde),
+      {
+        retriable: true,
+      },
+    );
   const { runtime, serde } = scripted(
     { url: "http://a" },
+    [404, { error_code: 40403 }],
     [404, { error_code: 40403 }],
     [200, { schema: '"int"' }],
   );

@@ -63,10 +63,18 @@ export class SchemaLookups {
   }
 
   /** Returns a schema. The subject selects the schema context, and each context has its own IDs. */
-  byId(id: SchemaId, subject: string | undefined): Promise<FoundSchema> {
+  async byId(id: SchemaId, subject: string | undefined): Promise<FoundSchema> {
     if (typeof id === "string") return this.#cached(`/schemas/guids/${id}`);
-    const query = subject === undefined ? "" : `?subject=${encodeURIComponent(subject)}`;
-    return this.#cached(`/schemas/ids/${id}${query}`);
+    const path = `/schemas/ids/${id}`;
+    if (subject === undefined) return this.#cached(path);
+    try {
+      return await this.#cached(`${path}?subject=${encodeURIComponent(subject)}`);
+    } catch (error) {
+      // The subject of a retry topic or a mirrored topic may not exist, or may be forbidden.
+      const { status } = error as SchemaRegistryError;
+      if ((status !== 403 && status !== 404) || subject.startsWith(":.")) throw error;
+      return this.#cached(path);
+    }
   }
 
   /** Returns the rules of a schema from `identify`, for which older registries return only the ID. */

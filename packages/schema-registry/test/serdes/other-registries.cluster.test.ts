@@ -45,6 +45,14 @@ test("the same ID means another schema for each subject", async (t) => {
   assert.deepEqual(await byName.deserialize(one, contextOf("a")), Buffer.of(2));
 });
 
+test("an unknown subject falls back to the bare ID, but never leaves its context", async (t) => {
+  const { registry } = await mockRegistry(t, { "/schemas/ids/1": { schema: '"int"' } });
+  const read = async (subject: string) =>
+    avro(registry, { subject }).deserialize(one, contextOf("t"));
+  assert.equal(await read("t-retry-value"), 1);
+  await assert.rejects(read(":.eu:s"), { status: 404 });
+});
+
 test("references are registered and fetched in the context of the subject", async (t) => {
   const inner = JSON.stringify(record("In", { n: "int" }));
   const { registry } = await mockRegistry(t, {
@@ -136,4 +144,14 @@ test("Retry-After is a number of seconds or a date", async (t) => {
     const response = await sendHttp({ ...request, body: undefined, proxy: undefined });
     assert.equal(response.retryAfterMs, expectedMs);
   }
+});
+
+test("a selected record with an unrelated name is written with a warning", async (t) => {
+  const latest = { id: 1, schema: JSON.stringify(record("New", { n: "int" })) };
+  const { registry, warnings } = await mockRegistry(t, {
+    "/subjects/t-value/versions/latest": latest,
+  });
+  const serde = avro(registry, { schema: record("Old", { n: "int" }), useLatestVersion: true });
+  assert.deepEqual(await serde.serialize({ n: 1 }, contextOf("t")), one);
+  assert.match(warnings.join(), /Values of Old are written as New/);
 });
