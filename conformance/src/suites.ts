@@ -78,6 +78,7 @@ import { misbehavingConnections } from "./protocol/misbehaving-connections.suite
 import { sameScenario } from "./protocol/same-scenario.suite.ts";
 import { releasedExamples } from "./releases/released-examples.suite.ts";
 import type { Suite } from "./runner/suite.ts";
+import { avroValues } from "./schema-registry/avro-values.suite.ts";
 import { schemaRegistryClients } from "./schema-registry/clients.suite.ts";
 import { schemaFormats } from "./schema-registry/formats.suite.ts";
 import { schemaRegistryKills } from "./schema-registry/kills.suite.ts";
@@ -224,6 +225,7 @@ export const suites: readonly Suite[] = [
   securityClients,
   securityDecisions,
   securityNodes,
+  avroValues,
   schemaFormats,
   schemaRegistryClients,
   schemaRegistryKills,

@@ -15,7 +15,9 @@ import { registryPrograms } from "./registry-process.ts";
 const PAIR_COUNT = 10_000;
 const LIMIT_MS = 180_000;
 const libraries = path.join(cacheFolder, "avro", "libs");
-const avroJars = once(() =>
+/** The class path of Apache Avro, and its download. */
+export const avroClassPath = path.join(libraries, "*");
+export const avroJars = once(() =>
   downloadJars({ name: "Apache Avro", pom: path.join(registryPrograms, "pom.xml"), libraries }),
 );
 
@@ -59,7 +61,7 @@ async function compareAvro({ folder, note }: SuiteContext): Promise<void> {
   }
   const [input, verdicts] = [path.join(folder, "pairs"), path.join(folder, "verdicts")];
   fs.writeFileSync(input, [...results.keys()].join("\n"));
-  await output("java", ["-cp", path.join(libraries, "*"), "AvroOracle.java", input, verdicts], {
+  await output("java", ["-cp", avroClassPath, "AvroOracle.java", input, verdicts], {
     cwd: registryPrograms,
     limitMs: LIMIT_MS,
   });
