@@ -96,7 +96,8 @@ async function compare({ folder, note, isLong }: SuiteContext): Promise<void> {
   const rejectedCount = javaOfJava.filter(({ resolved }) => resolved === undefined).length;
   const roundedCount = results.filter(({ agrees, isEqual }) => agrees && !isEqual).length;
   note(
-    `${cases.length} cases, ${rejectedCount} rejected by the reader, ${roundedCount} rounded only by Java, ${differences.length} other differences`,
+    `${cases.length} cases, ${rejectedCount} rejected by the reader, ` +
+      `${roundedCount} rounded only by Java, ${differences.length} other differences`,
   );
   assert.equal(differences.length, 0, inspect(differences.slice(0, 3), { depth: null }));
   assert.ok(rejectedCount > 0 && rejectedCount < cases.length / 2);

@@ -77,7 +77,7 @@ export class SchemaLookups {
     }
   }
 
-  /** Returns the rules of a schema from `identify`, for which older registries return only the ID. */
+  /** Returns the rules of a schema from `identify`. Older registries return only its ID. */
   async rulesOf(identified: SchemaVersion, subject: string): Promise<RuleSet | undefined> {
     if (identified.schema !== undefined) return identified.ruleSet;
     try {
@@ -166,7 +166,7 @@ export class SchemaLookups {
   }
 }
 
-/** A reference without a context, such as `:.europe:`, is in the context of the referring schema. */
+/** A reference without a context, such as `:.europe:`, is in the context of its parent. */
 function inContext(subject: string, { parent }: { parent: string }): string {
   const [context = ""] = /^:\.[^:]*:/.exec(parent) ?? [];
   return subject.startsWith(":.") ? subject : context + subject;

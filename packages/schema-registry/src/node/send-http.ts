@@ -49,6 +49,7 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
   };
 }
 
+/* oxlint-disable no-restricted-globals -- an HTTP date refers to the real clock */
 /** A date is compared with the server's own time, because the clocks may differ. */
 function retryAfterMs({
   "retry-after": after = "",
@@ -59,6 +60,7 @@ function retryAfterMs({
     : Date.parse(after) - (Date.parse(date) || Date.now());
   return delayMs > 0 ? delayMs : undefined;
 }
+/* oxlint-enable no-restricted-globals */
 
 /** Requests are rare, so each has its own connection and the client never needs closing. */
 async function open(request: HttpRequest): Promise<http.ClientRequest> {

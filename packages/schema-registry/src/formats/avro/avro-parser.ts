@@ -22,6 +22,8 @@ const NAME_LENGTH_MAX = 512;
 
 interface Scope {
   readonly namespace: string;
+  /** The namespace in the dialect, in which the attribute overrides a dotted name, even if null. */
+  readonly dialectNamespace?: string;
   /** The enclosing type or field, for error messages. */
   readonly place: string;
 }
@@ -66,7 +68,7 @@ export class AvroParser {
   readonly rootName: string | undefined;
   readonly #purpose: Purpose;
   readonly #allowsDialect: boolean;
-  /** The primitives and collections that have a name in the dialect. */
+  /** The types that have a name, or another namespace, only in the dialect. */
   readonly #nicknamed = new Map<string, AvroType>();
 
   constructor(text: string, imported: ReadonlyMap<string, NamedType>, purpose: Purpose) {
@@ -86,16 +88,17 @@ export class AvroParser {
     if (!(json instanceof Map))
       fail(scope, 'expected a type, such as "string" or "null" in quotes');
     const kind = requiredText(json, "type", scope);
-    if (kind === "record" || kind === "error") return this.#record(json, scope);
-    if (kind === "enum") return this.#enum(json, scope);
-    if (kind === "fixed") return this.#fixed(json, scope);
-    const type = this.#unnamed(kind, json, scope);
-    if (this.#allowsDialect && optionalText(json, "name"))
-      this.#nicknamed.set(fullNameOf(json, scope), type);
+    const type = this.#definition(kind, json, scope);
+    const name = this.#allowsDialect ? optionalText(json, "name") : undefined;
+    const nickname = name && qualify(name, { namespace: dialectNamespaceOf(json, scope) });
+    if (nickname && !this.defined.has(nickname)) this.#nicknamed.set(nickname, type);
     return type;
   }
 
-  #unnamed(kind: string, json: JsonObject, scope: Scope): AvroType {
+  #definition(kind: string, json: JsonObject, scope: Scope): AvroType {
+    if (kind === "record" || kind === "error") return this.#record(json, scope);
+    if (kind === "enum") return this.#enum(json, scope);
+    if (kind === "fixed") return this.#fixed(json, scope);
     const properties = without(json, TYPE_KEYS);
     if (kind !== "array" && kind !== "map") return this.#reference(kind, properties, scope);
     if (!json.has(elementKeys[kind])) fail(scope, `the ${kind} needs "${elementKeys[kind]}"`);
@@ -103,7 +106,8 @@ export class AvroParser {
   }
 
   #reference(name: string, properties: JsonObject, scope: Scope): AvroType {
-    const kind = primitives.find((primitive) => primitive === name);
+    const bare = this.#allowsDialect ? name.replace(/^\./, "") : name;
+    const kind = primitives.find((primitive) => primitive === bare);
     if (kind !== undefined) return { kind, properties };
     const find = (fullName: string): NamedType | undefined =>
       this.defined.get(fullName) ?? this.imported.get(fullName);
@@ -137,7 +141,11 @@ export class AvroParser {
       isError,
       fields: new Map(),
     });
-    const scope = { namespace: namespaceOf(record.name), place: record.name };
+    const scope = {
+      namespace: namespaceOf(record.name),
+      dialectNamespace: dialectNamespaceOf(json, outer),
+      place: record.name,
+    };
     const given = json.get("fields");
     if (!Array.isArray(given) || !given.every((field) => field instanceof Map))
       fail(scope, '"fields" must be an array of objects');
@@ -191,7 +199,8 @@ export class AvroParser {
   #fixed(json: JsonObject, outer: Scope): NamedType {
     const named = this.#named(json, outer);
     const size = json.get("size");
-    if (!(size instanceof JsonNumber && /^\d{1,9}$/.test(size.text)))
+    const syntax = this.#allowsDialect ? /^\d{1,9}(?:\.0+)?$/ : /^\d{1,9}$/;
+    if (!(size instanceof JsonNumber && syntax.test(size.text)))
       fail({ place: named.name }, '"size" must be a number of bytes');
     return this.#define({ ...named, kind: "fixed", size: Number(size.text) });
   }
@@ -199,7 +208,8 @@ export class AvroParser {
   #named(json: JsonObject, scope: Scope): Named {
     if (this.#allowsDialect && !json.has("name"))
       json.set("name", `(anonymous ${this.defined.size})`);
-    const name = fullNameOf(json, scope);
+    const namespace = optionalText(json, "namespace") ?? scope.namespace;
+    const name = qualify(requiredText(json, "name", scope), { namespace });
     if (name.length > NAME_LENGTH_MAX)
       fail(scope, `a type name exceeds ${NAME_LENGTH_MAX} characters`);
     this.#checkNames(name.split("."), scope);
@@ -235,9 +245,9 @@ function fail({ place }: Pick<Scope, "place">, problem: string): never {
   throw new InvalidSchemaError(`At ${place === "" ? "the top level" : quoted(place)}: ${problem}.`);
 }
 
-function fullNameOf(json: JsonObject, scope: Scope): string {
-  const namespace = optionalText(json, "namespace") ?? scope.namespace;
-  return qualify(requiredText(json, "name", scope), { namespace });
+function dialectNamespaceOf(json: JsonObject, scope: Scope): string {
+  if (json.has("namespace")) return optionalText(json, "namespace") ?? "";
+  return namespaceOf(requiredText(json, "name", scope)) || (scope.dialectNamespace ?? "");
 }
 
 function qualify(name: string, { namespace }: Pick<Scope, "namespace">): string {

@@ -236,6 +236,14 @@ test("a serde's schema may use the dialect of avsc", () => {
     { name: "b", type: "Count" },
   ];
   assert.equal(rig({ type: "record", fields }).write({ a: 1, b: 2 }), "0204");
+  for (const namespace of ["b", null]) {
+    const schema = {
+      ...record("a.R", { x: kind, y: `${namespace ?? ""}.Kind`, z: ".int" }),
+      namespace,
+    };
+    assert.equal(rig(schema).write({ x: "A", y: "B", z: 2 }), "000204");
+  }
+  assert.equal(rig('{"type": "fixed", "size": 1.0}').write(Buffer.of(1)), "01");
 });
 
 test("a writer's aliases do not affect reading without a reader schema", () => {

@@ -2,10 +2,10 @@
  * Compiles a function expression that can use the members of `scope`. Records use generated code,
  * because V8 accesses a constant property name several times faster than a variable one.
  */
-export function generateFunction<Generated>(source: string, scope: object): Generated {
+export function generateFunction(source: string, scope: object): (...values: unknown[]) => unknown {
   // oxlint-disable-next-line no-implied-eval -- text from a schema enters only through `literal`
   const create = new Function(`{ ${Object.keys(scope).join()} }`, `return ${source};`);
-  return create(scope) as Generated;
+  return create(scope);
 }
 
 /** Returns a string literal. Every name in generated code must pass through this function. */

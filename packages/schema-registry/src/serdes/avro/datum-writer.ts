@@ -5,7 +5,6 @@
  * then says what a value means: its union branch, the other names of its fields, and its time unit.
  * It does not validate the value, so a field or a branch that only the target has is still written.
  */
-import { isUtf8 } from "node:buffer";
 import {
   isPromotion,
   labelOf,
@@ -33,7 +32,8 @@ interface Pair {
 /** Compiles the function that writes one value. Branches and elements are compiled on first use. */
 export const datumWriter: (target: AvroType, own: AvroType) => Write = oncePerPair(
   (target, own): Write => {
-    if (target.kind === "union" && own === target) return unionWriter(target);
+    if (target.kind === "union" && haveSameBranches({ target, own }))
+      return unionWriter({ target, own });
     if (target.kind === "union" || own.kind === "union") return mappingWriter({ target, own });
     if (target.kind === "record") return recordWriter(target, own.kind === "record" ? own : target);
     if (!("element" in target)) return scalarWriter({ target, own });
@@ -52,15 +52,24 @@ export function counterpartsOf({ target, own }: Pair): AvroType[] {
   );
 }
 
-function unionWriter(union: AvroType): Write {
-  const branches = branchesOf(union);
+/** An optional value has only one possible branch, so it needs no mapping. */
+function haveSameBranches({ target, own }: Pair): boolean {
+  const [first, second] = [target, own].map((type) => branchesOf(type).map(labelOf));
+  return (
+    target === own ||
+    (first!.length === 2 && first!.includes("null") && first!.join() === second!.join())
+  );
+}
+
+function unionWriter({ target, own }: Pair): Write {
+  const branches = branchesOf(target);
   const writes: Write[] = [];
   return (output, value) => {
     const branch = selectBranch(branches, value ?? null);
-    if (branch === undefined) throw new InvalidValue(value, union);
+    if (branch === undefined) throw new InvalidValue(value, target);
     const index = branches.indexOf(branch);
     output.int(index);
-    (writes[index] ??= datumWriter(branch, branch))(output, value ?? null);
+    (writes[index] ??= datumWriter(branch, branchesOf(own)[index]!))(output, value ?? null);
   };
 }
 
@@ -134,7 +143,7 @@ function scalarWriter({ target, own }: Pair): Write {
 /** Converts a value to the target's representation, if that loses nothing. */
 function adapt({ target, own }: Pair, value: unknown): unknown {
   // An instance of an enum class stands for the symbol that it prints.
-  if (target.kind === "enum") return (value as object | null)?.toString?.();
+  if (target.kind === "enum") return (value as { toString?(): string } | null)?.toString?.();
   if (!fits(own, value)) return undefined;
   const stored = storedValue(own, value);
   if (own.kind === target.kind) return stored;
@@ -142,7 +151,8 @@ function adapt({ target, own }: Pair, value: unknown): unknown {
   if (!isPromotion({ from: own, to: target })) return undefined;
   if (typeof stored === "number") return exactNumber(target, BigInt(stored));
   if (typeof stored === "string") return Buffer.from(stored);
-  return isUtf8(stored as Uint8Array) ? Buffer.from(stored as Uint8Array).toString() : undefined;
+  const text = Buffer.from(stored as Uint8Array).toString();
+  return Buffer.from(text).equals(stored as Uint8Array) ? text : undefined;
 }
 
 function exactNumber({ kind }: AvroType, integer: bigint): number | undefined {

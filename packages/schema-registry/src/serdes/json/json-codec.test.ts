@@ -142,6 +142,7 @@ test("schemas from other tools are usable", () => {
   for (const schema of [
     { nullable: true, $async: true, allOf: [text] },
     { ...text, pattern: "(?i)^A$" },
+    { ...text, $schema: "2019-09", dependentRequired: { a: {} } },
     { ...text, definitions: { unused: { $ref: "missing", required: true } } },
     { $ref: "Text", components: { schemas: { a: { $id: "Text", ...text } } } },
     { allOf: [{ id: "inner", $ref: "#/definitions/text" }], definitions: { text } },

@@ -21,7 +21,7 @@ const SINCE_2019 = /^(?:unevaluated|dependent[RS]|m..Contains)/;
 
 type Plain = Record<string, unknown>;
 
-/** The outermost schema for each dynamic anchor, and the definitions that were translated with it. */
+/** The outermost schema for each dynamic anchor, and the definitions that use them. */
 interface Scope {
   readonly anchors: ReadonlyMap<Json, JsonObject>;
   readonly indexes: Map<Json, number>;
@@ -116,7 +116,9 @@ function applies(keyword: string, draft: number): boolean {
 }
 
 /** Rewrites the forms that draft 2020-12 or Ajv does not accept. */
-function upgrade({ additionalItems, ...schema }: Plain): Plain | false {
+function upgrade({ additionalItems, dependentRequired, ...schema }: Plain): Plain | false {
+  // The registry also accepts schemas there, as in the older keyword.
+  if (dependentRequired !== undefined) addConstraint(schema, { dependencies: dependentRequired });
   if (Array.isArray(schema["items"]))
     Object.assign(schema, { prefixItems: schema["items"], items: additionalItems });
   for (const [exclusive, bound] of [
