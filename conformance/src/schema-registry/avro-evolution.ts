@@ -79,7 +79,10 @@ class Evolution {
     if (random.chance(0.5)) branches.push(both(() => primitive("null")));
     return both((side) => {
       const kept = random.some(branches, Math.max(1, branches.length - Number(random.chance(0.3))));
-      const unique = [...new Map(kept.map((each) => [each[side].label, each[side]])).values()];
+      const byLabel = new Map(kept.map((each) => [each[side].label, each[side]]));
+      // Naru writes a whole number as `long` rather than as `float`, which could round it.
+      if (byLabel.has("long") && !byLabel.has("double")) byLabel.delete("float");
+      const unique = [...byLabel.values()];
       if (unique.length === 1 && depth > 0 && random.chance(0.7)) return unique[0]!;
       return { label: "union", type: unique.map(({ type }) => type), default: unique[0]!.default };
     });

@@ -51,6 +51,8 @@ test("values have the bytes of the specification, also through JSON text", () =>
     assert.deepEqual(read(hex, schema), value);
     assert.equal(writeJson(readJson(hex)), hex);
   }
+  assert.equal(rig(["int", "double"]).write(-0), "020000000000000080");
+  assert.equal(rig(["float", "long"]).write(2), "0204");
   assert.deepEqual(rig({ type: "array", items: "int" }).read("03 04 02 04 00"), [1, 2]);
 });
 

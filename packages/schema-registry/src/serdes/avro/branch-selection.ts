@@ -9,7 +9,9 @@ import { scalarOf } from "./scalar-types.ts";
 export function selectBranch(branches: readonly AvroType[], value: unknown): AvroType | undefined {
   if (value === null) return branches.find(isNull);
   if (branches.length === 2 && branches.some(isNull)) return branches[isNull(branches[0]!) ? 1 : 0];
-  const candidates = candidatesFor(branches, value).sort((a, b) => rankOf(a) - rankOf(b));
+  const candidates = candidatesFor(branches, value).sort(
+    (a, b) => rankOf(a, value) - rankOf(b, value),
+  );
   if (candidates.length === 1) return candidates[0];
   return (
     candidates.find((type) => fits(type, value, { isExact: true })) ??
@@ -63,7 +65,8 @@ function candidatesFor(branches: readonly AvroType[], value: unknown): AvroType[
 }
 
 /** Types that would change a value come last: a number stays a number, and is not rounded. */
-function rankOf(type: AvroType): number {
+function rankOf(type: AvroType, value: unknown): number {
+  if (Object.is(value, -0) && (type.kind === "int" || type.kind === "long")) return 3;
   if (type.kind === "float") return 2;
   return type.kind === "long" || conversionOf(type) !== undefined ? 1 : 0;
 }
