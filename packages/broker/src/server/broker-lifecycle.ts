@@ -6,6 +6,7 @@ import type {
   BrokerRegistrationResponse,
 } from "@naru/protocol/messages/broker-registration";
 import { controllerCalls } from "../controller/controller-calls.ts";
+import type { BrokerImage } from "../metadata/brokers-image.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 import { assignDirectory, type ReplicaId } from "../replication/assign-directory.ts";
@@ -92,11 +93,20 @@ export class BrokerLifecycle {
   }
 
   /** Resolves when the metadata has this registration, and so no leadership of an earlier life. */
-  async untilInMetadata(): Promise<void> {
+  untilInMetadata(): Promise<void> {
+    return this.#untilRegistration((broker) => (broker?.epoch ?? -1) >= this.#brokerEpoch);
+  }
+
+  /** Resolves when Metadata responses list this broker, which can be later than `unfence()`. */
+  untilListed(): Promise<void> {
+    return this.#untilRegistration((broker) => broker?.fenced !== true);
+  }
+
+  async #untilRegistration(isAwaited: (broker?: BrokerImage) => boolean): Promise<void> {
     const { controller, identity } = this.#options;
     const { promise, resolve } = deferred<void>();
     const unsubscribe = controller.subscribe(({ image }) => {
-      if ((image.brokers.get(identity.brokerId)?.epoch ?? -1) >= this.#brokerEpoch) resolve();
+      if (isAwaited(image.brokers.get(identity.brokerId))) resolve();
     });
     await Promise.race([promise, this.#stopped.promise]);
     unsubscribe();

@@ -211,7 +211,7 @@ class BrokerStart {
     await this.#takePlace(data, state, { lifecycle, advertised, incarnationId });
     await this.#serveLogs(data, state);
     await Promise.all([
-      lifecycle.unfence(),
+      lifecycle.unfence().then(() => lifecycle.untilListed()),
       // So that new producers can write while the controller is away.
       isBrokerAlone(configs.broker) ? producerIds.atHand() : undefined,
       createFirstUsers({ runtime, controller, config: configs.broker }, how.users),
