@@ -63,3 +63,14 @@ test("a group of the consumer protocol gets its assignments after the clock was 
       cluster.jump(-3_600_000);
     }
   }));
+
+test("a broker lists itself as soon as the cluster has started", async () => {
+  for (const seed of [1, 4, 5]) {
+    await using cluster = await startCluster({ time: "virtual", brokers: 1, seed });
+    await cluster.run(async () => {
+      const { runtime } = cluster.clientMachine("x");
+      await using kafka = new Kafka({ ...cluster.clientOptions(), runtime });
+      assert.equal((await kafka.admin().describeCluster()).nodes.length, 1);
+    });
+  }
+});

@@ -69,3 +69,31 @@ test("a batch is never larger than a segment", async () => {
   const rig = await PartitionRig.open({ config: { segmentBytes: 2_000, maxMessageBytes: 3_000 } });
   assert.equal(logOf(rig).batchBytesMax, 2_000);
 });
+
+test("a load whose remaining records are pruned fails instead of ending with partial state", async () => {
+  const rig = await PartitionRig.open();
+  const { partition, clock } = rig;
+  for (let count = 0; count < 3; count += 1) rig.send(batch({ records: 1 }));
+  await rig.syncs();
+  const outcomes: string[] = [];
+  new PartitionCoordinatorLog({ partition, clock, loadBytes: () => 1 }).load({
+    batches: () => partition.log.raiseLogStartOffset(2),
+    end: () => outcomes.push("loaded"),
+    failed: (error) => outcomes.push(String(error)),
+  });
+  await rig.syncs();
+  assert.deepEqual(outcomes, ["Error: records were deleted during the load."]);
+});
+
+test("a load starts at the log start offset that it finds after its sync", async () => {
+  const rig = await PartitionRig.open();
+  rig.send(batch({ records: 1 }));
+  await rig.syncs();
+  rig.send(batch({ records: 1 }), 0);
+  await rig.turn();
+  const events: string[] = [];
+  logOf(rig).load(listener({ batches: () => events.push("batch"), end: () => events.push("end") }));
+  rig.partition.log.raiseLogStartOffset(1);
+  await rig.syncs();
+  assert.deepEqual(events, ["batch", "end"]);
+});

@@ -62,7 +62,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     if (logStartOffset >= logEndOffset) {
       if (wanted()) listener.end();
     } else {
-      this.#read({ from: logStartOffset, to: logEndOffset }, listener, wanted)
+      this.#read(logEndOffset, listener, wanted)
         .then(() => {
           if (wanted()) listener.end();
         })
@@ -113,23 +113,19 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     return this.#partition.isLeader && this.#partition.leaderEpoch === this.#leaderEpoch;
   }
 
-  async #read(
-    range: { readonly from: number; readonly to: number },
-    listener: LoadListener,
-    wanted: () => boolean,
-  ): Promise<void> {
+  async #read(endOffset: number, listener: LoadListener, wanted: () => boolean): Promise<void> {
     const clock = this.#clock;
     const { log } = this.#partition;
     // Appends of an earlier load of this shard may not be synced yet. They count only once they are
     // durable.
-    if (log.syncedEndOffset < range.to) await log.sync();
-    let offset = range.from;
+    if (log.syncedEndOffset < endOffset) await log.sync();
+    let offset = log.logStartOffset;
     let sliceMs = clock.monotonicMs();
-    while (offset < range.to) {
+    while (offset < endOffset) {
       const before = offset;
       const read = await this.#partition.read({
         startOffset: offset,
-        maxOffset: range.to,
+        maxOffset: endOffset,
         maxBytes: this.#settings.loadBytes(),
         minOneBatch: true,
       });
@@ -147,11 +143,12 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
       } finally {
         read.release();
       }
-      // Records below the log start offset, which may have moved meanwhile, are no state any more.
+      // The load must start again. Skipping ahead could miss the tombstone of a replayed record.
+      if (offset < log.logStartOffset) throw new Error("records were deleted during the load.");
       if (offset === before) break;
     }
     // What was read counts once every replica in sync has it: it may still be taken back.
-    await this.#partition.highWatermarkAt(range.to);
+    await this.#partition.highWatermarkAt(endOffset);
   }
 }
 
