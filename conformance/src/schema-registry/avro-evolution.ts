@@ -82,7 +82,9 @@ class Evolution {
       const byLabel = new Map(kept.map((each) => [each[side].label, each[side]]));
       // Naru writes a whole number as `long` rather than as `float`, which could round it.
       if (byLabel.has("long") && !byLabel.has("double")) byLabel.delete("float");
-      const unique = [...byLabel.values()];
+      // A record's value can also fit a map, and Naru writes the first branch that fits.
+      const rank = ({ label }: Version): number => Number(label === "map");
+      const unique = [...byLabel.values()].sort((a, b) => rank(a) - rank(b));
       if (unique.length === 1 && depth > 0 && random.chance(0.7)) return unique[0]!;
       return { label: "union", type: unique.map(({ type }) => type), default: unique[0]!.default };
     });
