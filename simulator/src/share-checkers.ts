@@ -14,6 +14,11 @@ export interface Delivery extends Place {
   readonly deliveryCount: number;
   /** undefined unless the broker led the partition in one epoch from request to response. */
   readonly leaderEpoch: number | undefined;
+  /**
+   * No batch in the response proves that the broker has applied `leaderEpoch`. A reassignment bumps
+   * the epoch of an unchanged leader, which drops its locks only when it learns of that.
+   */
+  readonly mayPrecedeEpoch?: boolean;
   readonly requestedMs: number;
   readonly receivedMs: number;
   /** The lock was certainly valid from `receivedMs` until this time. */
@@ -74,7 +79,9 @@ export function redeliveries({ deliveries, completions }: ShareHistory): Finding
 
 /** Within a leader epoch, no member receives a record while another holds a valid lock on it. */
 export function doubleLocks({ deliveries }: ShareHistory): Findings {
-  const byLeaders = deliveries.filter(({ leaderEpoch }) => leaderEpoch !== undefined);
+  const byLeaders = deliveries.filter(
+    (each) => each.leaderEpoch !== undefined && !each.mayPrecedeEpoch,
+  );
   const groups = groupBy(
     byLeaders,
     (each) => `${nameOf(each)} in leader epoch ${each.leaderEpoch}`,

@@ -1,4 +1,4 @@
-import { Reader, apis } from "@naru/protocol";
+import { Reader, apis, batchesIn } from "@naru/protocol";
 import {
   decodeShareAcknowledgeRequest,
   decodeShareAcknowledgeResponse,
@@ -170,9 +170,20 @@ class SessionTap {
     for (const { firstOffset, lastOffset, deliveryCount } of result.acquiredRecords) {
       const epoch = this.#options.leaderEpochs(this.#host).get(partition);
       const leaderEpoch = epoch === leaderEpochs.get(partition) ? epoch : undefined;
+      const mayPrecedeEpoch = [...batchesIn(result.records)].every(
+        (batch) => batch.partitionLeaderEpoch !== epoch,
+      );
       const times = { requestedMs, receivedMs: clock.monotonicMs(), heldUntilMs: 0 };
       for (let offset = firstOffset; offset <= lastOffset; offset += 1) {
-        const delivery = { partition, offset, memberId, deliveryCount, leaderEpoch, ...times };
+        const delivery = {
+          partition,
+          offset,
+          memberId,
+          deliveryCount,
+          leaderEpoch,
+          mayPrecedeEpoch,
+          ...times,
+        };
         history.deliveries.push(delivery);
         this.#locks.set(nameOf(delivery), { delivery, expiresMs: requestedMs + lockMs });
       }
