@@ -203,6 +203,7 @@ class BrokerStart {
       logDir: data.folder.path,
     });
     this.#stopWaiting.push(() => lifecycle.stop());
+    this.#throwIfFailed();
     const server = await this.#listen(services);
     this.#undo.push(() => server.close(0));
     publisher.onPublished(() => server.updateLimits(this.#limits(services)));

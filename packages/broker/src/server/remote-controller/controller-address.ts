@@ -34,7 +34,8 @@ export class ControllerAddress {
   readonly #connections = new Set<BrokerConnection>();
   #next = 0;
   #failures = 0;
-  #isKept = false;
+  /** The last write of the voters; undefined until the data directory is open. */
+  #written: Promise<void> | undefined;
 
   constructor(options: ControllerAddressOptions) {
     this.#options = options;
@@ -61,14 +62,16 @@ export class ControllerAddress {
       (each) => each.find(({ name }) => name === wanted) ?? each[0] ?? [],
     );
     if (endpoints.length > 0) this.#voters = endpoints.map(serverOf).toSorted();
-    if (this.#isKept) await this.keep();
+    if (this.#written !== undefined) await this.keep();
   }
 
   /** The data folder is open: the voters are written there from now on. */
   async keep(): Promise<void> {
     const { runtime, path } = this.#options;
-    this.#isKept = true;
-    await writeKnownControllers(runtime.disk, path, this.#voters);
+    const write = (): Promise<void> => writeKnownControllers(runtime.disk, path, this.#voters);
+    // Concurrent writes would share one temporary file.
+    this.#written = this.#written?.then(write) ?? write();
+    await this.#written;
   }
 
   /** An answer has named the leader. */

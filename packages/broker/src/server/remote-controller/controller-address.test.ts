@@ -1,0 +1,24 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { silentLogger } from "@naru/runtime";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import type { BrokerConfig } from "../../config/broker-config.ts";
+import { readKnownControllers } from "../data-folder/known-controllers.ts";
+import { ControllerAddress } from "./controller-address.ts";
+
+test("voters that are learned during a write of the voters file are stored after it", async () => {
+  const runtime = simulatedRuntime({ seed: 1 });
+  runtime.disk.makeFolder("/data");
+  const config = {
+    controllerQuorumBootstrapServers: [],
+    controllerQuorumVoters: [],
+    controllerListenerNames: [],
+  } as unknown as BrokerConfig;
+  const address = new ControllerAddress({ runtime, logger: silentLogger, config, path: "/data" });
+  const learn = (host: string) => address.learn([[{ name: "CONTROLLER", host, port: 9093 }]]);
+  await runtime.run(async () => {
+    await learn("old");
+    await Promise.all([address.keep(), learn("new")]);
+  });
+  assert.deepEqual(readKnownControllers(runtime.disk, "/data"), ["new:9093"]);
+});
