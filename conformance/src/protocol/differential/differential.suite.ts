@@ -98,7 +98,7 @@ async function compareRestarts({ check, folder }: SuiteContext): Promise<void> {
         naru: path.join(folder, `naru-${end}`),
         kafka: path.join(folder, `kafka-${end}`),
       };
-      const run = await RestartRun.begin(folders, seed);
+      const run = await RestartRun.begin(folders, seed, end);
       if (end === "kill") await run.again(end, "own folders");
       await run.again(end, "each other's");
       await run.end();

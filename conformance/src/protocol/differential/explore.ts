@@ -51,8 +51,8 @@ async function main(): Promise<void> {
 
 async function restarted(seed: number): Promise<readonly Difference[]> {
   const folders = { naru: newFolder("naru"), kafka: newFolder("kafka") };
-  const run = await RestartRun.begin(folders, seed);
   const end = seed % 2 === 0 ? "stop" : "kill";
+  const run = await RestartRun.begin(folders, seed, end);
   await run.again(end, "own folders");
   await run.again(end, "each other's");
   await run.again(end, "own folders");

@@ -42,7 +42,7 @@ export class RestartRun {
     this.#sequence = new ProducerSequence(pair, options.dice, { topic: options.topic });
   }
 
-  static async begin(folders: Folders, seed: number): Promise<RestartRun> {
+  static async begin(folders: Folders, seed: number, end: "stop" | "kill"): Promise<RestartRun> {
     const pair = await BrokerPair.start({ folders });
     const run = new RestartRun(pair, {
       dice: new SeededRandom(seed),
@@ -52,7 +52,8 @@ export class RestartRun {
     pair.at(`restart seed ${seed}, before`);
     await run.#sequence.begin();
     await run.#sequence.goOn(STEPS);
-    await run.#deleteRecords();
+    // A killed Kafka forgets deletions since its last checkpoint. Naru makes them durable.
+    if (end === "stop") await run.#deleteRecords();
     await run.#compare();
     return run;
   }
