@@ -79,6 +79,7 @@ import { sameScenario } from "./protocol/same-scenario.suite.ts";
 import { releasedExamples } from "./releases/released-examples.suite.ts";
 import type { Suite } from "./runner/suite.ts";
 import { avroValues } from "./schema-registry/avro-values.suite.ts";
+import { schemaTypes } from "./schema-registry/schema-types.suite.ts";
 import { schemaRegistryClients } from "./schema-registry/clients.suite.ts";
 import { schemaFormats } from "./schema-registry/formats.suite.ts";
 import { schemaRegistryKills } from "./schema-registry/kills.suite.ts";
@@ -226,6 +227,7 @@ export const suites: readonly Suite[] = [
   securityDecisions,
   securityNodes,
   avroValues,
+  schemaTypes,
   schemaFormats,
   schemaRegistryClients,
   schemaRegistryKills,

@@ -82,6 +82,10 @@ export const commands: readonly Command[] = [
     schema.deleteDeclaration,
     async () => (await import("./schema-registry/schema-commands.ts")).deleteSchema,
   ),
+  command(
+    schema.typesDeclaration,
+    async () => (await import("./schema-registry/schema-types.ts")).printSchemaTypes,
+  ),
   command(user.createDeclaration, async () => (await import("./user/change-users.ts")).createUser),
   command(user.listDeclaration, async () => (await import("./user/list-users.ts")).listUsers),
   command(user.alterDeclaration, async () => (await import("./user/change-users.ts")).alterUser),

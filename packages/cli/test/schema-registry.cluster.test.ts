@@ -56,8 +56,31 @@ test("naru schema manages the schemas of naru start --schema-registry", async ()
     /"subjectExists":false/,
   );
   assert.equal(await schema("get x/a"), 'syntax = "proto2";\n\nmessage A {}\n');
+  assert.match(await schema("types b:1"), /type B = .*a\?: A \| undefined;.*type A = /s);
   assert.equal(await schema("delete b"), "Soft-deleted version 1 of b.\n");
   assert.match(await schema("list"), /^SUBJECT.*\nx\/a +1 +1 +PROTOBUF\n$/);
+});
+
+test("naru schema types links the files that it is given", async () => {
+  fs.mkdirSync(path.join(cwd, "shared"));
+  const files = {
+    "shared/size.avsc": '{"type": "enum", "name": "shop.Size", "symbols": ["S"], "doc": "a */ b"}',
+    "sizes.avsc": '{"type": "array", "items": "shop.Size"}',
+    "shared/date.proto": "message Date {}",
+    "trip.proto": 'import "shared/date.proto"; message Trip { repeated Date days = 1; }',
+    "shared/id.json": '{"type": "integer"}',
+    "ids.json": '{"type": "array", "items": {"$ref": "shared/id.json"}}',
+  };
+  for (const [name, text] of Object.entries(files)) write(name, text);
+  const lines = (await naru(`schema types ${Object.keys(files).join(" ")}`)).split("\n");
+  assert.partialDeepStrictEqual(lines, [
+    "/** a *\\/ b */",
+    "export type Sizes = Size[];",
+    "  days: Date2[];",
+    "export type Id = number | bigint;",
+    "export type Ids = Id2[];",
+  ]);
+  assert.match(await naru("schema types sizes.avsc", 1), /sizes.*shop.Size.* is not defined/);
 });
 
 test("a signal stops a registry that is waiting for Kafka", async () => {

@@ -53,4 +53,9 @@ export * from "./admin/groups/offset-reset-plan.ts";
 export * from "./admin/reassignment/cluster-layout.ts";
 export * from "./admin/reassignment/reassignment-plan.ts";
 export * from "./admin/reassignment/throttles.ts";
-export { parseExact, restoreLargeIntegers, stringifyExact } from "./serdes/exact-json.ts";
+export {
+  hasRoundedInteger,
+  parseExact,
+  restoreLargeIntegers,
+  stringifyExact,
+} from "./serdes/exact-json.ts";

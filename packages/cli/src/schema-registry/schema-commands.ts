@@ -1,7 +1,8 @@
 import { extname } from "node:path";
 import {
-  RestClient,
-  subjectPath,
+  SchemaRegistryClient,
+  type SchemaDefinition,
+  type SchemaType,
   type SchemaRegistryError,
   type SchemaVersion,
 } from "@naru/schema-registry/tools";
@@ -40,17 +41,15 @@ export async function listSchemas(
 ): Promise<number> {
   const { subject } = options;
   const client = await connect(options, services);
-  const paths =
+  const wanted: [subject: string, version?: number][] =
     subject === undefined
-      ? (await client.request<string[]>("GET", "/subjects")).map((name) => pathOf(name, "latest"))
-      : (await client.request<number[]>("GET", `${pathOf(subject)}/versions`)).map((version) =>
-          pathOf(subject, version),
-        );
+      ? (await client.listSubjects()).map((name) => [name])
+      : (await client.listVersions(subject)).map((version) => [subject, version]);
   const rows: SchemaVersion[] = [];
-  while (paths.length > 0) {
-    const requests = paths
+  while (wanted.length > 0) {
+    const requests = wanted
       .splice(0, CONCURRENT_REQUESTS_MAX)
-      .map((path) => client.request<SchemaVersion>("GET", path));
+      .map((each) => client.getVersion(...each));
     rows.push(...(await Promise.all(requests)));
   }
   if (options.json) io.out(JSON.stringify(rows));
@@ -65,10 +64,10 @@ export async function getSchema(options: GetOptions, services: Services, io: Io)
   if ((subject === undefined) === (id === undefined))
     throw new Error("Specify either a subject or --id.");
   const client = await connect(options, services);
-  const found = await client.request<SchemaVersion>(
-    "GET",
-    id === undefined ? pathOf(subject, version ?? "latest") : `/schemas/ids/${id}`,
-  );
+  const found =
+    id === undefined
+      ? await client.getVersion(subject, versionOf(version ?? "latest"))
+      : await client.getSchemaById(id);
   printText(
     io,
     options.json ? JSON.stringify(found) : found.schema.replaceAll("\r\n", "\n").trimEnd(),
@@ -82,14 +81,10 @@ export async function registerSchema(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const { subject, normalize } = options;
-  const body = await readSchema(options, services);
+  const { subject } = options;
+  const definition = await readSchema(options, services);
   const client = await connect(options, services);
-  const post = (path: string): Promise<SchemaVersion> =>
-    client.request("POST", `${path}?normalize=${normalize}`, body);
-  const registered = await post(`${pathOf(subject)}/versions`);
-  // Older registries return only the id.
-  const { id, version } = "version" in registered ? registered : await post(pathOf(subject));
+  const { id, version } = await client.register(subject, definition);
   io.out(
     options.json
       ? JSON.stringify({ subject, version, id })
@@ -104,13 +99,10 @@ export async function checkSchema(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const { subject, file, normalize } = options;
-  const body = await readSchema(options, services);
+  const { subject, file } = options;
+  const definition = await readSchema(options, services);
   const client = await connect(options, services);
-  const { is_compatible: isCompatible, messages = [] } = await client.request<{
-    is_compatible: boolean;
-    messages?: string[];
-  }>("POST", `/compatibility${pathOf(subject)}/versions?verbose=true&normalize=${normalize}`, body);
+  const { isCompatible, messages } = await client.checkCompatibility(subject, definition);
   // A registry reports any valid schema as compatible with a subject that has no versions.
   const subjectExists = await hasSubject(client, subject);
   if (options.json) io.out(JSON.stringify({ subject, subjectExists, isCompatible, messages }));
@@ -134,26 +126,31 @@ export async function deleteSchema(
 ): Promise<number> {
   const { subject, version, permanent } = options;
   const client = await connect(options, services);
-  const versions = [
-    await client.request<number | number[]>(
-      "DELETE",
-      `${pathOf(subject, version)}?permanent=${permanent}`,
-    ),
-  ].flat();
+  const versions =
+    version === undefined
+      ? await client.deleteSubject(subject, { permanent })
+      : [await client.deleteVersion(subject, versionOf(version), { permanent })];
   const what = `${versions.length === 1 ? "version" : "versions"} ${versions.join(", ")} of ${subject}`;
   if (options.json) io.out(JSON.stringify({ subject, versions, permanent }));
   else io.out(`${permanent ? "Permanently deleted" : "Soft-deleted"} ${what}.`);
   return 0;
 }
 
-async function connect(options: ListOptions, services: Services): Promise<RestClient> {
+/** Creates a client that does not retry. */
+export async function connect(
+  options: Pick<ListOptions, "commandConfig" | "schemaRegistry">,
+  services: Services,
+): Promise<SchemaRegistryClient> {
   const { settings } = await settingsIn(options.commandConfig, services);
-  return new RestClient({ ...registryConnection(options.schemaRegistry, settings), maxRetries: 0 });
+  return new SchemaRegistryClient({
+    ...registryConnection(options.schemaRegistry, settings),
+    maxRetries: 0,
+  });
 }
 
-async function hasSubject(client: RestClient, subject: string): Promise<boolean> {
+async function hasSubject(client: SchemaRegistryClient, subject: string): Promise<boolean> {
   try {
-    await client.request("GET", `${pathOf(subject)}/versions`);
+    await client.listVersions(subject);
     return true;
   } catch (error) {
     if ((error as SchemaRegistryError).errorCode === SUBJECT_NOT_FOUND) return false;
@@ -161,29 +158,37 @@ async function hasSubject(client: RestClient, subject: string): Promise<boolean>
   }
 }
 
-function pathOf(subject: string, version?: string | number): string {
-  if (!/^(\d+|latest)$/.test(String(version ?? 1)))
-    throw new Error(`The version is '${version}', expected a number or 'latest'.`);
-  return `${subjectPath(subject)}${version === undefined ? "" : `/versions/${version}`}`;
+function versionOf(text: string): number | "latest" {
+  if (text === "latest") return text;
+  if (/^\d+$/.test(text)) return Number(text);
+  throw new Error(`The version is '${text}', expected a number or 'latest'.`);
+}
+
+/** Returns the schema type from --type or from the file's extension. */
+export function schemaTypeOf(
+  file: string,
+  { type }: Pick<SchemaFileOptions, "type">,
+): SchemaType | undefined {
+  const name = type ?? typesByExtension[extname(file).toLowerCase()];
+  return name?.toUpperCase() as SchemaType | undefined;
 }
 
 async function readSchema(
-  { file, type, reference }: SchemaFileOptions,
+  { file, type, reference, normalize }: SchemaFileOptions,
   { readText }: Services,
-): Promise<object> {
-  const schemaType = (type ?? typesByExtension[extname(file).toLowerCase()])?.toUpperCase();
+): Promise<SchemaDefinition> {
+  const schemaType = schemaTypeOf(file, { type });
   if (schemaType === undefined)
     throw new Error(
       `${file} does not end in .avsc, .json or .proto. Specify the schema type with --type.`,
     );
   const references = reference.map((text) => {
     const [, name, subject, version = -1] = /^(.+?)=(.+?)(?::(\d+))?$/.exec(text) ?? [];
-    if (name === undefined)
+    if (name === undefined || subject === undefined)
       throw new Error(`--reference is '${text}', expected NAME=SUBJECT or NAME=SUBJECT:VERSION.`);
     return { name, subject, version: Number(version) };
   });
   const schema = await readText(file);
-  // The registry would take an empty schema to mean the latest version.
   if (schema.trim() === "") throw new Error(`${file} is empty.`);
-  return { schemaType, schema, references };
+  return { schemaType, schema, references, normalize };
 }

@@ -176,9 +176,44 @@ export const deleteDeclaration = {
   examples: [{ line: "naru schema delete orders-value 1", doc: "Soft-delete version 1." }],
 } as const satisfies CommandDeclaration;
 
+export const typesDeclaration = {
+  words: "schema types",
+  summary: "Print TypeScript types for subjects or schema files.",
+  details:
+    "The types describe the values of Naru's serdes. List the files that a schema file refers to as well.",
+  arguments: [
+    {
+      name: "schemas",
+      isRest: true,
+      doc: "SUBJECT, SUBJECT:VERSION, or a file that ends in .avsc, .json or .proto.",
+    },
+  ],
+  options: [
+    { ...schemaFileOptions[0], doc: "Treat all arguments as files of this schema type." },
+    {
+      name: "subjects",
+      kind: "switch",
+      doc: "Treat all arguments as subjects, even one such as money.proto.",
+    },
+    connection[0],
+    connection[1],
+  ],
+  examples: [
+    {
+      line: "naru schema types orders-value payments-value:3",
+      doc: "Print the types of two subjects.",
+    },
+    {
+      line: "naru schema types order.proto money.proto",
+      doc: "Print the types of files, without a registry.",
+    },
+  ],
+} as const satisfies CommandDeclaration;
+
 export type ServerOptions = OptionsOf<typeof serverDeclaration>;
 export type ListOptions = OptionsOf<typeof listDeclaration>;
 export type GetOptions = OptionsOf<typeof getDeclaration>;
 export type SchemaFileOptions = OptionsOf<typeof registerDeclaration>;
 export type CheckOptions = OptionsOf<typeof checkDeclaration>;
+export type TypesOptions = OptionsOf<typeof typesDeclaration>;
 export type DeleteOptions = OptionsOf<typeof deleteDeclaration>;

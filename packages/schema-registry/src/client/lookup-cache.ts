@@ -24,6 +24,10 @@ export class LookupCache<Key, Value> {
       this.#entries.delete(this.#entries.keys().next().value!);
   }
 
+  clear(): void {
+    this.#entries.clear();
+  }
+
   #load(key: Key, load: (key: Key) => Promise<Value>): Promise<Value> {
     const loading = load(key);
     this.set(key, loading);

@@ -36,6 +36,11 @@ export class SchemaLookups {
     this.#responses = this.createCache();
   }
 
+  /** Drops the cached responses, so that a deleted schema is registered again. */
+  clear(): void {
+    this.#responses.clear();
+  }
+
   /** Creates a cache with the client's clock and size limit. */
   createCache<Key, Value>(): LookupCache<Key, Value> {
     const { runtime, maxSchemasPerSubject } = this.rest.settings;

@@ -45,8 +45,13 @@ export function serdeError(
 
 /** Describes an invalid field, as in `lines[0].price is "ten", expected double`. */
 export function fieldProblem(path: readonly string[], value: unknown, expectation: string): string {
+  return `${fieldName(path)} is ${describe(value)}, ${expectation}`;
+}
+
+/** Prints a path, as in `lines[0].price`. */
+export function fieldName(path: readonly string[]): string {
   const field = path.map((step) => (/^\d+$/.test(step) ? `[${step}]` : `.${step}`)).join("");
-  return `${field.replace(/^\./, "") || "the value"} is ${describe(value)}, ${expectation}`;
+  return field.replace(/^\./, "") || "the value";
 }
 
 function describe(value: unknown): string {

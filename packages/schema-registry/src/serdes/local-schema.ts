@@ -38,7 +38,7 @@ export function ownSchema(
     return undefined;
   }
   return compiled("the schema", () => {
-    const textOf = (input: SchemaInput): string => schemaText(withoutValidator(input, format.type));
+    const textOf = (input: SchemaInput): string => schemaText(input, format.type);
     const given = references.map(({ name, subject = name, schema }) => ({
       name,
       subject,
@@ -113,9 +113,11 @@ function withReferences(root: LocalSchema): OwnSchema {
   return { ...root, references: [...references] };
 }
 
-function schemaText(input: SchemaInput): string {
-  if (ArrayBuffer.isView(input)) return schemaText(decodeText(input as Uint8Array, "the schema"));
-  if (typeof input !== "string") return stringifyExact(input);
+/** Returns the text that is registered for a schema. */
+export function schemaText(input: SchemaInput, type: SchemaType): string {
+  if (ArrayBuffer.isView(input))
+    return schemaText(decodeText(input as Uint8Array, "the schema"), type);
+  if (typeof input !== "string") return stringifyExact(withoutValidator(input, type));
   const text = input.replace(/^\uFEFF/, "").replaceAll("\r\n", "\n");
   // The name of an Avro primitive type is a schema.
   return /^(?!true|false)[a-z]+$/.test(text) ? `"${text}"` : text;

@@ -16,11 +16,11 @@ export interface SerdeFormat extends Linking {
 }
 
 /** Creates a serde for one format. Throws if the options or the schema are invalid. */
-export function registrySerde<Value>(
+export function registrySerde<In, Out>(
   client: SchemaRegistryClient,
   format: SerdeFormat,
   options: SchemaOptions,
-): Serde<Value> {
+): Serde<In, Out> {
   const lookups = lookupsOf(client);
   const settings = serdeSettings(lookups.rest.settings, options);
   const own = ownSchema(format, options);
@@ -36,7 +36,7 @@ export function registrySerde<Value>(
 }
 
 /** Assembles a serde. Only one with its own schema can be used in a state store. */
-export function serdeOf<Value>(given: Omit<SerdeParts, "rules">): Serde<Value> {
+export function serdeOf<In, Out = In>(given: Omit<SerdeParts, "rules">): Serde<In, Out> {
   const parts = { ...given, rules: new RuleGuard(given.settings) };
   const keys = new Serializer(parts, "key");
   const values = new Serializer(parts, "value");
@@ -49,7 +49,7 @@ export function serdeOf<Value>(given: Omit<SerdeParts, "rules">): Serde<Value> {
       (from.isKey ? keysOf : valuesOf)(from.topic).deserialize(bytes, from),
     ...(parts.own && { synchronous: (target) => synchronousSerde(parts, target) }),
   };
-  return serde as Serde<Value>;
+  return serde as Serde<In, Out>;
 }
 
 function onlyFor(type: SchemaType, codec: Codec): Codec {

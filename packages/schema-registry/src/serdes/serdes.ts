@@ -14,26 +14,26 @@ export interface ProtobufOptions extends SchemaOptions {
 }
 
 /** Creates an Avro serde. A `long` is a bigint, a decimal is a string, and unions are unwrapped. */
-export function avro<Value = unknown>(
+export function avro<In = unknown, Out = In>(
   registry: SchemaRegistryClient,
   options: SchemaOptions = {},
-): Serde<Value> {
+): Serde<In, Out> {
   return registrySerde(registry, avroFormat, options);
 }
 
 /** Creates a Protobuf serde. Values have the shape of `@bufbuild/protobuf` messages. */
-export function protobuf<Value = unknown>(
+export function protobuf<In = unknown, Out = In>(
   registry: SchemaRegistryClient,
   options: ProtobufOptions = {},
-): Serde<Value> {
+): Serde<In, Out> {
   const { message, ...rest } = { ...options, ...generatedSchema(options) };
   return registrySerde(registry, protobufFormat(options.message ?? message), rest);
 }
 
 /** Creates a JSON Schema serde for drafts 4 to 2020-12. An integer beyond 2^53 is a bigint. */
-export function jsonSchema<Value = unknown>(
+export function jsonSchema<In = unknown, Out = In>(
   registry: SchemaRegistryClient,
   options: SchemaOptions = {},
-): Serde<Value> {
+): Serde<In, Out> {
   return registrySerde(registry, jsonFormat, options);
 }

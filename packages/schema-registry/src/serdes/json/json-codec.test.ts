@@ -87,6 +87,7 @@ test("the JSON that is written is validated, not the object", () => {
 test("a Zod object is converted, and a converted schema is used as it is", () => {
   const user = z.object({ id: z.int() });
   assertVerdicts(user, [{ id: 1 }, { id: "1" }]);
+  assertVerdicts({ "~standard": user["~standard"] }, [{ id: 1 }, { id: "1" }]);
   assertVerdicts(z.toJSONSchema(user, { io: "input" }), [{ id: 1, extra: 1 }, {}]);
   assert.throws(() => codecRig(jsonFormat, zod3.object({})), /validation library/);
 });

@@ -6,7 +6,7 @@ import type { Decode, Encoder } from "../codec.ts";
 import type { SerdeFormat } from "../registry-serde.ts";
 import { schemaIdEnd } from "../wire-format.ts";
 import { jsonValidator, type Validate } from "./json-validator.ts";
-import { SchemaBundle } from "./schema-bundle.ts";
+import { SchemaBundle, type BundleOptions } from "./schema-bundle.ts";
 
 /** A deeper value may be circular, which `JSON.stringify` reports. */
 const COPY_DEPTH_MAX = 64;
@@ -57,7 +57,7 @@ function urisOf({ name, text }: { name: string; text: string }): string[] {
   return [documentUri(name), ...(typeof id === "string" ? [documentUri(id, { from: name })] : [])];
 }
 
-function validatorOf(documents: SchemaDocuments, options = { excusesDefaults: false }): Validate {
+function validatorOf(documents: SchemaDocuments, options?: BundleOptions): Validate {
   return jsonValidator(new SchemaBundle(documents, options));
 }
 
@@ -67,7 +67,7 @@ function readerValidator(reader: SchemaDocuments, writer: () => Validate): Valid
   let fallbacks: Validate[] | undefined;
   return (value) => {
     if (validate(value) === undefined) return undefined;
-    fallbacks ??= [validatorOf(reader, { excusesDefaults: true }), writer()];
+    fallbacks ??= [validatorOf(reader, { defaulted: "optional" }), writer()];
     return fallbacks.map((each) => each(value)).find((problem) => problem !== undefined);
   };
 }

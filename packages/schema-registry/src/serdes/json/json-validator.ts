@@ -19,14 +19,14 @@ const options: Options = {
   code: { regExp: Object.assign(lenientRegExp, { code: "lenientRegExp" }) },
 };
 
-/** Compiles a bundled schema with Ajv. */
-export function jsonValidator({ schema }: SchemaBundle): Validate {
+/** Compiles a bundled schema with Ajv. With `useDefaults`, validation fills in defaults. */
+export function jsonValidator({ schema }: SchemaBundle, { useDefaults = false } = {}): Validate {
   // Telling own properties from inherited ones is slow, and matters only for names like `valueOf`.
   const text = JSON.stringify(schema);
   const ownProperties = Object.getOwnPropertyNames(Object.prototype).some((name) =>
     text.includes(`"${name}"`),
   );
-  const validate = new Ajv2020({ ...options, ownProperties })
+  const validate = new Ajv2020({ ...options, ownProperties, useDefaults })
     .removeKeyword("multipleOf")
     .addKeyword({
       keyword: "multipleOf",

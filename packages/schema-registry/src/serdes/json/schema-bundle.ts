@@ -1,7 +1,8 @@
 /**
  * Translates parsed documents of any drafts to one schema of draft 2020-12. The result has only
- * validation keywords, and every reference has the form `#/$defs/N`. The validator therefore
- * resolves no URI and selects no draft, and cannot disagree with the registry about either.
+ * validation keywords, `default` and `description`, and every reference has the form `#/$defs/N`.
+ * The validator therefore resolves no URI and selects no draft, and cannot disagree with the
+ * registry about either.
  */
 import { printJson, type Json, type JsonObject } from "../../formats/exact-json.ts";
 import { constraintKeywords, keywords } from "../../formats/json-schema/keywords.ts";
@@ -27,19 +28,25 @@ interface Scope {
   readonly indexes: Map<Json, number>;
 }
 
+export interface BundleOptions {
+  /** Overrides `required` for the properties that have a default. */
+  readonly defaulted?: "optional" | "required";
+}
+
 /** A self-contained schema. */
 export class SchemaBundle {
   readonly schema: object;
+  /** The original schema of each definition. */
+  readonly targets: readonly Json[];
   readonly #documents: SchemaDocuments;
-  readonly #excusesDefaults: boolean;
+  readonly #defaulted: BundleOptions["defaulted"];
   readonly #anchorsByResource = new Map<Json, Map<Json, JsonObject>>();
   readonly #definitions: [Json, Scope][] = [];
   #scopeCount = 0;
 
-  /** With `excusesDefaults`, a required property that has a default may be missing. */
-  constructor(documents: SchemaDocuments, { excusesDefaults = false } = {}) {
+  constructor(documents: SchemaDocuments, { defaulted }: BundleOptions = {}) {
     this.#documents = documents;
-    this.#excusesDefaults = excusesDefaults;
+    this.#defaulted = defaulted;
     for (const [schema, { resource }] of documents.places) {
       const anchor = anchorOf(schema);
       if (anchor)
@@ -54,6 +61,7 @@ export class SchemaBundle {
     for (const [index, [schema, scope]] of this.#definitions.entries())
       $defs[index] = this.#translate(schema, scope);
     this.schema = { ...root, $defs };
+    this.targets = this.#definitions.map(([target]) => target);
   }
 
   #refer(target: Json, scope: Scope): Plain {
@@ -66,7 +74,7 @@ export class SchemaBundle {
     if (!(schema instanceof Map)) return plain(schema);
     const { draft, resource } = this.#documents.places.get(schema)!;
     const scope = this.#enter(resource, outer);
-    const result: Plain = {};
+    const result = annotationsOf(schema);
     for (const [keyword, value] of schema)
       if (applies(keyword, draft)) result[keyword] = this.#keyword(keyword, value, scope);
     const target = this.#targetOf(schema, scope, draft);
@@ -74,8 +82,12 @@ export class SchemaBundle {
     // OpenAPI's keyword.
     if (schema.get("nullable") === true && "type" in result)
       result["type"] = [result["type"], "null"].flat();
-    if (this.#excusesDefaults && Array.isArray(result["required"]))
+    if (this.#defaulted === "optional" && Array.isArray(result["required"]))
       result["required"] = result["required"].filter((name: string) => !hasDefault(schema, name));
+    if (this.#defaulted === "required") {
+      const names = Object.keys(result["properties"] ?? {});
+      addConstraint(result, { required: names.filter((name) => hasDefault(schema, name)) });
+    }
     return upgrade(result);
   }
 
@@ -108,6 +120,14 @@ export class SchemaBundle {
       throw new RangeError(`its dynamic anchors form more than ${SCOPES_MAX} scopes`);
     return { anchors: new Map([...own, ...outer.anchors]), indexes: new Map() };
   }
+}
+
+function annotationsOf(schema: JsonObject): Plain {
+  const [fallback, description] = [schema.get("default"), schema.get("description")];
+  return {
+    ...(fallback !== undefined && { default: plain(fallback) }),
+    ...(typeof description === "string" && { description }),
+  };
 }
 
 function applies(keyword: string, draft: number): boolean {

@@ -1,4 +1,6 @@
+import type { StandardSchema } from "@naru/client";
 import type { SchemaType } from "../../client/schema-source.ts";
+import { fieldName } from "../codec.ts";
 import type { SchemaInput } from "../serde-options.ts";
 
 /** The part of Standard JSON Schema (standardschema.dev) that converts a validator. */
@@ -18,9 +20,26 @@ export function withoutValidator(input: SchemaInput, type: SchemaType): SchemaIn
 
 function isValidator(input: object): boolean {
   if (!("~standard" in input)) return "_def" in input && "safeParse" in input;
-  // The result of `z.toJSONSchema` also has `~standard`, but is plain data.
+  // The result of `z.toJSONSchema` also has `~standard`, but is plain data. Valibot's
+  // `toStandardJsonSchema` returns an object with no other property.
   return (
     "def" in input ||
+    Object.keys(input).join() === "~standard" ||
     [input, ...Object.values(input)].some((member) => typeof member === "function")
   );
+}
+
+/** Returns a validator's output for a value. Throws an error that names the first invalid field. */
+export function parseWith(validator: StandardSchema, value: unknown): unknown {
+  const result = validator["~standard"].validate(value);
+  if ("then" in result) {
+    result.catch(() => {});
+    throw new TypeError("the schema validates asynchronously. Remove its asynchronous checks");
+  }
+  if (result.issues === undefined) return result.value;
+  const { message, path = [] } = result.issues[0]!;
+  const steps = Array.from(path as (PropertyKey | { key: PropertyKey })[], (step) =>
+    String(typeof step === "object" ? step.key : step),
+  );
+  throw new TypeError(`${fieldName(steps)} is invalid. ${message}`);
 }

@@ -46,6 +46,11 @@ export class ProtoFile {
     visit(file.messageType, file.package === "" ? "" : `${file.package}.`, []);
   }
 
+  /** The message types that the schema itself declares. */
+  get types(): DescMessage[] {
+    return Array.from(this.#messages.values(), ({ type }) => type);
+  }
+
   /** Returns the message with this name, or without a name the first. */
   named(name: string | undefined): IndexedMessage {
     const all = [...this.#messages.values()];

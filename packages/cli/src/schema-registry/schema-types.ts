@@ -1,0 +1,91 @@
+import { dirname, parse, relative, resolve, sep } from "node:path";
+import { messageOf } from "@naru/runtime";
+import {
+  loadTypePrinter,
+  lookupsOf,
+  type SchemaSource,
+  type SchemaType,
+} from "@naru/schema-registry/tools";
+import { printText, type Io } from "../io.ts";
+import type { Services } from "../services.ts";
+import { connect, schemaTypeOf } from "./schema-commands.ts";
+import type { TypesOptions } from "./schema-options.ts";
+
+interface NamedSchema {
+  readonly name: string;
+  readonly source: SchemaSource;
+}
+
+/** Runs `schema types`. */
+export async function printSchemaTypes(
+  options: TypesOptions,
+  services: Services,
+  io: Io,
+): Promise<number> {
+  const isFile = (word: string): boolean =>
+    !options.subjects && schemaTypeOf(word, options) !== undefined;
+  if (options.subjects && options.type !== undefined)
+    throw new Error("--type applies only to files. Remove --type or --subjects.");
+  const words = [...new Set(options.schemas)];
+  const schemas = [
+    ...(await readFiles(words.filter(isFile), options, services)),
+    ...(await fetchSubjects(
+      words.filter((word) => !isFile(word)),
+      options,
+      services,
+    )),
+  ];
+  printText(io, (await loadTypePrinter()).printTypes(schemas));
+  return 0;
+}
+
+async function readFiles(
+  paths: readonly string[],
+  options: TypesOptions,
+  { readText }: Services,
+): Promise<NamedSchema[]> {
+  const { linkSchema } = await loadTypePrinter();
+  const files: { path: string; type: SchemaType; schema: string }[] = [];
+  for (const path of paths)
+    files.push({ path, type: schemaTypeOf(path, options)!, schema: await readText(path) });
+  return files.map(({ path, type, schema }) => {
+    const candidates = files
+      .filter((other) => other.type === type && other.path !== path)
+      .flatMap((other) =>
+        referenceNames(other, path).map((name) => ({ name, schema: other.schema })),
+      );
+    try {
+      return { name: parse(path).name, source: linkSchema(type, schema, candidates) };
+    } catch (cause) {
+      throw new Error(`${path}: ${messageOf(cause)}`, { cause });
+    }
+  });
+}
+
+/** A `$ref` is relative to its file. An import is relative to any parent directory. */
+function referenceNames(
+  { path, type }: { path: string; type: SchemaType },
+  from: string,
+): string[] {
+  if (type !== "PROTOBUF") return [relative(dirname(from), path).replaceAll(sep, "/")];
+  const steps = resolve(path).split(sep);
+  return steps.map((_, index) => steps.slice(index).join("/"));
+}
+
+async function fetchSubjects(
+  words: readonly string[],
+  options: TypesOptions,
+  services: Services,
+): Promise<NamedSchema[]> {
+  const client = await connect(options, services);
+  const schemas: NamedSchema[] = [];
+  for (const word of words) {
+    const [, subject = word, version] = /^(.+):(\d+)$/.exec(word) ?? [];
+    const found = await client.getVersion(
+      subject,
+      version === undefined ? "latest" : Number(version),
+    );
+    schemas.push({ name: subject, source: await lookupsOf(client).sourceOf(found, subject) });
+  }
+  return schemas;
+}
