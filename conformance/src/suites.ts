@@ -1,3 +1,4 @@
+import { postgresOutbox } from "./applications/outbox/outbox.suite.ts";
 import { emailSend } from "./applications/examples/email-send.suite.ts";
 import { flights } from "./applications/examples/flights.suite.ts";
 import { losingABroker } from "./applications/examples/losing-a-broker.suite.ts";
@@ -186,6 +187,7 @@ export const suites: readonly Suite[] = [
   losingABroker,
   ordersAndPayments,
   emailSend,
+  postgresOutbox,
   streamsTopologies,
   streamsTakeOver,
   streamsKills,

@@ -1,0 +1,44 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { freePort } from "@naru/harness/ports";
+import type { Need } from "@naru/harness/prerequisites";
+import { hasCommand, output, RunningProcess } from "@naru/harness/processes";
+import { newFolder, removeFolder } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
+
+/** Debian installs the server's programs outside the PATH. */
+const directory = fs.globSync("/usr/lib/postgresql/*/bin/initdb")[0]?.replace(/initdb$/, "") ?? "";
+const isRoot = process.getuid?.() === 0;
+
+/** Requires PostgreSQL's server programs. */
+export const postgres: Need = {
+  missing: async () =>
+    directory !== "" || (await hasCommand("initdb")) ? undefined : "there is no PostgreSQL",
+};
+
+/** Starts a temporary PostgreSQL server on a free loopback port. */
+export async function startPostgres(): Promise<{ url: string } & AsyncDisposable> {
+  const [cwd, port] = [newFolder("postgres"), await freePort()];
+  if (isRoot) await output("chown", ["postgres", cwd]);
+  await output(...commandOf("initdb", "-D . -U postgres --auth trust --no-sync"), { cwd });
+  const settings = `-D . -h 127.0.0.1 -p ${port} -c unix_socket_directories= -c fsync=off`;
+  const server = new RunningProcess(...commandOf("postgres", settings), { cwd });
+  await until("PostgreSQL", 60_000, () =>
+    output(...commandOf("pg_isready", `-h 127.0.0.1 -p ${port}`), { cwd }),
+  );
+  return {
+    url: `postgres://postgres@127.0.0.1:${port}/postgres`,
+    async [Symbol.asyncDispose]() {
+      server.signal("SIGINT");
+      await server.exited;
+      removeFolder(cwd);
+    },
+  };
+}
+
+/** PostgreSQL does not run as root. */
+function commandOf(name: string, line: string): [string, string[]] {
+  const [program, words] = [path.join(directory, name), line.split(" ")];
+  const asPostgres = ["--reuid=postgres", "--regid=postgres", "--clear-groups"];
+  return isRoot ? ["setpriv", [...asPostgres, program, ...words]] : [program, words];
+}
