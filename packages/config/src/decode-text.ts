@@ -1,3 +1,5 @@
+import { TextDecoder } from "@naru/runtime";
+
 /** The byte order marks that editors and Windows PowerShell write at the start of a file. */
 const byteOrderMarks = [
   { encoding: "utf-8", bytes: [0xef, 0xbb, 0xbf] },

@@ -155,7 +155,7 @@ export class Writer {
 
   /** Records may come in pieces, as a log reads them: nobody has to join them first. */
   records(value: RecordsDraft, flexible: boolean): void {
-    if (value instanceof Uint8Array) {
+    if (ArrayBuffer.isView(value)) {
       this.bytes(value, flexible);
       return;
     }

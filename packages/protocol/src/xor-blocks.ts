@@ -1,3 +1,5 @@
+import { TextEncoder } from "@naru/runtime";
+
 /**
  * The one loop of `crc32c-folding.ts` that JavaScript cannot do fast, as a WebAssembly module:
  *

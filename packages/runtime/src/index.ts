@@ -57,3 +57,4 @@ export type { TlsServer, TlsServerOptions } from "./tls-server.ts";
 export { waitAtMost } from "./wait-at-most.ts";
 export { jobUrl } from "./workers.ts";
 export type { Job, Workers } from "./workers.ts";
+export { TextDecoder, TextEncoder } from "./node/text-coding.ts";

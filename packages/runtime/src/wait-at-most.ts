@@ -6,7 +6,7 @@ import { deferred } from "./deferred.ts";
  * time. The work is not cancelled, and the timer does not keep the process alive.
  */
 export async function waitAtMost(
-  clock: Clock,
+  clock: Pick<Clock, "schedule">,
   timeoutMs: number,
   work: Promise<unknown>,
 ): Promise<void> {

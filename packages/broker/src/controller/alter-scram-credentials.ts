@@ -12,7 +12,7 @@ import type {
   AlterUserScramCredentialsRequestScramCredentialUpsertionDraft as Upsertion,
   AlterUserScramCredentialsResponse,
 } from "@naru/protocol/messages/alter-user-scram-credentials";
-import type { Crypto } from "@naru/runtime";
+import { TextEncoder, type Crypto } from "@naru/runtime";
 import { draftRecord, type MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { scramDigests } from "../metadata/scram-credentials-image.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";

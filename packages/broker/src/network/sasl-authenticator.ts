@@ -11,7 +11,7 @@
  *   `access` is `noAccess` until the first authentication, and the principal never changes after it
  */
 import { apiByKey, apis, type ApiError, type ErrorName } from "@naru/protocol";
-import { messageOf, type Clock, type Connection, type Timer } from "@naru/runtime";
+import { messageOf, TextDecoder, type Clock, type Connection, type Timer } from "@naru/runtime";
 import { noAccess } from "../security/access.ts";
 import { ANONYMOUS, type Guard } from "../security/guard.ts";
 import {

@@ -1,3 +1,5 @@
+import { TextDecoder } from "@naru/runtime";
+
 /**
  * The name of a certificate as Java's X500Principal prints it (RFC 2253), read from its DER:
  *

@@ -1,4 +1,5 @@
 import { ProtocolError } from "@naru/protocol";
+import { TextDecoder, TextEncoder } from "@naru/runtime";
 
 /** Sends one SASL message and resolves to the server's reply. Rejects if authentication fails. */
 export type Exchange = (message: Uint8Array) => Promise<Uint8Array>;

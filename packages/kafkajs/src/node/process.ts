@@ -30,8 +30,10 @@ export function printEntry({ namespace, label, log }: LogEntry): void {
 /** The machine's clock and network, with the sockets of `socketFactory` if there is one. */
 export function runtimeOf({ runtime, socketFactory, ssl }: KafkaConfig): Runtime {
   if (runtime !== undefined) return runtime as Runtime;
-  if (!socketFactory) return nodeRuntime();
+  // As in KafkaJS, the timestamps of records, events and logs follow a test's fake clock.
+  if (!socketFactory) return nodeRuntime({ usesGlobalDate: true });
   return nodeRuntime({
+    usesGlobalDate: true,
     socketFactory: ({ host, port }, onConnect) =>
       socketFactory({ host, port, ssl: (ssl ?? null) as ISocketFactoryArgs["ssl"], onConnect }),
   });

@@ -200,7 +200,7 @@ export class ShareDeliveries {
     this.#release(job, error);
     if (job.isRunning) job.delivery.endTry(error);
     // The other locks of the session are dropped first.
-    queueMicrotask(() => this.advance());
+    void Promise.resolve().then(() => this.advance());
   }
 
   #release(job: Job, reason: Error): void {

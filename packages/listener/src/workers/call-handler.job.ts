@@ -78,7 +78,9 @@ export async function loadHandler(moduleUrl: string): Promise<void> {
 }
 
 async function defaultExportOf(moduleUrl: string): Promise<AnyFunction> {
-  const { default: found } = (await import(moduleUrl)) as { default?: unknown };
+  const { default: found } = (await import(/* webpackIgnore: true */ moduleUrl)) as {
+    default?: unknown;
+  };
   // What TypeScript compiles to CommonJS has its default export one level further down.
   const handler = typeof found === "function" ? found : (found as { default?: unknown })?.default;
   if (typeof handler === "function") return handler as AnyFunction;

@@ -1,5 +1,5 @@
 import { murmur2 } from "@naru/protocol";
-import { escapeControls } from "@naru/runtime";
+import { escapeControls, TextEncoder } from "@naru/runtime";
 import type { GroupSummary } from "../findings.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import { countText, durationText, english, waitingText } from "../words.ts";

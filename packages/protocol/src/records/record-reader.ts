@@ -1,3 +1,4 @@
+import { TextDecoder } from "@naru/runtime";
 import { decompress, DECOMPRESSION_BUDGET_BYTES } from "../compression/compression.ts";
 import { ProtocolError } from "../error-classes.ts";
 import type { RecordBatch } from "./record-batch.ts";

@@ -5,6 +5,7 @@ export interface DiagnosticsChannel<Message> {
   readonly hasSubscribers: boolean;
   publish(message: Message): void;
   subscribe(heard: (message: Message) => void): void;
+  unsubscribe(heard: (message: Message) => void): void;
 }
 
 /** The channel of this name in `node:diagnostics_channel`, one for the process. */

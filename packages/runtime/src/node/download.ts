@@ -14,7 +14,8 @@ export interface DownloadOptions {
 export async function download(url: string, options: DownloadOptions): Promise<string> {
   const late = new AbortController();
   const reason = new Error(`not read within the timeout of ${options.timeoutMs} ms`);
-  const timer = setTimeout(() => late.abort(reason), options.timeoutMs).unref();
+  const timer = setTimeout(() => late.abort(reason), options.timeoutMs);
+  timer.unref();
   try {
     return await read(url, options, late.signal);
   } finally {

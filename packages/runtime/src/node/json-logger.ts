@@ -1,6 +1,6 @@
 import { escapeControls, type Logger, type LogLevel } from "../logger.ts";
 import { severity } from "./node-logger.ts";
-import { RealDate } from "./real-time.ts";
+import { dateAt, realNowMs } from "./real-time.ts";
 
 /** The settings that a JSON logger shares with the loggers of its components. */
 export interface JsonLogOptions {
@@ -14,7 +14,7 @@ export interface JsonLogOptions {
 export function jsonLogger(options: JsonLogOptions, component: string): Logger {
   const at = (level: LogLevel) => (message: string) => {
     if (severity[level] > severity[options.level]) return;
-    const time = new RealDate().toISOString();
+    const time = dateAt(realNowMs()).toISOString();
     const entry = { time, level, nodeId: options.nodeId(), component, message };
     options.write(`${escapeControls(JSON.stringify(entry))}\n`);
   };

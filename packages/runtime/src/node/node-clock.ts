@@ -1,5 +1,6 @@
 import type { Clock, Timer } from "../clock.ts";
 import { EndOfTurn } from "../end-of-turn.ts";
+import type { Timeout } from "./fallback-timers.ts";
 import { clearTimeout, realMonotonicMs, realNowMs, setImmediate, setTimeout } from "./real-time.ts";
 
 /** The longest delay that Node's own timers keep; they fire at once for a longer one. */
@@ -9,11 +10,16 @@ const NODE_DELAY_MS_MAX = 2 ** 31 - 1;
 export class NodeClock implements Clock {
   readonly #endOfTurn = new EndOfTurn();
   /** Keeps the process alive while somebody waits. */
-  #keeper: NodeJS.Timeout | undefined;
+  #keeper: Timeout | undefined;
   #keptCount = 0;
+  readonly #nowMs: () => number;
+
+  constructor(nowMs = realNowMs) {
+    this.#nowMs = nowMs;
+  }
 
   nowMs(): number {
-    return realNowMs();
+    return this.#nowMs();
   }
 
   monotonicMs(): number {
@@ -83,7 +89,7 @@ class NodeTimer implements Timer {
   readonly #dueMs: number;
   readonly #callback: () => void;
   readonly #keepsAlive: boolean;
-  #timeout: NodeJS.Timeout | undefined;
+  #timeout: Timeout | undefined;
 
   constructor(callback: () => void, options: { delayMs: number; keepsAlive: boolean }) {
     this.#dueMs = realMonotonicMs() + options.delayMs;

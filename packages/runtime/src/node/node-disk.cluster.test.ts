@@ -214,15 +214,17 @@ test("on Windows a rename is retried while another program has the file open, up
 });
 
 test("a file system that cannot sync a directory is tolerated, and an I/O error is not", async (t) => {
-  const failWith = (code: string) =>
-    t.mock.method(fs.promises, "open", async () => ({
-      sync: () => Promise.reject(osError(code)),
-      close: async () => {},
-    }));
-  failWith("EINVAL");
+  let code = "EINVAL";
+  const fsync = t.mock.method(mutableFs, "fsync", (_: number, done: (error: Error) => void) =>
+    done(osError(code)),
+  );
+  syncBuiltinESMExports();
+  t.after(() => {
+    fsync.mock.restore();
+    syncBuiltinESMExports();
+  });
   await disk.syncFolder(folder);
-  t.mock.restoreAll();
-  failWith("EIO");
+  code = "EIO";
   await assert.rejects(disk.syncFolder(folder), { code: "EIO" });
 });
 

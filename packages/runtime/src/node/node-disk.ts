@@ -1,5 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { promisify } from "node:util";
 
 import { DiskError } from "../disk.ts";
 import type { Disk, DiskEntry, DiskFile, DiskLock, DiskSpace, OpenOptions } from "../disk.ts";
@@ -94,11 +95,12 @@ export class NodeDisk implements Disk {
     // Windows has no sync of a folder; NTFS keeps the order of changes to names in its journal.
     if (process.platform === "win32") return;
     try {
-      const handle = await fs.promises.open(folder, "r");
+      // Yarn Plug'n'Play replaces the handles of `fs.promises` with ones that cannot sync.
+      const descriptor = await promisify(fs.open)(folder, "r");
       try {
-        await handle.sync();
+        await promisify(fs.fsync)(descriptor);
       } finally {
-        await handle.close();
+        fs.closeSync(descriptor);
       }
     } catch (error) {
       // Some file systems, such as SMB shares and a few container mounts, cannot sync a directory.

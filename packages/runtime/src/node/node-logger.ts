@@ -1,5 +1,5 @@
 import { escapeControls, type Logger, type LogLevel } from "../logger.ts";
-import { RealDate } from "./real-time.ts";
+import { dateAt, realNowMs } from "./real-time.ts";
 
 /** A lower number is more severe. */
 export const severity = { error: 0, warn: 1, info: 2, debug: 3 } as const satisfies Record<
@@ -15,7 +15,7 @@ export function nodeLogger(level: LogLevel, write: (line: string) => void): Logg
       if (severity[lineLevel] > severity[logger.level]) return;
       // A line break in a message (a client chooses names) must not look like a line of ours.
       const line = escapeControls(message.replaceAll(/[\r\n\t]+/g, " "));
-      write(`[${new RealDate().toISOString()}] ${word} ${line}\n`);
+      write(`[${dateAt(realNowMs()).toISOString()}] ${word} ${line}\n`);
     };
   };
   const logger = {

@@ -6,6 +6,7 @@ import { NodeNetwork } from "./node-network.ts";
 import { NodeRandom } from "./node-random.ts";
 import { NodeWorkers } from "./node-workers.ts";
 import type { SocketFactory } from "./open-socket.ts";
+import { globalNowMs, realNowMs } from "./real-time.ts";
 
 export interface NodeRuntimeOptions {
   /** Threads for work off the event loop; they start when there is work. */
@@ -14,12 +15,14 @@ export interface NodeRuntimeOptions {
   readonly receiveBy?: "onread" | "data";
   /** Makes the sockets of outgoing connections, their TLS included. */
   readonly socketFactory?: SocketFactory | undefined;
+  /** Reads the wall time from the global `Date` even if a test fakes it. Timers stay real. */
+  readonly usesGlobalDate?: boolean;
 }
 
 /** The real outside world. */
 export function nodeRuntime(options: NodeRuntimeOptions = {}): BuiltInRuntime {
   return {
-    clock: new NodeClock(),
+    clock: new NodeClock(options.usesGlobalDate ? globalNowMs : realNowMs),
     crypto: nodeCrypto,
     disk: new NodeDisk(),
     network: new NodeNetwork({

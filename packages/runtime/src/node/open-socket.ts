@@ -22,7 +22,8 @@ export function openSocketBy(factory: SocketFactory, address: ConnectAddress): O
   const readyEvent = "naru:ready";
   let socket: net.Socket | undefined = undefined;
   // The factory may call back before it has returned.
-  socket = factory(address, () => queueMicrotask(() => socket?.emit(readyEvent)));
+  // Jest's fake timers replace `queueMicrotask`.
+  socket = factory(address, () => void Promise.resolve().then(() => socket?.emit(readyEvent)));
   socket.once("timeout", () =>
     socket.destroy(Object.assign(new Error("the socket timed out"), { code: "ETIMEDOUT" })),
   );

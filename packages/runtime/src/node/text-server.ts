@@ -86,7 +86,7 @@ async function send(
     text += chunk;
     if (realMonotonicMs() < sliceEndMs) continue;
     if (!response.write(text)) await drained(response);
-    await new Promise((resolve) => setImmediate(resolve));
+    await new Promise<void>((resolve) => setImmediate(resolve));
     if (response.destroyed) return;
     text = "";
     sliceEndMs = realMonotonicMs() + SLICE_MS;

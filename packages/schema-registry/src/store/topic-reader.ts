@@ -5,7 +5,7 @@ import {
   type FetchedBatches,
 } from "@naru/client/tools";
 import { ProtocolError, readRecords, type RecordBatch } from "@naru/protocol";
-import { messageOf } from "@naru/runtime";
+import { messageOf, TextDecoder } from "@naru/runtime";
 import { RegistryState } from "./registry-state.ts";
 
 const FETCH_BYTES = 4 * 1024 * 1024;

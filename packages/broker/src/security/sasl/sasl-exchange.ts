@@ -1,3 +1,5 @@
+import { TextEncoder } from "@naru/runtime";
+
 /** Whom a login has proven the client to be. */
 export interface Identity {
   readonly user: string;

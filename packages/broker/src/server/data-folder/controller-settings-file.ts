@@ -6,7 +6,7 @@
  *   naru-inherited-settings.json    the defaults of a restored controller at every start
  */
 import { decodeText } from "@naru/config";
-import { messageOf, type Disk } from "@naru/runtime";
+import { messageOf, TextDecoder, type Disk } from "@naru/runtime";
 import { controllerSettingsOf, type ControllerSettings } from "../../config/controller-settings.ts";
 import { readIfThere } from "../../log/checkpoint-file.ts";
 import { DataFolderError } from "./data-folder-error.ts";

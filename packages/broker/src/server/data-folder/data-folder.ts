@@ -1,4 +1,4 @@
-import { isDiskError, type DiskLock, type Logger, type Runtime } from "@naru/runtime";
+import { isDiskError, TextDecoder, type DiskLock, type Logger, type Runtime } from "@naru/runtime";
 import { randomUuid } from "@naru/protocol";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { CLEAN_SHUTDOWN, formatCleanShutdown, parseCleanShutdown } from "./clean-shutdown.ts";

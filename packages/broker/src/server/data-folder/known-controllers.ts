@@ -3,7 +3,7 @@
  * The next start asks them, too, when the configured ones are gone. The file also marks the folder
  * as that of a broker, which must never begin a cluster. Apache Kafka ignores it.
  */
-import { isDiskError, type Disk } from "@naru/runtime";
+import { isDiskError, TextDecoder, type Disk } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
 import { BOOTSTRAP_CHECKPOINT } from "./format-folder.ts";

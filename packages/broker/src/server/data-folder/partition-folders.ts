@@ -1,5 +1,5 @@
 import { isUuid } from "@naru/protocol";
-import type { Disk } from "@naru/runtime";
+import { TextDecoder, type Disk } from "@naru/runtime";
 import type { TopicsImage } from "../../metadata/topics-image.ts";
 import { DataFolderError } from "./data-folder-error.ts";
 

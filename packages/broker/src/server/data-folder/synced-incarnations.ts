@@ -18,7 +18,7 @@
  *
  * Apache Kafka ignores the file.
  */
-import type { Disk } from "@naru/runtime";
+import { TextDecoder, type Disk } from "@naru/runtime";
 import type { BrokerImage } from "../../metadata/brokers-image.ts";
 import type { DataFolder } from "./data-folder.ts";
 

@@ -1,5 +1,5 @@
 /** What `naru quorum start` does to the folder of a controller that is not running. */
-import { silentLogger, type Runtime } from "@naru/runtime";
+import { silentLogger, TextDecoder, type Runtime } from "@naru/runtime";
 import type { ControllerSettings } from "../../config/controller-settings.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { emptyImage, type MetadataImage } from "../../metadata/metadata-image.ts";

@@ -10,7 +10,7 @@
  * Without it the epoch of the newest batch counts.
  */
 import { ZERO_UUID } from "@naru/protocol";
-import type { Disk } from "@naru/runtime";
+import { TextDecoder, type Disk } from "@naru/runtime";
 
 export const QUORUM_STATE = "quorum-state";
 

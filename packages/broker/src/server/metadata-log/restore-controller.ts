@@ -1,4 +1,4 @@
-import type { Disk, Logger } from "@naru/runtime";
+import { TextDecoder, type Disk, type Logger } from "@naru/runtime";
 import { checkReplacement, type ControllerReplacement } from "../../config/controller-settings.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import {

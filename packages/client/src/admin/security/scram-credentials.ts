@@ -8,6 +8,7 @@ import {
   decodeDescribeUserScramCredentialsResponse,
   encodeDescribeUserScramCredentialsRequest,
 } from "@naru/protocol/messages/describe-user-scram-credentials";
+import { TextEncoder } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import { callForOne, valuesOf, type BatchedCall } from "../calls/batched-call.ts";
