@@ -36,3 +36,9 @@ export {
 } from "./config/controller-settings.ts";
 export { configResourceTypes } from "./metadata/configs-image.ts";
 export { StoppedLogs, type Deletion, type TopicSize } from "./server/data-folder/stopped-logs.ts";
+export type {
+  BrokerControls,
+  HookedBrokerOptions,
+  InterceptedRequest,
+  TestHooks,
+} from "./server/test-hooks.ts";

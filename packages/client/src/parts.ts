@@ -46,3 +46,4 @@ export type { AcquisitionLock } from "./share/acquisition-lock.ts";
 export { groupConfigOptions, shareDefaults } from "./share/share-consumer-options.ts";
 export { ShareReader } from "./share/share-reader.ts";
 export { clusterBehind } from "./kafka.ts";
+export { testHooksChannel, type TestHooks } from "./cluster/test-hooks.ts";

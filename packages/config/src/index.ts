@@ -29,3 +29,4 @@ export type { JudgedProperties, ReadProperties } from "./read-properties.ts";
 export { referenceTable, stateLegend } from "./reference-table.ts";
 export type { ReferenceColumn } from "./reference-table.ts";
 export { notServed } from "./supported-values.ts";
+export { unknownOptions } from "./unknown-options.ts";

@@ -55,6 +55,13 @@ export function listOffsetsApi(broker: Broker): Api<ListOffsetsRequest, ListOffs
     decode: decodeListOffsetsRequest,
     handle: (request, context) => respondToAll(broker, request, context),
     encode: encodeListOffsetsResponse,
+    failed: ({ topics }, error) => ({
+      throttleTimeMs: 0,
+      topics: topics.map(({ name, partitions }) => ({
+        name,
+        partitions: partitions.map((asked) => failed(asked, error)),
+      })),
+    }),
   };
 }
 

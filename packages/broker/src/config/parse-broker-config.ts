@@ -3,6 +3,7 @@ import {
   judgeSetting,
   suggestKey,
   type ConfigEntry,
+  type ConfigProblem,
   type SettingFinding,
 } from "@naru/config";
 import { resolveBrokerConfig, type BrokerConfig } from "./broker-config.ts";
@@ -20,7 +21,11 @@ export interface ParsedBrokerConfig {
   readonly layers: BrokerConfigLayers;
   /** Lines for the log: what was set without effect, and what is unknown. */
   readonly notes: readonly string[];
+  /** The keys that Kafka does not define. Each also has a note. */
+  readonly unknownKeys: readonly ConfigProblem[];
 }
+
+type Finding = SettingFinding & { readonly unknown?: ConfigProblem };
 
 /** Reads settings, of which a later one replaces an earlier of the same key. Throws ConfigError. */
 export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBrokerConfig {
@@ -55,7 +60,8 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
     if (name !== undefined && !listeners.protocols.has(name))
       notes.push(`${source}: ${key} is ignored: no listener is named ${name}.`);
   }
-  return { config, listeners, layers, notes: [...notes, ...combinedNotes(config)] };
+  const unknownKeys = findings.flatMap(({ unknown }) => unknown ?? []);
+  return { config, listeners, layers, unknownKeys, notes: [...notes, ...combinedNotes(config)] };
 }
 
 /** node.id and broker.id name the same number, and both are described with it, as in Kafka. */
@@ -79,21 +85,25 @@ function withRoleDefaults(given: ReadonlyMap<string, string>): ReadonlyMap<strin
 }
 
 /** Checks one setting by itself. */
-function judge(entry: ConfigEntry): SettingFinding {
+function judge(entry: ConfigEntry): Finding {
   const definition = brokerConfigTable.get(entry.key);
   const isKnown = definition !== undefined && !definition.dynamicOnly;
   return isKnown ? judgeSetting(entry, definition) : judgeOther(entry);
 }
 
 /** A key that no table has: of one listener, or unknown. */
-function judgeOther(entry: ConfigEntry): SettingFinding {
+function judgeOther(entry: ConfigEntry): Finding {
   const { key, source } = entry;
   const base = listenerConfigBase(key);
   const definition = base === undefined ? undefined : brokerConfigTable.get(base);
   if (definition === undefined) {
     const nearest = suggestKey(key, brokerConfigTable.keys());
     const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
-    return { note: `${source}: ${key} is not a known broker configuration and is ignored.${hint}` };
+    const found = `${key} is not a known broker configuration`;
+    return {
+      note: `${source}: ${found} and is ignored.${hint}`,
+      unknown: { key, source, problem: `${found}.${hint}` },
+    };
   }
   const isServed = isListenerKey(base ?? "") || definition.state === "does-not-apply";
   if (isServed && key === key.toLowerCase()) return judgeSetting(entry, definition);

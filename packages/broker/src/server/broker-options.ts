@@ -1,6 +1,6 @@
-import { ConfigError, type ConfigEntry } from "@naru/config";
+import { ConfigError, unknownOptions, type ConfigEntry } from "@naru/config";
 import type { Logger, Runtime } from "@naru/runtime";
-import { environmentVariable, readWholeFile } from "@naru/runtime/node";
+import { emitWarning, environmentVariable, readWholeFile } from "@naru/runtime/node";
 import { resolveConfigProviders } from "../config/config-providers.ts";
 import { clientAuthOf } from "../config/listener-config.ts";
 import { isLoopbackHost, type Endpoint } from "../config/listeners.ts";
@@ -35,6 +35,40 @@ export interface BrokerOptions {
    * disk.
    */
   readonly runtime?: Runtime;
+}
+
+const optionNames = Object.keys({
+  dataDir: true,
+  memory: true,
+  port: true,
+  host: true,
+  config: true,
+  configEntries: true,
+  security: true,
+  firstUser: true,
+  insecureListen: true,
+  logger: true,
+  runtime: true,
+} satisfies Record<keyof BrokerOptions, true>);
+
+/** Reports unknown options and keys, as process warnings if there is no logger. */
+export function reportUnknownSettings(
+  options: BrokerOptions,
+  { unknownKeys }: ParsedBrokerConfig,
+  { rejectsUnknownKeys = false } = {},
+): void {
+  if (rejectsUnknownKeys && unknownKeys.length > 0) throw new ConfigError(unknownKeys);
+  const { logger } = options;
+  // A logger receives the unknown keys with the other notes.
+  const problems = [
+    ...unknownOptions("startBroker", options, optionNames),
+    ...(logger ? [] : unknownKeys),
+  ];
+  for (const { problem } of problems) {
+    const message = `startBroker ignores a setting: ${problem}`;
+    if (logger) logger.warn(message);
+    else emitWarning(message, "NARU_UNKNOWN_SETTING");
+  }
 }
 
 /** Merges and validates the settings. Throws a ConfigError that lists every problem. */

@@ -17,7 +17,12 @@ import type { NetworkLimits } from "../network/network-limits.ts";
 import { SocketServer } from "../network/socket-server.ts";
 import { advertisedListeners } from "./advertised-listeners.ts";
 import { BrokerLifecycle } from "./broker-lifecycle.ts";
-import { readBrokerOptions, usesMemory, type BrokerOptions } from "./broker-options.ts";
+import {
+  readBrokerOptions,
+  usesMemory,
+  reportUnknownSettings,
+  type BrokerOptions,
+} from "./broker-options.ts";
 import { BrokerServices } from "./broker-services.ts";
 import type { Broker } from "./broker.ts";
 import { closeCoordinators, coordinatorsOf } from "./coordinators.ts";
@@ -41,6 +46,7 @@ import { withSuperuser } from "./security/test-security.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { measureBroker } from "./measure-broker.ts";
 import { openMetricsEndpoint } from "./metrics-endpoint.ts";
+import { intercepted, type HookedBrokerOptions, type TestHooks } from "./test-hooks.ts";
 
 type AdvertisedListeners = Awaited<ReturnType<typeof advertisedListeners>>;
 
@@ -59,6 +65,8 @@ export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
   const isInMemory = usesMemory(options);
   const parsed = readBrokerOptions(isInMemory ? inMemory(options) : options);
   const logger = new RootLogger(options.logger ?? silentLogger);
+  const { testHooks, ...own }: HookedBrokerOptions = asked;
+  reportUnknownSettings(own, parsed, testHooks);
   for (const note of parsed.notes) logger.warn(note);
   const runtime = isInMemory ? withMemoryDisk(given) : given;
   const metricsEndpoint = await openMetricsEndpoint(runtime, logger, parsed);
@@ -71,7 +79,7 @@ export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
       settings,
       metrics,
     });
-    start = new BrokerStart({ runtime, logger, settings, security, metrics });
+    start = new BrokerStart({ runtime, logger, settings, security, metrics, testHooks });
     return await start.run({
       isInMemory,
       metricsEndpoint,
@@ -143,6 +151,7 @@ class BrokerStart {
   readonly #settings: ParsedBrokerConfig;
   readonly #security: NodeSecurity;
   readonly #metrics: NodeMetrics | undefined;
+  readonly #testHooks: TestHooks | undefined;
   readonly #undo: (() => void | Promise<void>)[] = [];
   /** Ends the waits of a start that has failed. */
   readonly #stopWaiting: (() => void)[] = [];
@@ -157,7 +166,9 @@ class BrokerStart {
     settings: ParsedBrokerConfig;
     security: NodeSecurity;
     metrics: NodeMetrics | undefined;
+    testHooks: TestHooks | undefined;
   }) {
+    this.#testHooks = options.testHooks;
     this.#metrics = options.metrics;
     this.#security = options.security;
     this.#runtime = options.runtime;
@@ -419,7 +430,7 @@ class BrokerStart {
       runtime,
       logger,
       listeners: this.#settings.listeners.listeners.map(listenerAddressOf),
-      table: requestTable(apis),
+      table: requestTable(this.#testHooks ? intercepted(apis, services, this.#testHooks) : apis),
       limits: this.#limits(services),
       security: this.#security,
       observer: this.#metrics?.requests,

@@ -27,6 +27,7 @@ import {
 } from "./controllers.ts";
 import { Metadata } from "./metadata.ts";
 import { MetadataUpdates } from "./metadata-updates.ts";
+import { TestHooks, testHooksChannel } from "./test-hooks.ts";
 
 export interface ClusterOptions extends Pick<
   ConnectionOptions,
@@ -91,6 +92,7 @@ export class Cluster {
   readonly coordinators: Coordinators = new Coordinators(this);
   /** Producers and consumers that are still open. They are closed with their `Kafka`. */
   readonly clients = new Set<Closable>();
+  readonly testHooks: TestHooks;
   #bootstrap: readonly BrokerAddress[];
   readonly #rebootstrap: ClusterOptions["rebootstrap"];
   readonly #isOfControllers: boolean;
@@ -103,6 +105,7 @@ export class Cluster {
     this.runtime = runtime;
     this.logger = options.logger ?? silentLogger;
     this.retry = retry;
+    this.testHooks = new TestHooks(runtime.clock);
     this.requestTimeoutMs = options.requestTimeoutMs ?? defaults.requestTimeoutMs;
     this.#bootstrap = parseBootstrapServers(options.bootstrapServers);
     this.#rebootstrap = options.rebootstrap;
@@ -116,6 +119,7 @@ export class Cluster {
       retryBackoffMs: retry.backoffMs,
       ask: (topics, asked) => this.#ask(topics, asked),
     });
+    this.#publishTestHooks();
   }
 
   /** The bootstrap servers as a comma-separated list of `host:port`. */
@@ -239,12 +243,20 @@ export class Cluster {
       if (topics === null || topics.length > 0) throw notForControllers();
       return controllersViewOf(await this.requestAny(controllersCall, controllersRequest));
     }
-    return clusterViewOf(
-      await this.requestAny(metadataCall, {
-        topics: topics === null ? null : topics.map((name) => ({ name })),
-        allowAutoTopicCreation: options.allowAutoTopicCreation ?? false,
-      }),
-    );
+    const hooks = this.testHooks;
+    this.#publishTestHooks();
+    const wasClosed = hooks.isBrokerClosed;
+    const response = await this.requestAny(metadataCall, {
+      topics: topics === null ? null : topics.map((name) => ({ name })),
+      allowAutoTopicCreation: options.allowAutoTopicCreation ?? false,
+    });
+    if (wasClosed) hooks.isBrokerClosed = false;
+    return clusterViewOf(response);
+  }
+
+  #publishTestHooks(): void {
+    if (testHooksChannel.hasSubscribers)
+      testHooksChannel.publish({ addresses: this.#addresses(), hooks: this.testHooks });
   }
 
   /** Known brokers, then those of `bootstrap.servers`; the ones that failed lately come last. */

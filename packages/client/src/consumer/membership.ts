@@ -223,7 +223,8 @@ export class Membership implements PartitionOwner {
     const { timeoutMs } = options;
     if (this.reading.isClosed) return;
     const late = new AbortController();
-    const timer = this.#clock.schedule(timeoutMs, () => late.abort());
+    const { closeClock } = this.#options.cluster.testHooks;
+    const timer = closeClock.schedule(timeoutMs, () => late.abort());
     const isLate = new Promise<void>((resolve) => {
       late.signal.addEventListener("abort", () => resolve(), { once: true });
     });

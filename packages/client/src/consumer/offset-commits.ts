@@ -26,7 +26,9 @@ export class OffsetCommits {
 
   constructor(options: OffsetCommitsOptions) {
     this.#options = options;
-    if (this.#isByItself) this.#arm();
+    if (!this.#isByItself) return;
+    this.#arm();
+    options.cluster.testHooks.committers.add(this.#commitEarly);
   }
 
   /** Commits what is done of these partitions and was not committed yet. */
@@ -119,7 +121,15 @@ export class OffsetCommits {
   stop(): void {
     this.#isStopped = true;
     this.#timer?.cancel();
+    this.#options.cluster.testHooks.committers.delete(this.#commitEarly);
   }
+
+  readonly #commitEarly = (): void => {
+    // There is no timer while an automatic commit is in flight.
+    if (this.#timer === undefined) return;
+    this.#timer.cancel();
+    void this.#commitByItself();
+  };
 
   /** Without a group there is nothing to commit to. */
   get #isByItself(): boolean {
@@ -147,6 +157,7 @@ export class OffsetCommits {
 
   async #commitByItself(): Promise<void> {
     const { cluster, partitions } = this.#options;
+    this.#timer = undefined;
     try {
       await this.commitDone(this.#ofTopics(partitions()));
     } catch (error) {

@@ -190,10 +190,15 @@ export class Producer implements MetadataFollower {
    * fails the rest. Aborts an open transaction. Another call to `close` can shorten the timeout.
    */
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
-    const isDone = new AbortController();
-    void this.#failLate(options.timeoutMs ?? CLOSE_TIMEOUT_MS, isDone.signal);
+    const timeoutMs = options.timeoutMs ?? CLOSE_TIMEOUT_MS;
+    const { closeClock } = this.#cluster.testHooks;
+    const timer = closeClock.schedule(timeoutMs, () => this.#failLate(timeoutMs));
+    const alive = this.#clock.keepAlive();
     this.#closing ??= this.#close();
-    await this.#closing.finally(() => isDone.abort());
+    await this.#closing.finally(() => {
+      timer.cancel();
+      alive.cancel();
+    });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -235,14 +240,11 @@ export class Producer implements MetadataFollower {
     this.#cluster.closeLane(this.#lane);
   }
 
-  async #failLate(timeoutMs: number, isDone: AbortSignal): Promise<void> {
-    try {
-      await this.#clock.after(timeoutMs, isDone);
-    } catch {
-      return;
-    }
+  #failLate(timeoutMs: number): void {
+    const { isBrokerClosed } = this.#cluster.testHooks;
+    const when = isBrokerClosed ? "before the test broker was closed" : `within ${timeoutMs} ms`;
     const error = new ClosedError(
-      `the producer was closed, and this record was not delivered within ${timeoutMs} ms.`,
+      `the producer was closed, and this record was not delivered ${when}.`,
     );
     this.#intake.waiting.fail(error);
     for (const batch of this.#accumulator.incomplete) batch.fail(error);

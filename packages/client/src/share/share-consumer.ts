@@ -182,7 +182,8 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     this.stop();
     if (this.#loopEnded !== undefined) {
-      await waitAtMost(this.#clock, timeoutMs * LOOP_CLOSE_SHARE, this.#loopEnded);
+      const { closeClock } = this.#cluster.testHooks;
+      await waitAtMost(closeClock, timeoutMs * LOOP_CLOSE_SHARE, this.#loopEnded);
     }
     await this.#reader.close(Math.max(0, deadlineMs - this.#clock.monotonicMs()));
     this.#cluster.clients.delete(this);

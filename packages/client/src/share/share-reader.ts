@@ -117,15 +117,16 @@ export class ShareReader {
   /** Ends the share sessions and leaves the group. */
   async close(timeoutMs: number): Promise<void> {
     const { clock } = this.#parts.cluster.runtime;
+    const { closeClock } = this.#parts.cluster.testHooks;
     const fetchers = [...this.#fetchers.values()];
     const deadlineMs = clock.monotonicMs() + timeoutMs;
     const member = this.#member;
     member?.stop();
     // An empty group can be reset or deleted, so the acknowledgements must complete first.
-    await waitAtMost(clock, timeoutMs, Promise.all(fetchers.map((each) => each.close())));
+    await waitAtMost(closeClock, timeoutMs, Promise.all(fetchers.map((each) => each.close())));
     for (const fetcher of fetchers) fetcher.destroy();
     this.leave();
-    await waitAtMost(clock, Math.max(0, deadlineMs - clock.monotonicMs()), this.#left);
+    await waitAtMost(closeClock, Math.max(0, deadlineMs - clock.monotonicMs()), this.#left);
     member?.destroy();
   }
 

@@ -1,6 +1,5 @@
 import type { Admin, AdminConfig } from "../../types/index.js";
 import { ClusterLink, type KafkaContext } from "../cluster/cluster-link.ts";
-import { within } from "../within.ts";
 import { createAcls, deleteAcls, describeAcls } from "./acls.ts";
 import { describeCluster } from "./brokers.ts";
 import { alterConfigs, describeConfigs } from "./configs.ts";
@@ -45,7 +44,7 @@ export function createAdmin(context: KafkaContext, config: AdminConfig): Admin {
       link.events.emit("CONNECT");
     },
     async disconnect() {
-      if (open.size > 0) await within(link.clock, CLOSING_MS, Promise.allSettled(open));
+      if (open.size > 0) await link.drain(CLOSING_MS, Promise.allSettled(open));
       link.close();
       link.events.emit("DISCONNECT");
     },

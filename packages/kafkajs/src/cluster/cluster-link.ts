@@ -1,5 +1,5 @@
 import { Cluster, isRetriable, type OffsetToCommit } from "@naru/client/parts";
-import type { Clock, Runtime } from "@naru/runtime";
+import { waitAtMost, type Clock, type Runtime } from "@naru/runtime";
 import type { KafkaConfig, Logger, ProducerConfig } from "../../types/index.js";
 import { KafkaJSConnectionError, KafkaJSNonRetriableError } from "../errors/error-classes.ts";
 import { translate } from "../errors/translate.ts";
@@ -64,6 +64,14 @@ export class ClusterLink {
       throw translate(error);
     });
     return this.#opening;
+  }
+
+  /** Waits until a step of a disconnect has settled, for at most `timeoutMs`. */
+  async drain(timeoutMs: number, step: Promise<unknown>): Promise<void> {
+    const clock = this.cluster?.testHooks.closeClock ?? this.clock;
+    const alive = this.clock.keepAlive();
+    await waitAtMost(clock, timeoutMs, step).catch(() => {});
+    alive.cancel();
   }
 
   /** Ends the connections. Calls that are under way reject. */

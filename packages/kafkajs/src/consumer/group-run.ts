@@ -116,7 +116,7 @@ export class GroupRun implements PartitionOwner {
     this.#isRunning = false;
 
     this.#reading.close();
-    await this.dispatcher.released();
+    await this.#options.link.drain(Infinity, this.dispatcher.released());
     this.#events.stop();
     await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "the consumer is being stopped" });
     this.commits.end();

@@ -12,7 +12,6 @@ import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { partitionMetadata, refreshTopics, TOPIC_ON_ITS_WAY } from "../cluster/topic-metadata.ts";
 import { KafkaJSNonRetriableError, KafkaJSProtocolError } from "../errors/error-classes.ts";
 import { protocolError, translate } from "../errors/translate.ts";
-import { within } from "../within.ts";
 import type { Partitioner } from "./partitioners.ts";
 import { recordOf } from "./record-of.ts";
 import { SendOutcome } from "./send-outcome.ts";
@@ -81,13 +80,12 @@ export class MessageSender {
 
   /** Lets open sends end, and rejects those that cannot. */
   async close(): Promise<void> {
-    const { clock } = this.#link;
-    await within(clock, CLOSING_RETRIES_MS, this.flush());
+    await this.#link.drain(CLOSING_RETRIES_MS, this.flush());
     this.#closedBy = new KafkaJSNonRetriableError(
       "The producer was disconnected before the messages were acknowledged",
     );
-    await within(clock, CLOSING_RESPONSE_MS, this.producer.giveUp(this.#closedBy));
-    await within(clock, CLOSING_RETRIES_MS, this.producer.close(this.#closedBy));
+    await this.#link.drain(CLOSING_RESPONSE_MS, this.producer.giveUp(this.#closedBy));
+    await this.#link.drain(CLOSING_RETRIES_MS, this.producer.close(this.#closedBy));
   }
 
   readonly #isReady = (each: TopicMessages): boolean =>

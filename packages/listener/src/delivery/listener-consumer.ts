@@ -5,6 +5,7 @@ import type {
   PartitionError,
   TopicPartition,
 } from "@naru/client";
+import { clusterBehind } from "@naru/client/parts";
 import { deferred, exponentialBackoffMs, toError, type Clock, type Logger } from "@naru/runtime";
 import { PartitionWorkers, nameOf } from "./partition-workers.ts";
 import { Delivery, type RawRecord } from "./delivery.ts";
@@ -54,6 +55,7 @@ export class ListenerConsumer {
   constructor(options: ContainerOptions, isPaused: (place: TopicPartition) => boolean) {
     const { kafka, concurrency, process, commitIntervalMs } = options;
     const { clock } = kafka.runtime;
+    const { testHooks } = clusterBehind(kafka);
     this.#options = options;
     this.#logger = kafka.logger;
     this.#clock = clock;
@@ -80,6 +82,7 @@ export class ListenerConsumer {
       ...options,
       maxBufferedBytes: options.maxBufferedBytes / 2,
       clock,
+      closeClock: testHooks.closeClock,
       logger: this.#logger,
       consumer: this.#consumer,
       queue: this.#queue,
@@ -92,6 +95,7 @@ export class ListenerConsumer {
         clock,
         logger: this.#logger,
         commitIntervalMs,
+        testHooks,
         consumer: this.#consumer,
         transactions: options.transactions,
         works: () => this.#works.all,

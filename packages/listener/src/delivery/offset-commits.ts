@@ -1,4 +1,5 @@
 import type { Consumer, GroupMetadata, OffsetToCommit, TopicPartition } from "@naru/client";
+import type { TestHooks } from "@naru/client/parts";
 import { groupBy, toError, type Clock, type Logger, type Timer } from "@naru/runtime";
 import type { PartitionWorker, Progress } from "./partition-worker.ts";
 
@@ -6,6 +7,7 @@ export interface OffsetCommitsOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly commitIntervalMs: number;
+  readonly testHooks: TestHooks;
   readonly consumer: Pick<Consumer, "commit" | "position" | "groupMetadata">;
   /** Where they are, all that is done is committed by them, but for what no record brings. */
   readonly transactions: OffsetTransactions | undefined;
@@ -41,7 +43,12 @@ export class OffsetCommits {
   constructor(options: OffsetCommitsOptions) {
     this.#options = options;
     this.#lookAfter(IDLE_LOOK_MS);
+    options.testHooks.committers.add(this.#commitEarly);
   }
+
+  readonly #commitEarly = (): void => {
+    if (this.#isSoon) this.#lookAfter(0);
+  };
 
   /** Something was done: it is committed within `commitIntervalMs`. */
   soon(): void {
@@ -82,6 +89,7 @@ export class OffsetCommits {
 
   stop(): void {
     this.#isStopped = true;
+    this.#options.testHooks.committers.delete(this.#commitEarly);
     this.#timer?.cancel();
   }
 

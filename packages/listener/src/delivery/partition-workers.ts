@@ -8,6 +8,7 @@ import type { WorkQueue } from "./work-queue.ts";
 
 export interface PartitionWorkersOptions {
   readonly clock: Clock;
+  readonly closeClock: Pick<Clock, "schedule">;
   readonly logger: Logger;
   readonly consumer: Consumer;
   readonly queue: WorkQueue;
@@ -95,8 +96,8 @@ export class PartitionWorkers {
 
   /** Waits for records in progress and starts no new ones. Aborts their signals at the deadline. */
   async settle(works: readonly PartitionWorker[], timeoutMs: number): Promise<void> {
-    const { clock, queue, logger } = this.#options;
-    await waitAtMost(clock, timeoutMs, Promise.all(works.map((work) => work.close())));
+    const { closeClock, queue, logger } = this.#options;
+    await waitAtMost(closeClock, timeoutMs, Promise.all(works.map((work) => work.close())));
     for (const work of works) {
       if (work.inWork === 0) continue;
       const place = `${nameOf(work)} at offset ${work.progress().offset}`;

@@ -93,7 +93,8 @@ export class ShareListenerConsumer {
   async close(timeoutMs: number): Promise<void> {
     const leavingMs = Math.min(LEAVING_MS_MAX, timeoutMs / 4);
     this.closed ??= this.#close(leavingMs);
-    await waitAtMost(this.#clock, timeoutMs - leavingMs, this.#drained.promise);
+    const { closeClock } = clusterBehind(this.#options.kafka).testHooks;
+    await waitAtMost(closeClock, timeoutMs - leavingMs, this.#drained.promise);
     this.#drained.resolve();
     await waitAtMost(this.#clock, leavingMs, this.closed);
   }

@@ -47,6 +47,10 @@ export class Committer {
     return pendingBytes > 0 ? this.#checkpointDueMs - this.#nowMs : Infinity;
   }
 
+  expireInterval(): void {
+    this.#committedMs = -Infinity;
+  }
+
   /**
    * Commits all running tasks: they share one transaction. With `isLast`, some are about to close.
    */

@@ -1,4 +1,5 @@
 import type { Kafka } from "@naru/client";
+import { clusterBehind } from "@naru/client/parts";
 import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
 import { warningOfJsonLoss } from "../bytes/internal-serdes.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
@@ -114,6 +115,7 @@ export class Instance implements QueriedInstance {
 
   stop({ timeoutMs = CLOSE_TIMEOUT_MS, leaveGroup = this.#leavesGroup }: CloseOptions = {}): void {
     const { clock } = this.#kafka.runtime;
+    const { closeClock } = clusterBehind(this.#kafka).testHooks;
     if (this.phase === "created") this.phase = "ended";
     if (this.phase === "ended" || timeoutMs > this.#leftMs) return;
     this.phase = "stopping";
@@ -121,7 +123,7 @@ export class Instance implements QueriedInstance {
     this.#deadline?.timer.cancel();
     this.#deadline = {
       atMs: clock.monotonicMs() + timeoutMs,
-      timer: clock.schedule(timeoutMs, () => this.#late.abort()),
+      timer: closeClock.schedule(timeoutMs, () => this.#late.abort()),
     };
     this.#stopping.abort();
     this.#announce();
@@ -201,7 +203,10 @@ export class Instance implements QueriedInstance {
     for (const chore of housekeeping(parts, this.local, signal))
       chore.catch((error: unknown) => this.#fail(error));
     this.#announce();
-    await loop?.run(() => this.#announce());
+    if (loop === undefined) return;
+    const { committers } = clusterBehind(this.#kafka).testHooks;
+    committers.add(loop.commitEarly);
+    await loop.run(() => this.#announce()).finally(() => committers.delete(loop.commitEarly));
   }
 
   #fail(error: unknown): void {

@@ -68,6 +68,13 @@ export class StreamLoop {
     });
   }
 
+  /** Commits processed records without waiting for the commit interval. */
+  readonly commitEarly = (): void => {
+    if (!this.local.running.some(({ needsCommit }) => needsCommit)) return;
+    this.#committer.expireInterval();
+    this.#woken.abort();
+  };
+
   async #arrangeTasks(): Promise<void> {
     if (this.#woken.signal.aborted) this.#woken = new AbortController();
     if (this.local.interruption !== undefined) throw this.local.interruption;

@@ -6,7 +6,8 @@ interface Step {
 }
 
 export interface MemberLoopOptions<Taken extends Step> {
-  readonly clock: Clock;
+  /** Schedules the timeouts of `end`. */
+  readonly clock: Pick<Clock, "schedule">;
   /** "wait" waits for `wake`; "leave" and "fail" end the loop. */
   readonly next: () => Taken;
   /** The signal aborts when the member is to leave. */

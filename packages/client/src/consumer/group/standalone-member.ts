@@ -53,7 +53,7 @@ export class StandaloneMember implements GroupMember {
       onError: (error) => owner.membershipFailed(error),
     });
     this.#loop = new MemberLoop({
-      clock: cluster.runtime.clock,
+      clock: cluster.testHooks.closeClock,
       next: () => this.#next(),
       take: (step) => this.#take(step),
       failed: (error) => owner.membershipFailed(error),

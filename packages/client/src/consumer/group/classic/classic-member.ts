@@ -86,7 +86,7 @@ export class ClassicMember implements GroupMember {
     });
     this.#leader = new GroupLeader({ cluster, assignors, watch: this.#watch });
     this.#loop = new MemberLoop({
-      clock,
+      clock: cluster.testHooks.closeClock,
       next: () => this.#rules.next(),
       take: (step, signal) => this.#take(step, signal),
       failed: (error) => this.#rules.failed(error),

@@ -84,7 +84,7 @@ export class ConsumerProtocolMember implements GroupMember {
       onError: (error) => owner.membershipFailed(error),
     });
     this.#loop = new MemberLoop({
-      clock,
+      clock: cluster.testHooks.closeClock,
       next: () => this.#rules.next(),
       take: (step) => this.#take(step),
       failed: (error) => this.#rules.failed(error),

@@ -1,0 +1,53 @@
+import type { BrokerAddress } from "@naru/connection";
+import type { Clock, Timer } from "@naru/runtime";
+import { diagnosticsChannel } from "@naru/runtime/node";
+
+/** Lets a handler that is about to finish do so. */
+const CLOSE_GRACE_MS = 20;
+
+/** Announces a client when it is created and when it requests metadata, across copies of Naru. */
+export const testHooksChannel = diagnosticsChannel<{
+  readonly addresses: readonly BrokerAddress[];
+  readonly hooks: TestHooks;
+}>("naru:internal:test-hooks");
+
+/** The controls that a test broker in this process has over its clients. Nothing else uses them. */
+export class TestHooks {
+  /** Each callback commits the offsets of processed records ahead of its commit interval. */
+  readonly committers = new Set<() => void>();
+  /** True from the close of the test broker until another broker responds. */
+  isBrokerClosed = false;
+  /** Schedules the timeouts of `close` methods, which expire early if the test broker is closed. */
+  readonly closeClock: Pick<Clock, "schedule"> = {
+    schedule: (delayMs, callback) => this.#schedule(delayMs, callback),
+  };
+  readonly #clock: Clock;
+  readonly #shorteners = new Set<() => void>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  brokerClosed(): void {
+    this.isBrokerClosed = true;
+    for (const shorten of this.#shorteners) shorten();
+  }
+
+  #schedule(delayMs: number, callback: () => void): Timer {
+    const cancel = (): void => {
+      this.#shorteners.delete(shorten);
+      for (const timer of timers) timer.cancel();
+    };
+    const expire = (): void => {
+      cancel();
+      callback();
+    };
+    const shorten = (): void => {
+      timers.push(this.#clock.schedule(CLOSE_GRACE_MS, expire), this.#clock.keepAlive());
+    };
+    const timers = delayMs === Infinity ? [] : [this.#clock.schedule(delayMs, expire)];
+    if (this.isBrokerClosed) shorten();
+    else this.#shorteners.add(shorten);
+    return { cancel };
+  }
+}
