@@ -72,6 +72,7 @@ import { packedClient } from "./packaging/packed-client.suite.ts";
 import { packedKafkajs } from "./packaging/packed-kafkajs.suite.ts";
 import { packedPackages } from "./packaging/packed-packages.suite.ts";
 import { testRunners } from "./packaging/test-runners.suite.ts";
+import { toolchains } from "./packaging/toolchains.suite.ts";
 import { bugReports } from "./protocol/bug-reports/bug-reports.suite.ts";
 import { codecTables } from "./protocol/codec-tables.suite.ts";
 import { differential } from "./protocol/differential/differential.suite.ts";
@@ -136,6 +137,7 @@ export const suites: readonly Suite[] = [
   packedClient,
   packedKafkajs,
   testRunners,
+  toolchains,
   nestjs,
   consumerGroups,
   groupRecords,

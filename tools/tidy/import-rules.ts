@@ -28,7 +28,12 @@ export const packageLayers: Readonly<Record<string, readonly string[]>> = {
     "@naru/monitor",
     "@naru/schema-registry",
   ],
-  "@naru/testing": [...belowBrokerAndClient, "@naru/broker", "@naru/client"],
+  "@naru/testing": [
+    ...belowBrokerAndClient,
+    "@naru/broker",
+    "@naru/client",
+    "@naru/schema-registry",
+  ],
   "@naru/lab": [...belowBrokerAndClient, "@naru/client", "@naru/monitor"],
   naru: [
     ...belowBrokerAndClient,

@@ -1,5 +1,6 @@
 import type { Question } from "../question.ts";
 import { clientsQuestion } from "./clients.ts";
+import { consumerTestQuestion } from "./consumer-test.ts";
 import { fetchersQuestion } from "./fetchers.ts";
 import { groupsQuestion } from "./groups.ts";
 import { inProcessQuestion } from "./in-process.ts";
@@ -52,6 +53,7 @@ export const questions: readonly Question[] = [
   metricsQuestion,
   inProcessQuestion,
   testClusterQuestion,
+  consumerTestQuestion,
   replicationQuestion,
   fetchersQuestion,
   recoveryQuestion,

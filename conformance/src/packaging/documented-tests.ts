@@ -3,6 +3,8 @@ import * as path from "node:path";
 import { jestCommonJs, nodeTest, type TestRunner, vitest } from "./test-runner.ts";
 
 const root = path.join(import.meta.dirname, "..", "..", "..");
+const SERVICE = "billing.cjs";
+const README_ROUNDS = 3;
 const runners: Readonly<Record<string, TestRunner>> = {
   "jest.test.js": jestCommonJs,
   "vitest.test.mjs": vitest,
@@ -21,10 +23,28 @@ export interface TestFile {
   readonly runner: TestRunner;
 }
 
-/** The tests of the guide: each block names its file in the first line. */
-export function guideTests(): TestFile[] {
+/** The guide's files by name, which each block has in its first line. */
+function guideFiles(): Map<string, string> {
   const page = fs.readFileSync(path.join(root, "docs/guides/testing.md"), "utf8");
-  return [...page.matchAll(/^```js\n\/\/ (\S+)\n(.*?)^```$/gms)].map(([, name = "", text = ""]) => {
+  const blocks = page.matchAll(/^```js\n\/\/ (\S+)\n(.*?)^```$/gms);
+  return new Map(Array.from(blocks, ([, name = "", text = ""]) => [name, text]));
+}
+
+/** Writes the guide's service with a delay in its handler, for KafkaJS and for the drop-in. */
+export function writeServices(directory: string): void {
+  const delay = "await new Promise((resolve) => setTimeout(resolve, 50));";
+  const text = guideFiles().get(SERVICE)!.replace("await producer.send", `${delay} $&`);
+  fs.writeFileSync(path.join(directory, SERVICE), text);
+  fs.writeFileSync(
+    path.join(directory, "billing-drop-in.cjs"),
+    text.replace('"kafkajs"', '"@naru/kafkajs"'),
+  );
+}
+
+/** Returns the guide's tests. */
+export function guideTests(): TestFile[] {
+  const tests = [...guideFiles()].filter(([name]) => name !== SERVICE);
+  return tests.map(([name, text]) => {
     const runner = runners[name];
     if (runner === undefined) throw new Error(`docs/guides/testing.md: no runner for ${name}.`);
     return { name, text, runner };
@@ -37,38 +57,18 @@ export function ownTest(name: "client.test.js" | "compacted.test.js"): TestFile 
   return { name, text, runner: jestCommonJs };
 }
 
-/** The README's example inside tests: in memory, on a folder, and with fake timers. */
+/** The README's test for any runner, repeated with KafkaJS and with the drop-in. */
 export function readmeTest(runner: TestRunner): TestFile {
   const readme = fs.readFileSync(path.join(root, "README.md"), "utf8");
-  const example = /^```ts\n((?:import [^\n]*\n)+)\n(.*?)^```$/ms.exec(readme);
-  if (example === null) throw new Error("README.md: found no example with imports.");
-  const [, imports = "", body = ""] = example;
-  const [opening = "", closing = ""] = body.split(/(?=await kafka\.close)/);
-  const allImports = `${imports}import assert from "node:assert/strict";
-import * as fs from "node:fs";
-import * as os from "node:os";
-import * as path from "node:path";
-${runner.imports}
-`;
-  const isCommonJs = runner === jestCommonJs;
-  const text = `${isCommonJs ? toRequire(allImports) : allImports}
-async function example(options, holdTimers = () => {}) {
-${opening.replace("{ memory: true }", "options")}
-  holdTimers();
-  const sent = await kafka.producer().send({ topic: "greetings", value: "again" });
-  assert.equal(sent.offset, 1);
-  await (await startBroker({ memory: true })).close();
-  ${closing}
-  ${runner.realTimers};
-}
-
-test("in memory", () => example({ memory: true }));
-test("on a folder", async () => {
-  const dataDir = fs.mkdtempSync(path.join(os.tmpdir(), "naru-readme-"));
-  await example({ dataDir });
-  fs.rmSync(dataDir, { recursive: true });
-});
-test("with fake timers", () => example({ memory: true }, () => ${runner.fakeTimers}));
+  const example = /^test\(.*?^\}\);$/ms.exec(readme);
+  if (example === null) throw new Error("README.md: found no test.");
+  const imports = `import { startTestBroker } from "naru/testing";
+import withKafkaJs from "./billing.cjs";
+import withDropIn from "./billing-drop-in.cjs";
+${runner.imports}`;
+  const text = `${runner === jestCommonJs ? toRequire(imports) : imports}
+for (const { startBilling } of [withKafkaJs, withDropIn])
+  for (let round = 0; round < ${README_ROUNDS}; round += 1) ${example[0]}
 `;
   const name = `readme-${runner.name.toLowerCase().replaceAll(/\W+/g, "-")}${runner.ending}`;
   return { name, text, runner };

@@ -6,8 +6,6 @@ export interface TestRunner {
   /** The ending of its tests' files. */
   readonly ending: string;
   readonly imports: string;
-  readonly fakeTimers: string;
-  readonly realTimers: string;
   /** What follows `node` to run one file. */
   readonly words: (file: string) => readonly string[];
 }
@@ -18,35 +16,27 @@ export const jestCommonJs: TestRunner = {
   name: "Jest",
   ending: ".test.js",
   imports: "",
-  fakeTimers: "jest.useFakeTimers()",
-  realTimers: "jest.useRealTimers()",
   words: (file) => [jest, "--runTestsByPath", file],
 };
 
 export const jestModules: TestRunner = {
   name: "Jest with ECMAScript modules",
   ending: ".test.mjs",
-  imports: `import { jest } from "@jest/globals";`,
-  fakeTimers: jestCommonJs.fakeTimers,
-  realTimers: jestCommonJs.realTimers,
+  imports: "",
   words: (file) => ["--experimental-vm-modules", ...jestCommonJs.words(file)],
 };
 
 export const vitest: TestRunner = {
   name: "vitest",
   ending: ".test.mjs",
-  imports: `import { test, vi } from "vitest";`,
-  fakeTimers: "vi.useFakeTimers()",
-  realTimers: "vi.useRealTimers()",
+  imports: `import { expect, test } from "vitest";`,
   words: (file) => [toolFile("vitest/vitest.mjs"), "run", file],
 };
 
 export const nodeTest: TestRunner = {
   name: "node:test",
   ending: ".test.mjs",
-  imports: `import { mock, test } from "node:test";`,
-  fakeTimers: "mock.timers.enable()",
-  realTimers: "mock.timers.reset()",
+  imports: `import { test } from "node:test";\nimport { expect } from "expect";`,
   words: (file) => ["--test", file],
 };
 

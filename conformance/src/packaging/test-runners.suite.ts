@@ -1,7 +1,13 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { output } from "@naru/harness/processes";
-import { guideTests, ownTest, readmeTest, type TestFile } from "./documented-tests.ts";
+import {
+  guideTests,
+  ownTest,
+  readmeTest,
+  writeServices,
+  type TestFile,
+} from "./documented-tests.ts";
 import { packedProject, testRunners as need } from "./project.ts";
 import { testRunnerKinds } from "./test-runner.ts";
 import type { Suite } from "../runner/suite.ts";
@@ -20,6 +26,7 @@ export const testRunners: Suite = {
   checkLimitMs: RUN_LIMIT_MS,
   async run({ check }) {
     const { folder } = await packedProject();
+    writeServices(folder);
     const runTest = async ({ name, text, runner }: TestFile): Promise<void> => {
       fs.writeFileSync(path.join(folder, name), text);
       const words = runner.words(name);

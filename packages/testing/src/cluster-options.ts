@@ -1,8 +1,9 @@
 import type { TestSecurity } from "@naru/broker";
 import type { Logger } from "@naru/runtime";
+import type { TestKitOptions } from "./test-kit.ts";
 
 /** Options for `startCluster`. */
-export interface ClusterOptions {
+export interface ClusterOptions extends TestKitOptions {
   /** Number of brokers. Node IDs start at 1. Default: 3. */
   readonly brokers?: number | undefined;
   /** Racks to distribute the brokers across. */
@@ -50,7 +51,11 @@ function wrongValue({ brokers = 1, time = "real" }: ClusterOptions): string | un
   return `time: found ${JSON.stringify(time)}, expected "real" or "virtual".`;
 }
 
-function withoutEffect({ time, seed, dataDir, writeBackMs }: ClusterOptions): string | undefined {
+function withoutEffect(options: ClusterOptions): string | undefined {
+  const { time, seed, dataDir, writeBackMs, schemaRegistry } = options;
+  if (time === "virtual" && schemaRegistry) {
+    return "schemaRegistry: an HTTP server cannot run in virtual time. Omit schemaRegistry or time.";
+  }
   if (time !== "virtual" && seed !== undefined) {
     return 'seed: a run in real time is not reproducible. Add time: "virtual", or omit seed.';
   }

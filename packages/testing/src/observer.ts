@@ -1,7 +1,8 @@
-import { Kafka, type KafkaOptions } from "@naru/client";
+import { Kafka, type KafkaOptions, type Producer } from "@naru/client";
 import { NetworkError, silentLogger, type ConnectAddress, type Runtime } from "@naru/runtime";
 import { ClusterState } from "./cluster-state.ts";
 import { intercept } from "./intercept.ts";
+import { OWN_CLIENT_ID } from "./request-interceptor.ts";
 
 /** How long one look at the cluster may take. */
 const LOOK_TIMEOUT_MS = 1_000;
@@ -13,6 +14,7 @@ export class Observer {
   readonly #informed: () => readonly string[];
   /** By the brokers that each may reach. */
   readonly #clients = new Map<string, Kafka>();
+  readonly #producers = new Map<Kafka, Producer>();
 
   /** `informed` gives the addresses of the brokers that follow the controller now. */
   constructor(runtime: Runtime, sasl: KafkaOptions["sasl"], informed: () => readonly string[]) {
@@ -26,6 +28,13 @@ export class Observer {
     const kafka = this.#clients.get(addresses.join()) ?? this.#clientOf(addresses);
     this.#clients.set(addresses.join(), kafka);
     return kafka;
+  }
+
+  get producer(): Producer {
+    const { kafka } = this;
+    const producer = this.#producers.get(kafka) ?? kafka.producer({ lingerMs: 0 });
+    this.#producers.set(kafka, producer);
+    return producer;
   }
 
   async state(): Promise<ClusterState> {
@@ -54,6 +63,7 @@ export class Observer {
       return Promise.reject(new NetworkError(message, { code: "ECONNREFUSED" }));
     });
     return new Kafka({
+      clientId: OWN_CLIENT_ID,
       sasl: this.#sasl,
       bootstrapServers: addresses,
       runtime: { clock, crypto, disk, network, random, workers },

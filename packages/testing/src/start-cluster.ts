@@ -1,6 +1,7 @@
 import { startBroker, startController, withSuperuser } from "@naru/broker";
 import type { Broker, BrokerOptions, Controller } from "@naru/broker";
-import { silentLogger } from "@naru/runtime";
+import type { HookedBrokerOptions } from "@naru/broker/tools";
+import type { Clock } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { ClusterNode } from "./cluster-node.ts";
@@ -11,10 +12,13 @@ import {
   impatientConfig,
   type ClusterOptions,
 } from "./cluster-options.ts";
-import { Cluster } from "./cluster.ts";
+import type { Cluster } from "./cluster.ts";
 import { freePorts } from "./free-ports.ts";
 import type { Machine, World } from "./machine.ts";
 import { RealWorld } from "./real-world.ts";
+import { FETCH_MAX_WAIT_MS, RequestInterceptor } from "./request-interceptor.ts";
+import { RunningCluster, type ClusterParts } from "./running-cluster.ts";
+import { checkKitOptions, TIMEOUT_MS } from "./test-session.ts";
 import { VirtualTime } from "./virtual-time.ts";
 import { VirtualWorld } from "./virtual-world.ts";
 
@@ -41,21 +45,19 @@ const MEMORY_FOLDER = "/data";
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions(options);
+  checkKitOptions("startCluster", options);
   const place = options.time === "virtual" ? virtualPlace(options) : await realPlace(options);
   return place.drive(() => start(place, options));
 }
 
 async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
   const { world, drive, time, ports } = place;
-  const { brokers: count = BROKERS, racks = [], dataDir, logger = silentLogger } = options;
+  const { brokers: count = BROKERS, racks = [], dataDir, logger } = options;
   const isVirtual = time !== undefined;
   const security = withSuperuser(options.security, world.runtime.random);
-  const beganMs = world.runtime.clock.monotonicMs();
-  const timeline: string[] = [];
-  const note = (event: string): void => {
-    const atMs = Math.round(world.runtime.clock.monotonicMs() - beganMs);
-    timeline.push(`${String(atMs).padStart(6)} ms  ${event}`);
-  };
+  const { timeline, note } = timelineOf(world.runtime.clock);
+  const interceptor = interceptorOf(options);
+  const hooks: HookedBrokerOptions = { testHooks: interceptor };
   const controllerPort = ports[count] ?? CONTROLLER_PORT;
   const config = {
     ...clusterConfig(count),
@@ -79,7 +81,7 @@ async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
         return program({
           ...placed(machine, { port, isVirtual }),
           dataDir: folder,
-          logger,
+          ...(logger && { logger }),
           security,
         });
       },
@@ -93,6 +95,7 @@ async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
     return nodeOf(id, `broker-${id}`, ports[index] ?? BROKER_PORT, (at) =>
       startBroker({
         ...at,
+        ...hooks,
         config: {
           ...config,
           "node.id": id,
@@ -104,17 +107,38 @@ async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
     );
   });
   const hostOf = ({ id }: ClusterNode): string => (isVirtual ? `broker-${id}` : "127.0.0.1");
-  return begin(new Cluster({ ...place, brokers, controller, hostOf, timeline, note, security }));
+  const { timeoutMs = TIMEOUT_MS[options.time ?? "real"] } = options;
+  const parts = { brokers, controller, hostOf, timeline, note, security, interceptor, timeoutMs };
+  return begin(new RunningCluster({ ...place, ...parts }), options);
+}
+
+function timelineOf(clock: Clock): Pick<ClusterParts, "timeline" | "note"> {
+  const beganMs = clock.monotonicMs();
+  const timeline: string[] = [];
+  const note = (event: string): void => {
+    const atMs = Math.round(clock.monotonicMs() - beganMs);
+    timeline.push(`${String(atMs).padStart(6)} ms  ${event}`);
+  };
+  return { timeline, note };
+}
+
+/** By default, a cluster limits a fetch wait only if that does not change what a consumer gets. */
+function interceptorOf({ time, fetchMaxWaitMs }: ClusterOptions): RequestInterceptor {
+  return new RequestInterceptor({
+    rejectsUnknownKeys: false,
+    fetchMaxWaitMs: (minBytes) =>
+      fetchMaxWaitMs ?? (time === "virtual" || minBytes > 1 ? Infinity : FETCH_MAX_WAIT_MS),
+  });
 }
 
 /** A start that fails leaves nothing behind. */
-async function begin(cluster: Cluster): Promise<Cluster> {
+async function begin(cluster: RunningCluster, options: ClusterOptions): Promise<Cluster> {
   try {
     await cluster.controller.begin();
     const starts = cluster.brokers.map((each) => each.begin());
     await Promise.allSettled(starts);
     await Promise.all(starts);
-    return cluster;
+    return Object.assign(cluster, await cluster.session.open(options, cluster.clientOptions()));
   } catch (error) {
     await cluster.close();
     throw error;

@@ -1,0 +1,3 @@
+export default function handle(value) {
+  console.log(`handled ${value}`);
+}

@@ -1,0 +1,242 @@
+import {
+  clientOptionsOf,
+  clientSettingsOf,
+  type ClientOptions,
+  type ClientSettings,
+  type TestSecurity,
+} from "@naru/broker";
+import { toError, type Runtime } from "@naru/runtime";
+import { clientOn, type ClientMachine } from "./client-machine.ts";
+import type { ClusterNode } from "./cluster-node.ts";
+import { ClusterState } from "./cluster-state.ts";
+import type { Cluster, Side } from "./cluster.ts";
+import { LinkedClients } from "./linked-clients.ts";
+import { CLIENTS, OBSERVER, type World } from "./machine.ts";
+import { Observer } from "./observer.ts";
+import { readRecords } from "./read-records.ts";
+import type { RequestInterceptor } from "./request-interceptor.ts";
+import type { TestKit } from "./test-kit.ts";
+import { TestSession } from "./test-session.ts";
+import type { VirtualTime } from "./virtual-time.ts";
+
+const LOOK_AGAIN_MS = 20;
+
+export interface ClusterParts {
+  readonly world: World;
+  readonly brokers: readonly ClusterNode[];
+  readonly controller: ClusterNode;
+  readonly hostOf: (node: ClusterNode) => string;
+  readonly drive: <Result>(program: () => Promise<Result>) => Promise<Result>;
+  /** What happened so far, with its time. */
+  readonly timeline: readonly string[];
+  readonly note: (event: string) => void;
+  /** Ends what the cluster has of the process. */
+  readonly release: () => Promise<void>;
+  readonly time: VirtualTime | undefined;
+  readonly security: TestSecurity | undefined;
+  readonly interceptor: RequestInterceptor;
+  readonly timeoutMs: number;
+}
+
+/** The nodes of a test cluster and their faults. Its session adds the methods of `TestKit`. */
+export class RunningCluster implements Omit<Cluster, keyof TestKit> {
+  readonly brokers: readonly ClusterNode[];
+  readonly controller: ClusterNode;
+  readonly session: TestSession;
+  readonly #parts: ClusterParts;
+  readonly #observer: Observer;
+  /** Sides that are cut off from the controller. */
+  readonly #cutOff = new Set<Side>();
+  #closing: Promise<void> | undefined;
+
+  constructor(parts: ClusterParts) {
+    this.#parts = parts;
+    this.brokers = parts.brokers;
+    this.controller = parts.controller;
+    this.#observer = new Observer(
+      parts.world.machine(OBSERVER).runtime,
+      this.clientOptions().sasl,
+      () => {
+        const awake = this.brokers.filter(({ isRunning, isPaused }) => isRunning && !isPaused);
+        const informed = awake.filter(({ id }) => !this.#cutOff.has(id));
+        return this.#addressesOf(
+          [informed, awake].find(({ length }) => length > 0) ?? this.brokers,
+        );
+      },
+    );
+    this.session = new TestSession({
+      ...parts,
+      clock: parts.world.runtime.clock,
+      observer: this.#observer,
+      clients: parts.time ? undefined : new LinkedClients(this.brokers.map(({ port }) => port)),
+      runningNodeIds: () => this.brokers.filter(({ isRunning }) => isRunning).map(({ id }) => id),
+    });
+  }
+
+  get bootstrapServers(): string {
+    return this.#addressesOf(this.brokers).join(",");
+  }
+
+  clientSettings(user?: string): ClientSettings {
+    return clientSettingsOf(this.clientOptions(user));
+  }
+
+  clientOptions(user?: string): ClientOptions {
+    return clientOptionsOf(this.bootstrapServers, this.#parts.security, user);
+  }
+
+  async leader(topic: string, partition: number): Promise<ClusterNode> {
+    let leader: number | undefined;
+    await this.until((state) => {
+      const found = state.topic(topic).partitions.find((each) => each.partition === partition);
+      leader = found?.leader;
+      return this.brokers.some(({ id, isRunning }) => id === leader && isRunning);
+    });
+    return this.brokers.find(({ id }) => id === leader)!;
+  }
+
+  values(topic: string): Promise<string[]> {
+    return this.#drive(async () => {
+      await this.#observer.kafka.admin().describeTopics([topic]);
+      const records = await readRecords(this.#observer.kafka, topic);
+      return records.map(({ value }) => value ?? "");
+    });
+  }
+
+  until(
+    condition: (state: ClusterState) => boolean,
+    { timeoutMs = this.#parts.timeoutMs }: { readonly timeoutMs?: number } = {},
+  ): Promise<void> {
+    return this.#drive(async () => {
+      const { clock } = this.#parts.world.runtime;
+      const deadlineMs = clock.monotonicMs() + timeoutMs;
+      for (;;) {
+        const state = await this.#observer.state().catch((error: unknown) => toError(error));
+        if (state instanceof ClusterState && condition(state)) return;
+        if (clock.monotonicMs() >= deadlineMs) throw this.#notMet(timeoutMs, state);
+        await clock.after(LOOK_AGAIN_MS);
+      }
+    });
+  }
+
+  disconnect(
+    one: readonly Side[],
+    other: readonly Side[],
+    { oneWay = false }: { readonly oneWay?: boolean } = {},
+  ): void {
+    const { world, note } = this.#parts;
+    const sides: Side[] = [...this.brokers.map(({ id }) => id), "controller", "clients"];
+    const unknown = [...one, ...other].find((side) => !sides.includes(side));
+    if (unknown !== undefined) {
+      const expected = sides.map((side) => JSON.stringify(side)).join(", ");
+      throw new TypeError(`disconnect: found ${JSON.stringify(unknown)}, expected ${expected}.`);
+    }
+    note(`${one.join()} cut off from ${other.join()}${oneWay ? ", one way" : ""}`);
+    if (one.includes("controller")) for (const side of other) this.#cutOff.add(side);
+    if (other.includes("controller")) for (const side of one) this.#cutOff.add(side);
+    for (const from of one.map(machineOf)) {
+      for (const to of other.map(machineOf)) {
+        world.block(from, to);
+        if (!oneWay) world.block(to, from);
+      }
+    }
+  }
+
+  heal(): Promise<void> {
+    this.#parts.note("healed");
+    this.#endFaults();
+    return this.#drive(async () => {
+      await this.controller.begin();
+      await Promise.all(this.brokers.map((each) => each.begin()));
+    });
+  }
+
+  async losePower(): Promise<void> {
+    for (const node of [...this.brokers, this.controller]) await node.losePower();
+  }
+
+  runtime(name: string): Runtime {
+    return this.#parts.world.machine(name).runtime;
+  }
+
+  clientMachine(name: string): ClientMachine {
+    return clientOn(this.#parts.world.machine(name));
+  }
+
+  run<Result>(program: Promise<Result> | (() => Promise<Result>)): Promise<Result> {
+    return this.#drive(() => (typeof program === "function" ? program() : program));
+  }
+
+  advance(byMs: number): Promise<void> {
+    return this.#virtual.advance(byMs);
+  }
+
+  jump(byMs: number): void {
+    this.#virtual.jump(byMs);
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#drive(() => this.#close());
+    return this.#closing;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #endFaults(): void {
+    this.#cutOff.clear();
+    this.#parts.world.heal();
+    for (const node of [this.controller, ...this.brokers]) node.heal();
+  }
+
+  async #close(): Promise<void> {
+    this.#endFaults();
+    await this.session.close(async () => {
+      // Without a controller a clean stop would wait ten seconds for it.
+      await Promise.all(
+        this.brokers.map((each) => (this.controller.isRunning ? each.end() : each.kill())),
+      );
+      await this.controller.end();
+    });
+    await this.#parts.release();
+    const failed = [...this.brokers, this.controller].find(({ failure }) => failure !== undefined);
+    if (failed !== undefined) {
+      throw new Error(`node ${failed.id} exited unexpectedly. ${this.#story}`, {
+        cause: failed.failure,
+      });
+    }
+  }
+
+  #notMet(timeoutMs: number, state: ClusterState | Error): Error {
+    const found = state instanceof ClusterState ? String(state) : state.message;
+    return new Error(
+      `until: the condition was not met within ${timeoutMs} ms.\n${found}\n${this.#story}`,
+    );
+  }
+
+  get #story(): string {
+    return `What happened:\n${this.#parts.timeline.join("\n")}`;
+  }
+
+  #addressesOf(brokers: readonly ClusterNode[]): string[] {
+    return brokers.map((node) => `${this.#parts.hostOf(node)}:${node.port}`);
+  }
+
+  get #virtual(): VirtualTime {
+    const { time } = this.#parts;
+    if (time === undefined)
+      throw new TypeError(
+        'cannot advance the clock of a real-time cluster. Start it with time: "virtual".',
+      );
+    return time;
+  }
+
+  #drive<Result>(program: () => Promise<Result>): Promise<Result> {
+    return this.#parts.drive(program);
+  }
+}
+
+function machineOf(side: Side): string {
+  return typeof side === "number" ? `broker-${side}` : side === "clients" ? CLIENTS : side;
+}

@@ -1,0 +1,237 @@
+import type { ClientOptions } from "@naru/broker";
+import type { NewTopic, SendRecords, Topic } from "@naru/client";
+import { ClosedError } from "@naru/protocol";
+import { silentLogger, type Clock } from "@naru/runtime";
+import type { SchemaRegistryServer } from "@naru/schema-registry";
+import { checkIntegers, checkOptionNames } from "./check-options.ts";
+import type { Fault, ForcedRebalance } from "./fault-options.ts";
+import { ConsumedCondition, whyNotReady } from "./group-conditions.ts";
+import { GroupProgress } from "./group-progress.ts";
+import type { LinkedClients } from "./linked-clients.ts";
+import type { Observer } from "./observer.ts";
+import { poll } from "./poll.ts";
+import { completingTransaction, describeRecord, endOffsets, readRecords } from "./read-records.ts";
+import { RequestFault } from "./request-fault.ts";
+import { OWN_CLIENT_ID, type RequestInterceptor } from "./request-interceptor.ts";
+import type {
+  TestKit,
+  TestKitOptions,
+  WaitForGroupOptions,
+  WaitForRecordsOptions,
+  WaitOptions,
+} from "./test-kit.ts";
+import type { TestRecordOf } from "./test-record.ts";
+
+/** Jest and Vitest fail a test after 5 s. Virtual time has Kafka's default timeouts. */
+export const TIMEOUT_MS = { real: 4_000, virtual: 60_000 };
+const DISCONNECT_POLLS = 10;
+
+interface SessionParts {
+  readonly clock: Clock;
+  readonly observer: Observer;
+  readonly interceptor: RequestInterceptor;
+  /** Undefined in virtual time, where waiting for a commit or a timeout costs nothing. */
+  readonly clients: LinkedClients | undefined;
+  readonly timeoutMs: number;
+  readonly runningNodeIds: () => readonly number[];
+  /** Advances virtual time while a program runs. */
+  readonly drive: <Result>(program: () => Promise<Result>) => Promise<Result>;
+}
+
+/** Implements `TestKit` for one broker or one cluster. */
+export class TestSession {
+  readonly #parts: SessionParts;
+  readonly #closing = new AbortController();
+  #registry: SchemaRegistryServer | undefined;
+  #clientsAtClose: string[] | undefined;
+
+  constructor(parts: SessionParts) {
+    this.#parts = parts;
+  }
+
+  /** Creates the topics and starts the schema registry. */
+  async open(
+    { topics = [], schemaRegistry }: TestKitOptions,
+    client: ClientOptions,
+  ): Promise<TestKit> {
+    const { observer, interceptor } = this.#parts;
+    if (topics.length > 0) await observer.kafka.admin().createTopics(topics.map(newTopicOf));
+    if (schemaRegistry) {
+      const { startSchemaRegistry } = await import("@naru/schema-registry");
+      this.#registry = await startSchemaRegistry({
+        ...client,
+        clientId: OWN_CLIENT_ID,
+        logger: silentLogger,
+      });
+    }
+    const inject = (fault: RequestFault): Fault => {
+      interceptor.faults.push(fault);
+      return fault;
+    };
+    const send = (...given: Parameters<SendRecords>): unknown =>
+      this.#run(() => observer.producer.send(...given));
+    return {
+      schemaRegistryUrl: this.#registry?.url,
+      send: send as SendRecords,
+      createTopic: async (name, options) => {
+        await this.#run(() => observer.kafka.admin().createTopic({ name, ...options }));
+      },
+      records: (topic) => this.#records(topic),
+      waitForRecords: (topic, options = {}) => this.#waitForRecords(topic, options),
+      waitForGroup: (groupIds, options = {}) => this.#waitForGroup(groupIds, options),
+      waitUntilConsumed: (groupIds, options = {}) => this.#waitUntilConsumed(groupIds, options),
+      failNext: (failure) => inject(RequestFault.failing(failure)),
+      loseNextResponse: (filter) => inject(RequestFault.losingResponse(filter)),
+      forceRebalance: (groupId) => this.#run(() => this.#forceRebalance(groupId)),
+      connectedClients: async () => this.#clientsAtClose ?? this.#connectedClients(),
+    };
+  }
+
+  /** Closes the session's own clients, and then the brokers. */
+  async close(closeBrokers: () => Promise<void>): Promise<void> {
+    const { observer, clients } = this.#parts;
+    this.#closing.abort(
+      new ClosedError("the test broker is closed. Check that the test awaits every call."),
+    );
+    await this.#registry?.close();
+    await observer.close();
+    this.#clientsAtClose = await this.#connectedClients();
+    await closeBrokers().finally(() => clients?.brokersClosed());
+  }
+
+  async #records<T extends string | Topic>(topic: T): Promise<TestRecordOf<T>[]> {
+    const { observer } = this.#parts;
+    // EndTxn returns before the markers are written.
+    await this.#poll("records", {}, async () => [await completingTransaction(observer.kafka)]);
+    return this.#run(() => readRecords(observer.kafka, topic));
+  }
+
+  async #waitForRecords<T extends string | Topic>(
+    topic: T,
+    options: WaitForRecordsOptions<TestRecordOf<T>>,
+  ): Promise<TestRecordOf<T>[]> {
+    checkOptionNames("waitForRecords", options, ["count", "where", "timeoutMs"]);
+    const { count = 1, where = () => true } = options;
+    checkIntegers("waitForRecords", { count });
+    const { name } = newTopicOf(topic);
+    let records: TestRecordOf<T>[] = [];
+    let readUpTo = "";
+    await this.#poll("waitForRecords", options, async () => {
+      const { kafka } = this.#parts.observer;
+      const topics = await kafka.admin().listTopics({ listInternal: true });
+      if (!topics.some((each) => each.name === name)) return [`Topic ${name} does not exist.`];
+      const ends = JSON.stringify(
+        await endOffsets(kafka, [name], { isolationLevel: "read_committed" }),
+      );
+      if (ends !== readUpTo) records = await readRecords(kafka, topic);
+      readUpTo = ends;
+      const found = records.filter(where).length;
+      if (found >= count) return [];
+      return [
+        `Found ${found} of ${count} expected records. Topic ${name} has ${records.length} in total.`,
+        ...records.map(describeRecord),
+      ];
+    });
+    return records.filter(where);
+  }
+
+  async #waitForGroup(
+    given: string | readonly string[],
+    options: WaitForGroupOptions,
+  ): Promise<void> {
+    const groupIds = groupIdsOf("waitForGroup", given);
+    checkOptionNames("waitForGroup", options, ["members", "timeoutMs"]);
+    const { members = 1 } = options;
+    checkIntegers("waitForGroup", { members });
+    await this.#poll("waitForGroup", options, async () => {
+      // Copied first, because a member can rejoin after its group was described.
+      const rejoining = new Set(this.#parts.interceptor.rejoining.keys());
+      const progress = await this.#progress();
+      return groupIds.map((groupId) => {
+        const late = progress
+          .find(groupId)
+          ?.members.find(({ memberId }) => rejoining.has(memberId));
+        if (late === undefined) return whyNotReady(progress, groupId, members);
+        return `Client ${late.clientId} has not rejoined group ${groupId} since the forced rebalance.`;
+      });
+    });
+  }
+
+  async #waitUntilConsumed(given: string | readonly string[], options: WaitOptions): Promise<void> {
+    const condition = new ConsumedCondition(groupIdsOf("waitUntilConsumed", given));
+    checkOptionNames("waitUntilConsumed", options, ["timeoutMs"]);
+    const { clients, observer } = this.#parts;
+    await this.#poll("waitUntilConsumed", options, async () => {
+      clients?.requestCommits();
+      return condition.check(observer.kafka, await this.#progress());
+    });
+  }
+
+  async #forceRebalance(groupId: string): Promise<ForcedRebalance> {
+    const progress = await this.#progress();
+    const group = progress.find(groupId);
+    if (group?.members.length) return this.#parts.interceptor.forceRebalance(group);
+    throw new Error(`forceRebalance: ${progress.noMembers(groupId)} Call waitForGroup first.`);
+  }
+
+  async #connectedClients(): Promise<string[]> {
+    const { clock, clients, interceptor, runningNodeIds } = this.#parts;
+    const clientIds = (): string[] => runningNodeIds().flatMap((id) => interceptor.clientIdsOf(id));
+    // A client's disconnect resolves before the broker has read the end of its socket.
+    for (let left = clients ? DISCONNECT_POLLS : 0; left > 0 && clientIds().length > 0; left -= 1)
+      await clock.after(1);
+    return [...new Set(clientIds())].toSorted();
+  }
+
+  #progress(): Promise<GroupProgress> {
+    const { observer, interceptor } = this.#parts;
+    return GroupProgress.read(observer.kafka.admin(), interceptor);
+  }
+
+  #poll(
+    method: string,
+    { timeoutMs = this.#parts.timeoutMs }: WaitOptions,
+    check: () => Promise<readonly (string | undefined)[]>,
+  ): Promise<void> {
+    checkIntegers(method, { timeoutMs });
+    const { clock } = this.#parts;
+    return this.#run(() => poll({ method, clock, timeoutMs, signal: this.#closing.signal }, check));
+  }
+
+  #run<Result>(program: () => Promise<Result>): Promise<Result> {
+    const { aborted, reason } = this.#closing.signal;
+    return aborted ? Promise.reject(reason) : this.#parts.drive(program);
+  }
+}
+
+/** Throws if an option has an invalid value. */
+export function checkKitOptions(
+  method: string,
+  { topics = [], timeoutMs, fetchMaxWaitMs }: TestKitOptions,
+): void {
+  checkIntegers(method, { timeoutMs, fetchMaxWaitMs });
+  if (!Array.isArray(topics))
+    throw new TypeError(`${method}: topics must be an array, such as ["orders"].`);
+  for (const topic of topics.map(newTopicOf))
+    checkOptionNames(`${method} topics`, topic, [
+      "name",
+      "numPartitions",
+      "replicationFactor",
+      "replicasAssignments",
+      "configs",
+    ]);
+}
+
+function newTopicOf(topic: string | Topic | NewTopic): NewTopic {
+  if (typeof topic === "string") return { name: topic };
+  const { key: _key, value: _value, ...rest } = topic as Topic;
+  return rest;
+}
+
+function groupIdsOf(method: string, given: string | readonly string[]): readonly string[] {
+  const groupIds = [given].flat();
+  if (groupIds.length > 0 && groupIds.every((each) => typeof each === "string")) return groupIds;
+  throw new TypeError(
+    `${method}: found ${JSON.stringify(given)}, expected a group ID or an array of group IDs.`,
+  );
+}

@@ -1,0 +1,117 @@
+// The application counts its completed handlers, which take a random time. The count is checked as
+// soon as a wait returns. NARU_SEED_COUNT=100 runs more rounds.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { startCluster, startTestBroker, type TestKit } from "../src/index.ts";
+import { billing, naruServices, services } from "./services.ts";
+
+const ROUNDS = Number(process.env["NARU_SEED_COUNT"] ?? 2);
+const topics = ["orders", "invoices", "parcels", "copies"].map((name) => ({
+  name,
+  numPartitions: 3,
+}));
+
+function slowHandlers(seed: number) {
+  const { random } = simulatedRuntime({ seed });
+  const handlers = {
+    completed: 0,
+    handle: async (forward: () => Promise<unknown>) => {
+      await sleep(random.next() * 40);
+      await forward();
+      await sleep(random.next() * 20);
+      handlers.completed += 1;
+    },
+  };
+  return handlers;
+}
+
+for (const [name, start] of Object.entries(services)) {
+  test(`${name}: the first record is not missed, and is processed when the wait returns`, async () => {
+    for (let seed = 0; seed < ROUNDS; seed += 1) {
+      const handlers = slowHandlers(seed);
+      await using broker = await startTestBroker({ topics: ["orders", "invoices"] });
+      // A sender that is already connected is the most likely to overtake the consumer.
+      await broker.send({ topic: "warm-up", value: "" });
+      await using _service = await start({ ...billing(broker), ...handlers });
+      await broker.waitForGroup("billing");
+      await broker.send({ topic: "orders", key: "1", value: "book" });
+      await broker.waitUntilConsumed("billing");
+      assert.equal(handlers.completed, 1);
+      assert.partialDeepStrictEqual(await broker.records("invoices"), [
+        { key: "1", value: "book" },
+      ]);
+    }
+  });
+
+  const runChain = async (broker: TestKit & { bootstrapServers: string }, seed: number) => {
+    const handlers = slowHandlers(seed);
+    const options = { ...billing(broker), ...handlers };
+    await using _billing = await start(options);
+    await using _shipping = await start({
+      ...options,
+      groupId: "shipping",
+      from: "invoices",
+      to: "parcels",
+    });
+    await using _audit = await start({ ...options, groupId: "audit", to: "copies" });
+    const groups = ["shipping", "billing", "audit"];
+    await broker.waitForGroup(groups);
+    await broker.send(
+      [0, 0, 1].map((partition) => ({ topic: "orders", partition, key: "1", value: "book" })),
+    );
+    await broker.waitUntilConsumed(groups);
+    assert.equal(handlers.completed, 9);
+    assert.equal((await broker.records("parcels")).length, 3);
+  };
+
+  test(`${name}: a chain of groups and a second group on one topic, with one client ID`, async () => {
+    for (let seed = 0; seed < ROUNDS; seed += 1) {
+      await using broker = await startTestBroker({ topics });
+      await runChain(broker, seed);
+    }
+  });
+
+  test(`${name}: the same chain on a cluster`, async () => {
+    await using cluster = await startCluster({ topics });
+    await runChain(cluster, 0);
+  });
+}
+
+test("a forced rebalance makes every kind of member rejoin", { concurrency: true }, async (t) => {
+  const tests = Object.entries(services).map(([name, start]) =>
+    t.test(name, async () => {
+      await using broker = await startTestBroker({ topics, timeoutMs: 20_000 });
+      await using _service = await start(billing(broker));
+      await broker.waitForGroup("billing");
+      const rebalance = await broker.forceRebalance("billing");
+      await broker.waitForGroup("billing");
+      assert.equal(rebalance.count, 1);
+      await broker.send({ topic: "orders", value: "book" });
+      await broker.waitUntilConsumed("billing");
+      assert.equal((await broker.records("invoices")).length, 1);
+    }),
+  );
+  await Promise.all(tests);
+});
+
+// Without the test broker's signal, closing takes 10 to 60 s.
+const promptly = { timeout: 5_000 };
+for (const [name, start] of Object.entries(naruServices)) {
+  test(`${name}: closes after the broker, with a handler blocked in a send`, promptly, async () => {
+    const broker = await startTestBroker({ topics });
+    const received = Promise.withResolvers<void>();
+    const handle = async (forward: () => Promise<unknown>): Promise<void> => {
+      received.resolve();
+      await broker.closed;
+      await forward().catch(() => {});
+    };
+    await using _service = await start({ ...billing(broker), handle });
+    await broker.waitForGroup("billing");
+    await broker.send({ topic: "orders", value: "book" });
+    await received.promise;
+    await broker.close();
+    assert.match((await broker.connectedClients()).join(), /^(naru|kafkajs)$/);
+  });
+}
