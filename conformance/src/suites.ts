@@ -71,6 +71,7 @@ import { install } from "./packaging/install.suite.ts";
 import { packedClient } from "./packaging/packed-client.suite.ts";
 import { packedKafkajs } from "./packaging/packed-kafkajs.suite.ts";
 import { packedPackages } from "./packaging/packed-packages.suite.ts";
+import { types } from "./packaging/types.suite.ts";
 import { testRunners } from "./packaging/test-runners.suite.ts";
 import { toolchains } from "./packaging/toolchains.suite.ts";
 import { bugReports } from "./protocol/bug-reports/bug-reports.suite.ts";
@@ -135,6 +136,7 @@ export const suites: readonly Suite[] = [
   container,
   packedPackages,
   packedClient,
+  types,
   packedKafkajs,
   testRunners,
   toolchains,

@@ -1,5 +1,8 @@
 // Writes the type declarations of a bundle. They are the compiler's own files, copied into
 // `types/` with imports of workspace packages turned into relative paths.
+//
+// A project with `declaration: true` must be able to name every type that it infers. Each file
+// therefore exports all its types, and package.json exports the files as `./types/*`.
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
@@ -10,6 +13,7 @@ const IMPORT = /(?<=\bfrom |\bimport ?\(?)"(\.{1,2}\/[^"]+\.ts|@naru\/[^"]+)"/g;
 // Private members make a class nominal. Without them, a `Kafka` from `@naru/client` is assignable
 // to one from `naru/client`, as it is interchangeable at run time.
 const PRIVATE_MEMBERS = /^ *#private;\n/gm;
+const UNEXPORTED_TYPE = /^(?=interface |declare (abstract )?class )/gm;
 
 /** Runs the compiler in a package or at the root. Exits if it reports an error. */
 export function compile(directory) {
@@ -48,7 +52,10 @@ export function writeDeclarations({ entryPoints, outDir }) {
 function declarationOf(source) {
   const [name, , ...rest] = path.relative(packages, source).split(path.sep);
   const compiled = path.join(packages, name, "dist", ...rest).replace(/\.ts$/, ".d.ts");
-  return fs.readFileSync(compiled, "utf8").replaceAll(PRIVATE_MEMBERS, "");
+  return fs
+    .readFileSync(compiled, "utf8")
+    .replaceAll(PRIVATE_MEMBERS, "")
+    .replaceAll(UNEXPORTED_TYPE, "export ");
 }
 
 function resolve(specifier, importer) {

@@ -14,7 +14,7 @@ assert.equal(require("naru/client").Kafka, Kafka);
 assert.equal(isBrokerLoaded(), false);
 
 const subpaths = Object.keys(require("naru/package.json").exports);
-for (const subpath of subpaths.filter((each) => !/nestjs|package\.json/.test(each))) {
+for (const subpath of subpaths.filter((each) => !/nestjs|types|package\.json/.test(each))) {
   const name = `naru${subpath.slice(1)}`;
   assert.deepEqual({ ...(await import(name)) }, { ...require(name) }, name);
 }

@@ -25,7 +25,7 @@ export async function start(): Promise<string> {
 
 /** `naru/nestjs` is left to the suite `nestjs`, because it needs other compiler options. */
 const everySubpath = Object.keys(naru.exports)
-  .filter((subpath) => !/nestjs|package\.json/.test(subpath))
+  .filter((subpath) => !/nestjs|types|package\.json/.test(subpath))
   .map((subpath, index) => `export * as entry${index} from "naru${subpath.slice(1)}";\n`);
 
 /** Each is compiled as an ES module and as CommonJS. */

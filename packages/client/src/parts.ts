@@ -47,3 +47,6 @@ export { groupConfigOptions, shareDefaults } from "./share/share-consumer-option
 export { ShareReader } from "./share/share-reader.ts";
 export { clusterBehind } from "./kafka.ts";
 export { testHooksChannel, type TestHooks } from "./cluster/test-hooks.ts";
+export { ConsumedRecord, RecordData, type RecordParts } from "./records/record-data.ts";
+export { corruptionError, corruptionIn } from "./serdes/json/json-corruption.ts";
+export { isPlainData, isPlainObject } from "./serdes/json/plain-data.ts";

@@ -58,4 +58,4 @@ export {
   parseExact,
   restoreLargeIntegers,
   stringifyExact,
-} from "./serdes/exact-json.ts";
+} from "./serdes/json/exact-json.ts";

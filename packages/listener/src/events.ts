@@ -1,4 +1,5 @@
 import type { TopicPartition } from "@naru/client";
+import { ConsumedRecord } from "@naru/client/parts";
 import { toError, type Logger } from "@naru/runtime";
 import type { Failure, RawRecord } from "./delivery/delivery.ts";
 
@@ -45,7 +46,7 @@ export interface ListenerEvents {
   };
 }
 
-/** Calls those who listen to events. What one of them throws is logged, and harms nothing. */
+/** Calls event callbacks, and logs the errors that they throw. */
 export class Emitter<Events extends object> {
   readonly #logger: Logger;
   readonly #heard = new Map<keyof Events, Set<(event: never) => void>>();
@@ -67,7 +68,7 @@ export class Emitter<Events extends object> {
   emit<Name extends keyof Events>(name: Name, event: Events[Name]): void {
     for (const heard of this.#heard.get(name) ?? []) {
       try {
-        (heard as (event: Events[Name]) => void)(event);
+        (heard as (event: Events[Name]) => void)(withEagerRecord(event));
       } catch (error) {
         const { message } = toError(error);
         this.#logger.error(
@@ -76,4 +77,10 @@ export class Emitter<Events extends object> {
       }
     }
   }
+}
+
+/** Replaces an event's lazy record with one that the application can copy and forward. */
+function withEagerRecord<Event>(event: Event): Event {
+  const { record } = event as { readonly record?: RawRecord };
+  return record === undefined ? event : { ...event, record: new ConsumedRecord(record) };
 }

@@ -1,5 +1,5 @@
-import type { ConsumerRecord, RecordHeaders, RecordOf, ShareDelivery, Topic } from "@naru/client";
-import type { Delivery, Failure, RawRecord } from "./delivery/delivery.ts";
+import type { RecordOf, ShareDelivery, Topic } from "@naru/client";
+import type { Failure, RawRecord } from "./delivery/delivery.ts";
 
 /** The fields that a listener adds to a consumed record. */
 export interface Attempt {
@@ -15,7 +15,10 @@ export interface Attempt {
   readonly signal: AbortSignal;
 }
 
-/** A consumed record with information about the current attempt. */
+/**
+ * A consumed record with information about the current attempt. `partition` and `timestamp` are not
+ * enumerable, so that a forwarded copy is partitioned by its key and gets a new timestamp.
+ */
 export type ListenerRecord<T extends string | Topic = string> = RecordOf<T> & Attempt;
 
 /** The type of a handler's first argument: a string, or the output of the topic's value serde. */
@@ -24,94 +27,4 @@ export type MessageOf<T extends string | Topic> = T extends string ? string : Re
 /** Returns the delivery count of a record from a share group. */
 export function deliveryCountOf(record: RawRecord & Partial<ShareDelivery>): number | undefined {
   return record.deliveryCount;
-}
-
-/** A record for one call of a handler. Key and value are decoded when they are first read. */
-export class HandledRecord implements ConsumerRecord<string, unknown, unknown>, Attempt {
-  readonly attempt: number;
-  readonly failure: Failure | undefined;
-  readonly #record: RawRecord;
-  readonly #topic: Topic | undefined;
-  readonly #delivery: Delivery;
-  #key: { readonly is: unknown } | undefined;
-  #value: { readonly is: unknown } | undefined;
-
-  constructor(delivery: Delivery, record: RawRecord, topic: Topic | undefined) {
-    this.attempt = delivery.attempt;
-    this.failure = delivery.failure;
-    this.#record = record;
-    this.#topic = topic;
-    this.#delivery = delivery;
-  }
-
-  get topic(): string {
-    return this.#record.topic;
-  }
-
-  get partition(): number {
-    return this.#record.partition;
-  }
-
-  get offset(): number {
-    return this.#record.offset;
-  }
-
-  get deliveryCount(): number | undefined {
-    return deliveryCountOf(this.#record);
-  }
-
-  get timestamp(): number {
-    return this.#record.timestamp;
-  }
-
-  get timestampType(): RawRecord["timestampType"] {
-    return this.#record.timestampType;
-  }
-
-  get leaderEpoch(): number {
-    return this.#record.leaderEpoch;
-  }
-
-  get headers(): RecordHeaders {
-    return this.#record.headers;
-  }
-
-  get serializedKeySize(): number {
-    return this.#record.serializedKeySize;
-  }
-
-  get serializedValueSize(): number {
-    return this.#record.serializedValueSize;
-  }
-
-  get raw(): RawRecord["raw"] {
-    return this.#record.raw;
-  }
-
-  get key(): unknown {
-    return (this.#key ??= { is: this.#decoded("key") }).is;
-  }
-
-  get value(): unknown {
-    return (this.#value ??= { is: this.#decoded("value") }).is;
-  }
-
-  /** Decodes the value, and a key with an asynchronous serde. Rejects with what a serde throws. */
-  async decode(): Promise<void> {
-    if (this.#topic?.key.async === true) this.#key = { is: await this.key };
-    this.#value = { is: await this.value };
-  }
-
-  get signal(): AbortSignal {
-    // A later try has a signal of its own.
-    const isOver = this.attempt !== this.#delivery.attempt;
-    return isOver ? AbortSignal.abort() : this.#delivery.signal;
-  }
-
-  #decoded(part: "key" | "value"): unknown {
-    const bytes = this.#record[part];
-    if (this.#topic === undefined || bytes === null) return bytes;
-    const { topic, headers } = this.#record;
-    return this.#topic[part].deserialize(bytes, { topic, headers, isKey: part === "key" });
-  }
 }

@@ -4,6 +4,7 @@ export {
   Hold,
   KafkaListeners,
   KafkaTemplate,
+  readDeadLetter,
   Reject,
   RetryableTopic,
 } from "@naru/listener";
@@ -15,4 +16,4 @@ export type {
 } from "@naru/listener";
 export { KafkaModule } from "./kafka-module.ts";
 export type { KafkaModuleExtras } from "./kafka-module.ts";
-export { KafkaListener } from "./listener-decorator.ts";
+export { KafkaListener, TypedKafkaListener } from "./listener-decorator.ts";

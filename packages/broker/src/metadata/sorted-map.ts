@@ -49,19 +49,19 @@ export class SortedMap<Key extends string | number, Value> implements ReadonlyMa
     yield* walkFrom(this.#root, start);
   }
 
-  *entries(): MapIterator<[Key, Value]> {
+  *entries(): Iteration<[Key, Value]> {
     yield* walk(this.#root);
   }
 
-  *keys(): MapIterator<Key> {
+  *keys(): Iteration<Key> {
     for (const [key] of walk(this.#root)) yield key;
   }
 
-  *values(): MapIterator<Value> {
+  *values(): Iteration<Value> {
     for (const [, value] of walk(this.#root)) yield value;
   }
 
-  [Symbol.iterator](): MapIterator<[Key, Value]> {
+  [Symbol.iterator](): Iteration<[Key, Value]> {
     return this.entries();
   }
 
@@ -153,7 +153,7 @@ function balance<Key, Value>(
   return node(entry, left, right);
 }
 
-function* walk<Key, Value>(tree: Tree<Key, Value>): MapIterator<[Key, Value]> {
+function* walk<Key, Value>(tree: Tree<Key, Value>): Iteration<[Key, Value]> {
   const above: Node<Key, Value>[] = [];
   let at = tree;
   while (at !== undefined || above.length > 0) {
@@ -178,3 +178,6 @@ function* walkFrom<Key extends string | number, Value>(
   yield [tree.key, tree.value];
   yield* walk(tree.right);
 }
+
+/** `MapIterator`, which TypeScript 5.4 does not have by that name. */
+export type Iteration<Item> = ReturnType<ReadonlyMap<unknown, Item>["values"]>;

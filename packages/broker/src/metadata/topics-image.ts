@@ -11,7 +11,7 @@ import type { MetadataRecordDraft } from "./metadata-record.ts";
 import { draftRecord } from "./metadata-record.ts";
 import type { PartitionImage } from "./partition-image.ts";
 import { partitionRecordOf } from "./partition-image.ts";
-import { SortedMap } from "./sorted-map.ts";
+import { SortedMap, type Iteration } from "./sorted-map.ts";
 
 export interface TopicImage {
   readonly name: string;
@@ -45,7 +45,7 @@ export class TopicsImage {
   }
 
   /** In the order of their names. */
-  all(): MapIterator<TopicImage> {
+  all(): Iteration<TopicImage> {
     return this.#byName.values();
   }
 

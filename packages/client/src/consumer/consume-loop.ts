@@ -1,12 +1,14 @@
 import { toError } from "@naru/runtime";
 
 /** The operations that a loop needs from its consumer. */
-export interface LoopSource<Taken> {
+export interface LoopSource<Taken, Item> {
   readonly assignment: { readonly unprocessed: { finish(): void; giveBack(): void } };
   /** Returns the next buffered item, if there is one. */
   take(): Taken | undefined;
   /** Completes an item before delivery, if a serde requires that. */
   readonly prepare: ((taken: Taken) => Promise<void>) | undefined;
+  /** Converts a prepared item to the form that the application receives. */
+  readonly deliver: (taken: Taken) => Item;
   /** Throws a pending fatal error. */
   check(): void;
   wait(signal: AbortSignal | undefined): Promise<void>;
@@ -22,12 +24,12 @@ export interface LoopSource<Taken> {
  * An iterator over records or batches. An item counts as processed when the next is requested.
  * After a `break` or `throw` in the loop, it is redelivered to the next loop or to another member.
  */
-export class ConsumeLoop<Taken> implements AsyncIterableIterator<Taken> {
-  readonly #source: LoopSource<Taken>;
+export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
+  readonly #source: LoopSource<Taken, Item>;
   readonly #signal: AbortSignal | undefined;
   #isEnded = false;
 
-  constructor(source: LoopSource<Taken>, signal: AbortSignal | undefined) {
+  constructor(source: LoopSource<Taken, Item>, signal: AbortSignal | undefined) {
     this.#source = source;
     this.#signal = signal;
   }
@@ -36,7 +38,7 @@ export class ConsumeLoop<Taken> implements AsyncIterableIterator<Taken> {
     return this;
   }
 
-  next(): Promise<IteratorResult<Taken, undefined>> {
+  next(): Promise<IteratorResult<Item, undefined>> {
     if (this.#isEnded) return Promise.resolve(this.#end());
     const source = this.#source;
     source.asked?.();
@@ -46,7 +48,8 @@ export class ConsumeLoop<Taken> implements AsyncIterableIterator<Taken> {
     if (source.prepare === undefined && isOver === false && !this.#isAborted) {
       try {
         const taken = source.take();
-        if (taken !== undefined) return Promise.resolve({ value: taken, done: false });
+        if (taken !== undefined)
+          return Promise.resolve({ value: source.deliver(taken), done: false });
       } catch (error) {
         this.#end();
         return Promise.reject(toError(error));
@@ -55,7 +58,7 @@ export class ConsumeLoop<Taken> implements AsyncIterableIterator<Taken> {
     return this.#nextLater(isOver);
   }
 
-  return(): Promise<IteratorResult<Taken, undefined>> {
+  return(): Promise<IteratorResult<Item, undefined>> {
     this.#source.assignment.unprocessed.giveBack();
     return Promise.resolve(this.#end());
   }
@@ -64,7 +67,7 @@ export class ConsumeLoop<Taken> implements AsyncIterableIterator<Taken> {
     return this.#signal?.aborted === true;
   }
 
-  async #nextLater(isOver: Promise<boolean> | boolean): Promise<IteratorResult<Taken, undefined>> {
+  async #nextLater(isOver: Promise<boolean> | boolean): Promise<IteratorResult<Item, undefined>> {
     const source = this.#source;
     try {
       for (let over = await isOver; !this.#isEnded; over = await source.isOver()) {
@@ -72,7 +75,7 @@ export class ConsumeLoop<Taken> implements AsyncIterableIterator<Taken> {
         const taken = source.take();
         if (taken !== undefined) {
           await source.prepare?.(taken);
-          return { value: taken, done: false };
+          return { value: source.deliver(taken), done: false };
         }
         source.check();
         // `take` passes over markers and aborted records, and may have reached the end by that.
@@ -86,7 +89,7 @@ export class ConsumeLoop<Taken> implements AsyncIterableIterator<Taken> {
     return this.#end();
   }
 
-  #end(): IteratorResult<Taken, undefined> {
+  #end(): IteratorResult<Item, undefined> {
     if (!this.#isEnded) this.#source.ended();
     this.#isEnded = true;
     return { value: undefined, done: true };

@@ -2,6 +2,7 @@ import { abortable, type CallOptions } from "../abortable.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicView } from "../cluster/cluster-view.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
+import { ConsumedRecord } from "../records/record-data.ts";
 import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
@@ -10,7 +11,7 @@ import type { ConsumerBatch, ConsumerOrigin } from "./consumer-batch.ts";
 import { serdesOf, subscriptionOf, type ConsumerOptions, type Topics } from "./consumer-options.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
 import { consumerSettings, type ConsumerSettings } from "./consumer-settings.ts";
-import type { RecordView } from "./fetch/record-view.ts";
+import { batchOf, eagerBatch } from "./delivered-batch.ts";
 import { firstOffsetOf, lastOffsetOf, type Place } from "./seek-target.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import type { GroupMetadata, OffsetToCommit } from "./group/group-member.ts";
@@ -22,7 +23,7 @@ import { ConsumeLoop } from "./consume-loop.ts";
 
 type AnyRecord = ConsumerRecord<string, unknown, unknown>;
 
-/** Options that control when a consume loop ends. */
+/** Options of a consume loop. */
 export interface LoopOptions {
   /**
    * With "end", the loop finishes at the end offsets as of its start. It then throws
@@ -30,6 +31,11 @@ export interface LoopOptions {
    */
   readonly until?: "end" | undefined;
   readonly signal?: AbortSignal | undefined;
+  /**
+   * Delivers views, which deserialize a field on first access. They are faster, but spread and deep
+   * equality do not see their fields. Default: true for `batches`, otherwise false.
+   */
+  readonly lazy?: boolean | undefined;
 }
 
 /** The offset at which consumption of a partition starts. */
@@ -107,30 +113,33 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   records(options: LoopOptions = {}): AsyncIterableIterator<R> {
     const { reading } = this.#membership;
     return this.#loop(options, {
-      take: () => reading.next() as (RecordView & R) | undefined,
-      decode: (record) => (record as unknown as RecordView).decode(this.#serdeRetries(options)),
+      take: () => reading.next(),
+      decode: (view) => view.decode(this.#serdeRetries(options)),
+      deliver: (view) =>
+        (options.lazy === true ? view : new ConsumedRecord(view)) as AnyRecord as R,
     });
   }
 
-  /** Iterates over single-partition batches of up to `maxPollRecords`. Faster than `records`. */
+  /** Iterates over single-partition batches of up to `maxPollRecords` lazy records. */
   batches(options: LoopOptions = {}): AsyncIterableIterator<ConsumerBatch<R>> {
     const { reading } = this.#membership;
     return this.#loop(options, {
       take: () => {
         const taken = reading.nextBatch();
-        return taken === undefined
-          ? undefined
-          : (batchOf(taken, this.#originOf(taken)) as ConsumerBatch<R>);
+        return taken && batchOf(taken, this.#originOf(taken));
       },
       decode: async ({ records }) => {
         const retries = this.#serdeRetries(options);
-        for (const record of records) await (record as unknown as RecordView).decode(retries);
+        for (const view of records) await view.decode(retries);
       },
+      deliver: (batch) => (options.lazy === false ? eagerBatch(batch) : batch) as ConsumerBatch<R>,
     });
   }
 
   /** Returns the next records of one partition, or none after `timeoutMs` (default 5,000). */
-  async poll(options: CallOptions & { readonly timeoutMs?: number } = {}): Promise<readonly R[]> {
+  async poll(
+    options: CallOptions & Pick<LoopOptions, "lazy"> & { readonly timeoutMs?: number } = {},
+  ): Promise<readonly R[]> {
     const { reading } = this.#membership;
     const timeoutMs = options.timeoutMs ?? POLL_TIMEOUT_MS;
     const deadlineMs = this.#queries.monotonicMs() + timeoutMs;
@@ -144,7 +153,10 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
           const retries = this.#serdeRetries(options);
           for (const record of taken.records) await record.decode(retries);
         }
-        return taken.records as unknown as readonly R[];
+        const views: readonly AnyRecord[] = taken.records;
+        return (
+          options.lazy === true ? views : views.map((view) => new ConsumedRecord(view))
+        ) as R[];
       }
       reading.check();
       const leftMs = deadlineMs - this.#queries.monotonicMs();
@@ -373,10 +385,14 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     });
   }
 
-  #loop<Taken>(
+  #loop<Taken, Item>(
     options: LoopOptions,
-    how: { take: () => Taken | undefined; decode: (taken: Taken) => Promise<void> },
-  ): ConsumeLoop<Taken> {
+    how: {
+      take: () => Taken | undefined;
+      decode: (taken: Taken) => Promise<void>;
+      deliver: (taken: Taken) => Item;
+    },
+  ): ConsumeLoop<Taken, Item> {
     if (this.#isLooping) {
       throw new TypeError(
         "this consumer is already being iterated. End that loop first, or use another consumer.",
@@ -390,10 +406,11 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       options.until === "end"
         ? new StopOffsets(this.#cluster, this.#membership, this.#queries)
         : undefined;
-    return new ConsumeLoop<Taken>(
+    return new ConsumeLoop<Taken, Item>(
       {
         assignment: reading.assignment,
         take: how.take,
+        deliver: how.deliver,
         prepare: this.#isAsync ? how.decode : undefined,
         check: () => reading.check(),
         wait: (signal) => reading.wait({ signal }),
@@ -458,20 +475,6 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
 const POLL_TIMEOUT_MS = 5_000;
 const CLOSE_TIMEOUT_MS = 30_000;
-
-function batchOf(
-  { partition, records }: PartitionRecords,
-  origin: ConsumerOrigin,
-): ConsumerBatch<AnyRecord> {
-  return {
-    origin,
-    topic: partition.topic,
-    partition: partition.partition,
-    records,
-    highWatermark: partition.highWatermark,
-    [Symbol.iterator]: () => records[Symbol.iterator](),
-  };
-}
 
 function nameOf({ topic, partition }: TopicPartition): TopicPartition {
   return { topic, partition };

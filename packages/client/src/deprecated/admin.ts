@@ -192,12 +192,7 @@ type FirstAdmin = AdaptedMethods & Pick<ToolAdmin, (typeof unchangedMethods)[num
  */
 export interface Admin extends KafkaAdmin {}
 
-/**
- * Creates an admin client with the methods of the first release. The result does not have the type
- * `Admin`, which describes the result of `kafka.admin()`.
- *
- * @deprecated Use `new Kafka(options).admin()`.
- */
+// The tag is on the signature. On the constant, editors would also show it for the interface.
 export const Admin = class extends AdaptedMethods {
   constructor(cluster: Cluster) {
     super(cluster);
@@ -207,4 +202,12 @@ export const Admin = class extends AdaptedMethods {
       if (!(name in this)) Object.assign(this, { [name]: admin[name].bind(admin) });
     }
   }
-} as new (cluster: Cluster) => FirstAdmin;
+} as {
+  /**
+   * Creates an admin client with the methods of the first release. The result does not have the type
+   * `Admin`, which describes the result of `kafka.admin()`.
+   *
+   * @deprecated Use `new Kafka(options).admin()`.
+   */
+  new (cluster: Cluster): FirstAdmin;
+};

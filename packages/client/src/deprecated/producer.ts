@@ -71,13 +71,15 @@ class FirstProducer extends KafkaProducer {
  */
 export interface Producer extends KafkaProducer {}
 
-/**
- * Creates a producer with the options and the record format of the first release.
- *
- * @deprecated Use `new Kafka(options).producer()`.
- */
-export const Producer: new (cluster: Cluster, options?: FirstOptions) => FirstProducer =
-  FirstProducer;
+// The tag is on the signature. On the constant, editors would also show it for the interface.
+export const Producer: {
+  /**
+   * Creates a producer with the options and the record format of the first release.
+   *
+   * @deprecated Use `new Kafka(options).producer()`.
+   */
+  new (cluster: Cluster, options?: FirstOptions): FirstProducer;
+} = FirstProducer;
 
 function currentOptions(options: FirstOptions): ProducerOptions {
   const { acks = "all", retries, compressionType, compressionLevel, lingerMs = 5 } = options;

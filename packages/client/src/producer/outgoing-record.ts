@@ -1,5 +1,6 @@
 import { ProtocolError, type HeaderToWrite } from "@naru/protocol";
 import type { SendMessage } from "../diagnostics.ts";
+import { forwardedKey, warnOfLazyCopy } from "../records/forwarded-record.ts";
 import { recordHeaders, type HeadersInit } from "../records/headers.ts";
 import type { ProducerRecord } from "../records/producer-record.ts";
 import type { Payload } from "../records/payload.ts";
@@ -57,9 +58,11 @@ export function outgoingRecord(
       `topic ${topicNameOf(given)}: a record has no value. Use null for a tombstone.`,
     );
   }
+  warnOfLazyCopy(given);
+  const originalKey = forwardedKey(given);
   const headers = headersOf(given, added);
   if (typeof topic === "string") {
-    const key = checked(topic, "key", given.key ?? null);
+    const key = checked(topic, "key", originalKey ?? given.key ?? null);
     const value = checked(topic, "value", given.value);
     return { timestamp, key, value, headers, call, index, partition, isPlaced: false };
   }
@@ -81,13 +84,14 @@ export function outgoingRecord(
   };
   const ofKey = { topic: topic.name, isKey: true, headers: shown, setHeader };
   const ofValue = { topic: topic.name, isKey: false, headers: shown, setHeader };
-  const key = serialized(topic.key, plainKey, ofKey);
+  const serializeKey = (): unknown => originalKey ?? serialized(topic.key, plainKey, ofKey);
+  const key = serializeKey();
   const value = serialized(topic.value, plainValue, ofValue);
   if (key instanceof Promise || value instanceof Promise) {
     const filled = async (...parts: [key: unknown, value: unknown]): Promise<void> =>
       fill(record, topic.name, ...(await Promise.all(parts)));
     const serializeAgain = (): Promise<void> =>
-      filled(serialized(topic.key, plainKey, ofKey), serialized(topic.value, plainValue, ofValue));
+      filled(serializeKey(), serialized(topic.value, plainValue, ofValue));
     return { record, ready: filled(key, value), serializeAgain };
   }
   fill(record, topic.name, key, value);

@@ -3,11 +3,12 @@ import type { OutOf, Topic } from "../serdes/topic.ts";
 import type { RecordHeaders } from "./headers.ts";
 
 /**
- * A consumed record. The key, value and headers are deserialized on first access. A serde error is
- * thrown at that access, so the loop can catch it and continue with the next record.
+ * A consumed record. If a serde fails, reading `key` or `value` throws its error, so the loop can
+ * catch it and continue. `{ ...record }` copies every readable field except `partition`.
  */
 export interface ConsumerRecord<Name extends string = string, Key = Buffer, Value = Buffer> {
   readonly topic: Name;
+  /** Not enumerable, so that a forwarded copy is partitioned by its key. */
   readonly partition: number;
   readonly offset: number;
   /** Milliseconds since the epoch. */

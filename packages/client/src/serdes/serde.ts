@@ -23,7 +23,7 @@ export interface SerdeContext {
  */
 export interface Serde<In, Out = In> {
   serialize(value: In, to: SerdeContext): Payload | null | Promise<Payload | null>;
-  /** Called on first access to the key or value. An error is thrown at that access. */
+  /** An error is thrown to the application when it reads the record's key or value. */
   deserialize(bytes: Buffer, from: SerdeContext): Out | Promise<Out>;
   /** Set if `deserialize` may return a promise, which is awaited before delivery. */
   readonly async?: true;

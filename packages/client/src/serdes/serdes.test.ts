@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { NO_HEADERS } from "../records/headers.ts";
 import type { Serde, SerdeContext } from "./serde.ts";
-import { serdes, type StandardSchema } from "./serdes.ts";
+import type { StandardSchema } from "./json/standard-schema.ts";
+import { serdes } from "./serdes.ts";
 
 const context: SerdeContext = { topic: "orders", isKey: false, headers: NO_HEADERS };
 

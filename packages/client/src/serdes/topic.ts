@@ -14,16 +14,19 @@ export interface Topic<Name extends string = string, Key = AnySerde, Value = Any
   readonly value: Value;
 }
 
-/** What a serde takes. */
-type InOf<S> = S extends Serde<infer In, AnySerde> ? In : never;
+/** The type that a serde serializes. For the serde of a schema, its input or its output. */
+export type InOf<S> =
+  S extends Serde<infer In, AnySerde>
+    ? In | ("~input" extends keyof S ? Exclude<S["~input"], undefined> : never)
+    : never;
 
 /** The type that a serde deserializes to. */
 export type OutOf<S> = S extends Serde<AnySerde, infer Out> ? Out : never;
 
-/** What a producer may give as the key of a topic; text or bytes when all it has is a name. */
+/** The key type that a producer sends to a topic. For a topic name, a string or bytes. */
 export type KeyIn<T> = T extends Topic<string, infer Key> ? InOf<Key> : Payload;
 
-/** What a producer may give as the value of a topic; text or bytes when all it has is a name. */
+/** The value type that a producer sends to a topic. For a topic name, a string or bytes. */
 export type ValueIn<T> = T extends Topic<string, AnySerde, infer Value> ? InOf<Value> : Payload;
 
 const raw: Raw = { serialize: (value) => value, deserialize: (bytes) => bytes };

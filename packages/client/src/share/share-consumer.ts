@@ -7,6 +7,7 @@ import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AcknowledgeType } from "./acknowledgements.ts";
+import { ConsumedRecord } from "../records/record-data.ts";
 import { AcquisitionLock } from "./acquisition-lock.ts";
 import { FetchSize } from "./fetch-size.ts";
 import type { LockedRecord } from "./share-buffer.ts";
@@ -193,7 +194,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
   #loop<Taken>(
     { signal }: CallOptions,
     how: { take: () => Taken | undefined; fetchSize: () => number },
-  ): ConsumeLoop<Taken> {
+  ): ConsumeLoop<Taken, Taken> {
     this.#checkIdle();
     const { buffer } = this.#reader;
     const ended = deferred<void>();
@@ -202,11 +203,12 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
       finish: () => this.#finishCurrent("accept"),
       giveBack: () => this.#finishCurrent("release"),
     };
-    return new ConsumeLoop<Taken>(
+    return new ConsumeLoop<Taken, Taken>(
       {
         assignment: { unprocessed },
         take: how.take,
         prepare: undefined,
+        deliver: (taken) => taken,
         check: () => buffer.check(),
         wait: () => buffer.wait(how.fetchSize(), { signal }),
         isOver: () => this.#isStopped,
@@ -226,9 +228,8 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     const records = buffer.take(maxRecords);
     if (records.length === 0) buffer.check();
     monitor.deliveredCount += records.length;
-    // The application may modify the array that it receives.
-    if (settings.shareAcknowledgementMode === "implicit") this.#current = [...records];
-    return records as (LockedRecord & R)[];
+    if (settings.shareAcknowledgementMode === "implicit") this.#current = records;
+    return records.map((view): object => new ConsumedRecord(view)) as (LockedRecord & R)[];
   }
 
   #finishCurrent(type: AcknowledgeType): void {

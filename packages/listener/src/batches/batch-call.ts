@@ -3,7 +3,7 @@ import { recordsOf, singlesOf, type Delivery } from "../delivery/delivery.ts";
 import type { FailedRecord } from "../delivery/failed-records.ts";
 import { serdeFailure, type HandlerCallOptions } from "../delivery/handler-call.ts";
 import { isSerdeUnavailable } from "../hold-and-reject.ts";
-import { HandledRecord } from "../listener-record.ts";
+import { HandledRecord } from "../delivery/handled-record.ts";
 import { HandledBatch } from "./handled-batch.ts";
 import type { ListenerBatch } from "./listener-batch.ts";
 
@@ -29,9 +29,11 @@ export class BatchCall {
     const messages: unknown[] = [];
     const records: HandledRecord[] = [];
     for (const raw of recordsOf(delivery)) {
-      const record = new HandledRecord(delivery, raw, topic);
       try {
-        if (topic !== undefined) await record.decode();
+        const record =
+          topic === undefined
+            ? new HandledRecord(delivery, raw)
+            : await HandledRecord.of(delivery, raw, topic);
         messages.push(topic === undefined ? (raw.value?.toString() ?? "") : record.value);
         records.push(record);
       } catch (error) {

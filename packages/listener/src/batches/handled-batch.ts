@@ -1,6 +1,6 @@
 import type { ListenerBatch } from "./listener-batch.ts";
 import type { Delivery } from "../delivery/delivery.ts";
-import type { HandledRecord } from "../listener-record.ts";
+import type { HandledRecord } from "../delivery/handled-record.ts";
 
 /** A batch for one call of a handler. */
 export class HandledBatch implements ListenerBatch {

@@ -1,9 +1,9 @@
 import type { Topic } from "@naru/client";
 import { isMarkedRetriable } from "@naru/runtime";
-import { HandledRecord } from "../listener-record.ts";
 import { isHold, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
 import type { Delivery, RawRecord } from "./delivery.ts";
 import { failureOf } from "./failure.ts";
+import { HandledRecord } from "./handled-record.ts";
 
 /** A handler with its types erased. The signature of `listen` defines the actual types. */
 export type AnyHandler = (message: never, record: never) => unknown;
@@ -28,17 +28,17 @@ export class HandlerCall {
   call(delivery: Delivery): unknown {
     const { record } = delivery;
     const topic = this.#options.topics.get(record.topic);
-    const handled = new HandledRecord(delivery, record, topic);
     return topic === undefined
-      ? this.#handler(record.value?.toString() ?? "", handled)
-      : this.#decodeAndCall(handled);
+      ? this.#handler(record.value?.toString() ?? "", new HandledRecord(delivery, record))
+      : this.#decodeAndCall(delivery, topic);
   }
 
-  async #decodeAndCall(handled: HandledRecord): Promise<unknown> {
+  async #decodeAndCall(delivery: Delivery, topic: Topic): Promise<unknown> {
+    let handled: HandledRecord;
     try {
-      await handled.decode();
+      handled = await HandledRecord.of(delivery, delivery.record, topic);
     } catch (error) {
-      throw serdeFailure(handled, error);
+      throw serdeFailure(delivery.record, error);
     }
     return this.#handler(handled.value, handled);
   }

@@ -40,3 +40,8 @@ test("a value that JSON would lose is refused, and the error says what it was", 
     assert.throws(() => payloadOf("t", value), { name: "TypeError", message });
   }
 });
+
+test("a nested value that JSON would corrupt is rejected with its path", () => {
+  assert.throws(() => payloadOf("t", { items: [{ total: NaN }] }), /value.items\[0\].total is NaN/);
+  assert.throws(() => payloadOf("t", { user: Promise.resolve() }), /value.user is a Promise/);
+});

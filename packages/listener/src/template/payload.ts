@@ -1,4 +1,5 @@
 import type { Payload } from "@naru/client";
+import { corruptionError, corruptionIn } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 
 /**
@@ -18,7 +19,11 @@ export function payloadOf(topic: string, value: unknown): Payload | null {
   const kind = Object.prototype.toString.call(value).slice("[object ".length, -1);
   // NaN and an invalid Date would be null; a Map, or a promise that nobody awaited, would be {}.
   const isLost = text === undefined || text === "null" || (text === "{}" && kind !== "Object");
-  if (!isLost) return text!;
+  if (!isLost) {
+    const corruption = corruptionIn(value, "value");
+    if (corruption === undefined) return text!;
+    throw corruptionError(topic, corruption);
+  }
   const found = typeof value === "number" ? String(value) : `of type ${kind}`;
   throw new TypeError(
     `topic ${topic}: the value is ${found}, which cannot be serialized as JSON.${reason} ` +

@@ -2,6 +2,7 @@ export { appendToFile } from "./append-to-file.ts";
 export { asyncContext } from "./async-context.ts";
 export type { AsyncContext } from "./async-context.ts";
 export { completeRuntime } from "./complete-runtime.ts";
+export { isDeepEqual } from "./deep-equal.ts";
 export { memoryRuntime } from "./deprecated.ts";
 export { diagnosticsChannel } from "./diagnostics.ts";
 export type { DiagnosticsChannel } from "./diagnostics.ts";

@@ -9,7 +9,7 @@ export class SimulatedRandom implements Random {
   readonly #seed: string;
   readonly #state: Uint32Array;
 
-  constructor(seed: number | string, state = stateOf(String(seed))) {
+  constructor(seed: number | string, state: Uint32Array = stateOf(String(seed))) {
     this.#seed = String(seed);
     this.#state = state;
   }

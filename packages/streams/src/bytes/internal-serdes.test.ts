@@ -50,6 +50,14 @@ test("a schema's transform is applied once, and its dates survive", () => {
   assert.deepEqual(stored(words, '"a b"'), ["a", "b"]);
 });
 
+test("dates that a topic's schema requires survive a store, and named rows read as before", () => {
+  const dated = parsing((row: { at: Date }) => ({ at: new Date(row.at.getTime()) }));
+  const json = '{"at":"1970-01-01T00:00:00.000Z"}';
+  assert.deepEqual(stored(dated, json), { at: new Date(0) });
+  assert.equal(namedSerde(dated).serialize({ at: new Date(0) }, context), json);
+  assert.deepEqual(namedSerde(dated).deserialize(Buffer.from(json), context), JSON.parse(json));
+});
+
 test("output that neither JSON nor the schema can restore is an error", () => {
   const tags = parsing((text: string) => new Set(text.split(" ")));
   assert.throws(() => stored(tags, '"a b"'), /value is a Set/);

@@ -4,9 +4,10 @@
  * may only restore the type of a stored part (a Date from its string) or add a missing property (a
  * default that is newer than the row).
  */
+import { isPlainData, isPlainObject } from "@naru/client/parts";
 import type { Logger } from "@naru/runtime";
 import type { AnySerde, Serdes } from "./codec.ts";
-import { isPlainData, isPlainObject, lossIn } from "./json-loss.ts";
+import { lossIn } from "./json-loss.ts";
 import { preparedSerde } from "./prepared-serde.ts";
 import { typedJson } from "./typed-json.ts";
 
@@ -18,6 +19,8 @@ interface JsonMark {
   /** These keep large integers exact if the serde does. */
   readonly parse?: (text: string) => unknown;
   readonly stringify?: (value: unknown) => string;
+  /** The same serde without its round-trip checks, and without reviving dates. */
+  readonly forState?: AnySerde;
 }
 
 type MaybeJson = AnySerde & { readonly [JSON_SERDE]?: JsonMark };
@@ -34,25 +37,28 @@ export function namedSerde(serde: AnySerde): AnySerde {
 
 function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
   if (serde.synchronous !== undefined) return preparedSerde(serde);
-  if (serde[JSON_SERDE]?.hasSchema !== true) return serde;
+  const forState = serde[JSON_SERDE]?.forState ?? serde;
+  if (serde[JSON_SERDE]?.hasSchema !== true) return forState;
+  // Existing rows of a named `z.date()` serde are read as strings, which must not change.
+  const reader = origin === "named" ? forState : serde;
   const { parse = JSON.parse, stringify = JSON.stringify } = serde[JSON_SERDE];
   const deserialize: AnySerde["deserialize"] = (bytes, from) => {
     const stored: unknown = parse(bytes.toString());
     try {
-      return withTypesOf(serde.deserialize(bytes, from), stored);
+      return withTypesOf(reader.deserialize(bytes, from), stored);
     } catch {
       // The output of a transform need not be valid input.
       return stored;
     }
   };
   const serialize: AnySerde["serialize"] = (value, to) => {
-    if (origin === "named") return serde.serialize(value, to);
+    if (origin === "named") return forState.serialize(value, to);
     const text = stringify(value);
     if (isPlainData(value)) return text;
     const part = to.isKey ? "key" : "value";
     const loss = lossIn(value, deserialize(Buffer.from(text), to), part);
     try {
-      return loss === undefined ? text : serde.serialize(value, to);
+      return loss === undefined ? text : forState.serialize(value, to);
     } catch (cause) {
       throw new TypeError(lossMessage(to.topic, loss!, part), { cause });
     }

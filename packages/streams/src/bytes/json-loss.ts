@@ -1,30 +1,4 @@
-/** Deeper values take the slow path, where `JSON.stringify` reports a cycle. */
-const DEPTH_MAX = 200;
-
-/** Whether JSON returns a value unchanged. Allocates nothing, since it runs for every write. */
-export function isPlainData(value: unknown, depth = 0): boolean {
-  if (typeof value === "number") return Number.isFinite(value);
-  if (typeof value !== "object") return typeof value === "string" || typeof value === "boolean";
-  if (value === null) return true;
-  return depth <= DEPTH_MAX && hasPlainParts(value, depth);
-}
-
-function hasPlainParts(value: object, depth: number): boolean {
-  if (Array.isArray(value)) {
-    for (const item of value) if (!isPlainData(item, depth + 1)) return false;
-    return true;
-  }
-  if (!isPlainObject(value)) return false;
-  for (const key in value) if (!isPlainData(value[key] ?? null, depth + 1)) return false;
-  return true;
-}
-
-/** Whether a value is an object literal, of any realm. */
-export function isPlainObject(value: unknown): value is Record<string, unknown> {
-  if (typeof value !== "object" || value === null) return false;
-  const prototype = Object.getPrototypeOf(value) as object | null;
-  return prototype === null || Object.getPrototypeOf(prototype) === null;
-}
+import { isPlainData, isPlainObject } from "@naru/client/parts";
 
 /** The first part of `value` whose type differs in `restored`: "value.tags[0] is a Set". */
 export function lossIn(value: unknown, restored: unknown, path: string): string | undefined {

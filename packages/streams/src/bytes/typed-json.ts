@@ -11,7 +11,7 @@
  * Instances of other classes are written as JSON writes them, and lose their prototypes.
  */
 import { serdes, type Serde } from "@naru/client";
-import { isPlainData, isPlainObject } from "./json-loss.ts";
+import { isPlainData, isPlainObject } from "@naru/client/parts";
 
 const TAGGED = " ";
 
@@ -36,7 +36,7 @@ const plain = serdes.json();
 
 /** JSON that also preserves Date, Set, Map, bytes, bigint, NaN and Infinity. */
 export const typedJson: Serde<unknown> = {
-  serialize: (value, to) => (isPlainData(value) ? plain.serialize(value, to) : stringify(value)),
+  serialize: (value) => (isPlainData(value) ? JSON.stringify(value) : stringify(value)),
   deserialize: (bytes, from) =>
     bytes[0] === TAGGED.charCodeAt(0)
       ? (JSON.parse(bytes.toString(), revive) as unknown)

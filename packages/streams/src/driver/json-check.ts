@@ -1,6 +1,7 @@
+import { isPlainData } from "@naru/client/parts";
 import type { AnySerde } from "../bytes/codec.ts";
 import { lossMessage } from "../bytes/internal-serdes.ts";
-import { isPlainData, lossIn } from "../bytes/json-loss.ts";
+import { lossIn } from "../bytes/json-loss.ts";
 import { typedJson } from "../bytes/typed-json.ts";
 
 /** Wraps a serde so that, if it writes JSON, it refuses a value that would come back changed. */

@@ -1,4 +1,4 @@
-import type { RecordHeaders, Serde, Topic } from "@naru/client";
+import type { InOf, RecordHeaders, Serde, Topic } from "@naru/client";
 import type { StoreBuilder } from "../processors/user-processor.ts";
 import type { RecordMetadata } from "../stream-record.ts";
 
@@ -8,7 +8,7 @@ export type Now<T> = T extends PromiseLike<unknown> ? ["a function here must not
 /** The type that a serde deserializes to. */
 export type Read<S> = S extends Serde<never, infer Out> ? Out : never;
 /** The type that a serde serializes. */
-export type Written<S> = S extends Serde<infer In, unknown> ? In : never;
+export type Written<S> = InOf<S>;
 
 /** A topic whose serdes accept these key and value types. */
 export type TopicFor<T extends Topic, K, V> = T &

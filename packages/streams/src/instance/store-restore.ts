@@ -143,7 +143,7 @@ export class StoreRestore {
   }
 
   async #poll(consumer: Consumer, timeoutMs: number): Promise<number> {
-    const polled = await consumer.poll({ timeoutMs, signal: this.#signal });
+    const polled = await consumer.poll({ lazy: true, timeoutMs, signal: this.#signal });
     const end =
       this.#partitions.find(({ partition }) => partition === polled[0]?.partition)?.end ?? 0;
     const records = polled.filter(({ offset }) => offset < end);

@@ -139,7 +139,7 @@ export class StreamLoop {
     const { timeSlicer } = this.#parts;
     try {
       for (let timeoutMs = firstTimeoutMs; ; timeoutMs = 0) {
-        const records = await this.local.consumer.poll({ timeoutMs, signal });
+        const records = await this.local.consumer.poll({ lazy: true, timeoutMs, signal });
         if (records.length === 0) return;
         await this.local.taskOf(records[0]!)?.add(records);
         if (timeSlicer.isSpent()) return;

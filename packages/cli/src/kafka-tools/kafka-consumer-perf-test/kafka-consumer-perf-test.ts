@@ -111,7 +111,7 @@ async function measure(
   let reported = { ...now };
   let receivedAtMs = now.atMs;
   while (now.records < recordCount && !stop.aborted) {
-    const records = await consumer.poll({ timeoutMs: POLL_MS });
+    const records = await consumer.poll({ lazy: true, timeoutMs: POLL_MS });
     now.atMs = clock.nowMs();
     if (records.length > 0) receivedAtMs = now.atMs;
     now.records += records.length;

@@ -1,6 +1,8 @@
 import { RecordCursor, VarintCursor, type TimestampType } from "@naru/protocol";
 import type { ConsumerRecord } from "../../records/consumer-record.ts";
+import { HAS_LAZY_FIELDS } from "../../records/forwarded-record.ts";
 import { NO_HEADERS, recordHeaders, type RecordHeaders } from "../../records/headers.ts";
+import { printableRecord } from "../../records/record-data.ts";
 import type { Serde } from "../../serdes/serde.ts";
 import type { SerdeRetries } from "../../serdes/serde-retries.ts";
 import type { Topic } from "../../serdes/topic.ts";
@@ -32,12 +34,13 @@ class Refused {
 }
 
 /**
- * A record where it lies in a batch. Key, value and headers are made when they are first asked for,
- * as copies: what a user keeps never changes, and holds no whole response in memory.
+ * A lazy record, which points into its batch. The key, value and headers are copied on first access,
+ * so they never change and do not retain the fetch response.
  */
 export class RecordView implements ConsumerRecord<string, unknown, unknown> {
   readonly offset: number;
   readonly timestamp: number;
+  readonly [HAS_LAZY_FIELDS]: boolean;
   readonly #source: RecordSource;
   readonly #keyAt: number;
   readonly #keyLength: number;
@@ -53,6 +56,7 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
     this.#source = source;
     this.offset = offset;
     this.timestamp = timestamp;
+    this[HAS_LAZY_FIELDS] = cursor.keyLength >= 0 || cursor.headerCount > 0;
     this.#keyAt = cursor.keyAt;
     this.#keyLength = cursor.keyLength;
     this.#valueAt = cursor.valueAt;
@@ -125,23 +129,12 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
     }
   }
 
-  /** What `JSON.stringify` and `console.log` show: the bytes where a serde refuses them. */
   toJSON(): object {
-    const { topic, partition, offset, timestamp, headers } = this;
-    const [key, value] = [this.#shown("key"), this.#shown("value")];
-    return { topic, partition, offset, timestamp, key, value, headers };
+    return printableRecord(this);
   }
 
   [Symbol.for("nodejs.util.inspect.custom")](): object {
     return this.toJSON();
-  }
-
-  #shown(part: "key" | "value"): unknown {
-    try {
-      return this[part];
-    } catch {
-      return this.#copy(part);
-    }
   }
 
   #decode(part: "key" | "value"): unknown {

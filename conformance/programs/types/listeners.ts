@@ -1,0 +1,26 @@
+// The types of handlers. Compiled, not run.
+import { serdes, topic } from "naru/client";
+import { readDeadLetter, type ListenerRecord } from "naru/listener";
+import { KafkaListener, TypedKafkaListener } from "naru/nestjs";
+
+export const weights = topic("weights", { key: serdes.string, value: serdes.double });
+
+export class Scales {
+  @TypedKafkaListener({ topics: weights })
+  right(_grams: number | null, _record: ListenerRecord<typeof weights>) {}
+
+  // @ts-expect-error -- the topic has numbers
+  @TypedKafkaListener({ topics: weights })
+  wrong(_grams: string) {}
+
+  @KafkaListener({ topics: weights })
+  transformedByPipe(_grams: string) {}
+}
+
+export async function dltHandler(_message: string, record: ListenerRecord) {
+  const letter = await readDeadLetter(weights, record);
+  // @ts-expect-error -- it may be a poison pill
+  void letter.value;
+  if (letter.success) [letter.key, letter.value] satisfies [string | null, number | null];
+  return letter;
+}

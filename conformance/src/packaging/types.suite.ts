@@ -1,0 +1,143 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import { createRequire } from "node:module";
+import * as path from "node:path";
+import { repository } from "@naru/harness/brokers/naru";
+import { output } from "@naru/harness/processes";
+import naru from "../../../package.json" with { type: "json" };
+import type { TypeScript } from "../../../tools/releases/entry-points.ts";
+import type { Suite } from "../runner/suite.ts";
+import { install, nestPackages, ownNestVersion, packedProject, testRunners } from "./project.ts";
+
+const LIMIT_MS = 300_000;
+const compilers = { oldest: "5.4.5", newest: naru.devDependencies.typescript };
+const libraries = [
+  "zod@4.6.7",
+  "valibot@1.6.0",
+  "arktype@3.0.7",
+  "typebox@1.4.9",
+  "@sinclair/typebox@0.34.52",
+  "@bufbuild/protobuf@2.17.0",
+  "@types/node@20.19.0",
+];
+const entryPoints = Object.entries(naru.exports)
+  .filter(([, target]) => Object.hasOwn(Object(target), "require"))
+  .map(([subpath]) => `naru${subpath.slice(1)}`);
+
+/** The declarations of the packed package, as the compiler of a user's project sees them. */
+export const types: Suite = {
+  name: "types",
+  about: "the declarations of the naru package on the oldest and newest supported TypeScript",
+  targets: ["naru"],
+  buildsPackages: true,
+  needs: [testRunners],
+  limitMs: 1_200_000,
+  checkLimitMs: LIMIT_MS,
+  async run({ check }) {
+    const project = await createProject();
+    const run = (...args: string[]): Promise<string> =>
+      output(process.execPath, args, { cwd: project, limitMs: LIMIT_MS });
+    const programs = fs.globSync("{programs,example}/*.ts", { cwd: project });
+    for (const [name, version] of Object.entries(compilers)) {
+      const compile = async (files: readonly string[], options: object): Promise<void> => {
+        const config = { files, compilerOptions: { ...compilerOptions, ...options } };
+        fs.writeFileSync(path.join(project, "tsconfig.json"), JSON.stringify(config));
+        await run(`node_modules/${name}/bin/tsc`);
+      };
+      // The declarations of some schema libraries require a newer compiler.
+      await check(`TypeScript ${version}: right payloads compile, and wrong ones do not`, () =>
+        compile(programs, { skipLibCheck: true }),
+      );
+      await check(`TypeScript ${version}: inferred types are nameable, without skipLibCheck`, () =>
+        compile(["inferred.mts", "inferred.cts"], {}),
+      );
+    }
+    await check("only the constructors of Producer and Admin are deprecated", async () =>
+      checkHovers(project),
+    );
+    await check("dates and stripUnknown work with zod 3 and 4, valibot and arktype", async () => {
+      await run("programs/round-trips.mjs");
+    });
+    await check("examples/typed-orders runs", async () => {
+      const lines = ["Total of c-1: 900 cents", "Total of c-1: 1200 cents", "Not billed: piano"];
+      assert.deepEqual((await run("example/main.ts")).trim().split("\n"), lines);
+    });
+  },
+};
+
+const compilerOptions = {
+  strict: true,
+  declaration: true,
+  emitDeclarationOnly: true,
+  allowImportingTsExtensions: true,
+  experimentalDecorators: true,
+  module: "nodenext",
+  target: "es2022",
+  lib: ["es2022", "esnext.disposable"],
+  types: ["node"],
+  rootDir: ".",
+  outDir: "out",
+};
+
+async function createProject(): Promise<string> {
+  const project = await install("types", [
+    (await packedProject()).tarballOf("naru"),
+    ...Object.entries(compilers).map(([name, version]) => `${name}@npm:typescript@${version}`),
+    ...libraries,
+    ...nestPackages(ownNestVersion),
+  ]);
+  const sources = { programs: "conformance/programs/types", example: "examples/typed-orders/src" };
+  for (const [name, source] of Object.entries(sources)) {
+    fs.cpSync(path.join(repository, source), path.join(project, name), { recursive: true });
+    fs.writeFileSync(path.join(project, name, "package.json"), `{ "type": "module" }\n`);
+  }
+  for (const name of ["inferred.mts", "inferred.cts"])
+    fs.writeFileSync(path.join(project, name), inferredTypesProgram());
+  return project;
+}
+
+/** Returns a module that exports every type within six properties or calls of an entry point. */
+function inferredTypesProgram(): string {
+  const exports = entryPoints.flatMap((specifier, entry) => [
+    `import * as entry${entry}_0 from "${specifier}";`,
+    ...[1, 2, 3, 4, 5, 6].map(
+      (depth) => `export const entry${entry}_${depth} = inside(entry${entry}_${depth - 1});`,
+    ),
+  ]);
+  return `
+    type Known<T> = unknown extends T ? never : T extends object ? T : never;
+    type Members<T> = { [Key in keyof T]-?: Known<T[Key]> }[keyof T];
+    type Items<T extends readonly unknown[]> = { [Key in keyof T]-?: Known<T[Key]> }[number];
+    type Inside<T> =
+      T extends (...args: infer A) => infer R ? Items<A> | Known<Awaited<R>>
+      : T extends new (...args: infer A) => infer R ? Items<A> | Known<R>
+      : T extends ArrayBufferView | ArrayBufferLike | AbortSignal | URL | Date | RegExp ? never
+      : T extends Iterable<infer Item> | PromiseLike<infer Item> ? Known<Item>
+      : Members<T>;
+    declare function inside<T>(value: T): Inside<T> extends infer Each ? Each : never;
+    ${exports.join("\n")}`;
+}
+
+/** Asks the language service what an editor shows at each use of the two names. */
+function checkHovers(project: string): void {
+  const file = path.join(project, "hover.cts");
+  const ts: typeof TypeScript = createRequire(file)("oldest");
+  const text = `import { Admin, Producer } from "naru/client";
+    let a: Admin, p: Producer; new Admin(null!); new Producer(null!);`;
+  fs.writeFileSync(file, text);
+  const service = ts.createLanguageService({
+    getCompilationSettings: () => ({ module: ts.ModuleKind.NodeNext }),
+    getScriptFileNames: () => [file],
+    getScriptVersion: () => "1",
+    getScriptSnapshot: (name) => ts.ScriptSnapshot.fromString(fs.readFileSync(name, "utf8")),
+    getCurrentDirectory: () => project,
+    getDefaultLibFileName: ts.getDefaultLibFilePath,
+    readFile: (name) => ts.sys.readFile(name),
+    fileExists: fs.existsSync,
+  });
+  const deprecated = [": Admin", ": Producer", "new Admin", "new Producer"].filter((use) => {
+    const hover = service.getQuickInfoAtPosition(file, text.indexOf(use) + use.length - 1);
+    return hover?.tags?.some(({ name }) => name === "deprecated");
+  });
+  assert.deepEqual(deprecated, ["new Admin", "new Producer"]);
+}

@@ -1,0 +1,49 @@
+/** Lets the producer recognize `{ ...record, topic, value }`, so that the copy keeps its key. */
+import { emitWarning } from "@naru/runtime/node";
+import type { Topic } from "../serdes/topic.ts";
+import type { ConsumerRecord } from "./consumer-record.ts";
+import type { ProducerRecord } from "./producer-record.ts";
+
+/** True on a lazy record, and on its copies, if it has a key or headers that a spread omits. */
+export const HAS_LAZY_FIELDS = Symbol.for("naru.record.hasLazyFields");
+const DESERIALIZED_KEY = Symbol.for("naru.record.deserializedKey");
+
+type RawParts = ConsumerRecord["raw"] & { readonly [DESERIALIZED_KEY]?: { key: unknown } };
+
+type MaybeCopy = ProducerRecord<string | Topic> & {
+  readonly raw?: RawParts | null;
+  readonly [HAS_LAZY_FIELDS]?: boolean;
+};
+
+/** Stores on `raw` what its key deserialized to. `key` is undefined if the serde failed. */
+export function withDeserializedKey(raw: RawParts, key: unknown): RawParts {
+  if (raw.key === null) return raw;
+  return Object.defineProperty(raw, DESERIALIZED_KEY, { value: { key } });
+}
+
+/**
+ * Returns the original bytes of a copy's key, if it failed to deserialize, or if it is unchanged and
+ * the target is a topic name, which has no serde.
+ */
+export function forwardedKey(record: MaybeCopy): Buffer | undefined {
+  const original = record.raw?.[DESERIALIZED_KEY];
+  if (original === undefined) return undefined;
+  const isForwarded =
+    original.key === undefined
+      ? !("key" in record)
+      : typeof record.topic === "string" && Object.is(record.key, original.key);
+  return isForwarded ? record.raw!.key! : undefined;
+}
+
+let hasWarned = false;
+
+/** Warns once per process when a copy of a lazy record is sent without its key and headers. */
+export function warnOfLazyCopy(record: MaybeCopy): void {
+  if (record[HAS_LAZY_FIELDS] !== true || hasWarned || "key" in record) return;
+  hasWarned = true;
+  emitWarning(
+    "A spread copy of a lazy record was sent, which omits its key and headers. Pass key and " +
+      "headers explicitly, or consume with batches({ lazy: false }).",
+    "NARU_LAZY_RECORD_COPIED",
+  );
+}

@@ -1,0 +1,151 @@
+// oxlint-disable no-restricted-globals -- the dates here are data, not the clock
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+import fc from "fast-check";
+import { z } from "zod";
+import { NO_HEADERS } from "../../records/headers.ts";
+import type { Serde } from "../serde.ts";
+import { json } from "./json-serde.ts";
+
+const context = { topic: "t", isKey: false, headers: NO_HEADERS };
+const at = new Date(0);
+const iso = at.toJSON();
+
+const write = (serde: Serde<unknown>, value: unknown) => serde.serialize(value, context) as string;
+const read = (serde: Serde<unknown>, text: string) => serde.deserialize(Buffer.from(text), context);
+const roundTrip = (serde: Serde<unknown>, value: unknown) => read(serde, write(serde, value));
+
+describe("dates", () => {
+  test("are revived only where the schema rejects the string", () => {
+    const schema = z.object({
+      at: z.date(),
+      either: z.union([z.date(), z.string()]),
+      any: z.any(),
+    });
+    const value = roundTrip(json(schema), { at, either: at, any: at });
+    assert.deepEqual(value, { at, either: iso, any: iso });
+  });
+
+  test("survive in random schemas, and are written as JSON.stringify writes them", () => {
+    type Case = readonly [z.ZodType, unknown];
+    const { tree } = fc.letrec<{ tree: Case }>((tie) => ({
+      tree: fc.oneof(
+        { maxDepth: 3 },
+        fc
+          .date({ noInvalidDate: true })
+          .chain((date) =>
+            fc.constantFrom<Case>([z.date(), date], [z.string(), date.toJSON()], [z.int(), 1]),
+          ),
+        tie("tree").map(([item, value]): Case => [z.array(item), [value, value]]),
+        tie("tree").map(([item, value]): Case => [z.union([z.boolean(), item]), value]),
+        tie("tree").map(([item, value]): Case => [z.record(z.string(), item), { "a.b": value }]),
+        fc
+          .tuple(tie("tree"), tie("tree"))
+          .map(([a, b]): Case => [z.object({ a: a[0], b: b[0] }), { a: a[1], b: b[1] }]),
+      ),
+    }));
+    const property = fc.property(tree, ([schema, value]) => {
+      assert.equal(write(json(schema), value), JSON.stringify(value));
+      assert.deepEqual(roundTrip(json(schema), value), value);
+    });
+    fc.assert(property, { seed: 1, numRuns: 300 });
+  });
+
+  test("survive in a union member with many of them", () => {
+    const value = Object.fromEntries(Array.from({ length: 40 }, (_, index) => [`d${index}`, at]));
+    assert.deepEqual(
+      roundTrip(json(z.union([z.int(), z.record(z.string(), z.date())])), value),
+      value,
+    );
+  });
+
+  test("take two validations, however many there are", () => {
+    let count = 0;
+    const schema = z.preprocess((value) => (count++, value), z.array(z.date()));
+    read(json(schema), JSON.stringify(Array.from({ length: 1_000 }, () => at)));
+    assert.equal(count, 2);
+  });
+
+  test("are not blamed for another field's error, and are not guessed", () => {
+    const serde = json(z.object({ at: z.date(), id: z.int() }));
+    assert.throws(() => read(serde, JSON.stringify({ at, id: "x" })), /schema\. id: [^;]*$/);
+    for (const text of ["2030-02-30T00:00:00.000Z", "2030"])
+      assert.throws(() => read(serde, JSON.stringify({ at: text, id: 1 })), /schema\. at: /);
+  });
+});
+
+describe("a send", () => {
+  test("is rejected if JSON would corrupt a nested value", () => {
+    const values = [NaN, -Infinity, new Date(NaN), new Map(), new Set([1]), /x/, new Error("x")];
+    for (const serde of [json(), json(z.any())]) {
+      for (const value of values)
+        assert.throws(() => write(serde, { a: [value] }), /^TypeError: topic t: value\.a\[0\] is /);
+    }
+  });
+
+  test("is rejected if consumers could not read it", () => {
+    assert.throws(() => write(json(z.set(z.int())), new Set([1])), /value is a Set/);
+    assert.throws(() => write(json(z.instanceof(URL)), new URL("a:b")), /could not read it/);
+    assert.throws(() => write(json(z.array(z.int().optional())), [undefined]), /could not read/);
+  });
+
+  test("accepts classes, toJSON, omitted fields and corruption in a stripped field", () => {
+    class Point {
+      x = 1;
+    }
+    const tags = Object.assign(new Set(["a"]), { toJSON: () => ["a"] });
+    const value = { at, tags, point: new Point(), bytes: Buffer.of(1), none: undefined, call() {} };
+    assert.equal(write(json(), value), JSON.stringify(value));
+    assert.equal(write(json(z.object({})), { cache: new Map() }), '{"cache":{}}');
+  });
+
+  test("of a small bigint is read as a bigint where the schema requires one", () => {
+    const serde = json(z.object({ id: z.bigint(), count: z.int() }), { largeIntegers: "bigint" });
+    assert.deepEqual(roundTrip(serde, { id: 5n, count: 5 }), { id: 5n, count: 5 });
+  });
+
+  test("accepts the input, or an output that can be reversed", () => {
+    const millis = json(
+      z.codec(z.int(), z.date(), { decode: (ms) => new Date(ms), encode: Number }),
+    );
+    assert.deepEqual([write(millis, 0), write(millis, at)], ["0", "0"]);
+    const parsed = json(z.string().transform((text) => new Date(text)));
+    assert.deepEqual([roundTrip(parsed, iso), roundTrip(parsed, at)], [at, at]);
+    assert.throws(() => write(json(z.string().transform(Number)), 1), /does not match/);
+    assert.throws(() => write(json(z.string()), at), /does not match/);
+  });
+});
+
+describe("stripUnknown", () => {
+  const published = (schema: z.ZodType, value: unknown) =>
+    JSON.parse(write(json(schema, { stripUnknown: true }), value));
+
+  test("removes undeclared fields at any depth, also of an entity with toJSON", () => {
+    const schema = z.object({ users: z.array(z.object({ at: z.date() })), extra: z.any() });
+    const entity = { at, toJSON: () => ({ at, passwordHash: "x" }) };
+    const value = { users: [{ at, passwordHash: "x" }, entity], extra: { a: 1 }, token: "x" };
+    assert.deepEqual(published(schema, value), {
+      users: [{ at: iso }, { at: iso }],
+      extra: { a: 1 },
+    });
+    assert.match(write(json(schema), value), /passwordHash/);
+  });
+
+  test("publishes defaults, and leaves transforms to the consumer", () => {
+    let nextId = 0;
+    const price = z.number().transform((euros) => euros * 100);
+    const schema = z.object({ price, id: z.int().default(() => ++nextId) });
+    const value = published(schema, { price: 2, token: "x" });
+    assert.deepEqual(value, { price: 2, id: nextId });
+    assert.deepEqual(
+      published(z.object({ n: z.string().transform(Number).default(0) }), { x: 1 }),
+      {},
+    );
+  });
+
+  test("rejects what it cannot strip", () => {
+    const renamed = z.object({ a: z.int().optional() }).transform(({ a }) => ({ b: a }));
+    assert.throws(() => published(renamed, { a: 1, token: "x" }), /renames or combines/);
+    assert.throws(() => json({ stripUnknown: true }), /requires a schema/);
+  });
+});
