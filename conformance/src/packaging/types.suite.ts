@@ -7,9 +7,11 @@ import { output } from "@naru/harness/processes";
 import naru from "../../../package.json" with { type: "json" };
 import type { TypeScript } from "../../../tools/releases/entry-points.ts";
 import type { Suite } from "../runner/suite.ts";
-import { install, nestPackages, ownNestVersion, packedProject, testRunners } from "./project.ts";
+import { install, nestPackages, packedProject, testRunners } from "./project.ts";
 
 const LIMIT_MS = 300_000;
+/** NestJS 12 is an ES module, which CommonJS declarations can import from TypeScript 5.8. */
+const NEST_VERSION = "11.2.14";
 const compilers = { oldest: "5.4.5", newest: naru.devDependencies.typescript };
 const libraries = [
   "zod@4.6.7",
@@ -22,6 +24,8 @@ const libraries = [
 ];
 const entryPoints = Object.entries(naru.exports)
   .filter(([, target]) => Object.hasOwn(Object(target), "require"))
+  // Its functions take and return Hono's types, which require TypeScript 5.7.
+  .filter(([subpath]) => subpath !== "./monitor/server")
   .map(([subpath]) => `naru${subpath.slice(1)}`);
 
 /** The declarations of the packed package, as the compiler of a user's project sees them. */
@@ -84,7 +88,7 @@ async function createProject(): Promise<string> {
     (await packedProject()).tarballOf("naru"),
     ...Object.entries(compilers).map(([name, version]) => `${name}@npm:typescript@${version}`),
     ...libraries,
-    ...nestPackages(ownNestVersion),
+    ...nestPackages(NEST_VERSION),
   ]);
   const sources = { programs: "conformance/programs/types", example: "examples/typed-orders/src" };
   for (const [name, source] of Object.entries(sources)) {

@@ -50,3 +50,5 @@ export { testHooksChannel, type TestHooks } from "./cluster/test-hooks.ts";
 export { ConsumedRecord, RecordData, type RecordParts } from "./records/record-data.ts";
 export { corruptionError, corruptionIn } from "./serdes/json/json-corruption.ts";
 export { isPlainData, isPlainObject } from "./serdes/json/plain-data.ts";
+export { abortable } from "./abortable.ts";
+export type { FlowControl } from "./consumer/fetch/fetch-memory.ts";

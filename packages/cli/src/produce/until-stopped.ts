@@ -1,22 +1,19 @@
-import { deferred } from "@naru/runtime";
+import { abortable } from "@naru/client/parts";
 
-/** The same items until the signal aborts, also while the next one is waited for. */
+/** Yields the same items until the signal aborts, also while it waits for the next one. */
 export async function* untilStopped<T>(
   items: AsyncIterable<T>,
   stop: AbortSignal,
 ): AsyncGenerator<T, void, void> {
   const iterator = items[Symbol.asyncIterator]();
-  const stopped = deferred<{ readonly done: true; readonly value: undefined }>();
-  const onStop = (): void => stopped.resolve({ done: true, value: undefined });
-  stop.addEventListener("abort", onStop);
-  if (stop.aborted) onStop();
   try {
     for (;;) {
-      const next = await Promise.race([iterator.next(), stopped.promise]);
+      // Racing each item against one long-lived promise would retain all of them.
+      const next = await abortable({ signal: stop }, () => iterator.next());
       if (next.done === true) return;
       yield next.value;
     }
-  } finally {
-    stop.removeEventListener("abort", onStop);
+  } catch (error) {
+    if (error !== stop.reason) throw error;
   }
 }

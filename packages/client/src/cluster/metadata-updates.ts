@@ -29,7 +29,8 @@ export interface MetadataUpdatesOptions {
 /** What the next request asks for. */
 class Round {
   readonly names = new Set<string>();
-  allowAutoTopicCreation = false;
+  /** The topics that their callers allow the broker to create. */
+  readonly creatable = new Set<string>();
   readonly done: Promise<void>;
   resolve!: () => void;
 
@@ -80,8 +81,10 @@ export class MetadataUpdates {
   ): Promise<void> {
     if (this.#isClosed) return Promise.resolve();
     const round = (this.#next ??= new Round());
-    for (const topic of topics) round.names.add(topic);
-    if (options.allowAutoTopicCreation === true) round.allowAutoTopicCreation = true;
+    for (const topic of topics) {
+      round.names.add(topic);
+      if (options.allowAutoTopicCreation === true) round.creatable.add(topic);
+    }
     this.#begin();
     return round.done;
   }
@@ -115,22 +118,12 @@ export class MetadataUpdates {
   }
 
   async #ask(round: Round): Promise<void> {
-    const { clock, metadata, metadataMaxAgeMs } = this.#options;
+    const { clock, metadataMaxAgeMs } = this.#options;
     this.#next = undefined;
     this.#isAsking = true;
     this.#askedMs = clock.monotonicMs();
     try {
-      const topics = this.#topics(round);
-      // Topics that were found while this round waited may be deleted by now, and shall stay so.
-      const isUnknown = (name: string): boolean => metadata.topic(name) === undefined;
-      round.allowAutoTopicCreation &&= [...round.names].some(isUnknown);
-      // A request for all topics creates none, and says nothing of one that is missing.
-      if (topics === null && round.names.size > 0) {
-        metadata.merge(await this.#options.ask([...round.names], round));
-      }
-      const view = await this.#options.ask(topics, round);
-      if (topics === null) metadata.mergeAll(view);
-      else metadata.merge(view);
+      await this.#request(round);
       this.refusal = undefined;
       this.#hasFailed = false;
       this.#errorReporter.recovered();
@@ -152,17 +145,23 @@ export class MetadataUpdates {
     if (this.#followers.size > 0) await this.update();
   }
 
-  #topics(round: Round): string[] | null {
+  /** Auto-creation applies to a whole request, so the topics that allow it get their own. */
+  async #request(round: Round): Promise<void> {
     const { metadata } = this.#options;
-    const names = new Set(round.names);
-    // Who only follows a topic that is missing has not asked for it to be created.
-    const mayAsk = (name: string): boolean =>
-      !round.allowAutoTopicCreation || metadata.topic(name) !== undefined;
-    for (const { followedTopics } of this.#followers) {
-      if (followedTopics === "all") return null;
-      for (const name of followedTopics) if (mayAsk(name)) names.add(name);
-    }
-    return [...names];
+    const followed = Array.from(this.#followers, ({ followedTopics }) => followedTopics);
+    const isAll = followed.includes("all");
+    // A known topic may have been deleted since, and must not be recreated by a refresh.
+    const creatable = [...round.creatable].filter((name) => metadata.topic(name) === undefined);
+    // A request for all topics does not report a missing one, so the named topics come first.
+    const others = new Set([round.names, ...(isAll ? [] : followed)].flatMap((each) => [...each]));
+    for (const name of creatable) others.delete(name);
+    const requests: Promise<ClusterView>[] = [];
+    if (creatable.length > 0)
+      requests.push(this.#options.ask(creatable, { allowAutoTopicCreation: true }));
+    if (others.size > 0 || (creatable.length === 0 && !isAll))
+      requests.push(this.#options.ask([...others], { allowAutoTopicCreation: false }));
+    for (const view of await Promise.all(requests)) metadata.merge(view);
+    if (isAll) metadata.mergeAll(await this.#options.ask(null, { allowAutoTopicCreation: false }));
   }
 }
 

@@ -55,7 +55,6 @@ export class AssignedPartition implements TopicPartition {
   /** What was fetched from `done` on, by leader epoch. */
   #epochs: readonly EpochSpan[] = [];
   readonly #buffered: FetchedChunk[] = [];
-  #bufferedBytes = 0;
 
   constructor({ topic, partition }: TopicPartition) {
     this.topic = topic;
@@ -72,12 +71,15 @@ export class AssignedPartition implements TopicPartition {
 
   /** The leader epoch of the last record before `done`; -1 when it is not known. */
   get doneEpoch(): number {
-    const span = this.#epochs.find(({ from, to }) => from < this.done && this.done <= to);
-    return span?.leaderEpoch ?? -1;
+    return this.#epochBefore(this.done);
+  }
+
+  #epochBefore(offset: number): number {
+    return this.#epochs.find(({ from, to }) => from < offset && offset <= to)?.leaderEpoch ?? -1;
   }
 
   get bufferedBytes(): number {
-    return this.#bufferedBytes;
+    return this.#buffered.reduce((sum, chunk) => sum + chunk.sizeBytes, 0);
   }
 
   /** Whether its records may be handed out now. */
@@ -104,7 +106,6 @@ export class AssignedPartition implements TopicPartition {
     this.fetchEpoch = leaderEpoch;
     this.#epochs = [];
     this.#buffered.length = 0;
-    this.#bufferedBytes = 0;
     this.attempts = 0;
     this.retryAtMs = 0;
   }
@@ -140,6 +141,20 @@ export class AssignedPartition implements TopicPartition {
     this.#epochs = epochs;
   }
 
+  /** Frees the records that were not delivered yet. They are fetched again. */
+  discardBuffered(): void {
+    this.#buffered.length = 0;
+    this.fetchOffset = this.position;
+    this.fetchEpoch = this.#epochBefore(this.position);
+    this.#epochs = this.#epochs.filter(({ from }) => from < this.position);
+    for (const span of this.#epochs) span.to = Math.min(span.to, this.position);
+  }
+
+  /** Stops the buffered records from retaining those of other partitions. */
+  detachBuffered(): void {
+    for (const chunk of this.#buffered) chunk.detach();
+  }
+
   add(chunk: FetchedChunk): void {
     this.attempts = 0;
     const { offset, epochs, isDamaged } = chunk.end();
@@ -148,7 +163,6 @@ export class AssignedPartition implements TopicPartition {
     this.fetchEpoch = epochs.at(-1)?.leaderEpoch ?? this.fetchEpoch;
     this.#epochs = [...this.#epochs.filter(({ to }) => to >= this.done), ...epochs];
     this.#buffered.push(chunk);
-    this.#bufferedBytes += chunk.sizeBytes;
   }
 
   /** The oldest fetch that is here, for a reader of whole fetches in place of `next`. */
@@ -158,7 +172,7 @@ export class AssignedPartition implements TopicPartition {
 
   /** The first chunk was read up to its end, which is `offset`. */
   chunkDone(offset: number): void {
-    this.#bufferedBytes -= this.#buffered.shift()?.sizeBytes ?? 0;
+    this.#buffered.shift();
     this.position = offset;
     this.done = offset;
   }
@@ -191,7 +205,6 @@ export class AssignedPartition implements TopicPartition {
         throw ofPartition(toError(error), this);
       }
       this.#buffered.shift();
-      this.#bufferedBytes -= chunk.sizeBytes;
       if (of === "this fetch") break;
     }
     return undefined;

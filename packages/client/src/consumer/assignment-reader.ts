@@ -97,7 +97,8 @@ export class Reading implements MetadataFollower {
   }
 
   nextBatch(): PartitionRecords | undefined {
-    return this.#taken(this.assignment.nextBatch(this.#options.settings.maxPollRecords));
+    const { maxPollRecords, flowControl } = this.#options.settings;
+    return this.#taken(this.assignment.nextBatch(maxPollRecords, flowControl));
   }
 
   metrics(): ConsumerMetrics {

@@ -1,6 +1,7 @@
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { AssignedPartition as Partition } from "./assigned-partition.ts";
-import type { RecordView } from "./fetch/record-view.ts";
+import type { FlowControl } from "./fetch/fetch-memory.ts";
+import { RecordView } from "./fetch/record-view.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import { UnprocessedRecords } from "./unprocessed-records.ts";
 
@@ -107,13 +108,16 @@ export class Assignment {
   }
 
   /** The next records of one partition, at most `countMax`. */
-  nextBatch(countMax: number): PartitionRecords | undefined {
+  nextBatch(countMax: number, flowControl?: FlowControl): PartitionRecords | undefined {
     const first = this.next();
     const partition = this.#current;
     if (first === undefined || partition === undefined) return undefined;
     const records = [first];
+    const overheadBytes = flowControl?.recordOverheadBytes ?? 0;
+    let leftBytes =
+      (flowControl?.acceptedBytes(partition) ?? Infinity) - first.sizeBytes - overheadBytes;
     try {
-      while (records.length < countMax) {
+      while (records.length < countMax && leftBytes > 0) {
         const record = partition.next("this fetch");
         if (record === undefined) {
           this.#current = undefined;
@@ -121,10 +125,12 @@ export class Assignment {
         }
         this.takenCount += 1;
         records.push(record);
+        leftBytes -= record.sizeBytes + overheadBytes;
       }
     } catch {
       // What cannot be read is thrown when the next batch is asked for: it begins there.
     }
+    if (flowControl !== undefined) RecordView.detach(records);
     return { partition, records };
   }
 

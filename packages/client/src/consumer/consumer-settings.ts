@@ -2,6 +2,7 @@ import { ConfigError, readOptions, type ConfigCheck, type ConfigValues } from "@
 import { DECOMPRESSION_BUDGET_BYTES } from "@naru/protocol";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
 import { consumerConfigs } from "../options/consumer-configs.ts";
+import type { FlowControl } from "./fetch/fetch-memory.ts";
 import { assignorNamed, assignorNames } from "./group/assignors/assignors.ts";
 import type { OpaqueAssignor, PartitionAssignor } from "./group/assignors/partition-assignor.ts";
 import { parseOffsetReset, type OffsetReset } from "./offset-reset.ts";
@@ -58,15 +59,19 @@ export interface ConsumerSettings extends Omit<
   readonly fetchesAhead?: boolean;
   /** false: a classic member never beats early to share a wake-up with other members. */
   readonly alignsHeartbeats?: boolean;
+  readonly flowControl?: FlowControl | undefined;
 }
 
 /** Fills in the defaults; throws a ConfigError that names every wrong option. */
-export function consumerSettings(options: ConsumerKeys): ConsumerSettings {
+export function consumerSettings(
+  options: ConsumerKeys & Pick<ConsumerSettings, "flowControl">,
+): ConsumerSettings {
   const {
     partitionAssignmentStrategy: strategy,
     outOfRange = "reset",
     maxDecompressedBatchBytes,
     groupId,
+    flowControl,
     ...keys
   } = options;
   const given = strategy === undefined || typeof strategy === "string" ? [] : [strategy].flat();
@@ -93,6 +98,7 @@ export function consumerSettings(options: ConsumerKeys): ConsumerSettings {
     ...values,
     autoOffsetReset: parseOffsetReset(values.autoOffsetReset) ?? "latest",
     outOfRange,
+    flowControl,
     maxDecompressedBatchBytes: checkedBatchLimit(maxDecompressedBatchBytes),
     assignors: values.partitionAssignmentStrategy.flatMap((name) => byName(name) ?? []),
   };

@@ -5,6 +5,7 @@ import {
   encodeListOffsetsRequest,
 } from "@naru/protocol/messages/list-offsets";
 import { groupBy } from "@naru/runtime";
+import { byTopic, partitionsIn } from "../admin/calls/by-topic.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
@@ -96,28 +97,21 @@ async function askLeader(
   asked: readonly OffsetQuery[],
   { leaderId, isCommittedOnly }: { readonly leaderId: number; readonly isCommittedOnly: boolean },
 ): Promise<Outcome> {
-  const names = [...new Set(asked.map(({ topic }) => topic))];
   const response = await cluster.requestNode(leaderId, listOffsetsCall, {
     replicaId: -1,
     isolationLevel: isCommittedOnly ? 1 : 0,
-    topics: names.map((name) => ({
-      name,
-      partitions: asked
-        .filter(({ topic }) => topic === name)
-        .map(({ partition, timestamp }) => ({
-          partitionIndex: partition,
-          currentLeaderEpoch: cluster.metadata.partition(name, partition)?.leaderEpoch ?? -1,
-          timestamp,
-        })),
+    topics: byTopic(asked, ({ topic, partition, timestamp }) => ({
+      partitionIndex: partition,
+      currentLeaderEpoch: cluster.metadata.partition(topic, partition)?.leaderEpoch ?? -1,
+      timestamp,
     })),
   });
+  const resultOf = partitionsIn(response.topics);
   const found: OffsetAndTimestamp[] = [];
   const open: OffsetQuery[] = [];
   let failure: Error | undefined;
   for (const query of asked) {
-    const said = response.topics
-      .find(({ name }) => name === query.topic)
-      ?.partitions.find(({ partitionIndex }) => partitionIndex === query.partition);
+    const said = resultOf(query);
     const error = said === undefined ? "UNKNOWN_SERVER_ERROR" : errorByCode(said.errorCode);
     if (said !== undefined && error === "NONE") {
       const { offset, timestamp, leaderEpoch } = said;

@@ -6,7 +6,7 @@ import { diagnostics } from "../diagnostics.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import type { GroupMember, OffsetToCommit } from "./group/group-member.ts";
-import type { TopicPartition } from "./topic-partition.ts";
+import { indexByPartition, type TopicPartition } from "./topic-partition.ts";
 
 const commits = diagnostics["naru:client:commit"];
 
@@ -79,10 +79,9 @@ export class OffsetCommits {
   ): Promise<void> {
     const { member, partitions } = this.#options;
     await this.#told(offsets, member.commit(offsets, options));
+    const findSent = indexByPartition(offsets);
     for (const assigned of partitions()) {
-      const sent = offsets.find(
-        ({ topic, partition }) => topic === assigned.topic && partition === assigned.partition,
-      );
+      const sent = findSent(assigned);
       if (sent !== undefined) assigned.committed = sent.offset;
     }
   }

@@ -7,6 +7,7 @@ import type { ConsumerSettings } from "./consumer-settings.ts";
 import { ofPartition } from "./partition-error.ts";
 import type { CommittedOffset } from "./group/committed-offsets.ts";
 import { EARLIEST, LATEST, offsetsFor } from "./list-offsets.ts";
+import { indexByPartition } from "./topic-partition.ts";
 
 export interface PositionsOptions {
   readonly cluster: Cluster;
@@ -36,8 +37,9 @@ export class Positions {
     if (unknown.length === 0) return;
     await this.#run(unknown, async () => {
       const committed = await this.#options.committed(unknown);
+      const findUnknown = indexByPartition(unknown);
       for (const { topic, partition, offset, leaderEpoch, metadata } of committed) {
-        const found = unknown.find((each) => each.topic === topic && each.partition === partition);
+        const found = findUnknown({ topic, partition });
         if (found === undefined || found.hasPosition) continue;
         found.seek(offset, leaderEpoch);
         found.committed = offset;
@@ -146,10 +148,9 @@ export class Positions {
         partition,
         timestamp: settings.earliestTopics?.has(topic) === true ? EARLIEST : at,
       }));
+      const findAsked = indexByPartition(asked);
       for (const found of await offsetsFor(cluster, queries, { isCommittedOnly, timeoutMs })) {
-        const partition = asked.find(
-          (each) => each.topic === found.topic && each.partition === found.partition,
-        );
+        const partition = findAsked(found);
         // Whoever has sought meanwhile wins.
         const isWanted = partition !== undefined && partition.position === before.get(partition);
         if (found.offset >= 0 && isWanted) partition.move(found.offset, found.leaderEpoch);

@@ -61,7 +61,8 @@ export class GroupEvents implements FetchWatch {
     topicsSubscribed: string[],
   ): void {
     const assignedTopics = Object.keys(byTopic(partitions));
-    const topicsNotSubscribed = assignedTopics.filter((topic) => !topicsSubscribed.includes(topic));
+    const subscribed = new Set(topicsSubscribed);
+    const topicsNotSubscribed = assignedTopics.filter((topic) => !subscribed.has(topic));
     if (topicsNotSubscribed.length === 0) return;
     const payload = {
       groupId,

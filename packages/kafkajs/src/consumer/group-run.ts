@@ -89,9 +89,9 @@ export class GroupRun implements PartitionOwner {
 
   /** In the order of the subscription, and then by number. */
   get assignment(): TopicPartition[] {
-    const { topics } = this.#options;
+    const order = new Map(this.#options.topics.map((topic, index) => [topic, index]));
     return [...this.#reading.assignment.partitions].toSorted(
-      (a, b) => topics.indexOf(a.topic) - topics.indexOf(b.topic) || a.partition - b.partition,
+      (a, b) => order.get(a.topic)! - order.get(b.topic)! || a.partition - b.partition,
     );
   }
 
@@ -131,7 +131,8 @@ export class GroupRun implements PartitionOwner {
     const { link, topics } = this.#options;
     this.#lease.renew(link.clock.monotonicMs(), { isStable: true });
     this.#events.assigned(this.#member.metadata, partitions, topics);
-    const added = this.#reading.add(partitions.filter(({ topic }) => topics.includes(topic)));
+    const subscribed = new Set(topics);
+    const added = this.#reading.add(partitions.filter(({ topic }) => subscribed.has(topic)));
     // Programs send right after GROUP_JOIN, and expect those records without `fromBeginning`, too.
     for (const assigned of added) assigned.isPaused = true;
     await within(link.clock, POSITIONS_MS, this.#reading.positioned(added));

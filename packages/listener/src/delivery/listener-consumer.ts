@@ -5,13 +5,13 @@ import type {
   PartitionError,
   TopicPartition,
 } from "@naru/client";
-import { clusterBehind } from "@naru/client/parts";
+import { clusterBehind, type FlowControl } from "@naru/client/parts";
 import { deferred, exponentialBackoffMs, toError, type Clock, type Logger } from "@naru/runtime";
 import { PartitionWorkers, nameOf } from "./partition-workers.ts";
 import { Delivery, type RawRecord } from "./delivery.ts";
 import type { ContainerOptions } from "./container-options.ts";
 import { OffsetCommits } from "./offset-commits.ts";
-import type { PartitionWorker } from "./partition-worker.ts";
+import { DELIVERY_BYTES, type PartitionWorker } from "./partition-worker.ts";
 import { WorkQueue } from "./work-queue.ts";
 
 /** How long reading rests after an error; the time doubles with each one in a row. */
@@ -69,7 +69,12 @@ export class ListenerConsumer {
           `listener: ${nameOf(work)} stopped after an unrecoverable error. ${message}`,
         ),
     });
-    const keys = consumerKeys(options);
+    const flowControl: FlowControl = {
+      acceptedBytes: (place) => this.#works.acceptedBytes(place),
+      recordOverheadBytes: DELIVERY_BYTES,
+      isSaturated: () => this.#queue.isSaturated,
+    };
+    const keys = { ...consumerKeys(options), flowControl };
     this.#hasGroup = keys.groupId !== undefined;
     this.#consumer = kafka.consumer({
       ...keys,
@@ -80,7 +85,6 @@ export class ListenerConsumer {
     });
     this.#works = new PartitionWorkers({
       ...options,
-      maxBufferedBytes: options.maxBufferedBytes / 2,
       clock,
       closeClock: testHooks.closeClock,
       logger: this.#logger,
@@ -182,7 +186,9 @@ export class ListenerConsumer {
         for await (const batch of batches) {
           this.#take(batch);
           this.#recordsInTurn += batch.records.length;
-          if (this.#recordsInTurn >= RECORDS_A_TURN) await this.#nextTurn();
+          // The consumer frees the memory of paused partitions between event-loop iterations.
+          if (this.#recordsInTurn >= RECORDS_A_TURN || this.#works.isFull(batch))
+            await this.#nextTurn();
         }
         if (isCatchingUp) await this.#catchUp();
       } catch (error) {
@@ -288,8 +294,8 @@ function consumerKeys(options: ContainerOptions): ConsumerOptions {
     ...((consumer.fetchMinBytes ?? defaults?.fetchMinBytes ?? 1) > 1
       ? {}
       : { fetchMaxWaitMs: FETCH_MAX_WAIT_MS }),
-    // What was fetched waits in memory, too.
-    fetchMaxBytes: Math.floor(maxBufferedBytes / 2),
+    // PartitionWorkers uses the other five eighths.
+    fetchMaxBytes: Math.ceil((maxBufferedBytes * 3) / 8),
     ...defaults,
     ...(hasGroup ? {} : { autoOffsetReset: "earliest" }),
     ...given,

@@ -170,9 +170,8 @@ export class PartitionWorker implements TopicPartition {
     }
     if (load.deliveryCount === 0) return;
     // The records of a batch share their bytes: none are free before all are done.
-    for (const { serializedKeySize, serializedValueSize } of deliveries[0]!.batch.records) {
-      load.bytes += serializedKeySize + serializedValueSize + DELIVERY_BYTES;
-    }
+    for (const record of deliveries[0]!.batch.records)
+      load.bytes += sizeOf(record) + DELIVERY_BYTES;
     this.#bytes += load.bytes;
   }
 
@@ -390,4 +389,9 @@ export class PartitionWorker implements TopicPartition {
 }
 
 /** The approximate memory of a record and its delivery, excluding the key and value. */
-const DELIVERY_BYTES = 400;
+export const DELIVERY_BYTES = 400;
+
+/** Only the consumer's own records have a size that includes their headers. */
+function sizeOf(record: RawRecord & { readonly sizeBytes?: number }): number {
+  return record.sizeBytes ?? record.serializedKeySize + record.serializedValueSize;
+}

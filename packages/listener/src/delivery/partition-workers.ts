@@ -14,7 +14,10 @@ export interface PartitionWorkersOptions {
   readonly queue: WorkQueue;
   readonly events: Emitter<ListenerEvents>;
   readonly ordering: Ordering;
-  /** The limit for all partitions together. Each partition gets an equal share. */
+  /**
+   * The listener's limit. Half is divided equally among the partitions. An eighth lets busy
+   * partitions exceed their shares while the others are idle. The consumer buffers the rest.
+   */
   readonly maxBufferedBytes: number;
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly handOverMs: number;
@@ -49,18 +52,18 @@ export class PartitionWorkers {
 
   /** Resolves when the start offsets are known and the first records can be processed. */
   async assigned(partitions: readonly TopicPartition[]): Promise<void> {
-    const works = partitions.map((place) => this.#add(place));
+    const works = new Set(partitions.map((place) => this.#add(place)));
     this.#options.events.emit("assigned", { partitions });
     const begin = await this.#options.consumer.startingPositions(partitions);
     for (const { offset, metadata, ...place } of begin) {
       const work = this.find(place);
-      if (work === undefined || !works.includes(work)) continue;
+      if (work === undefined || !works.has(work)) continue;
       work.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
       if (metadata !== undefined) {
         work.committed = { offset, metadata: metadata ?? "" };
       }
     }
-    await this.#release(works);
+    await this.#release([...works]);
   }
 
   /** Resolves when the partitions have no records in progress and their progress is committed. */
@@ -114,9 +117,29 @@ export class PartitionWorkers {
    * Applies backpressure: pauses a partition while its buffer is full, and resumes it afterwards.
    */
   applyBackpressure(work: PartitionWorker): void {
-    const bytesMax = this.#options.maxBufferedBytes / Math.max(1, this.#works.size);
+    const bytesMax = this.#shareBytes;
     if (work.bytes >= bytesMax) this.#hold(work, "is full");
     else if (this.#holds.has(work) && work.bytes < bytesMax / 2) this.#letGo(work, "is full");
+  }
+
+  isFull(place: TopicPartition): boolean {
+    return (this.find(place)?.bytes ?? 0) >= this.#shareBytes;
+  }
+
+  /** Returns how many more bytes a partition may queue. */
+  acceptedBytes(place: TopicPartition): number {
+    const ownBytes = this.#shareBytes - (this.find(place)?.bytes ?? 0);
+    let spareBytes = this.#options.maxBufferedBytes / 8;
+    // Only a paused partition can be above its share.
+    for (const { bytes } of this.#holds.keys()) {
+      if (spareBytes <= ownBytes) break;
+      spareBytes -= bytes;
+    }
+    return Math.max(ownBytes, spareBytes);
+  }
+
+  get #shareBytes(): number {
+    return this.#options.maxBufferedBytes / 2 / Math.max(1, this.#works.size);
   }
 
   /** Pauses a partition whose next records cannot be read, and retries it after a delay. */

@@ -46,6 +46,10 @@ export class WorkQueue {
     this.#options = options;
   }
 
+  get isSaturated(): boolean {
+    return this.#handCount >= this.#options.concurrency;
+  }
+
   /** Something of this partition may be ready now. */
   wake(work: PartitionWorker): void {
     this.#queue(work);

@@ -44,7 +44,9 @@ export interface EpochSpan {
 export class FetchedChunk {
   readonly #where: TopicPartition;
   readonly #options: ChunkOptions;
-  readonly #bytes: Uint8Array;
+  #bytes: Uint8Array;
+  /** Records before this offset are skipped. */
+  #firstOffset: number;
   /** By first offset, the next one last. */
   readonly #aborted: NonNullable<PartitionData["abortedTransactions"]>;
   readonly #abortedProducers = new Set<ProducerId>();
@@ -64,11 +66,42 @@ export class FetchedChunk {
     this.#aborted = options.isCommittedOnly
       ? (data.abortedTransactions ?? []).toSorted((a, b) => b.firstOffset - a.firstOffset)
       : [];
+    this.#firstOffset = options.fetchOffset;
     this.nextOffset = options.fetchOffset;
   }
 
+  /** The memory in use, including the decompressed records of the open batch. */
   get sizeBytes(): number {
-    return this.#bytes.length;
+    return this.#bytes.length + (this.#batch?.decompressedBytes ?? 0);
+  }
+
+  /** The size of the first batch, or 0 if it is incomplete. */
+  get firstBatchBytes(): number {
+    return batchFrameAt(this.#bytes, 0) === "whole"
+      ? RecordBatch.at(this.#bytes, 0).lengthBytes
+      : 0;
+  }
+
+  /** Copies the batches out of the fetch response, so that they do not retain all of it. */
+  detach(): void {
+    if (this.#bytes.length >= 0.9 * this.#bytes.buffer.byteLength) return;
+    this.#closeBatch();
+    this.#bytes = new Uint8Array(this.#bytes.subarray(this.#at));
+    this.#at = 0;
+  }
+
+  /** Frees the decompressed records of the open batch, and returns their size. */
+  freeDecompressed(): number {
+    const bytes = this.#batch?.decompressedBytes ?? 0;
+    if (bytes > 0) this.#closeBatch();
+    return bytes;
+  }
+
+  /** The next read opens the batch again, and skips the records that were delivered. */
+  #closeBatch(): void {
+    this.#at -= this.#batch?.lengthBytes ?? 0;
+    this.#batch = undefined;
+    this.#firstOffset = this.nextOffset;
   }
 
   /**
@@ -101,7 +134,7 @@ export class FetchedChunk {
         this.#batch = undefined;
         // Cleaning may have taken the last records away: their offsets are passed over.
         this.nextOffset = batch.nextOffset;
-      } else if (record.offset >= this.#options.fetchOffset) {
+      } else if (record.offset >= this.#firstOffset) {
         this.nextOffset = record.offset + 1;
         return record;
       }
@@ -144,7 +177,7 @@ export class FetchedChunk {
       if (this.#options.checkCrcs && !batch.crcIsValid) {
         throw this.#damaged(`has CRC ${hex(batch.crc)}, expected ${hex(batch.computeCrc())}`);
       }
-      if (batch.lastOffset >= this.#options.fetchOffset && !this.#isPassedOver(batch)) return batch;
+      if (batch.lastOffset >= this.#firstOffset && !this.#isPassedOver(batch)) return batch;
       this.nextOffset = Math.max(this.nextOffset, batch.nextOffset);
     }
   }
@@ -180,6 +213,9 @@ export class FetchedChunk {
 /** A batch whose records are being handed out. */
 class OpenBatch {
   readonly nextOffset: number;
+  readonly lengthBytes: number;
+  /** 0 for an uncompressed batch. */
+  readonly decompressedBytes: number;
   readonly #batch: RecordBatch;
   readonly #cursor: RecordCursor;
   readonly #source: RecordSource;
@@ -205,6 +241,8 @@ class OpenBatch {
     this.#baseTimestamp = batch.baseTimestamp;
     this.#appendTime = timestampType === "LogAppendTime" ? batch.maxTimestamp : undefined;
     this.#left = batch.count;
+    this.lengthBytes = batch.lengthBytes;
+    this.decompressedBytes = batch.compression === "none" ? 0 : records.length;
     this.nextOffset = batch.nextOffset;
   }
 

@@ -16,6 +16,7 @@ import type { AssignedPartition } from "../assigned-partition.ts";
 import { FetchCounts } from "../consumer-metrics.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import { FetchSession, singleRequest, type FetchedFrom } from "@naru/connection";
+import { FetchMemory } from "./fetch-memory.ts";
 import { FetchedChunk } from "./fetched-chunk.ts";
 import { PartitionErrors } from "./partition-errors.ts";
 
@@ -63,6 +64,8 @@ export class Fetcher {
   readonly #errors: PartitionErrors;
   readonly #errorReporter: ErrorReporter;
   readonly counts = new FetchCounts();
+  readonly #memory: FetchMemory;
+  #freeBytes = 0;
   #isWoken = false;
   #isClosed = false;
   #timer: Timer | undefined;
@@ -70,6 +73,7 @@ export class Fetcher {
   constructor(options: FetcherOptions) {
     this.#options = options;
     this.#errorReporter = new ErrorReporter(options.cluster.logger, "consumer");
+    this.#memory = new FetchMemory(options.settings, options.partitions);
     this.#errors = new PartitionErrors(options);
   }
 
@@ -98,20 +102,11 @@ export class Fetcher {
     return `${this.#options.lane}-at-once`;
   }
 
-  /** What is left of `fetch.max.bytes`. Without room nothing is fetched until somebody reads. */
-  get #roomBytes(): number {
-    let readableBytes = 0;
-    for (const partition of this.#options.partitions()) {
-      // A partition that is paused, revoked or with a handler must not hold up the others.
-      if (partition.isReadable && !partition.isChunkInProcess)
-        readableBytes += partition.bufferedBytes;
-    }
-    return this.#options.settings.fetchMaxBytes - readableBytes;
-  }
-
   #run(): void {
-    if (this.#roomBytes <= 0) return;
     const nowMs = this.#clock.monotonicMs();
+    this.#freeBytes = this.#memory.reclaim(nowMs);
+    if (this.#memory.isPostponed) this.#wakeAfter(QUICK_LOOK_MS);
+    if (this.#freeBytes <= 0) return;
     const ready = new Map<number, AssignedPartition[]>();
     let nextMs = Number.POSITIVE_INFINITY;
     let isLeaderMissing = false;
@@ -131,10 +126,12 @@ export class Fetcher {
       nextMs = Math.min(nextMs, this.#fetchFrom(nodeId, partitions, nowMs));
     }
     if (isLeaderMissing) void this.#options.cluster.updates.update().then(() => this.wake());
+    this.#wakeAfter(nextMs - nowMs);
+  }
+
+  #wakeAfter(delayMs: number): void {
     this.#timer?.cancel();
-    if (nextMs !== Number.POSITIVE_INFINITY) {
-      this.#timer = this.#clock.schedule(nextMs - nowMs, () => this.wake());
-    }
+    if (Number.isFinite(delayMs)) this.#timer = this.#clock.schedule(delayMs, () => this.wake());
   }
 
   #isFetchable({ isFetchable, bufferedBytes }: AssignedPartition): boolean {
@@ -201,7 +198,7 @@ export class Fetcher {
   ): Promise<void> {
     const { settings, lane } = this.#options;
     source.isWaiting = true;
-    const part = source.session.next(partitions.map((partition) => this.#fetchedFrom(partition)));
+    const part = source.session.next(this.#requested(partitions));
     const request = this.#request(part, settings.fetchMaxWaitMs);
     const response = await this.#ask(nodeId, partitions, { request, lane });
     if (response === undefined) source.session.reset();
@@ -218,7 +215,7 @@ export class Fetcher {
     source: Source,
   ): Promise<void> {
     source.isInHurry = true;
-    const part = singleRequest(partitions.map((partition) => this.#fetchedFrom(partition)));
+    const part = singleRequest(this.#requested(partitions));
     await this.#ask(nodeId, partitions, { request: this.#request(part, 0), lane: this.#hurryLane });
     source.isInHurry = false;
     this.#landed();
@@ -304,15 +301,15 @@ export class Fetcher {
     }
     if ((data.records?.length ?? 0) === 0) return;
     this.counts.received(data.records?.length ?? 0);
-    partition.add(
-      new FetchedChunk(partition, data, {
-        fetchOffset: partition.fetchOffset,
-        isCommittedOnly: settings.isolationLevel === "read_committed",
-        checkCrcs: settings.checkCrcs,
-        maxDecompressedBatchBytes: settings.maxDecompressedBatchBytes,
-        serdes: serdesOf(partition.topic),
-      }),
-    );
+    const chunk = new FetchedChunk(partition, data, {
+      fetchOffset: partition.fetchOffset,
+      isCommittedOnly: settings.isolationLevel === "read_committed",
+      checkCrcs: settings.checkCrcs,
+      maxDecompressedBatchBytes: settings.maxDecompressedBatchBytes,
+      serdes: serdesOf(partition.topic),
+    });
+    this.#memory.received(chunk.firstBatchBytes);
+    partition.add(chunk);
   }
 
   #failedToSend(partitions: readonly AssignedPartition[], error: Error): void {
@@ -325,8 +322,13 @@ export class Fetcher {
     for (const partition of partitions) this.#errors.failed(partition, "NETWORK_EXCEPTION");
   }
 
-  #fetchedFrom(partition: AssignedPartition): FetchedFrom {
-    const { cluster, settings } = this.#options;
+  #requested(partitions: readonly AssignedPartition[]): FetchedFrom[] {
+    const maxBytes = this.#memory.partitionMaxBytes();
+    return partitions.map((partition) => this.#fetchedFrom(partition, maxBytes));
+  }
+
+  #fetchedFrom(partition: AssignedPartition, partitionMaxBytes: number): FetchedFrom {
+    const { cluster } = this.#options;
     const { topic, fetchOffset, fetchEpoch } = partition;
     const view = cluster.metadata.topic(topic);
     const leaderEpoch = view?.partitions[partition.partition]?.leaderEpoch ?? -1;
@@ -339,7 +341,7 @@ export class Fetcher {
         currentLeaderEpoch: leaderEpoch,
         fetchOffset,
         lastFetchedEpoch: fetchEpoch,
-        partitionMaxBytes: settings.maxPartitionFetchBytes,
+        partitionMaxBytes,
       },
     };
   }
@@ -351,7 +353,7 @@ export class Fetcher {
       maxWaitMs,
       minBytes: maxWaitMs === 0 ? 0 : settings.fetchMinBytes,
       // A broker gives one batch in any case, so that nobody is stuck.
-      maxBytes: this.#roomBytes,
+      maxBytes: this.#freeBytes,
       isolationLevel: settings.isolationLevel === "read_committed" ? 1 : 0,
       rackId: settings.clientRack,
     };

@@ -1,4 +1,5 @@
 import { RecordCursor, VarintCursor, type TimestampType } from "@naru/protocol";
+import { groupBy } from "@naru/runtime";
 import type { ConsumerRecord } from "../../records/consumer-record.ts";
 import { HAS_LAZY_FIELDS } from "../../records/forwarded-record.ts";
 import { NO_HEADERS, recordHeaders, type RecordHeaders } from "../../records/headers.ts";
@@ -6,7 +7,7 @@ import { printableRecord } from "../../records/record-data.ts";
 import type { Serde } from "../../serdes/serde.ts";
 import type { SerdeRetries } from "../../serdes/serde-retries.ts";
 import type { Topic } from "../../serdes/topic.ts";
-import { copyOf, type PayloadCopies } from "./payload-copies.ts";
+import { copyOf, PayloadCopies } from "./payload-copies.ts";
 
 /** What the records of one batch have in common. */
 export interface RecordSource {
@@ -41,13 +42,14 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
   readonly offset: number;
   readonly timestamp: number;
   readonly [HAS_LAZY_FIELDS]: boolean;
-  readonly #source: RecordSource;
-  readonly #keyAt: number;
+  #source: RecordSource;
+  #keyAt: number;
   readonly #keyLength: number;
-  readonly #valueAt: number;
+  #valueAt: number;
   readonly #valueLength: number;
-  readonly #headersAt: number;
+  #headersAt: number;
   readonly #headerCount: number;
+  readonly #sizeBytes: number;
   #key: unknown = UNREAD;
   #value: unknown = UNREAD;
   #headers: RecordHeaders | undefined;
@@ -63,6 +65,27 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
     this.#valueLength = cursor.valueLength;
     this.#headersAt = cursor.headersAt;
     this.#headerCount = cursor.headerCount;
+    this.#sizeBytes = cursor.position - cursor.keyAt;
+  }
+
+  /** Copies consecutive records out of their batches, so that they retain only their own bytes. */
+  static detach(records: readonly RecordView[]): void {
+    for (const [source, views] of groupBy(records, (view) => view.#source)) {
+      const [start, last] = [views[0]!.#keyAt, views.at(-1)!];
+      const bytes = copyOf(source.bytes, start, last.#keyAt + last.#sizeBytes - start);
+      const detached = { ...source, bytes, copies: new PayloadCopies(bytes) };
+      for (const view of views) {
+        view.#source = detached;
+        view.#keyAt -= start;
+        view.#valueAt -= start;
+        view.#headersAt -= start;
+      }
+    }
+  }
+
+  /** The serialized size of the key, value and headers. */
+  get sizeBytes(): number {
+    return this.#sizeBytes;
   }
 
   get topic(): string {

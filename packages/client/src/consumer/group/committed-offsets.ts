@@ -1,4 +1,5 @@
 import { codeOf, errorByCode, ProtocolError } from "@naru/protocol";
+import { byTopic } from "../../admin/calls/by-topic.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import type { TopicPartition } from "../topic-partition.ts";
@@ -22,13 +23,9 @@ export async function fetchCommitted(
   partitions: readonly TopicPartition[],
 ): Promise<CommittedOffset[]> {
   if (groupId === null || partitions.length === 0) return [];
-  const names = [...new Set(partitions.map(({ topic }) => topic))];
-  const topics = names.map((name) => ({
-    name,
-    partitionIndexes: partitions
-      .filter(({ topic }) => topic === name)
-      .map(({ partition }) => partition),
-  }));
+  const topics = byTopic(partitions, ({ partition }) => partition).map(
+    ({ name, partitions: partitionIndexes }) => ({ name, partitionIndexes }),
+  );
   const key = { type: "group", id: groupId } as const;
   const ask = async ({ nodeId }: { readonly nodeId: number }): Promise<CommittedOffset[]> => {
     const { group } = await cluster.requestNode(nodeId, offsetFetchCall, { groupId, topics });

@@ -112,7 +112,7 @@ export class TopicWatch implements MetadataFollower {
     const named = this.#subscription.kind === "topics" ? this.#subscription.topics : [];
     const missing = named.filter((name) => !this.#exists(name));
     for (const name of missing) this.#judge(name);
-    this.#tellOf(missing);
+    this.#tellOf(new Set(missing));
     if (missing.length > 0 || !this.isAnswered) {
       this.#missing = clock.schedule(MISSING_TOPIC_MS, () => void this.#look());
     }
@@ -139,8 +139,8 @@ export class TopicWatch implements MetadataFollower {
   }
 
   /** One line for each: somebody may wait for records of a topic whose name is misspelt. */
-  #tellOf(missing: readonly string[]): void {
-    for (const name of this.#missed.keys()) if (!missing.includes(name)) this.#missed.delete(name);
+  #tellOf(missing: ReadonlySet<string>): void {
+    for (const name of this.#missed.keys()) if (!missing.has(name)) this.#missed.delete(name);
     for (const name of missing) {
       const count = (this.#missed.get(name) ?? 0) + 1;
       this.#missed.set(name, count);

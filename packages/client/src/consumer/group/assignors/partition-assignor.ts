@@ -83,3 +83,10 @@ export function compareText(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
 }
+
+/** Returns each member's topics as a set. */
+export function subscriptionsOf(
+  members: readonly SubscribedMember[],
+): Map<SubscribedMember, Set<string>> {
+  return new Map(members.map((member) => [member, new Set(member.topics)]));
+}

@@ -2,6 +2,7 @@ import { groupBy } from "@naru/runtime";
 import type { TopicPartition } from "../../topic-partition.ts";
 import {
   compareMembers,
+  subscriptionsOf,
   type GroupAssignment,
   type GroupToAssign,
   type PartitionAssignor,
@@ -19,8 +20,9 @@ import { needsRacks } from "./racks.ts";
 export const rangeAssignor: PartitionAssignor = {
   name: "range",
   assign({ members, topics }: GroupToAssign): GroupAssignment {
+    const subscribed = subscriptionsOf(members);
     const divisions = Array.from(topics, ([topic, racks]) => {
-      const readers = members.filter((member) => member.topics.includes(topic));
+      const readers = members.filter((member) => subscribed.get(member)!.has(topic));
       return new TopicDivision(topic, racks, readers.toSorted(compareMembers));
     });
     if (divisions.some(({ needsRacks: isNeeded }) => isNeeded)) assignNearby(divisions);

@@ -2,6 +2,7 @@ import type { TopicPartition } from "../../topic-partition.ts";
 import {
   compareMembers,
   compareText,
+  subscriptionsOf,
   type GroupAssignment,
   type GroupToAssign,
   type PartitionAssignor,
@@ -13,10 +14,11 @@ export const roundRobinAssignor: PartitionAssignor = {
   assign({ members, topics }: GroupToAssign): GroupAssignment {
     const assigned = new Map(members.map(({ memberId }) => [memberId, [] as TopicPartition[]]));
     const circle = members.toSorted(compareMembers);
+    const subscribed = subscriptionsOf(members);
     let turn = 0;
     for (const [topic, racks] of [...topics].toSorted(([a], [b]) => compareText(a, b))) {
       for (const partition of racks.keys()) {
-        while (!circle[turn]!.topics.includes(topic)) turn = (turn + 1) % circle.length;
+        while (!subscribed.get(circle[turn]!)!.has(topic)) turn = (turn + 1) % circle.length;
         assigned.get(circle[turn]!.memberId)!.push({ topic, partition });
         turn = (turn + 1) % circle.length;
       }

@@ -17,7 +17,7 @@ import type {
   ConsumerGroupHeartbeatRequestDraft,
   ConsumerGroupHeartbeatResponse,
 } from "@naru/protocol/messages/consumer-group-heartbeat";
-import type { TopicPartition } from "../../topic-partition.ts";
+import { indexByPartition, type TopicPartition } from "../../topic-partition.ts";
 import { OwnedPartitions } from "../owned-partitions.ts";
 import { fatalCoordinatorError, unsupportedProtocolError } from "../coordinator-errors.ts";
 
@@ -122,9 +122,8 @@ export class ConsumerProtocolRules {
   }
 
   owns(partitions: readonly TopicPartition[]): boolean {
-    return partitions.every(({ topic, partition }) =>
-      this.owned.some((each) => each.topic === topic && each.partition === partition),
-    );
+    const findOwned = indexByPartition(this.owned);
+    return partitions.every((place) => findOwned(place) !== undefined);
   }
 
   /** Returns whether the subscription changed. If so, an assignment follows, even an equal one. */

@@ -1,0 +1,96 @@
+import type { AssignedPartition } from "../assigned-partition.ts";
+import type { ConsumerSettings } from "../consumer-settings.ts";
+import type { TopicPartition } from "../topic-partition.ts";
+
+/** Implemented by a listener, which queues the records of many partitions at the same time. */
+export interface FlowControl {
+  /** Returns how many bytes of a partition's records it accepts now. It always gets one record. */
+  acceptedBytes(partition: TopicPartition): number;
+  /** The memory that it needs for a record, in addition to the record's bytes. */
+  readonly recordOverheadBytes: number;
+  /** Returns whether all handlers are busy, so that more records would only wait. */
+  isSaturated(): boolean;
+}
+
+/** How long other partitions wait for memory while all handlers are busy. */
+const SATURATED_WAIT_MS = 1_000;
+const PARTITION_FETCH_BYTES_MIN = 1_024;
+
+/**
+ * Limits the fetched records of all partitions, paused or not, to `fetch.max.bytes`. When paused
+ * partitions fill that memory, their records are discarded and fetched again after a resume.
+ */
+export class FetchMemory {
+  readonly #settings: ConsumerSettings;
+  readonly #partitions: () => Iterable<AssignedPartition>;
+  #largestBatchBytes = PARTITION_FETCH_BYTES_MIN;
+  #fullSinceMs: number | undefined;
+
+  /** `partitions` are ordered from the least recently read. */
+  constructor(settings: ConsumerSettings, partitions: () => Iterable<AssignedPartition>) {
+    this.#settings = settings;
+    this.#partitions = partitions;
+  }
+
+  /** Returns the bytes that may be fetched now, after discarding records if necessary. */
+  reclaim(nowMs: number): number {
+    const { fetchMaxBytes, flowControl } = this.#settings;
+    const { usedBytes, paused, isAnyWaiting } = this.#usage();
+    let freeBytes = fetchMaxBytes - usedBytes;
+    for (const { firstChunk } of paused)
+      if (freeBytes <= 0) freeBytes += firstChunk!.freeDecompressed();
+    if (freeBytes <= 0 && isAnyWaiting) {
+      this.#fullSinceMs ??= nowMs;
+      if (flowControl?.isSaturated() === true && nowMs - this.#fullSinceMs < SATURATED_WAIT_MS)
+        return 0;
+      let pausedBytes = paused.reduce((sum, each) => sum + each.bufferedBytes, 0);
+      for (const partition of paused) {
+        // The application frees the other half by reading.
+        if (pausedBytes <= fetchMaxBytes / 2 || freeBytes >= fetchMaxBytes / 4) break;
+        pausedBytes -= partition.bufferedBytes;
+        freeBytes += partition.bufferedBytes;
+        partition.discardBuffered();
+      }
+    }
+    this.#fullSinceMs = undefined;
+    return freeBytes;
+  }
+
+  /** Whether the last `reclaim` postponed discarding, and must be repeated. */
+  get isPostponed(): boolean {
+    return this.#fullSinceMs !== undefined;
+  }
+
+  /** Returns the fetch size per partition. A listener's backlogged partitions share the memory. */
+  partitionMaxBytes(): number {
+    const { fetchMaxBytes, maxPartitionFetchBytes, flowControl } = this.#settings;
+    if (flowControl === undefined) return maxPartitionFetchBytes;
+    let backlogCount = 0;
+    for (const { position, highWatermark } of this.#partitions())
+      if (highWatermark === -1 || position < highWatermark) backlogCount += 1;
+    // Each buffers two fetches. A power of two rarely changes, which keeps fetch sessions cheap.
+    const shareBytes = 2 ** Math.floor(Math.log2(fetchMaxBytes / (2 * backlogCount + 1)));
+    // Below the batch size, a response would have records of only one partition.
+    return Math.min(maxPartitionFetchBytes, Math.max(shareBytes, this.#largestBatchBytes));
+  }
+
+  /** Records the size of a fetched batch. */
+  received(batchBytes: number): void {
+    this.#largestBatchBytes = Math.max(this.#largestBatchBytes, batchBytes);
+  }
+
+  #usage(): { usedBytes: number; paused: AssignedPartition[]; isAnyWaiting: boolean } {
+    const usage = { usedBytes: 0, paused: [] as AssignedPartition[], isAnyWaiting: false };
+    for (const partition of this.#partitions()) {
+      // The application owns these records. A slow handler must not block other partitions.
+      if (partition.isChunkInProcess) continue;
+      if (partition.firstChunk === undefined) usage.isAnyWaiting ||= partition.isFetchable;
+      else if (!partition.isReadable) {
+        partition.detachBuffered();
+        usage.paused.push(partition);
+      }
+      usage.usedBytes += partition.bufferedBytes;
+    }
+    return usage;
+  }
+}

@@ -1,0 +1,86 @@
+// Measures live memory, so it needs a process of its own. The broker and the clock are simulated.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Kafka, ProducerOptions } from "@naru/client";
+import { liveBytes } from "@naru/harness/live-memory";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { KafkaListeners } from "@naru/listener";
+
+const MIB = 2 ** 20;
+const PARTITIONS = 60;
+const RECORDS = 80;
+const LIMIT_BYTES = 4 * MIB;
+/** One batch over the limit, and the broker's read buffers. */
+const SLACK_BYTES = 4 * MIB;
+
+/** Compares with the memory after the backlog is processed, when the broker holds the same data. */
+function assertWithinLimit(blockedBytes: number) {
+  const heldBytes = blockedBytes - liveBytes();
+  assert.ok(heldBytes < LIMIT_BYTES + SLACK_BYTES, `${heldBytes / MIB} MiB`);
+}
+
+/** Writes 48 MB. */
+async function fill(kafka: Kafka, options: ProducerOptions, part: "value" | "header" = "value") {
+  await using producer = kafka.producer(options);
+  const bytes = Buffer.alloc(10_000, "x");
+  for (let partition = 0; partition < PARTITIONS; partition++) {
+    const content = part === "value" ? { value: bytes } : { value: "", headers: { bytes } };
+    const record = (key: number) => ({ topic: "t", partition, key: String(key), ...content });
+    await producer.send(Array.from({ length: RECORDS }, (_, index) => record(index)));
+  }
+}
+
+const backlogs: Record<string, (kafka: Kafka) => Promise<void>> = {
+  "small batches": (kafka) => fill(kafka, { batchSize: 32_768 }),
+  "large batches": (kafka) => fill(kafka, { batchSize: 1e6 }),
+  "compressed batches": (kafka) => fill(kafka, { batchSize: 1e6, compressionType: "gzip" }),
+  "large headers": (kafka) => fill(kafka, { batchSize: 32_768 }, "header"),
+};
+
+for (const [backlog, write] of Object.entries(backlogs)) {
+  for (const handler of ["slow", "failing"]) {
+    test(`maxBufferedBytes holds with ${backlog} and a ${handler} handler, and starves no partition`, () =>
+      besideBroker(PARTITIONS, async (sim, kafka) => {
+        await write(kafka);
+        const keys = Array.from({ length: PARTITIONS }, (): number[] => []);
+        const reached = new Set<number>();
+        let isHealthy = false;
+        await using listeners = new KafkaListeners(kafka);
+        const consumer = { autoOffsetReset: "earliest" } as const;
+        const options = { groupId: "g", maxBufferedBytes: LIMIT_BYTES, consumer };
+        listeners.listen("t", options, async (_, { partition, key }) => {
+          reached.add(partition);
+          if (!isHealthy && handler === "failing") throw new Error("the database is down");
+          if (!isHealthy) await sim.clock.after(250);
+          keys[partition]!.push(Number(key));
+        });
+        await listeners.start();
+        await sim.clock.after(120_000);
+        const blockedBytes = liveBytes();
+        assert.equal(reached.size, PARTITIONS);
+
+        isHealthy = true;
+        await sim.clock.after(60_000);
+        for (const seen of keys) assert.deepEqual(seen, [...Array(RECORDS).keys()]);
+        assertWithinLimit(blockedBytes);
+      }));
+  }
+}
+
+test("a consumer's paused partitions count toward fetchMaxBytes, and resume where they stopped", () =>
+  besideBroker(PARTITIONS, async (_, kafka) => {
+    await fill(kafka, { batchSize: 100_000 });
+    let blockedBytes = NaN;
+    const options = { fetchMaxBytes: LIMIT_BYTES, autoOffsetReset: "earliest" } as const;
+    await using consumer = kafka.consumer({ topics: ["t"], ...options });
+    const counts = Array.from({ length: PARTITIONS }, () => 0);
+    for await (const record of consumer.records({ until: "end" })) {
+      assert.equal(Number(record.key), counts[record.partition]!++);
+      if (record.offset === 0) consumer.pause(record);
+      if (consumer.paused().length < PARTITIONS) continue;
+      blockedBytes = liveBytes();
+      consumer.resume(...consumer.paused());
+    }
+    assert.deepEqual(new Set(counts), new Set([RECORDS]));
+    assertWithinLimit(blockedBytes);
+  }));
