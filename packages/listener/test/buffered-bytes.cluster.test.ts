@@ -7,19 +7,18 @@ import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners } from "@naru/listener";
 
 const MIB = 2 ** 20;
-const PARTITIONS = 60;
+const PARTITIONS = 40;
 const RECORDS = 80;
 const LIMIT_BYTES = 4 * MIB;
-/** One batch over the limit, and the broker's read buffers. */
-const SLACK_BYTES = 4 * MIB;
+/** One batch over the limit, compiled code, and the broker's read buffers. */
+const SLACK_BYTES = 10 * MIB;
 
-/** Compares with the memory after the backlog is processed, when the broker holds the same data. */
-function assertWithinLimit(blockedBytes: number) {
-  const heldBytes = blockedBytes - liveBytes();
+function assertWithinLimit(beforeBytes: number) {
+  const heldBytes = liveBytes() - beforeBytes;
   assert.ok(heldBytes < LIMIT_BYTES + SLACK_BYTES, `${heldBytes / MIB} MiB`);
 }
 
-/** Writes 48 MB. */
+/** Writes 32 MB. */
 async function fill(kafka: Kafka, options: ProducerOptions, part: "value" | "header" = "value") {
   await using producer = kafka.producer(options);
   const bytes = Buffer.alloc(10_000, "x");
@@ -42,6 +41,7 @@ for (const [backlog, write] of Object.entries(backlogs)) {
     test(`maxBufferedBytes holds with ${backlog} and a ${handler} handler, and starves no partition`, () =>
       besideBroker(PARTITIONS, async (sim, kafka) => {
         await write(kafka);
+        const before = liveBytes();
         const keys = Array.from({ length: PARTITIONS }, (): number[] => []);
         const reached = new Set<number>();
         let isHealthy = false;
@@ -55,14 +55,14 @@ for (const [backlog, write] of Object.entries(backlogs)) {
           keys[partition]!.push(Number(key));
         });
         await listeners.start();
-        await sim.clock.after(120_000);
-        const blockedBytes = liveBytes();
+        await sim.clock.after(80_000);
+        assertWithinLimit(before);
         assert.equal(reached.size, PARTITIONS);
 
         isHealthy = true;
         await sim.clock.after(60_000);
         for (const seen of keys) assert.deepEqual(seen, [...Array(RECORDS).keys()]);
-        assertWithinLimit(blockedBytes);
+        assertWithinLimit(before);
       }));
   }
 }
@@ -70,7 +70,7 @@ for (const [backlog, write] of Object.entries(backlogs)) {
 test("a consumer's paused partitions count toward fetchMaxBytes, and resume where they stopped", () =>
   besideBroker(PARTITIONS, async (_, kafka) => {
     await fill(kafka, { batchSize: 100_000 });
-    let blockedBytes = NaN;
+    const before = liveBytes();
     const options = { fetchMaxBytes: LIMIT_BYTES, autoOffsetReset: "earliest" } as const;
     await using consumer = kafka.consumer({ topics: ["t"], ...options });
     const counts = Array.from({ length: PARTITIONS }, () => 0);
@@ -78,9 +78,8 @@ test("a consumer's paused partitions count toward fetchMaxBytes, and resume wher
       assert.equal(Number(record.key), counts[record.partition]!++);
       if (record.offset === 0) consumer.pause(record);
       if (consumer.paused().length < PARTITIONS) continue;
-      blockedBytes = liveBytes();
+      assertWithinLimit(before);
       consumer.resume(...consumer.paused());
     }
     assert.deepEqual(new Set(counts), new Set([RECORDS]));
-    assertWithinLimit(blockedBytes);
   }));

@@ -5,7 +5,7 @@ export interface QueuedEvent {
   readonly tieBreak: number;
   /** Decides among events of one tie-break: the one scheduled first. */
   readonly number: number;
-  readonly callback: () => void;
+  callback: () => void;
   isCancelled: boolean;
 }
 

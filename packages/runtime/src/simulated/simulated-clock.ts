@@ -68,6 +68,8 @@ export class SimulatedClock implements Clock {
     return {
       cancel() {
         event.isCancelled = true;
+        // The event stays queued until it is due, and must not retain the callback's data.
+        event.callback = () => {};
       },
     };
   }
