@@ -123,6 +123,11 @@ export default defineConfig({
       files: ["packages/kafkajs/types/**"],
       rules: { "typescript/no-explicit-any": "off" },
     },
+    {
+      // These programs test the types that the compiler infers.
+      files: ["conformance/programs/types/**"],
+      rules: { "typescript/explicit-module-boundary-types": "off" },
+    },
     ...importOverrides,
   ],
 });

@@ -6,6 +6,7 @@ import { repository } from "@naru/harness/brokers/naru";
 import { output } from "@naru/harness/processes";
 import naru from "../../../package.json" with { type: "json" };
 import type { TypeScript } from "../../../tools/releases/entry-points.ts";
+import conformance from "../../package.json" with { type: "json" };
 import type { Suite } from "../runner/suite.ts";
 import { install, nestPackages, packedProject, testRunners } from "./project.ts";
 
@@ -13,15 +14,9 @@ const LIMIT_MS = 300_000;
 /** NestJS 12 is an ES module, which CommonJS declarations can import from TypeScript 5.8. */
 const NEST_VERSION = "11.2.14";
 const compilers = { oldest: "5.4.5", newest: naru.devDependencies.typescript };
-const libraries = [
-  "zod@4.6.7",
-  "valibot@1.6.0",
-  "arktype@3.0.7",
-  "typebox@1.4.9",
-  "@sinclair/typebox@0.34.52",
-  "@bufbuild/protobuf@2.17.0",
-  "@types/node@20.19.0",
-];
+const libraries = (
+  ["zod", "valibot", "arktype", "typebox", "@sinclair/typebox", "@bufbuild/protobuf"] as const
+).map((name) => `${name}@${conformance.dependencies[name]}`);
 const entryPoints = Object.entries(naru.exports)
   .filter(([, target]) => Object.hasOwn(Object(target), "require"))
   // Its functions take and return Hono's types, which require TypeScript 5.7.
@@ -87,6 +82,7 @@ async function createProject(): Promise<string> {
   const project = await install("types", [
     (await packedProject()).tarballOf("naru"),
     ...Object.entries(compilers).map(([name, version]) => `${name}@npm:typescript@${version}`),
+    "@types/node@20.19.0",
     ...libraries,
     ...nestPackages(NEST_VERSION),
   ]);

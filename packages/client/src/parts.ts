@@ -51,4 +51,4 @@ export { ConsumedRecord, RecordData, type RecordParts } from "./records/record-d
 export { corruptionError, corruptionIn } from "./serdes/json/json-corruption.ts";
 export { isPlainData, isPlainObject } from "./serdes/json/plain-data.ts";
 export { abortable } from "./abortable.ts";
-export type { FlowControl } from "./consumer/fetch/fetch-memory.ts";
+export type { FlowControl } from "./consumer/flow-control.ts";

@@ -1,2 +1,2 @@
-/** No bytes: the default of fields of bytes. */
-export const EMPTY_BYTES: Uint8Array = new Uint8Array(0);
+/** The default of a bytes field. TypeScript 5.4 cannot write its type with a type argument. */
+export const EMPTY_BYTES: ReturnType<typeof Uint8Array.of> = new Uint8Array(0);

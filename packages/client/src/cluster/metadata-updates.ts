@@ -153,7 +153,8 @@ export class MetadataUpdates {
     // A known topic may have been deleted since, and must not be recreated by a refresh.
     const creatable = [...round.creatable].filter((name) => metadata.topic(name) === undefined);
     // A request for all topics does not report a missing one, so the named topics come first.
-    const others = new Set([round.names, ...(isAll ? [] : followed)].flatMap((each) => [...each]));
+    const others = new Set(round.names);
+    if (!isAll) for (const names of followed) for (const name of names) others.add(name);
     for (const name of creatable) others.delete(name);
     const requests: Promise<ClusterView>[] = [];
     if (creatable.length > 0)

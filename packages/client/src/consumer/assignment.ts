@@ -1,6 +1,6 @@
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { AssignedPartition as Partition } from "./assigned-partition.ts";
-import type { FlowControl } from "./fetch/fetch-memory.ts";
+import type { FlowControl } from "./flow-control.ts";
 import { RecordView } from "./fetch/record-view.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import { UnprocessedRecords } from "./unprocessed-records.ts";

@@ -2,7 +2,7 @@ import { ConfigError, readOptions, type ConfigCheck, type ConfigValues } from "@
 import { DECOMPRESSION_BUDGET_BYTES } from "@naru/protocol";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
 import { consumerConfigs } from "../options/consumer-configs.ts";
-import type { FlowControl } from "./fetch/fetch-memory.ts";
+import type { FlowControl } from "./flow-control.ts";
 import { assignorNamed, assignorNames } from "./group/assignors/assignors.ts";
 import type { OpaqueAssignor, PartitionAssignor } from "./group/assignors/partition-assignor.ts";
 import { parseOffsetReset, type OffsetReset } from "./offset-reset.ts";

@@ -24,5 +24,13 @@ export function batchOf(
 /** Returns the same batch with its records deserialized. */
 export function eagerBatch(batch: AnyBatch): AnyBatch {
   const records = batch.records.map((view) => new ConsumedRecord(view));
-  return { ...batch, records, [Symbol.iterator]: () => records.values() };
+  const { origin, topic, partition, highWatermark } = batch;
+  return {
+    origin,
+    topic,
+    partition,
+    highWatermark,
+    records,
+    [Symbol.iterator]: () => records.values(),
+  };
 }

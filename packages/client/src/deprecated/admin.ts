@@ -204,7 +204,7 @@ export const Admin = class extends AdaptedMethods {
   }
 } as {
   /**
-   * Creates an admin client with the methods of the first release. The result does not have the type
+   * Creates an admin client with the methods of the first release. The result is not of type
    * `Admin`, which describes the result of `kafka.admin()`.
    *
    * @deprecated Use `new Kafka(options).admin()`.

@@ -22,7 +22,7 @@ export function withDeserializedKey(raw: RawParts, key: unknown): RawParts {
 }
 
 /**
- * Returns the original bytes of a copy's key, if it failed to deserialize, or if it is unchanged and
+ * Returns the original bytes of a copy's key if it failed to deserialize, or if it is unchanged and
  * the target is a topic name, which has no serde.
  */
 export function forwardedKey(record: MaybeCopy): Buffer | undefined {

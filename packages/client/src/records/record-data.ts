@@ -11,7 +11,7 @@ export type RecordParts = Pick<AnyRecord, "key" | "value">;
 
 /**
  * A record whose fields are its own properties, so that spread and deep equality see them.
- * `partition` is not, so that a forwarded copy is partitioned by its key. Nor is a key or value that
+ * `partition` is not, so a forwarded copy is partitioned by its key. Nor is a key or value that
  * failed to deserialize: reading it throws, and a copy lacks it.
  */
 export abstract class RecordData implements AnyRecord {

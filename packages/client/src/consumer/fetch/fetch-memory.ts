@@ -1,16 +1,5 @@
 import type { AssignedPartition } from "../assigned-partition.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
-import type { TopicPartition } from "../topic-partition.ts";
-
-/** Implemented by a listener, which queues the records of many partitions at the same time. */
-export interface FlowControl {
-  /** Returns how many bytes of a partition's records it accepts now. It always gets one record. */
-  acceptedBytes(partition: TopicPartition): number;
-  /** The memory that it needs for a record, in addition to the record's bytes. */
-  readonly recordOverheadBytes: number;
-  /** Returns whether all handlers are busy, so that more records would only wait. */
-  isSaturated(): boolean;
-}
 
 /** How long other partitions wait for memory while all handlers are busy. */
 const SATURATED_WAIT_MS = 1_000;
@@ -37,16 +26,17 @@ export class FetchMemory {
     const { fetchMaxBytes, flowControl } = this.#settings;
     const { usedBytes, paused, isAnyWaiting } = this.#usage();
     let freeBytes = fetchMaxBytes - usedBytes;
-    for (const { firstChunk } of paused)
-      if (freeBytes <= 0) freeBytes += firstChunk!.freeDecompressed();
-    if (freeBytes <= 0 && isAnyWaiting) {
+    // With less than a quarter, the other partitions would make many small fetches.
+    const isFull = (): boolean => freeBytes < fetchMaxBytes / 4;
+    for (const { firstChunk } of paused) if (isFull()) freeBytes += firstChunk!.freeDecompressed();
+    if (isFull() && isAnyWaiting) {
       this.#fullSinceMs ??= nowMs;
       if (flowControl?.isSaturated() === true && nowMs - this.#fullSinceMs < SATURATED_WAIT_MS)
-        return 0;
+        return freeBytes;
       let pausedBytes = paused.reduce((sum, each) => sum + each.bufferedBytes, 0);
       for (const partition of paused) {
         // The application frees the other half by reading.
-        if (pausedBytes <= fetchMaxBytes / 2 || freeBytes >= fetchMaxBytes / 4) break;
+        if (pausedBytes <= fetchMaxBytes / 2 || !isFull()) break;
         pausedBytes -= partition.bufferedBytes;
         freeBytes += partition.bufferedBytes;
         partition.discardBuffered();
@@ -68,8 +58,8 @@ export class FetchMemory {
     let backlogCount = 0;
     for (const { position, highWatermark } of this.#partitions())
       if (highWatermark === -1 || position < highWatermark) backlogCount += 1;
-    // Each buffers two fetches. A power of two rarely changes, which keeps fetch sessions cheap.
-    const shareBytes = 2 ** Math.floor(Math.log2(fetchMaxBytes / (2 * backlogCount + 1)));
+    // Two fetches of each fill two thirds. A power of two rarely changes the fetch session.
+    const shareBytes = 2 ** Math.floor(Math.log2(fetchMaxBytes / (3 * Math.max(1, backlogCount))));
     // Below the batch size, a response would have records of only one partition.
     return Math.min(maxPartitionFetchBytes, Math.max(shareBytes, this.#largestBatchBytes));
   }

@@ -242,7 +242,7 @@ class OpenBatch {
     this.#appendTime = timestampType === "LogAppendTime" ? batch.maxTimestamp : undefined;
     this.#left = batch.count;
     this.lengthBytes = batch.lengthBytes;
-    this.decompressedBytes = batch.compression === "none" ? 0 : records.length;
+    this.decompressedBytes = batch.compressionType === "none" ? 0 : records.length;
     this.nextOffset = batch.nextOffset;
   }
 

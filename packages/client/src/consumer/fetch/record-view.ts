@@ -35,7 +35,7 @@ class Refused {
 }
 
 /**
- * A lazy record, which points into its batch. The key, value and headers are copied on first access,
+ * A lazy record that points into its batch. The key, value and headers are copied on first access,
  * so they never change and do not retain the fetch response.
  */
 export class RecordView implements ConsumerRecord<string, unknown, unknown> {

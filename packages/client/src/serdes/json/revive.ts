@@ -1,5 +1,5 @@
 /**
- * Restores the values that JSON writes as another type, such as dates, where a schema requires them.
+ * Restores values that JSON writes as another type, such as dates, where a schema requires them.
  *
  * Standard Schema has no introspection, so the validation errors guide the search. An error at a
  * field revives that field. An error at a union names no field, so the subsets of the fields below
