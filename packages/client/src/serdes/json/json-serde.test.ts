@@ -69,6 +69,7 @@ describe("dates", () => {
   test("are not blamed for another field's error, and are not guessed", () => {
     const serde = json(z.object({ at: z.date(), id: z.int() }));
     assert.throws(() => read(serde, JSON.stringify({ at, id: "x" })), /schema\. id: [^;]*$/);
+    assert.throws(() => read(json(z.date().min(1, "too early")), `"${iso}"`), /too early$/);
     for (const text of ["2030-02-30T00:00:00.000Z", "2030"])
       assert.throws(() => read(serde, JSON.stringify({ at: text, id: 1 })), /schema\. at: /);
   });

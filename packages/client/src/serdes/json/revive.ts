@@ -52,7 +52,8 @@ export function validateReviving(
     if (!hasChanged) break;
     result = validate(root.parsed);
     if (result.issues === undefined) return result;
-    if (result.issues.length < closest.issues.length) closest = result;
+    // The first attempt revives the fields that the errors name, so its errors are the real ones.
+    if (attempt === 1 || result.issues.length < closest.issues.length) closest = result;
   }
   return closest;
 }
