@@ -13,7 +13,7 @@ import { nodeRuntime } from "@naru/runtime/node";
 import {
   HotTail,
   Log,
-  OpenSegments,
+  FileLimits,
   SyncQueue,
   WriteTurn,
   defaultLogConfig,
@@ -77,7 +77,8 @@ async function measure(each: Case, parent: string): Promise<void> {
     logStartOffset: 0,
     cleanShutdown: false,
     tail: new HotTail(8_388_608),
-    openSegments: new OpenSegments(32),
+    fileLimits: new FileLimits(),
+    syncParent: async () => {},
     syncQueue: new SyncQueue(),
     turn: new WriteTurn(runtime.clock),
     decompressedBatchBytesMax: 67_108_864,

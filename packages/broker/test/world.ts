@@ -34,13 +34,17 @@ export interface World {
 /** Runs `script` in a world of its own, and lets its time pass. */
 export function inWorld(
   script: (world: World) => Promise<void>,
-  options: { seed?: number; config?: NonNullable<BrokerOptions["config"]> } = {},
+  options: {
+    seed?: number;
+    config?: NonNullable<BrokerOptions["config"]>;
+    descriptorsMax?: number;
+  } = {},
 ): Promise<void> {
   const trace: string[] = [];
   const sim = simulatedRuntime({ seed: options.seed ?? 1, onEvent: (event) => trace.push(event) });
   const machine = machineOf(sim, sim.node("broker").disk, "life 0");
   const config = options.config ?? {};
-  return sim.run(startWorld({ sim, machine, trace, config, lives: 0 }).then(script));
+  return sim.run(startWorld({ ...options, sim, machine, trace, config, lives: 0 }).then(script));
 }
 
 async function startWorld(parts: {
@@ -48,9 +52,11 @@ async function startWorld(parts: {
   machine: SimulatedNode;
   trace: string[];
   config: NonNullable<BrokerOptions["config"]>;
+  descriptorsMax?: number;
   lives: number;
 }): Promise<World> {
-  const { sim, machine, trace, config, lives } = parts;
+  const { sim, machine, trace, config, lives, descriptorsMax = Infinity } = parts;
+  Object.assign(machine.network, { descriptorsMax });
   const lines: string[] = [];
   const broker = await startBroker({
     runtime: machine,

@@ -49,6 +49,8 @@ export interface ApiBroker {
   readonly selectsReplicaByRack: boolean;
   /** The cluster metadata, as far as this broker has replayed it. */
   image(): MetadataImage;
+  /** The metadata that clients discover. It omits new partitions until their logs exist here. */
+  advertisedImage(): MetadataImage;
   /** The finalized level of kraft.version, which the image does not hold; 0 when there is none. */
   kraftVersion(): number;
   config(): BrokerConfig;

@@ -28,6 +28,7 @@ type ClusterBroker = Pick<
   | "logger"
   | "controller"
   | "image"
+  | "advertisedImage"
   | "kraftVersion"
   | "config"
   | "configLayers"
@@ -64,6 +65,7 @@ export function testBroker(responses: ScriptedResponses = {}): TestBroker {
     settings: new Map(),
     asked,
     image: () => broker.metadata,
+    advertisedImage: () => broker.metadata,
     kraftVersion: () => 1,
     config: () => resolveBrokerConfig(broker.configLayers()),
     configLayers: () => ({ ...emptyLayers, fixed: broker.settings }),

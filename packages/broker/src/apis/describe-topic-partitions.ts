@@ -18,7 +18,7 @@ import { ClusterView } from "./cluster-view.ts";
 import { isInternalTopic } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "image" | "config">;
+type Broker = Pick<ApiBroker, "advertisedImage" | "config">;
 
 type Cursor = NonNullable<DescribeTopicPartitionsResponseDraft["nextCursor"]>;
 type TopicResponse = DescribeTopicPartitionsResponseDraft["topics"][number];
@@ -49,7 +49,7 @@ function handleDescribeTopicPartitions(
   context: RequestContext,
   broker: Broker,
 ): DescribeTopicPartitionsResponseDraft {
-  const view = new ClusterView(broker.image(), context.listenerName);
+  const view = new ClusterView(broker.advertisedImage(), context.listenerName);
   const limit = Math.min(
     broker.config().maxRequestPartitionSizeLimit,
     request.responsePartitionLimit,

@@ -27,7 +27,14 @@ import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<
   ApiBroker,
-  "logger" | "controller" | "groups" | "transactions" | "shareCoordinator" | "image" | "config"
+  | "logger"
+  | "controller"
+  | "groups"
+  | "transactions"
+  | "shareCoordinator"
+  | "image"
+  | "advertisedImage"
+  | "config"
 >;
 
 const GROUP = 0;
@@ -78,7 +85,7 @@ export function findCoordinatorApi(
       }
       const find = (): FindCoordinatorResponseDraft => response(broker, kind, { request, context });
       if (request.keyType === SHARE && !isShareVersionFinalized(broker)) return find();
-      const isMissing = broker.image().topics.byName(kind.topic) === undefined;
+      const isMissing = broker.advertisedImage().topics.byName(kind.topic) === undefined;
       const keys =
         context.apiVersion < KEYS_SINCE_VERSION ? [request.key] : request.coordinatorKeys;
       const isAllowed = (key: string): boolean =>
@@ -131,7 +138,7 @@ function response(
   kind: Coordination,
   call: { readonly request: FindCoordinatorRequest; readonly context: RequestContext },
 ): FindCoordinatorResponseDraft {
-  const view = new ClusterView(broker.image(), call.context.listenerName);
+  const view = new ClusterView(broker.advertisedImage(), call.context.listenerName);
   return inVersion(call.request, call.context, (key) => {
     if (may(call.context, ...permissionFor(kind, key))) return coordinatorOf(view, kind, key);
     const { error, message } = authorizationErrors[kind.resourceType];

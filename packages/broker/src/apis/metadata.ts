@@ -37,7 +37,7 @@ import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<
   ApiBroker,
-  "nodeId" | "clusterId" | "logger" | "controller" | "image" | "config" | "configLayers"
+  "nodeId" | "clusterId" | "logger" | "controller" | "advertisedImage" | "config" | "configLayers"
 >;
 
 const TOPIC_IDS_SINCE_VERSION = 12;
@@ -71,7 +71,7 @@ function handleMetadata(
 ): MetadataResponseDraft {
   const version = context.apiVersion;
   checkTopics(request, version);
-  const view = new ClusterView(broker.image(), context.listenerName);
+  const view = new ClusterView(broker.advertisedImage(), context.listenerName);
   const creates = request.allowAutoTopicCreation && broker.config().autoCreateTopicsEnable;
   const responses = new TopicResponses(view, context, creates ? autoCreation : undefined);
   const withOperations = version >= OPERATIONS_SINCE_VERSION;

@@ -2,6 +2,7 @@ import { isDiskError } from "@naru/runtime";
 import type { Disk } from "@naru/runtime";
 
 import { formatCheckpoint, readCheckpointLines, replaceFile } from "./checkpoint-file.ts";
+import type { FileLimits } from "./file-limits.ts";
 import type { EpochEntry, LeaderEpochCache } from "./leader-epoch-cache.ts";
 
 const FILE_NAME = "leader-epoch-checkpoint";
@@ -11,6 +12,7 @@ export class EpochCheckpoint {
   readonly #disk: Disk;
   readonly #path: string;
   readonly #cache: LeaderEpochCache;
+  readonly #fileLimits: FileLimits;
   readonly #warn: (message: string) => void;
   #writtenVersion: number;
   #isPostponed = false;
@@ -20,11 +22,13 @@ export class EpochCheckpoint {
     disk: Disk;
     folder: string;
     cache: LeaderEpochCache;
+    fileLimits: FileLimits;
     warn: (message: string) => void;
   }) {
     this.#disk = options.disk;
     this.#path = `${options.folder}/${FILE_NAME}`;
     this.#cache = options.cache;
+    this.#fileLimits = options.fileLimits;
     this.#warn = options.warn;
     this.#writtenVersion = options.cache.version;
   }
@@ -66,8 +70,9 @@ export class EpochCheckpoint {
     while (!this.isCurrent) {
       const { version } = this.#cache;
       const lines = this.#cache.entries.map(({ epoch, startOffset }) => [epoch, startOffset]);
+      const bytes = Buffer.from(formatCheckpoint(lines));
       try {
-        await replaceFile(this.#disk, this.#path, Buffer.from(formatCheckpoint(lines)));
+        await this.#fileLimits.shortSyncs.run(() => replaceFile(this.#disk, this.#path, bytes));
       } catch (error) {
         if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
         if (!this.#isPostponed)

@@ -1,3 +1,4 @@
+import type { FileLimits } from "./file-limits.ts";
 import type { Segment } from "./segment.ts";
 import { SyncQueuePlace, type SyncQueue } from "./sync-queue.ts";
 
@@ -5,6 +6,7 @@ import { SyncQueuePlace, type SyncQueue } from "./sync-queue.ts";
 export interface FlushedLog {
   readonly writtenEndOffset: number;
   readonly activeSegment: Segment;
+  readonly fileLimits: FileLimits;
   readonly syncQueue: SyncQueue;
   syncFolder(): Promise<void>;
   /** Writes the leader epochs, which must be durable before the recovery point moves. */
@@ -180,7 +182,9 @@ export class Flusher {
   }
 
   async #syncAfterRoll(): Promise<void> {
-    for (const segment of this.#sealed.splice(0)) await segment.sync({ indexes: true });
+    for (const segment of this.#sealed.splice(0)) {
+      await this.#log.fileLimits.rollSyncs.run(() => segment.sync({ indexes: true }));
+    }
     await this.#log.syncFolder();
   }
 

@@ -4,6 +4,7 @@ import type { Logger, Runtime, Timer } from "@naru/runtime";
 import type { BufferPool } from "./buffer-pool.ts";
 import { unlessDiskFull } from "./disk-full.ts";
 import type { EpochCheckpoint } from "./epoch-checkpoint.ts";
+import type { FileLimits } from "./file-limits.ts";
 import { Flusher } from "./flusher.ts";
 import type { Journal } from "./journal/journal.ts";
 import { JournaledLog } from "./journal/journaled-log.ts";
@@ -30,6 +31,7 @@ export interface LogParts {
   readonly pool: BufferPool;
   readonly decompressedBatchBytesMax: number;
   readonly tail: LogTail;
+  readonly fileLimits: FileLimits;
   readonly syncQueue: SyncQueue;
   readonly journal: Journal | undefined;
   readonly producers: ProducerState;
@@ -108,6 +110,10 @@ export class LogCore {
     return this.parts.pool;
   }
 
+  get fileLimits(): FileLimits {
+    return this.parts.fileLimits;
+  }
+
   get syncQueue(): SyncQueue {
     return this.parts.syncQueue;
   }
@@ -121,11 +127,13 @@ export class LogCore {
   }
 
   async writeEpochs(): Promise<void> {
-    await this.parts.epochCheckpoint.write();
+    // The directory of a closed log may belong to a new topic with the same name.
+    if (!this.isClosed) await this.parts.epochCheckpoint.write();
   }
 
   async syncFolder(): Promise<void> {
-    await this.parts.runtime.disk.syncFolder(this.parts.folder);
+    const { runtime, folder, fileLimits } = this.parts;
+    await fileLimits.shortSyncs.run(() => runtime.disk.syncFolder(folder));
   }
 
   /** Closes the active segment, which has nothing staged, and goes on in a new one. */
@@ -137,6 +145,7 @@ export class LogCore {
     snapshots.write(baseOffset, producers.entries);
     this.segments.add(Segment.create(context, baseOffset));
     this.flusher.rolled(old);
+    old.rolled();
   }
 
   raiseLogStart(offset: number): void {
@@ -155,6 +164,13 @@ export class LogCore {
     }
     await startMarker.remove();
     return true;
+  }
+
+  /** Queues disk work that no request waits for. It is skipped if the log is closed first. */
+  inBackground(work: () => Promise<void>): void {
+    this.fileLimits.background
+      .run(async () => (this.isClosed ? undefined : await work()))
+      .catch((error: unknown) => this.failed(error));
   }
 
   segmentSynced(): void {

@@ -123,6 +123,7 @@ class LogLoader {
         context.warn(`${damage}. Rebuilding the segment's indexes.`);
         await segment.rebuildIndexes();
         segment.seal();
+        segment.rolled();
         this.#indexesRebuilt += 1;
       }
       const transactionDamage = segment.transactionIndex.check();

@@ -1,9 +1,9 @@
 import type { DiskError, Logger, Runtime, Workers } from "@naru/runtime";
 
+import type { FileLimits } from "./file-limits.ts";
 import type { HotTail } from "./hot-tail.ts";
 import type { Journal } from "./journal/journal.ts";
 import type { LogConfig } from "./log-config.ts";
-import type { OpenSegments } from "./open-segments.ts";
 import type { SyncQueue } from "./sync-queue.ts";
 import type { WriteTurn } from "./write-turn.ts";
 import type { SyncObserver } from "./sync-observer.ts";
@@ -36,7 +36,7 @@ export interface LogOptions {
   /** Threads that verify large segments. They read the files of the machine themselves. */
   readonly recoveryWorkers?: Workers | undefined;
   readonly tail: HotTail;
-  readonly openSegments: OpenSegments;
+  readonly fileLimits: FileLimits;
   readonly syncQueue: SyncQueue;
   /** Without a journal, the log always syncs its own segments. */
   readonly journal?: Journal | undefined;
@@ -48,6 +48,8 @@ export interface LogOptions {
   onDiskFailure(error: DiskError): void;
   /** Called while the disk is full or hangs, so that another replica can take over. */
   onUnwritable?(reason: string): void;
+  /** Syncs the data directory. Logs that are created or deleted together share one sync. */
+  readonly syncParent: () => Promise<void>;
   /** Writes `log-start-offset-checkpoint`. */
   checkpointLogStart?(): Promise<void>;
   /** Called when the recovery point has passed the end of a segment. */

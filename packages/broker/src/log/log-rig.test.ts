@@ -12,7 +12,8 @@ import {
   simulatedRuntime,
 } from "@naru/runtime/simulated";
 
-import { HotTail, Log, OpenSegments, SyncQueue, WriteTurn, defaultLogConfig } from "./log.ts";
+import { parentOf } from "./file-names.ts";
+import { FileLimits, HotTail, Log, SyncQueue, WriteTurn, defaultLogConfig } from "./log.ts";
 import type { AppendOptions, AppendResult, LogConfig, WriteOutcome } from "./log.ts";
 
 export const FOLDER = "/data/orders-0";
@@ -59,11 +60,12 @@ export class LogRig {
     const { disk = new SimulatedDisk(), clock = new SimulatedClock() } = options;
     const { recoveryPoint, logStartOffset } = { recoveryPoint: 0, logStartOffset: 0, ...options };
     const { syncQueue } = { syncQueue: new SyncQueue(), ...options };
+    const { folder = FOLDER } = options;
     const failures: DiskError[] = [];
     const log = await Log.open({
       runtime: runtimeOf(disk, clock),
       logger: options.logger ?? silentLogger,
-      folder: options.folder ?? FOLDER,
+      folder,
       topic: "orders",
       partition: 0,
       topicId: options.topicId ?? TOPIC_ID,
@@ -73,7 +75,8 @@ export class LogRig {
       cleanedOffset: options.cleanedOffset,
       cleanShutdown: options.cleanShutdown ?? false,
       tail: new HotTail(options.tailBytes ?? 1_048_576),
-      openSegments: new OpenSegments(options.openSegmentsMax ?? 8),
+      fileLimits: new FileLimits({ readSegmentsMax: options.openSegmentsMax ?? 8 }),
+      syncParent: () => disk.syncFolder(parentOf(folder)),
       syncQueue,
       turn: options.turn ?? new WriteTurn(clock),
       decompressedBatchBytesMax: options.decompressedBatchBytesMax ?? 67_108_864,

@@ -24,7 +24,7 @@ import { openCore } from "./open-core.ts";
 import { producerView } from "./producer-view.ts";
 import type { ProducerView } from "./producer-view.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
-import { retain } from "./retention.ts";
+import { prepareRetention, retain } from "./retention.ts";
 import { markFolderDeleted } from "./segment-removal.ts";
 import { findByTimestamp, findLargestTimestamp } from "./timestamp-lookup.ts";
 import type { TimestampedOffset } from "./timestamp-lookup.ts";
@@ -33,6 +33,7 @@ import { TransactionChecks } from "./transaction-checks.ts";
 
 export type { AppendError, AppendResult, ValidAppend } from "./append-result.ts";
 export { CorruptLogError } from "./corrupt-log-error.ts";
+export { FileLimits } from "./file-limits.ts";
 export { HotTail } from "./hot-tail.ts";
 export type { EpochEndOffset } from "./leader-epoch-cache.ts";
 export { defaultLogConfig } from "./log-config.ts";
@@ -40,7 +41,6 @@ export type { LogConfig } from "./log-config.ts";
 export type { LogOptions } from "./log-options.ts";
 export type { ReadOptions, ReadResult } from "./log-reader.ts";
 export type { AppendOptions, FollowerAppendOptions, WriteOutcome } from "./log-writer.ts";
-export { OpenSegments } from "./open-segments.ts";
 export type { ProducerView } from "./producer-view.ts";
 export type { AppendClaim } from "./append-rules/producer-rules.ts";
 export type { RecoveryReport } from "./recovery-report.ts";
@@ -238,7 +238,8 @@ export class Log {
   assignEpochStart(epoch: number, offset: number): void {
     const core = this.#core;
     core.parts.epochs.assign(epoch, offset);
-    if (!core.epochsAreWritten) core.writeEpochs().catch((error: unknown) => core.failed(error));
+    // The next sync does not wait for this queue. It writes the epochs itself.
+    if (!core.epochsAreWritten) core.inBackground(() => core.writeEpochs());
   }
 
   /** Raises the high watermark. It never falls, and never passes the written end. */
@@ -291,6 +292,11 @@ export class Log {
   /** Removes all records, and begins again at `offset`. `save` may move the segment files away. */
   async truncateFullyAndStartAt(offset: number, save?: SaveSegment): Promise<void> {
     await this.#changing(() => restartLog(this.#core, offset, save));
+  }
+
+  /** Raises the log start offset for `retain`. Returns whether there are segments to delete. */
+  prepareRetention(nowMs: number): boolean {
+    return !this.#isClosed && !this.isTruncating && prepareRetention(this.#core, nowMs);
   }
 
   /** Deletes the segments that retention no longer keeps; returns how many. */
@@ -398,17 +404,20 @@ export class Log {
 
   /**
    * Closes the log and renames its folder at once. After `file.delete.delay.ms` the files are
-   * removed, unless the timer in `removals` is cancelled: the next start then does it.
+   * removed, unless the timer is taken from `removals`: the next start then does it.
    */
   async delete(removals: Set<Timer> = new Set()): Promise<void> {
-    const { runtime, folder, logger } = this.#options;
+    const { runtime, folder, logger, fileLimits, syncParent } = this.#options;
     const { disk, clock } = runtime;
     await this.close({ clean: false });
-    const gone = await markFolderDeleted(runtime, folder, this.#options);
+    const gone = markFolderDeleted(runtime, folder, this.#options);
+    await syncParent();
+    const remove = async (): Promise<void> => {
+      if (removals.delete(timer)) await disk.removeFolder(gone);
+    };
     const timer: Timer = clock.schedule(this.#core.config.fileDeleteDelayMs, () => {
-      removals.delete(timer);
       // The next start removes the rest.
-      disk.removeFolder(gone).catch((error: unknown) => logger.warn(String(error)));
+      fileLimits.background.run(remove).catch((error: unknown) => logger.warn(String(error)));
     });
     removals.add(timer);
   }

@@ -1,7 +1,6 @@
 import type { DiskError } from "@naru/runtime";
 
 import { EpochCheckpoint } from "./epoch-checkpoint.ts";
-import { parentOf } from "./file-names.ts";
 import { LeaderEpochCache } from "./leader-epoch-cache.ts";
 import type { LogConfig } from "./log-config.ts";
 import { LogCore } from "./log-core.ts";
@@ -18,7 +17,7 @@ import { describeRecovery, type RecoveryReport } from "./recovery-report.ts";
 export async function openCore(
   options: LogOptions,
 ): Promise<{ core: LogCore; recovery: RecoveryReport }> {
-  const { runtime, folder, logger, tail } = options;
+  const { runtime, folder, logger, tail, fileLimits } = options;
   const { disk, clock } = runtime;
   const name = `${options.topic}-${options.partition}`;
   await makeFolder(options);
@@ -32,7 +31,7 @@ export async function openCore(
     random,
     folder,
     pool: tail.pool,
-    openSegments: options.openSegments,
+    fileLimits,
     config: () => config(),
     warn,
     onSync: options.onSync,
@@ -45,13 +44,14 @@ export async function openCore(
     context,
     pool: tail.pool,
     decompressedBatchBytesMax: options.decompressedBatchBytesMax,
+    fileLimits,
     syncQueue: options.syncQueue,
     journal: options.journal,
     tail: new LogTail(tail),
     producers: new ProducerState(),
     snapshots: new ProducerSnapshots({ disk, folder, warn }),
     epochs,
-    epochCheckpoint: new EpochCheckpoint({ disk, folder, cache: epochs, warn }),
+    epochCheckpoint: new EpochCheckpoint({ disk, folder, cache: epochs, fileLimits, warn }),
     onDiskFailure: (error: DiskError) => options.onDiskFailure(error),
     onUnwritable: (reason: string) => options.onUnwritable?.(reason),
     checkpointLogStart: async () => await options.checkpointLogStart?.(),
@@ -70,11 +70,11 @@ export async function openCore(
   return { core, recovery: loaded.recovery };
 }
 
-async function makeFolder({ runtime, folder, topicId }: LogOptions): Promise<void> {
+async function makeFolder({ runtime, folder, topicId, syncParent }: LogOptions): Promise<void> {
   const { disk } = runtime;
   if (disk.stat(folder) === undefined) {
     disk.makeFolder(folder);
-    await disk.syncFolder(parentOf(folder));
+    await syncParent();
   }
   await claimFolder(disk, folder, topicId);
 }

@@ -4,10 +4,8 @@ interface ClosableSegment {
 }
 
 /**
- * The segments, of all logs, whose files are open only to be read: synced, and closed for appends.
- *
- * A segment has up to three open files, and a process may open only so many (`ulimit -n`). Beyond
- * `max` segments, the one that was read longest ago closes its files.
+ * Inactive segments, of all logs, that have open files. Beyond `max` segments, the least recently
+ * used one closes its files.
  */
 export class OpenSegments {
   readonly #max: number;

@@ -67,7 +67,7 @@ export class ProducerSnapshots {
     if (this.#offsets.at(-1) === offset) return;
     const file = this.#disk.open(this.#path(offset), { mode: "any" });
     try {
-      file.truncate(0);
+      if (file.bytes > 0) file.truncate(0);
       file.append([encodeProducerSnapshot([...entries])]);
       this.#offsets = [...this.#offsets.filter((each) => each < offset), offset];
     } catch (error) {

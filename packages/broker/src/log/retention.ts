@@ -1,5 +1,5 @@
 import type { LogCore } from "./log-core.ts";
-import { removeFiles, removeLater } from "./segment-removal.ts";
+import { removeLater } from "./segment-removal.ts";
 import type { Segment } from "./segment.ts";
 
 /**
@@ -26,6 +26,17 @@ export async function retain(core: LogCore, nowMs: number, roll: () => boolean):
   }
   await deleteFirst(belowStartCount(core), "they are below the log start offset");
   return deleted;
+}
+
+/**
+ * Raises the log start offset past the segments that `retain` will delete, and returns whether
+ * there are any. One checkpoint can then cover the deletions of all logs.
+ */
+export function prepareRetention(core: LogCore, nowMs: number): boolean {
+  const { config, segments, logEndOffset } = core;
+  const count = config.cleanupDelete ? Math.max(expiredCount(core, nowMs), surplusCount(core)) : 0;
+  if (count > 0) core.raiseLogStart(segments.endOffset(count - 1, logEndOffset));
+  return count > 0 || belowStartCount(core) > 0;
 }
 
 function expiredCount(core: LogCore, nowMs: number): number {
@@ -83,10 +94,7 @@ async function deleteOldest(core: LogCore, count: number, reason: string): Promi
     const paths = await segment.markDeleted(() => core.syncFolder());
     // Oldest first, each made durable: a crash in between must not leave a hole.
     await core.syncFolder();
-    removeLater(core, async () => {
-      segment.close();
-      await removeFiles(core.parts.runtime.disk, paths);
-    });
+    removeLater(core, [segment], paths);
   }
   await dropSnapshots(core);
 }

@@ -3,20 +3,20 @@ import type { Disk, Runtime, Timer } from "@naru/runtime";
 
 import { deletedFolderName, parentOf } from "./file-names.ts";
 import type { LogCore } from "./log-core.ts";
+import type { Segment } from "./segment.ts";
 
 const RANDOM_ID_BYTES = 16;
 
-/** Durably renames the directory of a log to `*-delete`, and returns the new path. */
-export async function markFolderDeleted(
+/** Renames the directory of a log to `*-delete`, and returns the new path. This does not sync. */
+export function markFolderDeleted(
   { disk, random }: Runtime,
   folder: string,
   { topic, partition }: { readonly topic: string; readonly partition: number },
-): Promise<string> {
+): string {
   const uniqueId = Buffer.from(random.bytes(new Uint8Array(RANDOM_ID_BYTES))).toString("hex");
   const parent = parentOf(folder);
   const renamed = `${parent}/${deletedFolderName(topic, partition, uniqueId)}`;
   disk.rename(folder, renamed);
-  await disk.syncFolder(parent);
   return renamed;
 }
 
@@ -32,14 +32,20 @@ export async function removeFiles(disk: Disk, paths: readonly string[]): Promise
 }
 
 /**
- * Runs `removal` once `file.delete.delay.ms` have passed; a log that is closed before leaves it to
- * the next start.
+ * Removes the files of deleted segments after `file.delete.delay.ms`. Until then, a read in
+ * progress can reopen them. If the log is closed first, the next start removes them.
  */
-export function removeLater(core: LogCore, removal: () => Promise<void>): void {
-  const { clock } = core.parts.runtime;
+export function removeLater(
+  core: LogCore,
+  segments: readonly Segment[],
+  paths: readonly string[],
+): void {
+  const { clock, disk } = core.parts.runtime;
+  for (const segment of segments) segment.closeFiles();
   const timer: Timer = clock.schedule(core.config.fileDeleteDelayMs, () => {
     core.removals.delete(timer);
-    removal().catch((error: unknown) => core.failed(error));
+    for (const segment of segments) segment.close();
+    core.inBackground(() => removeFiles(disk, paths));
   });
   core.removals.add(timer);
 }

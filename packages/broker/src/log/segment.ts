@@ -16,6 +16,7 @@ import {
   TRANSACTION_INDEX_SUFFIX,
   offsetFileName,
 } from "./file-names.ts";
+import type { FileLimits } from "./file-limits.ts";
 import { OffsetIndex, RELATIVE_OFFSET_MAX } from "./offset-index.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { OpenSegments } from "./open-segments.ts";
@@ -34,7 +35,7 @@ export interface SegmentContext {
   readonly random: Random;
   readonly folder: string;
   readonly pool: BufferPool;
-  readonly openSegments: OpenSegments;
+  readonly fileLimits: FileLimits;
   /** Changes while the log is open. */
   readonly config: () => LogConfig;
   readonly warn: (message: string) => void;
@@ -75,8 +76,8 @@ export class Segment {
   readonly #context: SegmentContext;
   #path: string;
   #file: DiskFile | undefined;
-  /** Sealed and synced: its files may be closed between two reads. */
-  #isClosable = false;
+  /** The cache that may close the files. undefined while the segment takes appends. */
+  #cache: OpenSegments | undefined;
   #isClosed = false;
   #bytesSinceIndexEntry = 0;
   #firstTimestamp: number | undefined;
@@ -137,7 +138,7 @@ export class Segment {
 
   /** Empty indexes in memory, to be filled by `note`. */
   startIndexes(): void {
-    this.#keepOpen();
+    this.#moveTo(undefined);
     this.offsetIndex.startEmpty();
     this.timeIndex.startEmpty();
     this.largest = { timestamp: -1, offset: this.baseOffset };
@@ -160,7 +161,7 @@ export class Segment {
       const message = `${this.#path}: the segment was used after it had been closed.`;
       throw new DiskError(message, { code: "CLOSED", path: this.#path });
     }
-    if (this.#isClosable) this.#context.openSegments.used(this);
+    this.#cache?.used(this);
     this.#file ??= this.#context.disk.open(this.#path, { mode: "existing" });
     return this.#file;
   }
@@ -326,7 +327,7 @@ export class Segment {
 
   /** Makes the segment one that can be appended to. */
   reopen(): void {
-    this.#keepOpen();
+    this.#moveTo(undefined);
     this.offsetIndex.file.reopen();
     this.timeIndex.file.reopen();
     this.#bytesSinceIndexEntry = 0;
@@ -339,6 +340,11 @@ export class Segment {
     }
     this.offsetIndex.file.seal();
     this.timeIndex.file.seal();
+  }
+
+  /** Called when the next segment has become the active one. */
+  rolled(): void {
+    this.#moveTo(this.#context.fileLimits.rolledSegments);
   }
 
   /** Empties the index files of the active segment, so that a start would rebuild them. */
@@ -375,7 +381,7 @@ export class Segment {
 
   /** The next read opens them again. */
   closeFiles(): void {
-    this.#context.openSegments.forget(this);
+    this.#cache?.forget(this);
     this.#file?.close();
     this.#file = undefined;
     this.offsetIndex.file.close();
@@ -397,7 +403,7 @@ export class Segment {
   /** The first half of `markDeleted`. Without its log file the rest is no segment any more. */
   markLogDeleted(): string[] {
     this.isDeleted = true;
-    this.#keepOpen();
+    this.#moveTo(undefined);
     return this.renameLog(DELETED_SUFFIX);
   }
 
@@ -428,17 +434,16 @@ export class Segment {
     return renamed;
   }
 
-  /** Reads go on through the open files, which a deletion or an append relies on. */
-  #keepOpen(): void {
-    this.#isClosable = false;
-    this.#context.openSegments.forget(this);
+  #moveTo(cache: OpenSegments | undefined): void {
+    this.#cache?.forget(this);
+    this.#cache = cache;
+    cache?.used(this);
   }
 
   #mayClose(): void {
     // Meanwhile a truncation may have opened it for appends again, or retention deleted it.
     if (this.isDeleted || !this.offsetIndex.file.isSealed) return;
-    this.#isClosable = true;
-    this.#context.openSegments.used(this);
+    this.#moveTo(this.#context.fileLimits.readSegments);
   }
 
   #pathOf(suffix: string, ending: string): string {
@@ -478,6 +483,7 @@ export class Segment {
   /** Rebuilds both indexes at once, on the event loop: damage is rare, and a reader waits. */
   #rebuildNow(): void {
     const wasSealed = this.offsetIndex.file.isSealed;
+    const cache = this.#cache;
     this.startIndexes();
     const range = { from: 0, to: this.sizeBytes };
     walkHeaders(this.file, range, (bytes, position, filePosition) => {
@@ -485,5 +491,6 @@ export class Segment {
       return false;
     });
     if (wasSealed) this.seal();
+    this.#moveTo(cache);
   }
 }

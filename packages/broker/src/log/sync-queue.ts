@@ -1,4 +1,4 @@
-import { Fifo } from "@naru/runtime";
+import { Semaphore } from "./semaphore.ts";
 
 /** One less than Node has threads for files, so that a quiet log or a read finds one free. */
 const RUNNING_MAX = 3;
@@ -12,22 +12,9 @@ const BUSY_SYNC_COUNT = 4;
  * Node misses all that is written meanwhile, and is followed by another. Here it waits before Node
  * is asked, and so covers more.
  */
-export class SyncQueue {
-  readonly #waiting = new Fifo<() => void>();
-  #runningCount = 0;
-
-  /** undefined when the sync may begin at once. Either way `leave` must follow it. */
-  enter(): Promise<void> | undefined {
-    if (this.#runningCount === RUNNING_MAX)
-      return new Promise((resolve) => this.#waiting.push(resolve));
-    this.#runningCount += 1;
-    return undefined;
-  }
-
-  leave(): void {
-    const next = this.#waiting.shift();
-    if (next === undefined) this.#runningCount -= 1;
-    else next();
+export class SyncQueue extends Semaphore {
+  constructor() {
+    super(RUNNING_MAX);
   }
 }
 

@@ -1,20 +1,35 @@
 /** The most descriptors that are reserved for files. */
 const KEPT_FOR_FILES_MAX = 1_024;
+const WARNING_RATIO = 0.75;
 
 /**
  * Connections and files share one limit of descriptors (`ulimit -n`). A refused client connects
  * again, but a broker that cannot open its next segment has to stop. So two thirds of the limit are
  * reserved for files, 1,024 at most: enough for the 50 partitions of each internal topic under a
  * limit of 256. When files need more than that, connections still leave the last free descriptors
- * to them.
+ * to them: a fixed number for reads and syncs, and 1/32 of the limit for rolled segments.
  */
 export class DescriptorBudget {
   readonly #max: number;
   readonly #keptForFiles: number;
+  /** The descriptors that connections and active segments can use together. */
+  readonly #usable: number;
 
   constructor(descriptorsMax: number) {
     this.#max = descriptorsMax;
     this.#keptForFiles = Math.min(Math.floor((descriptorsMax * 2) / 3), KEPT_FOR_FILES_MAX);
+    this.#usable = (descriptorsMax * 31) / 32 - this.#keptForFiles / 4;
+  }
+
+  /** Returns a warning if this many replicas leave few descriptors for connections. */
+  warning(replicaCount: number): string | undefined {
+    if (replicaCount < this.#usable * WARNING_RATIO) return undefined;
+    return (
+      `This broker hosts ${replicaCount} replicas, and the process can open only ${this.#max} ` +
+      "files. Near that limit the broker refuses connections, and at the limit it stops. Raise " +
+      `the open file limit (ulimit -n) to at least ${2 * replicaCount + KEPT_FOR_FILES_MAX} plus ` +
+      "the number of connections."
+    );
   }
 
   /**
@@ -23,7 +38,7 @@ export class DescriptorBudget {
    */
   refusal(options: { descriptor: number; connectionCount: number }): string | undefined {
     const isFull = options.connectionCount >= this.#max - this.#keptForFiles;
-    const isNearEnd = options.descriptor >= this.#max - this.#keptForFiles / 4;
+    const isNearEnd = options.descriptor >= this.#usable;
     if (!isFull && !isNearEnd) return undefined;
     return (
       `${options.connectionCount} connections are open, and the rest of the process's ` +

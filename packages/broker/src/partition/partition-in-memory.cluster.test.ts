@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { TOPIC_ID, batch } from "../log/log-rig.test.ts";
-import { HotTail, Log, OpenSegments, SyncQueue, WriteTurn, defaultLogConfig } from "../log/log.ts";
+import { FileLimits, HotTail, Log, SyncQueue, WriteTurn, defaultLogConfig } from "../log/log.ts";
 import { Partition } from "./partition.ts";
 import { image } from "./partition-rig.test.ts";
 
@@ -47,7 +47,8 @@ async function inMemory(): Promise<Partition> {
     logStartOffset: 0,
     cleanShutdown: false,
     tail: new HotTail(1_048_576),
-    openSegments: new OpenSegments(8),
+    fileLimits: new FileLimits(),
+    syncParent: async () => {},
     syncQueue: new SyncQueue(),
     turn: new WriteTurn(runtime.clock),
     decompressedBatchBytesMax: 1_048_576,

@@ -98,6 +98,10 @@ export class BrokerServices implements ApiBroker {
     return this.#options.publisher.image;
   }
 
+  advertisedImage(): MetadataImage {
+    return this.#options.publisher.advertisedImage;
+  }
+
   kraftVersion(): number {
     return this.#options.kraftVersion();
   }

@@ -70,24 +70,22 @@ export async function findDamage(check: DamageCheck): Promise<DamageReport> {
     logs.checkWhenOpened(replica, (log) => checkLater(check, replica, log));
     unchecked.push(replica);
   };
-  await forEachConcurrently(
-    assignedReplicas(topics, folder.nodeId),
-    logs.opensAtOnce,
-    async (replica) => {
-      const directory = found.get(nameOf(replica));
-      const damage =
-        directory?.topicId === replica.topicId
-          ? await checkLog(check, replica).catch((error: unknown) => postpone(replica, error))
-          : checkMissing(check, replica, directory);
-      if (damage === undefined && !last.isUnknown && !check.isJournalLost) return;
-      damaged.push(replica);
-      if (damage === undefined) return;
-      const consequence = isReplicated(replica)
-        ? "This replica will copy the records from the leader, and cannot become leader while another replica may have more records."
-        : LOST;
-      logger.error(`${nameOf(replica)}: ${damage} ${consequence}`);
-    },
-  );
+  const assigned = [...assignedReplicas(topics, folder.nodeId)];
+  logs.checkDescriptors(assigned);
+  await forEachConcurrently(assigned, logs.opensAtOnce, async (replica) => {
+    const directory = found.get(nameOf(replica));
+    const damage =
+      directory?.topicId === replica.topicId
+        ? await checkLog(check, replica).catch((error: unknown) => postpone(replica, error))
+        : checkMissing(check, replica, directory);
+    if (damage === undefined && !last.isUnknown && !check.isJournalLost) return;
+    damaged.push(replica);
+    if (damage === undefined) return;
+    const consequence = isReplicated(replica)
+      ? "This replica will copy the records from the leader, and cannot become leader while another replica may have more records."
+      : LOST;
+    logger.error(`${nameOf(replica)}: ${damage} ${consequence}`);
+  });
   if (last.isUnknown) {
     logger.error(
       `${folder.path} was not used by the last process that ran as broker ${folder.nodeId}, ` +

@@ -6,7 +6,8 @@ import { JOURNAL_FILE } from "../log/journal/journal-format.ts";
 import { replayJournal } from "../log/journal/replay-journal.ts";
 import type { LogConfig } from "../log/log-config.ts";
 import { CorruptLogError, Log, type LogOptions } from "../log/log.ts";
-import { OpenSegments } from "../log/open-segments.ts";
+import { FileLimits } from "../log/file-limits.ts";
+import { sharedSync } from "../log/shared-sync.ts";
 import { SyncQueue } from "../log/sync-queue.ts";
 import { describeRecoveries } from "../log/recovery-report.ts";
 import type { SavedRecords } from "../log/saved-records.ts";
@@ -14,6 +15,7 @@ import { segmentsIn } from "../log/segment-files.ts";
 import { markFolderDeleted } from "../log/segment-removal.ts";
 import type { WriteTurn } from "../log/write-turn.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
+import { DescriptorBudget } from "../network/descriptor-budget.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
 import type { DataFolder } from "./data-folder/data-folder.ts";
 import { strayReason } from "./data-folder/partition-folders.ts";
@@ -42,13 +44,10 @@ export interface LogsOptions {
   onUnwritable(replica: ReplicaId, reason: string): void;
 }
 
-/**
- * Besides the active segment of each log. Opening one again takes some ten microseconds, and this
- * many fit where the system gives a process 256 files.
- */
-const OPEN_SEGMENTS_MAX = 32;
-/** A new log waits for several syncs, and later metadata, such as an election, waits behind it. */
-const OPENS_AT_ONCE = 8;
+/** A new log waits for several syncs, and holds up to three file descriptors meanwhile. */
+const OPENS_AT_ONCE = 16;
+/** Deletions that share one sync of the data directory. Each blocks the event loop briefly. */
+const DELETIONS_AT_ONCE = 200;
 /** A log that closes cleanly waits for six syncs. A file system takes those of many together. */
 const CLOSES_AT_ONCE = 16;
 
@@ -58,7 +57,8 @@ export class Logs {
   readonly rebuilds: RebuildRequests;
   readonly #options: LogsOptions;
   readonly #open = new Map<string, OpenLog>();
-  readonly #openSegments = new OpenSegments(OPEN_SEGMENTS_MAX);
+  readonly #fileLimits: FileLimits;
+  readonly #syncFolder: () => Promise<void>;
   readonly #syncQueue = new SyncQueue();
   readonly #journal: Journal | undefined;
   /** Of deleted logs: the files go a while later. */
@@ -73,9 +73,11 @@ export class Logs {
     const { runtime, folder, recoveryThreads } = options;
     const recovers = !folder.isNew && folder.cleanShutdown === undefined;
     if (recovers) this.#recoveryWorkers = runtime.workers.threads(recoveryThreads);
-    const { disk } = runtime;
+    const { disk, clock, network } = runtime;
     const { path } = folder;
-    this.checkpoints = new OffsetCheckpoints({ ...options, disk, path, logs: this.#open });
+    this.#fileLimits = new FileLimits({ descriptorsMax: network.descriptorsMax });
+    this.#syncFolder = sharedSync(() => disk.syncFolder(path));
+    this.checkpoints = new OffsetCheckpoints({ ...options, disk, clock, path, logs: this.#open });
     this.rebuilds = new RebuildRequests(disk, path);
     const { journalBytes: bytesMax } = options;
     if (bytesMax >= JOURNAL_BYTES_MIN)
@@ -171,6 +173,16 @@ export class Logs {
     return describeRecoveries(reports);
   }
 
+  /** Warns if opening these logs brings the process near its file descriptor limit. */
+  checkDescriptors(replicas: readonly ReplicaId[]): void {
+    const { runtime, logger } = this.#options;
+    const newCount = replicas.filter((replica) => !this.#open.has(nameOf(replica))).length;
+    if (newCount === 0) return;
+    const budget = new DescriptorBudget(runtime.network.descriptorsMax);
+    const warning = budget.warning(this.#open.size + newCount);
+    if (warning !== undefined) logger.warn(warning);
+  }
+
   /** Opens or creates a log, unless it is open. */
   async open(replica: ReplicaId, config: LogConfig, { isReplicated = false } = {}): Promise<Log> {
     const name = nameOf(replica);
@@ -242,7 +254,7 @@ export class Logs {
       for (const log of logs) await log.close({ clean: false });
       // Entries without a log would look stale to the next start.
       if (logs.some((log) => log.isInJournal)) await this.#journal?.checkpoint();
-      for (const log of logs) await log.delete(this.#removals);
+      await forEachConcurrently(logs, DELETIONS_AT_ONCE, (log) => log.delete(this.#removals));
       for (const replica of unopened) await this.#deleteUnopened(replica);
     } finally {
       for (const log of logs) await log.close({ clean: false });
@@ -256,10 +268,11 @@ export class Logs {
 
   /** Applies retention to every log; returns how many segments were deleted. */
   async retain(): Promise<number> {
+    const nowMs = this.#options.runtime.clock.nowMs();
+    const due = [...this.#open.values()].filter(({ log }) => log.prepareRetention(nowMs));
+    // The first log writes the checkpoint before it deletes a segment. That write covers all logs.
     let removed = 0;
-    for (const { log } of Array.from(this.#open.values())) {
-      removed += await log.retain(this.#options.runtime.clock.nowMs());
-    }
+    for (const { log } of due) removed += await log.retain(nowMs);
     return removed;
   }
 
@@ -285,15 +298,14 @@ export class Logs {
     await this.#journal?.close();
     for (const timer of this.#removals) timer.cancel();
     this.#removals.clear();
+    this.checkpoints.cancelPaced();
     await (options.clean ? this.checkpoints.write() : this.checkpoints.settled());
     this.#open.clear();
   }
 
   /** Above the checkpointed recovery point, a lost segment looks like an interrupted write. */
   #checkpointSoon(): void {
-    for (const checkpoint of ["recoveryPoint", "logStart"] as const) {
-      this.checkpoints.writeIfSpace([checkpoint]).catch((error: unknown) => this.#failed(error));
-    }
+    this.checkpoints.writePaced((error) => this.#failed(error));
   }
 
   #failed(error: unknown): void {
@@ -308,7 +320,9 @@ export class Logs {
     const path = `${folder.path}/${nameOf(replica)}`;
     this.#checks.delete(keyOf(replica));
     if (runtime.disk.stat(path) === undefined) return;
-    await runtime.disk.removeFolder(await markFolderDeleted(runtime, path, replica));
+    const renamed = markFolderDeleted(runtime, path, replica);
+    await this.#syncFolder();
+    await runtime.disk.removeFolder(renamed);
   }
 
   async #close(name: string): Promise<void> {
@@ -339,7 +353,8 @@ export class Logs {
       // A thread cannot read a disk in memory.
       recoveryWorkers: runtime.disk.outlivesProcess === true ? this.#recoveryWorkers : undefined,
       tail,
-      openSegments: this.#openSegments,
+      fileLimits: this.#fileLimits,
+      syncParent: this.#syncFolder,
       syncQueue: this.#syncQueue,
       journal: this.#journal,
       onSync: this.#options.onSync,
@@ -347,7 +362,7 @@ export class Logs {
       decompressedBatchBytesMax,
       onDiskFailure: (error) => this.#failed(error),
       onUnwritable: (reason) => this.#options.onUnwritable(replica, reason),
-      checkpointLogStart: () => this.checkpoints.write(["logStart"]),
+      checkpointLogStart: () => this.checkpoints.writeLogStartOf(name),
       onSegmentSynced: () => this.#checkpointSoon(),
     });
     const damage = this.#checks.get(keyOf(replica))?.(log);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { randomUuid } from "@naru/protocol";
-import { silentLogger } from "@naru/runtime";
+import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import { HotTail } from "../log/hot-tail.ts";
@@ -28,6 +28,7 @@ interface Rig {
     partitions?: number,
     configs?: Record<string, string>,
   ) => Promise<void>;
+  readonly fence: () => Promise<unknown>;
   readonly remove: (name: string) => Promise<void>;
 }
 
@@ -97,14 +98,10 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
     previousBrokerEpoch: -1,
   });
   const currentMetadataOffset = controller.image.offset;
-  await controller.request(controllerCalls.heartbeat, {
-    brokerId: nodeId,
-    brokerEpoch,
-    currentMetadataOffset,
-    wantFence: false,
-    wantShutDown: false,
-  });
+  const heartbeat = { brokerId: nodeId, brokerEpoch, currentMetadataOffset, wantShutDown: false };
+  await controller.request(controllerCalls.heartbeat, { ...heartbeat, wantFence: false });
   return {
+    fence: () => controller.request(controllerCalls.heartbeat, { ...heartbeat, wantFence: true }),
     sim,
     data,
     replicas,
@@ -133,11 +130,12 @@ function inRig(script: (rig: Rig) => Promise<void>, seed = 1): Promise<void> {
 }
 
 describe("what the controller commits", () => {
-  test("is in the image only once a topic can be produced to", async () => {
+  test("is advertised only once a topic can be produced to", async () => {
     await inRig(async ({ data, publisher, replicas, create }) => {
       const seen: string[] = [];
-      publisher.onPublished(({ image }) => {
-        for (const index of image.topics.byName("orders")?.partitions.keys() ?? []) {
+      publisher.onPublished(() => {
+        const { topics } = publisher.advertisedImage;
+        for (const index of topics.byName("orders")?.partitions.keys() ?? []) {
           const leads = replicas.byName("orders", index)?.isLeader === true;
           seen.push(`orders-${index} ${leads ? "leads" : "is missing"}`);
         }
@@ -261,21 +259,101 @@ describe("what the controller commits", () => {
       await create("orders");
       await publisher.whenPublished(data.controller.image.offset);
       assert.equal(failures.length, 1);
-      assert.equal(publisher.image.topics.byName("orders"), undefined);
+      assert.equal(publisher.advertisedImage.topics.byName("orders"), undefined);
     });
   });
 
+  test("new partitions of a topic are advertised once their logs exist", () =>
+    inRig(async ({ data, publisher, create }) => {
+      await create("orders", 2);
+      await publisher.whenPublished(data.controller.image.offset);
+      const counts: (number | undefined)[] = [];
+      publisher.onPublished(() => {
+        counts.push(publisher.advertisedImage.topics.byName("orders")?.partitions.size);
+      });
+      await data.controller.request(controllerCalls.createPartitions, {
+        topics: [{ name: "orders", count: 5, assignments: null }],
+        timeoutMs: 0,
+        validateOnly: false,
+      });
+      await publisher.whenPublished(data.controller.image.offset);
+      assert.deepEqual(counts, [2, 5]);
+    }));
+
+  for (const work of ["creation", "deletion"]) {
+    test(`a leader change does not wait for the ${work} of other logs`, () =>
+      inRig(async ({ sim, data, publisher, replicas, create, remove, fence }) => {
+        await Promise.all([create("orders"), create("old", 5)]);
+        await publisher.whenPublished(data.controller.image.offset);
+        const hang = deferred<void>();
+        const syncFolder = sim.disk.syncFolder.bind(sim.disk);
+        sim.disk.syncFolder = (path) => hang.promise.then(() => syncFolder(path));
+        await (work === "creation" ? create("new", 5) : remove("old"));
+        await fence();
+        await sim.clock.after(10);
+        assert.equal(replicas.byName("orders", 0)!.leaderId, -1);
+        const advertised = publisher.advertisedImage.topics.byName("orders")!;
+        assert.equal(advertised.partitions.get(0)!.leader, -1);
+        hang.resolve();
+        await publisher.whenPublished(data.controller.image.offset);
+        assert.ok([...replicas.all()].every(({ leaderEpoch }) => leaderEpoch === 1));
+      }));
+  }
+
+  test("a topic that is recreated during its disk work gets the logs of its last id", async () => {
+    for (let seed = 0; seed < 20; seed += 1) {
+      await inRig(async ({ sim, data, publisher, replicas, create, remove, failures }) => {
+        for (const partitionCount of [20, 3, 18]) {
+          await create("orders", partitionCount);
+          await sim.clock.after(sim.random.integer(30));
+          await remove("orders");
+        }
+        await create("orders", 2);
+        await publisher.whenPublished(data.controller.image.offset);
+        const { id } = publisher.image.topics.byName("orders")!;
+        const logs = data.folder.partitions().filter(({ kind }) => kind === "log");
+        const ids = [...logs, ...replicas.all()].map(({ topicId }) => topicId);
+        assert.deepEqual(ids, [id, id, id, id]);
+        assert.deepEqual(failures, []);
+      }, seed);
+    }
+  });
+
+  test("concurrent creations and deletions share the syncs of the data directory", () =>
+    inRig(async ({ sim, data, publisher, create, remove }) => {
+      let syncCount = 0;
+      sim.disk.failAt(({ kind, path }) => {
+        if (kind === "syncFolder" && path === "/data") syncCount += 1;
+        return false;
+      }, "EIO");
+      for (const change of [create, remove]) {
+        syncCount = 0;
+        await Promise.all(Array.from({ length: 60 }, (_, index) => change(`topic-${index}`)));
+        await publisher.whenPublished(data.controller.image.offset);
+        assert.ok(syncCount <= 20, `${syncCount} syncs`);
+      }
+    }));
+
+  test("the event loop runs while the broker becomes the leader of many partitions", () =>
+    inRig(async ({ sim, replicas, create }) => {
+      await create("orders", 300);
+      while (replicas.byName("orders", 0) === undefined) await sim.clock.after(0.5);
+      assert.equal([...replicas.all()].length, 200);
+    }));
+
   test("closing waits for the log that is being made, and begins no other", async () => {
-    await inRig(async ({ sim, publisher, create, replicas }) => {
-      const created = create("orders", 20);
-      while (replicas.byName("orders", 0) === undefined) await sim.clock.after(1);
+    await inRig(async ({ sim, publisher, create }) => {
+      const logCount = (): number =>
+        sim.disk.list("/data").filter(({ name }) => name.startsWith("orders-")).length;
+      const created = create("orders", 40);
+      while (logCount() === 0) await sim.clock.after(1);
       await publisher.close();
-      const { size } = new Set(replicas.ofTopic("orders"));
-      assert.ok(size > 0 && size < 20, `${size} logs`);
+      const size = logCount();
+      assert.ok(size < 40, `${size} logs`);
       const calls = sim.disk.callCount;
       await created;
       await sim.clock.after(100);
-      assert.equal(new Set(replicas.ofTopic("orders")).size, size);
+      assert.equal(logCount(), size);
       assert.ok(sim.disk.callCount - calls < 10);
     });
   });

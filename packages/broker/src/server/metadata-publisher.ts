@@ -1,4 +1,18 @@
-import { isDiskError, type Clock, type Logger } from "@naru/runtime";
+/**
+ * Applies the controller's commits to this broker, in two loops, so that an election does not wait
+ * for the creation or deletion of other logs.
+ *
+ *   commit -> metadata loop: configurations, leaders and followers -> image, listeners
+ *                  |                              ^
+ *                  v LogChanges                   | new replicas, with the latest metadata
+ *             disk loop: deletes logs, creates logs, lists them in the checkpoint
+ *
+ * Invariants:
+ *   only the metadata loop changes replicas, so each partition sees its changes in order
+ *   one LogChanges is in progress at a time, and the next one collects all later commits
+ *   a replicated log is in the checkpoint before it takes a record
+ */
+import { Fifo, isDiskError, type Clock, type Logger } from "@naru/runtime";
 import {
   changedPartitions,
   MetadataChanges,
@@ -7,18 +21,19 @@ import {
 } from "../metadata/metadata-delta.ts";
 import { emptyImage, type MetadataImage } from "../metadata/metadata-image.ts";
 import { NO_LEADER } from "../metadata/partition-image.ts";
-import type { TopicImage } from "../metadata/topics-image.ts";
 import { Partition, type AcksAllFlush } from "../partition/partition.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
 import type { ReplicaFetchers } from "../replication/replica-fetchers.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
+import type { Log } from "../log/log.ts";
+import { idOf, LogChanges } from "./log-changes.ts";
 import { logConfigOf } from "./log-settings.ts";
 import { nameOf, type Logs } from "./logs.ts";
 import type { TopicMetrics } from "../metrics/topic-metrics.ts";
 
-/** A new leader creates a file. Thousands at once would block health checks and heartbeats. */
+/** Thousands of leader changes at once would block health checks and heartbeats. */
 const PARTITIONS_PER_ITERATION = 200;
 
 export interface PublisherOptions {
@@ -40,47 +55,59 @@ export interface PublisherOptions {
   onFailure(error: unknown): void;
 }
 
-/**
- * Applies the controller's commits, one after the other: deletes and opens logs, starts to lead
- * partitions, applies configurations. Only then `image` has the change, so that clients can produce
- * to every topic in Metadata.
- */
+/** Keeps the logs, replicas and configurations of this broker in line with the metadata. */
 export class MetadataPublisher {
   readonly #options: PublisherOptions;
-  readonly #queue: MetadataDelta[] = [];
+  readonly #tasks = new Fifo<() => Promise<void>>();
   #waiting: { readonly offset: number; readonly resolve: () => void }[] = [];
   readonly #listeners = new Set<(delta: MetadataDelta) => void>();
-  #working: Promise<void> | undefined;
+  #metadataLoop: Promise<void> | undefined;
+  #diskWork: Promise<void> | undefined;
+  #inProgress: LogChanges | undefined;
+  #next: LogChanges | undefined;
   /** Replicas without a log, because the disk was full when it was to be created. */
-  readonly #withoutRoom = new Map<string, ReplicaId>();
+  readonly #postponed = new Map<string, ReplicaId>();
+  #advertised: MetadataImage | undefined;
   #isClosed = false;
+  /** The applied metadata. The logs of its newest partitions may not exist yet. */
   image: MetadataImage = emptyImage;
 
   constructor(options: PublisherOptions) {
     this.#options = options;
   }
 
-  take(delta: MetadataDelta): void {
-    if (this.#isClosed) return;
-    this.#queue.push(delta);
-    this.#working ??= this.#work();
+  /** `image` without the new partitions that this broker cannot serve yet. */
+  get advertisedImage(): MetadataImage {
+    if (this.#advertised !== undefined) return this.#advertised;
+    let { topics } = this.image;
+    for (const changes of [this.#inProgress, this.#next])
+      topics = changes?.hideFrom(topics) ?? topics;
+    this.#advertised = { ...this.image, topics };
+    return this.#advertised;
   }
 
-  /** Resolves once everything up to `offset` is in `image`. */
+  take(delta: MetadataDelta): void {
+    this.#enqueue(() => this.#apply(delta));
+  }
+
+  /** Resolves once all commits up to `offset` are applied, including their changes to logs. */
   whenPublished(offset: number): Promise<void> {
-    if (this.image.offset >= offset || this.#isClosed) return Promise.resolve();
+    if (this.#completedOffset >= offset || this.#isClosed) return Promise.resolve();
     return new Promise((resolve) => {
       this.#waiting.push({ offset, resolve });
     });
   }
 
-  /** Tries again to create the logs for which the disk was full. */
+  /** Retries the creation of the logs for which the disk was full. */
   makeMissingLogs(): void {
-    if (this.#withoutRoom.size === 0 || this.#isClosed) return;
-    this.#working ??= this.#work();
+    if (this.#postponed.size === 0 || this.#inProgress !== undefined) return;
+    this.#enqueue(async () => {
+      const delta = this.#deltaOf(this.#postponed.values());
+      for (const change of changedPartitions(delta)) this.#create(change);
+    });
   }
 
-  /** Called after each change of `image`, and after a new try of missing logs. */
+  /** Calls `listener` after each commit, and again for partitions whose replicas were created. */
   onPublished(listener: (delta: MetadataDelta) => void): void {
     this.#listeners.add(listener);
   }
@@ -91,99 +118,160 @@ export class MetadataPublisher {
    */
   async close(): Promise<void> {
     this.#stop();
-    await this.#working;
+    await this.#metadataLoop;
+    await this.#diskWork;
+    await Promise.all(this.#next?.releases ?? []);
+  }
+
+  get #completedOffset(): number {
+    return (this.#inProgress ?? this.#next)?.previousOffset ?? this.image.offset;
   }
 
   #stop(): void {
     this.#isClosed = true;
-    this.#queue.length = 0;
     for (const { resolve } of this.#waiting.splice(0)) resolve();
   }
 
-  async #work(): Promise<void> {
+  #fail(error: unknown): void {
+    this.#options.onFailure(error);
+    this.#stop();
+  }
+
+  #enqueue(task: () => Promise<void>): void {
+    if (this.#isClosed) return;
+    this.#tasks.push(task);
+    this.#metadataLoop ??= this.#runTasks();
+  }
+
+  async #runTasks(): Promise<void> {
     try {
-      if (this.#withoutRoom.size > 0) await this.#takeOver(this.#deltaOfMissingLogs());
-      for (let delta = this.#queue.shift(); delta !== undefined; delta = this.#queue.shift()) {
-        await this.#takeOver(delta);
+      while (this.#tasks.size > 0 && !this.#isClosed) {
+        // Commits that arrived together share their disk work.
+        for (let count = this.#tasks.size; count > 0 && !this.#isClosed; count -= 1) {
+          await this.#tasks.shift()!();
+        }
+        this.#startDiskWork();
       }
     } catch (error) {
-      this.#options.onFailure(error);
-      this.#stop();
+      this.#fail(error);
     } finally {
-      this.#working = undefined;
+      this.#metadataLoop = undefined;
     }
   }
 
-  async #takeOver(delta: MetadataDelta): Promise<void> {
-    this.#options.configs.take(delta.image.configs);
-    const { fetchers, logs, nodeId } = this.#options;
-    const changes = [...changedPartitions(delta)];
-    const own = changes.filter(({ after }) => after.replicas.includes(nodeId));
-    await this.#deleteLogs(delta.topics.deleted, changes);
-    await this.#openLogs(own);
-    for (let at = 0; at < own.length; at += PARTITIONS_PER_ITERATION) {
-      if (at > 0) await this.#options.clock.after(1);
-      const some = own.slice(at, at + PARTITIONS_PER_ITERATION);
-      await forEachConcurrently(some, logs.opensAtOnce, (change) => this.#takePartition(change));
+  async #apply(delta: MetadataDelta): Promise<void> {
+    const { configs, fetchers, logs, replicas, nodeId } = this.#options;
+    configs.take(delta.image.configs);
+    for (const topic of delta.topics.deleted) {
+      for (const partition of topic.partitions.keys()) this.#remove(idOf({ topic, partition }));
     }
+    const existing: PartitionDelta[] = [];
+    for (const change of changedPartitions(delta)) {
+      const { topic, partition, before, after } = change;
+      if (!after.replicas.includes(nodeId)) {
+        if (before?.replicas.includes(nodeId)) this.#remove(idOf(change));
+      } else if (replicas.byId(topic.id, partition) !== undefined) existing.push(change);
+      else this.#create(change);
+    }
+    await logs.list(replicatedIds(existing));
+    await this.#forEachPartition(existing, (change) => this.#takePartition(change));
     await fetchers.resize();
     this.#applyConfigs(delta);
     this.#show(delta);
   }
 
-  /** Deletes the logs of deleted topics, and of partitions that have moved to other brokers. */
-  async #deleteLogs(
-    topics: readonly TopicImage[],
-    changes: readonly PartitionDelta[],
-  ): Promise<void> {
-    const { replicas, fetchers, logs, nodeId } = this.#options;
-    const gone = [
-      ...topics.flatMap((topic) =>
-        Array.from(topic.partitions.keys(), (partition) => idOf({ topic, partition })),
-      ),
-      ...changes
-        .filter(
-          ({ before, after }) =>
-            before?.replicas.includes(nodeId) && !after.replicas.includes(nodeId),
-        )
-        .map(idOf),
-    ];
-    for (const id of gone) {
-      this.#withoutRoom.delete(nameOf(id));
-      const partition = replicas.byId(id.topicId, id.partition);
-      if (partition === undefined) continue;
-      await fetchers.release(partition);
-      partition.retire();
-      replicas.remove(partition);
-    }
-    if (gone.length > 0) await logs.delete(gone);
+  #nextChanges(): LogChanges {
+    return (this.#next ??= new LogChanges(this.image.offset));
   }
 
-  /** A replicated log is in the checkpoint before it takes a record. */
-  async #openLogs(changes: readonly PartitionDelta[]): Promise<void> {
-    const { replicas, logs } = this.#options;
-    const missing = changes.filter(({ topic, partition }) => !replicas.byId(topic.id, partition));
-    await forEachConcurrently(missing, logs.opensAtOnce, async (change) => {
-      if (this.#isClosed) return;
+  /** Queues the creation of a log, unless it is in progress. */
+  #create(change: PartitionDelta): void {
+    if (this.#inProgress?.created.has(nameOf(idOf(change)))) return;
+    this.#nextChanges().create(change, this.image.topics);
+  }
+
+  /** Stops serving a replica, and queues the deletion of its log. */
+  #remove(id: ReplicaId): void {
+    const { replicas, fetchers } = this.#options;
+    const next = this.#nextChanges();
+    for (const pending of [this.#postponed, this.#inProgress?.created, next.created]) {
+      pending?.delete(nameOf(id));
+    }
+    next.deleted.push(id);
+    const partition = replicas.byId(id.topicId, id.partition);
+    if (partition === undefined) return;
+    next.releases.push(fetchers.release(partition));
+    partition.retire();
+    replicas.remove(partition);
+  }
+
+  #startDiskWork(): void {
+    const changes = this.#next;
+    if (changes === undefined || this.#inProgress !== undefined || this.#isClosed) return;
+    this.#inProgress = changes;
+    this.#next = undefined;
+    this.#diskWork = this.#changeLogs(changes).then(
+      (opened) => this.#enqueue(() => this.#addReplicas(changes, opened)),
+      (error: unknown) => this.#fail(error),
+    );
+  }
+
+  /** Returns the opened logs by name. */
+  async #changeLogs({ releases, deleted, created }: LogChanges): Promise<Map<string, Log>> {
+    const { logs, configs } = this.#options;
+    await Promise.all(releases);
+    if (deleted.length > 0) await logs.delete(deleted);
+    logs.checkDescriptors(Array.from(created.values(), idOf));
+    const opened = new Map<string, Log>();
+    await forEachConcurrently(created, logs.opensAtOnce, async ([name, change]) => {
+      if (this.#isClosed || !created.has(name)) return;
+      const config = logConfigOf(configs.topic(change.topic.name));
+      const isReplicated = change.after.replicas.length > 1;
       try {
-        await this.#open(change);
+        opened.set(name, await logs.open(idOf(change), config, { isReplicated }));
       } catch (error) {
         if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-        this.#postpone(change, error);
+        if (created.delete(name)) this.#postpone(change, error);
       }
     });
-    await logs.list(changes.filter(({ after }) => after.replicas.length > 1).map(idOf));
+    await logs.list(replicatedIds([...created.values()]));
+    return opened;
+  }
+
+  async #addReplicas({ created }: LogChanges, opened: ReadonlyMap<string, Log>): Promise<void> {
+    const delta = this.#deltaOf(Array.from(created.values(), idOf));
+    const changes = [...changedPartitions(delta)];
+    // A reassignment may have added replicas while the log was created.
+    await this.#options.logs.list(replicatedIds(changes));
+    await this.#forEachPartition(changes, (change) => {
+      this.#addReplica(change, opened.get(nameOf(idOf(change)))!);
+      return this.#takePartition(change);
+    });
+    this.#inProgress = undefined;
+    this.#show(delta);
+  }
+
+  async #forEachPartition(
+    changes: readonly PartitionDelta[],
+    apply: (change: PartitionDelta) => Promise<void>,
+  ): Promise<void> {
+    const { clock, logs } = this.#options;
+    for (let at = 0; at < changes.length; at += PARTITIONS_PER_ITERATION) {
+      if (at > 0) await clock.after(1);
+      const some = changes.slice(at, at + PARTITIONS_PER_ITERATION);
+      await forEachConcurrently(some, logs.opensAtOnce, apply);
+    }
   }
 
   #postpone(change: PartitionDelta, error: Error): void {
     const name = nameOf(idOf(change));
-    if (!this.#withoutRoom.has(name)) {
+    if (!this.#postponed.has(name)) {
       this.#options.logger.error(
         `${name}: its log could not be created, because the disk is full: ${error.message} ` +
           "Free disk space; no restart is needed.",
       );
     }
-    this.#withoutRoom.set(name, idOf(change));
+    this.#postponed.set(name, idOf(change));
   }
 
   async #takePartition(change: PartitionDelta): Promise<void> {
@@ -210,28 +298,19 @@ export class MetadataPublisher {
     await logs.rebuilds.remove(id);
   }
 
-  /**
-   * The partitions without a log, as if a commit had changed them: coordinators must learn of them,
-   * too. Those that were deleted since are left out.
-   */
-  #deltaOfMissingLogs(): MetadataDelta {
+  /** Returns a delta that lists these partitions as changed, with their current metadata. */
+  #deltaOf(ids: Iterable<ReplicaId>): MetadataDelta {
     const changes = new MetadataChanges();
-    for (const { topicId, partition } of this.#withoutRoom.values()) {
-      changes.partition(topicId, partition);
-    }
+    for (const { topicId, partition } of ids) changes.partition(topicId, partition);
     return changes.between(this.image, this.image);
   }
 
-  async #open(change: PartitionDelta): Promise<void> {
-    const { clock, logs, configs, replicas, nodeId, acksAllFlush } = this.#options;
+  #addReplica(change: PartitionDelta, log: Log): void {
+    const { clock, configs, replicas, nodeId, acksAllFlush } = this.#options;
     const { topic, partition: index } = change;
-    const config = logConfigOf(configs.topic(topic.name));
-    const log = await logs.open(idOf(change), config, {
-      isReplicated: change.after.replicas.length > 1,
-    });
-    // The log may have been opened with an older configuration, before the registration.
-    log.updateConfig(config);
-    this.#withoutRoom.delete(nameOf(idOf(change)));
+    // The configuration may have changed since the log was opened.
+    log.updateConfig(logConfigOf(configs.topic(topic.name)));
+    this.#postponed.delete(nameOf(idOf(change)));
     const identity = { topic: topic.name, index, topicId: topic.id };
     const onDiskFailure = (error: unknown): void => this.#options.onFailure(error);
     const partition = new Partition({
@@ -262,15 +341,16 @@ export class MetadataPublisher {
 
   #show(delta: MetadataDelta): void {
     this.image = delta.image;
-    for (const id of this.#withoutRoom.values()) this.#options.onUnwritable(id, "the disk is full");
+    this.#advertised = undefined;
+    for (const id of this.#postponed.values()) this.#options.onUnwritable(id, "the disk is full");
     for (const listener of this.#listeners) listener(delta);
-    const isDue = ({ offset }: { offset: number }): boolean => offset <= delta.image.offset;
+    const isDue = ({ offset }: { offset: number }): boolean => offset <= this.#completedOffset;
     const due = this.#waiting.filter(isDue);
     this.#waiting = this.#waiting.filter((waiter) => !isDue(waiter));
     for (const { resolve } of due) resolve();
   }
 }
 
-function idOf({ topic, partition }: Pick<PartitionDelta, "topic" | "partition">): ReplicaId {
-  return { topic: topic.name, topicId: topic.id, partition };
+function replicatedIds(changes: readonly PartitionDelta[]): ReplicaId[] {
+  return changes.filter(({ after }) => after.replicas.length > 1).map(idOf);
 }

@@ -1,4 +1,4 @@
-import type { Disk, Logger } from "@naru/runtime";
+import type { Clock, Disk, Logger, Timer } from "@naru/runtime";
 import { readOffsetCheckpoint, writeOffsetCheckpoint } from "../log/checkpoint-file.ts";
 import type { PartitionOffset } from "../log/checkpoint-file.ts";
 import { unlessDiskFull } from "../log/disk-full.ts";
@@ -16,6 +16,10 @@ const fileNames = {
 /** An empty file that exists while a full disk keeps entries of deleted logs in the checkpoints. */
 const STALE_MARKER = "naru-stale-checkpoints";
 
+/** The pause between paced writes: 5 s for 10,000 logs, and none for a few. */
+const PAUSE_MS_PER_LOG = 0.5;
+const PAUSE_MS_MIN = 10;
+
 export type Checkpoint = keyof typeof fileNames;
 const checkpoints = Object.keys(fileNames) as Checkpoint[];
 
@@ -27,6 +31,7 @@ interface CheckpointedLog {
 
 export interface OffsetCheckpointsOptions {
   readonly disk: Disk;
+  readonly clock: Clock;
   readonly logger: Logger;
   /** The data directory. */
   readonly path: string;
@@ -47,11 +52,13 @@ export class OffsetCheckpoints {
   readonly listsLogs: boolean;
   readonly #options: OffsetCheckpointsOptions;
   readonly #offsets = new Map<Checkpoint, Map<string, PartitionOffset>>();
-  readonly #written = new Map<Checkpoint, string>();
+  /** The durable content of the files that this process has written. */
+  readonly #written = new Map<Checkpoint, ReadonlyMap<string, PartitionOffset>>();
   /** Upper limits for the logs that are being shortened. */
   readonly #ceilings = new Map<string, number>();
   /** Writes that have not started yet, which further callers share. */
   readonly #queued = new Map<Checkpoint, Promise<void>>();
+  #pause: { readonly timer: Timer; isWriteDue: boolean } | undefined;
   #hasStaleEntries: boolean;
   #writing: Promise<void> = Promise.resolve();
 
@@ -86,6 +93,40 @@ export class OffsetCheckpoints {
   /** Like `write`, but a full disk leaves the files to the next periodic write. */
   async writeIfSpace(which?: readonly Checkpoint[]): Promise<void> {
     await unlessDiskFull(() => this.write(which));
+  }
+
+  /** Makes the start offset of one log durable, unless an earlier write has done that. */
+  async writeLogStartOf(name: string): Promise<void> {
+    const written = this.#written.get("logStart")?.get(name)?.offset;
+    const current = this.#options.logs.get(name)?.log.logStartOffset;
+    if (written === undefined || written !== current) await this.write(["logStart"]);
+  }
+
+  /**
+   * Writes the recovery points and log start offsets, now or at the end of the current pause. The
+   * pause grows with the files, so that one call from every log does not cause quadratic work.
+   */
+  writePaced(onFailure: (error: unknown) => void): void {
+    if (this.#pause !== undefined) {
+      this.#pause.isWriteDue = true;
+      return;
+    }
+    for (const checkpoint of ["recoveryPoint", "logStart"] as const) {
+      this.writeIfSpace([checkpoint]).catch(onFailure);
+    }
+    const { clock, logs } = this.#options;
+    const pauseMs = logs.size * PAUSE_MS_PER_LOG;
+    if (pauseMs < PAUSE_MS_MIN) return;
+    const timer = clock.schedule(pauseMs, () => {
+      const { isWriteDue } = this.#pause!;
+      this.#pause = undefined;
+      if (isWriteDue) this.writePaced(onFailure);
+    });
+    this.#pause = { timer, isWriteDue: false };
+  }
+
+  cancelPaced(): void {
+    this.#pause?.timer.cancel();
   }
 
   /** Removes the entries of logs that are not open. A full disk leaves that to `removeStale`. */
@@ -185,16 +226,17 @@ export class OffsetCheckpoints {
     for (const [name, { topic, partition, log }] of logs) {
       const offset = this.#currentOffset(checkpoint, name, log);
       if (offset === undefined) offsets.delete(name);
-      else offsets.set(name, { topic, partition, offset });
+      else if (offset !== offsets.get(name)?.offset)
+        offsets.set(name, { topic, partition, offset });
     }
     const path = this.#pathOf(checkpoint);
     // Like Kafka, there is no file of cleaned offsets until a log was cleaned.
     if (checkpoint === "cleanedOffset" && offsets.size === 0 && disk.stat(path) === undefined)
       return;
-    const text = JSON.stringify([...offsets.values()]);
-    if (this.#written.get(checkpoint) === text) return;
-    await writeOffsetCheckpoint(disk, path, offsets.values());
-    this.#written.set(checkpoint, text);
+    if (isSame(offsets, this.#written.get(checkpoint))) return;
+    const content = new Map(offsets);
+    await writeOffsetCheckpoint(disk, path, content.values());
+    this.#written.set(checkpoint, content);
   }
 
   #currentOffset(checkpoint: Checkpoint, name: string, log: Log): number | undefined {
@@ -216,4 +258,13 @@ export class OffsetCheckpoints {
   #pathOf(checkpoint: Checkpoint): string {
     return `${this.#options.path}/${fileNames[checkpoint]}`;
   }
+}
+
+function isSame(
+  offsets: ReadonlyMap<string, PartitionOffset>,
+  written: ReadonlyMap<string, PartitionOffset> | undefined,
+): boolean {
+  if (offsets.size !== written?.size) return false;
+  for (const [name, { offset }] of offsets) if (written.get(name)?.offset !== offset) return false;
+  return true;
 }

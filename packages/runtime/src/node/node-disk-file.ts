@@ -14,6 +14,10 @@ const WRITE_BYTES_MAX = 1_048_576;
 /** Up to here, copying the pieces together costs less than handing each to the kernel. */
 const JOINED_BYTES_MAX = 16_384;
 
+/** A close can block, so it runs on the thread pool. It holds its descriptor while it is queued. */
+const QUEUED_CLOSES_MAX = 16;
+let queuedCloseCount = 0;
+
 /** Appends are synchronous, so all files can share it. */
 const joined = Buffer.allocUnsafeSlow(JOINED_BYTES_MAX);
 
@@ -207,9 +211,21 @@ export class NodeDiskFile implements DiskFile {
 
   #closeIfIdle(): void {
     if (!this.#isClosed || this.#underWay > 0 || this.#descriptor === -1) return;
-    // Errors of close do not matter: durable bytes were synced before.
-    fs.close(this.#descriptor, () => {});
+    closeDescriptor(this.#descriptor);
     this.#descriptor = -1;
+  }
+}
+
+function closeDescriptor(descriptor: number): void {
+  if (queuedCloseCount < QUEUED_CLOSES_MAX) {
+    queuedCloseCount += 1;
+    fs.close(descriptor, () => (queuedCloseCount -= 1));
+    return;
+  }
+  try {
+    fs.closeSync(descriptor);
+  } catch {
+    // Only a sync makes bytes durable, so errors of close are ignored.
   }
 }
 

@@ -13,7 +13,7 @@
  */
 import { DELETED_SUFFIX, SWAP_SUFFIX } from "../file-names.ts";
 import type { LogCore } from "../log-core.ts";
-import { removeFiles, removeLater } from "../segment-removal.ts";
+import { removeLater } from "../segment-removal.ts";
 import type { Segment } from "../segment.ts";
 
 export interface Replacement {
@@ -46,10 +46,7 @@ export async function replaceSegments(
     await core.syncFolder();
     cleaned.renameIndexes("");
     await core.syncFolder();
-    removeLater(core, async () => {
-      for (const segment of old) segment.close();
-      await removeFiles(core.parts.runtime.disk, gone);
-    });
+    removeLater(core, old, gone);
     await dropSnapshots(core, old, cleaned);
     return true;
   });
