@@ -46,7 +46,7 @@ async function recall(core: LogCore, entry: ProducerEntry): Promise<void> {
     to = from;
   }
   // A new epoch, or five new batches, may have come meanwhile.
-  if (entry.recentBatches[0] !== oldest) return;
+  if (entry.recentBatches[0]?.lastOffset !== oldest.lastOffset) return;
   entry.recentBatches = [...earlier, ...entry.recentBatches].slice(-RECENT_BATCHES_MAX);
 }
 

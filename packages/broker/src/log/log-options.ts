@@ -4,6 +4,7 @@ import type { FileLimits } from "./file-limits.ts";
 import type { HotTail } from "./hot-tail.ts";
 import type { Journal } from "./journal/journal.ts";
 import type { LogConfig } from "./log-config.ts";
+import type { ProducerLimit } from "./producer-limit.ts";
 import type { SyncQueue } from "./sync-queue.ts";
 import type { WriteTurn } from "./write-turn.ts";
 import type { SyncObserver } from "./sync-observer.ts";
@@ -37,6 +38,7 @@ export interface LogOptions {
   readonly recoveryWorkers?: Workers | undefined;
   readonly tail: HotTail;
   readonly fileLimits: FileLimits;
+  readonly producerLimit?: ProducerLimit | undefined;
   readonly syncQueue: SyncQueue;
   /** Without a journal, the log always syncs its own segments. */
   readonly journal?: Journal | undefined;

@@ -389,6 +389,7 @@ export class Log {
     const core = this.#core;
     this.#writer.writeStaged();
     this.#isClosed = true;
+    core.parts.producers.setLimit(undefined);
     for (const timer of core.removals) timer.cancel();
     await core.exclusively(async () => {
       await this.#writer.backgroundEnded();

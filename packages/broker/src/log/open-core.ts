@@ -67,6 +67,7 @@ export async function openCore(
   const said = describeRecovery(name, loaded.recovery);
   if (said !== undefined) logger.info(said);
   await core.writeEpochs();
+  parts.producers.setLimit(options.producerLimit);
   return { core, recovery: loaded.recovery };
 }
 

@@ -4,6 +4,9 @@ import type { RecordBatch } from "@naru/protocol";
 /** A producer may have five requests in flight, so a retry is one of its last five batches. */
 export const RECENT_BATCHES_MAX = 5;
 const SEQUENCES = 0x8000_0000;
+/** The positions of a batch's fields in `batchFields`. */
+const [LAST_SEQUENCE, LAST_OFFSET, OFFSET_DELTA, TIMESTAMP, FIELD_COUNT] = [0, 1, 2, 3, 4];
+const NO_BATCHES: readonly number[] = [];
 
 /** The sequences and offsets of a batch, by which a duplicate is recognised. */
 export interface RecentBatch {
@@ -22,8 +25,8 @@ export class ProducerEntry {
   lastTimestamp = NO_TIMESTAMP;
   /** -1 outside a transaction. */
   currentTxnFirstOffset = -1;
-  /** Oldest first. Empty after a marker with a new epoch. */
-  recentBatches: RecentBatch[] = [];
+  /** `recentBatches` as a flat array, which takes a third of the memory. Copies share it. */
+  batchFields: readonly number[] = NO_BATCHES;
   /** The search for the batches that a snapshot left out; undefined until one is repeated. */
   recalled: Promise<void> | undefined;
 
@@ -31,13 +34,27 @@ export class ProducerEntry {
     this.producerId = producerId;
   }
 
+  /** Oldest first. Empty after a marker with a new epoch. */
+  get recentBatches(): readonly RecentBatch[] {
+    const length = this.batchFields.length / FIELD_COUNT;
+    return Array.from({ length }, (_, index) => batchAt(this.batchFields, index * FIELD_COUNT));
+  }
+
+  set recentBatches(batches: readonly RecentBatch[]) {
+    this.batchFields = batches.flatMap(fieldsOf);
+  }
+
   get lastSequence(): number {
-    return this.recentBatches.at(-1)?.lastSequence ?? NO_SEQUENCE;
+    return this.batchFields.at(LAST_SEQUENCE - FIELD_COUNT) ?? NO_SEQUENCE;
   }
 
   /** The last data batch's end; -1 where none is known. */
   get lastOffset(): number {
-    return this.recentBatches.at(-1)?.lastOffset ?? -1;
+    return this.batchFields.at(LAST_OFFSET - FIELD_COUNT) ?? -1;
+  }
+
+  get lastOffsetDelta(): number {
+    return this.batchFields.at(OFFSET_DELTA - FIELD_COUNT) ?? 0;
   }
 
   get isInTransaction(): boolean {
@@ -48,12 +65,13 @@ export class ProducerEntry {
   setEpoch(producerEpoch: number): void {
     if (producerEpoch === this.producerEpoch) return;
     this.producerEpoch = producerEpoch;
-    this.recentBatches = [];
+    this.batchFields = NO_BATCHES;
   }
 
   addBatch(batch: RecentBatch): void {
-    if (this.recentBatches.length === RECENT_BATCHES_MAX) this.recentBatches.shift();
-    this.recentBatches.push(batch);
+    // Unlike `push`, `concat` allocates no spare capacity.
+    const kept = this.batchFields.slice(-(RECENT_BATCHES_MAX - 1) * FIELD_COUNT);
+    this.batchFields = kept.concat(fieldsOf(batch));
     this.lastTimestamp = batch.timestamp;
   }
 
@@ -63,9 +81,12 @@ export class ProducerEntry {
     sequences: { readonly first: number; readonly last: number },
   ): RecentBatch | undefined {
     if (producerEpoch !== this.producerEpoch) return undefined;
-    return this.recentBatches.find(
-      (batch) => batch.lastSequence === sequences.last && firstSequence(batch) === sequences.first,
-    );
+    for (let at = 0; at < this.batchFields.length; at += FIELD_COUNT) {
+      if (this.batchFields[at + LAST_SEQUENCE] !== sequences.last) continue;
+      const batch = batchAt(this.batchFields, at);
+      if (firstSequence(batch) === sequences.first) return batch;
+    }
+    return undefined;
   }
 
   /** Whether the batch comes before all recent ones, though there are fewer than five of them. */
@@ -82,7 +103,7 @@ export class ProducerEntry {
     copy.coordinatorEpoch = this.coordinatorEpoch;
     copy.lastTimestamp = this.lastTimestamp;
     copy.currentTxnFirstOffset = this.currentTxnFirstOffset;
-    copy.recentBatches = [...this.recentBatches];
+    copy.batchFields = this.batchFields;
     return copy;
   }
 }
@@ -94,6 +115,19 @@ export function recentBatchOf(batch: RecordBatch): RecentBatch {
     lastOffset,
     offsetDelta: lastOffset - baseOffset,
     timestamp: maxTimestamp,
+  };
+}
+
+function fieldsOf({ lastSequence, lastOffset, offsetDelta, timestamp }: RecentBatch): number[] {
+  return [lastSequence, lastOffset, offsetDelta, timestamp];
+}
+
+function batchAt(fields: readonly number[], at: number): RecentBatch {
+  return {
+    lastSequence: fields[at + LAST_SEQUENCE]!,
+    lastOffset: fields[at + LAST_OFFSET]!,
+    offsetDelta: fields[at + OFFSET_DELTA]!,
+    timestamp: fields[at + TIMESTAMP]!,
   };
 }
 

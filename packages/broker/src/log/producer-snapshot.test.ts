@@ -20,7 +20,7 @@ test("a producer is read back with its newest batch", () => {
   const entry = producer(4_294_967_301, 42);
   entry.currentTxnFirstOffset = 40;
   const decoded = decodeProducerSnapshot(encodeProducerSnapshot([entry, new ProducerEntry(1)]));
-  entry.recentBatches.shift();
+  entry.recentBatches = entry.recentBatches.slice(1);
   assert.deepEqual(decoded, [entry, new ProducerEntry(1)]);
 });
 

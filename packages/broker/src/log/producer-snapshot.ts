@@ -12,13 +12,10 @@
  *
  * Of a producer's last five batches only the newest is kept. Nothing ties the content to the offset
  * in the name; one whose CRC is wrong, or that has an entry beyond its own name, is not used.
+ *
+ * The generated codec would need a second object for each of up to millions of entries.
  */
-import { crc32c, isDecodeError, Reader, Writer } from "@naru/protocol";
-import {
-  decodeProducerSnapshot as decodeMessage,
-  encodeProducerSnapshot as encodeMessage,
-} from "@naru/protocol/messages/producer-snapshot";
-import type { ProducerSnapshotProducerEntry } from "@naru/protocol/messages/producer-snapshot";
+import { crc32c, isDecodeError, putInt64, Reader } from "@naru/protocol";
 
 import { ProducerEntry } from "./producer-entry.ts";
 
@@ -26,22 +23,24 @@ const VERSION = 1;
 const CRC_AT = 2;
 const COUNT_AT = 6;
 const HEADER_BYTES = 10;
+const ENTRY_BYTES = 46;
 
 export function encodeProducerSnapshot(producers: readonly ProducerEntry[]): Uint8Array {
-  const producerEntries = producers.map((producer) => ({
-    producerId: producer.producerId,
-    epoch: producer.producerEpoch,
-    lastSequence: producer.lastSequence,
-    lastOffset: producer.lastOffset,
-    offsetDelta: producer.recentBatches.at(-1)?.offsetDelta ?? 0,
-    timestamp: producer.lastTimestamp,
-    coordinatorEpoch: producer.coordinatorEpoch,
-    currentTxnFirstOffset: producer.currentTxnFirstOffset,
-  }));
-  const writer = new Writer();
-  writer.int16(VERSION);
-  encodeMessage(writer, { crc: 0, producerEntries }, VERSION);
-  const bytes = Buffer.from(writer.toBytes());
+  const bytes = Buffer.alloc(HEADER_BYTES + producers.length * ENTRY_BYTES);
+  bytes.writeInt16BE(VERSION, 0);
+  bytes.writeInt32BE(producers.length, COUNT_AT);
+  let at = HEADER_BYTES;
+  for (const producer of producers) {
+    putInt64(bytes, at, producer.producerId);
+    bytes.writeInt16BE(producer.producerEpoch, at + 8);
+    bytes.writeInt32BE(producer.lastSequence, at + 10);
+    putInt64(bytes, at + 14, producer.lastOffset);
+    bytes.writeInt32BE(producer.lastOffsetDelta, at + 22);
+    putInt64(bytes, at + 26, producer.lastTimestamp);
+    bytes.writeInt32BE(producer.coordinatorEpoch, at + 34);
+    putInt64(bytes, at + 38, producer.currentTxnFirstOffset);
+    at += ENTRY_BYTES;
+  }
   bytes.writeUInt32BE(crc32c(bytes.subarray(COUNT_AT)), CRC_AT);
   return bytes;
 }
@@ -57,22 +56,30 @@ export function decodeProducerSnapshot(input: Uint8Array): ProducerEntry[] | str
   const expected = crc32c(bytes.subarray(COUNT_AT));
   if (found !== expected)
     return `has CRC 0x${found.toString(16)}, expected 0x${expected.toString(16)}`;
+  const count = bytes.readInt32BE(COUNT_AT);
+  if (bytes.length !== HEADER_BYTES + count * ENTRY_BYTES)
+    return `has ${bytes.length} bytes for ${count} entries`;
+  const reader = new Reader(bytes.subarray(HEADER_BYTES));
   try {
-    return decodeMessage(new Reader(bytes.subarray(CRC_AT)), VERSION).producerEntries.map(toEntry);
+    return Array.from({ length: count }, () => readEntry(reader));
   } catch (error) {
     if (isDecodeError(error)) return `cannot be read: ${error.message}`;
     throw error;
   }
 }
 
-function toEntry(found: ProducerSnapshotProducerEntry): ProducerEntry {
-  const entry = new ProducerEntry(found.producerId);
-  const { lastOffset, lastSequence, offsetDelta, timestamp } = found;
-  entry.producerEpoch = found.epoch;
-  if (lastOffset >= 0)
-    entry.recentBatches.push({ lastSequence, lastOffset, offsetDelta, timestamp });
-  entry.lastTimestamp = timestamp;
-  entry.coordinatorEpoch = found.coordinatorEpoch;
-  entry.currentTxnFirstOffset = found.currentTxnFirstOffset;
+function readEntry(reader: Reader): ProducerEntry {
+  const entry = new ProducerEntry(reader.int64("producerId"));
+  entry.producerEpoch = reader.int16("epoch");
+  const batch = {
+    lastSequence: reader.int32("lastSequence"),
+    lastOffset: reader.int64("lastOffset"),
+    offsetDelta: reader.int32("offsetDelta"),
+    timestamp: reader.int64("timestamp"),
+  };
+  if (batch.lastOffset >= 0) entry.addBatch(batch);
+  entry.lastTimestamp = batch.timestamp;
+  entry.coordinatorEpoch = reader.int32("coordinatorEpoch");
+  entry.currentTxnFirstOffset = reader.int64("currentTxnFirstOffset");
   return entry;
 }

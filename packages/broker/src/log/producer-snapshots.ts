@@ -7,8 +7,8 @@ import { decodeProducerSnapshot, encodeProducerSnapshot } from "./producer-snaps
 import { rewriteFile } from "./rewrite-file.ts";
 import { withFile } from "./with-file.ts";
 
-/** 256 MiB: over five million producers. */
-const FILE_BYTES_MAX = 268_435_456;
+/** 1 GiB: more producers than a Map can hold. */
+const FILE_BYTES_MAX = 1_073_741_824;
 
 /**
  * The snapshot files of one partition folder: one where each segment begins, one at a clean stop.

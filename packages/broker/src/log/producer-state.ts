@@ -20,6 +20,7 @@ import type {
   ProducerVerdict,
 } from "./append-rules/producer-rules.ts";
 import { ProducerEntry, recentBatchOf } from "./producer-entry.ts";
+import type { ProducerLimit } from "./producer-limit.ts";
 import { readTransactionMarker } from "./transaction-marker.ts";
 import type { TransactionMarker } from "./transaction-marker.ts";
 import { NO_GUARD, VerificationStates } from "./verification-states.ts";
@@ -43,6 +44,7 @@ export class ProducerState {
   /** The same for the batches of a background write, which precede the other staged ones. */
   #beforeSetAside: ReadonlyMap<number, ProducerEntry | undefined> | undefined;
   readonly #verifications = new VerificationStates();
+  #limit: ProducerLimit | undefined;
   /** One past the last batch that was seen. */
   endOffset = 0;
 
@@ -52,6 +54,13 @@ export class ProducerState {
 
   get count(): number {
     return this.#producers.size;
+  }
+
+  /** Counts the entries toward `limit` from now on, and no longer toward the previous one. */
+  setLimit(limit: ProducerLimit | undefined): void {
+    this.#limit?.add(-this.count);
+    this.#limit = limit;
+    limit?.add(this.count);
   }
 
   entry(producerId: number): ProducerEntry | undefined {
@@ -100,7 +109,9 @@ export class ProducerState {
   checkData(batch: DataHeader, claim: AppendClaim): ProducerVerdict {
     const entry = this.#producers.get(batch.producerId);
     const verification = this.#verifications.find(batch.producerId);
-    return checkData(batch, claim, { entry, verification });
+    const isNew = entry === undefined && claim.origin === "client";
+    const rejection = isNew ? this.#limit?.check(batch) : undefined;
+    return rejection ?? checkData(batch, claim, { entry, verification });
   }
 
   checkMarker(marker: MarkerHeader, claim: AppendClaim): ProducerVerdict {
@@ -138,10 +149,12 @@ export class ProducerState {
 
   /** Undoes the batches since the last `commit`. The log ends at `endOffset` again. */
   rollback(endOffset: number): void {
+    const { count } = this;
     for (const [producerId, entry] of [...this.#before, ...(this.#beforeSetAside ?? [])]) {
       if (entry === undefined) this.#producers.delete(producerId);
       else this.#producers.set(producerId, entry);
     }
+    this.#limit?.add(this.count - count);
     this.commit();
     this.#unreplicated = this.#unreplicated.filter(({ lastOffset }) => lastOffset < endOffset);
     this.#findOpen();
@@ -177,16 +190,19 @@ export class ProducerState {
       this.#producers.delete(entry.producerId);
       expired += 1;
     }
+    this.#limit?.add(-expired);
     this.#verifications.expire(nowMs, expirationMs);
     return expired;
   }
 
   /** Starts again from a snapshot, or from nothing, at `endOffset`. */
   reset(endOffset: number, entries: Iterable<ProducerEntry> = []): void {
+    this.#limit?.add(-this.count);
     this.#producers.clear();
     this.#before.clear();
     this.#unreplicated = [];
     for (const entry of entries) this.#producers.set(entry.producerId, entry);
+    this.#limit?.add(this.count);
     this.#findOpen();
     this.endOffset = endOffset;
   }
@@ -225,6 +241,7 @@ export class ProducerState {
     if (entry === undefined) {
       entry = new ProducerEntry(producerId);
       this.#producers.set(producerId, entry);
+      this.#limit?.add(1);
     }
     return entry;
   }

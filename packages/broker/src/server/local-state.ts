@@ -1,7 +1,9 @@
 import { componentLogger, type Logger, type Runtime } from "@naru/runtime";
+import { heapLimitBytes } from "@naru/runtime/node";
 import { isBrokerAlone } from "../config/config-checks.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { HotTail } from "../log/hot-tail.ts";
+import { ProducerLimit } from "../log/producer-limit.ts";
 import { SavedRecords } from "../log/saved-records.ts";
 import { WriteTurn } from "../log/write-turn.ts";
 import { Replicas } from "../partition/replicas.ts";
@@ -117,6 +119,12 @@ function logsOf(
     recoveryThreads: configs.broker.numRecoveryThreadsPerDataDir,
     countsSynced,
     journalBytes: countsSynced && !isInMemory ? config.naruJournalBytes : 0,
+    producerLimit: new ProducerLimit({
+      clock: runtime.clock,
+      logger: componentLogger(logger, "log"),
+      entriesMax: config.naruProducerEntriesMax,
+      heapLimitBytes,
+    }),
     saved: new SavedRecords({
       runtime,
       path: folder.path,

@@ -7,6 +7,7 @@ import { replayJournal } from "../log/journal/replay-journal.ts";
 import type { LogConfig } from "../log/log-config.ts";
 import { CorruptLogError, Log, type LogOptions } from "../log/log.ts";
 import { FileLimits } from "../log/file-limits.ts";
+import type { ProducerLimit } from "../log/producer-limit.ts";
 import { sharedSync } from "../log/shared-sync.ts";
 import { SyncQueue } from "../log/sync-queue.ts";
 import { describeRecoveries } from "../log/recovery-report.ts";
@@ -37,6 +38,7 @@ export interface LogsOptions {
   readonly countsSynced: boolean;
   /** `naru.journal.bytes`, or 0 for no journal. An existing one is replayed in any case. */
   readonly journalBytes: number;
+  readonly producerLimit?: ProducerLimit;
   readonly saved: SavedRecords;
   readonly onSync?: SyncObserver | undefined;
   onDiskFailure(error: unknown): void;
@@ -354,6 +356,7 @@ export class Logs {
       recoveryWorkers: runtime.disk.outlivesProcess === true ? this.#recoveryWorkers : undefined,
       tail,
       fileLimits: this.#fileLimits,
+      producerLimit: this.#options.producerLimit,
       syncParent: this.#syncFolder,
       syncQueue: this.#syncQueue,
       journal: this.#journal,

@@ -19,7 +19,12 @@ export { optionalModule } from "./optional-module.ts";
 export { emitWarning, environmentVariable } from "./process.ts";
 export { readWholeFile } from "./read-whole-file.ts";
 export { dateAt } from "./real-time.ts";
-export { eventLoopIdleMs, openDescriptorCount, processUsage } from "./process-usage.ts";
+export {
+  eventLoopIdleMs,
+  heapLimitBytes,
+  openDescriptorCount,
+  processUsage,
+} from "./process-usage.ts";
 export type { ProcessUsage } from "./process-usage.ts";
 export { serveText } from "./text-server.ts";
 export type { TextRequest, TextResponse, TextServer, TextServerOptions } from "./text-server.ts";

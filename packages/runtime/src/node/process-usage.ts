@@ -27,6 +27,11 @@ export function processUsage(): ProcessUsage {
   };
 }
 
+/** Returns the size to which V8's heap can grow, which `--max-old-space-size` sets. */
+export function heapLimitBytes(): number {
+  return process.getBuiltinModule("node:v8").getHeapStatistics().heap_size_limit;
+}
+
 /** Counts open file descriptors on the thread pool. Resolves to undefined outside Linux. */
 export async function openDescriptorCount(): Promise<number | undefined> {
   try {

@@ -91,6 +91,17 @@ export const naruConfigs = {
     state: "has-effect",
     doc: "Total memory for caching the most recent data of all partitions. Consumers at the end of a log read from this cache.",
   },
+  "naru.producer.entries.max": {
+    type: "int",
+    default: null,
+    valid: { kind: "range", min: 1 },
+    importance: "medium",
+    state: "has-effect",
+    doc:
+      "Maximum producer entries on this broker, of which there is one per idempotent producer and " +
+      "partition. At the limit, new producers get a retriable error until entries expire. " +
+      "If unset, the limit is one entry per 512 bytes of the heap limit.",
+  },
   "naru.journal.bytes": {
     type: "int",
     default: "67108864",

@@ -148,7 +148,7 @@ function checkSequence(
 ): ProducerVerdict {
   const next = batch.baseSequence;
   if (verification !== undefined) {
-    const isFirst = entry === undefined || entry.recentBatches.length === 0;
+    const isFirst = entry === undefined || entry.lastOffset === -1;
     if (verification.bumpsEpoch && next !== 0 && isFirst) {
       return outOfOrder(batch, "expected 0, because the log has no batch of this epoch");
     }

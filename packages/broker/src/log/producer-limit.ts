@@ -1,0 +1,81 @@
+import type { Clock, Logger } from "@naru/runtime";
+import type { DataHeader, ProducerVerdict } from "./append-rules/producer-rules.ts";
+
+/** An entry takes 220 bytes with one batch, and 350 with five. */
+const HEAP_BYTES_PER_ENTRY = 512;
+/** V8 limits a Map to 2^24 entries, and one partition may have all producers. */
+const DEFAULT_ENTRIES_MAX = 16_000_000;
+const WARNING_RATIO = 0.8;
+const WARNING_INTERVAL_MS = 60_000;
+/** Longer than the pipelined requests behind a rejected batch take to arrive. */
+const PIPELINE_MS = 5_000;
+const ADVICE =
+  "Reuse producers, lower producer.id.expiration.ms, or raise naru.producer.entries.max and the " +
+  "heap size (--max-old-space-size).";
+
+export interface ProducerLimitOptions {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /** `naru.producer.entries.max` */
+  readonly entriesMax: number | null;
+  /** Called once, for the default limit. It is a function because it would slow down startup. */
+  readonly heapLimitBytes: () => number;
+}
+
+/**
+ * Limits the producer entries of all logs, of which there is one per producer id and partition.
+ * Evicting an entry would let a retry write a duplicate, so new producers are rejected instead.
+ * Entries from recovery, replication and transaction markers count, and are never rejected.
+ */
+export class ProducerLimit {
+  readonly #options: ProducerLimitOptions;
+  readonly #warnedMs = { near: -Infinity, reached: -Infinity };
+  #entriesMax: number | null;
+  #entryCount = 0;
+  #rejectedMs = -Infinity;
+
+  constructor(options: ProducerLimitOptions) {
+    this.#options = options;
+    this.#entriesMax = options.entriesMax;
+  }
+
+  get entriesMax(): number {
+    return (this.#entriesMax ??= Math.min(
+      Math.floor(this.#options.heapLimitBytes() / HEAP_BYTES_PER_ENTRY),
+      DEFAULT_ENTRIES_MAX,
+    ));
+  }
+
+  /** Counts new entries, or removed ones if `count` is negative. */
+  add(count: number): void {
+    this.#entryCount += count;
+    if (count <= 0 || this.#entryCount < this.entriesMax * WARNING_RATIO) return;
+    this.#warn("near", `${this.#describe()} At the limit it rejects new producers. ${ADVICE}`);
+  }
+
+  /** Returns the rejection of a batch whose producer has no entry, or undefined to accept it. */
+  check({ producerId, baseSequence }: DataHeader): ProducerVerdict | undefined {
+    const nowMs = this.#options.clock.monotonicMs();
+    const isFull = this.#entryCount >= this.entriesMax;
+    if (isFull) this.#rejectedMs = nowMs;
+    // An unknown producer may start at any sequence, so its second batch could overtake its first.
+    const mayOvertake = baseSequence !== 0 && nowMs - this.#rejectedMs < PIPELINE_MS;
+    if (!isFull && !mayOvertake) return undefined;
+    const message = `New producer ${producerId} was rejected. ${this.#describe()} ${ADVICE}`;
+    this.#warn("reached", message);
+    // Clients retry this error, and know that nothing was written. librdkafka does not retry
+    // THROTTLING_QUOTA_EXCEEDED.
+    return { kind: "refused", error: "NOT_ENOUGH_REPLICAS", message };
+  }
+
+  #describe(): string {
+    return `The broker holds ${this.#entryCount} of at most ${this.entriesMax} producer entries.`;
+  }
+
+  #warn(kind: "near" | "reached", message: string): void {
+    const nowMs = this.#options.clock.monotonicMs();
+    if (nowMs - this.#warnedMs[kind] < WARNING_INTERVAL_MS) return;
+    this.#warnedMs[kind] = nowMs;
+    this.#options.logger.warn(message);
+  }
+}
