@@ -15,9 +15,9 @@ import {
   type ConsumerGroupRecord,
 } from "./consumer/replay-consumer-group.ts";
 import { GroupShardState, type GroupShardOptions } from "./group-shard-state.ts";
-import type { GroupContext, GroupRecord, GroupStep } from "./group-step.ts";
-import { timerKeys, type GroupTimer } from "./group-timer.ts";
-import { expireOffsets } from "./offsets/expire-offsets.ts";
+import type { GroupRecord, GroupStep } from "./group-step.ts";
+import type { GroupTimer } from "./group-timer.ts";
+import { armExpiry, expireOffsets } from "./offsets/expire-offsets.ts";
 import { isShareGroupRecord, replayShareGroup } from "./share/replay-share-group.ts";
 import { resumeShareGroup, shareTimerExpired } from "./share/share-heartbeat.ts";
 import type { StateOperation } from "./share/operation-effect.ts";
@@ -124,11 +124,7 @@ export class GroupMachine implements CoordinatorMachine<
 
   expired(timer: GroupTimer, step: GroupStep): void {
     const context = { state: this.state, step };
-    if (timer.kind === "expire-offsets") {
-      expireOffsets(context);
-      armExpiry(context);
-      return;
-    }
+    if (timer.kind === "expire-offsets") return expireOffsets(context, timer.remaining);
     const group = this.state.groups.get(timer.groupId);
     if (group?.type === "classic") classicTimerExpired(context, group, timer);
     else if (group?.type === "consumer") consumerTimerExpired(context, group, timer);
@@ -148,9 +144,4 @@ export class GroupMachine implements CoordinatorMachine<
       replayConsumerGroup(state.consumerGroupOf(groupId), record);
     }
   }
-}
-
-function armExpiry({ state, step }: GroupContext): void {
-  const { offsetsRetentionCheckIntervalMs } = state.config;
-  step.arm(timerKeys.expireOffsets, offsetsRetentionCheckIntervalMs, { kind: "expire-offsets" });
 }

@@ -113,6 +113,7 @@ export class GroupRig {
   };
   readonly topics = new TopicsRig();
   /** Operations for the share coordinator that the test has not completed yet. */
+  readonly warnings: string[] = [];
   readonly operations: StateOperation[] = [];
   #ids = 0;
   shard = this.#newShard();
@@ -248,7 +249,11 @@ export class GroupRig {
       name: "groups-0",
       log: this.log,
       clock: this.clock,
-      logger: { ...silentLogger, error: (what) => assert.fail(what) },
+      logger: {
+        ...silentLogger,
+        warn: (line) => void this.warnings.push(line),
+        error: (what) => assert.fail(what),
+      },
       newMachine: () => this.#newMachine(),
       perform: (operation) => this.operations.push(operation),
     });

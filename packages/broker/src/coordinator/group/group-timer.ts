@@ -1,3 +1,5 @@
+import type { Group } from "./group.ts";
+
 /** The timers of a shard of `__consumer_offsets`. */
 export type GroupTimer =
   /**
@@ -29,7 +31,8 @@ export type GroupTimer =
   | { readonly kind: "resolve-patterns"; readonly groupId: string }
   /** A share group retries the initialization of its partitions. */
   | { readonly kind: "initialize"; readonly groupId: string }
-  | { readonly kind: "expire-offsets" };
+  /** Starts a pass over all groups, or continues one with the `remaining` groups. */
+  | { readonly kind: "expire-offsets"; readonly remaining?: MapIterator<Group> };
 
 export interface RevocationTimer {
   readonly kind: "revocation";

@@ -32,6 +32,7 @@ describe("too large for a batch", () => {
       ["UNKNOWN_SERVER_ERROR"],
     );
     assert.equal(rig.classicGroup("g")?.state, "PreparingRebalance");
+    assert.match(rig.warnings.join(), /group g with 1 members is too large.*max\.message\.bytes/);
     assert.equal(rig.state, state, "the shard was not read again");
     rig.checkReplay();
   });
@@ -49,6 +50,7 @@ describe("too large for a batch", () => {
     const names = Array.from({ length: 40 }, (_, index) => `${index}${"x".repeat(30_000)}`);
     join("large", { topics: ["orders", ...names] });
     assert.deepEqual(errors, ["NONE", "UNKNOWN_SERVER_ERROR"]);
+    assert.match(rig.warnings.join(), /member large of group g is too large/);
     assert.equal(rig.state, state, "the shard was not read again");
     assert.deepEqual([...rig.state.consumerGroupOf("g").members.keys()], ["small"]);
     rig.checkReplay();

@@ -238,7 +238,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
         if (producerId === undefined) machine.replay(record);
         else machine.replayInTransaction(record, producerId);
       },
-      fit: (records) => this.#fit(records, nowMs),
+      batchBytes: (records) => this.#batchBytes(records, nowMs),
     });
     try {
       operation(step);
@@ -247,9 +247,18 @@ export class Shard<State, Rec, Timer, Effect = never> {
       return this.#broken(error);
     }
     for (const note of step.notes) logger.info(`${name}: ${note}`);
+    if (step.oversized !== undefined) this.#warnOversized(step.oversized);
     for (const timer of step.timers) this.#timers.set(timer);
     if (step.records.length > 0) this.#append(step, write);
     else this.#send(step, dependsOn);
+  }
+
+  #warnOversized({ subject, batchBytes }: { subject: string; batchBytes: number }): void {
+    const { name, logger, log } = this.#options;
+    logger.warn(
+      `${name}: ${subject} is too large to store: ${batchBytes} bytes, with a limit of ` +
+        `${log.batchBytesMax}. Raise max.message.bytes of this topic.`,
+    );
   }
 
   /**
@@ -321,10 +330,10 @@ export class Shard<State, Rec, Timer, Effect = never> {
     return batches;
   }
 
-  #fit(records: readonly Rec[], timestamp: number): boolean {
+  #batchBytes(records: readonly Rec[], timestamp: number): number {
     const builder = this.#batches.begin();
     for (const record of records) builder.append({ timestamp, ...this.#machine.encode(record) });
-    return builder.sizeBytes <= this.#options.log.batchBytesMax;
+    return builder.sizeBytes;
   }
 
   #appendBatch(
@@ -336,6 +345,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     this.#limitWait(replies);
     this.#appends.push(append);
     if (batch.length > this.#options.log.batchBytesMax) {
+      this.#warnOversized({ subject: "the result of an operation", batchBytes: batch.length });
       this.#appended(append, "RECORD_LIST_TOO_LARGE");
       return;
     }

@@ -36,36 +36,41 @@ export class Step<Rec, Timer, Effect = never> {
   readonly effects: Effect[] = [];
   /** Sentences for the broker's log. */
   readonly notes: string[] = [];
+  /** The subject of a record that `fits` has rejected, and the size that its batch would have. */
+  oversized: { readonly subject: string; readonly batchBytes: number } | undefined;
   /**
    * True when each record is complete in itself: the records may then be divided into several
    * batches.
    */
   isDivisible = false;
   readonly #replay: (record: Rec) => void;
-  readonly #fit: (records: readonly Rec[]) => boolean;
+  readonly #batchBytes: (records: readonly Rec[]) => number;
 
   constructor(
     nowMs: number,
     shard: {
       readonly batchBytesMax: number;
       readonly replay: (record: Rec) => void;
-      /** Whether one batch has room for these records. */
-      readonly fit: (records: readonly Rec[]) => boolean;
+      /** Returns the size of a batch with these records. */
+      readonly batchBytes: (records: readonly Rec[]) => number;
     },
   ) {
     this.nowMs = nowMs;
     this.batchBytesMax = shard.batchBytesMax;
     this.#replay = shard.replay;
-    this.#fit = shard.fit;
+    this.#batchBytes = shard.batchBytes;
   }
 
   /**
    * Whether the batch has room for this record beside those already written. Rules ask before they
    * write a record whose size a client decides: a batch that is too large would cost the shard its
-   * state, which is then loaded again.
+   * state, which is then loaded again. The shard logs a rejection, with `subject`.
    */
-  fits(record: Rec): boolean {
-    return this.#fit([...this.records, record]);
+  fits(record: Rec, subject: string): boolean {
+    const batchBytes = this.#batchBytes([...this.records, record]);
+    if (batchBytes <= this.batchBytesMax) return true;
+    this.oversized = { subject, batchBytes };
+    return false;
   }
 
   /** Writes a record and replays it at once: the rest of the operation sees the new state. */

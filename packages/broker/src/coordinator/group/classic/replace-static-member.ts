@@ -90,7 +90,7 @@ function takeOver(
     Array.from(group.members.values(), ({ memberId, assignment }) => [memberId, assignment]),
   );
   const record = groupRecord(group, step.nowMs, assignments);
-  if (!step.fits(record)) {
+  if (!step.fits(record, `group ${group.groupId} with ${group.members.size} members`)) {
     const reason = `static member ${member.memberId} rejoined, and the group's metadata is too large for a batch`;
     return prepareRebalance(context, group, reason);
   }

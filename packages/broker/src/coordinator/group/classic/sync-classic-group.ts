@@ -64,7 +64,7 @@ function assign(context: GroupContext, group: ClassicGroup, request: SyncGroupRe
     request.assignments.map(({ memberId, assignment }) => [memberId, Uint8Array.from(assignment)]),
   );
   const record = groupRecord(group, step.nowMs, byMember);
-  if (!step.fits(record)) {
+  if (!step.fits(record, `group ${group.groupId} with ${group.members.size} members`)) {
     failSyncs(step, group, "UNKNOWN_SERVER_ERROR");
     const reason = "its members and their assignments are too large for a batch";
     return prepareRebalance(context, group, reason);

@@ -63,7 +63,9 @@ export function recordSizeError(
   { groupId }: ConsumerGroup,
   { before, updated }: MemberUpdate,
 ): ApiError | undefined {
-  if (isSameMember(before, updated) || step.fits(memberRecord(groupId, updated))) return undefined;
+  if (isSameMember(before, updated)) return undefined;
+  const subject = `the subscription of member ${updated.memberId} of group ${groupId}`;
+  if (step.fits(memberRecord(groupId, updated), subject)) return undefined;
   const message = `The subscription of member ${updated.memberId} is too large for a record batch.`;
   return { error: "UNKNOWN_SERVER_ERROR", message };
 }

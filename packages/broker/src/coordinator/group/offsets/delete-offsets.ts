@@ -56,7 +56,7 @@ export function deleteOffsetsOfTopics(
   topics: ReadonlySet<string>,
 ): void {
   step.isDivisible = true;
-  for (const groupId of state.groups.keys()) {
+  for (const groupId of state.offsets.groupsOf(topics)) {
     for (const { topic, partition } of state.offsets.keysOf(groupId)) {
       if (topics.has(topic)) step.write(offsetTombstone(groupId, topic, partition));
     }

@@ -14,12 +14,12 @@ function rigWithOffsets(): GroupRig {
   return rig;
 }
 
-function commit(rig: GroupRig, partitionIndex: number): void {
+function commit(rig: GroupRig, partitionIndex: number, groupId = "g"): void {
   const partitions = [
     { partitionIndex, committedOffset: 1, committedLeaderEpoch: -1, committedMetadata: null },
   ].map((one) => ({ ...one, ...untagged }));
   const request = {
-    groupId: "g",
+    groupId,
     generationIdOrMemberEpoch: -1,
     memberId: "",
     groupInstanceId: null,
@@ -53,4 +53,24 @@ test("more offsets than a batch has room for are deleted with their topic", () =
   );
   assert.equal(rig.state.offsets.keysOf("g").length, 0);
   rig.checkReplay();
+});
+
+test("many groups expire in one pass of short steps", async () => {
+  const rig = new GroupRig();
+  for (let index = 0; index < 500; index += 1) commit(rig, 0, `group-${index}`);
+  const { groups } = rig.state;
+  while (groups.size === 500) await rig.clock.advance(5);
+  assert.ok(groups.size >= 400, `${500 - groups.size} groups expired in one step`);
+  await rig.clock.advance(100);
+  assert.equal(groups.size, 0);
+  rig.checkReplay();
+});
+
+test("the deletion of a topic visits only the groups that have offsets for it", async () => {
+  const rig = rigWithOffsets();
+  const { offsets } = rig.state;
+  assert.deepEqual([...offsets.groupsOf(["orders"])], ["g"]);
+  assert.equal(offsets.groupsOf(["payments"]).size, 0);
+  await rig.clock.advance(80_000);
+  assert.equal(offsets.groupsOf(["orders"]).size, 0);
 });

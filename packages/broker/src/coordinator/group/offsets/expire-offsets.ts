@@ -1,9 +1,20 @@
 import type { ClassicGroup } from "../classic/classic-group.ts";
 import type { GroupContext } from "../group-step.ts";
+import { timerKeys } from "../group-timer.ts";
 import type { Group } from "../group.ts";
 import { removeEmptyGroup } from "../remove-empty-group.ts";
 import type { CommittedOffset } from "./committed-offset.ts";
 import { offsetTombstone } from "./delete-offsets.ts";
+
+/** A pass yields to the event loop after this much work. All 50 shards may run in one iteration. */
+const GROUPS_PER_STEP = 200;
+const RECORDS_PER_STEP = 20;
+
+/** Schedules the next pass of `expireOffsets`. */
+export function armExpiry({ state, step }: GroupContext): void {
+  const { offsetsRetentionCheckIntervalMs } = state.config;
+  step.arm(timerKeys.expireOffsets, offsetsRetentionCheckIntervalMs, { kind: "expire-offsets" });
+}
 
 /**
  * Deletes offsets after `offsets.retention.minutes`, and empty groups that have no offsets left.
@@ -12,12 +23,21 @@ import { offsetTombstone } from "./delete-offsets.ts";
  * when the last member left, so that offsets are kept while the group is in use. Offsets of topics
  * that members subscribe to never expire. Neither do share groups.
  */
-export function expireOffsets(context: GroupContext): void {
-  const { state, step } = context;
+export function expireOffsets(
+  context: GroupContext,
+  remaining: MapIterator<Group> = context.state.groups.values(),
+): void {
+  const { step } = context;
   step.isDivisible = true;
-  for (const group of state.groups.values()) {
+  let groupCount = 0;
+  for (const group of remaining) {
     if (group.type !== "share") expireGroup(context, group);
+    groupCount += 1;
+    if (groupCount === GROUPS_PER_STEP || step.records.length >= RECORDS_PER_STEP) {
+      return step.arm(timerKeys.expireOffsets, 1, { kind: "expire-offsets", remaining });
+    }
   }
+  armExpiry(context);
 }
 
 function expireGroup({ state, step }: GroupContext, group: Group): void {

@@ -11,6 +11,7 @@ const noTopics: ReadonlyMap<string, ByPartition> = new Map();
  */
 export class OffsetStore {
   readonly #byGroup = new Map<string, Map<string, ByPartition>>();
+  readonly #groupsByTopic = new Map<string, Set<string>>();
   readonly #pending = new PendingOffsets();
   #order = 0;
 
@@ -29,6 +30,15 @@ export class OffsetStore {
 
   hasPending(groupId: string): boolean {
     return this.#pending.hasGroup(groupId);
+  }
+
+  /** Returns the groups that have offsets for these topics, or any in an open transaction. */
+  groupsOf(topics: Iterable<string>): Set<string> {
+    const groups = new Set(this.#pending.groupIds());
+    for (const topic of topics) {
+      for (const group of this.#groupsByTopic.get(topic) ?? []) groups.add(group);
+    }
+    return groups;
   }
 
   /** Each partition for which the group has an offset, committed or in an open transaction. */
@@ -79,7 +89,11 @@ export class OffsetStore {
     let topics = this.#byGroup.get(group);
     if (topics === undefined) this.#byGroup.set(group, (topics = new Map()));
     let partitions = topics.get(topic);
-    if (partitions === undefined) topics.set(topic, (partitions = new Map()));
+    if (partitions === undefined) {
+      topics.set(topic, (partitions = new Map()));
+      const groups = this.#groupsByTopic.get(topic) ?? new Set();
+      this.#groupsByTopic.set(topic, groups.add(group));
+    }
     partitions.set(partition, offset);
   }
 
@@ -87,7 +101,11 @@ export class OffsetStore {
     const topics = this.#byGroup.get(group);
     const partitions = topics?.get(topic);
     partitions?.delete(partition);
-    if (partitions?.size === 0) topics?.delete(topic);
+    if (partitions?.size !== 0) return;
+    const groups = this.#groupsByTopic.get(topic)!;
+    groups.delete(group);
+    if (groups.size === 0) this.#groupsByTopic.delete(topic);
+    topics?.delete(topic);
     if (topics?.size === 0) this.#byGroup.delete(group);
   }
 }

@@ -20,6 +20,10 @@ export class PendingOffsets {
     return this.#byGroup.get(group)?.has(`${partition}-${topic}`) === true;
   }
 
+  groupIds(): Iterable<string> {
+    return this.#byGroup.keys();
+  }
+
   hasGroup(groupId: string): boolean {
     return this.#byGroup.has(groupId);
   }

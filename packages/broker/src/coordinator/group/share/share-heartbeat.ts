@@ -122,7 +122,7 @@ function updateMember(context: GroupContext, call: ShareHeartbeatCall): ApiError
   const clientFields = ["rackId", "clientId", "clientHost"] as const;
   if (hasSameTopics && clientFields.every((name) => before[name] === after[name])) return undefined;
   const record = memberRecord({ groupId, memberId }, after);
-  if (!step.fits(record)) {
+  if (!step.fits(record, `the subscription of member ${memberId} of group ${groupId}`)) {
     return {
       error: "INVALID_REQUEST",
       message: "The subscription is too large to store. Subscribe to fewer topics.",
