@@ -31,10 +31,19 @@ import {
   newPartitionRecords,
 } from "./new-partitions.ts";
 import { repeatedIn } from "./repeated.ts";
-import { collidingTopic, invalidTopicName } from "./topic-names.ts";
+import { collidingTopic, invalidTopicName, topicIgnoringCase } from "./topic-names.ts";
 
 type TopicDraft = CreateTopicsRequestCreatableTopicDraft;
 type TopicResult = CreateTopicsResponseCreatableTopicResult;
+
+/** The topics of a request that were accepted so far. */
+interface Accepted {
+  readonly records: MetadataRecordDraft[];
+  /** Their names, by the same in lower case. */
+  readonly names: Map<string, string>;
+  /** Their described configurations, by their overrides. Most topics of a request share one. */
+  readonly descriptions: Map<string, TopicResult["configs"]>;
+}
 
 /** The metadata log is no topic in the metadata, so its name has a check of its own. */
 export const CLUSTER_METADATA_TOPIC = "__cluster_metadata";
@@ -54,6 +63,7 @@ export function createTopics(
   const single = once.filter((topic) => !refused.has(topic));
   const partitions = single.reduce((sum, topic) => sum + partitionCount(view, topic), 0);
   const records: MetadataRecordDraft[] = [];
+  const accepted: Accepted = { records, names: new Map(), descriptions: new Map() };
   const topics: TopicResult[] = [];
   for (const topic of single) {
     const error: ApiError | undefined =
@@ -62,10 +72,10 @@ export function createTopics(
             error: "POLICY_VIOLATION",
             message: "Excessively large number of partitions per request.",
           }
-        : (topicError(view, topic) ?? caseCollision(view, topic.name, topics));
+        : (topicError(view, topic) ?? caseCollision(view, topic.name, accepted));
     const assignment = error ?? assignmentFor(view, topic);
     if ("error" in assignment) topics.push(failed(topic.name, assignment));
-    else topics.push(created(view, topic, { assignment, records }));
+    else topics.push(created(view, topic, assignment, accepted));
   }
   for (const name of repeated) {
     topics.push(failed(name, { error: "INVALID_REQUEST", message: "Duplicate topic name." }));
@@ -125,14 +135,13 @@ function topicError({ image }: ControllerView, topic: TopicDraft): ApiError | un
 function caseCollision(
   { config, image }: ControllerView,
   name: string,
-  earlier: readonly TopicResult[],
+  { names }: Accepted,
 ): ApiError | undefined {
   if (config.isCaseInsensitive !== true) return undefined;
-  const others = [...image.topics.from(""), ...earlier.filter(({ errorCode }) => errorCode === 0)];
-  const other = others.find((each) => each.name.toLowerCase() === name.toLowerCase());
+  const other = topicIgnoringCase(name, image.topics) ?? names.get(name.toLowerCase());
   if (other === undefined) return undefined;
   const message =
-    `Topic '${name}' collides with existing topic: ${other.name}. ` +
+    `Topic '${name}' collides with existing topic: ${other}. ` +
     "The file system of the data directory is case-insensitive. Choose another name.";
   return { error: "INVALID_TOPIC_EXCEPTION", message };
 }
@@ -205,15 +214,16 @@ function manualAssignment({ image }: ControllerView, topic: TopicDraft): Assignm
 function created(
   view: ControllerView,
   topic: TopicDraft,
-  into: { readonly assignment: Assignment; readonly records: MetadataRecordDraft[] },
+  assignment: Assignment,
+  { records, names, descriptions }: Accepted,
 ): TopicResult {
   const { name } = topic;
-  const { assignment, records } = into;
   // Brokers create internal topics in their own name, and must not be held up by a default quota.
   const throttled = isInternalTopic(name)
     ? undefined
     : view.caller.mutate(assignment.length, view.nowMs);
   if (throttled !== undefined) return failed(name, throttled);
+  names.set(name.toLowerCase(), name);
   const topicId = randomUuid(view.random);
   const configs = configsOf(topic);
   records.push(draftRecord("TopicRecord", 0, { name, topicId }));
@@ -229,7 +239,9 @@ function created(
     const topicConfigErrorCode = codeOf("TOPIC_AUTHORIZATION_FAILED");
     return { ...failed(name, { error: "NONE", message: null }), topicId, topicConfigErrorCode };
   }
-  const described = describeTopicConfigs(configs, layersOf(view));
+  const overrides = JSON.stringify([...configs]);
+  const described = descriptions.get(overrides) ?? describeConfigs(view, configs);
+  descriptions.set(overrides, described);
   return {
     name,
     topicId,
@@ -238,17 +250,24 @@ function created(
     topicConfigErrorCode: codeOf("NONE"),
     numPartitions: assignment.length,
     replicationFactor: assignment[0]!.length,
-    configs: described
-      .map(({ name, value, readOnly, configSource, isSensitive }) => ({
-        name,
-        // Unlike DescribeConfigs, CreateTopics returns values as the client wrote them.
-        value: isSensitive ? null : (configs.get(name) ?? value),
-        readOnly,
-        configSource,
-        isSensitive,
-      }))
-      .sort((a, b) => (a.name < b.name ? -1 : 1)),
+    configs: described,
   };
+}
+
+function describeConfigs(
+  view: ControllerView,
+  configs: Map<string, string>,
+): TopicResult["configs"] {
+  return describeTopicConfigs(configs, layersOf(view))
+    .map(({ name, value, readOnly, configSource, isSensitive }) => ({
+      name,
+      // Unlike DescribeConfigs, CreateTopics returns values as the client wrote them.
+      value: isSensitive ? null : (configs.get(name) ?? value),
+      readOnly,
+      configSource,
+      isSensitive,
+    }))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 function failed(name: string, { error, message }: ApiError): TopicResult {

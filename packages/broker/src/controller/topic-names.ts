@@ -1,5 +1,7 @@
 import type { TopicsImage } from "../metadata/topics-image.ts";
 
+type TopicNames = Pick<TopicsImage, "from">;
+
 /**
  * The longest topic name: the folder `<topic>-<partition>.<32 hex digits>-delete` has 255
  * characters at most.
@@ -26,14 +28,32 @@ export function invalidTopicName(name: string): string | undefined {
 }
 
 /** Kafka's metrics take `.` and `_` for the same, so two topics may not differ in that alone. */
-export function collidingTopic(name: string, topics: TopicsImage): string | undefined {
+export function collidingTopic(name: string, topics: TopicNames): string | undefined {
   if (!/[._]/.test(name)) return undefined;
-  const unified = name.replaceAll(".", "_");
-  // Names that collide are the same up to their first dot or underscore.
-  const start = name.slice(0, name.search(/[._]/));
-  for (const topic of topics.from(start)) {
-    if (!topic.name.startsWith(start)) break;
-    if (topic.name.replaceAll(".", "_") === unified) return topic.name;
+  const parts = name.split(/([._])/).map((part) => (/[._]/.test(part) ? [".", "_"] : [part]));
+  return findSpelling(parts, topics);
+}
+
+/** Returns an existing topic whose name is the same if case is ignored. */
+export function topicIgnoringCase(name: string, topics: TopicNames): string | undefined {
+  const parts = Array.from(name, (each) => [...new Set([each.toUpperCase(), each.toLowerCase()])]);
+  return findSpelling(parts, topics);
+}
+
+/**
+ * Returns a topic whose name consists of one spelling of each part. Only prefixes of existing names
+ * are extended, so the search visits neither all topics nor all combinations.
+ */
+function findSpelling(parts: readonly string[][], topics: TopicNames): string | undefined {
+  const firstFrom = (prefix: string): string | undefined => {
+    const [first] = topics.from(prefix);
+    return first?.name;
+  };
+  let prefixes = [""];
+  for (const spellings of parts) {
+    prefixes = prefixes
+      .flatMap((prefix) => spellings.map((spelling) => prefix + spelling))
+      .filter((prefix) => firstFrom(prefix)?.startsWith(prefix));
   }
-  return undefined;
+  return prefixes.find((name) => firstFrom(name) === name);
 }
