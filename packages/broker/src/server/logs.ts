@@ -48,6 +48,7 @@ export interface LogsOptions {
 
 /** A new log waits for several syncs, and holds up to three file descriptors meanwhile. */
 const OPENS_AT_ONCE = 16;
+const LOADS_WITHOUT_YIELDING = 64;
 /** Deletions that share one sync of the data directory. Each blocks the event loop briefly. */
 const DELETIONS_AT_ONCE = 200;
 /** A log that closes cleanly waits for six syncs. A file system takes those of many together. */
@@ -344,6 +345,8 @@ export class Logs {
     const name = nameOf(replica);
     const path = `${folder.path}/${name}`;
     if (runtime.disk.stat(path) === undefined) await this.checkpoints.removeStale();
+    // Loading a clean log waits for no I/O, so thousands in a row would block health checks.
+    else if (this.#open.size >= LOADS_WITHOUT_YIELDING) await runtime.clock.after(0);
     const log = await Log.open({
       ...replica,
       ...how,

@@ -69,15 +69,11 @@ export class GroupCoordinator {
 
   /** Topics were deleted: the offsets committed for them are deleted, too. */
   topicsDeleted(topics: ReadonlySet<string>): void {
-    this.shards.runOnAll({
-      run: (context) => {
-        deleteOffsetsOfTopics(context, topics);
-        for (const group of context.state.groups.values()) {
-          if (group.type === "share") removeDeletedTopics(context, group);
-        }
-      },
-      failed: () => {},
-      done: () => {},
+    this.shards.changeAll((context) => {
+      deleteOffsetsOfTopics(context, topics);
+      for (const group of context.state.groups.values()) {
+        if (group.type === "share") removeDeletedTopics(context, group);
+      }
     });
   }
 }

@@ -8,9 +8,10 @@ import { Shards } from "./shards.ts";
 
 /** A coordinator whose topic has two partitions; the key "a" belongs to one, "b" to the other. */
 function rig() {
+  const clock = new SimulatedClock();
   const shards = new Shards<Seen, Record, string, string>({
     topic: "__counts",
-    clock: new SimulatedClock(),
+    clock,
     logger: silentLogger,
     partitionCount: () => 2,
     newMachine: () => new CountMachine(),
@@ -22,7 +23,7 @@ function rig() {
       failed: (error) => `${key}: ${error}`,
       done: (response) => responses.push(response),
     });
-  return { shards, responses, ask, partition: shards.partitionFor("a")! };
+  return { clock, shards, responses, ask, partition: shards.partitionFor("a")! };
 }
 
 function batchWith(record: Record): Uint8Array {
@@ -43,6 +44,26 @@ describe("the shards of a coordinator", () => {
     ask("a");
     assert.deepEqual(responses, ["a: ", "b: NOT_COORDINATOR", "a: NOT_COORDINATOR"]);
   });
+
+  for (const trigger of ["timer", "request"]) {
+    test(`spread a large change, and continue it at the next ${trigger}`, async () => {
+      const { clock, shards, ask, partition } = rig();
+      for (const each of [1 - partition, partition]) {
+        const log = new AskedLog();
+        shards.elected({ partition: each, leaderEpoch: 1 }, log);
+        log.finishLoad();
+      }
+      const counts = (): number[] => Array.from(shards.states(), ({ seen }) => seen.length);
+      shards.changeAll(({ step }) => {
+        step.isDivisible = true;
+        for (let count = 0; count < 1_000; count += 1) step.write("x");
+      });
+      assert.deepEqual(counts(), [1_000, 0]);
+      if (trigger === "timer") await clock.advance(1);
+      else ask("a");
+      assert.deepEqual(counts(), [1_000, 1_000]);
+    });
+  }
 
   test("load the state anew in a new leader epoch, and only then", () => {
     const { shards, responses, ask, partition } = rig();

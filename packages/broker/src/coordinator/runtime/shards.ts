@@ -23,6 +23,10 @@ export interface PartitionLeader {
   readonly leaderEpoch: number;
 }
 
+type Change<State, Rec, Timer, Effect> = (
+  context: ShardContext<State, Step<Rec, Timer, Effect>>,
+) => void;
+
 /** A request that runs in every shard. */
 export interface RequestToAll<Context, Response> {
   run(context: Context): Response;
@@ -31,6 +35,9 @@ export interface RequestToAll<Context, Response> {
   done(responses: Response[]): void;
 }
 
+/** `changeAll` yields to the event loop after a shard has brought it to this many records. */
+const RECORDS_PER_ITERATION = 1_000;
+
 /** The shards of a coordinator: one for each partition of its topic that this broker leads. */
 export class Shards<State, Rec, Timer, Effect = never> {
   readonly #options: ShardsOptions<State, Rec, Timer, Effect>;
@@ -38,6 +45,8 @@ export class Shards<State, Rec, Timer, Effect = never> {
     number,
     { readonly shard: Shard<State, Rec, Timer, Effect>; readonly leaderEpoch: number }
   >();
+  /** The changes of `changeAll` that have not run yet, by partition. */
+  readonly #deferred = new Map<number, Change<State, Rec, Timer, Effect>[]>();
 
   constructor(options: ShardsOptions<State, Rec, Timer, Effect>) {
     this.#options = options;
@@ -77,6 +86,7 @@ export class Shards<State, Rec, Timer, Effect = never> {
   resigned(partition: number): void {
     const led = this.#led.get(partition);
     this.#led.delete(partition);
+    this.#deferred.delete(partition);
     led?.shard.unload();
   }
 
@@ -86,7 +96,9 @@ export class Shards<State, Rec, Timer, Effect = never> {
   }
 
   at(partition: number | undefined): Shard<State, Rec, Timer, Effect> | undefined {
-    return partition === undefined ? undefined : this.#led.get(partition)?.shard;
+    if (partition === undefined) return undefined;
+    this.#runDeferred(partition);
+    return this.#led.get(partition)?.shard;
   }
 
   /** Runs a request in the shard of a group id or a transactional id. */
@@ -100,7 +112,7 @@ export class Shards<State, Rec, Timer, Effect = never> {
     request: RequestToAll<ShardContext<State, Step<Rec, Timer, Effect>>, Response>,
   ): void {
     const responses: Response[] = [];
-    const shards = Array.from(this.#led.values(), ({ shard }) => shard);
+    const shards = Array.from(this.#led.keys(), (partition) => this.at(partition)!);
     if (shards.length === 0) return request.done(responses);
     for (const shard of shards) {
       shard.run<Response>({
@@ -114,6 +126,17 @@ export class Shards<State, Rec, Timer, Effect = never> {
     }
   }
 
+  /**
+   * Runs a change in every shard. A large change is spread over several event-loop iterations. It
+   * still precedes every later request to a shard. A shard that is unloaded first misses it.
+   */
+  changeAll(change: Change<State, Rec, Timer, Effect>): void {
+    for (const partition of this.#led.keys()) {
+      this.#deferred.set(partition, [...(this.#deferred.get(partition) ?? []), change]);
+    }
+    this.#runSomeDeferred();
+  }
+
   countIn(state: ShardState): number {
     return [...this.#led.values()].filter(({ shard }) => shard.state === state).length;
   }
@@ -123,6 +146,34 @@ export class Shards<State, Rec, Timer, Effect = never> {
     for (const { shard } of this.#led.values()) {
       if (shard.machine !== undefined) yield shard.machine.state;
     }
+  }
+
+  #runSomeDeferred(): void {
+    let recordCount = 0;
+    for (const partition of this.#deferred.keys()) {
+      recordCount += this.#runDeferred(partition);
+      if (recordCount < RECORDS_PER_ITERATION) continue;
+      this.#options.clock.schedule(1, () => this.#runSomeDeferred());
+      return;
+    }
+  }
+
+  /** Returns the number of records written. */
+  #runDeferred(partition: number): number {
+    const changes = this.#deferred.get(partition);
+    if (changes === undefined) return 0;
+    this.#deferred.delete(partition);
+    let recordCount = 0;
+    this.#led.get(partition)!.shard.run<void>({
+      run: (context, to) => {
+        for (const change of changes) change(context);
+        recordCount = context.step.records.length;
+        context.step.reply(to, undefined);
+      },
+      failed: () => {},
+      done: () => {},
+    });
+    return recordCount;
   }
 }
 
