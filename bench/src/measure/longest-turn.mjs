@@ -2,6 +2,10 @@
 // the last one in which the event loop did not come round, by the clock and by its thread's
 // processor time. Both are up to one tick too high.
 // Plain JavaScript, for stripping types would add to the memory that is measured.
+import { writeFileSync } from "node:fs";
+
+/** If set, the result goes to this file. */
+const file = process.env["TURN_FILE"];
 const TICK_MS = Number(process.env["TURN_TICK_MS"] ?? 10);
 
 function now() {
@@ -20,6 +24,7 @@ setInterval(() => {
 }, TICK_MS).unref();
 
 process.on("SIGUSR2", () => {
-  console.log(JSON.stringify(longest));
+  if (file === undefined) console.log(JSON.stringify(longest));
+  else writeFileSync(file, JSON.stringify(longest));
   longest = { wallMs: 0, cpuMs: 0 };
 });

@@ -3,6 +3,7 @@ import { clientsQuestion } from "./clients.ts";
 import { consumerTestQuestion } from "./consumer-test.ts";
 import { fetchersQuestion } from "./fetchers.ts";
 import { groupsQuestion } from "./groups.ts";
+import { growthQuestion } from "./growth.ts";
 import { inProcessQuestion } from "./in-process.ts";
 import { labQuestion } from "./lab.ts";
 import { kafkajsQuestion } from "./kafkajs.ts";
@@ -50,6 +51,7 @@ export const questions: readonly Question[] = [
   secureStartQuestion,
   loginTimeQuestion,
   memoryQuestion,
+  growthQuestion,
   metricsQuestion,
   inProcessQuestion,
   testClusterQuestion,
