@@ -243,9 +243,11 @@ export class MetadataPublisher {
     const changes = [...changedPartitions(delta)];
     // A reassignment may have added replicas while the log was created.
     await this.#options.logs.list(replicatedIds(changes));
-    await this.#forEachPartition(changes, (change) => {
-      this.#addReplica(change, opened.get(nameOf(idOf(change)))!);
-      return this.#takePartition(change);
+    await this.#forEachPartition(changes, async (change) => {
+      const replica = this.#addReplica(change, opened.get(nameOf(idOf(change)))!);
+      await this.#takePartition(change);
+      // This also restores the high watermark of a last ISR member that waits for its election.
+      this.#configure(replica);
     });
     this.#inProgress = undefined;
     this.#show(delta);
@@ -305,11 +307,9 @@ export class MetadataPublisher {
     return changes.between(this.image, this.image);
   }
 
-  #addReplica(change: PartitionDelta, log: Log): void {
-    const { clock, configs, replicas, nodeId, acksAllFlush } = this.#options;
+  #addReplica(change: PartitionDelta, log: Log): Partition {
+    const { clock, replicas, nodeId, acksAllFlush } = this.#options;
     const { topic, partition: index } = change;
-    // The configuration may have changed since the log was opened.
-    log.updateConfig(logConfigOf(configs.topic(topic.name)));
     this.#postponed.delete(nameOf(idOf(change)));
     const identity = { topic: topic.name, index, topicId: topic.id };
     const onDiskFailure = (error: unknown): void => this.#options.onFailure(error);
@@ -324,6 +324,7 @@ export class MetadataPublisher {
       onCaughtUp: (caughtUp) => this.#options.onCaughtUp(caughtUp),
     });
     replicas.add(partition);
+    return partition;
   }
 
   /** A topic's own change reaches its logs; a broker's may reach all of them. */
@@ -332,11 +333,13 @@ export class MetadataPublisher {
     const touched = configs.topicsTouchedBy(delta.configs);
     const partitions =
       touched === "all" ? replicas.all() : touched.flatMap((name) => [...replicas.ofTopic(name)]);
-    for (const partition of partitions) {
-      const topic = configs.topic(partition.topic);
-      partition.log.updateConfig(logConfigOf(topic));
-      partition.setMinInsyncReplicas(topic.minInsyncReplicas);
-    }
+    for (const partition of partitions) this.#configure(partition);
+  }
+
+  #configure(partition: Partition): void {
+    const topic = this.#options.configs.topic(partition.topic);
+    partition.log.updateConfig(logConfigOf(topic));
+    partition.setMinInsyncReplicas(topic.minInsyncReplicas);
   }
 
   #show(delta: MetadataDelta): void {
