@@ -161,3 +161,23 @@ ordersTest(
     assert.deepEqual(rig.logged(/may have more records/), []);
   },
 );
+
+ordersTest("slow log directories delay neither new metadata nor DeleteTopics", {}, async (rig) => {
+  for (const name of BROKERS) {
+    const disk = rig.cluster.disk(name);
+    const syncFolder = disk.syncFolder.bind(disk);
+    disk.syncFolder = (path) => rig.wait(10_000).then(() => syncFolder(path));
+  }
+  const creation = rig.cluster
+    .kafka("other")
+    .admin()
+    .createTopic({ name: "new", replicationFactor: 3 });
+  creation.catch(() => {});
+  const admin = rig.kafka.admin();
+  assert.ok((await elapsedMs(rig, () => admin.deleteTopic("orders"))) < 1_000);
+  await rig.wait(1_000);
+  assert.deepEqual(
+    (await admin.listTopics()).map(({ name }) => name),
+    ["new"],
+  );
+});

@@ -118,6 +118,7 @@ test("a topic whose log could not be recovered on a full disk can be deleted and
     );
     assert.equal((await again.send(orders, "offline")).error, "NOT_LEADER_OR_FOLLOWER");
     await again.client.deleteTopic("orders");
+    await again.sim.clock.after(100);
     assert.equal(again.machine.disk.stat("/data/orders-0"), undefined);
     await again.client.createTopic("orders");
     assert.deepEqual(await again.send(orders, "new"), { error: "NONE", baseOffset: 0 });

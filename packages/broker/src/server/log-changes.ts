@@ -1,3 +1,4 @@
+import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { PartitionDelta } from "../metadata/metadata-delta.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
@@ -13,6 +14,8 @@ export class LogChanges {
   readonly releases: Promise<void>[] = [];
   /** By the name of the log. */
   readonly created: Map<string, PartitionDelta> = new Map();
+  /** Only internal topics stay hidden then, because some clients do not retry NOT_COORDINATOR. */
+  isOverdue = false;
   /** The earlier partition count of each topic that is new or has new partitions, by topic id. */
   readonly #earlierCounts = new Map<string, number>();
 
@@ -32,7 +35,7 @@ export class LogChanges {
     let visible = topics;
     for (const [id, count] of this.#earlierCounts) {
       const topic = visible.byId(id);
-      if (topic === undefined) continue;
+      if (topic === undefined || (this.isOverdue && !isInternalTopic(topic.name))) continue;
       if (count === 0) visible = visible.without(topic);
       else {
         let { partitions } = topic;

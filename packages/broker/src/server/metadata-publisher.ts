@@ -35,6 +35,8 @@ import type { TopicMetrics } from "../metrics/topic-metrics.ts";
 
 /** Thousands of leader changes at once would block health checks and heartbeats. */
 const PARTITIONS_PER_ITERATION = 200;
+/** A slow disk must not hide a new topic for long, because other brokers may serve it already. */
+const HIDDEN_IN_CLUSTER_MS_MAX = 300;
 
 export interface PublisherOptions {
   readonly clock: Clock;
@@ -59,7 +61,7 @@ export interface PublisherOptions {
 export class MetadataPublisher {
   readonly #options: PublisherOptions;
   readonly #tasks = new Fifo<() => Promise<void>>();
-  #waiting: { readonly offset: number; readonly resolve: () => void }[] = [];
+  #waiting: { readonly isDue: () => boolean; readonly resolve: () => void }[] = [];
   readonly #listeners = new Set<(delta: MetadataDelta) => void>();
   #metadataLoop: Promise<void> | undefined;
   #diskWork: Promise<void> | undefined;
@@ -92,10 +94,12 @@ export class MetadataPublisher {
 
   /** Resolves once all commits up to `offset` are applied, including their changes to logs. */
   whenPublished(offset: number): Promise<void> {
-    if (this.#completedOffset >= offset || this.#isClosed) return Promise.resolve();
-    return new Promise((resolve) => {
-      this.#waiting.push({ offset, resolve });
-    });
+    return this.#until(() => this.#completedOffset >= offset);
+  }
+
+  /** Resolves once `image` has all commits up to `offset`. */
+  whenInImage(offset: number): Promise<void> {
+    return this.#until(() => this.image.offset >= offset);
   }
 
   /** Retries the creation of the logs for which the disk was full. */
@@ -125,6 +129,13 @@ export class MetadataPublisher {
 
   get #completedOffset(): number {
     return (this.#inProgress ?? this.#next)?.previousOffset ?? this.image.offset;
+  }
+
+  #until(isDue: () => boolean): Promise<void> {
+    if (isDue() || this.#isClosed) return Promise.resolve();
+    return new Promise((resolve) => {
+      this.#waiting.push({ isDue, resolve });
+    });
   }
 
   #stop(): void {
@@ -181,7 +192,15 @@ export class MetadataPublisher {
   }
 
   #nextChanges(): LogChanges {
-    return (this.#next ??= new LogChanges(this.image.offset));
+    if (this.#next !== undefined) return this.#next;
+    const next = (this.#next = new LogChanges(this.image.offset));
+    if (this.image.brokers.size > 1) {
+      this.#options.clock.schedule(HIDDEN_IN_CLUSTER_MS_MAX, () => {
+        next.isOverdue = true;
+        this.#advertised = undefined;
+      });
+    }
+    return next;
   }
 
   /** Queues the creation of a log, unless it is in progress. */
@@ -347,9 +366,8 @@ export class MetadataPublisher {
     this.#advertised = undefined;
     for (const id of this.#postponed.values()) this.#options.onUnwritable(id, "the disk is full");
     for (const listener of this.#listeners) listener(delta);
-    const isDue = ({ offset }: { offset: number }): boolean => offset <= this.#completedOffset;
-    const due = this.#waiting.filter(isDue);
-    this.#waiting = this.#waiting.filter((waiter) => !isDue(waiter));
+    const due = this.#waiting.filter(({ isDue }) => isDue());
+    this.#waiting = this.#waiting.filter(({ isDue }) => !isDue());
     for (const { resolve } of due) resolve();
   }
 }

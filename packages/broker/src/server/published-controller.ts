@@ -2,9 +2,11 @@ import { controllerApiOf } from "../controller/controller-apis.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 
+const creations: ReadonlySet<string> = new Set(["CreateTopics", "CreatePartitions"]);
+
 /**
  * The controller for forwarded requests. The response waits until this broker has applied the
- * change, so that a client can produce to a new topic at once.
+ * change. A creation also waits for its logs, so that a client can produce at once.
  */
 export function publishedController(
   controller: ControllerChannel,
@@ -13,9 +15,9 @@ export function publishedController(
   return {
     request: async (call, draft, origin) => {
       const response = await controller.request(call, draft, origin);
-      if (controllerApiOf(call).isPublished) {
-        await publisher.whenPublished(controller.image.offset);
-      }
+      const { offset } = controller.image;
+      if (creations.has(call.api.name)) await publisher.whenPublished(offset);
+      else if (controllerApiOf(call).isPublished) await publisher.whenInImage(offset);
       return response;
     },
     subscribe: (listener) => controller.subscribe(listener),
