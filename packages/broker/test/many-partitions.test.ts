@@ -67,9 +67,10 @@ test("work on all partitions needs a bounded number of descriptors besides one f
       await clock.after(30_000);
       check("retention");
       await world.client.deleteTopic("orders");
+      await clock.after(1_000);
       assert.ok(world.machine.disk.openFileCount < 5);
     },
-    { config },
+    { config, descriptorsMax: 400 },
   ));
 
 test("segments that were closed before their sync survive a power loss", () =>
@@ -84,7 +85,21 @@ test("segments that were closed before their sync survive a power loss", () =>
       const world = await first.restart(first.machine.kill().disk.crash());
       for (const place of places) assert.deepEqual(await valuesOf(world, place), ["old", "new"]);
     },
-    { config },
+    { config, descriptorsMax: 400 },
+  ));
+
+test("with enough descriptors, a rolled segment stays open until its sync", () =>
+  inWorld(
+    async (world) => {
+      await fill(world);
+      let reopenCount = 0;
+      onCall(world.machine.disk, ({ kind, path }) => {
+        if (kind === "open" && path.endsWith("0.log")) reopenCount += 1;
+      });
+      await sendToAll(world, "new", world.sim.clock.nowMs());
+      assert.equal(reopenCount, 0);
+    },
+    { config, descriptorsMax: 8 * COUNT + 1_024 },
   ));
 
 test("a retention pass writes the log start offsets once, before it deletes a segment", () =>
@@ -142,10 +157,10 @@ test("partitions that roll together share the writes of the recovery points", ()
 test("a broker warns at topic creation and at startup when descriptors become scarce", () =>
   inWorld(
     async (world) => {
-      const warning = /hosts 160 replicas.* only 256 files.*ulimit -n/;
+      const warning = /hosts 170 replicas.* only 256 files.*ulimit -n/;
       await world.client.createTopic("few", { partitions: 100 });
       assert.doesNotMatch(world.lines.join("\n"), /ulimit/);
-      await world.client.createTopic("more", { partitions: 60 });
+      await world.client.createTopic("more", { partitions: 70 });
       assert.match(world.lines.join("\n"), warning);
       await world.broker.close();
       assert.match((await world.restart()).lines.join("\n"), warning);

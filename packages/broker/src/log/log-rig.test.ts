@@ -75,7 +75,10 @@ export class LogRig {
       cleanedOffset: options.cleanedOffset,
       cleanShutdown: options.cleanShutdown ?? false,
       tail: new HotTail(options.tailBytes ?? 1_048_576),
-      fileLimits: new FileLimits({ readSegmentsMax: options.openSegmentsMax ?? 8 }),
+      fileLimits: new FileLimits({
+        spareDescriptors: () => 0,
+        readSegmentsMax: options.openSegmentsMax ?? 8,
+      }),
       syncParent: () => disk.syncFolder(parentOf(folder)),
       syncQueue,
       turn: options.turn ?? new WriteTurn(clock),

@@ -8,11 +8,11 @@ interface ClosableSegment {
  * used one closes its files.
  */
 export class OpenSegments {
-  readonly #max: number;
+  readonly #max: () => number;
   /** The one that was read longest ago comes first. */
   readonly #segments = new Set<ClosableSegment>();
 
-  constructor(max: number) {
+  constructor(max: () => number) {
     this.#max = max;
   }
 
@@ -20,7 +20,7 @@ export class OpenSegments {
   used(segment: ClosableSegment): void {
     this.#segments.delete(segment);
     this.#segments.add(segment);
-    if (this.#segments.size <= this.#max) return;
+    if (this.#segments.size <= this.#max()) return;
     const [oldest] = this.#segments;
     oldest?.closeFiles();
   }

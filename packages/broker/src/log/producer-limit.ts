@@ -1,7 +1,7 @@
 import type { Clock, Logger } from "@naru/runtime";
 import type { DataHeader, ProducerVerdict } from "./append-rules/producer-rules.ts";
 
-/** An entry takes 220 bytes with one batch, and 350 with five. */
+/** An entry with five batches takes about 350 bytes. */
 const HEAP_BYTES_PER_ENTRY = 512;
 /** V8 limits a Map to 2^24 entries, and one partition may have all producers. */
 const DEFAULT_ENTRIES_MAX = 16_000_000;

@@ -7,7 +7,7 @@ const WARNING_RATIO = 0.75;
  * again, but a broker that cannot open its next segment has to stop. So two thirds of the limit are
  * reserved for files, 1,024 at most: enough for the 50 partitions of each internal topic under a
  * limit of 256. When files need more than that, connections still leave the last free descriptors
- * to them: a fixed number for reads and syncs, and 1/32 of the limit for rolled segments.
+ * to them.
  */
 export class DescriptorBudget {
   readonly #max: number;
@@ -18,7 +18,12 @@ export class DescriptorBudget {
   constructor(descriptorsMax: number) {
     this.#max = descriptorsMax;
     this.#keptForFiles = Math.min(Math.floor((descriptorsMax * 2) / 3), KEPT_FOR_FILES_MAX);
-    this.#usable = (descriptorsMax * 31) / 32 - this.#keptForFiles / 4;
+    this.#usable = descriptorsMax - this.#keptForFiles / 4;
+  }
+
+  /** Returns the descriptors that remain if each replica also opens its transaction index. */
+  spare(counts: { replicaCount: number; connectionCount: number }): number {
+    return this.#usable - 2 * counts.replicaCount - counts.connectionCount;
   }
 
   /** Returns a warning if this many replicas leave few descriptors for connections. */

@@ -181,3 +181,22 @@ test("new limits hold for connections that exist", async () => {
   await sim.clock.advance(6_000);
   assert.equal(idle.isClosed, true);
 });
+
+test("once 8 MiB wait for the next event-loop iteration, requests are handled at once", async (t) => {
+  const { sim, server, connect } = await startRig({ apis: [echo] });
+  const clients: RawClient[] = [];
+  for (let index = 0; index < 200; index += 1) clients.push(await connect());
+  const request = Buffer.alloc(60_000);
+  request.set(echoRequest(PLAIN, 1, "large"));
+  request.writeInt32BE(request.length - 4);
+  // The iteration does not end, so its budget is not renewed.
+  t.mock.method(sim.clock, "atEndOfTurn", () => {});
+  const heldMibWhenHandled = new Set<number>();
+  for (const client of clients) {
+    const { requests, heldRequestBytes } = server.stats;
+    client.send(request);
+    await sim.clock.advance(20);
+    if (server.stats.requests > requests) heldMibWhenHandled.add(heldRequestBytes >> 20);
+  }
+  assert.deepEqual([...heldMibWhenHandled].slice(0, 2), [0, 8]);
+});

@@ -58,6 +58,9 @@ const CLOSES_AT_ONCE = 16;
 export class Logs {
   readonly checkpoints: OffsetCheckpoints;
   readonly rebuilds: RebuildRequests;
+  /** Connections share the file descriptor limit. Set once the broker listens. */
+  connectionCount = (): number => 0;
+  readonly #descriptors: DescriptorBudget;
   readonly #options: LogsOptions;
   readonly #open = new Map<string, OpenLog>();
   readonly #fileLimits: FileLimits;
@@ -78,7 +81,14 @@ export class Logs {
     if (recovers) this.#recoveryWorkers = runtime.workers.threads(recoveryThreads);
     const { disk, clock, network } = runtime;
     const { path } = folder;
-    this.#fileLimits = new FileLimits({ descriptorsMax: network.descriptorsMax });
+    this.#descriptors = new DescriptorBudget(network.descriptorsMax);
+    this.#fileLimits = new FileLimits({
+      spareDescriptors: () =>
+        this.#descriptors.spare({
+          replicaCount: this.#open.size,
+          connectionCount: this.connectionCount(),
+        }),
+    });
     this.#syncFolder = sharedSync(() => disk.syncFolder(path));
     this.checkpoints = new OffsetCheckpoints({ ...options, disk, clock, path, logs: this.#open });
     this.rebuilds = new RebuildRequests(disk, path);
@@ -178,12 +188,10 @@ export class Logs {
 
   /** Warns if opening these logs brings the process near its file descriptor limit. */
   checkDescriptors(replicas: readonly ReplicaId[]): void {
-    const { runtime, logger } = this.#options;
     const newCount = replicas.filter((replica) => !this.#open.has(nameOf(replica))).length;
     if (newCount === 0) return;
-    const budget = new DescriptorBudget(runtime.network.descriptorsMax);
-    const warning = budget.warning(this.#open.size + newCount);
-    if (warning !== undefined) logger.warn(warning);
+    const warning = this.#descriptors.warning(this.#open.size + newCount);
+    if (warning !== undefined) this.#options.logger.warn(warning);
   }
 
   /** Opens or creates a log, unless it is open. */

@@ -217,6 +217,7 @@ class BrokerStart {
     this.#throwIfFailed();
     const server = await this.#listen(services);
     this.#undo.push(() => server.close(0));
+    logs.connectionCount = () => server.stats.connections;
     publisher.onPublished(() => server.updateLimits(this.#limits(services)));
     const { listeners } = this.#settings;
     const advertised = await advertisedListeners(listeners, server.endpoints, runtime.network);

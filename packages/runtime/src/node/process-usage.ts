@@ -27,9 +27,15 @@ export function processUsage(): ProcessUsage {
   };
 }
 
-/** Returns the size to which V8's heap can grow, which `--max-old-space-size` sets. */
+/**
+ * Returns the heap size for long-lived objects. V8's own limit includes the young generation, which
+ * `--max-old-space-size` does not shrink: 512 gives a limit of 704 MiB.
+ */
 export function heapLimitBytes(): number {
-  return process.getBuiltinModule("node:v8").getHeapStatistics().heap_size_limit;
+  const flags = [process.env["NODE_OPTIONS"], ...process.execArgv].join(" ");
+  const sizeMiB = Number(/.*--max.old.space.size=(\d+)/.exec(flags)?.[1]) || Infinity;
+  const statistics = process.getBuiltinModule("node:v8").getHeapStatistics();
+  return Math.min(sizeMiB * 2 ** 20, statistics.heap_size_limit);
 }
 
 /** Counts open file descriptors on the thread pool. Resolves to undefined outside Linux. */

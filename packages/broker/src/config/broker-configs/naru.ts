@@ -100,7 +100,7 @@ export const naruConfigs = {
     doc:
       "Maximum producer entries on this broker, of which there is one per idempotent producer and " +
       "partition. At the limit, new producers get a retriable error until entries expire. " +
-      "If unset, the limit is one entry per 512 bytes of the heap limit.",
+      "If unset, the limit is one entry per 512 bytes of the heap (--max-old-space-size).",
   },
   "naru.journal.bytes": {
     type: "int",

@@ -32,7 +32,7 @@ export type GroupTimer =
   /** A share group retries the initialization of its partitions. */
   | { readonly kind: "initialize"; readonly groupId: string }
   /** Starts a pass over all groups, or continues one with the `remaining` groups. */
-  | { readonly kind: "expire-offsets"; readonly remaining?: MapIterator<Group> };
+  | { readonly kind: "expire-offsets"; readonly remaining?: IterableIterator<Group> };
 
 export interface RevocationTimer {
   readonly kind: "revocation";

@@ -32,7 +32,7 @@ export class KeyMap {
     this.#workers = workers;
     this.#limits = limits;
     this.#slotsMax = Math.max(2, Math.floor(limits.memoryBytes / SLOT_BYTES));
-    this.#state = OffsetMap.empty(Math.min(FIRST_SLOTS, this.#slotsMax));
+    this.#state = this.#emptyMap(FIRST_SLOTS);
   }
 
   get state(): OffsetMapState {
@@ -64,9 +64,14 @@ export class KeyMap {
     const needed = from.count + keys;
     if (needed <= this.#keysMax(slots) || slots === this.#slotsMax) return;
     const wanted = Math.max(slots * 2, Math.ceil(needed / this.#limits.loadFactor) + 1);
-    const to = OffsetMap.empty(Math.min(wanted, this.#slotsMax));
+    const to = this.#emptyMap(wanted);
     const count = await this.#workers.run(copyMapJob, { from, to });
     this.#state = { memory: to.memory, count };
+  }
+
+  /** No size lies between half the limit and the limit, so a copy needs at most 50% more. */
+  #emptyMap(slots: number): OffsetMapState {
+    return OffsetMap.empty(slots > this.#slotsMax / 2 ? this.#slotsMax : slots);
   }
 
   #keysMax(slots: number): number {

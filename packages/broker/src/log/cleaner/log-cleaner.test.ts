@@ -144,6 +144,21 @@ test("a map that is too small for all keys takes more passes", async () => {
   assert.equal((await latestValues(rig)).size, 20);
 });
 
+test("a pass reads at most half of its share of log.cleaner.io.buffer.size at a time", async () => {
+  const rig = await openCompacted({ config: { segmentBytes: 1_000_000 } });
+  for (let index = 0; index < 100; index += 1) await put(rig, pairs([["k", `${index}`]]));
+  rig.log.roll();
+  const { sizeBytes } = rig.log;
+  let readCount = 0;
+  rig.disk.failAt(({ kind }) => {
+    if (kind === "readCold") readCount += 1;
+    return false;
+  }, "EIO");
+  await cleanerOf({ rig }, { threads: 2, ioBufferBytes: 2_000 }).run();
+  // The segment is read twice: for its keys, and for the records to keep.
+  assert.ok(readCount >= (2 * sizeBytes) / 500, `${readCount} reads of ${sizeBytes} bytes`);
+});
+
 test("a log with a damaged batch is not cleaned, and reported once", async () => {
   const rig = await openCompacted();
   await fill(rig, 3);

@@ -25,7 +25,7 @@ export function armExpiry({ state, step }: GroupContext): void {
  */
 export function expireOffsets(
   context: GroupContext,
-  remaining: MapIterator<Group> = context.state.groups.values(),
+  remaining: IterableIterator<Group> = context.state.groups.values(),
 ): void {
   const { step } = context;
   step.isDivisible = true;
