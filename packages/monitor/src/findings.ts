@@ -134,6 +134,8 @@ export type Cause = {
 export interface Notice {
   readonly kind:
     | "unlisted"
+    | "groupLimitNear"
+    | "groupLimitReached"
     | "brokerFailed"
     | "denied"
     | "noCommitTimes"
@@ -156,6 +158,8 @@ export interface MonitorStatus {
   /** The connection error, if no broker is responding. */
   readonly failure: string | null;
   readonly notices: readonly Notice[];
+  /** The number of groups beyond the group limit. Absent before the first successful poll. */
+  readonly skippedGroupCount?: number;
 }
 
 /** Measurements for a group, or one of its topics, over one history interval. */

@@ -31,6 +31,15 @@ export interface MonitorOptions {
   readonly alert?: readonly string[] | undefined;
   /** Groups for which alerts are suppressed. `*` is a wildcard. */
   readonly mute?: readonly string[] | undefined;
+  /** Groups to monitor. `*` is a wildcard. Default: all groups. */
+  readonly includeGroups?: readonly string[] | undefined;
+  /** Groups not to monitor, even if `includeGroups` matches them. `*` is a wildcard. */
+  readonly excludeGroups?: readonly string[] | undefined;
+  /**
+   * Maximum number of monitored groups. Beyond it, the least active groups are skipped. Default: as
+   * many as fit in 65% of the heap.
+   */
+  readonly maxGroups?: number | undefined;
   /** External URL of the console, used for links in alerts. */
   readonly publicUrl?: string | undefined;
   /** Logger for notices and failures. Default: the client's logger. */
@@ -123,6 +132,12 @@ const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
   otlp: url,
   publicUrl: url,
   mute: expecting("a list of names", isTexts),
+  includeGroups: expecting("a list of names", isTexts),
+  excludeGroups: expecting("a list of names", isTexts),
+  maxGroups: expecting(
+    "a positive integer",
+    (count) => Number.isSafeInteger(count) && Number(count) > 0,
+  ),
   alert: (value) => {
     if (!isTexts(value)) return ["must be a list of strings."];
     return value.flatMap((text, index) =>

@@ -3,6 +3,7 @@ import { isConnectionError } from "@naru/protocol";
 import { deferred, isError, messageOf, type Clock, type Logger } from "@naru/runtime";
 import { Alerting, type Receiver } from "./alerts/alerting.ts";
 import type { GroupLag, LagHistory, MonitorStatus, Notice } from "./findings.ts";
+import { matchingAny } from "./group-patterns.ts";
 import { historyRows, type History, type HistoryQuery, type HistoryRow } from "./history.ts";
 import { LagView, type Sight } from "./lag-view.ts";
 import type { Poll } from "./collector/poll.ts";
@@ -20,6 +21,8 @@ export interface MonitorParts {
   readonly cluster: Cluster;
   readonly settings: MonitorSettings;
   readonly receivers: readonly Receiver[];
+  /** The heap size from which the default group limit follows. Default: unlimited. */
+  readonly heapBytes?: number;
   /** `clusterId` is null until a broker has reported it. */
   readonly openHistory: (clusterId: string | null) => History | undefined;
   /** Called after each successful poll. Must not throw. */
@@ -56,9 +59,14 @@ export class Monitor implements AsyncDisposable {
     this.clock = cluster.runtime.clock;
     this.logger = settings.logger ?? cluster.logger;
     const agesMs = settings.certainAboveMs === undefined ? [] : [settings.certainAboveMs];
+    const { includeGroups = [], excludeGroups = [] } = settings;
+    const isIncluded = matchingAny(includeGroups.length === 0 ? ["*"] : includeGroups);
+    const isExcluded = matchingAny(excludeGroups);
     this.#collector = new Collector({
       ...settings,
       agesMs,
+      isIncluded: (groupId) => isIncluded(groupId) && !isExcluded(groupId),
+      heapBytes: parts.heapBytes ?? Infinity,
       cluster,
       watched: this.#watched,
       signal: this.#closing.signal,
@@ -174,6 +182,7 @@ export class Monitor implements AsyncDisposable {
       lookMs: Math.round(this.clock.monotonicMs() - beganMs),
       failure: null,
       notices,
+      skippedGroupCount: this.#watched.skipped.size,
     };
     for (const notice of notices) this.#log(notice);
     this.#parts.afterLook(this.view(), this.#closing.signal);

@@ -24,6 +24,9 @@ export function countText(count: number): string {
   return String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
+const LIMIT_ADVICE =
+  "Delete unused groups, use --include-groups or --exclude-groups, or raise the heap size or --max-groups.";
+
 const unitsMs = [DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS];
 
 /**
@@ -126,6 +129,9 @@ export const english: LagWords = {
   },
   notices: {
     unlisted: () => "A group coordinator is not responding, so some groups may be missing.",
+    groupLimitNear: (limit) => `The monitor is near its group limit of ${limit}. ${LIMIT_ADVICE}`,
+    groupLimitReached: (limit) =>
+      `The monitor has reached its group limit of ${limit}, and skips the least active groups. ${LIMIT_ADVICE}`,
     brokerFailed: (why) => `A request failed during the last poll: ${why}`,
     denied: (right) => `The monitor lacks the permission ${right}, so some data is missing.`,
     noCommitTimes: (right) =>

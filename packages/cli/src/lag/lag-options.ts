@@ -8,6 +8,27 @@ export const lateAfter = {
   doc: "Time lag above which a group is reported as late.",
 } as const;
 
+export const groupOptions = [
+  {
+    name: "include-groups",
+    kind: "list",
+    value: "PATTERN",
+    doc: "Monitor only groups that match a pattern, such as 'shop-*'. May be repeated.",
+  },
+  {
+    name: "exclude-groups",
+    kind: "list",
+    value: "PATTERN",
+    doc: "Do not monitor groups that match a pattern. May be repeated.",
+  },
+  {
+    name: "max-groups",
+    kind: "integer",
+    value: "N",
+    doc: "Maximum number of monitored groups. Default: as many as fit in the heap.",
+  },
+] as const;
+
 export const lagDeclaration = {
   words: "lag",
   takesStrayWords: true,
@@ -42,6 +63,7 @@ export const lagDeclaration = {
       doc: "Polling interval.",
     },
     lateAfter,
+    ...groupOptions,
     ...clusterOptions,
   ],
   examples: [

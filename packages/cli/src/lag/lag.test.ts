@@ -38,6 +38,16 @@ test("lag looks once without a terminal, and --fail-above decides the exit code"
   assert.deepEqual([code, err], [1, "The lag is unknown for: audit."]);
 });
 
+test("--fail-above ignores excluded groups, but does not pass while groups are skipped", async () => {
+  const rig = await lagging();
+  for (const filter of ["--exclude-groups bill*", "--include-groups audit"])
+    assert.equal((await rig.line(`lag --fail-above 0 ${filter}`)).code, 0);
+  const { code, err } = await rig.line("lag --fail-above 100 --max-groups 1");
+  assert.equal(code, 1);
+  assert.match(err, /reached its group limit of 1,/);
+  assert.match((await rig.line("lag --max-groups 0")).err, /--max-groups is 0/);
+});
+
 test("lag names the address after ten seconds without a broker", async () => {
   const rig = await CommandRig.start();
   const beganMs = rig.sim.clock.nowMs();

@@ -24,7 +24,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
   const flags = new MonitorFlags(lagDeclaration, options.strayWords);
   const limit = options.failAbove === undefined ? undefined : limitOf(options.failAbove, flags);
   const settings = flags.checked({
-    ...flags.pace(options),
+    ...flags.polling(options),
     history: false,
     certainAboveMs: limit?.figure === "waitingMs" ? limit.most : undefined,
   });
@@ -43,7 +43,8 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
       );
       return 1;
     }
-    const groups = monitor.groups().filter(({ groupId }) => groupId === (options.group ?? groupId));
+    const groups =
+      options.group === undefined ? monitor.groups() : [monitor.group(options.group) ?? []].flat();
     if (options.group !== undefined && groups.length === 0)
       return noSuchGroup(options.group, monitor, io);
     if (io.isPrompted && !options.once && !options.json && limit === undefined) {
@@ -55,7 +56,11 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     print(groups, options, io);
     return limit === undefined
       ? 0
-      : judge(groups, { ...limit, areAll: options.group !== undefined || isListed(monitor) }, io);
+      : judge(
+          groups,
+          { ...limit, areAll: options.group !== undefined || !whyIncomplete(monitor) },
+          io,
+        );
   });
 }
 
@@ -69,8 +74,12 @@ function limitOf(text: string, flags: MonitorFlags): Limit {
   };
 }
 
-function isListed({ status }: Monitor): boolean {
-  return status.notices.every(({ kind }) => kind !== "unlisted");
+/** Returns the reason why some groups may be missing. */
+function whyIncomplete({ status }: Monitor): string | undefined {
+  const notice = status.notices.find(
+    ({ kind }) => kind === "unlisted" || kind === "groupLimitReached",
+  );
+  return notice && english.notices[notice.kind](notice.subject);
 }
 
 /** A broker that has just been started gets time to listen. */
@@ -95,9 +104,7 @@ function noSuchGroup(groupId: string, monitor: Monitor, io: Io): number {
       ? "Run 'naru lag' to list the groups that you are authorized to describe."
       : `Did you mean '${nearest}'?`;
   io.err(
-    escapeControls(
-      `Consumer group '${groupId}' was not found. ${isListed(monitor) ? next : english.notices.unlisted("")}`,
-    ),
+    escapeControls(`Consumer group '${groupId}' was not found. ${whyIncomplete(monitor) ?? next}`),
   );
   return 1;
 }

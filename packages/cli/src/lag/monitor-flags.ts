@@ -9,6 +9,7 @@ import { problemsOf, type MonitorOptions } from "@naru/monitor";
 import { messageOf } from "@naru/runtime";
 import type { CommandDeclaration } from "../command.ts";
 import type { Services } from "../services.ts";
+import type { LagOptions } from "./lag-options.ts";
 
 /** Reads flags into a monitor's options, and gathers their faults so that all are told at once. */
 export class MonitorFlags {
@@ -58,8 +59,18 @@ export class MonitorFlags {
     return ms;
   }
 
-  pace(flags: { readonly interval: string; readonly lateAfter: string }): MonitorOptions {
+  /** Returns the options that `lag`, `monitor` and `console` share. */
+  polling(
+    flags: Pick<
+      LagOptions,
+      "interval" | "lateAfter" | "includeGroups" | "excludeGroups" | "maxGroups"
+    >,
+  ): MonitorOptions {
+    const { includeGroups, excludeGroups, maxGroups } = flags;
     return {
+      includeGroups,
+      excludeGroups,
+      maxGroups,
       intervalMs: this.duration("--interval", flags.interval),
       lateAfterMs: this.duration("--late-after", flags.lateAfter),
     };

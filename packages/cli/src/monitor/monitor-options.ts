@@ -1,5 +1,5 @@
 import { clusterOptions, type CommandDeclaration, type OptionsOf } from "../command.ts";
-import { lateAfter } from "../lag/lag-options.ts";
+import { groupOptions, lateAfter } from "../lag/lag-options.ts";
 
 const options = [
   ...clusterOptions,
@@ -38,6 +38,7 @@ const options = [
     doc: "Offset polling interval.",
   },
   lateAfter,
+  ...groupOptions,
   {
     name: "history",
     kind: "text",

@@ -82,7 +82,7 @@ async function readFlags(
   return {
     serving,
     watching: flags.checked({
-      ...flags.pace(values),
+      ...flags.polling(values),
       history,
       clusterName,
       detail,

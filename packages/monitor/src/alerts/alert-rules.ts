@@ -9,7 +9,7 @@
  */
 import { healths, isTrouble, type GroupSummary } from "../findings.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
-import type { Life } from "../state/group-state.ts";
+import { isLongLived, type Life } from "../state/group-state.ts";
 
 /** How long a health, or a worse one, must last. */
 const lastsMs = {
@@ -20,8 +20,6 @@ const lastsMs = {
 } as const;
 type Trouble = keyof typeof lastsMs;
 const SILENCE_LASTS_MS = 2 * MINUTE_MS;
-/** A group with a shorter life is a job that has ended. */
-const LIFE_MS_MIN = HOUR_MS;
 const REMINDER_AFTER_MS = 4 * HOUR_MS;
 /** Alerts that are due within this time come in one message, and messages are so far apart. */
 const TOGETHER_MS = MINUTE_MS;
@@ -54,7 +52,12 @@ export interface AlertedGroup {
 
 /** The groups that a look found, and whether they are all; undefined when no broker answered. */
 export type Sighting =
-  | { readonly groups: readonly AlertedGroup[]; readonly isComplete: boolean }
+  | {
+      readonly groups: readonly AlertedGroup[];
+      readonly isComplete: boolean;
+      /** Groups beyond the group limit. They still exist, so their alerts do not resolve. */
+      readonly skipped?: ReadonlyMap<string, unknown>;
+    }
   | undefined;
 
 interface Candidate extends Alert {
@@ -119,7 +122,7 @@ export class AlertRules {
     if (!sighting.isComplete) return candidates;
     const present = new Set(sighting.groups.map(({ summary }) => summary.groupId));
     const gone = [...this.told.keys()].filter(
-      (groupId) => groupId !== null && !present.has(groupId),
+      (groupId) => groupId !== null && !present.has(groupId) && !sighting.skipped?.has(groupId),
     );
     return [
       ...candidates,
@@ -169,7 +172,7 @@ export class AlertRules {
 }
 
 function mayAlert(health: Trouble, life: Life | undefined): boolean {
-  return life !== undefined && (health !== "down" || life.untilMs - life.fromMs >= LIFE_MS_MIN);
+  return life !== undefined && (health !== "down" || isLongLived(life));
 }
 
 /** Whether a group is `losing` because it is stalled or down. */

@@ -1,5 +1,6 @@
 import { exponentialBackoffMs, messageOf, type Clock, type Logger } from "@naru/runtime";
 import type { MonitorStatus } from "../findings.ts";
+import { matchingAny } from "../group-patterns.ts";
 import type { History } from "../history.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import { MINUTE_MS, SECOND_MS } from "../time-units.ts";
@@ -42,11 +43,11 @@ interface AlertingParts {
 export class Alerting {
   readonly #parts: AlertingParts;
   readonly #rules = new AlertRules();
-  readonly #muted: readonly RegExp[];
+  readonly #isMuted: (groupId: string) => boolean;
   readonly #queues: readonly { readonly receiver: Receiver; tail: Promise<void>; length: number }[];
   readonly #closing = new AbortController();
   #history: History | undefined;
-  /** Of an earlier run, until their groups are found. */
+  /** Of an earlier run, until their groups are monitored. */
   #lives = new Map<string, KeptLife>();
   /** The last text sent for each alert that is not resolved. */
   #firing = new Map<string | null, AlertText>();
@@ -56,9 +57,7 @@ export class Alerting {
 
   constructor(parts: AlertingParts) {
     this.#parts = parts;
-    this.#muted = parts.settings.mute.map(
-      (pattern) => new RegExp(`^${pattern.replace(/[^\w*]/g, "\\$&").replace(/\*+/g, ".*")}$`, "s"),
-    );
+    this.#isMuted = matchingAny(parts.settings.mute);
     this.#queues = parts.receivers.map((receiver) => ({
       receiver,
       tail: Promise.resolve(),
@@ -75,14 +74,16 @@ export class Alerting {
   }
 
   /** A group that an earlier run saw alive can be down in this one, and keeps its pace. */
-  restoreLives({ groups, isListed }: ClusterState): void {
+  restoreLives({ groups, skipped, isListed }: ClusterState): void {
     for (const [groupId, { usualGapMs, ...life }] of this.#lives) {
+      const waiting = skipped.get(groupId);
+      if (waiting !== undefined) waiting.life ??= life;
+      else if (isListed) this.#lives.delete(groupId);
       const group = groups.get(groupId);
       if (group === undefined) continue;
       group.life ??= life;
       for (const position of group.positions.values()) position.presumeGap(usualGapMs);
     }
-    if (isListed) this.#lives.clear();
   }
 
   /** Is called after each look, and waits for no receiver. */
@@ -99,12 +100,10 @@ export class Alerting {
     }
     if (this.#queues.length === 0) return;
     const groups = all.flatMap(({ groupId, summary, life }) =>
-      summary === undefined || this.#muted.some((pattern) => pattern.test(groupId))
-        ? []
-        : { summary, life },
+      summary === undefined || this.#isMuted(groupId) ? [] : { summary, life },
     );
     const alerts = this.#rules.review(
-      isUp ? { groups, isComplete: watched.isListed } : undefined,
+      isUp ? { groups, isComplete: watched.isListed, skipped: watched.skipped } : undefined,
       nowMs,
     );
     if (alerts.length === 0) return;

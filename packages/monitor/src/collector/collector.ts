@@ -7,6 +7,7 @@ import { OFFSETS_TOPIC } from "../state/cluster-state.ts";
 import type { PartitionState, TopicState } from "../state/topic-state.ts";
 import { CommitLog } from "./commit-log.ts";
 import { readCommittedOffsets } from "./committed-offsets.ts";
+import { selectGroups, type GroupLimits } from "./group-limit.ts";
 import { listGroups } from "./group-listing.ts";
 import { readMembers } from "./group-members.ts";
 import { markAges, readEndOffsets, readStartOffsets } from "./log-offsets.ts";
@@ -25,7 +26,8 @@ const MARKERS_LIKELY = 2;
 const DENIALS_MAX = 20;
 const markedAgesMs = [STANDSTILL_AFTER_MS, 10 * MINUTE_MS, HOUR_MS, ABANDONED_AFTER_MS];
 
-interface CollectorParts extends Omit<PollParts, "onDenied"> {
+interface CollectorParts extends Omit<PollParts, "onDenied">, GroupLimits {
+  readonly isIncluded: (groupId: string) => boolean;
   /** Additional ages for which the collector must determine whether a record is that old. */
   readonly agesMs: readonly number[];
 }
@@ -38,6 +40,7 @@ export class Collector {
   readonly #denials = new Set<string>();
   readonly #unreadable = new Set<string>();
   readonly #configured = new Set<TopicState>();
+  #limitNotice: Notice | undefined;
   #lookCount = 0;
   #isSurveyDue = true;
 
@@ -50,6 +53,7 @@ export class Collector {
     if (this.#commitLog.isDenied)
       notices.unshift({ kind: "noCommitTimes", subject: `READ on topic ${OFFSETS_TOPIC}` });
     if (!this.#parts.watched.isListed) notices.unshift({ kind: "unlisted", subject: "" });
+    if (this.#limitNotice !== undefined) notices.unshift(this.#limitNotice);
     return notices;
   }
 
@@ -74,6 +78,7 @@ export class Collector {
     this.#isSurveyDue = true;
     await (isSurvey ? this.#survey(poll) : this.#glance(poll));
     this.#isSurveyDue = false;
+    this.#limitNotice = await selectGroups(poll, this.#parts);
     poll.isMetadataStale = false;
     // Commits are read from an end on, and Burrow's lag of a commit needs one, too.
     if (watched.logs.some(({ ends, view }) => ends.sinceMs === undefined && view.leaderId >= 0))
@@ -95,17 +100,17 @@ export class Collector {
   async #survey(poll: Poll): Promise<void> {
     for (const known of [this.#denials, this.#unreadable, this.#configured]) known.clear();
     await readMetadata(poll);
-    await listGroups(poll);
+    await listGroups(poll, this.#parts.isIncluded);
     await readStartOffsets(poll, poll.watched.logs);
   }
 
   async #glance(poll: Poll): Promise<void> {
     const { watched } = poll;
-    const groupCount = watched.groups.size;
-    await listGroups(poll);
+    const skippedCount = watched.skipped.size;
+    await listGroups(poll, this.#parts.isIncluded);
     await readStartOffsets(poll, watched.logs);
     // A new group often reads a new topic.
-    if (poll.isMetadataStale || watched.groups.size > groupCount) await this.#survey(poll);
+    if (poll.isMetadataStale || watched.skipped.size > skippedCount) await this.#survey(poll);
   }
 
   /** Fetches what only some partitions need: configurations, record ages and open transactions. */

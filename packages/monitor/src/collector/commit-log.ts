@@ -8,7 +8,7 @@ import {
 import { messageOf } from "@naru/runtime";
 import { MINUTE_MS } from "../time-units.ts";
 import { OFFSETS_TOPIC } from "../state/cluster-state.ts";
-import type { GroupState } from "../state/group-state.ts";
+import { extendLife, type GroupState } from "../state/group-state.ts";
 import type { PartitionState } from "../state/topic-state.ts";
 import { byLeader, listOffsets } from "./log-offsets.ts";
 import type { Poll } from "./poll.ts";
@@ -144,6 +144,8 @@ function replay(
     const { offset, metadata } = record.value!;
     const log = watched.log(record.key.topic, record.key.partition);
     if (log === undefined || offset < 0) return;
+    const skipped = watched.skipped.get(record.key.group);
+    if (skipped !== undefined) skipped.life = extendLife(skipped.life, timeMs);
     watched.groups
       .get(record.key.group)
       ?.positionIn(log)

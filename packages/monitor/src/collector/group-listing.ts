@@ -1,5 +1,5 @@
 import { listGroupsCall, type ListedGroup } from "@naru/client/tools";
-import { OFFSETS_TOPIC } from "../state/cluster-state.ts";
+import { OFFSETS_TOPIC, type ClusterState, type SkippedGroup } from "../state/cluster-state.ts";
 import { GroupState } from "../state/group-state.ts";
 import type { Poll } from "./poll.ts";
 
@@ -10,15 +10,19 @@ const MISSED_COUNT_MAX = 1;
 
 /** Splits groups into requests by coordinator. */
 export const byCoordinator = {
-  brokerOf: (group: GroupState): number => group.coordinatorId ?? -1,
+  brokerOf: (group: Pick<GroupState, "coordinatorId">): number => group.coordinatorId ?? -1,
   size: 40,
 };
 
 /**
  * Lists the groups and their coordinators: each broker returns the groups it coordinates. Never
  * sends FindCoordinator, which would create `__consumer_offsets`. Throws if no broker responds.
+ * A new group is skipped until `selectGroups` admits it.
  */
-export async function listGroups(poll: Poll): Promise<void> {
+export async function listGroups(
+  poll: Poll,
+  isIncluded: (groupId: string) => boolean,
+): Promise<void> {
   const { watched } = poll;
   const nodeIds = [...watched.brokers.keys()];
   const responses = await Promise.all(
@@ -27,32 +31,34 @@ export async function listGroups(poll: Poll): Promise<void> {
   if (responses.every((response) => response === undefined)) {
     throw [...poll.failures.values()][0] ?? new Error("the cluster metadata lists no brokers.");
   }
-  for (const group of watched.groups.values()) group.coordinatorId = undefined;
+  for (const known of [watched.groups, watched.skipped])
+    for (const group of known.values()) group.coordinatorId = undefined;
   for (const [index, response] of responses.entries()) {
-    for (const listed of response?.groups ?? []) take(poll, listed, nodeIds[index]!);
+    for (const listed of response?.groups ?? [])
+      if (isIncluded(listed.groupId)) take(watched, listed, nodeIds[index]!);
   }
   const shards = watched.topics.get(OFFSETS_TOPIC)?.logs ?? [];
   watched.isListed =
     responses.every((response) => response?.errorCode === 0) &&
     shards.every(({ view }) => view.leaderId >= 0);
-  dropMissing(poll);
+  dropMissing(poll, watched.groups);
+  dropMissing(poll, watched.skipped);
 }
 
-function take({ watched, moment }: Poll, listed: ListedGroup, nodeId: number): void {
+function take({ groups, skipped }: ClusterState, listed: ListedGroup, nodeId: number): void {
   const { groupId, groupState } = listed;
   // `naru dlt` notes in such a group which dead letters are settled.
   if (!readingProtocols.has(listed.protocolType) || groupId.endsWith("dlt.redrive")) return;
-  const group = watched.groups.get(groupId) ?? new GroupState(groupId, moment.nowMs);
-  watched.groups.set(groupId, group);
-  group.hasChanged ||= group.state !== groupState;
-  group.coordinatorId = nodeId;
-  group.state = groupState;
-  group.type = listed.groupType.toLowerCase();
-  group.missedCount = 0;
+  const type = listed.groupType.toLowerCase();
+  const listing = { coordinatorId: nodeId, state: groupState, type, missedCount: 0 };
+  const group = groups.get(groupId) ?? skipped.get(groupId);
+  if (group instanceof GroupState) group.hasChanged ||= group.state !== groupState;
+  if (group !== undefined) Object.assign(group, listing);
+  else skipped.set(groupId, { groupId, life: undefined, sizeBytes: undefined, ...listing });
 }
 
-function dropMissing(poll: Poll): void {
-  const { groups, isListed } = poll.watched;
+function dropMissing(poll: Poll, groups: Map<string, GroupState | SkippedGroup>): void {
+  const { isListed } = poll.watched;
   for (const group of groups.values()) {
     if (group.coordinatorId !== undefined) continue;
     // A new broker may have it.

@@ -24,6 +24,10 @@ export function* prometheusText(
       "Time of the last successful poll.",
       () => seconds(status.updatedMs),
     ],
+    naru_skipped_groups: [
+      "Groups that are not monitored because of the group limit.",
+      () => status.skippedGroupCount ?? null,
+    ],
     kafka_consumergroup_poll_time_ms: [
       "Duration of the last poll.",
       () => (status.isUp ? status.lookMs : null),

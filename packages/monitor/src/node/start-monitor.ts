@@ -2,6 +2,7 @@ import { clusterBehind, Kafka, type KafkaOptions } from "@naru/client/tools";
 import { settingsOf, type MonitorOptions } from "../monitor-options.ts";
 import { Monitor } from "../monitor.ts";
 import { HistoryFile } from "./history-file.ts";
+import { oldSpaceBytes } from "./old-space.ts";
 import { metricsPusher } from "./push-metrics.ts";
 import { openReceiver } from "./receivers.ts";
 import { historyFileOf } from "./state-directory.ts";
@@ -28,6 +29,7 @@ export async function startMonitor(
   const monitor = new Monitor({
     cluster,
     settings,
+    heapBytes: oldSpaceBytes(),
     receivers: settings.alert.map((text) => openReceiver(text, clock)),
     openHistory: (clusterId) => {
       const file = history === true ? historyFileOf(clusterId, cluster.bootstrapServers) : history;

@@ -5,12 +5,22 @@ import { unknownLimits, PartitionState, type TopicState } from "./topic-state.ts
 export const OFFSETS_TOPIC = "__consumer_offsets";
 const DELETED_TOPICS_KEPT = 1_000;
 
+/** A listed group that is not monitored, because it is new or beyond the group limit. */
+export interface SkippedGroup extends Pick<
+  GroupState,
+  "groupId" | "coordinatorId" | "state" | "type" | "life" | "missedCount"
+> {
+  /** The estimated heap that monitoring the group would need, once it is known. */
+  sizeBytes: number | undefined;
+}
+
 /** The monitor's state. `collector` fills it, `rules` evaluate it, and exporters read it. */
 export class ClusterState {
   clusterId: string | null = null;
   brokers: ReadonlyMap<number, BrokerView> = new Map();
   readonly topics = new Map<string, TopicState>();
   readonly groups = new Map<string, GroupState>();
+  readonly skipped = new Map<string, SkippedGroup>();
   /** Whether every coordinator listed its groups in the last poll. */
   isListed = false;
   /** The most recently deleted topics, by name. */
@@ -28,7 +38,7 @@ export class ClusterState {
   update(view: ClusterView, nowMs: number): void {
     // Another cluster answers at the same address, as after the restart of a broker in memory.
     if (view.clusterId !== this.clusterId) {
-      for (const known of [this.topics, this.groups, this.#deleted]) known.clear();
+      for (const known of [this.topics, this.groups, this.skipped, this.#deleted]) known.clear();
     }
     this.clusterId = view.clusterId;
     this.brokers = view.brokers;

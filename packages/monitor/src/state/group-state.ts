@@ -1,5 +1,5 @@
 import type { GroupSummary, Member } from "../findings.ts";
-import { MINUTE_MS } from "../time-units.ts";
+import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { Position } from "./position.ts";
 import type { PartitionState } from "./topic-state.ts";
 
@@ -11,6 +11,23 @@ const REBALANCES_KEPT = 100;
 export interface Life {
   readonly fromMs: number;
   readonly untilMs: number;
+}
+
+/** Returns whether a group was active for an hour. A shorter life is that of a one-off job. */
+export function isLongLived({ fromMs, untilMs }: Life): boolean {
+  return untilMs - fromMs >= HOUR_MS;
+}
+
+/** Adds activity to a life. Within `pauseMs` of the previous activity, the period continues. */
+export function extendLife(life: Life | undefined, timeMs: number, pauseMs = 0): Life {
+  if (life !== undefined && timeMs <= life.untilMs) return life;
+  const continues = life !== undefined && timeMs - life.untilMs <= Math.max(pauseMs, PAUSE_MS_MAX);
+  return { fromMs: continues ? life.fromMs : timeMs, untilMs: timeMs };
+}
+
+/** Returns whether a group in this state has members. */
+export function hasMembersIn(state: string): boolean {
+  return state !== "Empty" && state !== "Dead";
 }
 
 /** The monitor's state for one group. */
@@ -43,6 +60,8 @@ export class GroupState {
   /** The latest active period, or undefined if the group was never seen active. */
   life: Life | undefined;
   lostRecords = 0;
+  /** The heap that the group was expected to need when it was selected for monitoring. */
+  reservedBytes = 0;
   /** The result of the last poll. undefined before the first, and while the group is forgotten. */
   summary: GroupSummary | undefined;
 
@@ -56,7 +75,7 @@ export class GroupState {
   }
 
   get hasMembers(): boolean {
-    return this.state !== "Empty" && this.state !== "Dead";
+    return hasMembersIn(this.state);
   }
 
   /** The longest usual commit interval of the group's positions. */
@@ -84,9 +103,6 @@ export class GroupState {
 
   /** Records activity. Within `pauseMs` of the previous activity, it extends the same period. */
   wasAlive(timeMs: number, pauseMs: number): void {
-    const { life } = this;
-    if (life !== undefined && timeMs <= life.untilMs) return;
-    const goesOn = life !== undefined && timeMs - life.untilMs <= Math.max(pauseMs, PAUSE_MS_MAX);
-    this.life = { fromMs: goesOn ? life.fromMs : timeMs, untilMs: timeMs };
+    this.life = extendLife(this.life, timeMs, pauseMs);
   }
 }

@@ -1,0 +1,134 @@
+/**
+ * Selects the groups to monitor, so that the monitor's state fits in its heap.
+ *
+ * A group's memory depends on its partitions, so the default limit is in estimated bytes. Near the
+ * limit, a new group's offsets are counted before any state is created for it. Each poll takes
+ * groups in the order of `priorityOf` until the limit is reached, and skips the rest. Among equals,
+ * monitored groups come first, so that the selection is stable.
+ *
+ * The listing itself is not limited, because ListGroups has no paging.
+ */
+import { offsetFetchCall } from "@naru/client/tools";
+import { errorByCode } from "@naru/protocol";
+import type { Notice } from "../findings.ts";
+import type { ClusterState, SkippedGroup } from "../state/cluster-state.ts";
+import { groupBytes, monitoredBytes, sizeBytes } from "../state/group-size.ts";
+import { GroupState, hasMembersIn, isLongLived } from "../state/group-state.ts";
+import { MINUTE_MS } from "../time-units.ts";
+import { countText } from "../words.ts";
+import { byCoordinator } from "./group-listing.ts";
+import type { Poll } from "./poll.ts";
+
+/** The rest is for topics, responses, exporters and garbage. */
+const HEAP_SHARE = 0.65;
+const WARNING_SHARE = 0.8;
+const RECENT_MS = 10 * MINUTE_MS;
+const GROUPS_PER_ROUND = 200;
+
+/** `maxGroups` replaces the limit that follows from the heap size. */
+export interface GroupLimits {
+  readonly maxGroups?: number | undefined;
+  readonly heapBytes: number;
+}
+
+type Candidate = GroupState | SkippedGroup;
+
+/** Moves groups between `groups` and `skipped`. Returns a notice near or at the limit. */
+export async function selectGroups(poll: Poll, limits: GroupLimits): Promise<Notice | undefined> {
+  const { watched } = poll;
+  const { nowMs } = poll.moment;
+  const candidates = [...watched.groups.values(), ...watched.skipped.values()].sort(
+    (a, b) => priorityOf(a, nowMs) - priorityOf(b, nowMs),
+  );
+  const { maxGroups, heapBytes } = limits;
+  const maxBytes = HEAP_SHARE * heapBytes;
+  const { count, usedShare } =
+    maxGroups === undefined
+      ? await fitInHeap(poll, candidates, maxBytes)
+      : { count: maxGroups, usedShare: candidates.length / maxGroups };
+  for (const group of candidates.slice(count))
+    if (group instanceof GroupState) skip(watched, group);
+  for (const group of candidates.slice(0, count)) {
+    if (group instanceof GroupState) continue;
+    admit(watched, group, nowMs);
+    await poll.worked(0);
+  }
+  if (usedShare < WARNING_SHARE) return undefined;
+  return {
+    kind: count < candidates.length ? "groupLimitReached" : "groupLimitNear",
+    subject:
+      maxGroups === undefined ? `${countText(maxBytes / 2 ** 20)} MiB` : countText(maxGroups),
+  };
+}
+
+/** Some clients commit without members. A long-lived group without members may need an alert. */
+function priorityOf(group: Candidate, nowMs: number): number {
+  if (hasMembersIn(group.state)) return 0;
+  if (group.life === undefined) return 3;
+  if (nowMs - group.life.untilMs <= RECENT_MS) return 1;
+  return isLongLived(group.life) ? 2 : 3;
+}
+
+/** Returns how many of the first candidates fit. */
+async function fitInHeap(
+  poll: Poll,
+  candidates: readonly Candidate[],
+  maxBytes: number,
+): Promise<{ count: number; usedShare: number }> {
+  const { topics, logs } = poll.watched;
+  const largestBytes = groupBytes({ topicCount: topics.size, partitionCount: logs.length });
+  // However long the listing is, it must not displace the groups that have members.
+  let usedBytes = Math.min(candidates.length * sizeBytes.listing, 0.9 * maxBytes);
+  const mayNotFit = usedBytes + candidates.length * largestBytes > WARNING_SHARE * maxBytes;
+  for (const [index, group] of candidates.entries()) {
+    if (mayNotFit && index % GROUPS_PER_ROUND === 0)
+      await measure(poll, candidates.slice(index, index + GROUPS_PER_ROUND));
+    usedBytes += group instanceof GroupState ? monitoredBytes(group) : (group.sizeBytes ?? 0);
+    if (usedBytes > maxBytes) return { count: index, usedShare: 1 };
+  }
+  return { count: candidates.length, usedShare: usedBytes / maxBytes };
+}
+
+/** Estimates the size of new groups. Those of an unavailable coordinator wait for the next poll. */
+async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<void> {
+  const unmeasured = candidates.filter(
+    (group): group is SkippedGroup =>
+      !(group instanceof GroupState) && group.sizeBytes === undefined,
+  );
+  await poll.byBroker(unmeasured, byCoordinator, async (nodeId, own) => {
+    const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
+    const response = await poll.ask(nodeId, offsetFetchCall, { groups });
+    for (const group of own) {
+      const { topics = [], errorCode = 0 } =
+        response?.groups.find(({ groupId }) => groupId === group.groupId) ?? {};
+      if (poll.isAway(nodeId) || errorByCode(errorCode).includes("COORDINATOR")) {
+        poll.watched.skipped.delete(group.groupId);
+        poll.watched.isListed = false;
+        continue;
+      }
+      const partitionCount = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
+      group.sizeBytes = groupBytes({ topicCount: topics.length, partitionCount });
+    }
+  });
+}
+
+function admit({ groups, skipped }: ClusterState, group: SkippedGroup, nowMs: number): void {
+  const { groupId, coordinatorId, state, type, life, sizeBytes: reservedBytes = 0 } = group;
+  if (!skipped.delete(groupId)) return;
+  const known = { coordinatorId, state, type, life, reservedBytes };
+  groups.set(groupId, Object.assign(new GroupState(groupId, nowMs), known));
+}
+
+function skip({ groups, skipped }: ClusterState, group: GroupState): void {
+  const { groupId, coordinatorId, state, type, life, missedCount } = group;
+  groups.delete(groupId);
+  skipped.set(groupId, {
+    groupId,
+    coordinatorId,
+    state,
+    type,
+    life,
+    missedCount,
+    sizeBytes: monitoredBytes(group),
+  });
+}

@@ -1,0 +1,124 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { clusterBehind } from "@naru/client/tools";
+import { MINUTE_MS } from "@naru/monitor/words";
+import { settingsOf, type MonitorOptions } from "../src/monitor-options.ts";
+import { Monitor, type MonitorParts } from "../src/monitor.ts";
+import { HistoryFile, IN_MEMORY } from "../src/node/history-file.ts";
+import type { LagFixture } from "./lag-fixture.ts";
+import { withSimulatedFixture } from "./simulated-fixture.ts";
+
+async function start(
+  { kafka }: LagFixture,
+  options: MonitorOptions,
+  parts: Partial<MonitorParts> = {},
+): Promise<Monitor> {
+  const monitor = new Monitor({
+    cluster: clusterBehind(kafka),
+    settings: settingsOf({ intervalMs: MINUTE_MS, ...options }),
+    receivers: [],
+    openHistory: () => undefined,
+    afterLook: () => {},
+    release: async () => {},
+    ...parts,
+  });
+  await monitor.nextLook();
+  return monitor;
+}
+
+/** Creates the groups `old0`, `old1` and so on, and waits until their commits are not recent. */
+async function abandon(stage: LagFixture, groupCount: number, partitionCount = 1): Promise<void> {
+  await stage.create(partitionCount);
+  await stage.write(1);
+  for (let index = 0; index < groupCount; index += 1)
+    for (let partition = 0; partition < partitionCount; partition += 1)
+      await stage.commit(0, { groupId: `old${index}`, partition });
+  await stage.kafka.runtime.clock.after(11 * MINUTE_MS);
+}
+
+const idsOf = (monitor: Monitor): string[] =>
+  monitor
+    .groups()
+    .map(({ groupId }) => groupId)
+    .sort();
+const noticesOf = ({ status }: Monitor): string[] => status.notices.map(({ kind }) => kind);
+
+test("excluded groups are not monitored, and do not count against the limit", () =>
+  withSimulatedFixture(async (stage) => {
+    await abandon(stage, 12);
+    await using monitor = await start(stage, {
+      includeGroups: ["old1*"],
+      excludeGroups: ["*0"],
+      maxGroups: 3,
+    });
+    assert.deepEqual([idsOf(monitor), noticesOf(monitor)], [["old1", "old11"], []]);
+  }));
+
+test("a warning precedes the limit, and a skipped group is monitored when there is room", () =>
+  withSimulatedFixture(async (stage) => {
+    await abandon(stage, 4);
+    await using monitor = await start(stage, { maxGroups: 5 });
+    assert.deepEqual(noticesOf(monitor), ["groupLimitNear"]);
+    for (const groupId of ["a", "b"]) await stage.commit(0, { groupId });
+    await monitor.refresh();
+    assert.deepEqual(noticesOf(monitor), ["groupLimitReached"]);
+    assert.deepEqual([idsOf(monitor).length, monitor.status.skippedGroupCount], [5, 1]);
+    await stage.admin.deleteConsumerGroups(["old0", "old1", "old2"]);
+    for (let polls = 0; polls < 2; polls += 1) await monitor.refresh();
+    assert.deepEqual([idsOf(monitor), noticesOf(monitor)], [["a", "b", "old3"], []]);
+  }));
+
+test("groups that have members or that commit displace abandoned groups", () =>
+  withSimulatedFixture(async (stage) => {
+    await abandon(stage, 5);
+    await using monitor = await start(stage, { maxGroups: 2 });
+    await stage.join();
+    await stage.commit(0, { groupId: "flink" });
+    for (let polls = 0; polls < 2; polls += 1) await monitor.refresh();
+    assert.deepEqual(idsOf(monitor), ["flink", "orders"]);
+    assert.equal(monitor.group("flink")?.lag, 1);
+  }));
+
+for (const [partitionCount, groupCount] of [
+  [1, 20],
+  [10, 7],
+])
+  test(`one heap fits ${groupCount} groups of ${partitionCount} partitions, from the first poll`, () =>
+    withSimulatedFixture(async (stage) => {
+      await abandon(stage, 20, partitionCount);
+      await using monitor = await start(stage, {}, { heapBytes: 100_000 });
+      const first = idsOf(monitor);
+      assert.equal(first.length, groupCount);
+      await monitor.refresh();
+      assert.deepEqual(idsOf(monitor), first);
+    }));
+
+test("a history with more groups than the limit loads, and a skipped alert does not resolve", () =>
+  withSimulatedFixture(async (stage, { clock }) => {
+    await abandon(stage, 5);
+    const history = Object.assign(new HistoryFile(IN_MEMORY, { intervalMs: MINUTE_MS }), {
+      close() {},
+    });
+    const resolutions: boolean[] = [];
+    const parts: Partial<MonitorParts> = {
+      openHistory: () => history,
+      receivers: [
+        { name: "", send: async ({ alerts }) => void resolutions.push(alerts[0]!.isOver) },
+      ],
+    };
+    const unlimited = await start(stage, {}, parts);
+    for (let minutes = 0; minutes < 70; minutes += 1) {
+      await stage.commit(1, { groupId: "service" });
+      await clock.after(MINUTE_MS);
+    }
+    await stage.write(1);
+    await clock.after(30 * MINUTE_MS);
+    await unlimited.close();
+    assert.deepEqual(resolutions, [false]);
+
+    await using monitor = await start(stage, { maxGroups: 1 }, parts);
+    assert.notDeepEqual(idsOf(monitor), ["service"]);
+    await monitor.refresh();
+    assert.deepEqual([idsOf(monitor), resolutions], [["service"], [false]]);
+    assert.ok(monitor.history("old4", { spanMs: 60 * MINUTE_MS }).points.length > 50);
+  }));
