@@ -1,5 +1,5 @@
 import { createHmac, randomBytes } from "node:crypto";
-import { Kafka, type KafkaOptions } from "@naru/client";
+import { Kafka } from "@naru/client";
 import type { Sight } from "@naru/monitor";
 import { bearerOf, isSameSecret } from "@naru/monitor/server";
 import { HOUR_MS } from "@naru/monitor/words";
@@ -8,20 +8,12 @@ import type { Context } from "hono";
 import type { Session } from "./api.ts";
 import { Caller } from "./caller.ts";
 import { refusal } from "./input.ts";
+import type { LoginOptions } from "./login-options.ts";
 
 const SESSION_MS = 12 * HOUR_MS;
 /** Maximum number of sessions. The oldest is closed first. */
 const SESSIONS_MAX = 200;
 const LOGINS_AT_ONCE_MAX = 8;
-
-export interface LoginOptions {
-  readonly token?: string | undefined;
-  /**
-   * Enables logging in as a Kafka user: returns the client options for a name and password. Each
-   * user can then see and do only what Kafka authorizes, including lag and history.
-   */
-  readonly logIn?: ((user: string, password: string) => KafkaOptions) | undefined;
-}
 
 /**
  * Authenticates requests. A session is a bearer token rather than a cookie, because a browser sends

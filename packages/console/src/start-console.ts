@@ -1,17 +1,13 @@
 import { Kafka, type KafkaOptions } from "@naru/client";
 import { ConfigError, type ConfigProblem } from "@naru/config";
-import { startMonitor, type Monitor, type MonitorOptions } from "@naru/monitor";
-import {
-  isHttpUrl,
-  serveMonitor,
-  serverProblemsOf,
-  type ServerOptions,
-} from "@naru/monitor/server";
+import { startMonitor, type Monitor, type MonitorOptions, type ServerOptions } from "@naru/monitor";
+import { isHttpUrl, serveMonitor, serverProblemsOf } from "@naru/monitor/server";
 import type { SchemaRegistryClientOptions } from "@naru/schema-registry/serdes";
 import { RestClient, SchemaLookups } from "@naru/schema-registry/tools";
 import { Hono } from "hono";
 import { apiRoutes } from "./api-routes.ts";
-import { Sessions, type LoginOptions } from "./sessions.ts";
+import type { LoginOptions } from "./login-options.ts";
+import { Sessions } from "./sessions.ts";
 import { pageRoutes } from "./page-routes.ts";
 import type { FilterWorkers } from "./records/filter-workers.ts";
 

@@ -20,3 +20,4 @@ export type { MonitorOptions } from "./monitor-options.ts";
 export type { Monitor } from "./monitor.ts";
 export { sendTestAlert } from "./node/receivers.ts";
 export { startMonitor } from "./node/start-monitor.ts";
+export type { ServerOptions } from "./server-options.ts";

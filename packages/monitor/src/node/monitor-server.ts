@@ -10,6 +10,7 @@ import { prometheusText } from "../exporters/prometheus.ts";
 import type { Sight } from "../lag-view.ts";
 import { addressOf } from "../monitor-options.ts";
 import type { Monitor } from "../monitor.ts";
+import type { ServerOptions } from "../server-options.ts";
 import { burrowRoutes, unknownPath, type Admitted } from "./burrow-routes.ts";
 import { bearerOf, browserGuard, isSameSecret } from "./guards.ts";
 
@@ -17,17 +18,6 @@ const DEFAULT_LISTEN = "localhost:8092";
 /** Authentication attempts are not rate limited, so a token must be too long to guess. */
 const TOKEN_LENGTH_MIN = 16;
 const CONNECTIONS_MAX = 512;
-
-export interface ServerOptions {
-  /** Listen address as `HOST:PORT`. Port 0 selects a free port. Default: `localhost:8092`. */
-  readonly listen?: string | undefined;
-  /** Bearer token required on every request. At least 16 characters. */
-  readonly token?: string | undefined;
-  /** Allows a non-loopback address without a token. */
-  readonly insecureListen?: boolean | undefined;
-  /** Rejects all requests that make changes. */
-  readonly readOnly?: boolean | undefined;
-}
 
 /** Hooks that the console adds to the monitor's HTTP server. */
 export interface ServerExtension {

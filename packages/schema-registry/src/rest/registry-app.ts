@@ -34,7 +34,7 @@ export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOpt
   })) {
     const [method, path] = route.split(" ") as [string, string];
     app.on(method, path, async (c) => {
-      const change = authorizedChange(store, await accessOf(c, options));
+      const change = authorizedChange(store, await accessOf(c.req, options));
       const outage = await store.refresh();
       try {
         const result = await handle(c, { state, resolver, change });

@@ -1,4 +1,3 @@
-import type { Context } from "hono";
 import { quoted } from "../formats/invalid-schema-error.ts";
 import { reject } from "../registry-error.ts";
 
@@ -30,7 +29,7 @@ const LOCAL_HOST = /^([\w-]+|[\w.-]+\.(localhost|internal)|[\d.]+|\[[\da-f:.]+\]
 
 /** Authenticates a request, and rejects requests that a web page makes through a browser. */
 export async function accessOf(
-  { req }: Context,
+  req: { header(name: string): string | undefined },
   { authenticate, insecureListen }: AccessOptions,
 ): Promise<Access> {
   if (req.header("origin") !== undefined)
