@@ -260,6 +260,16 @@ test("100 MB, a million headers and a decompression bomb are shown as far as the
   assert.match(said, /^Partition 0: record batch at offset 0 .*67108864/);
 });
 
+test("a search reads the first 16 MiB of a value", async () => {
+  const endingAt = (length: number) => ({ value: "needle".padStart(length, "a") });
+  await fill("long", [endingAt(2 ** 24), endingAt(2 ** 24 + 1)]);
+  const { records } = await page.search({ topic: "long", mode: "text", filter: "needle" });
+  assert.deepEqual(
+    records.map(({ offset }) => offset),
+    [0],
+  );
+});
+
 test("searches that are left free their place and their thread, also when a pattern never ends", async () => {
   await fill("slow", [{ value: `${"a".repeat(64)}!` }]);
   const endless = { mode: "cel", filter: 'record.valueAsText.matches("(a+)+$")' };

@@ -21,6 +21,8 @@ test("lag looks once without a terminal, and --fail-above decides the exit code"
   assert.match(titles!, /^GROUP +LAG +WAITING +IN\/S +OUT\/S +TREND +HEALTH +REASON$/);
   assert.match(worst!, /^billing +3 +\d\d s +- +- +- +ok /);
   assert.match(other!, /^audit +0 +0 s /);
+  const json = (await rig.line("lag --json")).out.trimEnd();
+  assert.equal(json, JSON.stringify(JSON.parse(json), undefined, 2));
   assert.match((await rig.line("lag billing")).out, /\norders +0 +1 +4 +3 /);
   for (const [words, code] of Object.entries({ "2": 2, "3": 0, "30s": 2, "2m": 0, "0 audit": 0 })) {
     assert.equal((await rig.line(`lag --fail-above ${words}`)).code, code, words);

@@ -111,11 +111,22 @@ function noSuchGroup(groupId: string, monitor: Monitor, io: Io): number {
 
 function print(groups: readonly GroupLag[], { group, json }: LagOptions, io: Io): void {
   const one = group === undefined ? undefined : groups[0];
-  if (json) printText(io, JSON.stringify(one ?? groups, undefined, 2));
+  if (json && one === undefined && groups.length > 0) printJsonArray(groups, io);
+  else if (json) printText(io, JSON.stringify(one ?? groups, undefined, 2));
   else if (one !== undefined)
     printText(io, [...groupHead(one), ...partitionsTable(one.partitions)].join("\n"));
   else if (groups.length > 0) printText(io, groupsTable(groups).join("\n"));
   else io.err("No consumer groups found. Create one with 'naru consume TOPIC --group NAME'.");
+}
+
+/** Prints one group at a time, because the whole text may not fit in the heap. */
+function printJsonArray(groups: readonly GroupLag[], io: Io): void {
+  io.out("[");
+  for (const [index, group] of groups.entries()) {
+    const indented = JSON.stringify([group], undefined, 2).slice("[\n".length, -"\n]".length);
+    printText(io, index < groups.length - 1 ? `${indented},` : indented);
+  }
+  io.out("]");
 }
 
 /** 2 when a group is above the limit; else 1 when one might be. */

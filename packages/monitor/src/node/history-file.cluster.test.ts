@@ -64,6 +64,20 @@ test("a full file drops its finest and oldest points", () => {
   assert.ok(fs.statSync(file).size <= 100_000);
 });
 
+test("history in memory is limited to 32 MB", () => {
+  const history = new HistoryFile(IN_MEMORY, LIMITS);
+  // A name is stored in a table and in its index, so each takes 1 MB.
+  const names = Array.from({ length: 50 }, (_, hour) => String(hour).padEnd(500_000));
+  for (const [hour, groupId] of names.entries()) {
+    history.add(hour * HOUR_MS, [{ ...ROW, groupId }]);
+    trim(history, hour * HOUR_MS);
+  }
+  const kept = names.filter(
+    (name) => history.read(name, { spanMs: 3 * DAY_MS }, 50 * HOUR_MS).points.length > 0,
+  );
+  assert.ok(kept.length > 20 && kept.length <= 32, `${kept.length} MB`);
+});
+
 test("a second monitor on a file only reads, and writes once the first has ended", () => {
   const [first, second] = [open("shared"), open("shared")];
   first.add(0, [ROW]);
