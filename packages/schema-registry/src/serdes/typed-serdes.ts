@@ -41,7 +41,9 @@ export function typedJsonSchema<const Schema extends object>(
 ): Serde<JsonSchemaInput<Schema>, JsonSchemaOutput<Schema>> {
   if (Object(options.schema) !== options.schema)
     throw invalidOption("schema", "typedJsonSchema requires an object. For text, use jsonSchema.");
-  return registrySerde<never, never>(registry, typedJsonFormat(options.schema), options);
+  const serdeFor = (use: "topic" | "state"): Serde<never> =>
+    registrySerde(registry, typedJsonFormat(options.schema, use), options);
+  return { ...serdeFor("topic"), synchronous: (target) => serdeFor("state").synchronous!(target) };
 }
 
 /** The options of a serde that infers its types. */

@@ -57,7 +57,7 @@ test("typedAvro and typedProtobuf accept their input types", async () => {
   assert.deepEqual([methods[0]?.name, methods[0]?.options], ["get", []]);
 });
 
-test("a validator's output is written, and is not transformed again when read", async () => {
+test("a validator's output is written, and is not transformed again when read or stored", async () => {
   const cents = z
     .number()
     .transform((euros) => 100 * euros)
@@ -68,6 +68,10 @@ test("a validator's output is written, and is not transformed again when read", 
   const value = { price: 2, passwordHash: "secret" };
   for (const reader of [serde, anyJson])
     assert.deepEqual(await transfer(serde, value, reader), { price: 200, currency: "EUR" });
+  const state = await serde.synchronous!({ topic: "changelog", isKey: false });
+  const output = await transfer(serde, value, serde);
+  for (const stored of [output, value])
+    assert.deepEqual(await transfer(state, stored, state), output);
   await assert.rejects(transfer(serde, { price: 0.001 }, serde), {
     code: "INVALID_VALUE",
     message: /price is invalid/,

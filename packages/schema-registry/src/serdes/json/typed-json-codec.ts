@@ -15,8 +15,11 @@ import { parseWith } from "./standard-schema.ts";
 
 type Convert = (value: unknown) => unknown;
 
-/** Returns the format of `typedJsonSchema` for one schema. */
-export function typedJsonFormat(schema: object): SerdeFormat {
+/**
+ * Returns the format of `typedJsonSchema`. A stream's state mostly holds outputs, which must not be
+ * transformed again, so there the validator runs only for a value that is not a valid output.
+ */
+export function typedJsonFormat(schema: object, use: "topic" | "state"): SerdeFormat {
   const parse: Convert | undefined =
     "~standard" in schema ? (value) => parseWith(schema as StandardSchema, value) : undefined;
   return {
@@ -28,13 +31,18 @@ export function typedJsonFormat(schema: object): SerdeFormat {
         new SchemaDocuments(own!),
         parse && { defaulted: "required" },
       );
-      const validate = settings.jsonFailInvalidSchema === false ? undefined : jsonValidator(bundle);
-      const decode = decoder(validate, parse ?? defaultsFiller(bundle));
+      const validate = jsonValidator(bundle);
+      const decode = decoder(
+        settings.jsonFailInvalidSchema === false ? undefined : validate,
+        parse ?? defaultsFiller(bundle),
+      );
       return {
         encoder(target) {
           const encoder = untyped.encoder(target);
           if (parse === undefined) return encoder;
-          return { ...encoder, encode: (value, prefix) => encoder.encode(parse(value), prefix) };
+          const outputOf: Convert = (value) =>
+            use === "state" && validate(value) === undefined ? value : parse(value);
+          return { ...encoder, encode: (value, prefix) => encoder.encode(outputOf(value), prefix) };
         },
         decoder: () => decode,
       };
