@@ -12,7 +12,8 @@ const program = `
   import { startMonitor } from "@naru/monitor";
   await using monitor = await startMonitor({ bootstrapServers: process.argv[1] });
   await monitor.refresh();
-  console.log(JSON.stringify([monitor.view().summaries().length, monitor.status.skippedGroupCount]));`;
+  const { length } = monitor.view().summaries();
+  console.log(JSON.stringify([length, monitor.status.skippedGroupCount]));`;
 
 test("a monitor with a 128 MB heap skips the groups that do not fit", async () => {
   await using cluster = await startCluster({ brokers: 1 });

@@ -43,8 +43,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
       );
       return 1;
     }
-    const groups =
-      options.group === undefined ? monitor.groups() : [monitor.group(options.group) ?? []].flat();
+    const groups = groupsOf(monitor, options);
     if (options.group !== undefined && groups.length === 0)
       return noSuchGroup(options.group, monitor, io);
     if (io.isPrompted && !options.once && !options.json && limit === undefined) {
@@ -54,14 +53,13 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     for (const { kind, subject } of monitor.status.notices)
       io.err(escapeControls(english.notices[kind](subject)));
     print(groups, options, io);
-    return limit === undefined
-      ? 0
-      : judge(
-          groups,
-          { ...limit, areAll: options.group !== undefined || !whyIncomplete(monitor) },
-          io,
-        );
+    const areAll = options.group !== undefined || whyIncomplete(monitor) === undefined;
+    return limit === undefined ? 0 : judge(groups, { ...limit, areAll }, io);
   });
+}
+
+function groupsOf(monitor: Monitor, { group }: LagOptions): GroupLag[] {
+  return group === undefined ? monitor.groups() : [monitor.group(group) ?? []].flat();
 }
 
 function limitOf(text: string, flags: MonitorFlags): Limit {

@@ -31,8 +31,8 @@ export async function listGroups(
   if (responses.every((response) => response === undefined)) {
     throw [...poll.failures.values()][0] ?? new Error("the cluster metadata lists no brokers.");
   }
-  for (const known of [watched.groups, watched.skipped])
-    for (const group of known.values()) group.coordinatorId = undefined;
+  for (const group of [...watched.groups.values(), ...watched.skipped.values()])
+    group.coordinatorId = undefined;
   for (const [index, response] of responses.entries()) {
     for (const listed of response?.groups ?? [])
       if (isIncluded(listed.groupId)) take(watched, listed, nodeIds[index]!);
