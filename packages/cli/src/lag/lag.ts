@@ -1,9 +1,9 @@
 import { clusterBehind } from "@naru/client/tools";
 import { nearestKey } from "@naru/config";
-import { startMonitor, type GroupLag, type Monitor } from "@naru/monitor";
+import { startMonitor, type GroupSummary, type Monitor } from "@naru/monitor";
 import { english } from "@naru/monitor/words";
 import { escapeControls, silentLogger, waitAtMost } from "@naru/runtime";
-import { printText, type Io } from "../io.ts";
+import { plainLines, printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { lagDeclaration, type LagOptions } from "./lag-options.ts";
 import { groupHead, groupsTable, partitionsTable } from "./lag-tables.ts";
@@ -43,8 +43,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
       );
       return 1;
     }
-    const groups = groupsOf(monitor, options);
-    if (options.group !== undefined && groups.length === 0)
+    if (options.group !== undefined && monitor.group(options.group) === undefined)
       return noSuchGroup(options.group, monitor, io);
     if (io.isPrompted && !options.once && !options.json && limit === undefined) {
       await liveLag(monitor, options.group, services.stop);
@@ -52,14 +51,11 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     }
     for (const { kind, subject } of monitor.status.notices)
       io.err(escapeControls(english.notices[kind](subject)));
-    print(groups, options, io);
-    const areAll = options.group !== undefined || whyIncomplete(monitor) === undefined;
-    return limit === undefined ? 0 : judge(groups, { ...limit, areAll }, io);
+    // Printing may wait for a pipe, and the results must not change meanwhile.
+    await monitor.close();
+    await print(monitor, options, io);
+    return limit === undefined ? 0 : judge(monitor, { ...limit, groupId: options.group }, io);
   });
-}
-
-function groupsOf(monitor: Monitor, { group }: LagOptions): GroupLag[] {
-  return group === undefined ? monitor.groups() : [monitor.group(group) ?? []].flat();
 }
 
 function limitOf(text: string, flags: MonitorFlags): Limit {
@@ -107,38 +103,47 @@ function noSuchGroup(groupId: string, monitor: Monitor, io: Io): number {
   return 1;
 }
 
-function print(groups: readonly GroupLag[], { group, json }: LagOptions, io: Io): void {
-  const one = group === undefined ? undefined : groups[0];
-  if (json && one === undefined && groups.length > 0) printJsonArray(groups, io);
-  else if (json) printText(io, JSON.stringify(one ?? groups, undefined, 2));
+async function print(monitor: Monitor, { group, json }: LagOptions, io: Io): Promise<void> {
+  const one = group === undefined ? undefined : monitor.group(group);
+  const groups = monitor.view().summaries();
+  if (json && one === undefined && groups.length > 0) await printJsonArray(monitor, groups, io);
+  else if (json) printText(io, JSON.stringify(one ?? [], undefined, 2));
   else if (one !== undefined)
     printText(io, [...groupHead(one), ...partitionsTable(one.partitions)].join("\n"));
   else if (groups.length > 0) printText(io, groupsTable(groups).join("\n"));
   else io.err("No consumer groups found. Create one with 'naru consume TOPIC --group NAME'.");
 }
 
-/** Prints one group at a time, because the whole text may not fit in the heap. */
-function printJsonArray(groups: readonly GroupLag[], io: Io): void {
-  io.out("[");
-  for (const [index, group] of groups.entries()) {
-    const indented = JSON.stringify([group], undefined, 2).slice("[\n".length, -"\n]".length);
-    printText(io, index < groups.length - 1 ? `${indented},` : indented);
+/** Prints one group at a time, because a copy of all groups may not fit in the heap. */
+async function printJsonArray(
+  monitor: Monitor,
+  groups: readonly GroupSummary[],
+  io: Io,
+): Promise<void> {
+  for (const [index, { groupId }] of groups.entries()) {
+    const item = JSON.stringify([monitor.group(groupId)], undefined, 2).slice(1, -"\n]".length);
+    await io.write(Buffer.from((index === 0 ? "[" : ",") + plainLines(item)));
   }
-  io.out("]");
+  await io.write(Buffer.from("\n]\n"));
 }
 
 /** 2 when a group is above the limit; else 1 when one might be. */
 function judge(
-  groups: readonly GroupLag[],
-  { text, figure, most, areAll }: Limit & { areAll: boolean },
+  monitor: Monitor,
+  { text, figure, most, groupId }: Limit & { groupId: string | undefined },
   io: Io,
 ): number {
-  const names = (some: readonly GroupLag[]): string =>
+  const groups = groupId === undefined ? monitor.view().summaries() : [monitor.group(groupId)!];
+  const areAll = groupId !== undefined || whyIncomplete(monitor) === undefined;
+  const names = (some: readonly GroupSummary[]): string =>
     escapeControls(some.map(({ groupId }) => groupId).join(", "));
   const above = groups.filter((group) => group.unread !== 0 && (group[figure] ?? 0) > most);
   const unknown = groups.filter(
-    ({ lag, partitions }) =>
-      lag === null || partitions.some((each) => each.committedOffset !== null && each.lag === null),
+    ({ lag, groupId }) =>
+      lag === null ||
+      monitor
+        .group(groupId)!
+        .partitions.some((each) => each.committedOffset !== null && each.lag === null),
   );
   if (above.length > 0) io.err(`Above ${text}: ${names(above)}.`);
   if (unknown.length > 0) io.err(`The lag is unknown for: ${names(unknown)}.`);
