@@ -14,7 +14,11 @@ function topicsNamed(names: readonly string[]): TopicsImage {
 }
 
 test("a collision is the first name that a comparison with all topics finds", () => {
-  const anyName = fc.string({ unit: fc.constantFrom(..."aA._"), minLength: 1, maxLength: 4 });
+  const anyName = fc.string({
+    unit: fc.constantFrom("a", "A", ".", "_"),
+    minLength: 1,
+    maxLength: 4,
+  });
   const property = fc.property(anyName, fc.array(anyName, { minLength: 40 }), (name, all) => {
     const others = all.filter((other) => other !== name).toSorted();
     const topics = topicsNamed(others);

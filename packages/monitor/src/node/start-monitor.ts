@@ -1,8 +1,8 @@
 import { clusterBehind, Kafka, type KafkaOptions } from "@naru/client/tools";
+import { heapLimitBytes } from "@naru/runtime/node";
 import { settingsOf, type MonitorOptions } from "../monitor-options.ts";
 import { Monitor } from "../monitor.ts";
 import { HistoryFile } from "./history-file.ts";
-import { oldSpaceBytes } from "./old-space.ts";
 import { metricsPusher } from "./push-metrics.ts";
 import { openReceiver } from "./receivers.ts";
 import { historyFileOf } from "./state-directory.ts";
@@ -29,7 +29,7 @@ export async function startMonitor(
   const monitor = new Monitor({
     cluster,
     settings,
-    heapBytes: oldSpaceBytes(),
+    heapBytes: heapLimitBytes(),
     receivers: settings.alert.map((text) => openReceiver(text, clock)),
     openHistory: (clusterId) => {
       const file = history === true ? historyFileOf(clusterId, cluster.bootstrapServers) : history;
