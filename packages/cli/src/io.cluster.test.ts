@@ -2,10 +2,11 @@
 // Method: the real command, from its sources, with a broker in this process.
 import assert from "node:assert/strict";
 import { spawn, type ChildProcess } from "node:child_process";
-import { once } from "node:events";
+import { getEventListeners, once } from "node:events";
 import * as path from "node:path";
 import { after, test } from "node:test";
 import { startBroker, type Broker } from "@naru/broker";
+import { processIo } from "./io.ts";
 
 const main = path.join(import.meta.dirname, "main.ts");
 const children: ChildProcess[] = [];
@@ -53,4 +54,14 @@ test("members whose output nobody reads any more leave their group and end with 
   const groups = JSON.parse(await output(naru(bootstrapServers, "group list --json")));
   const states = groups.map(({ name, state }: Record<string, string>) => `${name} ${state}`);
   assert.deepEqual(states.toSorted(), ["g Empty", "k Empty"]);
+});
+
+test("a write that waits for a slow reader leaves no listener behind", async (t) => {
+  const io = processIo();
+  const { mock } = t.mock.method(process.stdout, "write", () => false);
+  const written = io.write(Buffer.from("x"));
+  mock.restore();
+  process.stdout.emit("drain");
+  await written;
+  assert.deepEqual(getEventListeners(io.outputEnded, "abort"), []);
 });

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { escapeControls } from "@naru/runtime";
 
 /** Where a command reads and writes. Tests hand in their own. */
@@ -59,13 +60,11 @@ export function processIo(): Io {
       clearProgress();
       stderr.write(`${plainLines(line)}\n`);
     },
-    write: (bytes) => {
+    write: async (bytes) => {
       isMixed ||= stdout.isTTY;
-      if (outputEnded.aborted || stdout.write(bytes)) return Promise.resolve();
-      return new Promise((resolve) => {
-        stdout.once("drain", () => resolve());
-        outputEnded.addEventListener("abort", () => resolve(), { once: true });
-      });
+      if (outputEnded.aborted || stdout.write(bytes)) return;
+      // The listener above handles errors.
+      await once(stdout, "drain", { signal: outputEnded }).catch(() => {});
     },
     progress: (text) => {
       if (!stderr.isTTY || isMixed) return;

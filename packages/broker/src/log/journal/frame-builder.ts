@@ -22,7 +22,7 @@ export interface SegmentRange extends EntryHead {
 /** Collects the entries of one frame in a buffer that is reused. */
 export class FrameBuilder {
   /** Large enough for `lengthBytes` and the padding that follows. */
-  buffer = new Uint8Array(0);
+  buffer: Uint8Array = new Uint8Array(0);
   lengthBytes = 0;
   readonly #bytesMax: number;
 

@@ -10,11 +10,11 @@ export class Counts {
     return this.#counts.get(name) ?? 0;
   }
 
-  names(): MapIterator<string> {
+  names(): IterableIterator<string> {
     return this.#counts.keys();
   }
 
-  values(): MapIterator<number> {
+  values(): IterableIterator<number> {
     return this.#counts.values();
   }
 
