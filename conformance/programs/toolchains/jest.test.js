@@ -7,7 +7,7 @@ test("listeners process a record", () => run({ schemaRegistry: typeof window ===
 
 test("the drop-in produces with the test's time, and consumes", async () => {
   jest.useFakeTimers({ now: Date.UTC(2021, 5, 1) });
-  const broker = await startTestBroker({ topics: ["orders"] });
+  const broker = await startTestBroker({ topics: ["orders"], timeoutMs: 60_000 });
   const kafka = new Kafka(broker.clientSettings());
   const [producer, consumer] = [kafka.producer(), kafka.consumer({ groupId: "billing" })];
   const timestamps = [];

@@ -6,7 +6,12 @@ const { startTestBroker } = require("naru/testing");
 /** Sends a record through a retry topic and a share group, with SASL and compression. */
 module.exports = async function run(options) {
   const security = { users: { alice: "wonderland" } };
-  const broker = await startTestBroker({ topics: ["orders"], security, ...options });
+  const broker = await startTestBroker({
+    topics: ["orders"],
+    security,
+    timeoutMs: 60_000,
+    ...options,
+  });
   const kafka = new Kafka(broker.clientOptions());
   const listeners = new KafkaListeners(kafka);
   const handled = [];

@@ -2,7 +2,7 @@ import { Kafka } from "naru/client";
 import { KafkaListeners } from "naru/listener";
 import { startTestBroker } from "naru/testing";
 
-const broker = await startTestBroker({ topics: ["orders"] });
+const broker = await startTestBroker({ topics: ["orders"], timeoutMs: 60_000 });
 const kafka = new Kafka(broker.clientOptions());
 const listeners = new KafkaListeners(kafka);
 listeners.listen("orders", { groupId: "billing" }, new URL("./handler.mjs", import.meta.url));

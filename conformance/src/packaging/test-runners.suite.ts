@@ -21,6 +21,7 @@ export const testRunners: Suite = {
   about: "the README's example and the guide's under Jest, vitest and node:test",
   targets: ["naru"],
   buildsPackages: true,
+  runsAlone: true,
   needs: [need],
   limitMs: 1_200_000,
   checkLimitMs: RUN_LIMIT_MS,

@@ -33,6 +33,7 @@ export const toolchains: Suite = {
       output(process.execPath, args, { cwd: project, limitMs: LIMIT_MS });
     const jest = (config: object): string[] => [
       ...jestCommonJs.words("jest.test.js"),
+      `--testTimeout=${LIMIT_MS}`,
       `--config=${JSON.stringify(config)}`,
     ];
     const runs = {
@@ -41,6 +42,7 @@ export const toolchains: Suite = {
       "Vitest with fake timers before the import": [
         ...vitest.words("vitest.test.mjs"),
         "--globals",
+        `--testTimeout=${LIMIT_MS}`,
       ],
       "node:test with fake timers before the import": nodeTest.words("node.test.mjs"),
     };

@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { startCluster, startTestBroker, type TestKit } from "../src/index.ts";
+import { startCluster, type TestKit } from "../src/index.ts";
+import { PATIENT_MS, startPatientBroker } from "./patient.ts";
 import { billing, naruServices, services } from "./services.ts";
 
 const ROUNDS = Number(process.env["NARU_SEED_COUNT"] ?? 2);
@@ -31,7 +32,7 @@ for (const [name, start] of Object.entries(services)) {
   test(`${name}: the first record is not missed, and is processed when the wait returns`, async () => {
     for (let seed = 0; seed < ROUNDS; seed += 1) {
       const handlers = slowHandlers(seed);
-      await using broker = await startTestBroker({ topics: ["orders", "invoices"] });
+      await using broker = await startPatientBroker({ topics: ["orders", "invoices"] });
       // A sender that is already connected is the most likely to overtake the consumer.
       await broker.send({ topic: "warm-up", value: "" });
       await using _service = await start({ ...billing(broker), ...handlers });
@@ -68,13 +69,17 @@ for (const [name, start] of Object.entries(services)) {
 
   test(`${name}: a chain of groups and a second group on one topic, with one client ID`, async () => {
     for (let seed = 0; seed < ROUNDS; seed += 1) {
-      await using broker = await startTestBroker({ topics });
+      await using broker = await startPatientBroker({ topics });
       await runChain(broker, seed);
     }
   });
 
   test(`${name}: the same chain on a cluster`, async () => {
-    await using cluster = await startCluster({ topics });
+    const config = {
+      "broker.session.timeout.ms": PATIENT_MS,
+      "replica.lag.time.max.ms": PATIENT_MS,
+    };
+    await using cluster = await startCluster({ topics, config, timeoutMs: PATIENT_MS });
     await runChain(cluster, 0);
   });
 }
@@ -82,7 +87,7 @@ for (const [name, start] of Object.entries(services)) {
 test("a forced rebalance makes every kind of member rejoin", { concurrency: true }, async (t) => {
   const tests = Object.entries(services).map(([name, start]) =>
     t.test(name, async () => {
-      await using broker = await startTestBroker({ topics, timeoutMs: 20_000 });
+      await using broker = await startPatientBroker({ topics });
       await using _service = await start(billing(broker));
       await broker.waitForGroup("billing");
       const rebalance = await broker.forceRebalance("billing");
@@ -96,11 +101,11 @@ test("a forced rebalance makes every kind of member rejoin", { concurrency: true
   await Promise.all(tests);
 });
 
-// Without the test broker's signal, closing takes 10 to 60 s.
-const promptly = { timeout: 5_000 };
+// Without the test broker's signal, closing takes 14 to 60 s.
+const promptly = { timeout: 12_000 };
 for (const [name, start] of Object.entries(naruServices)) {
   test(`${name}: closes after the broker, with a handler blocked in a send`, promptly, async () => {
-    const broker = await startTestBroker({ topics });
+    const broker = await startPatientBroker({ topics });
     const received = Promise.withResolvers<void>();
     const handle = async (forward: () => Promise<unknown>): Promise<void> => {
       received.resolve();

@@ -3,7 +3,8 @@ import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { silentLogger as logger } from "@naru/runtime";
 import kafkajs from "kafkajs";
-import { startCluster, startTestBroker, type TestBroker } from "../src/index.ts";
+import { startCluster, type TestBroker } from "../src/index.ts";
+import { startPatientBroker } from "./patient.ts";
 import { billing, services } from "./services.ts";
 
 const topics = [{ name: "orders", numPartitions: 2 }, "invoices"];
@@ -17,7 +18,7 @@ async function sendWithKafkaJs(broker: TestBroker, topic: string): Promise<unkno
 }
 
 test("an injected error equals the real rejection, and nothing is written", async () => {
-  await using broker = await startTestBroker({
+  await using broker = await startPatientBroker({
     topics: ["orders", { name: "small", configs: { "max.message.bytes": "100" } }],
   });
   const fault = broker.failNext({ api: "Produce", topic: "orders", error: "MESSAGE_TOO_LARGE" });
@@ -30,7 +31,7 @@ test("an injected error equals the real rejection, and nothing is written", asyn
 });
 
 test("other partitions, other clients and the test's own sends are unaffected", async () => {
-  await using broker = await startTestBroker({ topics });
+  await using broker = await startPatientBroker({ topics });
   await using kafka = new Kafka(broker.clientOptions());
   const failure = { api: "Produce", error: "INVALID_RECORD", times: Infinity } as const;
   const other = broker.failNext({ ...failure, clientId: "other" });
@@ -49,7 +50,7 @@ test("other partitions, other clients and the test's own sends are unaffected", 
 });
 
 test("a lost response duplicates a record, unless the producer is idempotent", async () => {
-  await using broker = await startTestBroker({ topics });
+  await using broker = await startPatientBroker({ topics });
   await using kafka = new Kafka({ ...broker.clientOptions(), logger });
   broker.loseNextResponse({ api: "Produce" });
   await sendWithKafkaJs(broker, "invoices");
@@ -62,7 +63,7 @@ test("a lost response duplicates a record, unless the producer is idempotent", a
 
 for (const name of ["KafkaJS", "Naru's consumer", "Naru's listener"] as const) {
   test(`${name} recovers from failed fetches and commits`, async () => {
-    await using broker = await startTestBroker({ topics, timeoutMs: 20_000 });
+    await using broker = await startPatientBroker({ topics });
     await using _service = await services[name](billing(broker));
     await broker.waitForGroup("billing");
     await broker.send(book);
@@ -93,7 +94,7 @@ test("a cluster's faults do not affect replication", async () => {
 });
 
 test("a fault that could never fire is rejected", async () => {
-  await using broker = await startTestBroker();
+  await using broker = await startPatientBroker();
   const failing = (options: object) => () =>
     broker.failNext({ api: "Fetch", error: "CORRUPT_MESSAGE", ...options });
   assert.throws(failing({ api: "fetch" }), /expected one of Produce, Fetch/);

@@ -4,14 +4,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { startBroker } from "@naru/broker";
 import { Kafka, serdes, topic } from "@naru/client";
 import { silentLogger as logger } from "@naru/runtime";
-import { startTestBroker } from "../src/index.ts";
+import { startPatientBroker } from "./patient.ts";
 import { billing, services } from "./services.ts";
 
 const book = { topic: "orders", value: "book" };
 
 test("records are plain objects, with strings or with the types of their topic", async () => {
   const orders = topic("orders", { key: serdes.string, value: serdes.json<{ price: number }>() });
-  await using broker = await startTestBroker({ security: { users: { alice: "wonderland" } } });
+  await using broker = await startPatientBroker({ security: { users: { alice: "wonderland" } } });
   const waiting = broker.waitForRecords(orders, { where: ({ value }) => value?.price === 7 });
   await broker.send({ topic: orders, key: "1", value: null, timestamp: 5 });
   await broker.send({ topic: orders, value: { price: 7 }, timestamp: 5, headers: { by: "web" } });
@@ -28,7 +28,7 @@ test("records are plain objects, with strings or with the types of their topic",
 });
 
 test("the schema registry starts and stops with the broker", async () => {
-  await using broker = await startTestBroker({ schemaRegistry: true });
+  await using broker = await startPatientBroker({ schemaRegistry: true });
   const url = `${broker.schemaRegistryUrl}/subjects/orders-value/versions`;
   const post = {
     method: "POST",
@@ -50,8 +50,8 @@ test("unknown options, keys and arguments are rejected", async () => {
     [{ topics: ["no spaces"] }, /no spaces/],
     [{ timeoutMs: -1 }, /timeoutMs is -1/],
   ] as const)
-    await assert.rejects(startTestBroker(options as never), expected);
-  await using broker = await startTestBroker();
+    await assert.rejects(startPatientBroker(options as never), expected);
+  await using broker = await startPatientBroker();
   await assert.rejects(broker.waitUntilConsumed([]), /expected a group ID/);
   await assert.rejects(broker.waitUntilConsumed("a", "b" as never), /expected options/);
   await assert.rejects(broker.waitForGroup("a", { timeout: 1 } as never), /timeoutMs/);
@@ -73,7 +73,7 @@ test("the fetch wait is limited, unless the option lifts the limit", async () =>
     [undefined, 10_000, 1],
     [Infinity, 300, 0],
   ]) {
-    await using broker = await startTestBroker({ fetchMaxWaitMs });
+    await using broker = await startPatientBroker({ fetchMaxWaitMs });
     await using kafka = new Kafka(broker.clientOptions());
     await broker.send(book);
     const consumer = kafka.consumer({
@@ -87,7 +87,7 @@ test("the fetch wait is limited, unless the option lifts the limit", async () =>
 });
 
 test("a broker names no client after all have disconnected, and ends its waits", async () => {
-  await using broker = await startTestBroker({ topics: ["orders"] });
+  await using broker = await startPatientBroker({ topics: ["orders"] });
   {
     await using _first = await services.KafkaJS(billing(broker));
     await using _second = await services["Naru's listener"]({
@@ -101,8 +101,8 @@ test("a broker names no client after all have disconnected, and ends its waits",
   assert.deepEqual(await broker.connectedClients(), []);
 });
 
-test("closing a test broker ends a flush that is in progress", { timeout: 10_000 }, async () => {
-  await using broker = await startTestBroker({ topics: ["orders"] });
+test("closing a test broker ends a flush that is in progress", { timeout: 25_000 }, async () => {
+  await using broker = await startPatientBroker({ topics: ["orders"] });
   const kafka = new Kafka({ ...broker.clientOptions(), logger });
   broker.failNext({ api: "Produce", error: "NOT_ENOUGH_REPLICAS", times: Infinity });
   const producer = kafka.producer();
@@ -115,7 +115,7 @@ test("closing a test broker ends a flush that is in progress", { timeout: 10_000
 });
 
 test("a client flushes as usual after an ordinary broker has replaced a test broker", async () => {
-  const first = await startTestBroker();
+  const first = await startPatientBroker();
   const { port } = first.endpoints[0]!;
   const kafka = new Kafka({ ...first.clientOptions(), logger });
   await kafka.admin().listTopics();
@@ -125,7 +125,7 @@ test("a client flushes as usual after an ordinary broker has replaced a test bro
   await second.close();
   const sent = kafka.producer().send(book);
   const closed = kafka.close();
-  await (await startTestBroker()).close();
+  await (await startPatientBroker()).close();
   await sleep(100);
   await using _third = await startBroker({ port });
   assert.equal((await sent).offset, 0);

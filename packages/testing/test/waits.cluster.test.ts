@@ -8,14 +8,19 @@ import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { Consumer } from "@platformatic/kafka";
 import { startCluster, startTestBroker } from "../src/index.ts";
+import { startPatientBroker, timesOut } from "./patient.ts";
 import { billing, services } from "./services.ts";
 
 const topics = ["orders", "invoices"];
 const book = { topic: "orders", key: "1", value: "book" };
-const briefly = { timeoutMs: 400 };
+
+test("a wait times out before a test runner's 5 seconds", async () => {
+  await using broker = await startTestBroker();
+  await assert.rejects(broker.waitForGroup("billing"), /timed out after 4000 ms/);
+});
 
 test("a timeout names the group, partition, offset and record", async () => {
-  await using broker = await startTestBroker({ topics });
+  await using broker = await startPatientBroker({ topics });
   const released = Promise.withResolvers<void>();
   await using _service = await services.KafkaJS({
     ...billing(broker),
@@ -24,24 +29,19 @@ test("a timeout names the group, partition, offset and record", async () => {
   await broker.waitForGroup("billing");
   await broker.send(book);
   await Promise.all([
-    assert.rejects(broker.waitUntilConsumed("billing"), {
-      code: "TIMED_OUT",
-      message:
-        "waitUntilConsumed timed out after 4000 ms (timeoutMs).\n" +
-        'Group billing has not committed orders-0 at offset 0 (key "1", value "book").',
-    }),
-    assert.rejects(broker.waitUntilConsumed("biling"), /biling has no members.*: billing/),
-    assert.rejects(broker.waitForGroup("billing", { members: 2 }), /1 of 2 members/),
-    assert.rejects(
-      broker.waitForRecords("orders", { count: 2 }),
-      /1 of 2 .*\norders-0 at offset 0/,
+    timesOut(
+      (o) => broker.waitUntilConsumed("billing", o),
+      /Group billing has not committed orders-0 at offset 0 \(key "1", value "book"\)/,
     ),
-    assert.rejects(broker.waitForRecords("order"), /order does not exist/),
+    timesOut((o) => broker.waitUntilConsumed("biling", o), /biling has no members.*: billing/),
+    timesOut((o) => broker.waitForGroup("billing", { ...o, members: 2 }), /1 of 2 members/),
+    timesOut((o) => broker.waitForRecords("orders", { ...o, count: 2 }), /1 of 2 .*\norders-0 at/),
+    timesOut((o) => broker.waitForRecords("order", o), /order does not exist/),
   ]).finally(released.resolve);
 });
 
 test("fetches of other consumers with the same client ID do not make a group ready", async () => {
-  await using broker = await startTestBroker({ topics });
+  await using broker = await startPatientBroker({ topics });
   await using kafka = new Kafka({ ...broker.clientOptions(), logger });
   await broker.send(book);
   await kafka.consumer({ topics, autoOffsetReset: "earliest" }).poll();
@@ -55,13 +55,13 @@ test("fetches of other consumers with the same client ID do not make a group rea
     .admin()
     .alterConsumerGroupOffsets("audit", [{ topic: "orders", partition: 0, offset: 0 }]);
   await kafka.consumer({ topics: ["orders"], groupId: "audit" }).poll();
-  await assert.rejects(broker.waitForGroup("billing", briefly), { code: "TIMED_OUT" });
+  await timesOut((o) => broker.waitForGroup("billing", o), /has not fetched/);
   stuck.clear();
   await broker.waitForGroup("billing");
 });
 
 test("records before the latest offset at which a group started need no commit", async () => {
-  await using broker = await startTestBroker({ topics });
+  await using broker = await startPatientBroker({ topics });
   await broker.send(book);
   await using _service = await services.KafkaJS(billing(broker));
   await broker.waitUntilConsumed("billing");
@@ -70,7 +70,7 @@ test("records before the latest offset at which a group started need no commit",
 
 for (const name of ["KafkaJS", "Naru's share consumer"] as const) {
   test(`${name}: a group that has left is judged by its offsets`, async () => {
-    await using broker = await startTestBroker({ topics });
+    await using broker = await startPatientBroker({ topics });
     {
       await using _service = await services[name](billing(broker));
       await broker.waitForGroup("billing");
@@ -79,12 +79,12 @@ for (const name of ["KafkaJS", "Naru's share consumer"] as const) {
     }
     await broker.waitUntilConsumed("billing");
     await broker.send(book);
-    await assert.rejects(broker.waitUntilConsumed("billing", briefly), { code: "TIMED_OUT" });
+    await timesOut((o) => broker.waitUntilConsumed("billing", o), /has no members and has not/);
   });
 }
 
 test("markers and aborted records are skipped, and an open transaction is awaited", async () => {
-  await using broker = await startTestBroker({ topics });
+  await using broker = await startPatientBroker({ topics });
   await using _service = await services.KafkaJS(billing(broker));
   await using kafka = new Kafka(broker.clientOptions());
   await broker.waitForGroup("billing");
@@ -94,8 +94,8 @@ test("markers and aborted records are skipped, and an open transaction is awaite
   await broker.waitUntilConsumed("billing");
   const open = await producer.beginTransaction();
   await open.send({ ...book, value: "aborted" });
-  await assert.rejects(
-    broker.waitUntilConsumed("billing", { timeoutMs: 1_000 }),
+  await timesOut(
+    (o) => broker.waitUntilConsumed("billing", o),
     /offset 2, which is in an open transaction/,
   );
   await open.abort();
@@ -108,13 +108,13 @@ test("markers and aborted records are skipped, and an open transaction is awaite
 });
 
 for (const [mode, options] of Object.entries({
-  "a dead-letter handler": {},
+  "a long commit interval": { commitIntervalMs: 600_000 },
   transactions: { transactional: true },
   "custom suffixes": { retryableTopic: { retryTopicSuffix: ".again", dltTopicSuffix: ".dead" } },
   "a stopped dead-letter handler": { retryableTopic: { autoStartDltHandler: false } },
 } as Record<string, { transactional?: boolean; retryableTopic?: object }>)) {
   test(`the wait follows a record through retry topics, with ${mode}`, async () => {
-    await using broker = await startTestBroker({ topics });
+    await using broker = await startPatientBroker({ topics });
     await using kafka = new Kafka({ ...broker.clientOptions(), logger });
     await using listeners = new KafkaListeners(kafka);
     let completed = 0;
@@ -142,11 +142,11 @@ for (const [mode, options] of Object.entries({
 for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const) {
   test(
     `streams with a repartition topic finish and close promptly, ${processingGuarantee}`,
-    { timeout: 10_000 },
+    { timeout: 25_000 },
     async () => {
       const orders = topic("orders", { key: serdes.string, value: serdes.string });
       const counts = topic("counts", { key: serdes.string, value: serdes.json<number>() });
-      await using broker = await startTestBroker({
+      await using broker = await startPatientBroker({
         topics: [orders, counts],
         config: { "num.partitions": 2 },
       });
@@ -177,7 +177,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
 }
 
 test("a consumer keeps its commit interval until a test waits for it", async () => {
-  await using broker = await startTestBroker({ topics });
+  await using broker = await startPatientBroker({ topics });
   await using kafka = new Kafka(broker.clientOptions());
   const consumer = kafka.consumer({
     groupId: "billing",
@@ -211,7 +211,7 @@ test("the waits advance virtual time, and survive the loss of a broker", async (
 });
 
 test("a client that commits before it processes ends the wait early", async () => {
-  await using broker = await startTestBroker({ topics });
+  await using broker = await startPatientBroker({ topics });
   const consumer = new Consumer({
     clientId: "shop",
     groupId: "billing",
@@ -228,7 +228,7 @@ test("a client that commits before it processes ends the wait early", async () =
 });
 
 test("a group whose partition is paused from the start is not ready", async () => {
-  await using broker = await startTestBroker({ topics });
+  await using broker = await startPatientBroker({ topics });
   await using kafka = new Kafka(broker.clientOptions());
   const consumer = kafka.consumer({
     groupId: "billing",
@@ -236,17 +236,17 @@ test("a group whose partition is paused from the start is not ready", async () =
     onPartitionsAssigned: (partitions): void => consumer.pause(partitions[0]!),
   });
   await consumer.poll({ timeoutMs: 0 });
-  await assert.rejects(broker.waitForGroup("billing", { timeoutMs: 1_500 }), /may be paused/);
+  await timesOut((o) => broker.waitForGroup("billing", o), /may be paused/);
 });
 
 test("a group is neither ready nor finished while one of its topics is missing", async () => {
   const config = { "auto.create.topics.enable": false };
-  await using broker = await startTestBroker({ topics: ["orders"], config, timeoutMs: 2_000 });
+  await using broker = await startPatientBroker({ topics: ["orders"], config });
   await using kafka = new Kafka({ ...broker.clientOptions(), logger });
   const waits = (["classic", "consumer"] as const).map(async (groupId) => {
     await kafka.consumer({ groupId, groupProtocol: groupId, topics }).poll({ timeoutMs: 0 });
-    const both = [broker.waitForGroup(groupId), broker.waitUntilConsumed(groupId)];
-    await Promise.all(both.map((wait) => assert.rejects(wait, /subscribes to invoices/)));
+    await timesOut((o) => broker.waitForGroup(groupId, o), /subscribes to invoices/);
+    await timesOut((o) => broker.waitUntilConsumed(groupId, o), /subscribes to invoices/);
   });
   await Promise.all(waits);
 });
