@@ -47,7 +47,10 @@ export class GrowingBroker implements AsyncDisposable {
     const { folder, port } = this.process;
     await this.process.stop();
     await this.#spawn({ folder, port, settings });
-    await this.#measure("restart", () => untilServing(this.process).then(untilReady));
+    await this.#measure("restart", async () => {
+      await until("the restart", STEP_LIMIT_MS, () => untilServing(this.process).then(() => true));
+      await untilReady();
+    });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
