@@ -40,7 +40,8 @@ function basesOf({ checker }: Api, symbol: TypeScript.Symbol): TypeScript.Symbol
   const found: TypeScript.Symbol[] = [];
   const visit = (node: TypeScript.Node): void => {
     // The types of members would bring in most of the implementation.
-    if (ts.isClassElement(node) || ts.isTypeElement(node) || ts.isParameter(node)) return;
+    const isMember = ts.isTypeElement(node) && !ts.isConstructSignatureDeclaration(node);
+    if (isMember || ts.isClassElement(node) || ts.isParameter(node)) return;
     if (ts.isHeritageClause(node) && node.token === ts.SyntaxKind.ImplementsKeyword) return;
     const named = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
     if (named !== undefined) found.push(resolved(checker, named));
