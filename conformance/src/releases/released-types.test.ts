@@ -6,14 +6,24 @@ import { Admin, Producer } from "@naru/client";
 import type { Cluster, Kafka, NewTopic, ProducerOptions } from "@naru/client";
 import { fromProperties, fromSpring } from "@naru/client/config";
 import type { FileOptions, SpringOptions } from "@naru/client/config";
+import type { LagWords, Notice } from "@naru/monitor/words";
 import type { Clock, DiskFile, Runtime } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 
 type Assignable<From extends To, To> = [From, To];
 type Side = "producer" | "consumer" | undefined;
+/** A program's translation of the monitor's messages has exactly these notices. */
+type NoticeKind =
+  | "unlisted"
+  | "brokerFailed"
+  | "denied"
+  | "noCommitTimes"
+  | "noSqlite"
+  | `history${"InMemory" | "Damaged" | "Shared" | "Failed"}`;
 
 export type ReadByPrograms = [
+  Assignable<Notice["kind"], NoticeKind>,
   Assignable<FileOptions["side"], Side>,
   Assignable<SpringOptions["side"], Side>,
   Assignable<BrokerOptions["runtime"], Runtime | undefined>,
@@ -28,6 +38,10 @@ export type ImplementedByPrograms = [
     Clock
   >,
   Assignable<Omit<DiskFile, "readLarge">, DiskFile>,
+  Assignable<
+    Pick<LagWords, "causes" | "firstSteps" | "notices" | "firstLoss" | "caughtUp">,
+    LagWords
+  >,
 ];
 
 /** Written for 991a72d. Compiled, not run. */

@@ -1,4 +1,5 @@
 import type { VNode } from "preact";
+import { warningTexts } from "@naru/monitor/words";
 import type { Session } from "../src/api.ts";
 import { duration, lagWords, t } from "./language/language.ts";
 import { Field, Form, MayChange } from "./parts/forms.tsx";
@@ -57,8 +58,8 @@ export function App(): VNode {
       <main>
         <Outage {...inside} />
         {name === "" ? <section.All /> : <section.One key={name} name={name} />}
-        {inside.status.notices.map(({ kind, subject }) => (
-          <p class="hint">{lagWords.notices[kind](subject)}</p>
+        {warningTexts(inside.status, lagWords).map((text) => (
+          <p class="hint">{text}</p>
         ))}
       </main>
     </MayChange.Provider>

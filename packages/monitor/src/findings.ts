@@ -134,8 +134,6 @@ export type Cause = {
 export interface Notice {
   readonly kind:
     | "unlisted"
-    | "groupLimitNear"
-    | "groupLimitReached"
     | "brokerFailed"
     | "denied"
     | "noCommitTimes"
@@ -145,6 +143,14 @@ export interface Notice {
     | "historyShared"
     | "historyFailed";
   readonly subject: string;
+}
+
+/** Reports that the monitor is near its group limit, or has reached it. */
+export interface GroupLimitWarning {
+  /** The limit as text: a number of groups, or a size such as `650 MiB`. */
+  readonly limit: string;
+  /** Whether groups are being skipped. */
+  readonly isReached: boolean;
 }
 
 /** Status of the monitor itself. */
@@ -160,6 +166,8 @@ export interface MonitorStatus {
   readonly notices: readonly Notice[];
   /** The number of groups beyond the group limit. Absent before the first successful poll. */
   readonly skippedGroupCount?: number;
+  /** Present near or at the group limit. */
+  readonly groupLimit?: GroupLimitWarning;
 }
 
 /** Measurements for a group, or one of its topics, over one history interval. */

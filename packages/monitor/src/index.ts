@@ -2,6 +2,7 @@ export { healths } from "./findings.ts";
 export type {
   Cause,
   GroupLag,
+  GroupLimitWarning,
   GroupSummary,
   Health,
   HistoryPoint,

@@ -2,7 +2,7 @@ import type { Cluster } from "@naru/client/tools";
 import { isConnectionError } from "@naru/protocol";
 import { deferred, isError, messageOf, type Clock, type Logger } from "@naru/runtime";
 import { Alerting, type Receiver } from "./alerts/alerting.ts";
-import type { GroupLag, LagHistory, MonitorStatus, Notice } from "./findings.ts";
+import type { GroupLag, LagHistory, MonitorStatus } from "./findings.ts";
 import { matchingAny } from "./group-patterns.ts";
 import { historyRows, type History, type HistoryQuery, type HistoryRow } from "./history.ts";
 import { LagView, type Sight } from "./lag-view.ts";
@@ -11,7 +11,7 @@ import { Collector } from "./collector/collector.ts";
 import type { MonitorSettings } from "./monitor-options.ts";
 import { evaluateGroup } from "./rules/evaluate-group.ts";
 import { ClusterState } from "./state/cluster-state.ts";
-import { english } from "./words.ts";
+import { warningTexts } from "./words.ts";
 
 const HISTORY_ROWS_PER_TURN = 400;
 const NOTICES_REMEMBERED = 1_000;
@@ -176,6 +176,7 @@ export class Monitor implements AsyncDisposable {
       ...this.#collector.notices,
       ...(this.#history?.notices ?? []),
     ];
+    const { groupLimit } = this.#collector;
     this.#status = {
       isUp: true,
       updatedMs,
@@ -183,8 +184,9 @@ export class Monitor implements AsyncDisposable {
       failure: null,
       notices,
       skippedGroupCount: this.#watched.skipped.size,
+      ...(groupLimit && { groupLimit }),
     };
-    for (const notice of notices) this.#log(notice);
+    for (const text of warningTexts(this.#status)) this.#warnOnce(text);
     this.#parts.afterLook(this.view(), this.#closing.signal);
   }
 
@@ -233,8 +235,7 @@ export class Monitor implements AsyncDisposable {
     this.#alerting.keepIn(this.#history);
   }
 
-  #log({ kind, subject }: Notice): void {
-    const text = english.notices[kind](subject);
+  #warnOnce(text: string): void {
     if (this.#loggedNotices.has(text) || this.#loggedNotices.size >= NOTICES_REMEMBERED) return;
     this.#loggedNotices.add(text);
     this.logger.warn(text);

@@ -1,5 +1,12 @@
 // Findings in words. The console's page imports this file, so it needs nothing of Node.
-import type { Cause, CauseFacts, LagFigures, Notice } from "./findings.ts";
+import type {
+  Cause,
+  CauseFacts,
+  GroupLimitWarning,
+  LagFigures,
+  MonitorStatus,
+  Notice,
+} from "./findings.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from "./time-units.ts";
 
 export * from "./findings.ts";
@@ -13,6 +20,8 @@ export interface LagWords {
   readonly notices: Readonly<Record<Notice["kind"], (subject: string) => string>>;
   firstLoss(inMs: number): string;
   caughtUp(inMs: number): string;
+  /** Default: the English message. */
+  readonly groupLimit?: (warning: GroupLimitWarning) => string;
 }
 
 /**
@@ -23,9 +32,6 @@ export function countText(count: number): string {
   if (Math.abs(count) < 10) return String(Number(Number(count.toFixed(3)).toPrecision(2)));
   return String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, ",");
 }
-
-const LIMIT_ADVICE =
-  "Delete unused groups, use --include-groups or --exclude-groups, or raise the heap size or --max-groups.";
 
 const unitsMs = [DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS];
 
@@ -129,9 +135,6 @@ export const english: LagWords = {
   },
   notices: {
     unlisted: () => "A group coordinator is not responding, so some groups may be missing.",
-    groupLimitNear: (limit) => `The monitor is near its group limit of ${limit}. ${LIMIT_ADVICE}`,
-    groupLimitReached: (limit) =>
-      `The monitor has reached its group limit of ${limit}, and skips the least active groups. ${LIMIT_ADVICE}`,
     brokerFailed: (why) => `A request failed during the last poll: ${why}`,
     denied: (right) => `The monitor lacks the permission ${right}, so some data is missing.`,
     noCommitTimes: (right) =>
@@ -152,6 +155,20 @@ export const english: LagWords = {
       : `At this rate, retention will start deleting unconsumed records in ${durationText(inMs)}.`,
   caughtUp: (inMs) => `At this rate, the group will catch up in ${durationText(inMs)}.`,
 };
+
+function englishGroupLimit({ limit, isReached }: GroupLimitWarning): string {
+  const problem = isReached
+    ? `The monitor has reached its group limit of ${limit}, and skips the least active groups.`
+    : `The monitor is near its group limit of ${limit}.`;
+  return `${problem} Delete unused groups, use --include-groups or --exclude-groups, or raise the heap size or --max-groups.`;
+}
+
+/** Returns the group limit warning, if there is one, followed by the message of each notice. */
+export function warningTexts(status: MonitorStatus, words = english): string[] {
+  const { notices, groupLimit = englishGroupLimit } = words;
+  const texts = status.notices.map(({ kind, subject }) => notices[kind](subject));
+  return status.groupLimit === undefined ? texts : [groupLimit(status.groupLimit), ...texts];
+}
 
 /** Returns the cause as a sentence, followed by the forecast if there is one. */
 export function reasonText(found: LagFigures & { readonly cause: Cause }, words = english): string {

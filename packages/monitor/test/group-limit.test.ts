@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { clusterBehind } from "@naru/client/tools";
-import { MINUTE_MS } from "@naru/monitor/words";
+import { english, MINUTE_MS, warningTexts } from "@naru/monitor/words";
 import { settingsOf, type MonitorOptions } from "../src/monitor-options.ts";
 import { Monitor, type MonitorParts } from "../src/monitor.ts";
 import { HistoryFile, IN_MEMORY } from "../src/node/history-file.ts";
@@ -41,7 +41,7 @@ const idsOf = (monitor: Monitor): string[] =>
     .groups()
     .map(({ groupId }) => groupId)
     .sort();
-const noticesOf = ({ status }: Monitor): string[] => status.notices.map(({ kind }) => kind);
+const warningsOf = ({ status }: Monitor): string[] => warningTexts(status);
 
 test("excluded groups are not monitored, and do not count against the limit", () =>
   withSimulatedFixture(async (stage) => {
@@ -51,21 +51,24 @@ test("excluded groups are not monitored, and do not count against the limit", ()
       excludeGroups: ["*0"],
       maxGroups: 3,
     });
-    assert.deepEqual([idsOf(monitor), noticesOf(monitor)], [["old1", "old11"], []]);
+    assert.deepEqual([idsOf(monitor), warningsOf(monitor)], [["old1", "old11"], []]);
   }));
 
 test("a warning precedes the limit, and a skipped group is monitored when there is room", () =>
   withSimulatedFixture(async (stage) => {
     await abandon(stage, 4);
     await using monitor = await start(stage, { maxGroups: 5 });
-    assert.deepEqual(noticesOf(monitor), ["groupLimitNear"]);
+    assert.match(warningsOf(monitor).join(), /^The monitor is near its group limit of 5\./);
     for (const groupId of ["a", "b"]) await stage.commit(0, { groupId });
     await monitor.refresh();
-    assert.deepEqual(noticesOf(monitor), ["groupLimitReached"]);
+    assert.match(warningsOf(monitor).join(), /^The monitor has reached its group limit of 5,/);
+    assert.deepEqual(monitor.status.groupLimit, { limit: "5", isReached: true });
+    const translation = { ...english, groupLimit: () => "translated" };
+    assert.deepEqual(warningTexts(monitor.status, translation), ["translated"]);
     assert.deepEqual([idsOf(monitor).length, monitor.status.skippedGroupCount], [5, 1]);
     await stage.admin.deleteConsumerGroups(["old0", "old1", "old2"]);
     for (let polls = 0; polls < 2; polls += 1) await monitor.refresh();
-    assert.deepEqual([idsOf(monitor), noticesOf(monitor)], [["a", "b", "old3"], []]);
+    assert.deepEqual([idsOf(monitor), warningsOf(monitor)], [["a", "b", "old3"], []]);
   }));
 
 test("groups that have members or that commit displace abandoned groups", () =>

@@ -1,7 +1,7 @@
 import type { LagView } from "@naru/monitor";
 import {
   durationText,
-  english,
+  warningTexts,
   worstFirst,
   type GroupSummary,
   type Health,
@@ -120,9 +120,9 @@ export class LagScreen {
             ),
             style: "down",
           },
-      ...status.notices
+      ...warningTexts(status)
         .slice(0, 2)
-        .map(({ kind, subject }) => ({ text: escapeControls(english.notices[kind](subject)) })),
+        .map((text) => ({ text: escapeControls(text) })),
       { text: "" },
     ];
   }

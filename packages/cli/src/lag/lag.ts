@@ -1,7 +1,7 @@
 import { clusterBehind } from "@naru/client/tools";
 import { nearestKey } from "@naru/config";
 import { startMonitor, type GroupSummary, type Monitor } from "@naru/monitor";
-import { english } from "@naru/monitor/words";
+import { english, warningTexts } from "@naru/monitor/words";
 import { escapeControls, silentLogger, waitAtMost } from "@naru/runtime";
 import { plainLines, printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
@@ -49,8 +49,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
       await liveLag(monitor, options.group, services.stop);
       return 0;
     }
-    for (const { kind, subject } of monitor.status.notices)
-      io.err(escapeControls(english.notices[kind](subject)));
+    for (const text of warningTexts(monitor.status)) io.err(escapeControls(text));
     // Printing may wait for a pipe, and the results must not change meanwhile.
     await monitor.close();
     await print(monitor, options, io);
@@ -70,9 +69,8 @@ function limitOf(text: string, flags: MonitorFlags): Limit {
 
 /** Returns the reason why some groups may be missing. */
 function whyIncomplete({ status }: Monitor): string | undefined {
-  const notice = status.notices.find(
-    ({ kind }) => kind === "unlisted" || kind === "groupLimitReached",
-  );
+  if (status.groupLimit?.isReached === true) return warningTexts(status)[0];
+  const notice = status.notices.find(({ kind }) => kind === "unlisted");
   return notice && english.notices[notice.kind](notice.subject);
 }
 

@@ -72,10 +72,6 @@ export const koreanLagWords: LagWords = {
     beyondEnd: "컨슈머를 멈추고 오프셋을 재설정하세요. 그대로 두면 새 레코드를 건너뜁니다.",
   },
   notices: {
-    groupLimitNear: (limit) =>
-      `모니터가 그룹 한도(${limit})에 가까워졌습니다. 사용하지 않는 그룹을 삭제하거나 --exclude-groups로 제외하세요.`,
-    groupLimitReached: (limit) =>
-      `모니터가 그룹 한도(${limit})에 도달해 활동이 적은 그룹을 건너뜁니다. --exclude-groups를 사용하거나 힙 또는 --max-groups를 늘리세요.`,
     unlisted: () => "응답하지 않는 코디네이터가 있어 일부 그룹이 빠졌을 수 있습니다.",
     brokerFailed: (why) => `마지막 조회에서 실패한 요청이 있습니다: ${why}`,
     denied: (right) => `모니터에 ${right} 권한이 없어 나머지만 표시합니다.`,
@@ -88,6 +84,10 @@ export const koreanLagWords: LagWords = {
     historyShared: (file) => `다른 모니터가 ${file} 파일에 기록 중이어서 읽기만 합니다.`,
     historyFailed: (why) => `이력을 읽거나 쓸 수 없습니다: ${why}`,
   },
+  groupLimit: ({ limit, isReached }) =>
+    isReached
+      ? `모니터가 그룹 한도(${limit})에 도달해 활동이 적은 그룹을 건너뜁니다. --exclude-groups를 사용하거나 힙 또는 --max-groups를 늘리세요.`
+      : `모니터가 그룹 한도(${limit})에 가까워졌습니다. 사용하지 않는 그룹을 삭제하거나 --exclude-groups로 제외하세요.`,
   firstLoss: (inMs) =>
     inMs < SECOND_MS
       ? "읽지 않은 레코드가 언제든 삭제될 수 있습니다."

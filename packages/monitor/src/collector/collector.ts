@@ -1,4 +1,4 @@
-import { worstFirst, type Notice } from "../findings.ts";
+import { worstFirst, type GroupLimitWarning, type Notice } from "../findings.ts";
 import { ABANDONED_AFTER_MS, STANDSTILL_AFTER_MS } from "../rules/health.ts";
 import { oldestUnreadOffset, timeLag } from "../rules/time-lag.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
@@ -40,7 +40,7 @@ export class Collector {
   readonly #denials = new Set<string>();
   readonly #unreadable = new Set<string>();
   readonly #configured = new Set<TopicState>();
-  #limitNotice: Notice | undefined;
+  #groupLimit: GroupLimitWarning | undefined;
   #lookCount = 0;
   #isSurveyDue = true;
 
@@ -53,8 +53,11 @@ export class Collector {
     if (this.#commitLog.isDenied)
       notices.unshift({ kind: "noCommitTimes", subject: `READ on topic ${OFFSETS_TOPIC}` });
     if (!this.#parts.watched.isListed) notices.unshift({ kind: "unlisted", subject: "" });
-    if (this.#limitNotice !== undefined) notices.unshift(this.#limitNotice);
     return notices;
+  }
+
+  get groupLimit(): GroupLimitWarning | undefined {
+    return this.#groupLimit;
   }
 
   /** Makes the next poll also fetch topics, members and configurations. */
@@ -78,7 +81,7 @@ export class Collector {
     this.#isSurveyDue = true;
     await (isSurvey ? this.#survey(poll) : this.#glance(poll));
     this.#isSurveyDue = false;
-    this.#limitNotice = await selectGroups(poll, this.#parts);
+    this.#groupLimit = await selectGroups(poll, this.#parts);
     poll.isMetadataStale = false;
     // Commits are read from an end on, and Burrow's lag of a commit needs one, too.
     if (watched.logs.some(({ ends, view }) => ends.sinceMs === undefined && view.leaderId >= 0))

@@ -10,7 +10,7 @@
  */
 import { offsetFetchCall } from "@naru/client/tools";
 import { errorByCode } from "@naru/protocol";
-import type { Notice } from "../findings.ts";
+import type { GroupLimitWarning } from "../findings.ts";
 import type { ClusterState, SkippedGroup } from "../state/cluster-state.ts";
 import { groupBytes, monitoredBytes, sizeBytes } from "../state/group-size.ts";
 import { GroupState, hasMembersIn, isLongLived } from "../state/group-state.ts";
@@ -33,8 +33,11 @@ export interface GroupLimits {
 
 type Candidate = GroupState | SkippedGroup;
 
-/** Moves groups between `groups` and `skipped`. Returns a notice near or at the limit. */
-export async function selectGroups(poll: Poll, limits: GroupLimits): Promise<Notice | undefined> {
+/** Moves groups between `groups` and `skipped`. Returns a warning near or at the limit. */
+export async function selectGroups(
+  poll: Poll,
+  limits: GroupLimits,
+): Promise<GroupLimitWarning | undefined> {
   const { watched } = poll;
   const { nowMs } = poll.moment;
   const candidates = [...watched.groups.values(), ...watched.skipped.values()].sort(
@@ -55,9 +58,8 @@ export async function selectGroups(poll: Poll, limits: GroupLimits): Promise<Not
   }
   if (usedShare < WARNING_SHARE) return undefined;
   return {
-    kind: count < candidates.length ? "groupLimitReached" : "groupLimitNear",
-    subject:
-      maxGroups === undefined ? `${countText(maxBytes / 2 ** 20)} MiB` : countText(maxGroups),
+    isReached: count < candidates.length,
+    limit: maxGroups === undefined ? `${countText(maxBytes / 2 ** 20)} MiB` : countText(maxGroups),
   };
 }
 
