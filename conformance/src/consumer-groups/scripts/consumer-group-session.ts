@@ -4,13 +4,11 @@ import { until } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import type { WireConnection } from "@naru/harness/wire/connection";
 import { groupCalls } from "@naru/harness/wire/group-calls";
-import { createTopic, nameOf, offsetAt } from "@naru/harness/wire/topic";
+import { untilMetadataApplied } from "@naru/harness/wire/metadata-barrier";
+import { createTopic, nameOf } from "@naru/harness/wire/topic";
 import { groupRecords } from "./group-records.ts";
 
 const TIMEOUT_MS = 10_000;
-const LATEST = -1;
-/** Kafka notifies its coordinator of a topic change just after it has updated the logs. */
-const HEARD_OF_MS = 500;
 const HEARTBEAT_VERSION = 1;
 const COMMIT_VERSION = 9;
 
@@ -82,7 +80,7 @@ export class ConsumerGroupSession {
       topics: [{ name: this.topic(name), topicId: "AAAAAAAAAAAAAAAAAAAAAA" }],
     });
     this.#topicNames.set(metadata.topics[0]!.topicId, name);
-    await this.#untilCoordinatorKnows(name, partitions);
+    await untilMetadataApplied(this.#connection);
   }
 
   async grow(name: string, count: number): Promise<void> {
@@ -91,16 +89,7 @@ export class ConsumerGroupSession {
       timeoutMs: TIMEOUT_MS,
       validateOnly: false,
     });
-    await this.#untilCoordinatorKnows(name, count);
-  }
-
-  /** Metadata lists new partitions before their logs exist, which takes long on a busy disk. */
-  async #untilCoordinatorKnows(name: string, partitionCount: number): Promise<void> {
-    const topic = this.topic(name);
-    for (let partition = 0; partition < partitionCount; partition += 1) {
-      await offsetAt(this.#connection, { topic, partition }, LATEST);
-    }
-    await this.pause(HEARD_OF_MS);
+    await untilMetadataApplied(this.#connection);
   }
 
   async remove(name: string): Promise<void> {
@@ -108,7 +97,7 @@ export class ConsumerGroupSession {
       topicNames: [this.topic(name)],
       timeoutMs: TIMEOUT_MS,
     });
-    await this.pause(HEARD_OF_MS);
+    await untilMetadataApplied(this.#connection);
   }
 
   async pause(ms: number): Promise<void> {

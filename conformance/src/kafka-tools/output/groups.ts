@@ -38,7 +38,7 @@ export const groups: Readonly<Record<string, (talk: MixedProtocolSession) => Pro
     await aloneInClassic(talk);
     // It is answered when the other one joins again, which it does not.
     talk.joinClassicAs("b", { ...classic, waits: true }).catch(() => undefined);
-    await talk.pause(500);
+    await talk.untilListedAs("PreparingRebalance");
   },
   "new-empty": async (talk) => {
     await talk.join("x", consumer);

@@ -9,6 +9,15 @@ import { type Difference, differencesOf } from "./difference.ts";
 /** Kafka would divide a group in another thread, and answer before it has. */
 const kafkaSettings = { "group.consumer.assignor.offload.enable": "false" };
 
+/** Kafka responds to these APIs before its broker has applied the change. */
+const metadataWrites = new Set([
+  "CreateTopics",
+  "CreatePartitions",
+  "DeleteTopics",
+  "AlterConfigs",
+  "IncrementalAlterConfigs",
+]);
+
 /** The fields of a request: the same for both brokers, or with each broker's own ids. */
 export type DraftFor<Draft> = Draft | ((side: BrokerSide) => Draft);
 
@@ -79,6 +88,7 @@ export class BrokerPair implements AsyncDisposable {
       this.naru.ask(call, version, draftFor(this.naru)),
       this.kafka.ask(call, version, draftFor(this.kafka)),
     ]);
+    if (metadataWrites.has(call.api.name)) await this.kafka.untilMetadataApplied();
     const found = differencesOf(this.naru.leaves(ours), this.kafka.leaves(theirs));
     for (const { path, naru, kafka } of found) {
       this.differences.push({

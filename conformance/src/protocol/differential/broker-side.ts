@@ -2,6 +2,7 @@ import type { RunningBroker } from "@naru/harness/brokers/target";
 import { until, within } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import { type Call, requestFrame, WireConnection } from "@naru/harness/wire/connection";
+import { untilMetadataApplied } from "@naru/harness/wire/metadata-barrier";
 import { newProducer, untilLed } from "@naru/harness/wire/topic";
 import { type Leaves, leavesOf, type OwnNames } from "./normalize-response.ts";
 
@@ -87,6 +88,11 @@ export class BrokerSide implements OwnNames {
       // The id of a topic that is gone is kept: it may be asked for.
       if (name !== null && errorCode === 0) this.#topicIds.set(name, topicId);
     }
+  }
+
+  async untilMetadataApplied(): Promise<void> {
+    if (this.#connection.isClosed) await this.reconnect();
+    await untilMetadataApplied(this.#connection);
   }
 
   async untilLed(name: string, partitions: number): Promise<void> {
