@@ -1,3 +1,4 @@
+import type { Timer } from "@naru/runtime";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { PartitionDelta } from "../metadata/metadata-delta.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
@@ -16,6 +17,7 @@ export class LogChanges {
   readonly created: Map<string, PartitionDelta> = new Map();
   /** Only internal topics stay hidden then, because some clients do not retry NOT_COORDINATOR. */
   isOverdue = false;
+  overdueTimer: Timer | undefined;
   /** The earlier partition count of each topic that is new or has new partitions, by topic id. */
   readonly #earlierCounts = new Map<string, number>();
 

@@ -124,6 +124,7 @@ export class MetadataPublisher {
     this.#stop();
     await this.#metadataLoop;
     await this.#diskWork;
+    for (const changes of [this.#inProgress, this.#next]) changes?.overdueTimer?.cancel();
     await Promise.all(this.#next?.releases ?? []);
   }
 
@@ -195,7 +196,7 @@ export class MetadataPublisher {
     if (this.#next !== undefined) return this.#next;
     const next = (this.#next = new LogChanges(this.image.offset));
     if (this.image.brokers.size > 1) {
-      this.#options.clock.schedule(HIDDEN_IN_CLUSTER_MS_MAX, () => {
+      next.overdueTimer = this.#options.clock.schedule(HIDDEN_IN_CLUSTER_MS_MAX, () => {
         next.isOverdue = true;
         this.#advertised = undefined;
       });
@@ -257,7 +258,10 @@ export class MetadataPublisher {
     return opened;
   }
 
-  async #addReplicas({ created }: LogChanges, opened: ReadonlyMap<string, Log>): Promise<void> {
+  async #addReplicas(
+    { created, overdueTimer }: LogChanges,
+    opened: ReadonlyMap<string, Log>,
+  ): Promise<void> {
     const delta = this.#deltaOf(Array.from(created.values(), idOf));
     const changes = [...changedPartitions(delta)];
     // A reassignment may have added replicas while the log was created.
@@ -268,6 +272,7 @@ export class MetadataPublisher {
       // This also restores the high watermark of a last ISR member that waits for its election.
       this.#configure(replica);
     });
+    overdueTimer?.cancel();
     this.#inProgress = undefined;
     this.#show(delta);
   }

@@ -8,7 +8,10 @@ import {
 } from "./partition-coordinator-log.ts";
 
 export interface LeadershipOptions extends CoordinatorLogSettings {
-  readonly shards: Pick<Shards<never, never, never>, "topic" | "elected" | "resigned" | "close">;
+  readonly shards: Pick<
+    Shards<never, never, never>,
+    "topic" | "elected" | "resigned" | "resignAll"
+  >;
   readonly replicas: Replicas;
   readonly clock: Clock;
 }
@@ -16,7 +19,7 @@ export interface LeadershipOptions extends CoordinatorLogSettings {
 /** Loads and unloads a coordinator's shards as this broker gains and loses their partitions. */
 export function followLeadership(delta: MetadataDelta, options: LeadershipOptions): void {
   const { shards, replicas } = options;
-  if (delta.topics.deleted.some(({ name }) => name === shards.topic)) shards.close();
+  if (delta.topics.deleted.some(({ name }) => name === shards.topic)) shards.resignAll();
   for (const { topic, partition: index } of changedPartitions(delta)) {
     if (topic.name !== shards.topic) continue;
     const partition = replicas.byId(topic.id, index);

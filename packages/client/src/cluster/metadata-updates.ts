@@ -137,6 +137,7 @@ export class MetadataUpdates {
     for (const follower of this.#followers) follower.metadataChanged?.();
     if (this.#next !== undefined) this.#begin();
     else if (!this.#isClosed) {
+      this.#timer?.cancel();
       this.#timer = clock.schedule(metadataMaxAgeMs, () => void this.#updateOldOnes());
     }
   }

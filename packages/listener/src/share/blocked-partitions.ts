@@ -1,5 +1,5 @@
 import type { TopicPartition } from "@naru/client";
-import { groupBy } from "@naru/runtime";
+import { groupBy, type Timer } from "@naru/runtime";
 import { nameOf } from "../delivery/partition-workers.ts";
 import type { StoppedPartition } from "../listener-state.ts";
 import type { Job } from "./job.ts";
@@ -18,7 +18,8 @@ export class BlockedPartitions {
   readonly #active = new Set<string>();
   readonly #logged = new WeakSet<Job>();
   #blockers: readonly Job[] = [];
-  #isScheduled = false;
+  #timer: Timer | undefined;
+  #isClosed = false;
 
   constructor(options: ShareContainerOptions, deliveries: ShareDeliveries) {
     this.#options = options;
@@ -39,13 +40,17 @@ export class BlockedPartitions {
     this.#schedule();
   }
 
+  close(): void {
+    this.#isClosed = true;
+    this.#timer?.cancel();
+  }
+
   #schedule(): void {
-    if (this.#isScheduled) return;
-    this.#isScheduled = true;
-    this.#options.kafka.runtime.clock.schedule(CHECK_INTERVAL_MS, () => {
+    if (this.#isClosed) return;
+    this.#timer ??= this.#options.kafka.runtime.clock.schedule(CHECK_INTERVAL_MS, () => {
       // Without the end offsets, the previous result stays.
       void Promise.allSettled([this.#check()]).finally(() => {
-        this.#isScheduled = false;
+        this.#timer = undefined;
         if (this.#deliveries.jobs.size > 0) this.#schedule();
       });
     });

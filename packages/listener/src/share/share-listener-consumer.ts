@@ -119,6 +119,7 @@ export class ShareListenerConsumer {
     const timer = this.#clock.schedule(releaseMs, () => this.deliveries.releaseWaiting());
     await this.#drained.promise;
     timer.cancel();
+    this.blocked.close();
     this.deliveries.isPaused = true;
     this.deliveries.releaseWaiting();
     await this.#reader.close(leavingMs);

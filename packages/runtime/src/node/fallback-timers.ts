@@ -5,9 +5,7 @@ import { nodeThreads } from "./late-modules.ts";
 
 /** The part of `NodeJS.Timeout` that Naru uses. */
 export interface Timeout {
-  ref(): void;
   unref(): void;
-  refresh(): void;
   close(): void;
 }
 
@@ -24,10 +22,9 @@ export function fallbackTimeout(callback: () => void, delayMs: number): Timeout 
     port.close();
   };
   const socket = new Socket().on("timeout", close).on("timeout", callback);
-  const refresh = (): void => void socket.setTimeout(Math.max(1, delayMs));
-  refresh();
+  socket.setTimeout(Math.max(1, delayMs));
   port.ref();
-  return { ref: () => port.ref(), unref: () => port.unref(), refresh, close };
+  return { unref: () => port.unref(), close };
 }
 
 /** Like `setImmediate`. */

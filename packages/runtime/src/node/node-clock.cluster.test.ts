@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { createHook } from "node:async_hooks";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 
@@ -93,6 +94,21 @@ test("a process stays for what is awaited and for the end of a turn, not for a t
   const cwd = import.meta.dirname;
   const result = spawnSync(process.execPath, words, { cwd, encoding: "utf8", timeout: 30_000 });
   assert.equal(result.stdout, "end of turn\nawaited\n", result.stderr);
+});
+
+test("a cancelled keepAlive leaves no timer", async () => {
+  const timers = new Set<number>();
+  const hook = createHook({
+    init: (id, type) => void (type === "Timeout" && timers.add(id)),
+    destroy: (id) => void timers.delete(id),
+  }).enable();
+  const alive = new NodeClock().keepAlive();
+  const [id] = timers;
+  alive.cancel();
+  // Node.js calls destroy hooks before the next immediate.
+  await new Promise(setImmediate);
+  hook.disable();
+  assert.ok(id !== undefined && !timers.has(id));
 });
 
 /** A bare timer of ours does not keep the process alive: this does. */

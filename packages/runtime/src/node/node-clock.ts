@@ -9,9 +9,6 @@ const NODE_DELAY_MS_MAX = 2 ** 31 - 1;
 /** The machine's clock and the event loop's timers. */
 export class NodeClock implements Clock {
   readonly #endOfTurn = new EndOfTurn();
-  /** Keeps the process alive while somebody waits. */
-  #keeper: Timeout | undefined;
-  #keptCount = 0;
   readonly #nowMs: () => number;
 
   constructor(nowMs = realNowMs) {
@@ -50,18 +47,7 @@ export class NodeClock implements Clock {
   }
 
   keepAlive(): Timer {
-    const keeper = (this.#keeper ??= setTimeout(() => keeper.refresh(), NODE_DELAY_MS_MAX));
-    this.#keptCount += 1;
-    if (this.#keptCount === 1) keeper.ref();
-    let isCancelled = false;
-    return {
-      cancel: () => {
-        if (isCancelled) return;
-        isCancelled = true;
-        this.#keptCount -= 1;
-        if (this.#keptCount === 0) keeper.unref();
-      },
-    };
+    return new NodeTimer(() => {}, { delayMs: Infinity, keepsAlive: true });
   }
 
   atEndOfTurn(callback: () => void): void {

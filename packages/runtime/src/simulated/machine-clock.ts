@@ -9,7 +9,8 @@ export class MachineClock implements Clock {
   #state: "running" | "paused" | "waking" | "off" = "running";
   readonly #heldTimers: (() => void)[] = [];
   readonly #heldEnds: (() => void)[] = [];
-  readonly #keepers = new Set<Timer>();
+  /** Cancelled by `turnOff`, because they would retain the killed program until they are due. */
+  readonly #timers = new Set<Timer>();
   #wallOffsetMs = 0;
 
   constructor(clock: Clock) {
@@ -26,7 +27,8 @@ export class MachineClock implements Clock {
 
   turnOff(): void {
     this.#state = "off";
-    for (const keeper of this.#keepers) keeper.cancel();
+    for (const timer of this.#timers) timer.cancel();
+    this.#timers.clear();
   }
 
   pause(): void {
@@ -63,11 +65,15 @@ export class MachineClock implements Clock {
     const fire = (): void => {
       if (!isCancelled) callback();
     };
-    const timer = this.#clock.schedule(delayMs, () => this.#due(fire));
+    const timer = this.#clock.schedule(delayMs, () => {
+      this.#timers.delete(timer);
+      this.#due(fire);
+    });
+    this.#track(timer);
     return {
-      cancel() {
+      cancel: () => {
         isCancelled = true;
-        timer.cancel();
+        this.#cancel(timer);
       },
     };
   }
@@ -81,13 +87,8 @@ export class MachineClock implements Clock {
 
   keepAlive(): Timer {
     const keeper = this.#clock.keepAlive();
-    this.#keepers.add(keeper);
-    return {
-      cancel: () => {
-        this.#keepers.delete(keeper);
-        keeper.cancel();
-      },
-    };
+    this.#track(keeper);
+    return { cancel: () => this.#cancel(keeper) };
   }
 
   atEndOfTurn(callback: () => void): void {
@@ -98,6 +99,16 @@ export class MachineClock implements Clock {
     const ended = (): void => this.#turnEnded(callback);
     if (this.#clock.atEndOfNextTurn === undefined) this.#clock.schedule(0, ended);
     else this.#clock.atEndOfNextTurn(ended);
+  }
+
+  #track(timer: Timer): void {
+    if (this.isOn) this.#timers.add(timer);
+    else timer.cancel();
+  }
+
+  #cancel(timer: Timer): void {
+    this.#timers.delete(timer);
+    timer.cancel();
   }
 
   #turnEnded(callback: () => void): void {

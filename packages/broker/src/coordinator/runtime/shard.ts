@@ -101,6 +101,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
   #state: ShardState = "unloaded";
   #machine: CoordinatorMachine<State, Rec, Timer, Effect>;
   #endLoad: (() => void) | undefined;
+  #reloadTimer: ClockTimer | undefined;
   /** Loads that have failed in a row. */
   #failedLoads = 0;
   /** The error of the last append. It is logged once while it lasts. */
@@ -155,6 +156,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
   /** Another broker leads the partition, or this one stops: open requests get NOT_COORDINATOR. */
   unload(): void {
     if (this.#state === "unloaded") return;
+    this.#reloadTimer?.cancel();
     this.#drop("unloaded", "NOT_COORDINATOR");
   }
 
@@ -385,7 +387,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     // A load must not read batches that may still fail: it waits for the open appends.
     if (this.#appends.length > 0) return;
     const delayMs = exponentialBackoffMs(this.#failedLoads, RELOAD_BACKOFF);
-    this.#options.clock.schedule(delayMs, () => {
+    this.#reloadTimer = this.#options.clock.schedule(delayMs, () => {
       if (this.#state === "failed") this.load();
     });
   }

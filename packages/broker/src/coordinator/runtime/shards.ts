@@ -47,6 +47,7 @@ export class Shards<State, Rec, Timer, Effect = never> {
   >();
   /** The changes of `changeAll` that have not run yet, by partition. */
   readonly #deferred = new Map<number, Change<State, Rec, Timer, Effect>[]>();
+  #isClosed = false;
 
   constructor(options: ShardsOptions<State, Rec, Timer, Effect>) {
     this.#options = options;
@@ -67,7 +68,7 @@ export class Shards<State, Rec, Timer, Effect = never> {
    * have led the partition, and written to it, since the epoch before.
    */
   elected({ partition, leaderEpoch }: PartitionLeader, log: CoordinatorLog): void {
-    if (this.#led.get(partition)?.leaderEpoch === leaderEpoch) return;
+    if (this.#isClosed || this.#led.get(partition)?.leaderEpoch === leaderEpoch) return;
     this.resigned(partition);
     const options = this.#options;
     const { topic, clock, logger } = options;
@@ -90,9 +91,14 @@ export class Shards<State, Rec, Timer, Effect = never> {
     led?.shard.unload();
   }
 
-  /** The topic was deleted, or the broker stops. */
-  close(): void {
+  resignAll(): void {
     for (const partition of this.#led.keys()) this.resigned(partition);
+  }
+
+  /** Unloads all shards and ignores later elections, which a stopping broker still applies. */
+  close(): void {
+    this.#isClosed = true;
+    this.resignAll();
   }
 
   at(partition: number | undefined): Shard<State, Rec, Timer, Effect> | undefined {

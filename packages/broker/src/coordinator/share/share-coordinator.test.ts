@@ -48,7 +48,7 @@ class Rig {
   }
 
   reload(): void {
-    this.coordinator.shards.close();
+    this.coordinator.shards.resignAll();
     this.coordinator.shards.elected({ partition: 0, leaderEpoch: 0 }, this.log);
   }
 
@@ -87,6 +87,13 @@ test("a read fences older leaders, and a reset fences older state, across a relo
   const late = await rig.coordinator.initialize(key, { stateEpoch: 2, startOffset: -1 });
   assert.equal(late.error, "FENCED_STATE_EPOCH");
   assert.deepEqual(await rig.read(4), [7]);
+});
+
+test("an election after close loads no shard", () => {
+  const { coordinator, log } = new Rig();
+  coordinator.shards.close();
+  coordinator.shards.elected({ partition: 0, leaderEpoch: 1 }, log);
+  assert.equal(coordinator.shards.at(0), undefined);
 });
 
 test("a write raises neither the leader epoch nor the state epoch", async () => {
