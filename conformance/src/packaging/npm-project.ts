@@ -3,7 +3,19 @@ import * as path from "node:path";
 import type { Need } from "@naru/harness/prerequisites";
 import { once, step } from "../runner/toolchains.ts";
 
-export const npmQuietly = ["--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
+/**
+ * The test projects have no lock files. npm ignores versions published after this time, so that a
+ * new release of a transitive dependency cannot fail a suite. Advance it with each upgrade.
+ */
+const PUBLISHED_BEFORE = "2026-12-25T12:00:00Z";
+
+export const npmInstallFlags = [
+  `--before=${PUBLISHED_BEFORE}`,
+  "--ignore-scripts",
+  "--no-audit",
+  "--no-fund",
+  "--loglevel=error",
+];
 
 /** Installs what a package.json names into a folder, which is kept until that text changes. */
 export function npmProject(folder: string, manifest: string): Need {
@@ -13,7 +25,7 @@ export function npmProject(folder: string, manifest: string): Need {
     fs.rmSync(folder, { recursive: true, force: true });
     fs.mkdirSync(folder, { recursive: true });
     fs.writeFileSync(path.join(folder, "package.json"), manifest);
-    const fault = await step("npm", ["install", ...npmQuietly], folder);
+    const fault = await step("npm", ["install", ...npmInstallFlags], folder);
     if (fault === undefined) fs.writeFileSync(complete, manifest);
     return fault;
   });

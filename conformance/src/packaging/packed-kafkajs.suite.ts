@@ -8,7 +8,7 @@ import { writeTypePrograms } from "../clients/kafkajs-drop-in/type-programs.ts";
 import { cacheFolder } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
 import { nodeProgram, nodeVersions } from "./node-versions.ts";
-import { npmProject, npmQuietly } from "./npm-project.ts";
+import { npmProject, npmInstallFlags } from "./npm-project.ts";
 import { pack, testRunners, toolFile } from "./project.ts";
 import { output } from "@naru/harness/processes";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
@@ -56,7 +56,7 @@ export const packedKafkajs: Suite = {
     for (const cwd of [older, newer]) {
       await output(
         "npm",
-        ["install", ...npmQuietly, "--no-save", "--prefer-offline", `kafkajs@file:${tarball}`],
+        ["install", ...npmInstallFlags, "--no-save", "--prefer-offline", `kafkajs@file:${tarball}`],
         { cwd, limitMs: LIMIT_MS },
       );
       for (const file of ["company.cjs", "nestjs-trial.cjs"])

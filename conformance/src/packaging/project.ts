@@ -8,7 +8,7 @@ import { readTree } from "../../../tools/tidy/tree.ts";
 import { cacheFolder } from "@naru/harness/apache-kafka/installation";
 import { output } from "@naru/harness/processes";
 import type { Need } from "@naru/harness/prerequisites";
-import { npmProject, npmQuietly } from "./npm-project.ts";
+import { npmProject, npmInstallFlags } from "./npm-project.ts";
 
 const root = path.join(import.meta.dirname, "..", "..", "..");
 const toolsManifest = path.join(root, "conformance/programs/test-runners/package.json");
@@ -67,7 +67,7 @@ export async function install(name: string, packages: readonly string[]): Promis
   fs.rmSync(folder, { recursive: true, force: true });
   fs.mkdirSync(folder, { recursive: true });
   fs.writeFileSync(path.join(folder, "package.json"), `{ "private": true }\n`);
-  const words = ["install", ...npmQuietly, ...packages];
+  const words = ["install", ...npmInstallFlags, ...packages];
   await output("npm", words, { cwd: folder, limitMs: PACK_LIMIT_MS });
   return folder;
 }
