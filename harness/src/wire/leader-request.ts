@@ -1,13 +1,17 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { calls } from "./calls.ts";
 import { WireConnection } from "./connection.ts";
 
-/** Sends a request, and retries it once on the leader if this broker is not the leader. */
+const RETRIES_MAX = 100;
+const RETRY_BACKOFF_MS = 50;
+
+/** Sends a request, and retries it on the leader if this broker is not the leader. */
 export async function askLeader<Answer extends { readonly error: string } | undefined>(
   connection: WireConnection,
   at: { readonly topic: string; readonly partition: number },
   ask: (connection: WireConnection) => Promise<Answer>,
 ): Promise<Answer> {
-  const answer = await ask(connection);
+  let answer = await ask(connection);
   if (answer?.error !== "NOT_LEADER_OR_FOLLOWER") return answer;
   const { brokers, topics } = await connection.response(calls.metadata, 8, {
     topics: [{ name: at.topic }],
@@ -16,7 +20,16 @@ export async function askLeader<Answer extends { readonly error: string } | unde
     ({ partitionIndex }) => partitionIndex === at.partition,
   );
   const leader = brokers.find(({ nodeId }) => nodeId === partition?.leaderId);
-  if (leader === undefined || brokers.length === 1) return answer;
-  using other = await WireConnection.open(leader);
-  return await ask(other);
+  if (leader === undefined) return answer;
+  if (brokers.length > 1) {
+    using other = await WireConnection.open(leader);
+    return await ask(other);
+  }
+  // Apache Kafka names itself as the leader of a new partition before it has created the log.
+  for (let retry = 0; retry < RETRIES_MAX; retry += 1) {
+    await sleep(RETRY_BACKOFF_MS);
+    answer = await ask(connection);
+    if (answer?.error !== "NOT_LEADER_OR_FOLLOWER") break;
+  }
+  return answer;
 }

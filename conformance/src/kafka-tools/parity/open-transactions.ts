@@ -32,7 +32,8 @@ const HOUR_MS = 3_600_000;
 export async function makeTransactions(connection: WireConnection): Promise<void> {
   const hung = { topic: "hung", partition: 0 };
   await createTopic(connection, hung.topic);
-  await produce(connection, hung, batchOf([textRecord(null, "before")]));
+  const before = await produce(connection, hung, batchOf([textRecord(null, "before")]));
+  assert.equal(before?.error, "NONE");
   const hanging = await transactionalProducer(connection, "hanging");
   await produceIn(connection, hung, { ...hanging, transactionalId: "hanging" });
   await transactionalProducer(connection, "ended");
