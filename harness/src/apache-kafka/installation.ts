@@ -21,6 +21,9 @@ export const kafkaVersion = /<kafka\.version>(.*)<\/kafka\.version>/.exec(
 /** The last version before 4.0, which the client also supports. */
 export const olderKafkaVersion = "3.9.1";
 
+/** The newest version whose feature levels Naru supports. */
+export const newerKafkaVersion = "4.4.0";
+
 /** Directory for downloads and builds. NARU_CONFORMANCE_CACHE overrides it. */
 export const cacheFolder =
   process.env["NARU_CONFORMANCE_CACHE"] ?? path.join(os.homedir(), ".cache", "naru-conformance");
