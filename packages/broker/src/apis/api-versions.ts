@@ -29,10 +29,20 @@ const SOFTWARE_LENGTH_MAX = 512;
 /** Kafka's rule for software names and versions: letters and digits, with `-` and `.` inside. */
 const softwarePattern = /^[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?$/;
 
-/** Lists the APIs in `apis` with their versions, and the features that this broker serves. */
+interface Node {
+  readonly broker: Broker;
+  readonly apis: () => Iterable<AnyApi>;
+  readonly role: "broker" | "controller";
+}
+
+/**
+ * Lists the APIs in `apis` with their versions, and the supported features. A controller also lists
+ * finalized features that Naru does not support, because a joining broker must check them.
+ */
 export function apiVersionsApi(
   broker: Broker,
-  apis: () => Iterable<AnyApi>,
+  apis: Node["apis"],
+  role: Node["role"] = "broker",
 ): Api<ApiVersionsRequest, ApiVersionsResponseDraft> {
   return {
     key: KEY,
@@ -41,7 +51,7 @@ export function apiVersionsApi(
     maxVersion: MAX_VERSION,
     needs: [],
     decode: decodeApiVersionsRequest,
-    handle: (request, context) => handleApiVersions(request, context, { broker, apis }),
+    handle: (request, context) => handleApiVersions(request, context, { broker, apis, role }),
     encode: encodeApiVersionsResponse,
     failed,
     // One row, for ApiVersions itself: the client sends its next request in a version from it.
@@ -55,7 +65,7 @@ export function apiVersionsApi(
 function handleApiVersions(
   request: ApiVersionsRequest,
   context: RequestContext,
-  { broker, apis }: { broker: Broker; apis: () => Iterable<AnyApi> },
+  { broker, apis, role }: Node,
 ): ApiVersionsResponseDraft {
   if (context.apiVersion >= SOFTWARE_SINCE_VERSION) {
     const { clientSoftwareName: name, clientSoftwareVersion: version } = request;
@@ -67,6 +77,8 @@ function handleApiVersions(
   }
   const { features, offset } = broker.image();
   const finalized = servedFinalizedFeatures(features);
+  if (role === "controller")
+    for (const [name, level] of features.levels) finalized.set(name, level);
   const kraftVersion = broker.kraftVersion();
   if (kraftVersion > 0) finalized.set(KRAFT_VERSION, kraftVersion);
   return {

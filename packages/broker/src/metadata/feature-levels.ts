@@ -17,6 +17,8 @@ export const GROUP_VERSION = "group.version";
 export const ELIGIBLE_LEADER_REPLICAS = "eligible.leader.replicas.version";
 /** Level 1 enables share groups (KIP-932). */
 export const SHARE_VERSION = "share.version";
+/** Level 1 enables streams groups (KIP-1071), which Naru does not support. */
+export const STREAMS_VERSION = "streams.version";
 export const TRANSACTION_VERSION = "transaction.version";
 
 export const METADATA_VERSION_MIN = 25;
@@ -63,6 +65,15 @@ export const servedFeatures: ReadonlyMap<string, FeatureRange> = new Map([
   [TRANSACTION_VERSION, { min: 0, max: 2 }],
 ]);
 
+/**
+ * The levels that a broker registers with `naru.allow.streams.version`. The controller then accepts
+ * the broker, although it does not implement the streams group APIs.
+ */
+export const featuresWithStreams: ReadonlyMap<string, FeatureRange> = new Map([
+  ...servedFeatures,
+  [STREAMS_VERSION, { min: 0, max: 1 }],
+]);
+
 /** All features of Apache Kafka 4.3. */
 export const kafkaFeatures: ReadonlySet<string> = new Set([
   ELIGIBLE_LEADER_REPLICAS,
@@ -70,7 +81,7 @@ export const kafkaFeatures: ReadonlySet<string> = new Set([
   KRAFT_VERSION,
   METADATA_VERSION,
   SHARE_VERSION,
-  "streams.version",
+  STREAMS_VERSION,
   TRANSACTION_VERSION,
 ]);
 

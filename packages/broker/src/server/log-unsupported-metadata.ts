@@ -11,7 +11,7 @@ export function logUnsupportedMetadata(
   if (unserved.length > 0) {
     const names = unserved.map(([name, level]) => `${name}=${level}`).join(", ");
     logger.warn(
-      `The data directory has features that Naru does not support: ${names}. Their data is ` +
+      `The cluster metadata has features that Naru does not support: ${names}. Their data is ` +
         "preserved, and they are not advertised to clients.",
     );
   }

@@ -9,7 +9,7 @@ import type { LogConfig } from "../log/log-config.ts";
 import { isBrokerAlone } from "../config/config-checks.ts";
 import { forgetJournalLoss, isJournalLost } from "../log/journal/replay-journal.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
-import { servedFeatures } from "../metadata/feature-levels.ts";
+import { featuresWithStreams, servedFeatures } from "../metadata/feature-levels.ts";
 import { elrEnabled } from "../metadata/features-image.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import { LOST_DIRECTORY } from "../metadata/partition-image.ts";
@@ -394,6 +394,7 @@ class BrokerStart {
   ): BrokerLifecycle {
     const { config } = this.#settings;
     const { folder } = data;
+    const features = config.naruAllowStreamsVersion ? featuresWithStreams : servedFeatures;
     return new BrokerLifecycle({
       clock: this.#runtime.clock,
       logger: this.#logger,
@@ -402,7 +403,7 @@ class BrokerStart {
         brokerId: folder.nodeId,
         clusterId: folder.clusterId,
         incarnationId,
-        features: [...servedFeatures].map(([name, { min, max }]) => ({
+        features: [...features].map(([name, { min, max }]) => ({
           name,
           minSupportedVersion: min,
           maxSupportedVersion: max,

@@ -26,7 +26,7 @@ export function controllerTable(controller: ApiController): readonly AnyApi[] {
     describeAclsApi(controller),
     saslHandshakeApi(),
     saslAuthenticateApi(),
-    apiVersionsApi(controller, () => apis),
+    apiVersionsApi(controller, () => apis, "controller"),
   ];
   return apis;
 }

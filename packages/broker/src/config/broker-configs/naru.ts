@@ -140,6 +140,16 @@ export const naruConfigs = {
       "without waiting for broker.session.timeout.ms. This applies when the broker's " +
       "connection has closed and its port refuses new connections.",
   },
+  "naru.allow.streams.version": {
+    type: "boolean",
+    default: "false",
+    importance: "medium",
+    state: "has-effect",
+    doc:
+      "Whether the broker joins a cluster that has finalized `streams.version` 1, as Apache Kafka " +
+      "4.2 and later do by default. Streams groups remain unsupported. Do not set this if " +
+      "applications use `group.protocol=streams`.",
+  },
   "naru.share.groups.auto.enable": {
     type: "boolean",
     default: "true",

@@ -1,9 +1,11 @@
 import { silentLogger, type Disk, type Network } from "@naru/runtime";
 import {
+  featuresWithStreams,
   METADATA_VERSION,
   METADATA_VERSION_MAX,
   METADATA_VERSION_MIN,
-  servedFeatures,
+  metadataVersionName,
+  STREAMS_VERSION,
 } from "../../metadata/feature-levels.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import { DataFolderError } from "../data-folder/data-folder-error.ts";
@@ -12,43 +14,62 @@ import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
 import { readQuorumState } from "../metadata-log/quorum-state.ts";
 import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
 
-/** What stops working when a feature that Naru lacks is switched off. */
-const losses: Readonly<Record<string, string>> = {
-  "streams.version": "Kafka Streams with group.protocol=streams (KIP-1071)",
-};
-
-/** Refuses a cluster that has finalized a feature at a level that Naru does not serve. */
+/**
+ * Rejects a cluster that has finalized a feature level at which no Naru broker can run.
+ * `checkStreamsVersion` decides about streams.version 1.
+ */
 export function checkFeatures(
   finalized: ReadonlyMap<string, number>,
   controller: string | undefined,
 ): void {
-  const lacking = [...finalized]
+  const unsupported = [...finalized]
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([name, level]) => {
-      const { min, max } = servedFeatures.get(name) ?? { min: 0, max: 0 };
-      const served = Math.min(Math.max(level, min), max);
-      return served === level ? [] : [{ name, level, served }];
+      const { min, max } = featuresWithStreams.get(name) ?? { min: 0, max: 0 };
+      const nearest = Math.min(Math.max(level, min), max);
+      return nearest === level ? [] : [{ name, level, nearest }];
     });
-  if (lacking.length === 0) return;
-  const found = lacking.map(({ name, level }) => `${name}=${level}`).join(", ");
+  if (unsupported.length === 0) return;
+  const found = unsupported.map(({ name, level }) => `${name}=${level}`).join(", ");
   const sentences = [`The cluster has finalized ${found}, which Naru does not support.`];
-  const isOld = lacking.every(({ level, served }) => served > level);
-  if (lacking.some(({ name }) => name === METADATA_VERSION)) {
-    sentences.push(
-      `Naru supports ${METADATA_VERSION} ${METADATA_VERSION_MIN} to ${METADATA_VERSION_MAX} (Apache Kafka 4.0 to 4.3).`,
-      isOld ? "All nodes must run 4.0 or newer." : "If Kafka cannot downgrade it, upgrade Naru.",
-    );
+  const isOld = unsupported.every(({ level, nearest }) => nearest > level);
+  const flags = unsupported.map(({ name, nearest }) => `--feature ${name}=${nearest}`).join(" ");
+  const command = `${featuresTool(controller)} ${isOld ? "upgrade" : "downgrade"} ${flags}`;
+  const range =
+    `Naru supports ${METADATA_VERSION} ${METADATA_VERSION_MIN} (${metadataVersionName(METADATA_VERSION_MIN)}) ` +
+    `to ${METADATA_VERSION_MAX} (${metadataVersionName(METADATA_VERSION_MAX)}).`;
+  if (isOld) {
+    sentences.push(range, `Upgrade all nodes to Apache Kafka 4.0 or later, and run: ${command}`);
+  } else if (unsupported.some(({ name }) => name === METADATA_VERSION)) {
+    // Kafka rejects a downgrade across any level that changed the metadata records.
+    sentences.push(range, "Upgrade Naru to join this cluster.");
+  } else {
+    sentences.push(`Upgrade Naru, or lower the level if no application needs it: ${command}`);
   }
-  const lost = lacking.flatMap(({ name }) => losses[name] ?? []).join(" and ");
-  if (lost !== "")
-    sentences.push(`Disabling this stops ${lost}. Consumer groups are not affected.`);
-  const at =
-    controller === undefined ? "--bootstrap-server BROKER" : `--bootstrap-controller ${controller}`;
-  const flags = lacking.map(({ name, served }) => `--feature ${name}=${served}`).join(" ");
-  sentences.push(
-    `Change the feature level first: kafka-features.sh ${at} ${isOld ? "upgrade" : "downgrade"} ${flags}`,
-  );
   throw new DataFolderError("TOO_NEW", sentences.join(" "));
+}
+
+/** Rejects a cluster that has enabled streams groups. */
+export function checkStreamsVersion(
+  finalized: ReadonlyMap<string, number>,
+  controller: string,
+): void {
+  const level = finalized.get(STREAMS_VERSION) ?? 0;
+  if (level === 0) return;
+  throw new DataFolderError(
+    "TOO_NEW",
+    `The cluster has finalized ${STREAMS_VERSION}=${level}, but Naru does not support streams ` +
+      "groups (Kafka Streams with group.protocol=streams, KIP-1071). Consumer groups and share " +
+      "groups are not affected. If no application uses streams groups, start this broker with " +
+      "--set naru.allow.streams.version=true, or disable the feature: " +
+      `${featuresTool(controller)} downgrade --feature ${STREAMS_VERSION}=0`,
+  );
+}
+
+function featuresTool(controller: string | undefined): string {
+  return controller === undefined
+    ? "kafka-features.sh --bootstrap-server BROKER"
+    : `kafka-features.sh --bootstrap-controller ${controller}`;
 }
 
 /** Refuses a folder that is the only voter of its quorum. No controller need run for that. */

@@ -45,6 +45,11 @@ export class ControllerAddress {
     this.#voters = readKnownControllers(options.runtime.disk, options.path);
   }
 
+  /** The configuration of the broker that connects. */
+  get config(): BrokerConfig {
+    return this.#options.config;
+  }
+
   /** Whether another controller can take over when the leader is gone. */
   get hasSeveral(): boolean {
     return this.#count > 1;

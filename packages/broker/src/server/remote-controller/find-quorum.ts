@@ -7,7 +7,7 @@ import {
 import type { DescribeQuorumResponse } from "@naru/protocol/messages/describe-quorum";
 import { controllerCalls } from "../../controller/controller-calls.ts";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
-import { checkFeatures } from "./check-cluster.ts";
+import { checkFeatures, checkStreamsVersion } from "./check-cluster.ts";
 import { serverOf, type ControllerAddress } from "./controller-address.ts";
 
 const describeClusterCall = apiCall(
@@ -66,6 +66,7 @@ export async function findQuorum(
     if (leader !== undefined) address.found(leader);
     const quorum = await describeQuorum(connection);
     checkFeatures(levels, server);
+    if (!address.config.naruAllowStreamsVersion) checkStreamsVersion(levels, server);
     address.found(connection.address);
     await address.learn(quorum.nodes.map(({ listeners }) => listeners));
     return { ...quorum, clusterId, server };
