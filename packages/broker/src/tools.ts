@@ -1,5 +1,8 @@
 /** What the command line needs beyond the public interface. It may change with any version. */
 export { isLoopbackHost } from "./config/listeners.ts";
+export { isCombinedNode, quorumConfigOf } from "./config/combined-node.ts";
+export type { ControllerProperties } from "./server/combined-node/controller-properties.ts";
+export type { ControllerLauncher } from "./server/combined-node/open-combined-node.ts";
 export { placeReplicas } from "./controller/place-replicas.ts";
 export { replaceFile } from "./log/checkpoint-file.ts";
 export {

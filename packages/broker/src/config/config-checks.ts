@@ -2,6 +2,7 @@ import { camelCase } from "@naru/config";
 import type { BrokerConfig } from "./broker-config.ts";
 import { parseConnectionOverrides } from "./broker-config.ts";
 import type { BrokerConfigKey } from "./broker-configs.ts";
+import { isCombinedNode } from "./combined-node.ts";
 import { boundKeys, boundedGroupKeys } from "./group-config.ts";
 import { isLoopbackHost } from "./listeners.ts";
 
@@ -12,15 +13,10 @@ interface ConfigCheck {
   readonly broken: (config: BrokerConfig) => string | undefined;
 }
 
-/** What to do with a node that is one of several voters. */
-const NO_VOTER =
-  "Naru cannot vote in a quorum of several controllers, so several combined broker and " +
-  "controller nodes are not supported. Run one controller ('naru start --role " +
-  "controller') or Apache Kafka's controllers ('naru quorum start'), and start this node " +
-  "as a broker: set process.roles=broker, use a node.id that no controller has, list the " +
-  "controllers in controller.quorum.bootstrap.servers, and remove the controller " +
-  "listener from listeners. If the node is already a voter of a running quorum, remove " +
-  "it first with 'naru quorum remove'.";
+/** The alternatives for a controller that is configured with other voters than itself. */
+const OTHER_VOTERS =
+  "For three combined nodes, set process.roles=broker,controller and list all three. For " +
+  "dedicated controllers, use 'naru quorum start'. For a broker, set process.roles=broker.";
 
 const noPerIp =
   "max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides";
@@ -140,6 +136,7 @@ const servedChecks: readonly ConfigCheck[] = [
   },
   { keys: ["metadata.log.dir"], broken: separateMetadataLog },
   { keys: ["cordoned.log.dirs"], broken: foreignCordons },
+  { keys: ["listeners", "controller.listener.names"], broken: missingControllerListener },
   { keys: ["controller.quorum.voters"], broken: foreignVoters },
   { keys: ["controller.quorum.bootstrap.servers"], broken: foreignBootstrapServers },
 ];
@@ -186,9 +183,16 @@ function separateMetadataLog({ metadataLogDir, logDirs }: BrokerConfig): string 
   );
 }
 
-/** Its controllers are other processes. */
-export function isBrokerAlone({ processRoles }: Pick<BrokerConfig, "processRoles">): boolean {
-  return !processRoles.includes("controller");
+/** Returns whether the broker's controllers are other processes, as they are on a combined node. */
+export function isBrokerAlone(config: BrokerConfig): boolean {
+  return !config.processRoles.includes("controller") || isCombinedNode(config);
+}
+
+function missingControllerListener(config: BrokerConfig): string | undefined {
+  const name = config.controllerListenerNames[0]?.toUpperCase();
+  const own = config.listeners.map(splitEndpoint).find(({ listenerName }) => listenerName === name);
+  if (!isCombinedNode(config) || Number(own?.port) > 0) return undefined;
+  return `listeners: a combined node needs a controller listener with a fixed port, such as ${name}://:9093.`;
 }
 
 function foreignVoters(config: BrokerConfig): string | undefined {
@@ -196,13 +200,18 @@ function foreignVoters(config: BrokerConfig): string | undefined {
   const { controllerQuorumVoters: voters, nodeId } = config;
   const malformed = voters.find((voter) => !/^\d+@.+:\d+$/.test(voter));
   if (malformed !== undefined) return `${key}: found '${malformed}', expected id@host:port.`;
+  if (isCombinedNode(config) && voters.length > 0) {
+    const ids = voters.map((voter) => Number.parseInt(voter));
+    if (ids.includes(nodeId) && new Set(ids).size === ids.length) return undefined;
+    return `${key}: found '${voters.join(",")}', expected distinct IDs that include node.id (${nodeId}).`;
+  }
   if (isBrokerAlone(config)) return undefined;
   if (voters.every((voter) => voter.startsWith(`${nodeId}@`)) && voters.length < 2) {
     return undefined;
   }
   return (
     `${key}: found '${voters.join(",")}', expected this node alone (${nodeId}@host:port). ` +
-    NO_VOTER
+    OTHER_VOTERS
   );
 }
 
@@ -218,7 +227,7 @@ function foreignBootstrapServers(config: BrokerConfig): string | undefined {
   return (
     `${key}: found '${servers.join(",")}', expected the address of this node's own controller ` +
     "listener (localhost, or a host of listeners or advertised.listeners). " +
-    NO_VOTER
+    OTHER_VOTERS
   );
 }
 

@@ -183,11 +183,11 @@ describe("the controller's address", () => {
     const listeners = "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\n";
     const cases = [
       "controller.quorum.voters=2@localhost:9093",
-      "controller.quorum.voters=1@a:1,2@b:1",
+      "controller.quorum.voters=2@a:1,3@b:1",
+      "controller.quorum.voters=1@a:1,2@b:1,2@c:1",
       "controller.quorum.voters=localhost:9093",
       "controller.quorum.bootstrap.servers=localhost:9094",
       "controller.quorum.bootstrap.servers=elsewhere:9093",
-      "controller.quorum.bootstrap.servers=a:9093,b:9093",
       "controller.quorum.bootstrap.servers=nowhere",
     ];
     for (const text of cases) assert.equal(problemsOf(listeners + text).length, 1, text);
@@ -202,8 +202,28 @@ test("metadata.log.dir is accepted when it is the data directory", () => {
   assert.match(problem!, /expected the data directory, \/var\/kafka/);
 });
 
-test("three combined nodes are rejected with a layout that works", () => {
-  const voters = "controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093";
-  assert.match(problemsOf(voters).join(), /combined .* not supported.* process\.roles=broker/);
-  assert.deepEqual(problemsOf(`${voters}\nnode.id=4\nprocess.roles=broker`), []);
+describe("a combined node with several voters", () => {
+  const voters = "controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093\n";
+  const node = `${voters}listeners=PLAINTEXT://:9092,CONTROLLER://:9093\n`;
+
+  test("has the replication defaults of a cluster", () => {
+    const { config } = parse(node);
+    assert.deepEqual([config.offsetsTopicReplicationFactor, config.transactionStateLogMinIsr], [3, 2]);
+  });
+
+  test("needs a controller listener with a fixed port", () => {
+    assert.match(problemsOf(voters).join(), /needs a controller listener/);
+    assert.match(problemsOf(node.replace("://:9093", "://:0")).join(), /fixed port/);
+  });
+
+  test("applies the keys of Kafka's controller, which a single node reports as unused", () => {
+    const key = "controller.quorum.fetch.timeout.ms=5000";
+    assert.deepEqual(parse(node + key).notes, []);
+    assert.match(parse(key).notes.join(), /does not apply/);
+  });
+
+  test("is not a dedicated controller", () => {
+    const controller = `${voters}process.roles=controller\nlisteners=CONTROLLER://:9093`;
+    assert.match(problemsOf(controller).join(), /naru quorum start/);
+  });
 });

@@ -8,6 +8,12 @@ import {
 } from "@naru/config";
 import { resolveBrokerConfig, type BrokerConfig } from "./broker-config.ts";
 import { brokerConfigs, brokerConfigTable } from "./broker-configs.ts";
+import {
+  defaultReplication,
+  isCombinedNode,
+  KAFKA_CONTROLLER_KEY,
+  quorumConfigOf,
+} from "./combined-node.ts";
 import { brokenChecks } from "./config-checks.ts";
 import { emptyLayers, listenerConfigBase, type BrokerConfigLayers } from "./config-layers.ts";
 import { isListenerKey } from "./listener-config.ts";
@@ -30,7 +36,8 @@ type Finding = SettingFinding & { readonly unknown?: ConfigProblem };
 /** Reads settings, of which a later one replaces an earlier of the same key. Throws ConfigError. */
 export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBrokerConfig {
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
-  const findings = [...byKey.values()].map(judge);
+  const isCombined = isCombinedNode(quorumConfigOf((key) => byKey.get(key)?.value));
+  const findings = [...byKey.values()].map((entry) => judge(entry, { isCombined }));
   const problems = findings.flatMap(({ problem }) => problem ?? []);
   const notes = findings.flatMap(({ note }) => note ?? []);
 
@@ -72,23 +79,28 @@ function withNodeId(given: ReadonlyMap<string, string>): ReadonlyMap<string, str
 
 /** A broker whose controllers are elsewhere has Kafka's defaults, where a lone node has 1. */
 function withRoleDefaults(given: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
-  if (given.get("process.roles") !== "broker") return given;
+  const quorum = quorumConfigOf((key) => given.get(key));
+  const isCombined = isCombinedNode(quorum);
+  if (given.get("process.roles") !== "broker" && !isCombined) return given;
+  const { factor, minIsr } = isCombined ? defaultReplication(quorum) : { factor: 3, minIsr: 2 };
   return new Map([
-    ["offsets.topic.replication.factor", "3"],
-    ["transaction.state.log.replication.factor", "3"],
-    ["transaction.state.log.min.isr", "2"],
-    ["share.coordinator.state.topic.replication.factor", "3"],
-    ["share.coordinator.state.topic.min.isr", "2"],
-    ["naru.share.groups.auto.enable", "false"],
+    ["offsets.topic.replication.factor", String(factor)],
+    ["transaction.state.log.replication.factor", String(factor)],
+    ["transaction.state.log.min.isr", String(minIsr)],
+    ["share.coordinator.state.topic.replication.factor", String(factor)],
+    ["share.coordinator.state.topic.min.isr", String(minIsr)],
+    ["naru.share.groups.auto.enable", String(isCombined)],
     ...given,
   ]);
 }
 
 /** Checks one setting by itself. */
-function judge(entry: ConfigEntry): Finding {
+function judge(entry: ConfigEntry, { isCombined }: { readonly isCombined: boolean }): Finding {
   const definition = brokerConfigTable.get(entry.key);
   const isKnown = definition !== undefined && !definition.dynamicOnly;
-  return isKnown ? judgeSetting(entry, definition) : judgeOther(entry);
+  if (!isKnown) return judgeOther(entry);
+  const isPassedOn = isCombined && KAFKA_CONTROLLER_KEY.test(entry.key);
+  return judgeSetting(entry, isPassedOn ? { ...definition, state: "has-effect" } : definition);
 }
 
 /** A key that no table has: of one listener, or unknown. */

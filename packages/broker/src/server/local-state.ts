@@ -19,6 +19,7 @@ import type { NodeSecurity } from "./security/node-security.ts";
 import { throttleOf } from "./throttles.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { logClusterChanges } from "./log-cluster-changes.ts";
+import { warnOfListeners } from "./warn-of-listeners.ts";
 
 export interface LocalStateOptions {
   readonly runtime: Runtime;
@@ -95,6 +96,7 @@ export function localStateOf(options: LocalStateOptions): LocalState {
     // A controller in this process logs them already.
     if (!isBrokerAlone(settings.config)) return;
     logClusterChanges(delta, metadataLogger);
+    warnOfListeners(delta, metadataLogger);
     logPartitionChanges(delta, metadataLogger, nodeId);
   });
   return { configs, logs, replicas, publisher, replication };

@@ -6,6 +6,7 @@ import { FetchSessionCache } from "../apis/fetch-session-cache.ts";
 import { RootLogger } from "../apis/root-logger.ts";
 import { apiTable, requestTable } from "../apis/table.ts";
 import type { LogConfig } from "../log/log-config.ts";
+import { isCombinedNode } from "../config/combined-node.ts";
 import { isBrokerAlone } from "../config/config-checks.ts";
 import { forgetJournalLoss, isJournalLost } from "../log/journal/replay-journal.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
@@ -25,6 +26,7 @@ import {
 } from "./broker-options.ts";
 import { BrokerServices } from "./broker-services.ts";
 import type { Broker } from "./broker.ts";
+import { openCombinedNode, type ControllerLauncher } from "./combined-node/open-combined-node.ts";
 import { closeCoordinators, coordinatorsOf } from "./coordinators.ts";
 import { readLastIncarnation, writeIncarnation } from "./data-folder/synced-incarnations.ts";
 import { findDamage, isReplicated, outdatedReplicas } from "./find-damage.ts";
@@ -65,7 +67,7 @@ export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
   const isInMemory = usesMemory(options);
   const parsed = readBrokerOptions(isInMemory ? inMemory(options) : options);
   const logger = new RootLogger(options.logger ?? silentLogger);
-  const { testHooks, ...own }: HookedBrokerOptions = asked;
+  const { testHooks, controllerLauncher, ...own }: HookedBrokerOptions = asked;
   reportUnknownSettings(own, parsed, testHooks);
   for (const note of parsed.notes) logger.warn(note);
   const runtime = isInMemory ? withMemoryDisk(given) : given;
@@ -79,7 +81,15 @@ export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
       settings,
       metrics,
     });
-    start = new BrokerStart({ runtime, logger, settings, security, metrics, testHooks });
+    start = new BrokerStart({
+      runtime,
+      logger,
+      settings,
+      security,
+      metrics,
+      testHooks,
+      controllerLauncher,
+    });
     return await start.run({
       isInMemory,
       metricsEndpoint,
@@ -152,6 +162,7 @@ class BrokerStart {
   readonly #security: NodeSecurity;
   readonly #metrics: NodeMetrics | undefined;
   readonly #testHooks: TestHooks | undefined;
+  readonly #controllerLauncher: ControllerLauncher | undefined;
   readonly #undo: (() => void | Promise<void>)[] = [];
   /** Ends the waits of a start that has failed. */
   readonly #stopWaiting: (() => void)[] = [];
@@ -167,7 +178,9 @@ class BrokerStart {
     security: NodeSecurity;
     metrics: NodeMetrics | undefined;
     testHooks: TestHooks | undefined;
+    controllerLauncher: ControllerLauncher | undefined;
   }) {
+    this.#controllerLauncher = options.controllerLauncher;
     this.#testHooks = options.testHooks;
     this.#metrics = options.metrics;
     this.#security = options.security;
@@ -284,15 +297,19 @@ class BrokerStart {
 
   /** With its controller in this process, or in another. */
   async #openData(): Promise<OpenedData> {
-    const isRemote = isBrokerAlone(this.#settings.config);
-    const data = await (isRemote ? joinCluster : openData)({
+    const { config } = this.#settings;
+    const isRemote = isBrokerAlone(config);
+    const options = {
       runtime: this.#runtime,
       logger: this.#logger.forComponent(isRemote ? "metadata" : "controller"),
       settings: this.#settings,
       security: this.#security,
       metrics: this.#metrics,
-      onFailure: (error) => this.#fail(error),
-    });
+      onFailure: (error: unknown) => this.#fail(error),
+    };
+    const data = await (isCombinedNode(config)
+      ? openCombinedNode(options, this.#controllerLauncher)
+      : (isRemote ? joinCluster : openData)(options));
     this.#undo.push(() => data.folder.release());
     this.#undo.push(() => data.close());
     this.#logger.info(describeStart(data.folder));

@@ -5,10 +5,12 @@ import { rebalanceOrComplete } from "../coordinator/group/classic/rebalance.ts";
 import type { AnyApi, RequestContext } from "../network/api.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
 import type { BrokerOptions } from "./broker-options.ts";
+import type { ControllerLauncher } from "./combined-node/open-combined-node.ts";
 
-/** The options that `@naru/testing` passes to `startBroker`. */
+/** The options that only `@naru/testing` and `naru start` pass to `startBroker`. */
 export interface HookedBrokerOptions extends BrokerOptions {
   readonly testHooks?: TestHooks;
+  readonly controllerLauncher?: ControllerLauncher | undefined;
 }
 
 /** Lets a test observe and alter the requests of one broker. */

@@ -3,6 +3,7 @@ import type { KafkaOptions } from "@naru/client/tools";
 import { addressText } from "../name-of.ts";
 import type { Services } from "../services.ts";
 import { externalEntries, settingOf } from "../start/config-entries.ts";
+import { withControllerListener } from "../start/host-listeners.ts";
 import type { HealthOptions } from "./health-options.ts";
 import type { HealthTarget } from "./health.ts";
 
@@ -18,7 +19,7 @@ export async function configuredTarget(
   client: KafkaOptions,
   { readText }: Services,
 ): Promise<HealthTarget> {
-  const entries = await externalEntries(options, readText);
+  const entries = withControllerListener(await externalEntries(options, readText));
   const isController = settingOf(entries, "process.roles") === "controller";
   const { config, listeners } = parseBrokerConfig(
     resolvePlaceholders(isController ? [controllerDefault, ...entries] : entries),

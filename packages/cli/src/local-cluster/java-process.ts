@@ -17,14 +17,15 @@ export class JavaProcess {
   readonly #child: ChildProcess;
   #output = "";
 
-  constructor(java: string, words: readonly string[]) {
+  constructor(java: string, words: readonly string[], env = process.env) {
     // On Windows the children of a process end with it.
     const child =
       process.platform === "win32"
-        ? spawn(java, words, { stdio: ["ignore", "pipe", "pipe"] })
+        ? spawn(java, words, { env, stdio: ["ignore", "pipe", "pipe"] })
         : spawn("/bin/sh", ["-c", WATCHED, "sh", java, ...words], {
             stdio: ["ignore", "pipe", "pipe", "pipe"],
             detached: true,
+            env,
           });
     this.#child = child;
     for (const stream of [child.stdout, child.stderr]) {
@@ -50,6 +51,13 @@ export class JavaProcess {
   get lastWords(): string {
     const lines = this.#output.split("\n").filter((line) => /^\S/.test(line));
     return [...new Set(lines)].slice(-5).join("\n");
+  }
+
+  /** Resolves to a message about the exit, once the process has exited. */
+  async describeExit(name: string, logFile: string): Promise<string> {
+    const end = await this.ended;
+    const how = typeof end === "number" ? `exit code ${end}` : end;
+    return `${name} exited (${how}). See its log at ${logFile}.\n${this.lastWords}`.trimEnd();
   }
 
   /** Requests a clean shutdown with SIGTERM, and resolves when the process has exited. */

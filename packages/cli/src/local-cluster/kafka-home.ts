@@ -7,6 +7,9 @@ const GET_KAFKA =
   "Download Apache Kafka 4 from https://kafka.apache.org/downloads, unpack it, and set " +
   "--kafka-home or KAFKA_HOME to its directory.";
 
+/** The JVM heap of a controller, unless KAFKA_HEAP_OPTS is set. */
+export const CONTROLLER_HEAP = "-Xms64M -Xmx1G";
+
 /** An unpacked archive of Apache Kafka, and the Java that runs its classes. */
 export class KafkaHome {
   /** Such as "4.3.1". */
@@ -62,16 +65,22 @@ export class KafkaHome {
     const { KAFKA_HEAP_OPTS = heap, KAFKA_OPTS = "" } = env;
     const { KAFKA_JVM_PERFORMANCE_OPTS = "-XX:+UseG1GC -XX:MaxGCPauseMillis=20" } = env;
     const options = `${KAFKA_HEAP_OPTS} ${KAFKA_JVM_PERFORMANCE_OPTS} ${KAFKA_OPTS}`.match(/\S+/g);
-    return this.#run(propertiesFile, [...(options ?? []), "kafka.Kafka", propertiesFile]);
+    return this.#run(propertiesFile, [...(options ?? []), "kafka.Kafka", propertiesFile], env);
   }
 
-  #run(propertiesFile: string, words: readonly string[]): JavaProcess {
+  #run(propertiesFile: string, words: readonly string[], env = process.env): JavaProcess {
     const stem = propertiesFile.replace(/\.properties$/, "");
     const logging = `${stem}.log4j2.properties`;
-    fs.writeFileSync(logging, propertiesText(loggingTo(`${stem}.log`)));
+    writeIfChanged(logging, propertiesText(loggingTo(`${stem}.log`)));
     const system = ["-Djava.awt.headless=true", `-Dlog4j2.configurationFile=${logging}`];
-    return new JavaProcess(this.#java, [...system, "-cp", this.#classPath, ...words]);
+    return new JavaProcess(this.#java, [...system, "-cp", this.#classPath, ...words], env);
   }
+}
+
+/** Writes a private file. An unchanged file is kept, so that a restart works on a full disk. */
+export function writeIfChanged(file: string, text: string): void {
+  if (fs.existsSync(file) && fs.readFileSync(file, "utf8") === text) return;
+  fs.writeFileSync(file, text, { mode: 0o600 });
 }
 
 /** A Java properties file. Java reads it as ISO 8859-1, so other characters are escaped. */

@@ -4,7 +4,7 @@ import { isLoopbackHost, readIdentity, type Voter } from "@naru/broker/tools";
 import type { KafkaOptions } from "@naru/client";
 import { messageOf } from "@naru/runtime";
 import type { JavaProcess } from "../local-cluster/java-process.ts";
-import { propertiesText, type KafkaHome } from "../local-cluster/kafka-home.ts";
+import { CONTROLLER_HEAP, propertiesText, type KafkaHome } from "../local-cluster/kafka-home.ts";
 import { addressText } from "../name-of.ts";
 import type { LocalController } from "./quorum-directory.ts";
 import { propertiesOf, type SettingsSite } from "./quorum-settings.ts";
@@ -64,7 +64,7 @@ export class KafkaControllers {
   start(): void {
     for (const controller of this.#controllers) {
       const file = this.writeProperties(controller);
-      this.running.set(controller.nodeId, this.#site.kafka.start(file, { heap: "-Xms64M -Xmx1G" }));
+      this.running.set(controller.nodeId, this.#site.kafka.start(file, { heap: CONTROLLER_HEAP }));
     }
   }
 
@@ -96,12 +96,9 @@ export class KafkaControllers {
   }
 
   /** Resolves to a sentence about the end of a controller's process. */
-  async whenEnded(nodeId: number): Promise<string> {
-    const java = this.running.get(nodeId)!;
-    const end = await java.ended;
+  whenEnded(nodeId: number): Promise<string> {
     const log = `${this.#site.folder.dataDirOf({ nodeId })}.log`;
-    const how = typeof end === "number" ? `exit code ${end}` : end;
-    return `Controller ${nodeId} exited (${how}). See its log at ${log}.\n${java.lastWords}`.trimEnd();
+    return this.running.get(nodeId)!.describeExit(`Controller ${nodeId}`, log);
   }
 
   async stop(): Promise<void> {

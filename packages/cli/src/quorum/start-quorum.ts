@@ -5,6 +5,7 @@ import { KafkaHome } from "../local-cluster/kafka-home.ts";
 import { addressText } from "../name-of.ts";
 import { secureQuorum } from "../secure/secure-quorum.ts";
 import type { Services } from "../services.ts";
+import { shellWord } from "../shell-word.ts";
 import { keyValues } from "../topic/key-values.ts";
 import { formQuorum } from "./form-quorum.ts";
 import { KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
@@ -153,8 +154,12 @@ function greet(
   const address = addressText({ host, port: voters[0]!.port });
   const start = `  ${services.commandName} start${secure ? " --secure" : ""} --controllers ${address}`;
   const old = from === undefined ? undefined : readIdentity(services.runtime, from);
+  // A broker on another machine must advertise that machine, not the host in a copied configuration.
+  const on = (machine: string): string =>
+    isLoopbackHost(host) ? "" : ` --host ${machine}${secure ? "" : " --insecure-listen"}`;
   if (old !== undefined && !running.has(old.nodeId)) {
-    io.out(`${start} --node-id ${old.nodeId} --data-dir ${from}`);
+    io.out(`${start}${on(host)} --node-id ${old.nodeId} --data-dir ${shellWord(from!)}`);
   }
-  io.out(`${start} --node-id ID --port PORT --data-dir DIR`);
+  const port = isLoopbackHost(host) ? " --port PORT" : "";
+  io.out(`${start}${on("HOST")} --node-id ID${port} --data-dir DIR`);
 }

@@ -24,6 +24,7 @@ export interface SecureRequest {
   /** The host names of this machine. Empty for loopback only. */
   readonly hosts: readonly string[];
   readonly port?: number | undefined;
+  readonly controllerPort?: number | undefined;
   readonly dataDir?: string | undefined;
 }
 
@@ -44,7 +45,12 @@ export class SecureFolder {
   }
 
   /** Creates missing files, and ensures that the certificate covers this machine's host names. */
-  async prepare({ hosts, port, dataDir = "naru-data" }: SecureRequest): Promise<void> {
+  async prepare({
+    hosts,
+    port,
+    controllerPort,
+    dataDir = "naru-data",
+  }: SecureRequest): Promise<void> {
     const wrong = hosts.find((host) =>
       isIP(host) === 0 ? !/^[\w.-]+$/.test(host) : /^[0.:]+$/.test(host),
     );
@@ -58,7 +64,7 @@ export class SecureFolder {
     if (!this.isNew) return;
     const [host] = hosts;
     const clients = port === undefined || port === 0 ? CLIENT_PORT : port;
-    const controller = await this.#freePortAfter(CLIENT_PORT, clients);
+    const controller = controllerPort ?? (await this.#freePortAfter(CLIENT_PORT, clients));
     const ports = { clients, controller, internal: await this.#freePortAfter(controller, clients) };
     this.adminPassword(addressText({ host: host ?? "localhost", port: clients }));
     this.#write(
@@ -119,6 +125,19 @@ export class SecureFolder {
     if (!this.#has("admin.properties")) return undefined;
     return parseProperties(this.#read("admin.properties")).findLast((each) => each.key === key)
       ?.value;
+  }
+
+  /** Replaces a single address in `admin.properties`. A list is the user's, or is already complete. */
+  addBootstrapServers(addresses: readonly string[]): void {
+    if (this.adminSetting("bootstrap.servers")?.includes(",") !== false) return;
+    const line = `bootstrap.servers=${addresses.join()}`;
+    try {
+      const text = this.#read("admin.properties").replace(/^bootstrap\.servers=.*/m, line);
+      this.#write("admin.properties", text);
+    } catch (error) {
+      // A mounted secret is read-only, and its address still works.
+      if (!["EROFS", "EACCES"].includes((error as NodeJS.ErrnoException).code ?? "")) throw error;
+    }
   }
 
   /** Returns the password in `admin.properties`. A missing file is created with a new password. */

@@ -1,11 +1,14 @@
 import type { ConfigEntry } from "@naru/config";
 import { addressText } from "../name-of.ts";
+import { bindHostOf } from "../start/host-listeners.ts";
+import type { Voters } from "../start/voters.ts";
 
 /** The flags that change a secure node's listeners for one start. */
 export interface ListenerFlags {
   readonly role: "both" | "broker" | "controller";
   readonly port: number | undefined;
   readonly hosts: readonly string[];
+  readonly voters?: Voters | undefined;
 }
 
 interface Listener {
@@ -40,14 +43,17 @@ export function listenerNames(entries: readonly ConfigEntry[]): {
  */
 export function movedListeners(
   entries: readonly ConfigEntry[],
-  { role, port, hosts }: ListenerFlags,
+  { role, port, hosts, voters }: ListenerFlags,
 ): ConfigEntry[] {
   const { clients, internal, controller } = listenerNames(entries);
+  const sharesMachine =
+    voters?.others.some(({ host }) => host === voters.own.host) ?? role === "broker";
   const portOf = (listener: Listener): number => {
+    if (voters !== undefined && listener.name === controller) return voters.own.port;
     if (port === undefined) return listener.port;
     if (listener.name === (role === "controller" ? controller : clients)) return port;
     // Brokers that share a machine share the file. Others learn the port from the controller.
-    return role === "broker" && listener.name === internal ? 0 : listener.port;
+    return sharesMachine && listener.name === internal ? 0 : listener.port;
   };
   const moved = (key: string, host: string | undefined): ConfigEntry => {
     const own = listenersOf(entries, key);
@@ -60,8 +66,9 @@ export function movedListeners(
       .join();
     return { key, value, source: "--secure" };
   };
+  const bound = voters === undefined ? "" : bindHostOf(hosts[0]!);
   return [
-    moved("listeners", hosts.length === 0 ? undefined : ""),
+    moved("listeners", hosts.length === 0 ? undefined : bound),
     moved("advertised.listeners", hosts[0]),
   ];
 }

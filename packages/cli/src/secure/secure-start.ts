@@ -6,15 +6,18 @@ import type { Io } from "../io.ts";
 import { addressText } from "../name-of.ts";
 import type { Services } from "../services.ts";
 import { shellWord } from "../shell-word.ts";
-import { setEntries } from "../start/config-entries.ts";
+import { externalEntries, setEntries } from "../start/config-entries.ts";
 import { clusterEntries } from "../start/controller.ts";
 import type { ConsoleClients } from "../start/start-console.ts";
 import type { StartOptions } from "../start/start-options.ts";
+import type { StartOutput } from "../start/start-output.ts";
+import { voterEntries, votersIn, type Voters } from "../start/voters.ts";
 import { version } from "../version.ts";
 import {
   advertisedAddress,
   certificateEntries,
   listenerNames,
+  listenersOf,
   listOf,
   movedListeners,
   type ListenerFlags,
@@ -28,34 +31,43 @@ export class SecureStart {
   readonly entries: readonly ConfigEntry[];
   readonly listeners: ReturnType<typeof listenerNames>;
   readonly firstUser: BrokerOptions["firstUser"];
+  readonly #voters: Voters | undefined;
   #hasMadeAdmin = false;
 
   /** Makes the folder at the first start. */
-  static async prepare(options: StartOptions, { runtime }: Services): Promise<SecureStart> {
+  static async prepare(
+    options: StartOptions,
+    { runtime, readText }: Services,
+  ): Promise<SecureStart> {
     const folder = new SecureFolder(runtime, options.secureDir);
     if (options.dataDir !== undefined) folder.checkApartFrom(options.dataDir);
     if (options.controllers !== undefined) folder.checkExists();
     const isBroker = options.role === undefined;
+    const set = [...(await externalEntries(options, readText)), ...setEntries(options.set)];
+    const flags = [...set, ...clusterEntries(options)];
+    const overrides = [...flags, ...voterEntries(options, flags)];
+    const voters = votersIn([...(folder.isNew ? [] : folder.entries()), ...overrides]);
+    const hosts = [...new Set([...options.host, ...(voters ? [voters.own.host] : [])])];
     await folder.prepare({
-      hosts: options.host,
+      hosts,
+      controllerPort: voters?.own.port,
       port: isBroker ? options.port : undefined,
       dataDir: isBroker && options.brokers === undefined ? options.dataDir : undefined,
     });
-    return new SecureStart(folder, options);
+    return new SecureStart(folder, { ...options, host: hosts }, { overrides, voters });
   }
 
-  private constructor(folder: SecureFolder, options: StartOptions) {
+  private constructor(
+    folder: SecureFolder,
+    options: StartOptions,
+    { overrides, voters }: { overrides: readonly ConfigEntry[]; voters: Voters | undefined },
+  ) {
     const isController = options.role !== undefined;
     const replaced = [
       ...(options.memory || isController ? ["log.dirs"] : []),
       ...(isController ? ["node.id"] : []),
     ];
-    const set = setEntries(options.set);
-    const given = [
-      ...folder.entries().filter(({ key }) => !replaced.includes(key)),
-      ...set,
-      ...clusterEntries(options),
-    ];
+    const given = [...folder.entries().filter(({ key }) => !replaced.includes(key)), ...overrides];
     const role = options.role ?? roleOf(given);
     for (const dataDir of listOf(given, "log.dirs")) folder.checkApartFrom(dataDir);
     this.folder = folder;
@@ -63,16 +75,48 @@ export class SecureStart {
     this.entries = [
       // A controller in this process is found without it, wherever the flags have moved it.
       ...given.filter(
-        ({ key }) => role === "broker" || key !== "controller.quorum.bootstrap.servers",
+        ({ key, value }) =>
+          role === "broker" || key !== "controller.quorum.bootstrap.servers" || value.includes(","),
       ),
-      ...movedListeners(given, { role, port: options.port, hosts: options.host }),
-      ...set.filter(({ key }) => key === "advertised.listeners"),
+      ...movedListeners(given, { role, port: options.port, hosts: options.host, voters }),
+      ...overrides.filter(({ key }) => key === "advertised.listeners"),
     ];
+    this.#voters = voters;
+    this.#listAllHosts();
     const password = (): string => {
       this.#hasMadeAdmin = true;
       return folder.adminPassword(advertisedAddress(this.entries, this.listeners.clients));
     };
     this.firstUser = { name: ADMIN, password, resets: options.resetPassword };
+  }
+
+  /** Explains how the other machines of a new cluster get their certificates. */
+  mentionCopy(io: Pick<StartOutput, "status">): void {
+    const hosts = this.#otherHosts();
+    if (!this.folder.isNew || hosts.length === 0) return;
+    io.status(
+      `Created ${shown(this.folder.path)} with a new certificate authority. All nodes must share ` +
+        `one. If this is the first node, copy the directory to ${hosts.join(" and ")} before ` +
+        "you start them. Otherwise, replace it with the directory of the first node.",
+    );
+  }
+
+  /** Clients must be able to start while any one machine is down. */
+  #listAllHosts(): void {
+    const hosts = this.#otherHosts();
+    if (hosts.length === 0) return;
+    const own = listenersOf(this.entries, "advertised.listeners").find(
+      ({ name }) => name === this.listeners.clients,
+    );
+    if (own === undefined || own.port === 0) return;
+    this.folder.addBootstrapServers(
+      [own, ...hosts.map((host) => ({ ...own, host }))].map(addressText),
+    );
+  }
+
+  #otherHosts(): string[] {
+    const hosts = this.#voters?.others.map(({ host }) => host) ?? [];
+    return hosts.filter((host) => host !== this.#voters?.own.host);
   }
 
   greet(broker: Broker, services: Services, io: Pick<Io, "out">): void {
@@ -118,7 +162,7 @@ export class SecureStart {
     const address = this.#clientAddress(port);
     const file = shown(this.folder.fileOf("admin.properties"));
     const there =
-      this.folder.adminSetting("bootstrap.servers") === address
+      this.folder.adminSetting("bootstrap.servers")?.split(",").includes(address) === true
         ? ""
         : ` --bootstrap-server ${address}`;
     io.out(`User ${ADMIN} is a superuser. Its password is in ${file}.`);

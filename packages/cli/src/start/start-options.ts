@@ -1,9 +1,10 @@
 import type { CommandDeclaration, OptionsOf } from "../command.ts";
+import { kafkaHomeOption } from "../local-cluster/kafka-home-option.ts";
 import { secureOptions } from "../secure/secure-options.ts";
 
 export const startDeclaration = {
   words: "start",
-  summary: "Start a broker or a local multi-broker cluster.",
+  summary: "Start a broker, a local cluster, or one node of a cluster on several machines.",
   details:
     "Stores data in Apache Kafka's on-disk format. SIGINT or SIGTERM starts a graceful " +
     "shutdown, and a second signal exits immediately. By default the broker listens on " +
@@ -29,6 +30,16 @@ export const startDeclaration = {
       value: "N",
       doc: "Start N brokers and one controller as separate processes, in subdirectories of --data-dir.",
     },
+    {
+      name: "voters",
+      kind: "text",
+      value: "HOSTS",
+      doc:
+        "Start one of several combined nodes, each a broker with an Apache Kafka controller. List " +
+        "all nodes as [ID@]HOST[:PORT], separated by commas. IDs count from 1, and the port of " +
+        "the controller defaults to 9093. Requires Java 17 or later and Apache Kafka 4.",
+    },
+    kafkaHomeOption,
     {
       name: "role",
       kind: "text",
@@ -61,7 +72,7 @@ export const startDeclaration = {
       name: "node-id",
       kind: "integer",
       value: "N",
-      doc: "Node ID. Default: the node.id property, or 1.",
+      doc: "Node ID. Default: the node.id property, the entry of --host in --voters, or 1.",
     },
     {
       name: "memory",
@@ -118,8 +129,8 @@ export const startDeclaration = {
       kind: "list",
       value: "NAME",
       doc:
-        "With --secure: listen on all interfaces. The first name is advertised to clients, " +
-        "and the certificate includes all names. May be repeated.",
+        "Listen on all interfaces, and advertise this name. Requires --secure or --insecure-listen. " +
+        "With --secure, repeat it to add names to the certificate.",
     },
     {
       name: "reset-password",
@@ -175,6 +186,10 @@ export const startDeclaration = {
     {
       line: "naru start --brokers 3 --data-dir ./cluster",
       doc: "Start three local brokers. Acknowledged writes survive the failure of any one.",
+    },
+    {
+      line: "naru start --secure --voters a,b,c --host b",
+      doc: "Start the second of three machines. The cluster survives the loss of any one.",
     },
   ],
 } as const satisfies CommandDeclaration;

@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { startBroker, type Broker } from "@naru/broker";
 import type { ConfigEntry } from "@naru/config";
+import type { HookedBrokerOptions } from "@naru/broker/tools";
 import { componentLogger } from "@naru/runtime";
 import { failureText } from "../failure.ts";
 import type { Io } from "../io.ts";
@@ -17,6 +18,9 @@ import {
   nodeIdIn,
   WITHOUT_CONTROLLER,
 } from "./controller.ts";
+import { KafkaControllerLauncher } from "./controller-launcher.ts";
+import { withHostListeners } from "./host-listeners.ts";
+import { isCombined, voterEntries } from "./voters.ts";
 import { MEMBER_VARIABLE, startCluster } from "./start-cluster.ts";
 import {
   mentionConsole,
@@ -35,7 +39,9 @@ const DEFAULT_PORT = 9092;
 const clashes = [
   ["--memory", "--data-dir"],
   ["--secure", "--config"],
-  ["--secure", "--config-from-env"],
+  ["--voters", "--brokers"],
+  ["--voters", "--controllers"],
+  ["--voters", "--role"],
   ["--brokers", "--role"],
   ["--brokers", "--node-id"],
   ["--role", "--controllers"],
@@ -50,6 +56,7 @@ export async function start(options: StartOptions, services: Services, io: Io): 
   try {
     return await startNodes(options, services, output);
   } catch (error) {
+    if (services.stop.aborted && error === services.stop.reason) return 0;
     output.err(failureText(error));
     return 1;
   }
@@ -72,14 +79,34 @@ async function startNodes(
     ? await (await import("../secure/secure-start.ts")).SecureStart.prepare(options, services)
     : undefined;
   if (options.brokers !== undefined) return startCluster(options, services, io, secure);
-  const entries = secure?.entries ?? [
-    ...(await configEntries(options, services.readText)),
-    ...clusterEntries(options),
-  ];
-  // The entries of --secure have the port in them. As an option it would open a plain listener.
-  const placed = secure === undefined ? options : { ...options, port: undefined };
+  const entries = secure?.entries ?? (await plainEntries(options, services));
+  // The listeners of --secure and --host include the port. As an option it would replace them.
+  const placed = namesListeners(entries) ? { ...options, port: undefined } : options;
   const run = isController(options, entries) ? controller : runBroker;
   return run(placed, entries, { services, io, secure });
+}
+
+async function plainEntries(
+  options: StartOptions,
+  { readText }: Services,
+): Promise<readonly ConfigEntry[]> {
+  const given = [...(await configEntries(options, readText)), ...clusterEntries(options)];
+  return withHostListeners(options, [...given, ...voterEntries(options, given)]);
+}
+
+/** Returns the launcher of a combined node's controller, and undefined for any other node. */
+async function launcherOf(
+  { memory, kafkaHome }: StartOptions,
+  entries: readonly ConfigEntry[],
+  { stop }: Services,
+): Promise<KafkaControllerLauncher | undefined> {
+  if (!isCombined(entries)) {
+    if (kafkaHome === undefined) return undefined;
+    throw new Error("--kafka-home requires --voters, or several controller.quorum.voters.");
+  }
+  if (memory)
+    throw new Error("A node with several voters needs a data directory. Remove --memory.");
+  return KafkaControllerLauncher.find(kafkaHome, stop);
 }
 
 async function runBroker(
@@ -96,18 +123,23 @@ async function runBroker(
   const stopLater = (): void => {
     io.status("Stopping as soon as startup completes. Send a second signal to exit immediately.");
   };
+  secure?.mentionCopy(io);
+  const controllerLauncher = await launcherOf(options, entries, services);
   if (services.stop.aborted) return 0;
   services.stop.addEventListener("abort", stopLater);
   io.nodeId = nodeIdIn(entries);
-  const broker = await startBroker({
+  const brokerOptions: HookedBrokerOptions = {
     ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
     ...placeOf(options, entries),
     configEntries: entries,
     firstUser: secure?.firstUser,
     insecureListen: options.insecureListen,
     logger: componentLogger(io.logger, "broker"),
-  });
+    controllerLauncher,
+  };
+  const broker = await startBroker(brokerOptions);
   services.stop.removeEventListener("abort", stopLater);
+  if (controllerLauncher !== undefined) io.out(controllerLauncher.description);
   if (secure === undefined) greet(broker, options, services, io);
   else {
     secure.greet(broker, services, io);
@@ -135,6 +167,7 @@ function clashOf(options: StartOptions): string | undefined {
     "--config-from-env": options.configFromEnv,
     "--data-dir": options.dataDir !== undefined,
     "--brokers": options.brokers !== undefined,
+    "--voters": options.voters !== undefined,
     "--role": options.role !== undefined,
     "--node-id": options.nodeId !== undefined,
     "--controllers": options.controllers !== undefined,
@@ -154,8 +187,9 @@ function clashOf(options: StartOptions): string | undefined {
 
 function secureFlagProblem(options: StartOptions): string | undefined {
   const { secure, host, resetPassword, secureDir, subjectAcls } = options;
-  if (!secure && (host.length > 0 || resetPassword || secureDir !== undefined))
-    return "--host, --reset-password and --secure-dir require --secure.";
+  if (!secure && (resetPassword || secureDir !== undefined))
+    return "--reset-password and --secure-dir require --secure.";
+  if (!secure && host.length > 1) return "--host can be repeated only with --secure.";
   if (subjectAcls && !(secure && wantsRegistry(options)))
     return "--subject-acls requires --secure and --schema-registry.";
   return undefined;

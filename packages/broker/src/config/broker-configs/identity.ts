@@ -54,8 +54,8 @@ export const identityConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Static list of controllers that brokers connect to, as `id@host:port`. If this node " +
-      "is a controller, it must be the only voter.",
+      "Controllers of the cluster, as `id@host:port`. With both roles and several voters, `naru " +
+      "start` runs an Apache Kafka controller beside the broker.",
   },
   "controller.quorum.bootstrap.servers": {
     type: "list",
@@ -63,17 +63,15 @@ export const identityConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Addresses that a broker uses to discover the controllers. On a combined broker and " +
-      "controller, use the node's own address.",
+      "Addresses of the controllers, as an alternative to `controller.quorum.voters`. A " +
+      "combined node must list all of them, including its own.",
   },
   "controller.quorum.auto.join.enable": {
     type: "boolean",
     default: "false",
     importance: "low",
-    state: "not-yet",
-    doc:
-      "Whether a controller joins the quorum automatically. Naru does not yet support a " +
-      "quorum of multiple controllers.",
+    state: "does-not-apply",
+    doc: "Whether a controller joins the quorum automatically. A combined node always does.",
   },
   "controller.quorum.election.timeout.ms": {
     type: "int",
@@ -81,7 +79,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "does-not-apply",
-    doc: "Time without a leader before an election starts. Naru's single controller holds no elections.",
+    doc: "Time without a leader before an election starts. Applies only to combined nodes.",
   },
   "controller.quorum.election.backoff.max.ms": {
     type: "int",
@@ -89,7 +87,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "does-not-apply",
-    doc: "Maximum backoff between failed elections. Naru's single controller holds no elections.",
+    doc: "Maximum backoff between failed elections. Applies only to combined nodes.",
   },
   "controller.quorum.fetch.timeout.ms": {
     type: "int",
@@ -97,9 +95,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "high",
     state: "does-not-apply",
-    doc:
-      "Time without a successful fetch before an election starts. Naru's single controller " +
-      "holds no elections.",
+    doc: "Time without a successful fetch before an election starts. Applies only to combined nodes.",
   },
   "controller.quorum.fetch.max.bytes": {
     type: "int",
@@ -107,7 +103,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "Maximum bytes per fetch between controllers. Naru runs a single controller.",
+    doc: "Maximum bytes per fetch between controllers. Applies only to combined nodes.",
   },
   "controller.quorum.fetch.snapshot.max.bytes": {
     type: "int",
@@ -115,7 +111,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 1 },
     importance: "low",
     state: "does-not-apply",
-    doc: "Maximum bytes per snapshot fetch between controllers. Naru runs a single controller.",
+    doc: "Maximum bytes per snapshot fetch between controllers. Applies only to combined nodes.",
   },
   "controller.quorum.append.linger.ms": {
     type: "int",
@@ -123,9 +119,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "does-not-apply",
-    doc:
-      "Time the quorum leader waits to batch writes. Naru writes metadata records at the end " +
-      "of each event-loop iteration.",
+    doc: "Time the quorum leader waits to batch writes. Applies only to combined nodes.",
   },
   "controller.quorum.request.timeout.ms": {
     type: "int",
@@ -141,9 +135,7 @@ export const identityConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "low",
     state: "does-not-apply",
-    doc:
-      "Backoff before a request to another controller is retried. Naru runs a single " +
-      "controller.",
+    doc: "Backoff before a request to another controller is retried. Applies only to combined nodes.",
   },
   "controller.socket.timeout.ms": {
     type: "int",

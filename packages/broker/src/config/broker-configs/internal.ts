@@ -51,7 +51,7 @@ export const internalConfigs = {
     importance: "medium",
     state: "does-not-apply",
     internal: true,
-    doc: "Interval at which the controller logs slow events. Naru does not log them.",
+    doc: "Interval at which the controller logs slow events. Applies only to combined nodes.",
   },
   "controller.performance.always.log.threshold.ms": {
     type: "long",
@@ -60,7 +60,7 @@ export const internalConfigs = {
     importance: "medium",
     state: "does-not-apply",
     internal: true,
-    doc: "Duration above which the controller logs an event as slow. Naru does not log slow events.",
+    doc: "Duration above which the controller logs an event as slow. Applies only to combined nodes.",
   },
   "log.initial.task.delay.ms": {
     type: "long",

@@ -49,8 +49,8 @@ export const metadataConfigs = {
     importance: "low",
     state: "does-not-apply",
     doc:
-      "Interval at which an idle controller writes a no-op record for its followers. Naru's " +
-      "controller is the only voter and does not need to.",
+      "Interval at which an idle controller writes a no-op record for its followers. " +
+      "Applies only to combined nodes.",
   },
   "metadata.max.retention.bytes": {
     type: "long",

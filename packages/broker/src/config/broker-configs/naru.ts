@@ -150,6 +150,15 @@ export const naruConfigs = {
       "4.2 and later do by default. Streams groups remain unsupported. Do not set this if " +
       "applications use `group.protocol=streams`.",
   },
+  "naru.allow.empty.static.voter": {
+    type: "boolean",
+    default: "false",
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "Whether a combined node with an empty data directory may join a quorum of static voters. " +
+      "Committed metadata can be lost if the leader fails before this node has caught up.",
+  },
   "naru.share.groups.auto.enable": {
     type: "boolean",
     default: "true",

@@ -1,4 +1,11 @@
-import { isDiskError, TextDecoder, type DiskLock, type Logger, type Runtime } from "@naru/runtime";
+import {
+  isDiskError,
+  TextDecoder,
+  type Disk,
+  type DiskLock,
+  type Logger,
+  type Runtime,
+} from "@naru/runtime";
 import { randomUuid } from "@naru/protocol";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { CLEAN_SHUTDOWN, formatCleanShutdown, parseCleanShutdown } from "./clean-shutdown.ts";
@@ -37,6 +44,14 @@ export interface DataFolderOptions {
    * Runs before anything is written, and refuses the folder by rejecting. A new one has no `meta`.
    */
   readonly approve?: (meta: MetaProperties | undefined) => void | Promise<void>;
+  readonly held?: HeldFolder | undefined;
+}
+
+/** A directory that the caller has already locked and formatted. */
+export interface HeldFolder {
+  readonly lock: DiskLock;
+  /** Whether no broker has used it yet. */
+  readonly isNew: boolean;
 }
 
 /** A found log with the topic it says it belongs to. */
@@ -94,12 +109,8 @@ export class DataFolder {
   static async open(options: DataFolderOptions): Promise<DataFolder> {
     const { disk } = options.runtime;
     const isMissing = disk.stat(options.path) === undefined;
-    if (isMissing) {
-      await options.approve?.(undefined);
-      disk.makeFolder(options.path);
-      await disk.syncFolder(parentOf(options.path));
-    }
-    const lock = disk.lock(`${options.path}/${LOCK}`);
+    if (isMissing) await options.approve?.(undefined);
+    const lock = options.held?.lock ?? (await lockFolder(disk, options.path));
     try {
       const existing = readMeta(options);
       if (!isMissing) await options.approve?.(existing);
@@ -108,7 +119,7 @@ export class DataFolder {
       const cleanShutdown = await takeCleanShutdown(options);
       return new DataFolder(options, lock, {
         meta: known,
-        isNew: existing === undefined,
+        isNew: options.held?.isNew ?? existing === undefined,
         cleanShutdown,
       });
     } catch (error) {
@@ -185,11 +196,20 @@ export class DataFolder {
   }
 }
 
+/** Creates the directory if it is missing, and locks it. */
+export async function lockFolder(disk: Disk, path: string): Promise<DiskLock> {
+  if (disk.stat(path) === undefined) {
+    disk.makeFolder(path);
+    await disk.syncFolder(parentOf(path));
+  }
+  return disk.lock(`${path}/${LOCK}`);
+}
+
 /**
  * The properties of a formatted folder; undefined for a new one, or one whose formatting was not
  * complete.
  */
-function readMeta(options: DataFolderOptions): MetaProperties | undefined {
+export function readMeta(options: DataFolderOptions): MetaProperties | undefined {
   const { runtime, path, nodeId, clusterId } = options;
   const metaPath = `${path}/${META_PROPERTIES}`;
   if (runtime.disk.stat(metaPath) === undefined) {

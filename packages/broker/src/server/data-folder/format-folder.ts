@@ -31,6 +31,8 @@ export interface NewFolder {
   readonly voters?: readonly Voter[];
   /** Of the cluster that begins here. Default: `featuresOfNewFolders`. */
   readonly features?: readonly FeatureLevel[] | undefined;
+  /** The first metadata records, in place of those of `features`. */
+  readonly records?: readonly MetadataRecordDraft[];
   /** Its first users. With this list a folder without a voter gets the first records, too. */
   readonly users?: readonly ScramUpsertion[];
 }
@@ -81,12 +83,9 @@ export async function formatFolder(runtime: Runtime, folder: NewFolder): Promise
 
 function writeBootstrap(
   { clock, crypto, disk }: Runtime,
-  { path, features, users = [] }: NewFolder,
+  { path, features, records: first = bootstrapRecords(features), users = [] }: NewFolder,
 ): Promise<void> {
-  const records = [
-    ...bootstrapRecords(features),
-    ...users.map((user) => scramCredentialRecord(crypto, user)),
-  ];
+  const records = [...first, ...users.map((user) => scramCredentialRecord(crypto, user))];
   return writeSnapshot(disk, `${path}/${BOOTSTRAP_CHECKPOINT}`, {
     epoch: 0,
     timestampMs: clock.nowMs(),

@@ -7,7 +7,7 @@ import { isDiskError, TextDecoder, type Disk } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
 import { BOOTSTRAP_CHECKPOINT } from "./format-folder.ts";
-import { METADATA_FOLDER, partitionFoldersIn } from "./partition-folders.ts";
+import { METADATA_COPY_FOLDER, METADATA_FOLDER, partitionFoldersIn } from "./partition-folders.ts";
 
 const KNOWN_CONTROLLERS = "naru-controllers";
 const FILE_BYTES_MAX = 65_536;
@@ -44,6 +44,13 @@ export function checkOwnsMetadata(
   const isUnused = (): boolean =>
     has(BOOTSTRAP_CHECKPOINT) && partitionFoldersIn(disk, path).length === 0;
   if (known === "" && (has(METADATA_FOLDER) || isUnused())) return;
+  if (has(METADATA_COPY_FOLDER)) {
+    throw new DataFolderError(
+      "WRONG_OWNER",
+      `${path} belongs to one of several combined nodes, so it cannot start as a standalone ` +
+        `cluster. Start it with --voters or controller.quorum.voters. The voters are at ${known}.`,
+    );
+  }
   const found =
     known === ""
       ? `a previously used directory without ${METADATA_FOLDER}`

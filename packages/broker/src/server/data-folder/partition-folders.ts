@@ -23,8 +23,10 @@ export interface PartitionFolder {
 }
 
 export const METADATA_FOLDER = "__cluster_metadata-0";
+/** The broker's copy on a combined node. Kafka ignores every partition of this topic name. */
+export const METADATA_COPY_FOLDER = "__cluster_metadata-1";
 
-const notPartitions = new Set([METADATA_FOLDER, "remote-log-index-cache"]);
+const notPartitions = new Set([METADATA_FOLDER, METADATA_COPY_FOLDER, "remote-log-index-cache"]);
 
 /** Folders that file systems and desktops make at the top of a volume. */
 const systemFolders = new Set([

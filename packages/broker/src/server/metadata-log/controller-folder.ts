@@ -12,7 +12,7 @@ import {
   type MetaProperties,
 } from "../data-folder/meta-properties.ts";
 import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
-import { kraftVoters } from "./control-records.ts";
+import { kraftVersion, kraftVoters } from "./control-records.ts";
 import { encodeControlBatch } from "./metadata-batch.ts";
 import { newSegment } from "./metadata-segments.ts";
 import { QUORUM_STATE } from "./quorum-state.ts";
@@ -76,6 +76,7 @@ export function readControllerSettings(
 /**
  * Appends to a log with one voter what Kafka's leader would: the successor joins, then the old
  * voter leaves. Two steps, because Kafka refuses sets of voters whose majorities do not overlap.
+ * A static voter's log is upgraded to kraft.version 1 first.
  */
 export async function handOverQuorum(
   { disk, clock }: Runtime,
@@ -89,12 +90,20 @@ export async function handOverQuorum(
     kRaftVersionFeature: { minSupportedVersion: 0, maxSupportedVersion: 1 },
   };
   const leaving = (quorum.voters ?? []).filter(({ voterId }) => voterId !== successor.voterId);
-  const batches = [[...leaving, joining], [joining]].map((voters, index) => {
-    const place = { baseOffset: end.offset + index, epoch: end.epoch, timestampMs: clock.nowMs() };
-    return encodeControlBatch([kraftVoters(voters)], place);
+  const changes = [
+    quorum.kraftVersion === 0
+      ? [kraftVersion(1), kraftVoters([joining])]
+      : [kraftVoters([...leaving, joining])],
+    [kraftVoters([joining])],
+  ];
+  let baseOffset = end.offset;
+  const batches = changes.map((records) => {
+    const place = { baseOffset, epoch: end.epoch, timestampMs: clock.nowMs() };
+    baseOffset += records.length;
+    return encodeControlBatch(records, place);
   });
+  await replaceFile(disk, newSegment(folder, end.offset).path, Buffer.concat(batches));
   // The state names the old voter as the leader.
   const state = `${folder}/${QUORUM_STATE}`;
   if (disk.stat(state) !== undefined) await disk.unlink(state);
-  await replaceFile(disk, newSegment(folder, end.offset).path, Buffer.concat(batches));
 }

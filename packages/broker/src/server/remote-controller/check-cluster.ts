@@ -98,7 +98,9 @@ export async function checkNotOwnController(
 export function checkNoVoter(voterIds: readonly number[], nodeId: number): void {
   if (!voterIds.includes(nodeId)) return;
   const leave =
-    voterIds.length > 1 ? `, or remove the controller first: naru quorum remove ${nodeId}` : ".";
+    voterIds.length > 1
+      ? `, start a combined node with --voters, or remove the controller first: naru quorum remove ${nodeId}`
+      : ".";
   throw new DataFolderError(
     "WRONG_OWNER",
     `Node ${nodeId} is a controller of this cluster. Give the broker another id with --node-id${leave}`,

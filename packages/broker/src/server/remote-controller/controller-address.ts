@@ -150,7 +150,8 @@ export function serverOf({ host, port }: BrokerAddress): string {
   return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
-function addressOf(server: string): BrokerAddress {
+/** Splits `host:port`, and removes the brackets of an IPv6 address. */
+export function addressOf(server: string): BrokerAddress {
   const colon = server.lastIndexOf(":");
   const host = server.slice(0, colon).replace(/^\[(.*)\]$/, "$1");
   return { host, port: Number(server.slice(colon + 1)) };

@@ -11,7 +11,7 @@ import {
 import { configSources } from "../../config/describe-configs.ts";
 import { configResourceTypes } from "../../metadata/configs-image.ts";
 
-const describeConfigsCall = apiCall(
+export const describeConfigsCall = apiCall(
   apis.DescribeConfigs,
   encodeDescribeConfigsRequest,
   decodeDescribeConfigsResponse,

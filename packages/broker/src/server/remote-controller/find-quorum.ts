@@ -3,8 +3,12 @@ import { apis, errorByCode, ProtocolError } from "@naru/protocol";
 import {
   decodeDescribeClusterResponse,
   encodeDescribeClusterRequest,
+  type DescribeClusterResponse,
 } from "@naru/protocol/messages/describe-cluster";
-import type { DescribeQuorumResponse } from "@naru/protocol/messages/describe-quorum";
+import type {
+  DescribeQuorumResponse,
+  DescribeQuorumResponseReplicaState,
+} from "@naru/protocol/messages/describe-quorum";
 import { controllerCalls } from "../../controller/controller-calls.ts";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import { checkFeatures, checkStreamsVersion } from "./check-cluster.ts";
@@ -20,17 +24,26 @@ const CONTROLLERS = 2;
 /** A quorum as its leader describes it. */
 export interface LedQuorum {
   readonly highWatermark: number;
+  readonly leaderId: number;
   readonly voterIds: readonly number[];
+  readonly voters: readonly DescribeQuorumResponseReplicaState[];
+  readonly observers: readonly DescribeQuorumResponseReplicaState[];
   readonly nodes: DescribeQuorumResponse["nodes"];
+}
+
+/** A quorum's leader, and its description of the quorum. */
+export interface FoundLeader extends LedQuorum {
+  readonly clusterId: string;
+  readonly server: string;
+  /** False for Naru's single controller. */
+  readonly isApacheKafka: boolean;
 }
 
 /**
  * One attempt to find the quorum's leader; a controller that does not lead names it for the next.
  * Rejects with a DataFolderError for a cluster whose metadata this broker could not even read.
  */
-export async function findQuorum(
-  address: ControllerAddress,
-): Promise<LedQuorum & { readonly clusterId: string; readonly server: string }> {
+export async function findQuorum(address: ControllerAddress): Promise<FoundLeader> {
   const connection = await address.connect();
   const server = serverOf(connection.address);
   try {
@@ -43,13 +56,8 @@ export async function findQuorum(
     const levels = new Map(
       finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]),
     );
-    const { clusterId, controllerId, brokers, errorCode, errorMessage } = await connection.request(
-      describeClusterCall,
-      {
-        includeClusterAuthorizedOperations: false,
-        endpointType: CONTROLLERS,
-      },
-    );
+    const { clusterId, controllerId, brokers, errorCode, errorMessage } =
+      await describeControllers(connection);
     if (errorByCode(errorCode) === "MISMATCHED_ENDPOINT_TYPE") {
       throw new Error(
         `${server} is a broker's listener. Specify the controller's listener in --controllers ` +
@@ -69,13 +77,21 @@ export async function findQuorum(
     if (!address.config.naruAllowStreamsVersion) checkStreamsVersion(levels, server);
     address.found(connection.address);
     await address.learn(quorum.nodes.map(({ listeners }) => listeners));
-    return { ...quorum, clusterId, server };
+    return { ...quorum, clusterId, server, isApacheKafka: connection.versions.has(apis.Vote.key) };
   } catch (error) {
     address.lost(connection.address);
     throw error;
   } finally {
     connection.close();
   }
+}
+
+/** Sends DescribeCluster to a controller listener. */
+export function describeControllers(
+  connection: BrokerConnection,
+): Promise<DescribeClusterResponse> {
+  const request = { includeClusterAuthorizedOperations: false, endpointType: CONTROLLERS };
+  return connection.request(describeClusterCall, request);
 }
 
 /** Rejects unless this controller leads, and knows what is committed. */
@@ -99,6 +115,7 @@ export async function describeQuorum(
       `${serverOf(connection.address)} did not describe its quorum: ${error}.`,
     );
   }
-  const voterIds = partition.currentVoters.map(({ replicaId }) => replicaId);
-  return { highWatermark: partition.highWatermark, voterIds, nodes };
+  const { highWatermark, leaderId, currentVoters: voters, observers } = partition;
+  const voterIds = voters.map(({ replicaId }) => replicaId);
+  return { highWatermark, leaderId, voterIds, voters, observers, nodes };
 }

@@ -59,7 +59,11 @@ type RecordWatcher = (
 export interface FollowedMetadataOptions {
   readonly runtime: Pick<Runtime, "disk">;
   readonly address: ControllerAddress;
-  readonly nodeId: number;
+  /**
+   * The node ID, or -1 on a combined node. The leader would count a fetch with the ID of a voter as
+   * that voter's acknowledgement, and commit metadata that only a minority of controllers has.
+   */
+  readonly replicaId: number;
   readonly logger: Logger;
   readonly copy: MetadataCopy;
   readonly clusterId: string;
@@ -207,12 +211,13 @@ export class FollowedMetadata {
   }
 
   async #fetch(connection: BrokerConnection): Promise<void> {
-    const { nodeId, clusterId, address } = this.#options;
+    const { replicaId, clusterId, address } = this.#options;
+    // Without its directory id the leader would list this broker as a second observer.
+    const directoryId = replicaId < 0 ? undefined : this.#folder?.directoryId;
     const { offset, epoch } = this.#open.at(-1)?.end ?? this.#applied;
     const request = {
       clusterId,
-      // Without its directory id the leader would list this broker as a second observer.
-      replicaState: { replicaId: this.#folder === undefined ? -1 : nodeId, replicaEpoch: -1 },
+      replicaState: { replicaId: directoryId === undefined ? -1 : replicaId, replicaEpoch: -1 },
       maxWaitMs: WAIT_MS,
       minBytes: 0,
       maxBytes: BYTES_MAX,
@@ -228,7 +233,7 @@ export class FollowedMetadata {
               lastFetchedEpoch: epoch,
               logStartOffset: -1,
               partitionMaxBytes: 0,
-              replicaDirectoryId: this.#folder?.directoryId ?? ZERO_UUID,
+              replicaDirectoryId: directoryId ?? ZERO_UUID,
               highWatermark: this.#applied.offset,
             },
           ],
@@ -368,7 +373,7 @@ export class FollowedMetadata {
     for (let size = 1; position < size;) {
       const response = await connection.request(snapshotCall, {
         clusterId: this.#options.clusterId,
-        replicaId: this.#options.nodeId,
+        replicaId: this.#options.replicaId,
         maxBytes: BYTES_MAX,
         topics: [
           {

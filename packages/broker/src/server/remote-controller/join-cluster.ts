@@ -1,9 +1,9 @@
 import { TimeoutError } from "@naru/protocol";
 import { isErrorNamed, messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
-import { DataFolder } from "../data-folder/data-folder.ts";
+import { DataFolder, type HeldFolder } from "../data-folder/data-folder.ts";
 import type { MetaProperties } from "../data-folder/meta-properties.ts";
-import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { METADATA_COPY_FOLDER, METADATA_FOLDER } from "../data-folder/partition-folders.ts";
 import { metadataLogConfigOf } from "../metadata-log/metadata-snapshots.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
 import type { NodeSecurity } from "../security/node-security.ts";
@@ -21,7 +21,7 @@ import { MetadataCopy } from "./metadata-copy.ts";
 import { RemoteController } from "./remote-controller.ts";
 import { checkClusterId } from "../check-cluster-id.ts";
 
-interface JoinOptions {
+export interface JoinOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
@@ -33,13 +33,15 @@ interface JoinOptions {
  * Opens the folder of a broker whose controllers are elsewhere, and reads the cluster's metadata. A
  * new folder gets the cluster id from the controllers. They are waited for, since after a power cut
  * all start together. A folder that cannot join is refused before anything is written to it.
+ *
+ * A combined node passes `shared`, the directory that its controller also uses.
  */
-export async function joinCluster(options: JoinOptions): Promise<OpenedData> {
+export async function joinCluster(options: JoinOptions, shared?: HeldFolder): Promise<OpenedData> {
   const { runtime, logger, settings, security } = options;
   const { config } = settings;
   const { nodeId } = config;
   const path = dataPathOf(config);
-  await checkNotOwnController(runtime.disk, path, nodeId);
+  if (shared === undefined) await checkNotOwnController(runtime.disk, path, nodeId);
   const { toControllers } = security.listeners;
   const address = new ControllerAddress({ runtime, logger, config, path, security: toControllers });
   const patiently = patience(address, runtime, config.initialBrokerRegistrationTimeoutMs);
@@ -48,7 +50,7 @@ export async function joinCluster(options: JoinOptions): Promise<OpenedData> {
   const node = { runtime, logger, nodeId, clusterId };
   const copy = new MetadataCopy({
     ...node,
-    folder: `${path}/${METADATA_FOLDER}`,
+    folder: `${path}/${shared === undefined ? METADATA_FOLDER : METADATA_COPY_FOLDER}`,
     config: metadataLogConfigOf(config),
   });
   const failed = new AbortController();
@@ -56,9 +58,10 @@ export async function joinCluster(options: JoinOptions): Promise<OpenedData> {
     failed.abort(error);
     options.onFailure(error);
   };
-  const metadata = new FollowedMetadata({ ...node, address, copy, onFailure });
+  const replicaId = shared === undefined ? nodeId : -1;
+  const metadata = new FollowedMetadata({ ...node, replicaId, address, copy, onFailure });
   const approve = async (meta: MetaProperties | undefined): Promise<void> => {
-    checkNoVoter(voterIds, nodeId);
+    if (shared === undefined) checkNoVoter(voterIds, nodeId);
     await metadata.start();
     await patiently(() => metadata.checked(), failed.signal);
     await metadata.applied(highWatermark);
@@ -73,7 +76,7 @@ export async function joinCluster(options: JoinOptions): Promise<OpenedData> {
   };
   let folder: DataFolder | undefined;
   try {
-    folder = await DataFolder.open({ ...node, path, voterEndpoint: null, approve });
+    folder = await DataFolder.open({ ...node, path, voterEndpoint: null, approve, held: shared });
     await address.keep();
     await metadata.keepIn(folder);
     await security.start(metadata, { disk: runtime.disk, path });

@@ -1,0 +1,60 @@
+import { messageOf } from "@naru/runtime";
+import { controllerAddresses } from "../../config/combined-node.ts";
+import { serverOf } from "../remote-controller/controller-address.ts";
+import type { FoundLeader } from "../remote-controller/find-quorum.ts";
+import { admissionStep, isStatic } from "./admission-rules.ts";
+import { checkSameCluster, findLeader, UPGRADE_QUORUM } from "./bootstrap.ts";
+import type { ControllerIdentity } from "./controller-directory.ts";
+import { probePeer } from "./empty-node-listener.ts";
+import { poll, type NodeContext } from "./node-context.ts";
+import { addVoter, configureReplication, removeVoter } from "./quorum-requests.ts";
+
+/** Resolves when this node's controller is running, has caught up and is a voter. */
+export async function becomeVoter(context: NodeContext, own: ControllerIdentity): Promise<void> {
+  const { logger, settings, endpoint } = context;
+  const { nodeId } = settings.config;
+  await poll(context, `controller ${nodeId} to start`, async () => {
+    const report = await probePeer(context, serverOf(endpoint));
+    return report.state === "unreachable" ? report.problem : report;
+  });
+  let caughtUpOffset: number | undefined;
+  const quorum = await poll(context, `controller ${nodeId} to join the quorum`, async () => {
+    const leader = await findLeader(context);
+    if (typeof leader === "string") return leader;
+    checkSameCluster(context, { own: own.clusterId, leader });
+    caughtUpOffset ??= leader.highWatermark;
+    const step = admissionStep({ ...own, nodeId, caughtUpOffset }, leader);
+    if (step.action === "done") return leader;
+    if (step.action === "wait") return step.reason;
+    const change =
+      step.action === "add"
+        ? add(context, own, leader)
+        : removeVoter(context, { ...own, directoryId: step.directoryId });
+    return change.then(() => "The voters have changed.", messageOf);
+  });
+  logger.info(`Controller ${nodeId} is one of the voters ${quorum.voterIds.join(", ")}.`);
+  if (isStatic(quorum))
+    logger.warn(
+      `The quorum has static voters, so a lost disk is not safe to replace. ${UPGRADE_QUORUM}`,
+    );
+}
+
+async function add(
+  context: NodeContext,
+  own: ControllerIdentity,
+  leader: FoundLeader,
+): Promise<void> {
+  // This precedes the second voter, so that a crash cannot leave a grown cluster without it.
+  if (leader.voters.length === 1) await configureReplication(context);
+  await addVoter(context, own);
+}
+
+/** Resolves when the quorum has as many voters as the configuration lists. */
+export async function untilAllVote(context: NodeContext): Promise<void> {
+  const addresses = controllerAddresses(context.settings.config);
+  await poll(context, `all of ${addresses.join(", ")} to become voters`, async () => {
+    const leader = await findLeader(context);
+    if (typeof leader === "string" || leader.voters.length >= addresses.length) return leader;
+    return `The voters are ${leader.voterIds.join(", ")}. Start the other nodes, or correct the list.`;
+  });
+}

@@ -1,0 +1,73 @@
+import { ConfigError } from "@naru/config";
+import { brokerConfigTable } from "../../config/broker-configs.ts";
+import {
+  controllerAddresses,
+  defaultReplication,
+  KAFKA_CONTROLLER_KEY,
+} from "../../config/combined-node.ts";
+import { listenerConfigBase } from "../../config/config-layers.ts";
+import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
+import type { VoterEndpoint } from "../data-folder/format-folder.ts";
+import { serverOf } from "../remote-controller/controller-address.ts";
+
+/** Kafka rejects these keys on a controller, or they are replaced below. */
+const REPLACED_KEY =
+  /^(naru\.|config\.providers|broker\.id$|log\.dir$|metadata\.log\.dir$|controller\.quorum\.(voters|bootstrap))/;
+
+/** The configuration of an Apache Kafka controller. */
+export interface ControllerProperties {
+  readonly values: Readonly<Record<string, string>>;
+  /** Passwords and keys, which must not be written to the data directory. */
+  readonly secrets: Readonly<Record<string, string>>;
+}
+
+export interface ControllerPlacement {
+  readonly path: string;
+  readonly endpoint: VoterEndpoint;
+  readonly isStatic: boolean;
+}
+
+/** Derives the configuration of a combined node's controller from that of the node. */
+export function controllerProperties(
+  settings: ParsedBrokerConfig,
+  { path, endpoint, isStatic }: ControllerPlacement,
+): ControllerProperties {
+  const { config, layers, listeners } = settings;
+  const { factor, minIsr } = defaultReplication(config);
+  const shared = [...layers.fixed].filter(([key]) => isShared(key, settings));
+  const isSecret = ([key]: readonly [string, string]): boolean =>
+    brokerConfigTable.get(listenerConfigBase(key) ?? key)?.type === "password";
+  const values = {
+    "default.replication.factor": String(factor),
+    "min.insync.replicas": String(minIsr),
+    ...Object.fromEntries(shared.filter((entry) => !isSecret(entry))),
+    "process.roles": "controller",
+    "log.dirs": path,
+    "controller.listener.names": config.controllerListenerNames.join().toUpperCase(),
+    listeners: listeners.controllerListeners
+      .map((each) => `${each.listenerName}://${serverOf(each)}`)
+      .join(),
+    "advertised.listeners": `${endpoint.name}://${serverOf(endpoint)}`,
+    ...(isStatic
+      ? { "controller.quorum.voters": staticVoters(settings) }
+      : { "controller.quorum.bootstrap.servers": controllerAddresses(config).join() }),
+  };
+  return { values, secrets: Object.fromEntries(shared.filter(isSecret)) };
+}
+
+function isShared(key: string, { config }: ParsedBrokerConfig): boolean {
+  if (REPLACED_KEY.test(key)) return false;
+  if (key.startsWith("listener.name.")) {
+    return config.controllerListenerNames.some((name) =>
+      key.startsWith(`listener.name.${name.toLowerCase()}.`),
+    );
+  }
+  return KAFKA_CONTROLLER_KEY.test(key) || brokerConfigTable.get(key)?.state === "has-effect";
+}
+
+function staticVoters({ config }: ParsedBrokerConfig): string {
+  if (config.controllerQuorumVoters.length > 0) return config.controllerQuorumVoters.join();
+  const problem =
+    "The quorum has static voters (kraft.version 0), so controller.quorum.voters must list them.";
+  throw new ConfigError([{ key: "controller.quorum.voters", problem }]);
+}

@@ -1,0 +1,48 @@
+import { isLoopbackHost } from "@naru/broker/tools";
+import type { ConfigEntry } from "@naru/config";
+import { addressText } from "../name-of.ts";
+import { namesListeners, settingOf } from "./config-entries.ts";
+import { isController } from "./controller.ts";
+import type { StartOptions } from "./start-options.ts";
+import { votersIn } from "./voters.ts";
+
+/** Returns the address to bind for an advertised host: all interfaces, unless it is loopback. */
+export function bindHostOf(host: string): string {
+  if (!isLoopbackHost(host)) return "";
+  return host.toLowerCase() === "localhost" ? "127.0.0.1" : host;
+}
+
+/** Adds the plaintext listeners that --host or the node's entry in the voter list stands for. */
+export function withHostListeners(
+  options: StartOptions,
+  entries: readonly ConfigEntry[],
+): readonly ConfigEntry[] {
+  const [host = votersIn(entries)?.own.host] = options.host;
+  if (namesListeners(entries) && options.host.length > 0)
+    throw new Error("--host cannot be used with listeners. Set advertised.listeners instead.");
+  if (host === undefined || namesListeners(entries)) return withControllerListener(entries);
+  const [name, defaultPort] = isController(options, entries)
+    ? ["CONTROLLER", 9093]
+    : ["PLAINTEXT", 9092];
+  const port = options.port ?? defaultPort;
+  const entry = (key: string, at: string): ConfigEntry => ({
+    key,
+    value: `${name}://${addressText({ host: at, port })}`,
+    source: "--host",
+  });
+  const listeners = [entry("listeners", bindHostOf(host)), entry("advertised.listeners", host)];
+  return withControllerListener([...listeners, ...entries]);
+}
+
+/** Adds the controller listener of a combined node, if only the voter list has its port. */
+export function withControllerListener(entries: readonly ConfigEntry[]): readonly ConfigEntry[] {
+  const own = votersIn(entries)?.own;
+  const listeners = entries.findLast(({ key }) => key === "listeners");
+  if (own === undefined || listeners === undefined) return entries;
+  const [name] = (settingOf(entries, "controller.listener.names") ?? "CONTROLLER").split(",");
+  const prefix = `${name!.trim().toUpperCase()}://`;
+  const items = settingOf(entries, "listeners")!.toUpperCase().split(",");
+  if (items.some((item) => item.trim().startsWith(prefix))) return entries;
+  const added = prefix + addressText({ host: bindHostOf(own.host), port: own.port });
+  return [...entries, { ...listeners, value: `${listeners.value},${added}` }];
+}
