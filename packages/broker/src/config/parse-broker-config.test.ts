@@ -208,7 +208,10 @@ describe("a combined node with several voters", () => {
 
   test("has the replication defaults of a cluster", () => {
     const { config } = parse(node);
-    assert.deepEqual([config.offsetsTopicReplicationFactor, config.transactionStateLogMinIsr], [3, 2]);
+    assert.deepEqual(
+      [config.offsetsTopicReplicationFactor, config.transactionStateLogMinIsr],
+      [3, 2],
+    );
   });
 
   test("needs a controller listener with a fixed port", () => {
