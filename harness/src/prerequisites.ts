@@ -1,5 +1,9 @@
 import * as fs from "node:fs";
-import { apacheKafkaMissing, olderKafkaVersion } from "./apache-kafka/installation.ts";
+import {
+  apacheKafkaMissing,
+  newerKafkaVersion,
+  olderKafkaVersion,
+} from "./apache-kafka/installation.ts";
 import { hasCommand } from "./processes.ts";
 
 /** A prerequisite of a test, such as an installed program. */
@@ -20,6 +24,9 @@ export const apacheKafka: Need = { missing: () => apacheKafkaMissing() };
 
 /** Requires the jars of the last version before 4.0. */
 export const olderApacheKafka: Need = { missing: () => apacheKafkaMissing(olderKafkaVersion) };
+
+/** Requires the jars of the newest version whose feature levels Naru supports. */
+export const newerApacheKafka: Need = { missing: () => apacheKafkaMissing(newerKafkaVersion) };
 
 /** Requires Linux's /proc, to read the memory usage of a process. */
 export const procFiles: Need = {

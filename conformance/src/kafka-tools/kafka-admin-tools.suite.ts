@@ -238,7 +238,7 @@ async function checkApiVersions({ check, tools, server }: Tooled): Promise<void>
       const text = await tools.output("kafka-broker-api-versions", server);
       assert.match(text, /\(id: 1 rack: null isFenced: false\) -> \(\n/);
       assert.match(text, /\tProduce\(0\): 0 to 13 \[usable: 13\]/);
-      assert.match(text, /\tApiVersions\(18\): 0 to 4 \[usable: 4\]/);
+      assert.match(text, /\tApiVersions\(18\): 0 to 5 \[usable: 4\]/);
       assert.equal(await output(naruCommand, ["kafka-broker-api-versions", ...server]), text);
     },
   );

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { librariesFolder } from "@naru/harness/apache-kafka/installation";
-import { apacheKafka } from "@naru/harness/prerequisites";
+import { librariesFolder, newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { apacheKafka, newerApacheKafka } from "@naru/harness/prerequisites";
 import {
   compareWithKafka,
   readKafkaDefinitions,
@@ -14,13 +14,29 @@ export const codecTables: Suite = {
   name: "codec-tables",
   about: "every message and record is defined as in Kafka's own jars",
   targets: ["naru"],
-  needs: [apacheKafka],
+  needs: [apacheKafka, newerApacheKafka],
   async run({ check, note }) {
     await check("no field of any message differs", () => {
-      const definitions = readKafkaDefinitions(librariesFolder());
+      const definitions = expectedDefinitions();
       note(`${definitions.size} definitions compared`);
       assert.ok(definitions.size >= DEFINITIONS_MIN, `${definitions.size} definitions`);
       assert.deepEqual(compareWithKafka(definitions), []);
     });
   },
 };
+
+/** Returns the definitions of the newer Kafka, with those of streams groups from the default. */
+function expectedDefinitions(): Map<string, string> {
+  const isStreams = ([file]: readonly [string, string]): boolean => file.includes("/StreamsGroup");
+  const newer = [...readKafkaDefinitions(librariesFolder(newerKafkaVersion))]
+    // AbortedTxn is an entry of the transaction index, which the log reads without a schema.
+    .filter((entry) => !isStreams(entry) && !entry[0].endsWith("/AbortedTxn.json"))
+    .map(([file, text]): [string, string] => [
+      file,
+      // Naru released this field under its former name.
+      file.endsWith("/TxnOffsetCommitRequest.json")
+        ? text.replace("GenerationIdOrMemberEpoch", "GenerationId")
+        : text,
+    ]);
+  return new Map([...newer, ...[...readKafkaDefinitions(librariesFolder())].filter(isStreams)]);
+}

@@ -8,7 +8,9 @@ export { replaceFile } from "./log/checkpoint-file.ts";
 export {
   ELIGIBLE_LEADER_REPLICAS,
   METADATA_VERSION,
+  METADATA_VERSION_CIDR_ACLS,
   METADATA_VERSION_CORDONS,
+  METADATA_VERSION_UNREGISTER_CONTROLLER,
 } from "./metadata/feature-levels.ts";
 export { BOOTSTRAP_CHECKPOINT, formatFolder } from "./server/data-folder/format-folder.ts";
 export { METADATA_FOLDER } from "./server/data-folder/partition-folders.ts";
@@ -28,6 +30,7 @@ export { aclOperations, permissionTypes } from "./security/acl-codes.ts";
 export type { AclOperation } from "./security/acl-codes.ts";
 export { decidingAcl } from "./security/acl-decision.ts";
 export { javaAddress } from "./security/addresses.ts";
+export { cidrProblem, hostMatches, isCidr } from "./security/cidr.ts";
 export type { ScramUpsertion } from "./controller/alter-scram-credentials.ts";
 export { resolvePlaceholders } from "./server/broker-options.ts";
 export { parseBrokerConfig } from "./config/parse-broker-config.ts";

@@ -64,6 +64,21 @@ describe("feature levels", () => {
       await later.broker.close();
     }));
 
+  test("of metadata.version go down only where no record type is lost", () =>
+    inWorld(async ({ client }) => {
+      const lower = async (maxVersionLevel: number) => {
+        const featureUpdates = [{ feature: "metadata.version", maxVersionLevel, upgradeType: 2 }];
+        return errorByCode((await client.wire.call(updateFeatures, { featureUpdates })).errorCode);
+      };
+      assert.equal(await raise(client, "metadata.version", 31), "NONE");
+      assert.equal(await lower(30), "NONE");
+      for (const level of [32, 33]) {
+        assert.equal(await raise(client, "metadata.version", level), "NONE");
+        assert.equal(await lower(level - 1), "INVALID_UPDATE_VERSION");
+      }
+      assert.equal(await raise(client, "metadata.version", 34), "INVALID_UPDATE_VERSION");
+    }));
+
   test("that were answered for are there after a crash", () =>
     inWorld(async ({ client, machine, restart }) => {
       assert.equal(await raise(client, "metadata.version", 30), "NONE");

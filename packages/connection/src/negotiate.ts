@@ -10,8 +10,14 @@ import type { BrokerConnection } from "./broker-connection.ts";
 /** The software name and version in ApiVersions. */
 export const SOFTWARE = { clientSoftwareName: "naru", clientSoftwareVersion: "0.1.0" };
 
+/**
+ * Version 5 only adds an optional identity check. Sending it first would cost every connection to
+ * a broker older than Kafka 4.4 a second round trip.
+ */
+const VERSION = 4;
+
 export const apiVersionsCall = apiCall(
-  apis.ApiVersions,
+  { ...apis.ApiVersions, maxStableVersion: VERSION },
   encodeApiVersionsRequest,
   // A broker that does not know our version answers in the format of version 0.
   (reader, version): ApiVersionsResponse => {
@@ -33,11 +39,11 @@ function decodeRefusal(reader: Reader): ApiVersionsResponse {
 /** Requests the broker's API versions, and falls back to an older ApiVersions if necessary. */
 export async function negotiate(connection: BrokerConnection): Promise<ApiVersionsResponse> {
   let response = await connection.request(apiVersionsCall, SOFTWARE, {
-    version: apis.ApiVersions.maxStableVersion,
+    version: VERSION,
   });
   if (response.errorCode === codeOf("UNSUPPORTED_VERSION")) {
     const served = response.apiKeys.find(({ apiKey }) => apiKey === apis.ApiVersions.key);
-    const version = Math.min(served?.maxVersion ?? 0, apis.ApiVersions.maxStableVersion);
+    const version = Math.min(served?.maxVersion ?? 0, VERSION);
     response = await connection.request(apiVersionsCall, SOFTWARE, { version });
   }
   connection.versions = versionsOf(response);

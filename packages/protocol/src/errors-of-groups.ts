@@ -157,4 +157,14 @@ export const groupErrors = {
     retriable: true,
     description: "The broker has reached its maximum number of share sessions.",
   },
+  GROUP_DELETION_FAILED: {
+    code: 134,
+    retriable: false,
+    description: "The group could not be deleted. The error message has the cause.",
+  },
+  STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED: {
+    code: 135,
+    retriable: false,
+    description: "The broker could not store the topology description of the streams group.",
+  },
 } as const satisfies Record<string, ErrorDefinition>;

@@ -258,4 +258,9 @@ export const clusterErrors = {
     retriable: false,
     description: "The client's metadata is stale. It must reconnect to its bootstrap servers.",
   },
+  CONTROLLER_ID_NOT_REGISTERED: {
+    code: 136,
+    retriable: false,
+    description: "No controller with this id is registered.",
+  },
 } as const satisfies Record<string, ErrorDefinition>;

@@ -11,11 +11,11 @@ const kafkaRetriable = [
   100, 103, 106, 122, 123, 133,
 ];
 
-test("the table has every code of Kafka 4.3.1 once, -1 to 133", () => {
+test("the table has every code of Kafka 4.4.0 once, -1 to 136", () => {
   const codes = Object.values(errors).map(({ code }) => code as number);
   assert.deepEqual(
     codes.toSorted((a, b) => a - b),
-    Array.from({ length: 135 }, (_, index) => index - 1),
+    Array.from({ length: 138 }, (_, index) => index - 1),
   );
 });
 

@@ -100,7 +100,7 @@ test("a version that a message does not have is an error both ways", () => {
     message: "MetadataRequest: found version 14, expected 0 to 13.",
   });
   assert.throws(() => decodeApiVersionsResponse(new Reader(new Uint8Array(9)), 9), {
-    message: "ApiVersionsResponse v9: version: found 9, expected 0 to 4.",
+    message: "ApiVersionsResponse v9: version: found 9, expected 0 to 5.",
   });
 });
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { Reader, Writer } from "@naru/protocol";
+import { errorByCode, Reader, Writer } from "@naru/protocol";
 import {
   decodeApiVersionsResponse,
   encodeApiVersionsRequest,
@@ -24,14 +24,14 @@ function rig() {
   return { broker, api, apis };
 }
 
-for (const version of [0, 1, 2, 3, 4]) {
+for (const version of [0, 1, 2, 3, 4, 5]) {
   test(`version ${version} lists what the table has, by key`, async () => {
     const { api } = rig();
     const response = await call(api, codec, { version, request: software });
     assert.equal(response.errorCode, 0);
     assert.deepEqual(response.apiKeys, [
       { apiKey: 3, minVersion: 0, maxVersion: 13 },
-      { apiKey: 18, minVersion: 0, maxVersion: 4 },
+      { apiKey: 18, minVersion: 0, maxVersion: 5 },
     ]);
     assert.equal(response.zkMigrationReady, false);
   });
@@ -86,7 +86,7 @@ for (const name of ["", "-naru", "naru-", "na ru", "naru\n", "ναρου"]) {
 test("the client's software name and version are kept for its connection", async () => {
   const { api } = rig();
   const context = testContext(4);
-  await api.handle(software, context);
+  await api.handle({ ...software, clusterId: null, nodeId: -1 }, context);
   assert.deepEqual(context.clientSoftware, { name: "naru-test", version: "1.0.0" });
 });
 
@@ -96,5 +96,21 @@ test("an unknown version is answered in version 0 with error 35 and one row", ()
   api.encode(writer, api.unsupportedVersion!(), 0);
   const response = decodeApiVersionsResponse(new Reader(writer.toBytes()), 0);
   assert.equal(response.errorCode, 35);
-  assert.deepEqual(response.apiKeys, [{ apiKey: 18, minVersion: 0, maxVersion: 4 }]);
+  assert.deepEqual(response.apiKeys, [{ apiKey: 18, minVersion: 0, maxVersion: 5 }]);
+});
+
+test("a client that expects another cluster or node must rebootstrap", async () => {
+  const { api, broker } = rig();
+  const { clusterId, nodeId } = broker;
+  const errorOf = async (expected: { clusterId?: string; nodeId?: number }, asked = api) => {
+    const request = { ...software, ...expected };
+    return errorByCode((await call(asked, codec, { version: 5, request })).errorCode);
+  };
+  assert.equal(await errorOf({ clusterId, nodeId }), "NONE");
+  assert.equal(await errorOf({ clusterId, nodeId: nodeId + 1 }), "REBOOTSTRAP_REQUIRED");
+  assert.equal(await errorOf({ clusterId: "other", nodeId }), "REBOOTSTRAP_REQUIRED");
+  assert.equal(await errorOf({ clusterId }), "INVALID_REQUEST");
+  assert.equal(await errorOf({ nodeId }), "INVALID_REQUEST");
+  const ofController = apiVersionsApi(broker, () => [], "controller");
+  assert.equal(await errorOf({ clusterId: "other", nodeId }, ofController), "NONE");
 });

@@ -1,8 +1,9 @@
-// ApiVersions, api key 18, versions 0-4.
+// ApiVersions, api key 18, versions 0-5.
 //   v1  throttleTimeMs in the response
 //   v3  flexible versions (but the response's header stays classic); name and version of the
 //       client's software (KIP-511); features (KIP-584)
 //   v4  features whose lowest level is 0
+//   v5  the cluster id and node id that the client expects (KIP-1242)
 import { codeOf, type ErrorName } from "@naru/protocol";
 import {
   decodeApiVersionsRequest,
@@ -16,11 +17,11 @@ import { servedFinalizedFeatures } from "../metadata/features-image.ts";
 import type { AnyApi, Api, RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "image" | "kraftVersion">;
+type Broker = Pick<ApiBroker, "image" | "kraftVersion" | "clusterId" | "nodeId">;
 
 const KEY = 18;
 const MIN_VERSION = 0;
-const MAX_VERSION = 4;
+const MAX_VERSION = 5;
 const SOFTWARE_SINCE_VERSION = 3;
 const LEVEL_ZERO_SINCE_VERSION = 4;
 /** Longer names are not kept: a connection could hold 64 KiB in them before its login. */
@@ -75,6 +76,12 @@ function handleApiVersions(
     if (name.length + version.length <= SOFTWARE_LENGTH_MAX)
       Object.assign(context.clientSoftware, { name, version });
   }
+  const { clusterId, nodeId } = request;
+  if ((clusterId === null) !== (nodeId === -1)) return failed(request, "INVALID_REQUEST");
+  const isMisrouted =
+    clusterId !== null && (clusterId !== broker.clusterId || nodeId !== broker.nodeId);
+  // As in Kafka, controllers do not compare the ids.
+  if (isMisrouted && role === "broker") return failed(request, "REBOOTSTRAP_REQUIRED");
   const { features, offset } = broker.image();
   const finalized = servedFinalizedFeatures(features);
   if (role === "controller")

@@ -1,6 +1,7 @@
-// DeleteGroups, api key 42, versions 0-2.
+// DeleteGroups, api key 42, versions 0-3.
 //   v2  flexible versions
-import { codeOf, type ErrorName } from "@naru/protocol";
+//   v3  an error message for each group
+import { codeOf, type ApiError } from "@naru/protocol";
 import {
   decodeDeleteGroupsRequest,
   encodeDeleteGroupsResponse,
@@ -24,15 +25,15 @@ export function deleteGroupsApi(
     key: 42,
     name: "DeleteGroups",
     minVersion: 0,
-    maxVersion: 2,
+    maxVersion: 3,
     needs: [inHandler("DELETE", "GROUP")],
     decode: decodeDeleteGroupsRequest,
     handle: async ({ groupsNames }, context) => {
       const results = await Promise.all(
-        groupsNames.map(async (groupId) => ({
-          groupId,
-          errorCode: codeOf(await deleteOne(broker, groupId, context)),
-        })),
+        groupsNames.map(async (groupId) => {
+          const { error, message } = await deleteOne(broker, groupId, context);
+          return { groupId, errorCode: codeOf(error), errorMessage: message };
+        }),
       );
       return { throttleTimeMs: 0, results };
     },
@@ -48,8 +49,10 @@ async function deleteOne(
   broker: Pick<ApiBroker, "groups">,
   groupId: string,
   caller: RequestContext,
-): Promise<ErrorName> {
-  if (!may(caller, "DELETE", "GROUP", groupId)) return "GROUP_AUTHORIZATION_FAILED";
+): Promise<ApiError> {
+  if (!may(caller, "DELETE", "GROUP", groupId)) {
+    return { error: "GROUP_AUTHORIZATION_FAILED", message: null };
+  }
   const outcome = await runGroupRequest<OperationOutcome>(broker, groupId, {
     run: (context, to) => {
       if (context.state.groups.get(groupId)?.type === "share")
@@ -58,10 +61,8 @@ async function deleteOne(
     },
     failed: (error) => ({ error, message: null }),
   });
-  const result = "error" in outcome ? outcome : outcome.find(({ error }) => error !== "NONE");
-  const response = result?.error ?? "NONE";
-  if (response === "NONE") {
-    caller.guard.changed(caller, [{ what: "group", name: groupId, before: "Empty", after: null }]);
-  }
-  return response;
+  const results = "error" in outcome ? [outcome] : outcome;
+  for (const result of results) if (result.error !== "NONE") return result;
+  caller.guard.changed(caller, [{ what: "group", name: groupId, before: "Empty", after: null }]);
+  return { error: "NONE", message: null };
 }

@@ -17,6 +17,7 @@ import { describeQuorumApi } from "./describe-quorum.ts";
 import { electLeadersApi } from "./elect-leaders.ts";
 import { listPartitionReassignmentsApi } from "./list-partition-reassignments.ts";
 import { unregisterBrokerApi } from "./unregister-broker.ts";
+import { unregisterControllerApi } from "./unregister-controller.ts";
 import { updateFeaturesApi } from "./update-features.ts";
 
 /**
@@ -139,6 +140,13 @@ const forwarded: readonly Forwarded[] = [
     call: controllerCalls.unregisterBroker,
     api: unregisterBrokerApi,
     request: () => ({ brokerId: 7 }),
+    response: { throttleTimeMs: 0, errorCode: 0, errorMessage: null },
+    errorIn: (response: { errorCode: number }) => response.errorCode,
+  },
+  {
+    call: controllerCalls.unregisterController,
+    api: unregisterControllerApi,
+    request: () => ({ controllerId: 7 }),
     response: { throttleTimeMs: 0, errorCode: 0, errorMessage: null },
     errorIn: (response: { errorCode: number }) => response.errorCode,
   },

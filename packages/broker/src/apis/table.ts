@@ -17,6 +17,7 @@ import { shareAcknowledgeApi } from "./share-acknowledge.ts";
 import { shareFetchApi } from "./share-fetch.ts";
 import { shareCoordinationApis } from "./share-coordination/share-coordination-apis.ts";
 import { unregisterBrokerApi } from "./unregister-broker.ts";
+import { unregisterControllerApi } from "./unregister-controller.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { apiVersionsApi } from "./api-versions.ts";
 import type { AnyApi } from "./api.ts";
@@ -125,6 +126,7 @@ export function apiTable(broker: ApiBroker, fetchSessions: FetchSessionCache): r
     addRaftVoterApi(broker),
     removeRaftVoterApi(broker),
     unregisterBrokerApi(broker),
+    unregisterControllerApi(broker),
     describeTransactionsApi(broker),
     listTransactionsApi(broker),
     consumerGroupHeartbeatApi(broker),

@@ -1,8 +1,9 @@
-// TxnOffsetCommit, api key 28, versions 0-5.
+// TxnOffsetCommit, api key 28, versions 0-6.
 //   v2  committedLeaderEpoch; COORDINATOR_LOAD_IN_PROGRESS is told
 //   v3  flexible versions; member, generation and groupInstanceId (KIP-447)
 //   v4  TRANSACTION_ABORTABLE
 //   v5  the broker adds the offsets to the transaction (KIP-890)
+//   v6  topic ids instead of names; GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (KIP-1319)
 import { codeOf, type ErrorName } from "@naru/protocol";
 import {
   decodeTxnOffsetCommitRequest,
@@ -33,6 +34,7 @@ type Broker = Pick<
   "clock" | "replicas" | "groups" | "transactions" | "image" | "verificationSettings"
 >;
 
+const TOPIC_IDS_SINCE_VERSION = 6;
 const ADDS_SINCE_VERSION = 5;
 const KNOWS_ABORTABLE_SINCE_VERSION = 4;
 const KNOWS_LOADING_SINCE_VERSION = 2;
@@ -47,7 +49,7 @@ export function txnOffsetCommitApi(
     key: 28,
     name: "TxnOffsetCommit",
     minVersion: 0,
-    maxVersion: 5,
+    maxVersion: 6,
     needs: [onTransactionalId("WRITE"), onGroup("READ"), inHandler("READ", "TOPIC")],
     decode: decodeTxnOffsetCommitRequest,
     handle: (request, context) => handleTxnOffsetCommit(broker, request, context),
@@ -58,14 +60,17 @@ export function txnOffsetCommitApi(
 
 function handleTxnOffsetCommit(
   broker: Broker,
-  request: TxnOffsetCommitRequest,
+  received: TxnOffsetCommitRequest,
   caller: RequestContext,
 ): EventualResponse<TxnOffsetCommitResponseDraft> {
   const { apiVersion } = caller;
-  const allowed = new Set(request.topics.filter(({ name }) => may(caller, "READ", "TOPIC", name)));
+  const isById = apiVersion >= TOPIC_IDS_SINCE_VERSION;
+  const request = isById ? withTopicNames(broker, received) : received;
+  const named = request.topics.filter(({ name }) => !isById || name !== "");
+  const allowed = new Set(named.filter(({ name }) => may(caller, "READ", "TOPIC", name)));
   const known = { ...request, topics: knownTopics(broker, [...allowed]) };
   const refused = failedTxnOffsetCommit(
-    { ...request, topics: request.topics.filter((topic) => !allowed.has(topic)) },
+    { ...request, topics: named.filter((topic) => !allowed.has(topic)) },
     "TOPIC_AUTHORIZATION_FAILED",
   );
   const later = new DeferredResponse<TxnOffsetCommitResponseDraft>();
@@ -76,11 +81,21 @@ function handleTxnOffsetCommit(
   else if (request.groupId === "") failed("INVALID_GROUP_ID");
   else {
     addOffsetsPartition(broker, { request, apiVersion }, (error, guard) => {
-      if (error === "NONE") commit(broker, known, { guard, done });
+      if (error === "NONE") commit(broker, known, { apiVersion, guard, done });
       else failed(asCoordinator(error));
     });
   }
   return later;
+}
+
+/** Fills in the name of each topic from its id. The name of an unknown id is empty. */
+function withTopicNames(broker: Broker, request: TxnOffsetCommitRequest): TxnOffsetCommitRequest {
+  const image = broker.image().topics;
+  const topics = request.topics.map((topic) => ({
+    ...topic,
+    name: image.byId(topic.topicId)?.name ?? "",
+  }));
+  return { ...request, topics };
 }
 
 /** Adds the partition that keeps the group's offsets to the transaction. */
@@ -110,7 +125,11 @@ function operationOf(apiVersion: number): TransactionSupportedOperation {
 function commit(
   broker: Broker,
   request: TxnOffsetCommitRequest,
-  how: { guard: number | undefined; done: (response: TxnOffsetCommitResponseDraft) => void },
+  how: {
+    apiVersion: number;
+    guard: number | undefined;
+    done: (response: TxnOffsetCommitResponseDraft) => void;
+  },
 ): void {
   const { producerId, producerEpoch } = request;
   // Like Kafka, a commit without a producer id counts at once where transactions are not verified.
@@ -119,7 +138,8 @@ function commit(
   const failed = (error: ErrorName): TxnOffsetCommitResponseDraft =>
     failedTxnOffsetCommit(request, error);
   broker.groups.shards.run<TxnOffsetCommitResponseDraft>(request.groupId, {
-    run: (context, to) => commitTransactionalOffsets(context, { request, to }),
+    run: (context, to) =>
+      commitTransactionalOffsets(context, { request, apiVersion: how.apiVersion, to }),
     transaction,
     failed,
     done: how.done,
@@ -158,14 +178,17 @@ function forAll(
     apiVersion < KNOWS_LOADING_SINCE_VERSION && errorCode === loading
       ? codeOf("COORDINATOR_NOT_AVAILABLE")
       : errorCode;
-  const unknown = codeOf("UNKNOWN_TOPIC_OR_PARTITION");
+  const isById = apiVersion >= TOPIC_IDS_SINCE_VERSION;
+  const unknown = (name: string): number =>
+    codeOf(isById && name === "" ? "UNKNOWN_TOPIC_ID" : "UNKNOWN_TOPIC_OR_PARTITION");
   return {
     throttleTimeMs: 0,
-    topics: topics.map(({ name, partitions }) => ({
+    topics: topics.map(({ name, topicId, partitions }) => ({
       name,
+      topicId,
       partitions: partitions.map(({ partitionIndex }) => ({
         partitionIndex,
-        errorCode: told(codes.get(name)?.get(partitionIndex) ?? unknown),
+        errorCode: told(codes.get(name)?.get(partitionIndex) ?? unknown(name)),
       })),
     })),
   };

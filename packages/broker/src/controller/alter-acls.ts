@@ -10,9 +10,11 @@ import type {
 } from "@naru/protocol/messages/delete-acls";
 import type { MetadataRecordDraft } from "@naru/protocol/messages/metadata-records";
 import { patternKey, type Acl } from "../metadata/acls-image.ts";
+import { METADATA_VERSION_CIDR_ACLS, metadataVersionName } from "../metadata/feature-levels.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
 import { CLUSTER_NAME, namedAcl, patternTypes, resourceTypes } from "../security/acl-codes.ts";
 import { filterAcls } from "../security/acl-filter.ts";
+import { cidrProblem, isCidr } from "../security/cidr.ts";
 import {
   RECORDS_PER_REQUEST_MAX,
   type ControllerStep,
@@ -38,7 +40,7 @@ export function createAcls(
   const records: MetadataRecordDraft[] = [];
   const entriesByPattern = new Map<string, Set<string>>();
   const results = acls.map((acl) => {
-    const error = ofAll ?? aclError(acl);
+    const error = ofAll ?? aclError(acl) ?? hostError(acl.host, image.features.metadataVersion);
     if (error !== undefined) return resultOf(error);
     const entries =
       entriesByPattern.get(patternKey(acl)) ?? new Set(Array.from(image.acls.of(acl), entryKey));
@@ -90,6 +92,20 @@ function aclError({ resourceType, resourceName, principal }: Acl): ApiError | un
     `Could not parse principal from \`${principal}\` ` +
       "(no colon is present separating the principal type from the principal name)",
   );
+}
+
+function hostError(host: string, metadataVersion: number): ApiError | undefined {
+  if (host === "") {
+    return { error: "INVALID_REQUEST", message: "Host pattern cannot be null or empty" };
+  }
+  if (!isCidr(host)) return undefined;
+  if (metadataVersion < METADATA_VERSION_CIDR_ACLS) {
+    const required = metadataVersionName(METADATA_VERSION_CIDR_ACLS);
+    const message = `CIDR-based ACL host patterns require metadata version ${required} or higher.`;
+    return { error: "UNSUPPORTED_VERSION", message };
+  }
+  const message = cidrProblem(host);
+  return message === undefined ? undefined : { error: "INVALID_REQUEST", message };
 }
 
 function entryKey({ principal, host, operation, permissionType }: Acl): string {

@@ -77,6 +77,12 @@ function clusterSubject(
         String(record.brokerId),
         ({ brokers }) => brokers.get(record.brokerId) && "registered",
       ];
+    case "UnregisterControllerRecord":
+      return [
+        "controller",
+        String(record.controllerId),
+        ({ kept }) => kept.controllers.get(record.controllerId) && "registered",
+      ];
     default:
       return undefined;
   }

@@ -22,6 +22,7 @@ import {
 import { electLeaders } from "./elect-leaders.ts";
 import { reassignPartitions } from "./reassign-partitions.ts";
 import { registerBroker } from "./register-broker.ts";
+import { unregisterController } from "./unregister-controller.ts";
 import { updateFeatures } from "./update-features.ts";
 
 /** What the controller does with one kind of request. */
@@ -81,6 +82,12 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
   unregisterBroker: {
     needs: [onCluster("ALTER")],
     rule: unregisterBroker,
+    notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
+    isPublished: true,
+  },
+  unregisterController: {
+    needs: [onCluster("ALTER")],
+    rule: unregisterController,
     notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
     isPublished: true,
   },

@@ -21,6 +21,7 @@ import * as reassignments from "@naru/protocol/messages/list-partition-reassignm
 import * as voterAddition from "@naru/protocol/messages/add-raft-voter";
 import * as voterRemoval from "@naru/protocol/messages/remove-raft-voter";
 import * as unregistration from "@naru/protocol/messages/unregister-broker";
+import * as controllerRemoval from "@naru/protocol/messages/unregister-controller";
 import * as features from "@naru/protocol/messages/update-features";
 
 /**
@@ -42,6 +43,11 @@ export const controllerCalls = {
     apis.UnregisterBroker,
     unregistration.encodeUnregisterBrokerRequest,
     unregistration.decodeUnregisterBrokerResponse,
+  ),
+  unregisterController: apiCall(
+    apis.UnregisterController,
+    controllerRemoval.encodeUnregisterControllerRequest,
+    controllerRemoval.decodeUnregisterControllerResponse,
   ),
   allocateProducerIds: apiCall(
     apis.AllocateProducerIds,

@@ -2,8 +2,8 @@
  * UpdateFeatures: which levels the cluster runs at. A level is finalized only when this controller
  * and every registered broker can run at it, fenced ones too: they may be back at any time.
  *
- * Going down needs the caller's word (a safe or unsafe downgrade). metadata.version does not go
- * below 30 once it was there: the records that came with it would be lost. kraft.version is no
+ * Going down needs the caller's word (a safe or unsafe downgrade). metadata.version cannot be
+ * lowered past 30, 32 or 33, because their records would be lost. kraft.version is no
  * record of the image but of the log itself, and stays as the folder was formatted.
  *
  * A feature that Naru does not run can only be switched off: its folder comes from Apache Kafka.

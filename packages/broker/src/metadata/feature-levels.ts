@@ -8,6 +8,9 @@ export const metadataVersions = {
   28: "4.2-IV0",
   29: "4.2-IV1",
   30: "4.3-IV0",
+  31: "4.4-IV0",
+  32: "4.4-IV1",
+  33: "4.4-IV2",
 } as const satisfies Record<number, string>;
 
 export const METADATA_VERSION = "metadata.version";
@@ -22,9 +25,13 @@ export const STREAMS_VERSION = "streams.version";
 export const TRANSACTION_VERSION = "transaction.version";
 
 export const METADATA_VERSION_MIN = 25;
-export const METADATA_VERSION_MAX = 30;
+export const METADATA_VERSION_MAX = 33;
 /** The first metadata.version with cordoned directories (KIP-1066). */
 export const METADATA_VERSION_CORDONS = 30;
+/** The first metadata.version in which the host of an ACL can be a CIDR range. */
+export const METADATA_VERSION_CIDR_ACLS = 32;
+/** The first metadata.version with UnregisterControllerRecord. */
+export const METADATA_VERSION_UNREGISTER_CONTROLLER = 33;
 
 export interface FeatureLevel {
   readonly name: string;
@@ -74,7 +81,7 @@ export const featuresWithStreams: ReadonlyMap<string, FeatureRange> = new Map([
   [STREAMS_VERSION, { min: 0, max: 1 }],
 ]);
 
-/** All features of Apache Kafka 4.3. */
+/** All features of Apache Kafka 4.4. */
 export const kafkaFeatures: ReadonlySet<string> = new Set([
   ELIGIBLE_LEADER_REPLICAS,
   GROUP_VERSION,
@@ -103,7 +110,11 @@ export function registerBrokerRecordVersion(metadataVersion: number): number {
 /** Of PartitionRecord and PartitionChangeRecord, with directories and eligible leader replicas. */
 export const PARTITION_RECORD_VERSION = 2;
 
-/** metadata.version 30 writes what 29 cannot read; the steps before it changed no record. */
+/** Returns whether a downgrade crosses a level whose records the lower level cannot represent. */
 export function isMetadataDowngradeLossy(from: number, to: number): boolean {
-  return to < 30 && from >= 30;
+  return [
+    METADATA_VERSION_CORDONS,
+    METADATA_VERSION_CIDR_ACLS,
+    METADATA_VERSION_UNREGISTER_CONTROLLER,
+  ].some((level) => to < level && level <= from);
 }

@@ -151,6 +151,10 @@ const replayTable: ReplayTable = {
     ...image,
     kept: kept.keepController(image.kept, record),
   }),
+  UnregisterControllerRecord: (image, { record }) => ({
+    ...image,
+    kept: kept.forgetController(image.kept, record.controllerId),
+  }),
   ClientQuotaRecord: (image, record) => ({
     ...image,
     clientQuotas: image.clientQuotas.replay(record),

@@ -75,6 +75,10 @@ export function keepController(
   return { ...kept, controllers: kept.controllers.set(record.record.controllerId, record) };
 }
 
+export function forgetController(kept: UnsupportedRecords, id: number): UnsupportedRecords {
+  return { ...kept, controllers: kept.controllers.delete(id) };
+}
+
 export function keepDelegationToken(
   kept: UnsupportedRecords,
   record: MetadataRecordOf<"DelegationTokenRecord">,

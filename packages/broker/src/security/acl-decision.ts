@@ -15,6 +15,7 @@ import {
   type AclOperation,
   type ResourceType,
 } from "./acl-codes.ts";
+import { hostMatches } from "./cidr.ts";
 
 /** A principal (`User:alice`) and the address that it comes from. */
 export interface Requestor {
@@ -106,9 +107,7 @@ function isWildcard({ patternType, resourceName }: Acl): boolean {
 }
 
 function isFor({ principal, host }: AclEntry, who: Requestor): boolean {
-  return (
-    (principal === who.principal || principal === "User:*") && (host === who.host || host === "*")
-  );
+  return (principal === who.principal || principal === "User:*") && hostMatches(host, who.host);
 }
 
 function hasOperation(acl: AclEntry, operation: AclOperation): boolean {

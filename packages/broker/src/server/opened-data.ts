@@ -154,7 +154,10 @@ async function startEmbedded(
     logger,
     log,
     directoryId: folder.directoryId,
-    bootstrapRecords: readBootstrapRecords(runtime.disk, folder.path),
+    bootstrapRecords:
+      log.image.features.metadataVersion === 0
+        ? readBootstrapRecords(runtime.disk, folder.path)
+        : [],
     onFailure: (error) => options.onFailure(error),
     config: {
       nodeId: config.nodeId,

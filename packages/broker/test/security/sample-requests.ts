@@ -226,6 +226,7 @@ export const sampleRequests: Partial<Record<ApiName, Samples>> = {
   DescribeCluster: () => [{ includeClusterAuthorizedOperations: true }],
   DescribeProducers: (_, topics) => [{ topics: named(topics) }],
   UnregisterBroker: () => [{ brokerId: 77 }],
+  UnregisterController: () => [{ controllerId: 77 }],
   DescribeTransactions: () => [{ transactionalIds: [TRANSACTIONAL_ID, "other"] }],
   ListTransactions: () => [{ stateFilters: [], producerIdFilters: [] }],
   ConsumerGroupHeartbeat: (_, topics) =>

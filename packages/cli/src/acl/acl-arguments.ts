@@ -1,5 +1,5 @@
 import { isIP } from "node:net";
-import { javaAddress } from "@naru/broker/tools";
+import { cidrProblem, isCidr, javaAddress } from "@naru/broker/tools";
 import type { AclBinding } from "@naru/client";
 import { shellWord } from "../shell-word.ts";
 import {
@@ -39,12 +39,18 @@ export function principalOf(user: string): string {
   return user.startsWith("User:") ? user : `User:${user}`;
 }
 
-/** Brokers compare hosts as text, so a host name or a range would be stored but never match. */
+/** Returns --host as brokers store it. A host name is rejected, because it would never match. */
 export function hostOf({ host = "*" }: Words): string {
   if (host === "*" || isIP(host) !== 0) return javaAddress(host);
-  throw new Error(
-    `--host: found '${host}', expected one IP address. Host names and ranges are not supported.`,
-  );
+  if (!isCidr(host)) {
+    throw new Error(
+      `--host: found '${host}', expected an IP address or a CIDR range such as 10.0.0.0/8. ` +
+        "Host names are not supported.",
+    );
+  }
+  const problem = cidrProblem(host);
+  if (problem !== undefined) throw new Error(`--host: ${problem}.`);
+  return host;
 }
 
 /** Returns all resources that the arguments name. */

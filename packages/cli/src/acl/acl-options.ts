@@ -40,7 +40,7 @@ const words = [
     name: "host",
     kind: "text",
     value: "ADDRESS",
-    doc: "Client IP address. Default: all addresses.",
+    doc: "Client IP address, or a CIDR range such as 10.0.0.0/8. Default: all addresses.",
   },
   ...clusterOptions,
 ] as const;

@@ -48,8 +48,8 @@ test("deny forbids one operation of the topic, and an address is written as Java
   const { out } = await rig.line("acl deny bob --consume orders --group g --host ::1");
   assert.match(out, /HOST\nUser:bob +TOPIC +orders +DENY +READ +0:0:0:0:0:0:0:1\n$/);
   assert.match(
-    (await rig.line("acl deny bob --consume orders --host 10.0.0.0/8")).err,
-    /one IP address/,
+    (await rig.line("acl deny bob --consume orders --host example.com")).err,
+    /Host names are not supported/,
   );
   assert.match((await rig.line("acl allow bob --operation WRITE --group g")).err, /expected READ/);
   assert.match((await rig.line("acl allow bob --topic orders")).err, /Add --operation/);
@@ -60,4 +60,24 @@ test("check says no to a producer that may write to a topic and is denied its me
   await rig.line("acl allow alice --produce orders");
   await rig.line("acl deny alice --operation DESCRIBE --topic orders");
   assert.match((await rig.line("acl check alice --produce orders")).out, /^No\..*DESCRIBE on/s);
+});
+
+test("a CIDR range needs metadata.version 32, and then decides checks and filters lists", async () => {
+  const rig = await CommandRig.start(withAcls);
+  const deny = "acl deny bob --consume orders --host 10.1.0.0/16";
+  assert.match((await rig.line(deny)).err, /naru feature upgrade metadata\.version=32/);
+  await rig.line("feature upgrade metadata.version=32");
+  assert.equal((await rig.line(deny)).code, 0);
+  await rig.kafkaTool(
+    "kafka-acls",
+    "--bootstrap-server localhost:9092 --add --allow-principal User:bob --allow-host 10.0.0.0/8 --operation Read --topic orders",
+  );
+  const check = (host: string) => rig.line(`acl check bob --consume orders --host ${host}`);
+  assert.match((await check("10.2.0.1")).out, /^Yes.*--host 10\.0\.0\.0\/8/s);
+  assert.match((await check("::ffff:10.1.0.1")).out, /^No.*denied by/s);
+  assert.match((await check("11.0.0.1")).out, /^No.*no ACL allows/s);
+  assert.match((await check("10.0.0.0/8")).err, /not a range/);
+  assert.match((await rig.line("acl list --host 10.2.0.1")).out, /HOST\n.*10\.0\.0\.0\/8\n$/);
+  assert.match((await rig.line(`${deny}0`)).err, /Invalid CIDR notation/);
+  assert.equal((await rig.line(deny.replace("deny", "remove --deny"))).code, 0);
 });

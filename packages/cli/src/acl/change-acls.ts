@@ -1,4 +1,6 @@
-import type { AclBinding } from "@naru/client";
+import { isCidr, METADATA_VERSION, METADATA_VERSION_CIDR_ACLS } from "@naru/broker/tools";
+import type { AclBinding, Admin } from "@naru/client";
+import { metadataVersionOf } from "../feature/metadata-version.ts";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { AclOptions, RemoveOptions } from "./acl-options.ts";
@@ -39,6 +41,20 @@ async function create(
   options: AclOptions,
   services: Services,
 ): Promise<AclBinding[]> {
-  await withKafka(services, options, (kafka) => kafka.admin().createAcls(acls));
+  await withKafka(services, options, async (kafka) => {
+    const admin = kafka.admin();
+    if (isCidr(options.host ?? "")) await checkCidrSupport(admin, services.commandName);
+    await admin.createAcls(acls);
+  });
   return acls;
+}
+
+/** Brokers before Kafka 4.4 would store a range without an error, and never match it. */
+async function checkCidrSupport(admin: Admin, commandName: string): Promise<void> {
+  if ((await metadataVersionOf(admin)) >= METADATA_VERSION_CIDR_ACLS) return;
+  throw new Error(
+    `--host: a CIDR range requires ${METADATA_VERSION} ${METADATA_VERSION_CIDR_ACLS}, which Apache ` +
+      "Kafka 4.3 and earlier do not support. To enable it permanently, run: " +
+      `${commandName} feature upgrade ${METADATA_VERSION}=${METADATA_VERSION_CIDR_ACLS}`,
+  );
 }

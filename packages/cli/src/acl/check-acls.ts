@@ -1,4 +1,10 @@
-import { aclOperations, decidingAcl, permissionTypes, type AclOperation } from "@naru/broker/tools";
+import {
+  aclOperations,
+  decidingAcl,
+  isCidr,
+  permissionTypes,
+  type AclOperation,
+} from "@naru/broker/tools";
 import type { AclBinding } from "@naru/client";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
@@ -20,6 +26,8 @@ export async function check(options: AclOptions, services: Services, io: Io): Pr
   const needed = bindingsOf(options, "check");
   if (needed.some(({ patternType }) => patternType === "prefixed"))
     throw new Error("acl check requires a full resource name, not a prefix.");
+  if (isCidr(options.host ?? ""))
+    throw new Error("acl check requires one IP address in --host, not a range.");
   const found = await withKafka(services, options, (kafka) =>
     Promise.all(
       needed.map(({ resourceType, resourceName }) =>

@@ -1,3 +1,4 @@
+import { hostMatches } from "@naru/broker/tools";
 import type { AclBinding } from "@naru/client";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
@@ -45,7 +46,7 @@ function isAsked(acl: AclBinding, options: ListOptions): boolean {
   const operations = [...operation, ...produce.map(() => "write"), ...consume.map(() => "read")];
   return (
     (user === undefined || [principalOf(user), "User:*"].includes(acl.principal)) &&
-    (host === undefined || [hostOf(options), "*"].includes(acl.host)) &&
+    (host === undefined || hostMatches(acl.host, hostOf(options))) &&
     (operations.length === 0 ||
       [...operations, "all"].some(
         (word) => operationNamed(word, acl.resourceType) === acl.operation,

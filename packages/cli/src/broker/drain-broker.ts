@@ -1,4 +1,4 @@
-import { METADATA_VERSION, METADATA_VERSION_CORDONS } from "@naru/broker/tools";
+import { METADATA_VERSION_CORDONS } from "@naru/broker/tools";
 import { messageOf } from "@naru/runtime";
 import {
   clearUnusedThrottles,
@@ -7,6 +7,7 @@ import {
   type ClusterLayout,
   type Move,
 } from "@naru/client/tools";
+import { metadataVersionOf } from "../feature/metadata-version.ts";
 import type { Io } from "../io.ts";
 import { beginMoves, followMoves, leaderlessText, type Mover } from "../reassignment/moves.ts";
 import { addressText, nameOf, nodeIdOf } from "../name-of.ts";
@@ -77,9 +78,7 @@ async function cordon(
 ): Promise<boolean> {
   const broker = brokers.find(({ nodeId }) => nodeId === id);
   if (broker?.sizes === undefined) return false;
-  const { features } = await admin.describeFeatures();
-  const level = features.find(({ name }) => name === METADATA_VERSION)?.finalizedLevel ?? 0;
-  if (level < METADATA_VERSION_CORDONS) return false;
+  if ((await metadataVersionOf(admin)) < METADATA_VERSION_CORDONS) return false;
   await admin.incrementalAlterConfigs([
     { type: "broker", name: String(id), set: { "cordoned.log.dirs": "*" } },
   ]);

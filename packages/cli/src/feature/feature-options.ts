@@ -25,7 +25,7 @@ export const upgradeDeclaration = {
   summary: "Upgrade feature levels atomically.",
   details:
     "After an upgrade, Kafka releases that do not support the new level cannot open the " +
-    "data directory. metadata.version cannot be downgraded once it is 30 or higher.",
+    "data directory. metadata.version cannot be downgraded past level 30, 32 or 33.",
   arguments: [levels],
   options: [dryRun, ...clusterOptions],
   examples: [

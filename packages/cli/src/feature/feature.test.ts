@@ -9,7 +9,7 @@ test("features are described, raised, and lowered again", async () => {
   assert.match(described.out, /\neligible\.leader\.replicas\.version +0 +0 +1\n/);
   assert.match(
     described.out,
-    /\nmetadata\.version +25 \(4\.0-IV3\) +25 \(4\.0-IV3\) +30 \(4\.3-IV0\)\n/,
+    /\nmetadata\.version +25 \(4\.0-IV3\) +25 \(4\.0-IV3\) +33 \(4\.4-IV2\)\n/,
   );
   const lines = [
     ["feature upgrade metadata.version=4.2 --dry-run", "metadata.version can be upgraded to 29.\n"],
@@ -29,7 +29,7 @@ test("features are described, raised, and lowered again", async () => {
   assert.ok(epoch > 0);
   assert.deepEqual(
     features.find(({ name }: { name: string }) => name === "metadata.version"),
-    { name: "metadata.version", supportedMin: 25, supportedMax: 30, finalizedLevel: 26 },
+    { name: "metadata.version", supportedMin: 25, supportedMax: 33, finalizedLevel: 26 },
   );
 });
 
@@ -44,8 +44,8 @@ const failures = [
   ],
   ["feature upgrade a=1 a=2", /feature upgrade: a is specified twice/],
   [
-    "feature upgrade metadata.version=31",
-    /only supports versions 25-30\. No changes were made\.\nRun 'naru feature describe'/,
+    "feature upgrade metadata.version=34",
+    /only supports versions 25-33\. No changes were made\.\nRun 'naru feature describe'/,
   ],
   [
     "feature downgrade metadata.version=26",

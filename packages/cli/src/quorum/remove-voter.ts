@@ -1,3 +1,7 @@
+import { METADATA_VERSION_UNREGISTER_CONTROLLER } from "@naru/broker/tools";
+import type { PublicAdmin } from "@naru/client/tools";
+import { isProtocolError } from "@naru/protocol";
+import { metadataVersionOf } from "../feature/metadata-version.ts";
 import type { Io } from "../io.ts";
 import { nodeIdOf } from "../name-of.ts";
 import { controllerSettings } from "../secure/secure-quorum.ts";
@@ -9,7 +13,7 @@ import { withLeader } from "./with-leader.ts";
 /** Kafka's controller.quorum.fetch.timeout.ms. A voter that runs fetches four times as often. */
 const SILENT_MS_MAX = 2_000;
 
-/** `quorum remove`: 0 when the controller was removed. */
+/** `quorum remove`: 0 when the controller was removed from the voters, or unregistered. */
 export async function removeVoter(
   { id, controllers, ...login }: RemoveOptions,
   services: Services,
@@ -22,12 +26,15 @@ export async function removeVoter(
     const voter = voters.find(({ nodeId }) => nodeId === voterId);
     const others = voters.filter((each) => each !== voter);
     const names = others.map(({ nodeId }) => nodeId).join(", ");
+    const canUnregister =
+      (await metadataVersionOf(admin)) >= METADATA_VERSION_UNREGISTER_CONTROLLER;
     if (voter === undefined) {
+      if (canUnregister && (await unregister(admin, voterId, io))) return 0;
       io.err(`Node ${voterId} is not a voter. The voters are ${names}.`);
       return 1;
     }
     // Kafka would do it, and the quorum could then neither elect a leader nor undo the change.
-    const running = others.filter(({ silentMs }) => silentMs !== null && silentMs <= SILENT_MS_MAX);
+    const running = others.filter(isRunning);
     if (running.length * 2 <= others.length) {
       io.err(
         `Cannot remove controller ${voterId}: only ${running.length} of the ` +
@@ -38,6 +45,27 @@ export async function removeVoter(
     }
     await admin.removeRaftVoter({ voterId, voterDirectoryId: voter.directoryId }, { clusterId });
     io.out(`Removed controller ${voterId}. The voters are ${names}.`);
+    if (!canUnregister) return 0;
+    // A running controller would register again immediately.
+    if (isRunning(voter)) {
+      io.out(`Stop controller ${voterId}, and then run this command again to unregister it.`);
+    } else await unregister(admin, voterId, io);
     return 0;
   });
+}
+
+function isRunning({ silentMs }: { readonly silentMs: number | null }): boolean {
+  return silentMs !== null && silentMs <= SILENT_MS_MAX;
+}
+
+/** Removes the registration, which could block feature upgrades. Returns false if there is none. */
+async function unregister(admin: PublicAdmin, controllerId: number, io: Io): Promise<boolean> {
+  try {
+    await admin.unregisterController(controllerId);
+  } catch (error) {
+    if (isProtocolError(error) && error.code === "CONTROLLER_ID_NOT_REGISTERED") return false;
+    throw error;
+  }
+  io.out(`Unregistered controller ${controllerId}.`);
+  return true;
 }

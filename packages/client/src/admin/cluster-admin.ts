@@ -22,6 +22,7 @@ import {
   type TopicPartitionReplica,
 } from "./brokers/replica-log-dirs.ts";
 import { unregisterBroker } from "./brokers/unregister-broker.ts";
+import { unregisterController } from "./brokers/unregister-controller.ts";
 import { callForEach } from "./calls/batched-call.ts";
 import { withOptions, type AdminCallOptions } from "./calls/call-options.ts";
 import {
@@ -172,6 +173,11 @@ export class ClusterAdmin {
   /** Unregisters a broker that was permanently shut down. */
   unregisterBroker(brokerId: number, options: AdminCallOptions = {}): Promise<void> {
     return unregisterBroker(this.#cluster, brokerId, options);
+  }
+
+  /** Unregisters a controller that has left the quorum. Requires metadata.version 33 (Kafka 4.4). */
+  unregisterController(controllerId: number, options: AdminCallOptions = {}): Promise<void> {
+    return unregisterController(this.#cluster, controllerId, options);
   }
 
   describeMetadataQuorum(options: AdminCallOptions = {}): Promise<QuorumInfo> {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Admin } from "./admin.ts";
 
-/** The methods of `org.apache.kafka.clients.admin.Admin` in Kafka 4.3.1 that are not deprecated. */
+/** The methods of `org.apache.kafka.clients.admin.Admin` in Kafka 4.4.0 that are not deprecated. */
 const served = `
   abortTransaction addRaftVoter alterClientQuotas alterConsumerGroupOffsets
   alterPartitionReassignments alterReplicaLogDirs alterUserScramCredentials createAcls
@@ -15,7 +15,7 @@ const served = `
   listGroups listOffsets listPartitionReassignments listTopics listTransactions
   removeMembersFromConsumerGroup removeRaftVoter unregisterBroker updateFeatures
   alterShareGroupOffsets deleteShareGroupOffsets deleteShareGroups describeShareGroups
-  listShareGroupOffsets
+  listShareGroupOffsets unregisterController
 `;
 
 const left: Readonly<Record<string, string>> = {

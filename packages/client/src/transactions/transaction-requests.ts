@@ -38,9 +38,9 @@ const addOffsetsCall = apiCall(
   decodeAddOffsetsToTxnResponse,
 );
 const endCall = apiCall(apis.EndTxn, encodeEndTxnRequest, decodeEndTxnResponse);
-// With generation and member id since version 3 (KIP-447).
+// With generation and member id since version 3 (KIP-447). Version 6 requires topic ids.
 const commitOffsetsCall = apiCall(
-  { ...apis.TxnOffsetCommit, minVersion: 3 },
+  { ...apis.TxnOffsetCommit, minVersion: 3, maxStableVersion: 5 },
   encodeTxnOffsetCommitRequest,
   decodeTxnOffsetCommitResponse,
 );

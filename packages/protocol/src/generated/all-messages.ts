@@ -506,6 +506,12 @@ import {
   encodeUnregisterBrokerResponse,
 } from "./unregister-broker.ts";
 import {
+  decodeUnregisterControllerRequest,
+  encodeUnregisterControllerRequest,
+  decodeUnregisterControllerResponse,
+  encodeUnregisterControllerResponse,
+} from "./unregister-controller.ts";
+import {
   decodeUpdateFeaturesRequest,
   encodeUpdateFeaturesRequest,
   decodeUpdateFeaturesResponse,
@@ -757,6 +763,10 @@ import {
   encodeUnregisterBrokerRecord,
 } from "./unregister-broker-record.ts";
 import {
+  decodeUnregisterControllerRecord,
+  encodeUnregisterControllerRecord,
+} from "./unregister-controller-record.ts";
+import {
   decodeUserScramCredentialRecord,
   encodeUserScramCredentialRecord,
 } from "./user-scram-credential-record.ts";
@@ -973,14 +983,14 @@ export const allMessages: readonly MessageCodec[] = [
   {
     name: "ApiVersionsRequest",
     minVersion: 0,
-    maxVersion: 4,
+    maxVersion: 5,
     encode: encodeApiVersionsRequest,
     decode: decodeApiVersionsRequest,
   },
   {
     name: "ApiVersionsResponse",
     minVersion: 0,
-    maxVersion: 4,
+    maxVersion: 5,
     encode: encodeApiVersionsResponse,
     decode: decodeApiVersionsResponse,
   },
@@ -1155,14 +1165,14 @@ export const allMessages: readonly MessageCodec[] = [
   {
     name: "DeleteGroupsRequest",
     minVersion: 0,
-    maxVersion: 2,
+    maxVersion: 3,
     encode: encodeDeleteGroupsRequest,
     decode: decodeDeleteGroupsRequest,
   },
   {
     name: "DeleteGroupsResponse",
     minVersion: 0,
-    maxVersion: 2,
+    maxVersion: 3,
     encode: encodeDeleteGroupsResponse,
     decode: decodeDeleteGroupsResponse,
   },
@@ -1967,14 +1977,14 @@ export const allMessages: readonly MessageCodec[] = [
   {
     name: "TxnOffsetCommitRequest",
     minVersion: 0,
-    maxVersion: 5,
+    maxVersion: 6,
     encode: encodeTxnOffsetCommitRequest,
     decode: decodeTxnOffsetCommitRequest,
   },
   {
     name: "TxnOffsetCommitResponse",
     minVersion: 0,
-    maxVersion: 5,
+    maxVersion: 6,
     encode: encodeTxnOffsetCommitResponse,
     decode: decodeTxnOffsetCommitResponse,
   },
@@ -1991,6 +2001,20 @@ export const allMessages: readonly MessageCodec[] = [
     maxVersion: 0,
     encode: encodeUnregisterBrokerResponse,
     decode: decodeUnregisterBrokerResponse,
+  },
+  {
+    name: "UnregisterControllerRequest",
+    minVersion: 0,
+    maxVersion: 0,
+    encode: encodeUnregisterControllerRequest,
+    decode: decodeUnregisterControllerRequest,
+  },
+  {
+    name: "UnregisterControllerResponse",
+    minVersion: 0,
+    maxVersion: 0,
+    encode: encodeUnregisterControllerResponse,
+    decode: decodeUnregisterControllerResponse,
   },
   {
     name: "UpdateFeaturesRequest",
@@ -2614,6 +2638,13 @@ export const allMessages: readonly MessageCodec[] = [
     maxVersion: 0,
     encode: encodeUnregisterBrokerRecord,
     decode: decodeUnregisterBrokerRecord,
+  },
+  {
+    name: "UnregisterControllerRecord",
+    minVersion: 0,
+    maxVersion: 0,
+    encode: encodeUnregisterControllerRecord,
+    decode: decodeUnregisterControllerRecord,
   },
   {
     name: "UserScramCredentialRecord",

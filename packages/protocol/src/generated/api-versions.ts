@@ -5,19 +5,25 @@ import type { Writer } from "../writer.ts";
 
 /**
  * Asks which APIs and versions the broker speaks: a client's first question. Api key 18,
- * versions 0-4.
+ * versions 0-5.
  */
 export interface ApiVersionsRequest {
   /** Versions 3 and later. */
   clientSoftwareName: string;
   /** Versions 3 and later. */
   clientSoftwareVersion: string;
+  /** The cluster and node that the client expects at this address (KIP-1242). Version 5. */
+  clusterId: string | null;
+  /** Version 5. */
+  nodeId: number;
 }
 
 /** What `encodeApiVersionsRequest` takes. */
 export interface ApiVersionsRequestDraft {
   clientSoftwareName?: string | undefined;
   clientSoftwareVersion?: string | undefined;
+  clusterId?: string | null | undefined;
+  nodeId?: number | undefined;
 }
 
 /** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
@@ -26,13 +32,19 @@ export function encodeApiVersionsRequest(
   draft: ApiVersionsRequestDraft,
   version: number,
 ): void {
-  checkVersion("ApiVersionsRequest", version, 0, 4);
+  checkVersion("ApiVersionsRequest", version, 0, 5);
   const flexible = version >= 3;
   if (version >= 3) {
     writer.string(draft.clientSoftwareName ?? "", flexible);
   }
   if (version >= 3) {
     writer.string(draft.clientSoftwareVersion ?? "", flexible);
+  }
+  if (version >= 5) {
+    writer.nullableString(draft.clusterId ?? null, flexible);
+  }
+  if (version >= 5) {
+    writer.int32(draft.nodeId ?? -1);
   }
   if (flexible) {
     writer.uvarint(0);
@@ -41,16 +53,18 @@ export function encodeApiVersionsRequest(
 
 /** Throws DecodeError on bytes that are no such message. */
 export function decodeApiVersionsRequest(reader: Reader, version: number): ApiVersionsRequest {
-  reader.begin("ApiVersionsRequest", version, 0, 4);
+  reader.begin("ApiVersionsRequest", version, 0, 5);
   const flexible = version >= 3;
   const clientSoftwareName = version >= 3 ? reader.string("clientSoftwareName", flexible) : "";
   const clientSoftwareVersion =
     version >= 3 ? reader.string("clientSoftwareVersion", flexible) : "";
+  const clusterId = version >= 5 ? reader.nullableString("clusterId", flexible) : null;
+  const nodeId = version >= 5 ? reader.int32("nodeId") : -1;
   if (flexible) reader.skipTags();
-  return { clientSoftwareName, clientSoftwareVersion };
+  return { clientSoftwareName, clientSoftwareVersion, clusterId, nodeId };
 }
 
-/** Api key 18, versions 0-4. */
+/** Api key 18, versions 0-5. */
 export interface ApiVersionsResponse {
   errorCode: number;
   apiKeys: ApiVersionsResponseApiVersion[];
@@ -122,7 +136,7 @@ export function encodeApiVersionsResponse(
   draft: ApiVersionsResponseDraft,
   version: number,
 ): void {
-  checkVersion("ApiVersionsResponse", version, 0, 4);
+  checkVersion("ApiVersionsResponse", version, 0, 5);
   const flexible = version >= 3;
   writer.int16(draft.errorCode);
   const apiKeys = draft.apiKeys;
@@ -175,7 +189,7 @@ export function encodeApiVersionsResponse(
 
 /** Throws DecodeError on bytes that are no such message. */
 export function decodeApiVersionsResponse(reader: Reader, version: number): ApiVersionsResponse {
-  reader.begin("ApiVersionsResponse", version, 0, 4);
+  reader.begin("ApiVersionsResponse", version, 0, 5);
   const flexible = version >= 3;
   const errorCode = reader.int16("errorCode");
   const apiKeys: ApiVersionsResponseApiVersion[] = decodeApiVersionsResponseApiVersionArray(

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Deletes groups that have no members. Api key 42, versions 0-2. */
+/** Deletes groups that have no members. Api key 42, versions 0-3. */
 export interface DeleteGroupsRequest {
   groupsNames: string[];
 }
@@ -20,7 +20,7 @@ export function encodeDeleteGroupsRequest(
   draft: DeleteGroupsRequestDraft,
   version: number,
 ): void {
-  checkVersion("DeleteGroupsRequest", version, 0, 2);
+  checkVersion("DeleteGroupsRequest", version, 0, 3);
   const flexible = version >= 2;
   const groupsNames = draft.groupsNames;
   writer.count(groupsNames.length, flexible);
@@ -32,7 +32,7 @@ export function encodeDeleteGroupsRequest(
 
 /** Throws DecodeError on bytes that are no such message. */
 export function decodeDeleteGroupsRequest(reader: Reader, version: number): DeleteGroupsRequest {
-  reader.begin("DeleteGroupsRequest", version, 0, 2);
+  reader.begin("DeleteGroupsRequest", version, 0, 3);
   const flexible = version >= 2;
   const groupsNames: string[] = readStringArray(
     reader,
@@ -44,7 +44,7 @@ export function decodeDeleteGroupsRequest(reader: Reader, version: number): Dele
   return { groupsNames };
 }
 
-/** Api key 42, versions 0-2. */
+/** Api key 42, versions 0-3. */
 export interface DeleteGroupsResponse {
   throttleTimeMs: number;
   results: DeleteGroupsResponseDeletableGroupResult[];
@@ -53,6 +53,8 @@ export interface DeleteGroupsResponse {
 export interface DeleteGroupsResponseDeletableGroupResult {
   groupId: string;
   errorCode: number;
+  /** Version 3. */
+  errorMessage: string | null;
 }
 
 /** What `encodeDeleteGroupsResponse` takes. */
@@ -65,6 +67,7 @@ export interface DeleteGroupsResponseDraft {
 export interface DeleteGroupsResponseDeletableGroupResultDraft {
   groupId: string;
   errorCode: number;
+  errorMessage?: string | null | undefined;
 }
 
 /** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
@@ -73,7 +76,7 @@ export function encodeDeleteGroupsResponse(
   draft: DeleteGroupsResponseDraft,
   version: number,
 ): void {
-  checkVersion("DeleteGroupsResponse", version, 0, 2);
+  checkVersion("DeleteGroupsResponse", version, 0, 3);
   const flexible = version >= 2;
   writer.int32(draft.throttleTimeMs);
   const results = draft.results;
@@ -87,14 +90,14 @@ export function encodeDeleteGroupsResponse(
 
 /** Throws DecodeError on bytes that are no such message. */
 export function decodeDeleteGroupsResponse(reader: Reader, version: number): DeleteGroupsResponse {
-  reader.begin("DeleteGroupsResponse", version, 0, 2);
+  reader.begin("DeleteGroupsResponse", version, 0, 3);
   const flexible = version >= 2;
   const throttleTimeMs = reader.int32("throttleTimeMs");
   const results: DeleteGroupsResponseDeletableGroupResult[] =
     decodeDeleteGroupsResponseDeletableGroupResultArray(
       reader,
       version,
-      reader.count("results", flexible, 4),
+      reader.count("results", flexible, version >= 3 ? 5 : 4),
     );
   if (flexible) reader.skipTags();
   return { throttleTimeMs, results };
@@ -108,6 +111,9 @@ function encodeDeleteGroupsResponseDeletableGroupResult(
   const flexible = version >= 2;
   writer.string(draft.groupId, flexible);
   writer.int16(draft.errorCode);
+  if (version >= 3) {
+    writer.nullableString(draft.errorMessage ?? null, flexible);
+  }
   if (flexible) {
     writer.uvarint(0);
   }
@@ -120,8 +126,10 @@ function decodeDeleteGroupsResponseDeletableGroupResult(
   const flexible = version >= 2;
   const groupId = reader.string("DeletableGroupResult.groupId", flexible);
   const errorCode = reader.int16("DeletableGroupResult.errorCode");
+  const errorMessage =
+    version >= 3 ? reader.nullableString("DeletableGroupResult.errorMessage", flexible) : null;
   if (flexible) reader.skipTags();
-  return { groupId, errorCode };
+  return { groupId, errorCode, errorMessage };
 }
 
 function decodeDeleteGroupsResponseDeletableGroupResultArray(

@@ -158,6 +158,12 @@ import {
   type ClearElrRecord,
   type ClearElrRecordDraft,
 } from "./clear-elr-record.ts";
+import {
+  decodeUnregisterControllerRecord,
+  encodeUnregisterControllerRecord,
+  type UnregisterControllerRecord,
+  type UnregisterControllerRecordDraft,
+} from "./unregister-controller-record.ts";
 
 /** A record of `__cluster_metadata`, with its type's name to switch on. */
 export type MetadataRecord =
@@ -221,7 +227,13 @@ export type MetadataRecord =
       version: number;
       record: RegisterControllerRecord;
     }
-  | { type: "ClearElrRecord"; apiKey: 28; version: number; record: ClearElrRecord };
+  | { type: "ClearElrRecord"; apiKey: 28; version: number; record: ClearElrRecord }
+  | {
+      type: "UnregisterControllerRecord";
+      apiKey: 29;
+      version: number;
+      record: UnregisterControllerRecord;
+    };
 
 /** What encodeMetadataRecord takes; a decoded record is one. */
 export type MetadataRecordDraft =
@@ -266,7 +278,12 @@ export type MetadataRecordDraft =
       record: RemoveDelegationTokenRecordDraft;
     }
   | { type: "RegisterControllerRecord"; version: number; record: RegisterControllerRecordDraft }
-  | { type: "ClearElrRecord"; version: number; record: ClearElrRecordDraft };
+  | { type: "ClearElrRecord"; version: number; record: ClearElrRecordDraft }
+  | {
+      type: "UnregisterControllerRecord";
+      version: number;
+      record: UnregisterControllerRecordDraft;
+    };
 
 /** The name of a type of metadata record. */
 export type MetadataRecordType = MetadataRecord["type"];
@@ -299,6 +316,7 @@ export const metadataRecordTypes = {
   RemoveDelegationTokenRecord: { apiKey: 26, minVersion: 0, maxVersion: 0 },
   RegisterControllerRecord: { apiKey: 27, minVersion: 0, maxVersion: 0 },
   ClearElrRecord: { apiKey: 28, minVersion: 0, maxVersion: 0 },
+  UnregisterControllerRecord: { apiKey: 29, minVersion: 0, maxVersion: 0 },
 } as const;
 
 /** Throws DecodeError on an unknown type or version, too, and on bytes left over. */
@@ -481,6 +499,13 @@ function decodeBody(reader: Reader, apiKey: number, version: number): MetadataRe
         version,
         record: decodeClearElrRecord(reader, version),
       };
+    case 29:
+      return {
+        type: "UnregisterControllerRecord",
+        apiKey,
+        version,
+        record: decodeUnregisterControllerRecord(reader, version),
+      };
     default:
       throw reader.error("type", `found ${apiKey}, which Kafka 4.3.1 does not have`);
   }
@@ -570,6 +595,9 @@ export function encodeMetadataRecord(
       break;
     case "ClearElrRecord":
       encodeClearElrRecord(writer, draft.record, draft.version);
+      break;
+    case "UnregisterControllerRecord":
+      encodeUnregisterControllerRecord(writer, draft.record, draft.version);
       break;
   }
   return writer.toBytes();

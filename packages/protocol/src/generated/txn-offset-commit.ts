@@ -1,15 +1,16 @@
 // Generated from schema/api/txn-offset-commit.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
+import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
 
-/** Stores how far a group has read, once the transaction commits. Api key 28, versions 0-5. */
+/** Stores how far a group has read, once the transaction commits. Api key 28, versions 0-6. */
 export interface TxnOffsetCommitRequest {
   transactionalId: string;
   groupId: string;
   producerId: number;
   producerEpoch: number;
-  /** Versions 3 and later. */
+  /** Kafka 4.4 names this field generationIdOrMemberEpoch. Versions 3 and later. */
   generationId: number;
   /** Versions 3 and later. */
   memberId: string;
@@ -19,7 +20,10 @@ export interface TxnOffsetCommitRequest {
 }
 
 export interface TxnOffsetCommitRequestTxnOffsetCommitRequestTopic {
+  /** Versions up to 5. */
   name: string;
+  /** Version 6. */
+  topicId: string;
   partitions: TxnOffsetCommitRequestTxnOffsetCommitRequestPartition[];
 }
 
@@ -45,7 +49,8 @@ export interface TxnOffsetCommitRequestDraft {
 
 /** What `encodeTxnOffsetCommitRequest` takes, in part. */
 export interface TxnOffsetCommitRequestTxnOffsetCommitRequestTopicDraft {
-  name: string;
+  name?: string | undefined;
+  topicId?: string | undefined;
   partitions: readonly TxnOffsetCommitRequestTxnOffsetCommitRequestPartitionDraft[];
 }
 
@@ -63,7 +68,7 @@ export function encodeTxnOffsetCommitRequest(
   draft: TxnOffsetCommitRequestDraft,
   version: number,
 ): void {
-  checkVersion("TxnOffsetCommitRequest", version, 0, 5);
+  checkVersion("TxnOffsetCommitRequest", version, 0, 6);
   const flexible = version >= 3;
   writer.string(draft.transactionalId, flexible);
   writer.string(draft.groupId, flexible);
@@ -98,7 +103,7 @@ export function decodeTxnOffsetCommitRequest(
   reader: Reader,
   version: number,
 ): TxnOffsetCommitRequest {
-  reader.begin("TxnOffsetCommitRequest", version, 0, 5);
+  reader.begin("TxnOffsetCommitRequest", version, 0, 6);
   const flexible = version >= 3;
   const transactionalId = reader.string("transactionalId", flexible);
   const groupId = reader.string("groupId", flexible);
@@ -111,7 +116,7 @@ export function decodeTxnOffsetCommitRequest(
     decodeTxnOffsetCommitRequestTxnOffsetCommitRequestTopicArray(
       reader,
       version,
-      reader.count("topics", flexible, version >= 3 ? 3 : 6),
+      reader.count("topics", flexible, version >= 6 ? 18 : version >= 3 ? 3 : 6),
     );
   if (flexible) reader.skipTags();
   return {
@@ -132,7 +137,12 @@ function encodeTxnOffsetCommitRequestTxnOffsetCommitRequestTopic(
   version: number,
 ): void {
   const flexible = version >= 3;
-  writer.string(draft.name, flexible);
+  if (version <= 5) {
+    writer.string(draft.name ?? "", flexible);
+  }
+  if (version >= 6) {
+    writer.uuid(draft.topicId ?? ZERO_UUID);
+  }
   const partitions = draft.partitions;
   writer.count(partitions.length, flexible);
   for (const element of partitions)
@@ -147,7 +157,8 @@ function decodeTxnOffsetCommitRequestTxnOffsetCommitRequestTopic(
   version: number,
 ): TxnOffsetCommitRequestTxnOffsetCommitRequestTopic {
   const flexible = version >= 3;
-  const name = reader.string("TxnOffsetCommitRequestTopic.name", flexible);
+  const name = version <= 5 ? reader.string("TxnOffsetCommitRequestTopic.name", flexible) : "";
+  const topicId = version >= 6 ? reader.uuid("TxnOffsetCommitRequestTopic.topicId") : ZERO_UUID;
   const partitions: TxnOffsetCommitRequestTxnOffsetCommitRequestPartition[] =
     decodeTxnOffsetCommitRequestTxnOffsetCommitRequestPartitionArray(
       reader,
@@ -155,7 +166,7 @@ function decodeTxnOffsetCommitRequestTxnOffsetCommitRequestTopic(
       reader.count("TxnOffsetCommitRequestTopic.partitions", flexible, version >= 2 ? 18 : 14),
     );
   if (flexible) reader.skipTags();
-  return { name, partitions };
+  return { name, topicId, partitions };
 }
 
 function encodeTxnOffsetCommitRequestTxnOffsetCommitRequestPartition(
@@ -214,14 +225,17 @@ function decodeTxnOffsetCommitRequestTxnOffsetCommitRequestPartitionArray(
   return elements;
 }
 
-/** Api key 28, versions 0-5. */
+/** Api key 28, versions 0-6. */
 export interface TxnOffsetCommitResponse {
   throttleTimeMs: number;
   topics: TxnOffsetCommitResponseTxnOffsetCommitResponseTopic[];
 }
 
 export interface TxnOffsetCommitResponseTxnOffsetCommitResponseTopic {
+  /** Versions up to 5. */
   name: string;
+  /** Version 6. */
+  topicId: string;
   partitions: TxnOffsetCommitResponseTxnOffsetCommitResponsePartition[];
 }
 
@@ -238,7 +252,8 @@ export interface TxnOffsetCommitResponseDraft {
 
 /** What `encodeTxnOffsetCommitResponse` takes, in part. */
 export interface TxnOffsetCommitResponseTxnOffsetCommitResponseTopicDraft {
-  name: string;
+  name?: string | undefined;
+  topicId?: string | undefined;
   partitions: readonly TxnOffsetCommitResponseTxnOffsetCommitResponsePartitionDraft[];
 }
 
@@ -254,7 +269,7 @@ export function encodeTxnOffsetCommitResponse(
   draft: TxnOffsetCommitResponseDraft,
   version: number,
 ): void {
-  checkVersion("TxnOffsetCommitResponse", version, 0, 5);
+  checkVersion("TxnOffsetCommitResponse", version, 0, 6);
   const flexible = version >= 3;
   writer.int32(draft.throttleTimeMs);
   const topics = draft.topics;
@@ -271,14 +286,14 @@ export function decodeTxnOffsetCommitResponse(
   reader: Reader,
   version: number,
 ): TxnOffsetCommitResponse {
-  reader.begin("TxnOffsetCommitResponse", version, 0, 5);
+  reader.begin("TxnOffsetCommitResponse", version, 0, 6);
   const flexible = version >= 3;
   const throttleTimeMs = reader.int32("throttleTimeMs");
   const topics: TxnOffsetCommitResponseTxnOffsetCommitResponseTopic[] =
     decodeTxnOffsetCommitResponseTxnOffsetCommitResponseTopicArray(
       reader,
       version,
-      reader.count("topics", flexible, version >= 3 ? 3 : 6),
+      reader.count("topics", flexible, version >= 6 ? 18 : version >= 3 ? 3 : 6),
     );
   if (flexible) reader.skipTags();
   return { throttleTimeMs, topics };
@@ -290,7 +305,12 @@ function encodeTxnOffsetCommitResponseTxnOffsetCommitResponseTopic(
   version: number,
 ): void {
   const flexible = version >= 3;
-  writer.string(draft.name, flexible);
+  if (version <= 5) {
+    writer.string(draft.name ?? "", flexible);
+  }
+  if (version >= 6) {
+    writer.uuid(draft.topicId ?? ZERO_UUID);
+  }
   const partitions = draft.partitions;
   writer.count(partitions.length, flexible);
   for (const element of partitions)
@@ -305,7 +325,8 @@ function decodeTxnOffsetCommitResponseTxnOffsetCommitResponseTopic(
   version: number,
 ): TxnOffsetCommitResponseTxnOffsetCommitResponseTopic {
   const flexible = version >= 3;
-  const name = reader.string("TxnOffsetCommitResponseTopic.name", flexible);
+  const name = version <= 5 ? reader.string("TxnOffsetCommitResponseTopic.name", flexible) : "";
+  const topicId = version >= 6 ? reader.uuid("TxnOffsetCommitResponseTopic.topicId") : ZERO_UUID;
   const partitions: TxnOffsetCommitResponseTxnOffsetCommitResponsePartition[] =
     decodeTxnOffsetCommitResponseTxnOffsetCommitResponsePartitionArray(
       reader,
@@ -313,7 +334,7 @@ function decodeTxnOffsetCommitResponseTxnOffsetCommitResponseTopic(
       reader.count("TxnOffsetCommitResponseTopic.partitions", flexible, version >= 3 ? 7 : 6),
     );
   if (flexible) reader.skipTags();
-  return { name, partitions };
+  return { name, topicId, partitions };
 }
 
 function encodeTxnOffsetCommitResponseTxnOffsetCommitResponsePartition(

@@ -21,6 +21,7 @@ import * as reassignments from "@naru/protocol/messages/list-partition-reassignm
 import * as voterAddition from "@naru/protocol/messages/add-raft-voter";
 import * as voterRemoval from "@naru/protocol/messages/remove-raft-voter";
 import * as unregistration from "@naru/protocol/messages/unregister-broker";
+import * as controllerRemoval from "@naru/protocol/messages/unregister-controller";
 import * as features from "@naru/protocol/messages/update-features";
 import { controllerApiOf } from "../../controller/controller-apis.ts";
 import { controllerCalls as calls } from "../../controller/controller-calls.ts";
@@ -146,6 +147,10 @@ function membershipApis(controller: Controller): AnyApi[] {
     serve(controller, calls.unregisterBroker, {
       decode: unregistration.decodeUnregisterBrokerRequest,
       encode: unregistration.encodeUnregisterBrokerResponse,
+    }),
+    serve(controller, calls.unregisterController, {
+      decode: controllerRemoval.decodeUnregisterControllerRequest,
+      encode: controllerRemoval.encodeUnregisterControllerResponse,
     }),
     serve(controller, calls.describeQuorum, {
       decode: quorum.decodeDescribeQuorumRequest,

@@ -234,7 +234,7 @@ class Conversation {
     };
     this.rig.shard.run<TxnOffsetCommitResponseDraft>({
       transaction: { producerId: Number(producer), producerEpoch: 0, verificationGuard: 0 },
-      run: (context, to) => commitTransactionalOffsets(context, { request, to }),
+      run: (context, to) => commitTransactionalOffsets(context, { request, apiVersion: 5, to }),
       failed: (error) => failedTxnOffsetCommit(request, error),
       done: (response) => {
         const errors = response.topics.flatMap(({ partitions }) => partitions.map(errorOf));

@@ -44,8 +44,8 @@ test("without the file a new cluster begins at the levels that every Kafka 4 ope
 });
 
 test("a level beyond ours is refused before it reaches the log", () => {
-  assert.throws(() => written([level(METADATA_VERSION, 31)]), {
+  assert.throws(() => written([level(METADATA_VERSION, 34)]), {
     code: "TOO_NEW",
-    message: /bootstrap\.checkpoint: found metadata\.version 31, but Naru supports .* 25 to 30/,
+    message: /bootstrap\.checkpoint: found metadata\.version 34, but Naru supports .* 25 to 33/,
   });
 });

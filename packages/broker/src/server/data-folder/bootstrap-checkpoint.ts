@@ -6,20 +6,30 @@ import {
   METADATA_VERSION_MIN,
 } from "../../metadata/feature-levels.ts";
 import type { MetadataRecord, MetadataRecordDraft } from "../../metadata/metadata-record.ts";
-import { readSnapshot } from "../metadata-log/snapshot-file.ts";
+import { readSnapshot, snapshotName } from "../metadata-log/snapshot-file.ts";
 import { DataFolderError } from "./data-folder-error.ts";
 import { BOOTSTRAP_CHECKPOINT, bootstrapRecords } from "./format-folder.ts";
+import { METADATA_FOLDER } from "./partition-folders.ts";
 
 /** A handful of records, even with SCRAM users. */
 const BOOTSTRAP_BYTES_MAX = 16_777_216;
 
 /**
  * Reads the records that the formatting wrote for the first leader. They are used only while the
- * log has no metadata.version. The file may be missing, as in Kafka.
+ * log has no metadata.version. Kafka 4.4 writes them to the snapshot at offset 0 (KIP-1170), and
+ * earlier versions to `bootstrap.checkpoint`. Both may be missing, as in Kafka.
  */
 export function readBootstrapRecords(disk: Disk, path: string): readonly MetadataRecordDraft[] {
-  const file = `${path}/${BOOTSTRAP_CHECKPOINT}`;
-  if (disk.stat(file) === undefined) return bootstrapRecords();
+  const origin = `${METADATA_FOLDER}/${snapshotName({ endOffset: 0, epoch: 0 })}`;
+  for (const name of [origin, BOOTSTRAP_CHECKPOINT]) {
+    const records = recordsIn(disk, `${path}/${name}`);
+    if (records.length > 0) return records;
+  }
+  return bootstrapRecords();
+}
+
+function recordsIn(disk: Disk, file: string): readonly MetadataRecordDraft[] {
+  if (disk.stat(file) === undefined) return [];
   const batches = readSnapshot(disk.readWhole(file, BOOTSTRAP_BYTES_MAX));
   if (typeof batches === "string") throw new DataFolderError("DAMAGED", `${file}: ${batches}.`);
   const records: MetadataRecordDraft[] = [];
@@ -48,7 +58,7 @@ function tooNew(file: string, finding: string, cause?: unknown): DataFolderError
   return new DataFolderError(
     "TOO_NEW",
     `${file}: found ${finding}, but Naru supports metadata.version ${METADATA_VERSION_MIN} ` +
-      `to ${METADATA_VERSION_MAX}. Format the directory with Apache Kafka 4.0 to 4.3, or let ` +
+      `to ${METADATA_VERSION_MAX}. Format the directory with Apache Kafka 4.0 to 4.4, or let ` +
       "Naru format it.",
     { cause },
   );

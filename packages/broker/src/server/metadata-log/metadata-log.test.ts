@@ -199,10 +199,10 @@ suite("what Naru does not know", () => {
 
   test("stops the start: a record type, by its number", async () => {
     const here = await world(6);
-    await withRecord(here, 29, 0);
+    await withRecord(here, 30, 0);
     await assert.rejects(here.open(), {
       code: "TOO_NEW",
-      message: /found record type 29, written by/,
+      message: /found record type 30, written by/,
     });
   });
 
@@ -215,7 +215,7 @@ suite("what Naru does not know", () => {
 
   test("stops the start: a metadata.version above ours, and one below", async () => {
     for (const [featureLevel, code] of [
-      [31, "TOO_NEW"],
+      [34, "TOO_NEW"],
       [24, "WRONG_OWNER"],
     ] as const) {
       const here = await world(8);
@@ -224,7 +224,7 @@ suite("what Naru does not know", () => {
       const record = draftRecord("FeatureLevelRecord", 0, { name: METADATA_VERSION, featureLevel });
       await here.sim.run(log.append([encodeMetadataRecord(record)]));
       log.close();
-      await assert.rejects(here.open(), { code, message: /metadata\.version (31|24)/ });
+      await assert.rejects(here.open(), { code, message: /metadata\.version (34|24)/ });
     }
   });
 });

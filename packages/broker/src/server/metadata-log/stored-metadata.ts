@@ -135,6 +135,8 @@ class StoredMetadataReader {
   #bytesSinceSnapshot = 0;
   readonly #epochs: { epoch: number; startOffset: number }[] = [];
   readonly #unknown = new Set<string>();
+  /** The data batches of the snapshot at offset 0, until the log's first data batch. */
+  #bootstrap: MetadataBatch[] = [];
   end: LogEnd = { offset: 0, epoch: 0, timestampMs: 0 };
 
   constructor(folder: string, logger: Logger) {
@@ -146,7 +148,10 @@ class StoredMetadataReader {
     const isInLog = id.endOffset > 0;
     for (const batch of batches) {
       this.#quorum = quorumAfter(this.#quorum, batch, { isInLog });
-      if (batch.controlTypes === undefined) this.#replayBatch(batch, id.endOffset - 1);
+      if (batch.controlTypes !== undefined) continue;
+      // Bootstrap records take effect when the first leader appends them to the log (KIP-1170).
+      if (isInLog) this.#replayBatch(batch, id.endOffset - 1);
+      else this.#bootstrap.push(batch);
     }
     this.end = { offset: id.endOffset, epoch: id.epoch, timestampMs: 0 };
   }
@@ -159,7 +164,10 @@ class StoredMetadataReader {
     if (batch.nextOffset <= this.end.offset) return;
     this.#bytesSinceSnapshot += batch.bytes;
     this.#quorum = quorumAfter(this.#quorum, batch, { isInLog: true });
-    if (batch.controlTypes === undefined) this.#replayBatch(batch, batch.nextOffset - 1);
+    if (batch.controlTypes === undefined) {
+      this.#replayBootstrapBefore(batch);
+      this.#replayBatch(batch, batch.nextOffset - 1);
+    }
     this.end = {
       offset: batch.nextOffset,
       epoch: batch.epoch,
@@ -204,6 +212,18 @@ class StoredMetadataReader {
       epochs: this.#epochs,
       bytesSinceSnapshot: this.#bytesSinceSnapshot,
     };
+  }
+
+  /**
+   * A log normally starts with a transaction of the bootstrap records. Earlier Naru releases did
+   * not append those of the snapshot at offset 0, so their logs still depend on that snapshot.
+   */
+  #replayBootstrapBefore({ values: [first] }: MetadataBatch): void {
+    if (this.#bootstrap.length === 0 || first === undefined) return;
+    const batches = this.#bootstrap.splice(0);
+    const { apiKey } = metadataRecordTypes.BeginTransactionRecord;
+    if (peekMetadataRecord(first).apiKey === apiKey) return;
+    for (const batch of batches) this.#replayBatch(batch, -1);
   }
 
   #replayBatch(batch: MetadataBatch, lastOffset: number): void {

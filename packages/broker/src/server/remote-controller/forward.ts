@@ -25,7 +25,11 @@ export async function forward<RequestDraft, Response>(
   draft: RequestDraft,
   { origin, timeoutMs }: { readonly origin: RequestOrigin; readonly timeoutMs: number },
 ): Promise<Response> {
-  const newest = chooseVersion(call.api, connection.versions) ?? call.api.maxStableVersion;
+  const newest = chooseVersion(call.api, connection.versions);
+  if (newest === undefined) {
+    const message = `The controller does not support ${call.api.name}. Upgrade the controllers.`;
+    throw new ProtocolError("UNSUPPORTED_VERSION", message);
+  }
   // The fields and the rules of a request depend on the version in which its client sent it.
   const version = Math.min(origin.apiVersion ?? newest, newest);
   const writer = new Writer();

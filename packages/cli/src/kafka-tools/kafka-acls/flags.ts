@@ -48,11 +48,11 @@ export const flags = {
   },
   "allow-host": {
     value: "String: allow-host",
-    doc: "An IP address of --allow-principal. Default: all.",
+    doc: "An IP address or CIDR range of --allow-principal. Default: all.",
   },
   "deny-host": {
     value: "String: deny-host",
-    doc: "An IP address of --deny-principal. Default: all.",
+    doc: "An IP address or CIDR range of --deny-principal. Default: all.",
   },
   principal: {
     value: "String: principal",

@@ -15,7 +15,7 @@ export const flags = {
   "ignore-formatted": { doc: "-g: do not fail if the directory is already formatted." },
   "release-version": {
     value: "RELEASE_VERSION",
-    doc: "-r: the feature levels of this release, 4.0 to 4.3. Default: 4.3.",
+    doc: "-r: the feature levels of this release, 4.0 to 4.4. Default: 4.3.",
   },
   feature: { value: "FEATURE", doc: "-f: override a feature level, as NAME=LEVEL." },
   standalone: { doc: "-s: this controller is the only voter of a new quorum." },

@@ -35,7 +35,7 @@ async function deleteOne(cluster: Cluster, groupId: string): Promise<Outcome> {
       });
       const result = response.results.find((each) => each.groupId === groupId);
       if (result === undefined) throw leftOut(groupId);
-      throwGroupError(groupId, result.errorCode);
+      throwGroupError(groupId, result.errorCode, result.errorMessage);
     });
     return { name: groupId, error: "NONE", message: null };
   } catch (error) {

@@ -30,8 +30,8 @@ export function consumerCommitError(
 }
 
 /**
- * The same for TxnOffsetCommit, which has no topic ids and calls the member epoch a generation: a
- * stale epoch gets ILLEGAL_GENERATION. Requests without member id and epoch are allowed.
+ * The same for TxnOffsetCommit, whose `generationId` holds the member epoch. Requests without
+ * member id and epoch are allowed.
  */
 export function consumerTransactionalCommitError(
   state: GroupShardState,
@@ -46,7 +46,7 @@ export function consumerTransactionalCommitError(
   const topics = request.topics.map(({ name, partitions }) => {
     return { topicId: state.topics.byName(name)?.id ?? ZERO_UUID, partitions };
   });
-  return isStale(member, { epoch, topics }, state.config) ? "ILLEGAL_GENERATION" : undefined;
+  return isStale(member, { epoch, topics }, state.config) ? staleError(member) : undefined;
 }
 
 /**

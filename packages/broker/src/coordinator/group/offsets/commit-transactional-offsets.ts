@@ -12,8 +12,12 @@ import type { GroupShardState } from "../group-shard-state.ts";
 import type { GroupContext, GroupRecord } from "../group-step.ts";
 import { sizeError } from "./commit-offsets.ts";
 
+/** Before this version, ILLEGAL_GENERATION replaces GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH. */
+const SPECIFIC_ERRORS_SINCE_VERSION = 6;
+
 export interface TxnOffsetCommitCall {
   readonly request: TxnOffsetCommitRequest;
+  readonly apiVersion: number;
   readonly to: ReplyTo<TxnOffsetCommitResponseDraft>;
 }
 
@@ -26,7 +30,7 @@ export function commitTransactionalOffsets(
   call: TxnOffsetCommitCall,
 ): void {
   const { request, to } = call;
-  const error = transactionalCommitError(state, request) ?? sizeError(request, step);
+  const error = transactionalCommitError(state, call) ?? sizeError(request, step);
   if (error !== undefined) {
     step.reply(to, failedTxnOffsetCommit(request, error));
     return;
@@ -59,8 +63,9 @@ export function failedTxnOffsetCommit(
   const errorCode = codeOf(error);
   return {
     throttleTimeMs: 0,
-    topics: request.topics.map(({ name, partitions }) => ({
+    topics: request.topics.map(({ name, topicId, partitions }) => ({
       name,
+      topicId,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
     })),
   };
@@ -72,14 +77,17 @@ export function failedTxnOffsetCommit(
  */
 function transactionalCommitError(
   state: GroupShardState,
-  request: TxnOffsetCommitRequest,
+  { request, apiVersion }: TxnOffsetCommitCall,
 ): ErrorName | undefined {
   const { groupId, generationId } = request;
   const group = state.groups.get(groupId);
-  if (group === undefined) return generationId < 0 ? undefined : "ILLEGAL_GENERATION";
+  const specific = (error: ErrorName): ErrorName =>
+    apiVersion >= SPECIFIC_ERRORS_SINCE_VERSION ? error : "ILLEGAL_GENERATION";
+  if (group === undefined) return generationId < 0 ? undefined : specific("GROUP_ID_NOT_FOUND");
   if (group.type === "share") return "GROUP_ID_NOT_FOUND";
   if (group.type === "consumer") {
-    return consumerTransactionalCommitError(state, group, request);
+    const error = consumerTransactionalCommitError(state, group, request);
+    return error === "STALE_MEMBER_EPOCH" ? specific(error) : error;
   }
   return classicCommitError(group, request);
 }

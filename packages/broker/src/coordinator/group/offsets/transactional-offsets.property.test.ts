@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { codeOf } from "@naru/protocol";
+import { codeOf, ZERO_UUID } from "@naru/protocol";
 import fc from "fast-check";
 import { GroupRig, untagged } from "../group-rig.test.ts";
 import {
@@ -90,12 +90,12 @@ class World {
       generationId: -1,
       memberId: "",
       groupInstanceId: null,
-      topics: [{ name: TOPIC, partitions, ...untagged }],
+      topics: [{ name: TOPIC, topicId: ZERO_UUID, partitions, ...untagged }],
       ...untagged,
     };
     this.rig.shard.run({
       transaction: { producerId, producerEpoch: 0, verificationGuard: 0 },
-      run: (context, to) => commitTransactionalOffsets(context, { request, to }),
+      run: (context, to) => commitTransactionalOffsets(context, { request, apiVersion: 5, to }),
       failed: (error) => failedTxnOffsetCommit(request, error),
       done: ({ topics }) => assert.equal(topics[0]?.partitions[0]?.errorCode, 0),
     });

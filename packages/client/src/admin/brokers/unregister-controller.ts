@@ -1,0 +1,27 @@
+import { apiCall } from "@naru/connection";
+import { apis } from "@naru/protocol";
+import {
+  decodeUnregisterControllerResponse,
+  encodeUnregisterControllerRequest,
+} from "@naru/protocol/messages/unregister-controller";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { throwErrorOf } from "../calls/item-results.ts";
+import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
+
+const unregisterControllerCall = apiCall(
+  apis.UnregisterController,
+  encodeUnregisterControllerRequest,
+  decodeUnregisterControllerResponse,
+);
+
+/** Removes the registration of a controller that has left the quorum. */
+export function unregisterController(
+  cluster: Cluster,
+  controllerId: number,
+  options: AdminCallOptions,
+): Promise<void> {
+  const what = `controller ${controllerId}`;
+  return withOptions(cluster, `admin: ${what} was not unregistered`, options, async () => {
+    throwErrorOf(what, await cluster.requestAny(unregisterControllerCall, { controllerId }));
+  });
+}

@@ -1,0 +1,76 @@
+// Generated from schema/api/unregister-controller.schema by `npm run gen`: change that file, not this one.
+import { checkVersion } from "../messages-errors.ts";
+import type { Reader } from "../reader.ts";
+import type { Writer } from "../writer.ts";
+
+/** Removes the registration of a controller that has left the quorum. Api key 94, version 0. */
+export interface UnregisterControllerRequest {
+  controllerId: number;
+}
+
+/** What `encodeUnregisterControllerRequest` takes. */
+export interface UnregisterControllerRequestDraft {
+  controllerId: number;
+}
+
+/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+export function encodeUnregisterControllerRequest(
+  writer: Writer,
+  draft: UnregisterControllerRequestDraft,
+  version: number,
+): void {
+  checkVersion("UnregisterControllerRequest", version, 0, 0);
+  writer.int32(draft.controllerId);
+  writer.uvarint(0);
+}
+
+/** Throws DecodeError on bytes that are no such message. */
+export function decodeUnregisterControllerRequest(
+  reader: Reader,
+  version: number,
+): UnregisterControllerRequest {
+  reader.begin("UnregisterControllerRequest", version, 0, 0);
+  const controllerId = reader.int32("controllerId");
+  reader.skipTags();
+  return { controllerId };
+}
+
+/** Api key 94, version 0. */
+export interface UnregisterControllerResponse {
+  throttleTimeMs: number;
+  errorCode: number;
+  errorMessage: string | null;
+}
+
+/** What `encodeUnregisterControllerResponse` takes. */
+export interface UnregisterControllerResponseDraft {
+  throttleTimeMs: number;
+  errorCode: number;
+  errorMessage: string | null;
+}
+
+/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+export function encodeUnregisterControllerResponse(
+  writer: Writer,
+  draft: UnregisterControllerResponseDraft,
+  version: number,
+): void {
+  checkVersion("UnregisterControllerResponse", version, 0, 0);
+  writer.int32(draft.throttleTimeMs);
+  writer.int16(draft.errorCode);
+  writer.nullableString(draft.errorMessage, true);
+  writer.uvarint(0);
+}
+
+/** Throws DecodeError on bytes that are no such message. */
+export function decodeUnregisterControllerResponse(
+  reader: Reader,
+  version: number,
+): UnregisterControllerResponse {
+  reader.begin("UnregisterControllerResponse", version, 0, 0);
+  const throttleTimeMs = reader.int32("throttleTimeMs");
+  const errorCode = reader.int16("errorCode");
+  const errorMessage = reader.nullableString("errorMessage", true);
+  reader.skipTags();
+  return { throttleTimeMs, errorCode, errorMessage };
+}
