@@ -17,7 +17,9 @@ import { servedFinalizedFeatures } from "../metadata/features-image.ts";
 import type { AnyApi, Api, RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "image" | "kraftVersion" | "clusterId" | "nodeId">;
+/** The ids are absent on a node that does not belong to a cluster yet. */
+type Broker = Pick<ApiBroker, "image" | "kraftVersion"> &
+  Partial<Pick<ApiBroker, "clusterId" | "nodeId">>;
 
 const KEY = 18;
 const MIN_VERSION = 0;
@@ -78,10 +80,11 @@ function handleApiVersions(
   }
   const { clusterId, nodeId } = request;
   if ((clusterId === null) !== (nodeId === -1)) return failed(request, "INVALID_REQUEST");
-  const isMisrouted =
-    clusterId !== null && (clusterId !== broker.clusterId || nodeId !== broker.nodeId);
   // As in Kafka, controllers do not compare the ids.
-  if (isMisrouted && role === "broker") return failed(request, "REBOOTSTRAP_REQUIRED");
+  const comparesIds = role === "broker" && clusterId !== null && broker.clusterId !== undefined;
+  if (comparesIds && (clusterId !== broker.clusterId || nodeId !== broker.nodeId)) {
+    return failed(request, "REBOOTSTRAP_REQUIRED");
+  }
   const { features, offset } = broker.image();
   const finalized = servedFinalizedFeatures(features);
   if (role === "controller")
