@@ -57,6 +57,7 @@ import { groupRecords } from "./consumer-groups/group-records.suite.ts";
 import { groupRules } from "./consumer-groups/group-rules.suite.ts";
 import { groupSwap } from "./consumer-groups/group-swap.suite.ts";
 import { rollingUpgrade } from "./consumer-groups/rolling-upgrade.suite.ts";
+import { shareDeadLetters } from "./consumer-groups/share-dead-letters.suite.ts";
 import { shareToolParity } from "./kafka-tools/share-tool-parity.suite.ts";
 import { adminToolParity } from "./kafka-tools/admin-tool-parity.suite.ts";
 import { consoleToolParity } from "./kafka-tools/console-tool-parity.suite.ts";
@@ -131,6 +132,7 @@ export const suites: readonly Suite[] = [
   kafkaTs,
   kafkaPythonSuite,
   shareClients,
+  shareDeadLetters,
   platformatic,
   install,
   container,

@@ -4,7 +4,7 @@ import { ShareReader } from "../../../packages/client/src/share/share-reader.ts"
 import { FailureBackpressure } from "../../../packages/listener/src/share/failure-backpressure.ts";
 import { GroupLimits } from "../../../packages/listener/src/share/group-limits.ts";
 import { Job } from "../../../packages/listener/src/share/job.ts";
-import { ExhaustedRecordsLog } from "../../../packages/broker/src/share-partition/exhausted-records-log.ts";
+import { ArchivedRecordsLog } from "../../../packages/broker/src/share-partition/archived-records-log.ts";
 import { simulateJobQueue, simulateJobQueues } from "./job-queue.ts";
 
 const SEED_COUNT_MAX = 100;
@@ -47,7 +47,7 @@ describe("the job ledger finds a planted bug", () => {
   });
 
   test("the broker does not log archived records", (context) => {
-    context.mock.method(ExhaustedRecordsLog.prototype, "add", () => {});
+    context.mock.method(ArchivedRecordsLog.prototype, "add", () => {});
     return assertFound(context, /lost job/);
   });
 });

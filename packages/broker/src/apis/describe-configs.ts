@@ -20,9 +20,11 @@ import {
   describeClusterDefaults,
   describeGroupConfigs,
   describeTopicConfigs,
+  isDeadLetterDefault,
   type DescribedConfig,
 } from "../config/describe-configs.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
+import { deadLettersEnabled } from "../metadata/features-image.ts";
 import { configRefusal, type Caller } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import { MALFORMED_REQUEST } from "./malformed-request.ts";
@@ -41,7 +43,7 @@ export function describeConfigsApi(
   return {
     ...describingWith(
       (resource, caller) =>
-        configRefusal(caller, "DESCRIBE_CONFIGS", resource) ?? configsOf(broker, resource),
+        configRefusal(caller, "DESCRIBE_CONFIGS", resource) ?? listedConfigs(broker, resource),
     ),
     gaps: ["A broker has one logger, `root`."],
     needs: [
@@ -109,6 +111,13 @@ function askedConfigs(
   if (keys === null || keys.length === 0) return configs;
   const byName = new Map(configs.map((config) => [config.name, config]));
   return [...new Set(keys)].flatMap((key) => byName.get(key) ?? []);
+}
+
+/** Below share.version 2, the list is that of Apache Kafka 4.3. */
+function listedConfigs(broker: Broker, resource: Resource): DescribedConfig[] | ApiError {
+  const configs = configsOf(broker, resource);
+  if (!Array.isArray(configs) || deadLettersEnabled(broker.image().features)) return configs;
+  return configs.filter((config) => !isDeadLetterDefault(config));
 }
 
 function configsOf(

@@ -22,6 +22,8 @@ import type {
 } from "../coordinator/share/share-state-persister.ts";
 import { SHARE_VERSION } from "../metadata/feature-levels.ts";
 import type { AcknowledgementBatch } from "../share-partition/acknowledgements.ts";
+import type { DeadLetterFailure } from "../share-partition/dead-letters/dead-letter-topics.ts";
+import { DeadLetterWriter } from "../share-partition/dead-letters/dead-letter-writer.ts";
 import { SharePartitions } from "../share-partition/share-partitions.ts";
 import { call, testContext, topicId } from "./api-rig.test.ts";
 import type { AnyApi, RequestContext } from "./api.ts";
@@ -42,6 +44,8 @@ export type ShareRig = RecordRig &
     coordinatorError: ShareStateFailure["error"] | undefined;
     readonly writes: ShareStateUpdate[];
     readonly warnings: string[];
+    /** The dead-letter topic. */
+    produce: (batch: Uint8Array) => DeadLetterFailure | undefined;
   };
 
 /** Creates the leader of the two partitions of the topic `jobs`, with room for four sessions. */
@@ -55,6 +59,7 @@ export async function shareRig(
   records.metadata = { ...metadata, features: { ...metadata.features, levels } };
   const failure = (): ShareStateFailure | undefined =>
     rig.coordinatorError && { error: rig.coordinatorError, message: null };
+  const warn = (line: string): void => void rig.warnings.push(line);
   const rig: ShareRig = Object.assign(records, {
     config: () => resolveBrokerConfig(emptyLayers),
     groupConfig: { ...effectiveShareGroupConfig(new Map(), emptyLayers), ...config },
@@ -62,12 +67,23 @@ export async function shareRig(
     coordinatorError: undefined,
     writes: [],
     warnings: [],
+    produce: () => undefined,
     shareGroupConfig: () => rig.groupConfig,
     sharePartitions: new SharePartitions({
       clock,
       sessionsMax: 4,
+      deadLetters: new DeadLetterWriter({
+        clock,
+        logger: silentLogger,
+        configOf: () => rig.groupConfig,
+        topics: {
+          areSupported: () => true,
+          resolve: async (topic) => ({ topic, topicId: "", partition: 0, maxMessageBytes: 2_000 }),
+          produce: async (_target, batch) => rig.produce(batch),
+        },
+      }),
       configOf: () => rig.groupConfig,
-      logger: { ...silentLogger, warn: (line) => void rig.warnings.push(line) },
+      logger: { ...silentLogger, warn, error: warn },
       persister: {
         initialize: async (_key, initial) => {
           rig.stored = { ...initial, stateBatches: [] };

@@ -73,7 +73,16 @@ function wrongConfigs(configs: ConfigTexts, layers: BrokerConfigLayers): string 
       "The value must be earliest, latest or by_duration:<ISO 8601 duration>, such as by_duration:PT1H."
     );
   }
-  return outOfBounds(configs, layers);
+  return outOfBounds(configs, layers) ?? reservedDeadLetterTopic(configs, layers);
+}
+
+function reservedDeadLetterTopic(
+  configs: ConfigTexts,
+  layers: BrokerConfigLayers,
+): string | undefined {
+  const key = "errors.deadletterqueue.topic.name";
+  const isReserved = effectiveGroupText(configs, layers, key).startsWith("__");
+  return isReserved ? `${key}: DLQ topic name must not start with '__'` : undefined;
 }
 
 function outOfBounds(configs: ConfigTexts, layers: BrokerConfigLayers): string | undefined {

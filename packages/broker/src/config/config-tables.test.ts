@@ -9,12 +9,12 @@ const topicEntries: [string, ConfigDefinition][] = Object.entries(topicConfigs);
 const all: [string, ConfigDefinition][] = [...brokerConfigTable, ...topicEntries];
 
 describe("the tables of configuration keys", () => {
-  test("hold the 343 broker keys and 33 topic keys of Kafka 4.3.1", () => {
+  test("hold the keys of Kafka 4.3.1, and the dead-letter keys of 4.4", () => {
     const documented = [...brokerConfigTable].filter(
       ([key, { internal }]) => internal !== true && !Object.hasOwn(naruConfigs, key),
     );
-    assert.equal(documented.length, 343);
-    assert.equal(topicEntries.length, 33);
+    assert.equal(documented.length, 343 + 2);
+    assert.equal(topicEntries.length, 33 + 1);
   });
 
   test("have each key in one file only", () => {

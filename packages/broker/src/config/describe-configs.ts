@@ -61,7 +61,14 @@ export interface DescribedConfig {
   readonly documentation: string | null;
 }
 
-/** The 33 keys of a topic, and unknown ones among its overrides. */
+/** Returns whether an entry is the default of a key that takes effect at share.version 2. */
+export function isDeadLetterDefault({ name, configSource }: DescribedConfig): boolean {
+  return (
+    configSource === configSources.DEFAULT_CONFIG && name.startsWith("errors.deadletterqueue.")
+  );
+}
+
+/** The keys of a topic, and unknown ones among its overrides. */
 export function describeTopicConfigs(
   overrides: ConfigTexts,
   layers: BrokerConfigLayers,
@@ -97,7 +104,7 @@ export function describeControllerSettings(layers: BrokerConfigLayers): Describe
   });
 }
 
-/** The keys of a group, whether there is one of that name or not: 17, and what else was set. */
+/** The keys of a group, which need not exist, and unknown ones among its overrides. */
 export function describeGroupConfigs(
   overrides: ConfigTexts,
   layers: BrokerConfigLayers,

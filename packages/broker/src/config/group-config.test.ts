@@ -115,9 +115,9 @@ describe("the configuration of a consumer group", () => {
   });
 });
 
-test("a described group has Kafka's 17 keys, each with where its value comes from", () => {
+test("a described group has 19 keys, each with where its value comes from", () => {
   const described = describeGroupConfigs(new Map([[session, "50000"]]), emptyLayers);
-  assert.equal(described.length, 17);
+  assert.equal(described.length, 19);
   const [first] = described;
   assert.deepEqual(
     [first!.name, first!.value, first!.configSource, first!.synonyms],

@@ -116,6 +116,22 @@ export const groupConfigs = {
     brokerKey: "group.share.assignment.interval.ms",
     doc: "Minimum interval between assignments of a share group. A member without partitions does not wait for it.",
   },
+  "errors.deadletterqueue.topic.name": {
+    type: "string",
+    default: "",
+    importance: "medium",
+    state: "has-effect",
+    brokerKey: null,
+    doc: "Topic that receives a dead letter for each record that is rejected or reaches the delivery limit. Requires `share.version` 2.",
+  },
+  "errors.deadletterqueue.copy.record.enable": {
+    type: "boolean",
+    default: "false",
+    importance: "medium",
+    state: "has-effect",
+    brokerKey: null,
+    doc: "Whether a dead letter contains the key and value of its record.",
+  },
   "streams.session.timeout.ms": {
     type: "int",
     default: "45000",

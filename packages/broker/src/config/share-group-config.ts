@@ -16,6 +16,9 @@ export interface ShareGroupConfig {
   readonly autoOffsetReset: ShareOffsetReset;
   readonly isolationLevel: "read_committed" | "read_uncommitted";
   readonly isRenewEnabled: boolean;
+  /** Empty if the group has no dead-letter topic. */
+  readonly deadLetterTopic: string;
+  readonly copiesDeadLetters: boolean;
 }
 
 /** Returns a share group's settings: its overrides within the broker's bounds, or the defaults. */
@@ -35,6 +38,8 @@ export function effectiveShareGroupConfig(
     autoOffsetReset: parseShareOffsetReset(text("share.auto.offset.reset")) ?? "latest",
     isolationLevel: text("share.isolation.level") as ShareGroupConfig["isolationLevel"],
     isRenewEnabled: text("share.renew.acknowledge.enable") === "true",
+    deadLetterTopic: text("errors.deadletterqueue.topic.name"),
+    copiesDeadLetters: text("errors.deadletterqueue.copy.record.enable") === "true",
   };
 }
 

@@ -276,6 +276,14 @@ export const topicConfigs = {
     brokerKey: null,
     doc: "Replicas that follower.replication.throttled.rate applies to, as partition:broker pairs or *.",
   },
+  "errors.deadletterqueue.group.enable": {
+    type: "boolean",
+    default: "false",
+    importance: "medium",
+    state: "has-effect",
+    brokerKey: null,
+    doc: "Whether share groups can use this topic as their dead-letter topic.",
+  },
   "remote.storage.enable": {
     type: "boolean",
     default: "false",

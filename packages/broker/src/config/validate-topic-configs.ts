@@ -60,6 +60,7 @@ export const validationOrder: readonly string[] = [
   "local.retention.bytes",
   "remote.log.copy.disable",
   "remote.log.delete.on.disable",
+  "errors.deadletterqueue.group.enable",
   "internal.segment.bytes",
 ];
 

@@ -15,9 +15,10 @@ import type {
   CreateTopicsResponse,
   CreateTopicsResponseCreatableTopicResult,
 } from "@naru/protocol/messages/create-topics";
-import { describeTopicConfigs } from "../config/describe-configs.ts";
+import { describeTopicConfigs, isDeadLetterDefault } from "../config/describe-configs.ts";
 import { validateTopicConfigs } from "../config/validate-topic-configs.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
+import { deadLettersEnabled } from "../metadata/features-image.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
@@ -259,6 +260,7 @@ function describeConfigs(
   configs: Map<string, string>,
 ): TopicResult["configs"] {
   return describeTopicConfigs(configs, layersOf(view))
+    .filter((config) => deadLettersEnabled(view.image.features) || !isDeadLetterDefault(config))
     .map(({ name, value, readOnly, configSource, isSensitive }) => ({
       name,
       // Unlike DescribeConfigs, CreateTopics returns values as the client wrote them.

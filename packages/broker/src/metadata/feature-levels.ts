@@ -20,6 +20,8 @@ export const GROUP_VERSION = "group.version";
 export const ELIGIBLE_LEADER_REPLICAS = "eligible.leader.replicas.version";
 /** Level 1 enables share groups (KIP-932). */
 export const SHARE_VERSION = "share.version";
+/** The first share.version with dead-letter topics (KIP-1191). */
+export const SHARE_VERSION_DEAD_LETTERS = 2;
 /** Level 1 enables streams groups (KIP-1071), which Naru does not support. */
 export const STREAMS_VERSION = "streams.version";
 export const TRANSACTION_VERSION = "transaction.version";
@@ -68,7 +70,7 @@ export const servedFeatures: ReadonlyMap<string, FeatureRange> = new Map([
   [GROUP_VERSION, { min: 0, max: 1 }],
   [KRAFT_VERSION, { min: 0, max: 1 }],
   [METADATA_VERSION, { min: METADATA_VERSION_MIN, max: METADATA_VERSION_MAX }],
-  [SHARE_VERSION, { min: 0, max: 1 }],
+  [SHARE_VERSION, { min: 0, max: 2 }],
   [TRANSACTION_VERSION, { min: 0, max: 2 }],
 ]);
 

@@ -2,6 +2,8 @@ import {
   ELIGIBLE_LEADER_REPLICAS,
   METADATA_VERSION,
   servedFeatures,
+  SHARE_VERSION,
+  SHARE_VERSION_DEAD_LETTERS,
   TRANSACTION_VERSION,
 } from "./feature-levels.ts";
 import type { FeatureLevelRecord } from "@naru/protocol/messages/feature-level-record";
@@ -54,6 +56,11 @@ export function* featureRecords(
  */
 export function elrEnabled(features: FeaturesImage): boolean {
   return (features.levels.get(ELIGIBLE_LEADER_REPLICAS) ?? 0) >= 1;
+}
+
+/** Returns whether share groups can have dead-letter topics (KIP-1191). */
+export function deadLettersEnabled(features: FeaturesImage): boolean {
+  return (features.levels.get(SHARE_VERSION) ?? 0) >= SHARE_VERSION_DEAD_LETTERS;
 }
 
 /**

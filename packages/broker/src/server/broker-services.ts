@@ -19,6 +19,7 @@ import type { ShareGroupConfig } from "../config/share-group-config.ts";
 import type { ShareCoordinator } from "../coordinator/share/share-coordinator.ts";
 import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
+import type { DeadLetters } from "../share-partition/dead-letters/dead-letter-writer.ts";
 import { SharePartitions } from "../share-partition/share-partitions.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
@@ -43,6 +44,7 @@ export interface BrokerServicesOptions {
   readonly markers: MarkerWriter;
   readonly shareCoordinator: ShareCoordinator;
   readonly shareState: ShareStatePersister;
+  readonly deadLetters: DeadLetters;
   readonly latestOffsets: ApiBroker["latestOffsets"];
   readonly kraftVersion: () => number;
   readonly security: NodeSecurity;
@@ -87,6 +89,7 @@ export class BrokerServices implements ApiBroker {
       clock: options.clock,
       logger: options.logger,
       persister: options.shareState,
+      deadLetters: options.deadLetters,
       sessionsMax: options.configs.broker.groupShareMaxShareSessions,
       configOf: (groupId) => this.shareGroupConfig(groupId),
     });

@@ -10,6 +10,7 @@ import type {
   TransactionCoordinator,
 } from "../coordinator/transaction/transaction-coordinator.ts";
 import type { Replicas } from "../partition/replicas.ts";
+import { DeadLetterWriter } from "../share-partition/dead-letters/dead-letter-writer.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
 import { ClusterMarkers } from "./cluster-markers.ts";
 import { groupCoordinatorOf } from "./group-leadership.ts";
@@ -17,6 +18,7 @@ import { PartitionMarkers } from "./marker-writer.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 import type { OtherBrokers } from "./other-brokers.ts";
 import type { ProducerIds } from "./producer-ids.ts";
+import { ClusterDeadLetterTopics } from "./share/cluster-dead-letter-topics.ts";
 import { ClusterShareState } from "./share/cluster-share-state.ts";
 import { latestOffsets } from "./share/latest-offsets.ts";
 import { shareCoordinatorOf } from "./share/share-leadership.ts";
@@ -31,6 +33,7 @@ export interface CoordinatorsOptions {
   readonly configs: ClusterConfigs;
   readonly nodeId: number;
   readonly others: OtherBrokers;
+  readonly deadLetterLeaders: OtherBrokers;
   readonly controller: ControllerChannel;
 }
 
@@ -42,6 +45,7 @@ export interface Coordinators {
   readonly markers: MarkerWriter;
   readonly shareCoordinator: ShareCoordinator;
   readonly shareState: ClusterShareState;
+  readonly deadLetters: DeadLetterWriter;
   readonly latestOffsets: ApiBroker["latestOffsets"];
 }
 
@@ -92,6 +96,12 @@ export function coordinatorsOf(options: CoordinatorsOptions): Coordinators {
     markers,
     shareCoordinator,
     shareState,
+    deadLetters: new DeadLetterWriter({
+      clock,
+      logger: options.logger,
+      topics: new ClusterDeadLetterTopics({ ...options, clock }),
+      configOf: (groupId) => configs.shareGroup(groupId),
+    }),
     latestOffsets: (topic, partitions) => latestOffsets(options, topic, partitions),
   };
 }
@@ -99,6 +109,7 @@ export function coordinatorsOf(options: CoordinatorsOptions): Coordinators {
 /** Answers waiting requests, and ends all timers. */
 export function closeCoordinators(coordinators: Coordinators): void {
   const { groups, transactions, shareCoordinator, shareState } = coordinators;
+  coordinators.deadLetters.close();
   shareState.close();
   shareCoordinator.shards.close();
   groups.shards.close();

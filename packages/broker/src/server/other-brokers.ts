@@ -13,6 +13,8 @@ export interface OtherBrokersOptions {
   /** TLS and login of the next connection. */
   readonly security?: (() => SecurityOptions) | undefined;
   readonly nodeId: number;
+  /** The end of the client id. Default: "coordinators". */
+  readonly purpose?: string;
   /** Where another broker is reached by brokers; throws when there is no such address. */
   readonly addressOf: (nodeId: number) => BrokerAddress;
   readonly timeoutMs: () => number;
@@ -55,10 +57,10 @@ export class OtherBrokers {
   async #connect(nodeId: number, signal: AbortSignal): Promise<BrokerConnection> {
     if (this.#isClosed) throw new Error("This broker is stopping.");
     const address = this.#options.addressOf(nodeId);
-    const { runtime, nodeId: own, timeoutMs } = this.#options;
+    const { runtime, nodeId: own, timeoutMs, purpose = "coordinators" } = this.#options;
     const options = {
       runtime,
-      clientId: `broker-${own}-coordinators`,
+      clientId: `broker-${own}-${purpose}`,
       connectTimeoutMs: timeoutMs(),
       requestTimeoutMs: timeoutMs(),
       ...this.#options.security?.(),

@@ -38,6 +38,8 @@ export interface Replication {
   readonly fetchers: ReplicaFetchers;
   readonly isrChanges: IsrChanges;
   readonly others: OtherBrokers;
+  /** Separate connections, so that a Produce that waits for replicas delays no other request. */
+  readonly deadLetterLeaders: OtherBrokers;
   readonly offline: OfflineReplicas;
 }
 
@@ -52,13 +54,15 @@ export function replicationOf(options: ReplicationOptions): Replication {
     brokerEpoch: () => identity().brokerEpoch,
     addressOf: reach,
   });
-  const others = new OtherBrokers({
+  const connections = {
     runtime,
     security: options.security,
     nodeId,
     addressOf: reach,
     timeoutMs: () => options.config().replicaSocketTimeoutMs,
-  });
+  };
+  const others = new OtherBrokers(connections);
+  const deadLetterLeaders = new OtherBrokers({ ...connections, purpose: "dead-letters" });
   const isrChanges = new IsrChanges({
     ...options,
     clock: runtime.clock,
@@ -72,7 +76,7 @@ export function replicationOf(options: ReplicationOptions): Replication {
     clock: runtime.clock,
     others,
   });
-  return { fetchers, isrChanges, others, offline };
+  return { fetchers, isrChanges, others, deadLetterLeaders, offline };
 }
 
 /** Returns the address at which brokers reach another broker. Throws when there is none. */
@@ -96,19 +100,24 @@ export async function closeReplication({
   fetchers,
   isrChanges,
   others,
+  deadLetterLeaders,
   offline,
 }: Replication): Promise<void> {
   offline.close();
   isrChanges.close();
   others.close();
+  deadLetterLeaders.close();
   await fetchers.close();
 }
 
 /** Nothing waits for a broker that was fenced. */
 export function followBrokers(
-  { isrChanges, others }: Replication,
+  { isrChanges, others, deadLetterLeaders }: Replication,
   { brokers, image }: MetadataDelta,
 ): void {
-  for (const id of brokers) if (image.brokers.get(id)?.fenced !== false) others.forget(id);
+  for (const id of brokers.filter((each) => image.brokers.get(each)?.fenced !== false)) {
+    others.forget(id);
+    deadLetterLeaders.forget(id);
+  }
   if (brokers.length > 0) isrChanges.lookAtAll();
 }

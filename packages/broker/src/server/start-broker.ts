@@ -204,11 +204,11 @@ class BrokerStart {
     const lifecycle = this.#lifecycle(data, state, incarnationId);
     this.#identity = () => lifecycle.identity;
     const producerIds = new ProducerIds(data.controller, () => lifecycle.identity);
-    const { others } = replication;
+    const { others, deadLetterLeaders } = replication;
     const { nodeId } = data.folder;
     const local = { runtime, logger, replicas, publisher, configs, others, nodeId };
     const controller = publishedController(data.controller, publisher);
-    const coordinators = coordinatorsOf({ ...local, producerIds, controller });
+    const coordinators = coordinatorsOf({ ...local, producerIds, controller, deadLetterLeaders });
     this.#undo.push(() => closeCoordinators(coordinators));
     const services = new BrokerServices({
       nodeId,

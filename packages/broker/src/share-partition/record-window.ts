@@ -5,8 +5,23 @@ export interface OffsetRange {
 }
 
 /** The delivery states, with their codes in `__share_group_state`. */
-export const deliveryStates = { available: 0, acquired: 1, acknowledged: 2, archived: 4 } as const;
+export const deliveryStates = {
+  available: 0,
+  acquired: 1,
+  acknowledged: 2,
+  archiving: 3,
+  archived: 4,
+} as const;
 export type DeliveryState = keyof typeof deliveryStates;
+
+/** Why a record gets a dead letter: a member rejected it, or it reached the delivery limit. */
+export type DeadLetterCause = "rejected" | "exhausted";
+
+/** Consecutive records that need dead letters. */
+export interface ArchivingRange extends OffsetRange {
+  readonly deliveryCount: number;
+  readonly cause: DeadLetterCause;
+}
 
 /** Consecutive records that have the same state. */
 export interface RecordRun {
@@ -18,8 +33,10 @@ export interface RecordRun {
   firstDeliverySize: number;
   /** Set while the records are acquired. */
   lock: { readonly memberId: string; readonly expiresMs: number } | undefined;
-  /** The state that an acknowledgement leads to once its write has succeeded. */
+  /** The state that the records have once a write has succeeded. */
   pending: { readonly state: DeliveryState; readonly writeId: number } | undefined;
+  /** Valid while the state or the pending state is `archiving`. */
+  cause: DeadLetterCause;
 }
 
 /** Returns the number of offsets in a range. */
@@ -42,6 +59,7 @@ export function undelivered(firstOffset: number, lastOffset: number): RecordRun 
     firstDeliverySize: 0,
     lock: undefined,
     pending: undefined,
+    cause: "exhausted",
   };
 }
 
@@ -123,6 +141,7 @@ function canMerge(left: RecordRun, right: RecordRun): boolean {
     left.state === right.state &&
     left.deliveryCount === right.deliveryCount &&
     left.firstDeliverySize === right.firstDeliverySize &&
+    left.cause === right.cause &&
     left.lock === right.lock &&
     left.pending === right.pending
   );

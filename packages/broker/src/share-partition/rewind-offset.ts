@@ -18,9 +18,11 @@ export function rewindOffset(
   before: ShareStateSummary | undefined,
 ): number | undefined {
   const finished = stateBatches.filter((each) => each.deliveryState >= deliveryStates.acknowledged);
-  const finishedCount = finished.reduce((sum, each) => sum + sizeOf(each), 0);
+  const finishedCount = finished
+    .filter((each) => each.deliveryState !== deliveryStates.archiving)
+    .reduce((sum, each) => sum + sizeOf(each), 0);
   const isEpochKnown =
-    finishedCount > 0 &&
+    finished.length > 0 &&
     before?.deliveryCompleteCount === finishedCount &&
     before.startOffset === startOffset &&
     before.stateEpoch === stateEpoch;

@@ -6,6 +6,10 @@
  *     │   └───release─────┘                                                              ^
  *     └───deleted, compacted or aborted──────────────────────────────────────────────────┘
  *
+ * With a dead-letter topic (KIP-1191), a reject or a release at the delivery limit leads to the
+ * state `archiving` instead. That state is stored, then the dead letter is written, and then the
+ * record is archived. A crash between these steps can repeat a dead letter, but cannot lose it.
+ *
  * An acknowledgement takes effect when its write has succeeded. Until then the records stay
  * acquired, so a failed write has nothing to undo. An expired lock is a release that takes effect
  * at once. One write is in flight at a time, and the next one has all changes made meanwhile.
@@ -35,6 +39,8 @@ import {
   RecordWindow,
   sizeOf,
   undelivered,
+  type ArchivingRange,
+  type DeadLetterCause,
   type DeliveryState,
   type OffsetRange,
   type RecordRun,
@@ -60,26 +66,37 @@ export interface MemberEvent {
   readonly nowMs: number;
 }
 
+/** Decides and observes the outcome of records that are not processed. */
+export interface UnprocessedRecords {
+  usesDeadLetters(): boolean;
+  /** Called without dead letters. It precedes the write, which may fail or never return. */
+  onExhausted(range: OffsetRange): void;
+}
+
 /** The record states, locks and delivery counts of a share partition. */
 export class SharePartitionState {
   readonly #window: RecordWindow;
   readonly #settings: () => DeliverySettings;
-  readonly #onExhausted: ((range: OffsetRange) => void) | undefined;
+  readonly #unprocessed: UnprocessedRecords | undefined;
   /** The batches of the next write. If it is empty, the write stores only the start offset. */
   #unwritten: StateBatch[] | undefined;
   #nextWriteId = 0;
 
-  /** `onExhausted` precedes the write that archives the records, which may fail or never return. */
   constructor(
     { startOffset, stateBatches }: StoredState,
     settings: () => DeliverySettings,
-    onExhausted?: (range: OffsetRange) => void,
+    unprocessed?: UnprocessedRecords,
   ) {
-    this.#onExhausted = onExhausted;
+    this.#unprocessed = unprocessed;
     this.#window = new RecordWindow(startOffset);
     this.#settings = settings;
     for (const [run, batch] of this.#window.select(stateBatches)) {
       run.state = batch.deliveryState < deliveryStates.acknowledged ? "available" : "archived";
+      if (batch.deliveryState === deliveryStates.archiving) {
+        run.state = "archiving";
+        // The cause is not stored. Kafka infers it in the same way.
+        run.cause = batch.deliveryCount < settings().deliveryCountLimit ? "rejected" : "exhausted";
+      }
       run.deliveryCount = batch.deliveryCount;
       run.firstDeliverySize = sizeOf(batch);
     }
@@ -169,13 +186,31 @@ export class SharePartitionState {
     this.expireLocks(-Infinity);
   }
 
-  /** Archives the records that the log no longer has. */
+  /** Returns the records whose state `archiving` is stored, and which need dead letters now. */
+  archivingRanges(): ArchivingRange[] {
+    return this.#window.runs
+      .filter(({ state, pending }) => state === "archiving" && pending === undefined)
+      .map(({ firstOffset, lastOffset, deliveryCount, cause }) => {
+        return { firstOffset, lastOffset, deliveryCount, cause };
+      });
+  }
+
+  /** Archives records whose dead letters were written or abandoned. */
+  finishArchiving(ranges: readonly OffsetRange[]): void {
+    for (const [run] of this.#window.select(ranges)) this.#changeNow(run, "archived");
+    this.#window.compact();
+  }
+
+  /** Archives the records that the log no longer has, unless they still need dead letters. */
   advanceTo(logStartOffset: number): void {
     if (logStartOffset <= this.#window.startOffset) return;
     const deleted = { firstOffset: 0, lastOffset: logStartOffset - 1 };
-    for (const [run] of this.#window.select([deleted])) unlock(run, "archived");
+    for (const [run] of this.#window.select([deleted])) {
+      if (isFinal(run.state) || (run.pending ?? run).state === "archiving") continue;
+      unlock(run, "archived");
+      this.#unwritten ??= [];
+    }
     this.#window.compact();
-    this.#unwritten ??= [];
   }
 
   /**
@@ -202,6 +237,7 @@ export class SharePartitionState {
     for (const run of this.#window.runs) {
       if (run.pending?.writeId !== this.#nextWriteId - 1) continue;
       if (outcome === "stored") unlock(run, run.pending.state);
+      else if (run.state === "archiving") this.#changeNow(run, "archiving");
       else run.pending = undefined;
     }
     // Records may have been archived without waiting. The start offset past them is stored again.
@@ -236,8 +272,9 @@ export class SharePartitionState {
         run.lock = renewed;
         continue;
       }
-      const finalState = type === "accept" ? "acknowledged" : "archived";
-      const state = type === "release" ? this.#release(run) : finalState;
+      let state: DeliveryState = type === "accept" ? "acknowledged" : "archived";
+      if (type === "release") state = this.#release(run);
+      else if (type === "reject") state = this.#giveUp(run, "rejected");
       run.pending = { state, writeId: this.#nextWriteId };
       this.#store(run, state);
     }
@@ -259,15 +296,23 @@ export class SharePartitionState {
     return { memberId, expiresMs: nowMs + this.#settings().recordLockDurationMs };
   }
 
-  /** Returns the state that a release leads to, and reports records that have no delivery left. */
+  /** Returns the state that a release leads to. */
   #release(run: RecordRun): DeliveryState {
     if (run.deliveryCount < this.#settings().deliveryCountLimit) return "available";
-    this.#onExhausted?.(run);
+    return this.#giveUp(run, "exhausted");
+  }
+
+  /** Returns the next state of unprocessed records that are not delivered again. */
+  #giveUp(run: RecordRun, cause: DeadLetterCause): DeliveryState {
+    run.cause = cause;
+    if (this.#unprocessed?.usesDeadLetters() === true) return "archiving";
+    if (cause === "exhausted") this.#unprocessed?.onExhausted(run);
     return "archived";
   }
 
   #changeNow(run: RecordRun, state: DeliveryState): void {
     unlock(run, state);
+    if (state === "archiving") run.pending = { state, writeId: this.#nextWriteId };
     this.#store(run, state);
   }
 

@@ -11,9 +11,9 @@ import type {
 } from "../coordinator/share/share-state-persister.ts";
 import type { Partition, PartitionWaiter } from "../partition/partition.ts";
 import type { Acknowledgement } from "./acknowledgements.ts";
-import { ExhaustedRecordsLog } from "./exhausted-records-log.ts";
+import { Archiver } from "./archiver.ts";
+import type { DeadLetters } from "./dead-letters/dead-letter-writer.ts";
 import { FetchQueue } from "./fetch-queue.ts";
-import { sizeOf } from "./record-window.ts";
 import { resetOffset } from "./reset-offset.ts";
 import { rewindOffset } from "./rewind-offset.ts";
 import { notAcquired, SharePartitionState, type StateWrite } from "./share-partition-state.ts";
@@ -39,13 +39,14 @@ interface SharePartitionOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly persister: Omit<ShareStatePersister, "delete">;
+  readonly deadLetters: DeadLetters;
   readonly groupId: string;
   readonly partition: Partition;
   config(): ShareGroupConfig;
   /** Whether the group has a share session on this broker. */
   isInUse(): boolean;
   onUnloaded(): void;
-  /** Called with the number of records that were archived at the delivery limit. */
+  /** Counts the records that were archived at the delivery limit without a dead letter. */
   onExhausted(count: number): void;
 }
 
@@ -58,7 +59,7 @@ export class SharePartition implements PartitionWaiter {
   lockTimeoutCount = 0;
   readonly #options: SharePartitionOptions;
   readonly #leaderEpoch: number;
-  readonly #exhausted: ExhaustedRecordsLog;
+  readonly #archiver: Archiver;
   /** The stored state before this leader's first read, which replaces the leader epoch in it. */
   #inherited: ShareStateSummary | undefined;
   #state: SharePartitionState | undefined;
@@ -78,7 +79,13 @@ export class SharePartition implements PartitionWaiter {
     this.key = { groupId, topicId: partition.topicId, partition: partition.index };
     this.partition = partition;
     this.#leaderEpoch = partition.leaderEpoch;
-    this.#exhausted = new ExhaustedRecordsLog(options);
+    this.#archiver = new Archiver({
+      ...options,
+      stateChanged: () => {
+        this.#stateChanged();
+        this.fetches.wake();
+      },
+    });
     this.fetches = new FetchQueue({
       ...options,
       state: () => (this.#isLoading ? undefined : this.#state),
@@ -110,14 +117,8 @@ export class SharePartition implements PartitionWaiter {
       stored.startOffset < knownStartOffset
     ) {
       this.#failWaiting(notLeader);
-      this.#state = new SharePartitionState(
-        stored,
-        () => this.#options.config(),
-        (range) => {
-          this.#exhausted.add(range);
-          this.#options.onExhausted(sizeOf(range));
-        },
-      );
+      this.#archiver.stop();
+      this.#state = new SharePartitionState(stored, () => this.#options.config(), this.#archiver);
       if (this.#inherited?.startOffset === stored.startOffset)
         this.#state.checkSummary(this.#inherited);
       this.#inherited = undefined;
@@ -159,7 +160,7 @@ export class SharePartition implements PartitionWaiter {
     this.#state = undefined;
     this.#lockTimer?.timer.cancel();
     this.#retryTimer?.cancel();
-    this.#exhausted.flush();
+    this.#archiver.stop();
     this.partition.removeWaiter(this);
     this.#options.onUnloaded();
     this.#failWaiting(error);
@@ -208,11 +209,12 @@ export class SharePartition implements PartitionWaiter {
 
   #stateChanged(): void {
     this.#scheduleLockTimer();
+    if (this.#state !== undefined) this.#archiver.writeDeadLetters(this.#state);
     // After a failure, only an acknowledgement writes before the backoff has passed.
     if (this.#isWriting || (this.#retryTimer !== undefined && this.#waiting.length === 0)) return;
     const write = this.#state?.takeWrite();
     if (write !== undefined) void this.#write(this.#state!, write);
-    else if (!this.#isLoading && !this.#options.isInUse()) this.unload();
+    else if (!this.#isLoading && !this.#archiver.isBusy && !this.#options.isInUse()) this.unload();
   }
 
   async #write(state: SharePartitionState, write: StateWrite): Promise<void> {

@@ -4,6 +4,7 @@ import type { ShareGroupConfig } from "../config/share-group-config.ts";
 import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { Acknowledgement } from "./acknowledgements.ts";
+import type { DeadLetters } from "./dead-letters/dead-letter-writer.ts";
 import { sizeOf } from "./record-window.ts";
 import { notAcquired } from "./share-partition-state.ts";
 import { SharePartition } from "./share-partition.ts";
@@ -13,19 +14,20 @@ interface SharePartitionsOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly persister: Omit<ShareStatePersister, "delete">;
+  readonly deadLetters: DeadLetters;
   readonly sessionsMax: number;
   configOf(groupId: string): ShareGroupConfig;
 }
 
 /**
  * The share partitions that this broker leads: Kafka's SharePartitionManager. They stay loaded only
- * while their group has a session here, so the session limit also bounds their number.
+ * while their group has a session here, or while dead letters are written.
  */
 export class SharePartitions {
   readonly sessions: ShareSessions;
   /** The number of records that were acknowledged successfully, by type. */
   readonly acknowledgedCounts = { gap: 0, accept: 0, release: 0, reject: 0, renew: 0 };
-  /** The number of records that were archived at the delivery limit. */
+  /** The number of records that were archived at the delivery limit without a dead letter. */
   exhaustedCount = 0;
   readonly #options: SharePartitionsOptions;
   readonly #byGroup = new Map<string, Map<Partition, SharePartition>>();
@@ -53,6 +55,7 @@ export class SharePartitions {
       clock: this.#options.clock,
       logger: this.#options.logger,
       persister: this.#options.persister,
+      deadLetters: this.#options.deadLetters,
       groupId,
       partition,
       config: () => this.#options.configOf(groupId),

@@ -16,7 +16,7 @@ import type { LogRange } from "./acquisition.ts";
 import type { OffsetRange } from "./record-window.ts";
 
 /** A larger batch would block the event loop. Clients acknowledge its removed offsets as gaps. */
-const DECOMPRESSED_BYTES_MAX = 4 * 1024 * 1024;
+export const DECOMPRESSED_BYTES_MAX = 4 * 1024 * 1024;
 
 interface LocatedRange extends LogRange {
   isDeliverable: boolean;

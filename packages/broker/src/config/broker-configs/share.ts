@@ -2,6 +2,22 @@ import type { ConfigDefinition } from "@naru/config";
 
 /** Share groups and their coordinator. */
 export const shareConfigs = {
+  "errors.deadletterqueue.auto.create.topics.enable": {
+    type: "boolean",
+    default: "false",
+    importance: "medium",
+    state: "has-effect",
+    dynamic: "cluster-wide",
+    doc: "Whether a share group's dead-letter topic is created for the first dead letter.",
+  },
+  "errors.deadletterqueue.topic.name.prefix": {
+    type: "string",
+    default: "dlq.",
+    importance: "medium",
+    state: "has-effect",
+    dynamic: "cluster-wide",
+    doc: "Required prefix of the dead-letter topics of share groups. An empty prefix allows any name.",
+  },
   "group.share.assignors": {
     type: "list",
     default: "simple",

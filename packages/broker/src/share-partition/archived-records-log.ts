@@ -1,24 +1,23 @@
-import type { Clock, Logger, Timer } from "@naru/runtime";
+import type { Clock, Timer } from "@naru/runtime";
 import { sizeOf, type OffsetRange } from "./record-window.ts";
 
 const LOG_INTERVAL_MS = 10_000;
 const LISTED_RANGES_MAX = 500;
 
-interface ExhaustedRecordsLogOptions {
+interface ArchivedRecordsLogOptions {
   readonly clock: Clock;
-  readonly logger: Logger;
-  readonly groupId: string;
-  readonly partition: { readonly topic: string; readonly index: number };
+  /** Logs the number of records, and the list of their offsets. */
+  log(count: number, offsets: string): void;
 }
 
-/** Logs the offsets that are archived at the delivery limit, in one line per interval. */
-export class ExhaustedRecordsLog {
-  readonly #options: ExhaustedRecordsLogOptions;
+/** Logs the offsets of archived records, in one line per interval. */
+export class ArchivedRecordsLog {
+  readonly #options: ArchivedRecordsLogOptions;
   #ranges: string[] = [];
   #count = 0;
   #interval: Timer | undefined;
 
-  constructor(options: ExhaustedRecordsLogOptions) {
+  constructor(options: ArchivedRecordsLogOptions) {
     this.#options = options;
   }
 
@@ -35,12 +34,7 @@ export class ExhaustedRecordsLog {
     this.#interval?.cancel();
     this.#interval = undefined;
     if (this.#count === 0) return;
-    const { logger, groupId, partition } = this.#options;
-    logger.warn(
-      `share group ${groupId}: archived ${this.#count} unprocessed record(s) at share.delivery.count.limit ` +
-        `in ${partition.topic}-${partition.index}, offsets ${this.#ranges.join(", ")}. ` +
-        "They will not be delivered again, and stay in the topic until retention deletes them.",
-    );
+    this.#options.log(this.#count, this.#ranges.join(", "));
     this.#ranges = [];
     this.#count = 0;
   }

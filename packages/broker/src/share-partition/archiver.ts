@@ -1,0 +1,103 @@
+import type { Clock, Logger } from "@naru/runtime";
+import type { Partition } from "../partition/partition.ts";
+import { ArchivedRecordsLog } from "./archived-records-log.ts";
+import type { DeadLetters } from "./dead-letters/dead-letter-writer.ts";
+import { sizeOf, type ArchivingRange, type OffsetRange } from "./record-window.ts";
+import type { SharePartitionState, UnprocessedRecords } from "./share-partition-state.ts";
+
+interface ArchiverOptions {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly deadLetters: DeadLetters;
+  readonly groupId: string;
+  readonly partition: Partition;
+  onExhausted(count: number): void;
+  stateChanged(): void;
+}
+
+/** Reports the unprocessed records of one share partition, as dead letters or in the log. */
+export class Archiver implements UnprocessedRecords {
+  readonly #options: ArchiverOptions;
+  readonly #exhausted: ArchivedRecordsLog;
+  readonly #abandoned: ArchivedRecordsLog;
+  #lastFailure = "";
+  #writing: AbortController | undefined;
+
+  constructor(options: ArchiverOptions) {
+    const { clock, logger, groupId, partition } = options;
+    const name = `${partition.topic}-${partition.index}`;
+    this.#options = options;
+    this.#exhausted = new ArchivedRecordsLog({
+      clock,
+      log: (count, offsets) =>
+        logger.warn(
+          `share group ${groupId}: archived ${count} unprocessed record(s) at share.delivery.count.limit ` +
+            `in ${name}, offsets ${offsets}. ` +
+            "They will not be delivered again, and stay in the topic until retention deletes them.",
+        ),
+    });
+    this.#abandoned = new ArchivedRecordsLog({
+      clock,
+      log: (count, offsets) =>
+        logger.error(
+          `share group ${groupId}: archived ${count} record(s) without a dead letter ` +
+            `in ${name}, offsets ${offsets}. ${this.#lastFailure}`,
+        ),
+    });
+  }
+
+  /** Whether dead letters are being written. */
+  get isBusy(): boolean {
+    return this.#writing !== undefined;
+  }
+
+  usesDeadLetters(): boolean {
+    return this.#options.deadLetters.isEnabled(this.#options.groupId);
+  }
+
+  onExhausted(range: OffsetRange): void {
+    this.#exhausted.add(range);
+    this.#options.onExhausted(sizeOf(range));
+  }
+
+  /** Starts to write the dead letters that are due, unless earlier ones are still in progress. */
+  writeDeadLetters(state: SharePartitionState): void {
+    const ranges = this.isBusy ? [] : state.archivingRanges();
+    if (ranges.length > 0) void this.#write(state, ranges);
+  }
+
+  /** Cancels the write in progress, whose records stay `archiving`, and flushes the logs. */
+  stop(): void {
+    this.#writing?.abort();
+    this.#writing = undefined;
+    this.#exhausted.flush();
+    this.#abandoned.flush();
+  }
+
+  async #write(state: SharePartitionState, ranges: readonly ArchivingRange[]): Promise<void> {
+    const { deadLetters, groupId, partition } = this.#options;
+    const { signal } = (this.#writing = new AbortController());
+    const outcome = await deadLetters.write({
+      groupId,
+      partition,
+      ranges,
+      signal,
+      onFinished: (finished, failure) => {
+        if (failure !== undefined) this.#abandon(finished, failure);
+        state.finishArchiving(finished);
+        this.#options.stateChanged();
+      },
+    });
+    if (outcome === "cancelled" || signal.aborted) return;
+    this.#writing = undefined;
+    this.#options.stateChanged();
+  }
+
+  #abandon(ranges: readonly ArchivingRange[], failure: string): void {
+    this.#lastFailure = failure;
+    for (const range of ranges) {
+      this.#abandoned.add(range);
+      if (range.cause === "exhausted") this.#options.onExhausted(sizeOf(range));
+    }
+  }
+}

@@ -1,0 +1,193 @@
+// Scenarios for the dead-letter topics of share groups. They run on Naru in virtual time, and in
+// the conformance suite "share-dead-letters" on both Naru and Apache Kafka.
+import assert from "node:assert/strict";
+import type { Kafka, NewTopic } from "@naru/client";
+import { take, type ShareQueue, type ShareScenario } from "@naru/harness/share-queue";
+
+export const TOPIC_NAME = "errors.deadletterqueue.topic.name";
+const COPY = "errors.deadletterqueue.copy.record.enable";
+export const ENABLE = "errors.deadletterqueue.group.enable";
+const REJECTED = "Offset rejected by client.";
+const EXHAUSTED = "Offset delivery count exceeded the threshold.";
+
+/** Creates the dead-letter topic `dlq.<name>`, and then the queue, whose group copies records. */
+export async function createQueue(
+  queue: ShareQueue,
+  values: readonly string[],
+  options: { topic?: Partial<NewTopic>; group?: Record<string, string> } = {},
+): Promise<void> {
+  const topic = { name: `dlq.${queue.name}`, configs: { [ENABLE]: "true" }, ...options.topic };
+  await queue.kafka.admin().createTopic(topic);
+  await queue.create(values, { [TOPIC_NAME]: topic.name, [COPY]: "true", ...options.group });
+}
+
+/** Rejects the next records, and leaves the group. */
+export async function reject(queue: ShareQueue, count: number): Promise<void> {
+  await using consumer = queue.explicitConsumer({ shareAcquireMode: "batch_optimized" });
+  await consumer.reject(await take(consumer, count));
+}
+
+/** Returns all records of a topic as `partition key=value header|header|...`. */
+export async function deadLetters(
+  { name, kafka }: ShareQueue,
+  topic = `dlq.${name}`,
+): Promise<string[]> {
+  const [described] = await kafka.admin().describeTopics([topic]);
+  const partitions = described!.partitions.map(({ partition }) => ({ topic, partition }));
+  const ends = await kafka.admin().listOffsets(partitions);
+  const count = ends.reduce((sum, { offset }) => sum + offset, 0);
+  await using consumer = kafka.consumer({ autoOffsetReset: "earliest" });
+  await consumer.assign(partitions);
+  const lines: string[] = [];
+  while (lines.length < count) {
+    for (const { partition, key, value, headers } of await consumer.poll()) {
+      const texts = Array.from(
+        headers,
+        ([header, bytes]) => `${header}=${Buffer.from(bytes!).toString()}`,
+      );
+      lines.push(`${partition} ${String(key)}=${String(value)} ${texts.join("|")}`);
+    }
+  }
+  return lines.toSorted();
+}
+
+/** Returns a line of `deadLetters`. `start` is its partition, key and value. */
+export function letter(
+  { name }: ShareQueue,
+  start: string,
+  { partition = 0, offset = 0, count = 1, message = REJECTED } = {},
+): string {
+  const headers = { topic: name, partition, offset, group: name, "delivery.count": count, message };
+  const texts = Object.entries(headers).map(([key, value]) => `__dlq.errors.${key}=${value}`);
+  return `${start} ${texts.join("|")}`;
+}
+
+/** Sets a default of all brokers. */
+function setBrokerDefault(kafka: Kafka, key: string, value: string): Promise<unknown> {
+  return kafka
+    .admin()
+    .incrementalAlterConfigs([{ type: "broker", name: "", set: { [key]: value } }]);
+}
+
+async function rejectsWithoutDeadLetter(queue: ShareQueue, topic?: string): Promise<void> {
+  await reject(queue, 1);
+  await queue.drained();
+  assert.deepEqual(await deadLetters(queue, topic), []);
+}
+
+/** These scenarios are independent of each other, and need the default broker settings. */
+export const deadLetterScenarios: Record<string, ShareScenario> = {
+  async "a rejected record is copied without its headers"(queue) {
+    await createQueue(queue, []);
+    await using producer = queue.kafka.producer({ compressionType: "gzip" });
+    const record = { topic: queue.name, key: "k", headers: { own: "header" } };
+    await producer.send(["a", "b", null].map((value) => ({ ...record, value })));
+    const consumer = queue.explicitConsumer({ shareAcquireMode: "batch_optimized" });
+    const [a, ...rest] = await take(consumer, 3);
+    await Promise.all([consumer.accept(a!), consumer.reject(rest)]);
+    await queue.drained();
+    assert.deepEqual(await deadLetters(queue), [
+      letter(queue, "0 k=b", { offset: 1 }),
+      letter(queue, "0 k=null", { offset: 2 }),
+    ]);
+  },
+
+  async "without copying, a dead letter has only headers"(queue) {
+    await createQueue(queue, ["a"], { group: { [COPY]: "false" } });
+    await reject(queue, 1);
+    await queue.drained();
+    assert.deepEqual(await deadLetters(queue), [letter(queue, "0 null=null")]);
+  },
+
+  async "the last delivery ends with a release, a reject, or a closed session"(queue) {
+    await createQueue(queue, ["a", "b", "c"], { group: { "share.delivery.count.limit": "2" } });
+    const consumer = queue.explicitConsumer({ shareAcquireMode: "batch_optimized" });
+    await consumer.release(await take(consumer, 3));
+    const [a, b] = await take(consumer, 3);
+    await Promise.all([consumer.release(a!), consumer.reject(b!)]);
+    await consumer.close();
+    await queue.drained();
+    assert.deepEqual(await deadLetters(queue), [
+      letter(queue, "0 null=a", { offset: 0, count: 2, message: EXHAUSTED }),
+      letter(queue, "0 null=b", { offset: 1, count: 2 }),
+      letter(queue, "0 null=c", { offset: 2, count: 2, message: EXHAUSTED }),
+    ]);
+  },
+
+  async "the lock of the last delivery expires"(queue) {
+    const group = { "share.delivery.count.limit": "2", "share.record.lock.duration.ms": "3000" };
+    await createQueue(queue, ["a"], { group });
+    const consumer = queue.explicitConsumer({ maxLockRenewalMs: 0 });
+    await take(consumer, 2);
+    await queue.drained();
+    assert.deepEqual(await deadLetters(queue), [
+      letter(queue, "0 null=a", { count: 2, message: EXHAUSTED }),
+    ]);
+  },
+
+  async "the partition is the source partition modulo the partition count"(queue) {
+    const { name: topic, kafka } = queue;
+    await createQueue(queue, [], { topic: { numPartitions: 2 } });
+    await kafka.admin().createPartitions([{ name: topic, totalCount: 4 }]);
+    await using producer = kafka.producer();
+    await producer.send([2, 3].map((partition) => ({ topic, partition, value: "a" })));
+    await reject(queue, 2);
+    await queue.until(async () => (await deadLetters(queue)).length === 2);
+    assert.deepEqual(await deadLetters(queue), [
+      letter(queue, "0 null=a", { partition: 2 }),
+      letter(queue, "1 null=a", { partition: 3 }),
+    ]);
+  },
+
+  async "a topic that is not enabled receives nothing"(queue) {
+    await createQueue(queue, ["a"], { topic: { configs: {} } });
+    await rejectsWithoutDeadLetter(queue);
+  },
+
+  async "a topic without the prefix receives nothing"(queue) {
+    await createQueue(queue, ["a"], { topic: { name: `dead.${queue.name}` } });
+    await rejectsWithoutDeadLetter(queue, `dead.${queue.name}`);
+  },
+
+  async "a missing topic is not created"(queue) {
+    await queue.create(["a"], { [TOPIC_NAME]: `dlq.${queue.name}` });
+    await reject(queue, 1);
+    await queue.drained();
+    await assert.rejects(queue.kafka.admin().describeTopics([`dlq.${queue.name}`]), {
+      code: "UNKNOWN_TOPIC_OR_PARTITION",
+    });
+  },
+
+  async "invalid settings are rejected, and the defaults are described"({ name, kafka }) {
+    const admin = kafka.admin();
+    const alter = (set: Record<string, string>) =>
+      admin.incrementalAlterConfigs([{ type: "group", name, set }]);
+    const notBoolean = /Invalid value yes for configuration errors.*: Expected value to be either/;
+    await assert.rejects(alter({ [TOPIC_NAME]: "__dlq" }), {
+      code: "INVALID_CONFIG",
+      message: /errors.deadletterqueue.topic.name: DLQ topic name must not start with '__'/,
+    });
+    await assert.rejects(alter({ [COPY]: "yes" }), notBoolean);
+    await assert.rejects(admin.createTopic({ name, configs: { [ENABLE]: "yes" } }), notBoolean);
+    const [group] = await admin.describeConfigs([{ type: "group", name }]);
+    const values = [TOPIC_NAME, COPY].map((key) => group!.entries.get(key)?.value);
+    assert.deepEqual(values, ["", "false"]);
+  },
+};
+
+/** This scenario changes the defaults of all brokers. */
+export const createsTopic: ShareScenario = async (queue) => {
+  const name = `dead.${queue.name}`;
+  await setBrokerDefault(queue.kafka, "errors.deadletterqueue.auto.create.topics.enable", "true");
+  await setBrokerDefault(queue.kafka, "errors.deadletterqueue.topic.name.prefix", "");
+  await queue.create(["a"], { [TOPIC_NAME]: name });
+  await reject(queue, 1);
+  await queue.drained();
+  assert.deepEqual(await deadLetters(queue, name), [letter(queue, "0 null=null")]);
+  const [topic] = await queue.kafka.admin().describeConfigs([{ type: "topic", name }]);
+  const own = [...topic!.entries.values()].filter(({ source }) => source === "topicConfig");
+  assert.deepEqual(own.map((each) => `${each.name}=${each.value}`).toSorted(), [
+    `${ENABLE}=true`,
+    "message.timestamp.type=CreateTime",
+  ]);
+};
