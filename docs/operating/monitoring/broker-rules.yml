@@ -1,4 +1,5 @@
 # Scrape the brokers and controllers of each cluster in one job whose name starts with "naru".
+# Where no controller is scraped, the rules use the naru_cluster_ metrics of the brokers.
 groups:
   - name: naru-brokers
     rules:
@@ -15,7 +16,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not ready. /readyz returns the reason."
       - alert: NaruNoActiveController
-        expr: (sum by (job) (kafka_controller_kafkacontroller_activecontrollercount) or 0 * count by (job) (naru_ready)) != 1
+        expr: (sum by (job) (kafka_controller_kafkacontroller_activecontrollercount) or max by (job) (naru_cluster_active_controllers) or 0 * count by (job) (naru_ready)) != 1
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -27,13 +28,13 @@ groups:
         annotations:
           summary: "No controller has accepted a heartbeat from {{ $labels.instance }} for {{ $value | humanizeDuration }}."
       - alert: NaruBrokerFenced
-        expr: kafka_controller_kafkacontroller_fencedbrokercount > 0
+        expr: (max by (job) (kafka_controller_kafkacontroller_fencedbrokercount) or max by (job) (naru_cluster_fenced_brokers)) > 0
         for: 1m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} registered brokers are fenced."
       - alert: NaruOfflinePartitions
-        expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0
+        expr: (max by (job) (kafka_controller_kafkacontroller_offlinepartitionscount) or max by (job) (naru_cluster_offline_partitions)) > 0
         for: 30s
         labels: { severity: critical }
         annotations:
@@ -57,7 +58,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} damaged or unwritable replicas."
       - alert: NaruUncleanLeaderElection
-        expr: increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m]) > 0
+        expr: (max by (job) (increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m])) or max by (job) (increase(naru_cluster_unclean_leader_elections_total[10m]))) > 0
         labels: { severity: critical }
         annotations:
           summary: "An unclean leader election may have lost acknowledged records."

@@ -221,9 +221,14 @@ test("a broker without a controller stays ready, and reports the age of its last
   };
   try {
     assert.ok((await ageAfter(5_000)) < 3);
+    await assertMetrics(broker, {
+      naru_cluster_active_controllers: 1,
+      naru_cluster_fenced_brokers: 0,
+    });
     await sim.run(controller.close());
     assert.ok((await ageAfter(60_000)) >= 60);
-    await assertMetrics(broker, { naru_ready: 1 });
+    await assertMetrics(broker, { naru_ready: 1, naru_cluster_active_controllers: 0 });
+    assert.ok(!(await scrape(broker.metricsUrl!)).has("naru_cluster_fenced_brokers"));
     await sim.run(startController(options));
     assert.ok((await ageAfter(5_000)) < 3);
   } finally {

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { Kafka } from "@naru/client";
+import { MixedNodes } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand, startNaru } from "@naru/harness/brokers/naru";
 import type { Served } from "@naru/harness/http-process";
 import { freePort } from "@naru/harness/ports";
-import { command } from "@naru/harness/prerequisites";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
 import { output, run, RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { silentLogger } from "@naru/runtime";
@@ -13,6 +14,8 @@ import { brokerDashboardQueries, monitoringFolder } from "./dashboard-queries.ts
 import { servePrometheus, WAIT_MS } from "./metrics-backends.ts";
 
 const shippedRules = `${monitoringFolder}/broker-rules.yml`;
+const SINGLE = "naru-single";
+const QUORUM = "naru-quorum";
 /** Strimzi's names that break Prometheus's naming conventions. */
 const unconventionalNames = [
   "kafka_log_logcleanermanager_time_since_last_run_ms",
@@ -22,14 +25,16 @@ const unconventionalNames = [
 
 export const brokerAlerts: Suite = {
   name: "broker-alerts",
-  about: "Prometheus scrapes three brokers and a controller: the dashboard and the alert rules",
+  about:
+    "the dashboard and the alert rules, for a single node, Naru's controller and a Kafka quorum",
   targets: ["naru"],
-  needs: [command("prometheus"), command("promtool")],
+  needs: [apacheKafka, command("prometheus"), command("promtool")],
   limitMs: 500_000,
   checkLimitMs: 200_000,
   async run({ check, folder }) {
     const [controllerPort, ...ports] = await Promise.all(Array.from({ length: 5 }, freePort));
     await using running = new AsyncDisposableStack();
+    const others = await startOtherLayouts(running);
     const flags = [
       `--port=${controllerPort}`,
       `--metrics-port=${ports[0]}`,
@@ -54,33 +59,33 @@ export const brokerAlerts: Suite = {
     await using prometheus = await servePrometheus(folder, {
       global: { scrape_interval: "1s", evaluation_interval: "1s" },
       rule_files: [writeRules(folder, 0)],
-      scrape_configs: [{ job_name: "naru", static_configs: [{ targets }] }],
+      scrape_configs: Object.entries({ naru: targets, ...others.targets }).map(([job, ofJob]) => ({
+        job_name: job,
+        static_configs: [{ targets: ofJob }],
+      })),
     });
-    await produce(first.bootstrap);
+    await produce(first.bootstrap, 3);
+    await produce(others.single.bootstrap, 1);
+    await produce(others.quorum.bootstrap, 2);
 
     await check("promtool accepts the rules and parses the metrics", () =>
       checkWithPromtool(targets),
     );
     await check("every panel of the dashboard has data, and no alert fires", async () => {
-      const queries = brokerDashboardQueries({ job: "naru", __rate_interval: "1m" });
-      // Quantiles disappear a minute after the last write.
-      for (const each of ["sum(up) == 4", ...queries])
-        await until(
-          each,
-          WAIT_MS,
-          async () => (await query(prometheus, `last_over_time((${each})[5m:1s])`))[0],
-        );
-      await untilFiring(prometheus, []);
+      for (const [job, nodeCount] of [
+        ["naru", 4],
+        [SINGLE, 1],
+        [QUORUM, 2],
+      ] as const)
+        await checkHealthy(prometheus, job, nodeCount);
     });
     await check("alerts fire for a killed broker, and clear after its restart", async () => {
-      await third.kill();
-      await untilFiring(prometheus, [
-        "NaruBrokerFenced",
-        "NaruNodeDown",
-        "NaruUnderReplicatedPartitions",
-      ]);
-      await start(3);
-      await untilFiring(prometheus, []);
+      await Promise.all([third.kill(), others.quorum.end(2, "SIGKILL")]);
+      const alerts = ["NaruBrokerFenced", "NaruNodeDown", "NaruUnderReplicatedPartitions"];
+      await untilFiring(prometheus, alerts);
+      await untilFiring(prometheus, [...alerts, "NaruOfflinePartitions"], QUORUM);
+      await Promise.all([start(3), others.quorum.start(2)]);
+      for (const job of ["naru", QUORUM]) await untilFiring(prometheus, [], job);
     });
     await check("the disk alert fires below its threshold, and clears above it", async () => {
       for (const threshold of [1, 0]) {
@@ -89,27 +94,64 @@ export const brokerAlerts: Suite = {
         await untilFiring(prometheus, threshold === 1 ? ["NaruDiskSpaceLow"] : []);
       }
     });
-    controller.signal("SIGKILL");
-    await check("a lost controller fires alerts", () => checkControllerOutage(prometheus));
+    await check("a lost controller, and a quorum without a majority, fire alerts", async () => {
+      controller.signal("SIGKILL");
+      await checkControllerOutage(prometheus, others.quorum);
+    });
   },
 };
 
-async function checkControllerOutage(prometheus: Served): Promise<void> {
-  const alerts = ["NaruControllerUnreachable", "NaruNoActiveController", "NaruNodeDown"];
-  await untilFiring(prometheus, alerts);
-  assert.equal((await query(prometheus, "naru_ready == 1")).length, 3);
+/** Starts a single node, and two brokers under Apache Kafka controllers that are not scraped. */
+async function startOtherLayouts(running: AsyncDisposableStack) {
+  const quorum = running.use(await MixedNodes.create({ controllers: 2, brokers: 2 }));
+  const ports = await Promise.all(Array.from({ length: 3 }, freePort));
+  const single = running.use(
+    await startNaru({ settings: { "naru.metrics.port": String(ports[0]) } }),
+  );
+  for (const id of quorum.brokerIds)
+    quorum.configure(id, { set: { "naru.metrics.port": ports[id]! } });
+  await Promise.all(quorum.brokerIds.map((id) => quorum.start(id, "naru")));
+  await quorum.admin.createTopic({ name: "unreplicated", replicasAssignments: [[2]] });
+  const [ofSingle, ...ofQuorum] = ports.map((port) => `127.0.0.1:${port}`);
+  return { single, quorum, targets: { [SINGLE]: [ofSingle], [QUORUM]: ofQuorum } };
 }
 
-/** Shortens the one-minute delays. The alerts that a busy machine could cause have longer ones. */
+async function checkHealthy(prometheus: Served, job: string, nodeCount: number): Promise<void> {
+  const queries = brokerDashboardQueries({ job, __rate_interval: "1m" });
+  const activeControllers = queries.find((each) => each.includes("activecontrollercount"));
+  const counts = [`sum(up{job="${job}"}) == ${nodeCount}`, `(${activeControllers}) == 1`];
+  // Quantiles disappear a minute after the last write.
+  for (const each of [...counts, ...queries])
+    await until(
+      each,
+      WAIT_MS,
+      async () => (await query(prometheus, `last_over_time((${each})[5m:1s])`))[0],
+    );
+  await untilFiring(prometheus, [], job);
+}
+
+async function checkControllerOutage(prometheus: Served, quorum: MixedNodes): Promise<void> {
+  const { leaderId } = await quorum.admin.describeMetadataQuorum();
+  await quorum.end(
+    quorum.controllerIds.find((id) => id !== leaderId)!,
+    "SIGKILL",
+  );
+  const alerts = ["NaruControllerUnreachable", "NaruNoActiveController"];
+  await untilFiring(prometheus, [...alerts, "NaruNodeDown"]);
+  await untilFiring(prometheus, alerts, QUORUM);
+  assert.equal((await query(prometheus, 'naru_ready{job="naru"} == 1')).length, 3);
+}
+
+/** Shortens delays of up to a minute. The alerts that a busy machine could cause have longer ones. */
 function writeRules(folder: string, freeDiskThreshold: number): string {
-  const rules = fs.readFileSync(shippedRules, "utf8").replaceAll("for: 1m", "for: 1s");
+  const rules = fs.readFileSync(shippedRules, "utf8").replaceAll(/for: (1m|30s)/g, "for: 1s");
   fs.writeFileSync(`${folder}/rules.yml`, rules.replace("< 0.15", `< ${freeDiskThreshold}`));
   return `${folder}/rules.yml`;
 }
 
-async function produce(bootstrapServers: string): Promise<void> {
+async function produce(bootstrapServers: string, replicationFactor: number): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
-  const topic = { name: "orders", numPartitions: 3, replicationFactor: 3 };
+  const topic = { name: "orders", numPartitions: 3, replicationFactor };
   await kafka.admin().createTopic(topic);
   await assert.rejects(kafka.admin().createTopic(topic));
   await kafka.producer().send({ topic: "orders", value: "order" });
@@ -129,12 +171,18 @@ async function query({ url }: Served, expression: string): Promise<unknown[]> {
   return ((await response.json()) as { data: { result: unknown[] } }).data.result;
 }
 
-async function untilFiring({ url }: Served, expected: readonly string[]): Promise<void> {
-  await until(`the alerts [${expected.join()}]`, WAIT_MS, async () => {
+async function untilFiring(
+  { url }: Served,
+  expected: readonly string[],
+  job = "naru",
+): Promise<void> {
+  await until(`the alerts [${expected.join()}] of ${job}`, WAIT_MS, async () => {
     const { data } = (await (await fetch(`${url}/api/v1/alerts`)).json()) as {
-      data: { alerts: { state: string; labels: { alertname: string } }[] };
+      data: { alerts: { state: string; labels: { alertname: string; job: string } }[] };
     };
-    const firing = data.alerts.filter(({ state }) => state === "firing");
+    const firing = data.alerts.filter(
+      ({ state, labels }) => state === "firing" && labels.job === job,
+    );
     assert.deepEqual(new Set(firing.map(({ labels }) => labels.alertname)), new Set(expected));
     return true;
   });

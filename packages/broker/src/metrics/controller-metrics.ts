@@ -1,8 +1,6 @@
 import type { ControllerLog } from "../controller/controller-log.ts";
 import type { EmbeddedController } from "../controller/embedded-controller.ts";
-import { electionOf } from "../metadata/elections.ts";
-import { changedPartitions, type MetadataDelta } from "../metadata/metadata-delta.ts";
-import { NO_LEADER, type PartitionImage } from "../metadata/partition-image.ts";
+import { PartitionCounts } from "./partition-counts.ts";
 import { families, type Family } from "./prometheus-text.ts";
 
 export interface ControllerMetricsOptions {
@@ -14,14 +12,11 @@ export interface ControllerMetricsOptions {
 /** The controller's view of the cluster. Partition counts are updated with each commit. */
 export class ControllerMetrics {
   readonly #options: ControllerMetricsOptions;
-  #partitionCount = 0;
-  #offlineCount = 0;
-  #imbalancedCount = 0;
-  #uncleanElectionCount = 0;
+  readonly #partitions = new PartitionCounts();
 
   constructor(options: ControllerMetricsOptions) {
     this.#options = options;
-    options.controller.subscribe((delta) => this.#committed(delta));
+    options.controller.subscribe((delta) => this.#partitions.apply(delta));
   }
 
   *families(): Iterable<Family> {
@@ -36,15 +31,18 @@ export class ControllerMetrics {
       ],
       fencedbrokercount: ["Registered brokers that are fenced.", () => fencedCount],
       globaltopiccount: ["Topics in the cluster.", () => topics.count],
-      globalpartitioncount: ["Partitions in the cluster.", () => this.#partitionCount],
-      offlinepartitionscount: ["Partitions without a leader.", () => this.#offlineCount],
+      globalpartitioncount: ["Partitions in the cluster.", () => this.#partitions.total],
+      offlinepartitionscount: ["Partitions without a leader.", () => this.#partitions.offline],
       preferredreplicaimbalancecount: [
         "Partitions that their preferred replica does not lead.",
-        () => this.#imbalancedCount,
+        () => this.#partitions.imbalanced,
       ],
     });
     yield* families("kafka_controller_controllerstats_", {
-      uncleanleaderelections_total: ["Unclean leader elections.", () => this.#uncleanElectionCount],
+      uncleanleaderelections_total: [
+        "Unclean leader elections.",
+        () => this.#partitions.uncleanElections,
+      ],
     });
     yield* families("kafka_server_raftmetrics_", {
       current_leader: ["Node ID of the quorum leader.", () => (controller.isActive ? nodeId : -1)],
@@ -52,22 +50,5 @@ export class ControllerMetrics {
       high_watermark: ["End of the committed metadata.", () => offset + 1],
       log_end_offset: ["End of the metadata log.", () => log.endOffset],
     });
-  }
-
-  #committed(delta: MetadataDelta): void {
-    for (const topic of delta.topics.deleted) {
-      for (const partition of topic.partitions.values()) this.#count(partition, -1);
-    }
-    for (const change of changedPartitions(delta)) {
-      if (change.before !== undefined) this.#count(change.before, -1);
-      this.#count(change.after, 1);
-      if ((electionOf(change) ?? "clean") !== "clean") this.#uncleanElectionCount += 1;
-    }
-  }
-
-  #count({ leader, replicas }: PartitionImage, step: 1 | -1): void {
-    this.#partitionCount += step;
-    if (leader === NO_LEADER) this.#offlineCount += step;
-    if (leader !== replicas[0]) this.#imbalancedCount += step;
   }
 }

@@ -1,8 +1,11 @@
+import { ClusterMetrics } from "../metrics/cluster-metrics.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { ReplicaMetrics } from "../metrics/replica-metrics.ts";
 import { shareCoordinatorFamilies } from "../metrics/share-coordinator-metrics.ts";
 import { sharePartitionFamilies } from "../metrics/share-partition-metrics.ts";
 import type { BrokerParts } from "./running-broker.ts";
+
+const MISSED_HEARTBEATS_MAX = 3;
 
 /** Adds the metrics of a broker that has started, and marks it as running. */
 export function measureBroker(metrics: NodeMetrics, parts: BrokerParts): void {
@@ -23,6 +26,15 @@ export function measureBroker(metrics: NodeMetrics, parts: BrokerParts): void {
   metrics.sources.push(metrics.topics, ofReplicas);
   metrics.sources.push({ families: () => sharePartitionFamilies(parts.sharePartitions) });
   metrics.sources.push({ families: () => shareCoordinatorFamilies(parts.coordinators) });
+  const { brokerSessionTimeoutMs, brokerHeartbeatIntervalMs } = configs.broker;
+  // The session timeout is the controller's setting, so this broker's value may be too short.
+  const ageMsMax = Math.max(
+    brokerSessionTimeoutMs,
+    MISSED_HEARTBEATS_MAX * brokerHeartbeatIntervalMs,
+  );
+  metrics.sources.push(
+    new ClusterMetrics(data.controller, () => parts.lifecycle.heartbeatAgeMs <= ageMsMax),
+  );
   metrics.heartbeatAgeSeconds = () => parts.lifecycle.heartbeatAgeMs / 1_000;
   metrics.listeners.servers.push(parts.server);
   metrics.storage.journal = parts.logs.journal;
