@@ -78,13 +78,8 @@ function handleApiVersions(
     if (name.length + version.length <= SOFTWARE_LENGTH_MAX)
       Object.assign(context.clientSoftware, { name, version });
   }
-  const { clusterId, nodeId } = request;
-  if ((clusterId === null) !== (nodeId === -1)) return failed(request, "INVALID_REQUEST");
-  // As in Kafka, controllers do not compare the ids.
-  const comparesIds = role === "broker" && clusterId !== null && broker.clusterId !== undefined;
-  if (comparesIds && (clusterId !== broker.clusterId || nodeId !== broker.nodeId)) {
-    return failed(request, "REBOOTSTRAP_REQUIRED");
-  }
+  const error = identityError(request, { broker, role });
+  if (error !== undefined) return failed(request, error);
   const { features, offset } = broker.image();
   const finalized = servedFinalizedFeatures(features);
   if (role === "controller")
@@ -103,6 +98,17 @@ function handleApiVersions(
       minVersionLevel: level,
     })),
   };
+}
+
+/** Checks the cluster and node that the client expects. As in Kafka, only brokers compare them. */
+function identityError(
+  { clusterId, nodeId }: ApiVersionsRequest,
+  { broker, role }: Omit<Node, "apis">,
+): ErrorName | undefined {
+  if ((clusterId === null) !== (nodeId === -1)) return "INVALID_REQUEST";
+  if (role !== "broker" || clusterId === null || broker.clusterId === undefined) return undefined;
+  const isExpected = clusterId === broker.clusterId && nodeId === broker.nodeId;
+  return isExpected ? undefined : "REBOOTSTRAP_REQUIRED";
 }
 
 function rowsOf(apis: Iterable<AnyApi>): ApiVersionsResponseDraft["apiKeys"] {

@@ -20,9 +20,9 @@ import {
   describeClusterDefaults,
   describeGroupConfigs,
   describeTopicConfigs,
-  isDeadLetterDefault,
   type DescribedConfig,
 } from "../config/describe-configs.ts";
+import { isListed } from "../config/listed-configs.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
 import { deadLettersEnabled } from "../metadata/features-image.ts";
 import { configRefusal, type Caller } from "../security/access.ts";
@@ -113,11 +113,12 @@ function askedConfigs(
   return [...new Set(keys)].flatMap((key) => byName.get(key) ?? []);
 }
 
-/** Below share.version 2, the list is that of Apache Kafka 4.3. */
 function listedConfigs(broker: Broker, resource: Resource): DescribedConfig[] | ApiError {
   const configs = configsOf(broker, resource);
-  if (!Array.isArray(configs) || deadLettersEnabled(broker.image().features)) return configs;
-  return configs.filter((config) => !isDeadLetterDefault(config));
+  if (!Array.isArray(configs)) return configs;
+  const { features } = broker.image();
+  const cluster = { ...features, hasDeadLetters: deadLettersEnabled(features) };
+  return configs.filter((config) => isListed(config, cluster));
 }
 
 function configsOf(

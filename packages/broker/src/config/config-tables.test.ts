@@ -9,12 +9,12 @@ const topicEntries: [string, ConfigDefinition][] = Object.entries(topicConfigs);
 const all: [string, ConfigDefinition][] = [...brokerConfigTable, ...topicEntries];
 
 describe("the tables of configuration keys", () => {
-  test("hold the keys of Kafka 4.3.1, and the dead-letter keys of 4.4", () => {
+  test("hold the 353 broker keys and 37 topic keys of Kafka 4.4.0", () => {
     const documented = [...brokerConfigTable].filter(
       ([key, { internal }]) => internal !== true && !Object.hasOwn(naruConfigs, key),
     );
-    assert.equal(documented.length, 343 + 2);
-    assert.equal(topicEntries.length, 33 + 1);
+    assert.equal(documented.length, 353);
+    assert.equal(topicEntries.length, 37);
   });
 
   test("have each key in one file only", () => {

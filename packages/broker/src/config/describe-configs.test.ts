@@ -26,9 +26,9 @@ function sourcesOf({ synonyms }: DescribedConfig): string[] {
 }
 
 describe("a described topic", () => {
-  test("has the 34 keys of Kafka, none of them read-only", () => {
+  test("has the 37 keys of Kafka, none of them read-only", () => {
     const described = describeTopicConfigs(none, emptyLayers);
-    assert.equal(described.length, 34);
+    assert.equal(described.length, 37);
     assert.ok(described.every(({ readOnly, isSensitive }) => !readOnly && !isSensitive));
   });
 
@@ -81,9 +81,9 @@ describe("a described topic", () => {
 });
 
 describe("a described broker", () => {
-  test("has the 342 keys of Kafka that a file can set, and those of Naru", () => {
+  test("has the 350 keys of Kafka that a file can set, and those of Naru", () => {
     const names = describeBrokerConfigs(emptyLayers).map(({ name }) => name);
-    assert.equal(names.filter((name) => !name.startsWith("naru.")).length, 342);
+    assert.equal(names.filter((name) => !name.startsWith("naru.")).length, 350);
     assert.ok(names.includes("naru.acks.all.flush"));
   });
 

@@ -61,13 +61,6 @@ export interface DescribedConfig {
   readonly documentation: string | null;
 }
 
-/** Returns whether an entry is the default of a key that takes effect at share.version 2. */
-export function isDeadLetterDefault({ name, configSource }: DescribedConfig): boolean {
-  return (
-    configSource === configSources.DEFAULT_CONFIG && name.startsWith("errors.deadletterqueue.")
-  );
-}
-
 /** The keys of a topic, and unknown ones among its overrides. */
 export function describeTopicConfigs(
   overrides: ConfigTexts,
@@ -113,7 +106,8 @@ export function describeGroupConfigs(
   const known = keys.map((name) => {
     const definition: GroupConfigDefinition = groupConfigs[name];
     const synonyms = groupKeyDefaults(name, definition, layers);
-    const value = effectiveGroupText(overrides, layers, name);
+    const isUnset = definition.default === null && !overrides.has(name);
+    const value = isUnset ? null : effectiveGroupText(overrides, layers, name);
     if (overrides.has(name)) {
       synonyms.unshift({ name, value, source: configSources.GROUP_CONFIG });
     }

@@ -115,9 +115,9 @@ describe("the configuration of a consumer group", () => {
   });
 });
 
-test("a described group has 19 keys, each with where its value comes from", () => {
+test("a described group has 21 keys, each with where its value comes from", () => {
   const described = describeGroupConfigs(new Map([[session, "50000"]]), emptyLayers);
-  assert.equal(described.length, 19);
+  assert.equal(described.length, 21);
   const [first] = described;
   assert.deepEqual(
     [first!.name, first!.value, first!.configSource, first!.synonyms],

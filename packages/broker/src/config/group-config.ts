@@ -15,7 +15,7 @@ export function effectiveGroupText(
     if (parsed.problem === undefined) return parsed.text;
   }
   const { brokerKey } = definition;
-  return (brokerKey === null ? null : effectiveText(layers, brokerKey)) ?? definition.default;
+  return (brokerKey === null ? null : effectiveText(layers, brokerKey)) ?? definition.default ?? "";
 }
 
 /** The configuration that the members of a consumer group receive. */

@@ -177,6 +177,22 @@ export const groupConfigs = {
     brokerKey: "group.streams.assignment.interval.ms",
     doc: "Minimum interval between assignments of a streams group. Streams groups are not supported.",
   },
+  "streams.assignor.name": {
+    type: "string",
+    default: null,
+    importance: "medium",
+    state: "not-yet",
+    brokerKey: null,
+    doc: "Task assignor of a streams group. Streams groups are not supported.",
+  },
+  "streams.rack.aware.assignment.tags": {
+    type: "list",
+    default: "",
+    importance: "low",
+    state: "not-yet",
+    brokerKey: "group.streams.rack.aware.assignment.tags",
+    doc: "Client tags by which standby replicas are spread. Streams groups are not supported.",
+  },
 } as const satisfies Readonly<Record<string, GroupConfigDefinition>>;
 
 /** A key of `groupConfigs`. */

@@ -81,6 +81,18 @@ export const topicConfigs = {
       "Bytes retained per partition. Older segments are deleted. A negative value means no " +
       "limit.",
   },
+  "max.decompressed.message.bytes": {
+    type: "int",
+    default: "2147483639",
+    valid: { kind: "range", min: 1, max: 2_147_483_639 },
+    importance: "medium",
+    state: "has-effect",
+    brokerKey: "max.decompressed.message.bytes",
+    doc:
+      "Maximum size of one record in a compressed batch, after decompression. Below the " +
+      "default, the broker decompresses every produced batch to check it. Records that are " +
+      "already stored are not checked.",
+  },
   "max.message.bytes": {
     type: "int",
     default: "1048588",
@@ -291,6 +303,26 @@ export const topicConfigs = {
     state: "not-yet",
     brokerKey: null,
     doc: "Whether segments are also kept in remote storage. Remote storage is not supported.",
+  },
+  "remote.copy.lag.ms": {
+    type: "long",
+    default: "0",
+    valid: { kind: "range", min: -1 },
+    importance: "medium",
+    state: "does-not-apply",
+    brokerKey: "log.remote.copy.lag.ms",
+    doc: "Age at which a segment is copied to remote storage. Remote storage is not supported.",
+  },
+  "remote.copy.lag.bytes": {
+    type: "long",
+    default: "-1",
+    valid: { kind: "range", min: -1 },
+    importance: "medium",
+    state: "does-not-apply",
+    brokerKey: "log.remote.copy.lag.bytes",
+    doc:
+      "Size of newer data at which a segment is copied to remote storage. Remote storage is " +
+      "not supported.",
   },
   "remote.log.copy.disable": {
     type: "boolean",

@@ -15,7 +15,8 @@ import type {
   CreateTopicsResponse,
   CreateTopicsResponseCreatableTopicResult,
 } from "@naru/protocol/messages/create-topics";
-import { describeTopicConfigs, isDeadLetterDefault } from "../config/describe-configs.ts";
+import { describeTopicConfigs } from "../config/describe-configs.ts";
+import { isListed } from "../config/listed-configs.ts";
 import { validateTopicConfigs } from "../config/validate-topic-configs.ts";
 import { configResourceTypes } from "../metadata/configs-image.ts";
 import { deadLettersEnabled } from "../metadata/features-image.ts";
@@ -259,8 +260,10 @@ function describeConfigs(
   view: ControllerView,
   configs: Map<string, string>,
 ): TopicResult["configs"] {
+  const { features } = view.image;
+  const cluster = { ...features, hasDeadLetters: deadLettersEnabled(features) };
   return describeTopicConfigs(configs, layersOf(view))
-    .filter((config) => deadLettersEnabled(view.image.features) || !isDeadLetterDefault(config))
+    .filter((config) => isListed(config, cluster))
     .map(({ name, value, readOnly, configSource, isSensitive }) => ({
       name,
       // Unlike DescribeConfigs, CreateTopics returns values as the client wrote them.

@@ -12,6 +12,7 @@ export interface LogConfig {
   readonly cleanupDelete: boolean;
   readonly cleanupCompact: boolean;
   readonly maxMessageBytes: number;
+  readonly maxDecompressedMessageBytes: number;
   /** How batches are stored; undefined keeps them as their producers sent them. */
   readonly compression: TopicCompression | undefined;
   readonly messageTimestampType: "CreateTime" | "LogAppendTime";
@@ -38,6 +39,7 @@ export const defaultLogConfig: LogConfig = {
   cleanupDelete: true,
   cleanupCompact: false,
   maxMessageBytes: 1_048_588,
+  maxDecompressedMessageBytes: 2_147_483_639,
   compression: undefined,
   messageTimestampType: "CreateTime",
   messageTimestampBeforeMaxMs: Number.MAX_SAFE_INTEGER,

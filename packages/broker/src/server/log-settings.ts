@@ -20,6 +20,7 @@ export function logConfigOf(topic: TopicConfig): LogConfig {
     cleanupDelete: topic.cleanupPolicy.includes("delete"),
     cleanupCompact,
     maxMessageBytes: topic.maxMessageBytes,
+    maxDecompressedMessageBytes: topic.maxDecompressedMessageBytes,
     compression: compressionOf(topic),
     messageTimestampType:
       topic.messageTimestampType === "LogAppendTime" ? "LogAppendTime" : "CreateTime",

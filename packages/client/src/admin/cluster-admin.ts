@@ -175,7 +175,7 @@ export class ClusterAdmin {
     return unregisterBroker(this.#cluster, brokerId, options);
   }
 
-  /** Unregisters a controller that has left the quorum. Requires metadata.version 33 (Kafka 4.4). */
+  /** Unregisters a controller that has left the quorum. Requires metadata.version 33. */
   unregisterController(controllerId: number, options: AdminCallOptions = {}): Promise<void> {
     return unregisterController(this.#cluster, controllerId, options);
   }

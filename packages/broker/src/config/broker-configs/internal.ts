@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Keys that Kafka knows but leaves out of its documentation: they are not among the 343. */
+/** Keys that Kafka knows but leaves out of its documentation. */
 export const internalConfigs = {
   "producer.id.expiration.check.interval.ms": {
     type: "int",

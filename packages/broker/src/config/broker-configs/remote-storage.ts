@@ -243,4 +243,24 @@ export const remoteStorageConfigs = {
       "Time segments stay locally once they are in remote storage. Remote storage is not " +
       "supported.",
   },
+  "log.remote.copy.lag.ms": {
+    type: "long",
+    default: "0",
+    valid: { kind: "range", min: -1 },
+    importance: "medium",
+    state: "does-not-apply",
+    dynamic: "cluster-wide",
+    doc: "Age at which a segment is copied to remote storage. Remote storage is not supported.",
+  },
+  "log.remote.copy.lag.bytes": {
+    type: "long",
+    default: "-1",
+    valid: { kind: "range", min: -1 },
+    importance: "medium",
+    state: "does-not-apply",
+    dynamic: "cluster-wide",
+    doc:
+      "Size of newer data at which a segment is copied to remote storage. Remote storage is " +
+      "not supported.",
+  },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -197,4 +197,22 @@ export const oauthConfigs = {
       "Path of a file with claims to add to assertions. Naru does not sign assertions. It " +
       "obtains tokens with client credentials or from a file.",
   },
+  "sasl.oauthbearer.allow.unverified.audience": {
+    type: "boolean",
+    default: "false",
+    importance: "medium",
+    state: "not-yet",
+    doc:
+      "Whether tokens with any audience are accepted. Naru always requires " +
+      "sasl.oauthbearer.expected.audience.",
+  },
+  "sasl.oauthbearer.allow.unverified.issuer": {
+    type: "boolean",
+    default: "false",
+    importance: "medium",
+    state: "not-yet",
+    doc:
+      "Whether tokens with any issuer are accepted. Naru always requires " +
+      "sasl.oauthbearer.expected.issuer.",
+  },
 } as const satisfies Record<string, ConfigDefinition>;

@@ -111,4 +111,25 @@ export const streamsConfigs = {
     state: "does-not-apply",
     doc: "Maximum number of members of a streams group. Streams groups are not supported.",
   },
+  "group.streams.assignors": {
+    type: "list",
+    default: "sticky",
+    importance: "medium",
+    state: "does-not-apply",
+    doc: "Task assignors of streams groups. Streams groups are not supported.",
+  },
+  "group.streams.rack.aware.assignment.tags": {
+    type: "list",
+    default: "",
+    importance: "low",
+    state: "does-not-apply",
+    doc: "Client tags by which standby replicas are spread. Streams groups are not supported.",
+  },
+  "group.streams.topology.description.plugin.class": {
+    type: "class",
+    default: null,
+    importance: "medium",
+    state: "does-not-apply",
+    doc: "Java class that stores topology descriptions. Streams groups are not supported.",
+  },
 } as const satisfies Record<string, ConfigDefinition>;

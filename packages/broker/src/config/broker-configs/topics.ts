@@ -62,6 +62,18 @@ export const topicCreationConfigs = {
     state: "has-effect",
     doc: "Maximum number of partitions in one DescribeTopicPartitions response.",
   },
+  "max.decompressed.message.bytes": {
+    type: "int",
+    default: "2147483639",
+    valid: { kind: "range", min: 1, max: 2_147_483_639 },
+    importance: "medium",
+    state: "has-effect",
+    dynamic: "cluster-wide",
+    doc:
+      "Maximum size of one record in a compressed batch, after decompression. Below the " +
+      "default, the broker decompresses every produced batch to check it. Records that are " +
+      "already stored are not checked.",
+  },
   "message.max.bytes": {
     type: "int",
     default: "1048588",

@@ -1,4 +1,4 @@
-import { batchFrameAt, batchLengthBytes } from "@naru/protocol";
+import { batchFrameAt, batchLengthBytes, VarintCursor } from "@naru/protocol";
 
 import type { AppendError } from "../append-result.ts";
 import type { LogConfig } from "../log-config.ts";
@@ -40,4 +40,22 @@ export function checkStoredSize(
     error: "RECORD_LIST_TOO_LARGE",
     message: `${found}, which exceeds the maximum configured segment size of ${segmentBytes}.`,
   };
+}
+
+/** Checks valid, decompressed records against `max.decompressed.message.bytes`. */
+export function checkDecompressedSizes(
+  records: Uint8Array,
+  { maxDecompressedMessageBytes: bytesMax }: LogConfig,
+): AppendError | undefined {
+  if (records.length <= bytesMax) return undefined;
+  const cursor = new VarintCursor(records);
+  while (cursor.position < records.length) {
+    const sizeBytes = cursor.varint();
+    if (sizeBytes > bytesMax) {
+      const message = `Invalid record size: ${sizeBytes} exceeds the configured maximum record size of ${bytesMax}.`;
+      return { error: "INVALID_RECORD", message };
+    }
+    cursor.skip(sizeBytes);
+  }
+  return undefined;
 }

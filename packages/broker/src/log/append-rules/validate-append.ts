@@ -4,7 +4,7 @@
  *   before the log   `apis/produce.ts`: the request, its topics, who leads, in-sync replicas
  *   1. size          `batch-sizes.ts`: `max.message.bytes`
  *   2. batch         `validate-batch.ts`: frame, codec, CRC, header, lengths and offsets of records
- *   3. records       `record-errors.ts`: timestamps and keys, as the topic asks
+ *   3. records       `max.decompressed.message.bytes`; `record-errors.ts`: timestamps and keys
  *   4. as stored     `batch-sizes.ts`: `max.message.bytes` again, and `segment.bytes`
  *   5. producer      `producer-rules.ts`: epoch, transaction, sequence
  *
@@ -15,9 +15,9 @@ import { DECOMPRESS_OFF_LOOP_BYTES, validateBatch, validateRecords } from "@naru
 import type { BatchVerdict } from "@naru/protocol";
 
 import type { AppendError, ValidAppend } from "../append-result.ts";
-import type { LogConfig } from "../log-config.ts";
+import { defaultLogConfig, type LogConfig } from "../log-config.ts";
 import { isRecompressed, isSlowToRecompress, recompress } from "../recompress.ts";
-import { checkProducedSize, checkStoredSize } from "./batch-sizes.ts";
+import { checkDecompressedSizes, checkProducedSize, checkStoredSize } from "./batch-sizes.ts";
 import { checkRecords } from "./check-records.ts";
 import { validateOwnBatches } from "./own-batches.ts";
 
@@ -62,6 +62,8 @@ function validateProducedBatch(
     opened = result;
     verdict = validateRecords(batch, opened);
     if (verdict.error !== "NONE") return refusalOf(verdict);
+    const largeRecord = checkDecompressedSizes(opened, config);
+    if (largeRecord !== undefined) return largeRecord;
   }
   const badRecords = checkRecords(batch, verdict, recordRulesOf(config, context), opened);
   if (badRecords !== undefined) return badRecords;
@@ -90,12 +92,14 @@ function recordRulesOf(
 }
 
 /**
- * Whether a leader decompresses a batch: to check its keys, to store it in another codec, or to
- * find its largest timestamp.
+ * Whether a leader decompresses a batch: to check its keys or record sizes, to store it in another
+ * codec, or to find its largest timestamp.
  */
 function mustBeOpened(batch: RecordBatch, config: LogConfig): boolean {
   if (batch.compressionCodec === compressionCodecs.none) return false;
   if (config.cleanupCompact || isRecompressed(batch, config.compression)) return true;
+  if (config.maxDecompressedMessageBytes < defaultLogConfig.maxDecompressedMessageBytes)
+    return true;
   return config.messageTimestampType === "CreateTime" && lacksMaxTimestamp(batch);
 }
 

@@ -8,6 +8,7 @@ const featureDefaults = [
   { name: "eligible.leader.replicas.version", level: 1, since: 26 },
   { name: "group.version", level: 1, since: 25 },
   { name: "share.version", level: 1, since: 28 },
+  { name: "share.version", level: 2, since: 31 },
   { name: "streams.version", level: 1, since: 29 },
   { name: "transaction.version", level: 2, since: 25 },
 ] as const;
@@ -33,14 +34,17 @@ export function featuresOf(given: Given): { name: string; level: number }[] {
   const metadataVersion = Number(known[0]);
   const levels = new Map<string, number>([[METADATA_VERSION, metadataVersion]]);
   for (const { name, level, since } of featureDefaults)
-    levels.set(name, metadataVersion >= since ? level : 0);
+    if (metadataVersion >= since) levels.set(name, level);
   for (const word of given.all("feature")) {
     const [, name = word, level] = /^(.+)=(\d+)$/.exec(word) ?? [];
     // The voters decide this one, and it has no record.
     if (/^kraft\.version=[01]$/.test(word)) continue;
-    const feature = featureDefaults.find((each) => each.name === name);
+    const feature = featureDefaults.findLast((each) => each.name === name);
     if (feature === undefined || level === undefined) {
-      const names = ["kraft.version", ...featureDefaults.map((each) => each.name)].toSorted();
+      const names = [
+        "kraft.version",
+        ...new Set(featureDefaults.map((each) => each.name)),
+      ].toSorted();
       throw new Error(`Unsupported feature: ${name}. Supported features are: ${names.join(", ")}`);
     }
     if (Number(level) > feature.level)
