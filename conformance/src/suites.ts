@@ -33,6 +33,7 @@ import { kafkajs } from "./clients/third-party/kafkajs.suite.ts";
 import { kcat } from "./clients/third-party/kcat.suite.ts";
 import { platformatic } from "./clients/third-party/platformatic.suite.ts";
 import { anyQuorum } from "./cluster/any-quorum.suite.ts";
+import { newerKafka } from "./newer-kafka/newer-kafka.suite.ts";
 import { clusterIncidents } from "./cluster/cluster-incidents.suite.ts";
 import { clusterKills } from "./cluster/cluster-kills.suite.ts";
 import { damagedReplica } from "./cluster/damaged-replica.suite.ts";
@@ -157,6 +158,7 @@ export const suites: readonly Suite[] = [
   mixedCluster,
   intoTheQuorum,
   anyQuorum,
+  newerKafka,
   sideBySide,
   replacingBrokers,
   mixedKills,

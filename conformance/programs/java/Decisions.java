@@ -17,7 +17,6 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
-import org.apache.kafka.common.utils.SecurityUtils;
 import org.apache.kafka.metadata.authorizer.StandardAcl;
 import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.server.authorizer.Action;
@@ -72,7 +71,8 @@ public final class Decisions {
     }
 
     private static Caller caller(String[] w) throws Exception {
-        KafkaPrincipal principal = SecurityUtils.parseKafkaPrincipal(w[1]);
+        String[] typeAndName = w[1].split(":", 2);
+        KafkaPrincipal principal = new KafkaPrincipal(typeAndName[0], typeAndName[1]);
         return new Caller(principal, InetAddress.getByName(w[2]), "", SecurityProtocol.SSL, 0, 0, "", 0);
     }
 

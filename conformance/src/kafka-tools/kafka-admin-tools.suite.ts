@@ -9,6 +9,7 @@ import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
 import { checkFeatures } from "./features-checks.ts";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { output } from "@naru/harness/processes";
+import { withoutNewerApis } from "../newer-kafka/newer-apis.ts";
 
 interface Tooled {
   readonly check: Check;
@@ -239,7 +240,8 @@ async function checkApiVersions({ check, tools, server }: Tooled): Promise<void>
       assert.match(text, /\(id: 1 rack: null isFenced: false\) -> \(\n/);
       assert.match(text, /\tProduce\(0\): 0 to 13 \[usable: 13\]/);
       assert.match(text, /\tApiVersions\(18\): 0 to 5 \[usable: 4\]/);
-      assert.equal(await output(naruCommand, ["kafka-broker-api-versions", ...server]), text);
+      const ours = await output(naruCommand, ["kafka-broker-api-versions", ...server]);
+      assert.equal(withoutNewerApis(ours), withoutNewerApis(text));
     },
   );
 }

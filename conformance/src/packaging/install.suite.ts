@@ -90,6 +90,9 @@ async function checkNpmInstall(
     await project.run([...npm, "install", "--engine-strict", "--no-audit", "--no-fund", ...args]);
     const lock = fs.readFileSync(path.join(project.directory, "package-lock.json"), "utf8");
     assert.doesNotMatch(lock, /hasInstallScript|node_modules\/(node-|@naru|@nestjs)/);
+    const monitoring = path.join(project.directory, "node_modules/naru/docs/operating/monitoring");
+    for (const file of ["broker-rules.yml", "broker-dashboard.json"])
+      assert.ok(fs.existsSync(path.join(monitoring, file)), file);
     const { packageCount, bytes } = project.installed();
     note(`${title}: ${packageCount} packages, ${(bytes / 1e6).toFixed(1)} MB`);
     assert.ok(bytes < INSTALLED_BYTES_MAX, `${bytes} bytes`);

@@ -15,6 +15,7 @@ import { askReading } from "./scenarios/read.ts";
 import { askCredentials } from "./scenarios/scram-credentials.ts";
 import { askSecurity } from "./scenarios/security.ts";
 import { type Responses, Scenario } from "./scenarios/scenario.ts";
+import { newerApis } from "../newer-kafka/newer-apis.ts";
 
 const scenarios = {
   produce: askProduce,
@@ -90,9 +91,11 @@ async function versionsOf(broker: RunningBroker): Promise<Map<string, string>> {
     clientSoftwareVersion: "1",
   });
   return new Map(
-    apiKeys.map(({ apiKey, minVersion, maxVersion }) => [
-      `key ${apiKey}`,
-      `${minVersion}-${maxVersion}`,
-    ]),
+    apiKeys
+      .filter(({ apiKey }) => !newerApis.some(({ key }) => key === apiKey))
+      .map(({ apiKey, minVersion, maxVersion }) => [
+        `key ${apiKey}`,
+        `${minVersion}-${maxVersion}`,
+      ]),
   );
 }

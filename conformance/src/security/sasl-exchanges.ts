@@ -24,8 +24,8 @@ const scram =
 export const saslExchanges: Readonly<Record<string, LoginTalk>> = {
   "no login": async () => "",
   "ApiVersions twice": async (talk) => [
-    await talk.errorsOf("ApiVersions", greeting),
-    await talk.errorsOf("ApiVersions", greeting),
+    await talk.errorsOf("ApiVersions", greeting, 4),
+    await talk.errorsOf("ApiVersions", greeting, 4),
   ],
   "no handshake": (talk) => talk.say(`\0${USER}\0${PASSWORD}`),
   "an unknown mechanism": async (talk) => {

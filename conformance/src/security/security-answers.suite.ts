@@ -25,6 +25,7 @@ import {
   type SampleTopic,
 } from "../../../packages/broker/test/security/sample-requests.ts";
 import { enableShareGroups, shareQueueSettings } from "../storage/share-queue.ts";
+import { newestCommonVersion } from "../newer-kafka/newer-apis.ts";
 
 const { network } = nodeRuntime();
 const users = ["nobody", "viewer", "worker", "member", "denied", "prefixed", "local"];
@@ -131,7 +132,9 @@ async function askEveryApi(secured: SecuredBroker, isLong: boolean): Promise<Ans
   };
   const asked = Object.entries(sampleRequests).flatMap(([name, samples]) => {
     const api = name as ApiName;
-    const { minVersion, maxStableVersion: last } = apis[api];
+    const { minVersion } = apis[api];
+    const last = newestCommonVersion(apis[api]);
+    if (last < minVersion) return [];
     const all = Array.from({ length: last - minVersion + 1 }, (_, index) => minVersion + index);
     return [...new Set(isLong ? all : [minVersion, last])].flatMap((version) =>
       samples(version, topics).map((request) => ({ api, version, request })),

@@ -142,7 +142,7 @@ async function checkControllerOutage(prometheus: Served, quorum: MixedNodes): Pr
   assert.equal((await query(prometheus, 'naru_ready{job="naru"} == 1')).length, 3);
 }
 
-/** Shortens delays of up to a minute. The alerts that a busy machine could cause have longer ones. */
+/** Shortens delays of up to a minute. Alerts that a busy machine could cause have longer ones. */
 function writeRules(folder: string, freeDiskThreshold: number): string {
   const rules = fs.readFileSync(shippedRules, "utf8").replaceAll(/for: (1m|30s)/g, "for: 1s");
   fs.writeFileSync(`${folder}/rules.yml`, rules.replace("< 0.15", `< ${freeDiskThreshold}`));

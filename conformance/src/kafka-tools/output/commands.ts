@@ -2,6 +2,7 @@ import type { ToolName } from "@naru/harness/apache-kafka/tools";
 import { questions as transactionQuestions } from "../parity/transactions.ts";
 import type { Asking } from "./compare-output.ts";
 import { inNoOrder, withoutIds, withoutNumbers } from "./normalize-output.ts";
+import { withoutNewerApis } from "../../newer-kafka/newer-apis.ts";
 
 export type Question = readonly [tool: ToolName, words: string, asking?: Asking];
 
@@ -194,17 +195,22 @@ export const endingQuestions: readonly Question[] = [
   },
 ]);
 
-/** Naru supports neither streams groups nor metadata versions older than Kafka 4.0. */
+/** Naru has no streams groups or metadata versions before Kafka 4.0, and has the levels of 4.4. */
 function commonFeatures(text: string): string {
   return text
     .split("\n")
     .filter((line) => !line.startsWith("Feature: streams.version"))
     .map((line) => line.replace(/(metadata\.version.*MinVersion: )\S+/, "$1<oldest>"))
+    .map((line) =>
+      line.replace(/((?:metadata|share)\.version.*MaxVersion: ).*(?=Final)/, "$1<newest> "),
+    )
     .map((line) => line.replace(/Epoch: \d+/, "Epoch: <n>"))
     .join("\n");
 }
 
 function servedApis(text: string): string {
-  const lines = text.split("\n").map((line) => line.replace(/,$/, ""));
+  const lines = withoutNewerApis(text)
+    .split("\n")
+    .map((line) => line.replace(/,$/, ""));
   return lines.filter((line) => !line.endsWith("UNSUPPORTED")).join("\n");
 }

@@ -1,0 +1,63 @@
+import assert from "node:assert/strict";
+import * as path from "node:path";
+import { javaWords, newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { output } from "@naru/harness/processes";
+import { seedOfRun } from "@naru/harness/seed";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import { AclsImage } from "../../../packages/broker/src/metadata/acls-image.ts";
+import { namedAcl } from "../../../packages/broker/src/security/acl-codes.ts";
+import { Authorizer } from "../../../packages/broker/src/security/authorizer.ts";
+import { hostCases } from "./cidr-cases.ts";
+
+const program = path.join(import.meta.dirname, "../../programs/java/Decisions.java");
+
+/** Allows WRITE on the topic `orders`. */
+export const writeOrders = {
+  resourceType: 2,
+  resourceName: "orders",
+  patternType: 3,
+  principal: "User:a",
+  host: "*",
+  operation: 4,
+  permissionType: 3,
+};
+
+/** Compares Naru's authorizer with Kafka's StandardAuthorizer. Returns the number of decisions. */
+export async function compareCidrDecisions(): Promise<number> {
+  const steps = [...decisionSteps()];
+  const input = steps.map(({ words }) => `${words.join("\t")}\n`).join("");
+  const java = javaWords([program], { logLevel: "ERROR", version: newerKafkaVersion });
+  const theirs = (await output("java", java, { input, limitMs: 120_000 })).split("\n");
+  const different = steps.filter(({ ours }, index) => ours !== theirs[index]);
+  assert.deepEqual(different.slice(0, 5), []);
+  return steps.filter(({ ours }) => ours !== "").length;
+}
+
+function* decisionSteps(): Generator<{ host: string; words: readonly unknown[]; ours: string }> {
+  const { principal } = writeOrders;
+  const verdict = (isAllowed: boolean): string => (isAllowed ? "ALLOWED" : "DENIED");
+  for (const { host, addresses } of hostCases(new SeededRandom(seedOfRun()))) {
+    const acl = { ...writeOrders, host };
+    const authorizer = new Authorizer({
+      superUsers: new Set(),
+      allowsWithoutAcl: false,
+      onRefusal() {},
+    });
+    const record = { ...acl, id: "1", unknownTaggedFields: [] };
+    authorizer.follow(
+      AclsImage.none.with({ type: "AccessControlEntryRecord", apiKey: 18, version: 0, record }),
+    );
+    yield { host, words: ["begin", false], ours: "" };
+    yield { host, words: ["add", 1, ...Object.values(namedAcl(acl))], ours: "" };
+    for (const address of addresses) {
+      const access = authorizer.accessOf(principal, address);
+      const ours = verdict(access.allows("WRITE", "TOPIC", "orders"));
+      yield { host, words: ["ask", principal, address, "WRITE", "TOPIC", "orders"], ours };
+      yield {
+        host,
+        words: ["any", principal, address],
+        ours: verdict(access.allowsWritingSomeTopic()),
+      };
+    }
+  }
+}
