@@ -17,6 +17,7 @@ import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/me
 import { defaultRetryPolicy, withRetries, type RetryOptions, type RetryPolicy } from "../retry.ts";
 import { parseBootstrapServers } from "./bootstrap-servers.ts";
 import { clusterViewOf, isUnsettled, type ClusterView, type TopicView } from "./cluster-view.ts";
+import { raceConnections, type RaceResult } from "./connection-race.ts";
 import { Connections } from "./connections.ts";
 import { Coordinators } from "./coordinators.ts";
 import {
@@ -99,6 +100,8 @@ export class Cluster {
   readonly #connections: Connections;
   /** Brokers that were reached and did not answer in time, as `host:port`. */
   readonly #silent = new Set<string>();
+  /** Addresses that were slow to connect and have not responded since, as `host:port`. */
+  readonly #slow = new Set<string>();
 
   constructor(options: ClusterOptions) {
     const { runtime, retry = defaultRetryPolicy } = options;
@@ -144,11 +147,15 @@ export class Cluster {
     request: RequestDraft,
   ): Promise<Response> {
     let last: unknown;
-    for (const address of this.#addresses()) {
-      const name = nameOf(address);
+    for (let addresses = this.#addresses(); addresses.length > 0;) {
+      const result = await this.#connectToAny(addresses);
+      const name = nameOf(result.address);
+      addresses = this.#inOrder(addresses.filter((address) => address !== result.address));
       try {
-        const response = await (await this.#connections.to(address)).request(call, request);
+        if ("error" in result) throw result.error;
+        const response = await result.connection.request(call, request);
         this.#silent.delete(name);
+        this.#slow.delete(name);
         return response;
       } catch (error) {
         if (isErrorNamed(error, "TimeoutError")) this.#silent.add(name);
@@ -259,18 +266,33 @@ export class Cluster {
       testHooksChannel.publish({ addresses: this.#addresses(), hooks: this.testHooks });
   }
 
-  /** Known brokers, then those of `bootstrap.servers`; the ones that failed lately come last. */
+  #connectToAny(addresses: readonly BrokerAddress[]): Promise<RaceResult> {
+    return raceConnections(addresses, {
+      clock: this.runtime.clock,
+      connect: (address) => this.#connections.to(address),
+      onSlow: (address) => void this.#slow.add(nameOf(address)),
+    });
+  }
+
+  /** Returns the known brokers, and then the bootstrap servers. */
   #addresses(): BrokerAddress[] {
     const { brokers, controllerId } = this.metadata;
     // Among controllers, only the active one answers most requests.
     const active = this.#isOfControllers ? brokers.get(controllerId) : undefined;
+    if (active !== undefined) this.#slow.delete(nameOf(active));
     const known = [...(active ? [active] : []), ...brokers.values(), ...this.#bootstrap];
-    const addresses = [...new Map(known.map((address) => [nameOf(address), address])).values()];
+    return this.#inOrder([...new Map(known.map((each) => [nameOf(each), each])).values()]);
+  }
+
+  /** Moves slow addresses behind the others, and those that have just failed to the end. */
+  #inOrder(addresses: readonly BrokerAddress[]): BrokerAddress[] {
     // A broker that has lost power ends no connection: each lane would find that out by itself.
     const silent = new Set([...this.#silent, ...this.#connections.timedOut()]);
     const hasFailed = (address: BrokerAddress): boolean =>
       silent.has(nameOf(address)) || this.#connections.isResting(address);
-    return addresses.toSorted((a, b) => Number(hasFailed(a)) - Number(hasFailed(b)));
+    const rankOf = (address: BrokerAddress): number =>
+      hasFailed(address) ? 2 : Number(this.#slow.has(nameOf(address)));
+    return addresses.toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 
   async #connectToUnknown(nodeId: number, lane?: string): Promise<BrokerConnection> {
