@@ -124,6 +124,10 @@ export const commands: readonly Command[] = [
     async () => (await import("./broker/drain-broker.ts")).drainBroker,
   ),
   command(
+    broker.rebalanceDeclaration,
+    async () => (await import("./broker/rebalance-brokers.ts")).rebalanceBrokers,
+  ),
+  command(
     broker.removeDeclaration,
     async () => (await import("./broker/remove-broker.ts")).removeBroker,
   ),

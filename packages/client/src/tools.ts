@@ -52,6 +52,7 @@ export { comparePartitions } from "./admin/calls/by-topic.ts";
 export * from "./admin/groups/offset-reset-plan.ts";
 export * from "./admin/reassignment/cluster-layout.ts";
 export * from "./admin/reassignment/reassignment-plan.ts";
+export * from "./admin/reassignment/rebalance-plan.ts";
 export * from "./admin/reassignment/throttles.ts";
 export {
   hasRoundedInteger,

@@ -22,6 +22,27 @@ export const drainDeclaration = {
   examples: [{ line: "naru broker drain 3", doc: "Prepare broker 3 for decommissioning." }],
 } as const satisfies CommandDeclaration;
 
+export const rebalanceDeclaration = {
+  words: "broker rebalance",
+  summary: "Spread replicas and leaders evenly over the running brokers.",
+  details:
+    "Balances racks first, then each topic, then the totals. Reassignments continue after " +
+    "Ctrl-C. Run the command again to follow their progress.",
+  arguments: [
+    { name: "topics", doc: "Topics to rebalance. Default: all.", isRest: true, isOptional: true },
+  ],
+  options: [
+    { name: "leaders-only", kind: "switch", doc: "Change only leaders, which copies no data." },
+    { name: "dry-run", kind: "switch", doc: "Print the reassignments without starting them." },
+    throttleOption,
+    ...clusterOptions,
+  ],
+  examples: [
+    { line: "naru broker rebalance", doc: "Give a new broker its share of the partitions." },
+    { line: "naru broker rebalance orders --dry-run", doc: "Print the plan for one topic." },
+  ],
+} as const satisfies CommandDeclaration;
+
 export const removeDeclaration = {
   words: "broker remove",
   summary: "Unregister a broker from the cluster.",
@@ -35,4 +56,5 @@ export const removeDeclaration = {
 
 export type ListOptions = OptionsOf<typeof listDeclaration>;
 export type DrainOptions = OptionsOf<typeof drainDeclaration>;
+export type RebalanceOptions = OptionsOf<typeof rebalanceDeclaration>;
 export type RemoveOptions = OptionsOf<typeof removeDeclaration>;

@@ -9,6 +9,7 @@ import {
 } from "@naru/client/tools";
 import { metadataVersionOf } from "../feature/metadata-version.ts";
 import type { Io } from "../io.ts";
+import { balanceLeaders } from "../reassignment/leaders.ts";
 import { beginMoves, followMoves, leaderlessText, type Mover } from "../reassignment/moves.ts";
 import { addressText, nameOf, nodeIdOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
@@ -36,8 +37,10 @@ async function drain(mover: Mover, id: number): Promise<number> {
   }
   let moves = movesOff(layout, id);
   const isCordoned = await cordon(mover, layout, id);
+  const topics = new Set<string>();
   // Topics that are made meanwhile may get replicas there, so the end is another look.
   while (moves.length > 0) {
+    for (const { topic } of moves) topics.add(topic);
     await beginMoves(mover, moves);
     await handOverLeaders(mover, moves, id);
     const exitCode = await followMoves(mover, moves);
@@ -48,7 +51,7 @@ async function drain(mover: Mover, id: number): Promise<number> {
   if (mover.throttle !== undefined) await clearUnusedThrottles(admin, layout.partitions);
   const stuck = layout.partitions.filter(({ replicas }) => replicas.includes(id));
   for (const partition of stuck) io.err(leaderlessText(partition));
-  if (stuck.length > 0) return 1;
+  if ((await balanceLeaders(mover, topics)) !== 0 || stuck.length > 0) return 1;
   io.out(
     `Broker ${id} has no replicas. Stop it, then run 'naru broker remove ${id}' to unregister it.`,
   );

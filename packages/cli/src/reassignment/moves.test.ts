@@ -144,3 +144,55 @@ test("lines that cannot be served say what to do", async () => {
   }
   assert.match(await succeeds(rig, "quorum describe"), /100 +leader +localhost:9093/);
 });
+
+async function leadersOf(rig: CommandRig, topic: string): Promise<string> {
+  const partitions = (await partitionsOf(rig)).filter((each) => each.topic === topic);
+  for (const { leader, replicas } of partitions) assert.equal(leader, replicas[0]);
+  return partitions
+    .map(({ leader }) => leader!)
+    .toSorted((a, b) => a - b)
+    .join("");
+}
+
+test("new replicas take over their share of each topic's leaders", async () => {
+  const rig = await clusterWith("abc", "1,1,1,1,1,1");
+  await rig.kafkaTopics(`${AT} --create --topic wide --replica-assignment 1${",1".repeat(11)}`);
+  await succeeds(rig, "topic alter --all --replication-factor 3");
+  assert.equal(await leadersOf(rig, "orders"), "112233");
+  assert.equal(await leadersOf(rig, "wide"), "111122223333");
+});
+
+test("a replacement broker takes over the share of leaders of the drained one", async () => {
+  const rig = await clusterWith("aaaa", "1:2:3,2:3:1,3:1:2,1:3:2,2:1:3,3:2:1");
+  await succeeds(rig, "broker drain 3");
+  assert.equal(await leadersOf(rig, "orders"), "112244");
+});
+
+test("a rebalance prints its plan, continues after Ctrl-C, and removes its throttle", async () => {
+  const rig = await clusterWith("aaa", "1:2,1:2,1:2");
+  const plan = await succeeds(rig, "broker rebalance --dry-run");
+  assert.match(plan, /^orders-2 +1,2 +\d,\d$/m);
+  assert.match(plan, /Would reassign \d partitions and copy 2 replica/);
+  assert.equal(await leadersOf(rig, "orders"), "111");
+  for (const partition of [1, 2]) {
+    for (let batch = 0; batch < 6; batch += 1)
+      await succeeds(rig, `produce orders --partition ${partition}`, "x".repeat(930));
+  }
+  await interrupted(rig, "broker rebalance --throttle 1000");
+  await succeeds(rig, "broker rebalance --throttle 1000");
+  assert.equal(await leadersOf(rig, "orders"), "123");
+  const replicas = (await partitionsOf(rig)).flatMap((each) => each.replicas);
+  assert.equal(replicas.toSorted((a, b) => a - b).join(""), "112233");
+  assert.doesNotMatch(await succeeds(rig, "topic describe orders"), /throttled/);
+  assert.match(await succeeds(rig, "broker rebalance --dry-run"), /^Would reassign 0 partitions/);
+});
+
+test("a rebalance can be limited to leaders and topics, and reports what it skips", async () => {
+  const rig = await clusterWith("aaa", "1:2,1:2");
+  await rig.kafkaTopics(`${AT} --create --topic other --replica-assignment 1:3,1:3`);
+  await succeeds(rig, "broker rebalance orders --leaders-only");
+  assert.deepEqual([await leadersOf(rig, "orders"), await leadersOf(rig, "other")], ["12", "11"]);
+  assert.match(await fails(rig, "broker rebalance missing"), /does not exist/);
+  await rig.sim.run(rig.brokers.get(3)!.close());
+  assert.match(await fails(rig, "broker rebalance"), /Skipped 2 partitions .* such as other-0/);
+});

@@ -1,4 +1,10 @@
-import { clearUnusedThrottles, planReassignment, readLayout } from "@naru/client/tools";
+import {
+  clearUnusedThrottles,
+  openBrokers,
+  planReassignment,
+  readLayout,
+} from "@naru/client/tools";
+import { balanceLeaders } from "../reassignment/leaders.ts";
 import { beginMoves, followMoves, leaderlessText, type Mover } from "../reassignment/moves.ts";
 import { noTopic } from "./no-topic.ts";
 
@@ -20,7 +26,7 @@ export async function alterReplicationFactor(
   const stuck = unfinished.filter(({ leader }) => leader === undefined);
   const { moves, unplaced } = planReassignment(layout, unfinished, { count });
   if (unplaced.length > 0) {
-    const open = layout.brokers.filter(({ isFenced, isCordoned }) => !isFenced && !isCordoned);
+    const open = openBrokers(layout);
     throw new Error(
       `--replication-factor: found ${count}, expected at most ${open.length}, the number ` +
         "of running brokers that accept replicas. No replicas were moved. Run 'naru broker " +
@@ -32,7 +38,8 @@ export async function alterReplicationFactor(
   const exitCode = await followMoves(mover, moves);
   if (exitCode !== 0) return exitCode;
   if (mover.throttle !== undefined) await clearUnusedThrottles(admin, partitions);
-  if (stuck.length > 0) return 1;
+  const topics = new Set(partitions.map(({ topic }) => topic));
+  if ((await balanceLeaders(mover, topics)) !== 0 || stuck.length > 0) return 1;
   io.out(
     `${name === undefined ? "Every topic" : `Topic ${name}`} has a replication factor of ${count}.`,
   );

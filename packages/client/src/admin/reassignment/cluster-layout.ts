@@ -30,6 +30,11 @@ export interface ClusterLayout {
   readonly partitions: readonly PlacedPartition[];
 }
 
+/** Returns the ids of the brokers that accept new replicas. */
+export function openBrokers({ brokers }: ClusterLayout): number[] {
+  return brokers.filter((each) => !each.isFenced && !each.isCordoned).map(({ nodeId }) => nodeId);
+}
+
 export async function readLayout(admin: Admin): Promise<ClusterLayout> {
   return { brokers: await readBrokers(admin), partitions: await readPartitions(admin) };
 }

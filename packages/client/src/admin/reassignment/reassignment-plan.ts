@@ -1,9 +1,11 @@
 import type { Admin } from "../admin.ts";
-import type { ClusterLayout, PlacedPartition } from "./cluster-layout.ts";
+import { nameOfPartition } from "../calls/by-topic.ts";
+import { openBrokers, type ClusterLayout, type PlacedPartition } from "./cluster-layout.ts";
+import { leaderRules, spreadEvenly } from "./even-spread.ts";
 import { ReplicaChooser } from "./replica-chooser.ts";
 
 /** Kafka's controller rejects a request that produces more than 10,000 metadata records. */
-const PARTITIONS_PER_REQUEST = 1_000;
+export const PARTITIONS_PER_REQUEST = 1_000;
 
 /** A partition and its target replicas. The reassignment may already be in progress. */
 export interface Move extends PlacedPartition {
@@ -31,7 +33,26 @@ export function planReassignment(
     if (targetReplicas === undefined) unplaced.push(partition);
     else moves.push({ ...partition, targetReplicas });
   }
-  return { moves, unplaced };
+  return { moves: "count" in goal ? withEvenLeaders(layout, moves) : moves, unplaced };
+}
+
+/** Reorders the new targets, so that their leaders are even also if the command is interrupted. */
+function withEvenLeaders(layout: ClusterLayout, moves: readonly Move[]): Move[] {
+  const changed = new Map(
+    moves
+      .filter(({ target, targetReplicas }) => target !== targetReplicas)
+      .map((move) => [nameOfPartition(move), move.targetReplicas]),
+  );
+  const placements = new Map(
+    layout.partitions.map(({ topic, partition, target }) => {
+      const name = nameOfPartition({ topic, partition });
+      return [name, { topic, replicas: changed.get(name) ?? target, isFixed: !changed.has(name) }];
+    }),
+  );
+  spreadEvenly([...placements.values()], openBrokers(layout), leaderRules);
+  return moves.map((move) => {
+    return { ...move, targetReplicas: placements.get(nameOfPartition(move))!.replicas };
+  });
 }
 
 /** Submits the moves that are not in progress yet. */

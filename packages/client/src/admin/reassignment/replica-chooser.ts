@@ -1,23 +1,24 @@
 import type { PlacedBroker, PlacedPartition } from "./cluster-layout.ts";
 
 type Broker = Pick<PlacedBroker, "nodeId" | "rack" | "isFenced" | "isCordoned">;
-type Partition = Pick<PlacedPartition, "target" | "isr" | "leader">;
+type Partition = Pick<PlacedPartition, "topic" | "target" | "isr" | "leader">;
 
 /**
  * Places replicas, one partition at a time, and keeps existing ones where possible. A new replica
- * goes to the rack with the fewest replicas of its partition, and there to the least loaded broker.
+ * goes to the rack with the fewest replicas of its partition, and there to the broker with the
+ * fewest replicas of its topic, and then overall.
  */
 export class ReplicaChooser {
   readonly #brokers: ReadonlyMap<number, Broker>;
-  readonly #replicaCounts = new Map<number, number>();
-  readonly #leaderCounts = new Map<number, number>();
+  readonly #replicaCounts = new Counts();
+  readonly #leaderCounts = new Counts();
 
   constructor(layout: {
     readonly brokers: readonly Broker[];
     readonly partitions: readonly Partition[];
   }) {
     this.#brokers = new Map(layout.brokers.map((broker) => [broker.nodeId, broker]));
-    for (const { target } of layout.partitions) this.#count(target, 1);
+    for (const { topic, target } of layout.partitions) this.#count(topic, target, 1);
   }
 
   /** Returns `count` replicas, preferred leader first, or undefined with too few brokers. */
@@ -25,18 +26,18 @@ export class ReplicaChooser {
     partition: Partition,
     { count, without }: { readonly count: number; readonly without?: number },
   ): number[] | undefined {
-    const { target, isr, leader } = partition;
+    const { topic, target, isr, leader } = partition;
     let chosen = target.filter((id) => id !== without);
     const inRack = (id: number): number =>
       chosen.filter((each) => this.#rackOf(each) === this.#rackOf(id)).length;
-    const load = (id: number): number => this.#replicaCounts.get(id) ?? 0;
+    const loads = (id: number): number[] => this.#replicaCounts.of(topic, id);
     while (chosen.length > count) {
       const dropped = lowest(chosen, (id) => [
         isr.includes(id),
         this.#isOpen(id),
         -inRack(id),
         id === leader,
-        -load(id),
+        ...loads(id).map((load) => -load),
       ]);
       chosen = chosen.filter((id) => id !== dropped);
     }
@@ -45,14 +46,14 @@ export class ReplicaChooser {
         (id) => this.#isOpen(id) && id !== without && !chosen.includes(id),
       );
       if (open.length === 0) return undefined;
-      chosen.push(lowest(open, (id) => [inRack(id), load(id)]));
+      chosen.push(lowest(open, (id) => [inRack(id), ...loads(id)]));
     }
-    this.#count(target, -1);
+    this.#count(topic, target, -1);
     // A drained leader hands over at once, which takes a first replica that is in sync.
     const cannotLead = (id: number): boolean => without !== undefined && !isr.includes(id);
-    const first = lowest(chosen, (id) => [cannotLead(id), this.#leaderCounts.get(id) ?? 0]);
+    const first = lowest(chosen, (id) => [cannotLead(id), ...this.#leaderCounts.of(topic, id)]);
     chosen = [first, ...chosen.filter((id) => id !== first)];
-    this.#count(chosen, 1);
+    this.#count(topic, chosen, 1);
     return chosen;
   }
 
@@ -65,11 +66,25 @@ export class ReplicaChooser {
     return this.#brokers.get(id)?.rack ?? "";
   }
 
-  #count(replicas: readonly number[], change: 1 | -1): void {
+  #count(topic: string, replicas: readonly number[], change: 1 | -1): void {
     for (const id of replicas) {
-      this.#replicaCounts.set(id, (this.#replicaCounts.get(id) ?? 0) + change);
-      if (id === replicas[0])
-        this.#leaderCounts.set(id, (this.#leaderCounts.get(id) ?? 0) + change);
+      this.#replicaCounts.add(topic, id, change);
+      if (id === replicas[0]) this.#leaderCounts.add(topic, id, change);
+    }
+  }
+}
+
+class Counts {
+  readonly #counts = new Map<string, number>();
+
+  /** Returns a broker's count in one topic, and in all topics. */
+  of(topic: string, id: number): number[] {
+    return [`${id} ${topic}`, `${id}`].map((key) => this.#counts.get(key) ?? 0);
+  }
+
+  add(topic: string, id: number, change: number): void {
+    for (const key of [`${id} ${topic}`, `${id}`]) {
+      this.#counts.set(key, (this.#counts.get(key) ?? 0) + change);
     }
   }
 }

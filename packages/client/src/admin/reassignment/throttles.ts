@@ -91,7 +91,7 @@ export function clearTopicThrottles(admin: Admin, topics: readonly string[]): Pr
 /** Removes the throttles of these topics and of all brokers, unless a reassignment needs them. */
 export async function clearUnusedThrottles(
   admin: Admin,
-  partitions: readonly TopicPartition[],
+  partitions: readonly Pick<TopicPartition, "topic">[],
 ): Promise<void> {
   const busy = new Set((await admin.listPartitionReassignments()).map(({ topic }) => topic));
   const topics = new Set(partitions.map(({ topic }) => topic));
