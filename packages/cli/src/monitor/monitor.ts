@@ -6,6 +6,7 @@ import { serveMonitor, serverProblemsOf, type ServerOptions } from "@naru/monito
 import type { Io } from "../io.ts";
 import { MonitorFlags } from "../lag/monitor-flags.ts";
 import { withKafka, type Services } from "../services.ts";
+import { alertTargets } from "./alert-file.ts";
 import { monitorDeclaration, type MonitorFlagValues } from "./monitor-options.ts";
 
 interface Read {
@@ -63,7 +64,7 @@ async function readFlags(
   const alert: string[] = [];
   for (const given of values.alert) {
     const lines = given.startsWith("@")
-      ? ((await flags.textIn("--alert", given.slice(1), services)) ?? "").split("\n")
+      ? alertTargets((await flags.textIn("--alert", given.slice(1), services)) ?? "")
       : [given];
     alert.push(...lines.map((line) => line.trim()).filter((line) => /^[^#]/.test(line)));
   }
