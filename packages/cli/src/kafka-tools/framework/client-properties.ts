@@ -5,7 +5,7 @@ import { settingsOfEntries } from "../../command-config.ts";
 import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
 import { UsageError } from "./given-flags.ts";
-import { bareFailure } from "./tool.ts";
+import { bareFailure, clientConfigFile } from "./tool.ts";
 
 /** Values by key. If a key is repeated, the last value wins. */
 export type Properties = ReadonlyMap<string, string>;
@@ -34,6 +34,14 @@ export async function fileProperties(
     const message = isMissing ? `${file}: there is no such file.` : bareFailure(error);
     throw new UsageError(message, { showsUsage: false });
   }
+}
+
+/** Reads the client properties in the given file, or else in that of NARU_COMMAND_CONFIG. */
+export function clientFileProperties(
+  file: string | undefined,
+  services: Services,
+): Promise<Properties> {
+  return fileProperties(clientConfigFile(file), services);
 }
 
 /** Converts properties to client settings, and warns about properties that have no effect. */

@@ -50,11 +50,17 @@ export function withUsage(message: string): UsageError {
   return new UsageError(message, { showsUsage: true });
 }
 
-/** The settings in the file that --command-config names. */
+/** Returns the client properties file of a flag, or else that of NARU_COMMAND_CONFIG. */
+export function clientConfigFile(given: string | undefined): string | undefined {
+  return given ?? (process.env["NARU_COMMAND_CONFIG"] || undefined);
+}
+
+/** Returns the settings in the file of --command-config or NARU_COMMAND_CONFIG. */
 export async function settingsOf(
-  file: string | undefined,
+  given: string | undefined,
   { services, io }: { readonly services: Services; readonly io: Pick<Io, "err"> },
 ): Promise<KafkaOptions> {
+  const file = clientConfigFile(given);
   try {
     const { settings, notes } = await settingsIn(file, services);
     for (const note of notes) io.err(note);

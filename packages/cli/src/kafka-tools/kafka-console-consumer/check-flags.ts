@@ -2,7 +2,7 @@ import type { KafkaOptions } from "@naru/client";
 import type { Io } from "../../io.ts";
 import {
   clientSettings,
-  fileProperties,
+  clientFileProperties,
   wordProperties,
   type Properties,
 } from "../framework/client-properties.ts";
@@ -56,7 +56,7 @@ export async function givenProperties(
   // The share consumer spells the deprecated flag with a hyphen.
   const deprecated = given.has("consumer-config") ? "consumer-config" : "consumer.config";
   const config = oldOrNew(given, [deprecated, "command-config"], io);
-  const inFile = await fileProperties(given.text(config), services);
+  const inFile = await clientFileProperties(given.text(config), services);
   const inWords = wordProperties(given.all(words));
   checkGroup(given, [inFile, inWords]);
   return new Map([...inFile, ...inWords]);

@@ -1,7 +1,7 @@
 import { Producer, type KafkaOptions, type ProducerRecord } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { clientSettings } from "../framework/client-properties.ts";
-import { exitCodeOfStop, orFailure, runTool } from "../framework/tool.ts";
+import { clientConfigFile, exitCodeOfStop, orFailure, runTool } from "../framework/tool.ts";
 import { untilStopped } from "../../produce/until-stopped.ts";
 import type { Services } from "../../services.ts";
 import { checkFlags, propertiesOf } from "./check-flags.ts";
@@ -46,6 +46,7 @@ async function producerSettings(given: Given, services: Services, io: Io): Promi
     {
       files: ["producer.config", "command-config"],
       words: ["producer-property", "command-property"],
+      defaultFile: clientConfigFile(undefined),
     },
     services,
   );

@@ -1,7 +1,7 @@
 import type { Consumer, Kafka } from "@naru/client";
 import { MB } from "@naru/lab/tools";
 import type { Io } from "../../io.ts";
-import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
+import { clientFileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
 import { javaDateFormat } from "../framework/java-date-format.ts";
 import { clientOf, metricLines, requireFlags } from "../framework/perf-tool.ts";
 import { exitCodeOfStop, orFailure, runTool, withUsage } from "../framework/tool.ts";
@@ -67,7 +67,7 @@ function checkFlags(given: Given, io: Io): void {
 async function propertiesOf(given: Given, services: Services): Promise<Properties> {
   return new Map([
     ["client.id", "perf-consumer-client"],
-    ...(await fileProperties(
+    ...(await clientFileProperties(
       given.text("command-config") ?? given.text("consumer.config"),
       services,
     )),

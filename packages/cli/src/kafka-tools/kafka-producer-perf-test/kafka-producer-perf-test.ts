@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { randomUuid } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
 import type { Io } from "../../io.ts";
-import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
+import { clientFileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
 import { UsageError } from "../framework/given-flags.ts";
 import { clientOf, metricLines, randomLetters } from "../framework/perf-tool.ts";
 import { bareFailure, exitCodeOfStop } from "../framework/tool.ts";
@@ -73,7 +73,7 @@ async function propertiesOf(given: Given, services: Services): Promise<Propertie
     ["client.id", "perf-producer-client"],
     // Java's producer lingers unless told otherwise, and ours does not.
     ["linger.ms", "5"],
-    ...(await fileProperties(
+    ...(await clientFileProperties(
       given.text("command-config") ?? given.text("producer.config"),
       services,
     )),

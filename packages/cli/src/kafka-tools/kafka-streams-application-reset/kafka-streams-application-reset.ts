@@ -10,7 +10,7 @@ import type { Io } from "../../io.ts";
 import { parseOffsets } from "../kafka-consumer-groups/offsets-csv.ts";
 import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
 import type { GivenFlags } from "../framework/given-flags.ts";
-import { orFailure, runTool, withUsage } from "../framework/tool.ts";
+import { clientConfigFile, orFailure, runTool, withUsage } from "../framework/tool.ts";
 import { withKafka, type Services } from "../../services.ts";
 import { stoppedApplication } from "../../streams/stopped-application.ts";
 import { flags, targets, type Given } from "./flags.ts";
@@ -150,6 +150,6 @@ function listOf(given: Given, kind: "input" | "intermediate" | "internal"): stri
 function clusterOf(given: Given): Parameters<typeof withKafka>[1] {
   return {
     bootstrapServer: given.text("bootstrap-server"),
-    commandConfig: given.text("command-config") ?? given.text("config-file"),
+    commandConfig: clientConfigFile(given.text("command-config") ?? given.text("config-file")),
   };
 }
