@@ -57,11 +57,32 @@ export const container: Suite = {
           `listeners = PLAINTEXT://127.0.0.1:${port}\nlog.dir=${folder}/own\nnode.id=4`,
         );
         assert.match(
-          await useBroker(image, { KAFKA_CFG_NODE_ID: "5" }, port),
+          await useBroker(image, { KAFKA_NODE_ID_COMMAND: "echo $((2 + 3))" }, port),
           /Starting broker 5 .*\/own\./,
         );
+        fs.rmSync(directory, { recursive: true });
       },
     );
+    await check("a Bitnami volume is used unless the image's own volume has data", async () => {
+      const directory = image.relocate("/bitnami/kafka/data");
+      fs.mkdirSync(directory, { recursive: true });
+      fs.writeFileSync(`${directory}/meta.properties`, "version=0\nbroker.id=1\n");
+      const failureOf = async (env: Record<string, string>): Promise<string> => {
+        const broker = image.start({ KAFKA_LISTENERS: "PLAINTEXT://127.0.0.1:0", ...env });
+        assert.equal((await broker.exited).code, 1);
+        return broker.stderr;
+      };
+      assert.match(
+        await failureOf({ KAFKA_NODE_ID: "9" }),
+        /var\/lib\/kafka\/data\/meta.properties/,
+      );
+      fs.rmSync(image.relocate("/var/lib/kafka/data"), { recursive: true });
+      assert.match(await failureOf({}), /bitnami\/kafka\/data\/meta.properties.*ZooKeeper/);
+      assert.match(
+        await failureOf({ KAFKA_NODE_ID_COMMAND: "false" }),
+        /KAFKA_NODE_ID_COMMAND failed/,
+      );
+    });
   },
 };
 

@@ -22,7 +22,7 @@ export class ScriptedImage {
 
   /** Moves the image's paths in a text below the root. */
   relocate(text: string): string {
-    return text.replaceAll(/\/(opt|mnt|usr|var\/lib)\//g, `${this.#root}$&`);
+    return text.replaceAll(/\/(bitnami|opt|mnt|usr|var\/lib)\//g, `${this.#root}$&`);
   }
 
   async runStage(index: number): Promise<void> {

@@ -141,26 +141,19 @@ async function checkJavaTrustStores(
 ): Promise<void> {
   await using broker = await startTlsBroker(stores, ["server", "issuing-ca"]);
   for (const type of ["JKS", "PKCS12"]) {
-    await check(
-      `a ${type} trust store works after the conversion that the error names`,
-      async () => {
-        const access = `-keystore trust.${type} -storepass ${STORE_PASSWORD}`;
-        stores.run(
-          `keytool -importcert -noprompt -file issuing-ca.crt -storetype ${type} ${access}`,
-        );
-        const common = { ...broker.settings, ...stores.pemKeyStore("client", "team-ca") };
-        const original = {
-          ...common,
-          "ssl.truststore.type": type,
-          "ssl.truststore.location": stores.pathOf(`trust.${type}`),
-          "ssl.truststore.password": STORE_PASSWORD,
-        };
-        assert.ok(await clients.javaConnects(original));
-        await assert.rejects(clients.naruConnects(original), /keytool -list -rfc/);
-        const file = stores.write("converted.pem", stores.run(`keytool -list -rfc ${access}`));
-        assert.ok(await clients.naruConnects({ ...common, "ssl.truststore.location": file }));
-      },
-    );
+    await check(`a ${type} trust store of keytool works in both clients`, async () => {
+      const access = `-keystore trust.${type} -storepass ${STORE_PASSWORD}`;
+      stores.run(`keytool -importcert -noprompt -file issuing-ca.crt -storetype ${type} ${access}`);
+      const common = { ...broker.settings, ...stores.pemKeyStore("client", "team-ca") };
+      const original = {
+        ...common,
+        "ssl.truststore.type": type,
+        "ssl.truststore.location": stores.pathOf(`trust.${type}`),
+        "ssl.truststore.password": STORE_PASSWORD,
+      };
+      assert.ok(await clients.javaConnects(original));
+      assert.ok(await clients.naruConnects(original));
+    });
   }
 }
 

@@ -4,6 +4,7 @@ import { parseConnectionOverrides } from "./broker-config.ts";
 import type { BrokerConfigKey } from "./broker-configs.ts";
 import { isCombinedNode } from "./combined-node.ts";
 import { boundKeys, boundedGroupKeys } from "./group-config.ts";
+import { parseInitialUsers } from "./initial-users.ts";
 import { isLoopbackHost } from "./listeners.ts";
 
 /** A rule over several keys. Its error names the first one. */
@@ -110,6 +111,13 @@ function outOfBounds(
 
 /** Values that Kafka accepts, and that this version of Naru does not serve yet. */
 const servedChecks: readonly ConfigCheck[] = [
+  {
+    keys: ["naru.scram.initial.users"],
+    broken: ({ naruScramInitialUsers: text }) =>
+      parseInitialUsers(text) === undefined
+        ? 'naru.scram.initial.users: expected names and passwords as JSON, such as {"alice":"password"}.'
+        : undefined,
+  },
   {
     keys: ["controller.quorum.bootstrap.servers", "process.roles"],
     broken: (config) =>

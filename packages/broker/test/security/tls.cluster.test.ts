@@ -201,7 +201,7 @@ test(
 
 test("stores that cannot serve end the start", async () => {
   const jks = keys.write("old.jks", Uint8Array.of(0xfe, 0xed, 0xfe, 0xed));
-  await assert.rejects(start({ "ssl.keystore.location": jks }), /keytool -importkeystore/);
+  await assert.rejects(start({ "ssl.keystore.location": jks }), /the store is truncated/);
   await assert.rejects(start({ "ssl.keystore.location": "/dev/zero" }), /cannot be read/);
   await assert.rejects(
     start({ ...required, "ssl.truststore.certificates": "none" }),

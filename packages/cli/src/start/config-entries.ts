@@ -1,6 +1,9 @@
 import { resolvePlaceholders } from "@naru/broker/tools";
 import { ConfigError, parseProperties, type ConfigEntry } from "@naru/config";
 import { environmentEntries, type Environment } from "./environment-entries.ts";
+import { withStandardAuthorizer } from "./images/acl-authorizer.ts";
+import { derivedEntries } from "./images/derived-entries.ts";
+import type { ImageContext } from "./images/image-context.ts";
 import type { StartOptions } from "./start-options.ts";
 
 const folderKeys = ["log.dirs", "log.dir"];
@@ -9,8 +12,9 @@ const folderKeys = ["log.dirs", "log.dir"];
 export async function configEntries(
   options: StartOptions,
   readText: (path: string) => Promise<string>,
+  { environment = process.env, warn = () => {} }: Partial<Omit<ImageContext, "readText">> = {},
 ): Promise<ConfigEntry[]> {
-  const external = await externalEntries(options, readText);
+  const external = await externalEntries(options, readText, environment);
   // A flag wins over what it stands for.
   const replaced = [
     ...(options.dataDir !== undefined || options.memory ? folderKeys : []),
@@ -18,10 +22,13 @@ export async function configEntries(
   ];
   // The advertised addresses of a file belong to its listeners, those of --set to --port.
   const replacedOfFile = options.port === undefined ? [] : ["advertised.listeners"];
-  return [
+  const given = [
     ...external.filter(({ key }) => !replacedOfFile.includes(key)),
     ...setEntries(options.set),
   ].filter(({ key }) => !replaced.includes(key));
+  const context = { environment, readText, warn };
+  const derived = options.configFromEnv ? await derivedEntries(given, context) : [];
+  return withStandardAuthorizer([...derived, ...given], context);
 }
 
 /** Returns the settings of --config, followed by those of --config-from-env. */

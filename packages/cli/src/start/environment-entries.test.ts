@@ -80,10 +80,20 @@ test("without the flag, one warning names the broker settings and no other varia
   );
 });
 
-test("a JAAS file and ZooKeeper are reported as unsupported", () => {
+test("variables that are not applied are named without their values", () => {
   const environment = {
+    KAFKA_HEAP_OPTS: "secret",
+    KAFKA_HOME: "/opt/kafka",
     KAFKA_OPTS: "-Djava.security.auth.login.config=/a",
-    KAFKA_ZOOKEEPER_CONNECT: "a:1",
+    KAFKA_NODE_ID_COMMAND: "secret",
+    KAFKA_ZOOKEEPER_CONNECT: "secret",
   };
-  assert.match(environmentWarnings(environment, { configFromEnv: true }).join(), /JAAS.*ZooKeeper/);
+  const warnings = environmentWarnings(environment, { configFromEnv: true }).join();
+  assert.match(warnings, /: KAFKA_HEAP_OPTS\..*KAFKA_NODE_ID_COMMAND is not applied.*ZooKeeper/);
+  assert.doesNotMatch(warnings, /secret/);
+  const users = { KAFKA_OPTS: environment.KAFKA_OPTS, KAFKA_CLIENT_USERS: "secret" };
+  assert.match(
+    environmentWarnings(users, { configFromEnv: true, secure: true }).join(),
+    /^--secure .* not applied: KAFKA_OPTS, KAFKA_CLIENT_USERS\.$/,
+  );
 });

@@ -1,13 +1,23 @@
 import { brokerConfigs } from "@naru/broker/tools";
 import { ConfigError, parseProperties, type ConfigEntry } from "@naru/config";
 import { messageOf } from "@naru/runtime";
+import { isBitnamiVariable } from "./images/bitnami-variables.ts";
+import type { Environment } from "./images/image-context.ts";
+import { jaasPathIn } from "./images/jaas-entries.ts";
 
-export type Environment = Readonly<Record<string, string | undefined>>;
+export type { Environment };
 
 const BITNAMI_PREFIX = "KAFKA_CFG_";
 const SECRETS_DIRECTORY = "/etc/kafka/secrets";
 const CLUSTER_ID = /^(KAFKA_(KRAFT_)?)?CLUSTER_ID$/;
 const JVM_VARIABLE = /^KAFKA_(VERSION|HOME|(\w+_)?OPTS|JMX_\w+|(TOOLS_)?LOG4J_\w+)$/;
+/** The image's entry point runs these commands, and sets the variable that they stand for. */
+const commandResults: Readonly<Record<string, string>> = {
+  KAFKA_NODE_ID_COMMAND: "KAFKA_CFG_NODE_ID",
+  KAFKA_BROKER_ID_COMMAND: "KAFKA_CFG_BROKER_ID",
+  BROKER_ID_COMMAND: "KAFKA_CFG_BROKER_ID",
+  KAFKA_CONTROLLER_QUORUM_VOTERS_COMMAND: "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS",
+};
 /** Kubernetes sets these as NAME=VALUE for each service whose name starts with `kafka`. */
 const SERVICE_VARIABLE = /^\w+_(SERVICE_HOST=|SERVICE_PORT\w*=|PORT_\d+_\w+=|PORT=(tcp|udp|sctp):)/;
 
@@ -22,7 +32,7 @@ export function environmentEntries(
 /** Returns warnings about variables that do not have the effect that they have in a Kafka image. */
 export function environmentWarnings(
   environment: Environment,
-  { configFromEnv }: { readonly configFromEnv: boolean },
+  { configFromEnv, secure = false }: { readonly configFromEnv: boolean; readonly secure?: boolean },
 ): string[] {
   const entries = mappedEntries(environment);
   if (!configFromEnv) {
@@ -33,10 +43,23 @@ export function environmentWarnings(
     ];
   }
   const warnings: string[] = [];
-  if (environment["KAFKA_OPTS"]?.includes("java.security.auth.login.config") === true) {
+  const ignored = Object.keys(environment).filter((name) => isIgnored(name, environment));
+  if (ignored.length > 0)
+    warnings.push(`These variables do not apply to Naru's broker: ${ignored.sort().join(", ")}.`);
+  const replaced = Object.keys(environment).filter(
+    (name) =>
+      isBitnamiVariable(name) ||
+      (name === "KAFKA_OPTS" && !ignored.includes(name) && environment[name]),
+  );
+  if (secure && replaced.length > 0)
     warnings.push(
-      "The JAAS file in KAFKA_OPTS is ignored. Set KAFKA_LISTENER_NAME_<LISTENER>_<MECHANISM>_SASL_JAAS_CONFIG instead.",
+      `--secure has its own users and certificates, so these variables are not applied: ${replaced.join(", ")}.`,
     );
+  for (const [name, result] of Object.entries(commandResults)) {
+    if (environment[name] && environment[result] === undefined)
+      warnings.push(
+        `${name} is not applied, because only the image's entry point runs it. Set ${result}.`,
+      );
   }
   if (entries.some(({ key }) => key === "zookeeper.connect")) {
     warnings.push(
@@ -45,6 +68,13 @@ export function environmentWarnings(
     );
   }
   return warnings;
+}
+
+/** Whether an image applies a variable that Naru skips. Unknown keys have their own warning. */
+function isIgnored(name: string, environment: Environment): boolean {
+  if (!environment[name] || name === "KAFKA_HOME" || name === "KAFKA_VERSION") return false;
+  if (name === "KAFKA_OPTS") return jaasPathIn(environment) === undefined;
+  return JVM_VARIABLE.test(name) || name === "ALLOW_PLAINTEXT_LISTENER";
 }
 
 function isBrokerSetting({ key, source }: ConfigEntry): boolean {
@@ -64,6 +94,7 @@ function mappedEntries(environment: Environment): ConfigEntry[] {
       if (CLUSTER_ID.test(source))
         return value === "" ? [] : { key: "naru.cluster.id", value, source };
       if (JVM_VARIABLE.test(source) || SERVICE_VARIABLE.test(`${source}=${value}`)) return [];
+      if (isBitnamiVariable(source) || Object.hasOwn(commandResults, source)) return [];
       return { key: keyOf(source), value: unescaped(value), source };
     });
 }

@@ -79,7 +79,7 @@ async function startNodes(
     ? await (await import("../secure/secure-start.ts")).SecureStart.prepare(options, services)
     : undefined;
   if (options.brokers !== undefined) return startCluster(options, services, io, secure);
-  const entries = secure?.entries ?? (await plainEntries(options, services));
+  const entries = secure?.entries ?? (await plainEntries(options, services, io));
   // The listeners of --secure and --host include the port. As an option it would replace them.
   const placed = namesListeners(entries) ? { ...options, port: undefined } : options;
   const run = isController(options, entries) ? controller : runBroker;
@@ -89,8 +89,10 @@ async function startNodes(
 async function plainEntries(
   options: StartOptions,
   { readText }: Services,
+  { logger }: StartOutput,
 ): Promise<readonly ConfigEntry[]> {
-  const given = [...(await configEntries(options, readText)), ...clusterEntries(options)];
+  const warn = (message: string): void => logger.warn(message);
+  const given = [...(await configEntries(options, readText, { warn })), ...clusterEntries(options)];
   return withHostListeners(options, [...given, ...voterEntries(options, given)]);
 }
 

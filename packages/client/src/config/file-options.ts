@@ -10,7 +10,7 @@ export interface FileOptions {
   readonly path?: string | undefined;
   /** Replaces the file's `sasl.*`, for example a custom Java callback handler. */
   readonly sasl?: SaslOptions | undefined;
-  /** Replaces the file's `ssl.*`, for example a JKS store. */
+  /** Replaces the file's `ssl.*`, for example a PKCS#11 store. */
   readonly ssl?: boolean | TlsOptions | undefined;
   /**
    * Reads the settings of one client only. A file whose clients use different clusters needs one

@@ -7,7 +7,7 @@ export interface LoginModule {
 
 const MODULE = /^\s*([\w.$]+)\s+(?:required|requisite|sufficient|optional)\b\s*/i;
 const OPTION = new RegExp(
-  String.raw`([\w.$-]+|"[^"]*")\s*=\s*` +
+  String.raw`([\w.$-]+|"(?:[^"\\]|\\.)*")\s*=\s*` +
     String.raw`(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s;"'\u2018-\u201F\xAB\xBB]+))\s*`,
   "gsy",
 );

@@ -10,7 +10,7 @@ const files: Readonly<Record<string, Uint8Array>> = {
   "/ca.pem": Buffer.from(pem),
   "/windows.pem": Buffer.from(`\uFEFF${pem.replaceAll("\n", "\r\n")}`, "utf16le"),
   "/client.p12": Uint8Array.of(0x30, 0x82, 1, 2),
-  "/client.jks": Uint8Array.of(0xfe, 0xed, 0xfe, 0xed),
+  "/client.jks": Uint8Array.of(0xce, 0xce, 0xce, 0xce),
 };
 
 function read(text: string): SecurityOptions {
@@ -64,9 +64,10 @@ describe("the settings of a Java client", () => {
     assert.throws(() => read(`security.protocol=SASL_SSL\n${stores}`), {
       message: [
         "configuration: found 3 problems.",
-        "  ssl.truststore.location: /client.p12 is a Java trust store, expected PEM. Convert " +
-          "it with: keytool -list -rfc -keystore /client.p12 > ca.pem",
-        "  ssl.keystore.location: /client.jks is a JKS key store, expected PKCS#12 or PEM. " +
+        "  ssl.truststore.location: /client.p12 cannot be opened: malformed ASN.1: it is " +
+          "truncated. Check ssl.truststore.password, or convert the store to PEM " +
+          "with: keytool -list -rfc -keystore /client.p12 > ca.pem",
+        "  ssl.keystore.location: /client.jks is a JCEKS key store, expected PKCS#12, JKS or PEM. " +
           "Convert it with: keytool -importkeystore -srckeystore /client.jks -destkeystore " +
           "/client.jks.p12 -deststoretype PKCS12",
         "  sasl.mechanism: GSSAPI (Kerberos), Kafka's default, is not supported. Set PLAIN " +

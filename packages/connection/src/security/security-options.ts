@@ -66,6 +66,7 @@ function tlsOptions(values: SecurityValues, stores: StoreReader): TlsOptions {
     {
       type: values.sslTruststoreType,
       location: values.sslTruststoreLocation,
+      password: values.sslTruststorePassword,
       certificates: values.sslTruststoreCertificates,
     },
   );

@@ -1,5 +1,6 @@
 import { decodeText, type ConfigProblem } from "@naru/config";
 import { messageOf, type TlsOptions } from "@naru/runtime";
+import { readJksCertificates, readJksKey, readPkcs12Certificates } from "@naru/runtime/node";
 import { normalizePem } from "./pem.ts";
 
 /** Reads a whole file; throws when it cannot. */
@@ -19,15 +20,16 @@ interface KeyStore {
 interface TrustStore {
   readonly type: string;
   readonly location: string | null;
+  readonly password?: string | null;
   readonly certificates: string | null;
 }
 
 type Identity = Pick<TlsOptions, "cert" | "key" | "pfx" | "passphrase">;
-type Format = "pem" | "pkcs12" | "jks";
+type Format = "pem" | "pkcs12" | "jks" | "jceks";
 
 /**
- * Reads key and trust stores. Java takes either of its formats under either name, so the first
- * bytes say what a file is. Node reads PEM, and PKCS#12 with a key in it.
+ * Reads key and trust stores in PEM, PKCS#12 or JKS format. Java accepts either of its formats
+ * under either type name, so the format is detected from the first bytes.
  */
 export class StoreReader {
   readonly #readFile: ReadFile;
@@ -43,7 +45,7 @@ export class StoreReader {
     this.checkTypes({ keystore: keys.type, truststore: trust.type });
     const ca =
       trust.certificates === null
-        ? this.#trustStore(trust.location)
+        ? this.#trustStore(trust)
         : this.#pem("ssl.truststore.certificates", trust.certificates);
     if (keys.key === null) return { ca, ...this.#keyStore(keys) };
     return {
@@ -58,13 +60,13 @@ export class StoreReader {
   checkTypes(types: { readonly keystore: string; readonly truststore: string }): void {
     for (const [store, type] of Object.entries(types)) {
       if (!/^(PEM|PKCS12|JKS)$/i.test(type))
-        this.#refuse(`ssl.${store}.type`, `found ${type}, expected PEM or PKCS12.`);
+        this.#refuse(`ssl.${store}.type`, `found ${type}, expected PEM, PKCS12 or JKS.`);
     }
   }
 
   /** @deprecated Use `read`. */
   trustStore(path: string | null): Uint8Array | undefined {
-    return pemBytes(this.#trustStore(path));
+    return pemBytes(this.#trustStore({ location: path }));
   }
 
   /** @deprecated Use `read`. */
@@ -77,15 +79,29 @@ export class StoreReader {
   }
 
   /** Authorities in PEM; undefined stands for the well-known ones. */
-  #trustStore(path: string | null): string | undefined {
+  #trustStore({
+    location: path,
+    password = null,
+  }: Pick<TrustStore, "location" | "password">): string | undefined {
     const key = "ssl.truststore.location";
     const bytes = this.#read(key, path);
     if (bytes === undefined) return undefined;
-    if (formatOf(bytes) === "pem") return this.#pem(key, bytes, path!);
-    this.#refuse(key, `${path} is a Java trust store, expected PEM. Convert it with:`, [
-      `keytool -list -rfc -keystore ${path} > ca.pem`,
-    ]);
-    return undefined;
+    const format = formatOf(bytes);
+    if (format === "pem") return this.#pem(key, bytes, path!);
+    try {
+      if (format === "jceks") throw new Error("the JCEKS format is not supported");
+      const read = format === "jks" ? readJksCertificates : readPkcs12Certificates;
+      const certificates = read(bytes, password);
+      // An empty result would make Node trust the well-known authorities.
+      if (certificates.length === 0) throw new Error("the store has no trusted certificate");
+      return certificates.join("");
+    } catch (error) {
+      this.#refuse(key, `${path} cannot be opened: ${messageOf(error)}.`, [
+        "Check ssl.truststore.password, or convert the store to PEM with:",
+        `keytool -list -rfc -keystore ${path} > ca.pem`,
+      ]);
+      return undefined;
+    }
   }
 
   /** This side's certificate and key. */
@@ -105,10 +121,23 @@ export class StoreReader {
       case "pkcs12":
         return { pfx: bytes, passphrase: password ?? undefined };
       case "jks":
-        this.#refuse(key, `${path} is a JKS key store, expected PKCS#12 or PEM. Convert it with:`, [
-          `keytool -importkeystore -srckeystore ${path} -destkeystore ${path}.p12`,
-          "-deststoretype PKCS12",
-        ]);
+        try {
+          return readJksKey(bytes, { password, keyPassword });
+        } catch (error) {
+          this.#refuse(key, `${path} cannot be opened: ${messageOf(error)}.`, [
+            "Check ssl.keystore.password and ssl.key.password.",
+          ]);
+          return {};
+        }
+      case "jceks":
+        this.#refuse(
+          key,
+          `${path} is a JCEKS key store, expected PKCS#12, JKS or PEM. Convert it with:`,
+          [
+            `keytool -importkeystore -srckeystore ${path} -destkeystore ${path}.p12`,
+            "-deststoretype PKCS12",
+          ],
+        );
         return {};
     }
   }
@@ -152,8 +181,7 @@ export function withPemBytes<Options extends Identity>(options: Options): Option
 
 function formatOf(bytes: Uint8Array): Format {
   if (bytes[0] === 0xfe && bytes[1] === 0xed) return "jks";
-  // JCEKS, which the same command converts.
-  if (bytes[0] === 0xce && bytes[1] === 0xce) return "jks";
+  if (bytes[0] === 0xce && bytes[1] === 0xce) return "jceks";
   // An ASN.1 sequence, which no text begins with but for the digit 0.
   return bytes[0] === 0x30 && (bytes[1] ?? 0) >= 0x80 ? "pkcs12" : "pem";
 }

@@ -7,8 +7,9 @@
  *   SafeBag      = SEQUENCE { key | encrypted key | certificate | ..., [0] value, attributes }
  *
  * OpenSSL opens the store first, so it is OpenSSL that checks the password, the MAC and the format.
+ * As in Java, the MAC of a trust store is not verified without a password.
  */
-import { createPrivateKey, X509Certificate, type KeyObject } from "node:crypto";
+import { createHash, createPrivateKey, X509Certificate, type KeyObject } from "node:crypto";
 import type { TlsOptions } from "../tls-options.ts";
 import { Asn1 } from "./asn1.ts";
 import { nodeTls } from "./late-modules.ts";
@@ -21,6 +22,10 @@ const KEY_BAG = "2a864886f70d010c0a0101";
 const ENCRYPTED_KEY_BAG = "2a864886f70d010c0a0102";
 const CERTIFICATE_BAG = "2a864886f70d010c0a0103";
 const NESTED_BAGS = "2a864886f70d010c0a0106";
+const LOCAL_KEY_ID = "2a864886f70d010915";
+/** The attribute by which keytool marks a trusted certificate, 2.16.840.1.113894.746875.1.1. */
+const JAVA_TRUSTED = "6086480186f966adca7b0101";
+const CACHED_TRUST_STORES_MAX = 16;
 
 type KeyStoreOptions = Pick<TlsOptions, "cert" | "key" | "pfx" | "passphrase">;
 
@@ -33,10 +38,14 @@ interface PemKeyStore {
 interface Bag {
   readonly type: string;
   readonly value: Asn1;
+  /** The object identifiers of the attributes. */
+  readonly attributes: readonly string[];
 }
 
 /** Key derivation is slow by design, and each connection needs the result. */
 const converted = new WeakMap<Uint8Array, { passphrase: string; store: PemKeyStore }>();
+/** A broker reads its trust stores again every few seconds. The key is a digest of the input. */
+const trustStores = new Map<string, readonly string[]>();
 
 /** Returns the options with `key` and `cert` in place of `pfx`. Throws if it cannot be opened. */
 export function withPemKeyStore<Options extends KeyStoreOptions>(options: Options): Options {
@@ -64,8 +73,7 @@ function toPem(pfx: Uint8Array, password: string | undefined): PemKeyStore {
 
 /** Returns the first key of a store, and its certificates. Does not verify the MAC. */
 export function readPkcs12(bytes: Buffer, passphrase: string): PemKeyStore {
-  const contents = Asn1.parse(Asn1.parse(bytes).at(1, 1, 0).octets).children;
-  const bags = contents.flatMap((content) => bagsOf(content, passphrase));
+  const bags = allBags(bytes, passphrase);
   const key = bags.flatMap((bag) => keyOf(bag, passphrase) ?? []).at(0);
   const certificates = bags
     .filter(({ type }) => type === CERTIFICATE_BAG)
@@ -77,6 +85,53 @@ export function readPkcs12(bytes: Buffer, passphrase: string): PemKeyStore {
     key: key.export({ type: "pkcs8", format: "pem" }).toString(),
     cert: [own, ...certificates.filter((certificate) => certificate !== own)].join(""),
   };
+}
+
+/** Returns the certificates that Java trusts: each trusted entry, and each key's own certificate. */
+export function readPkcs12Certificates(
+  store: Uint8Array,
+  password: string | null,
+): readonly string[] {
+  const id = createHash("sha256").update(JSON.stringify(password)).update(store).digest("hex");
+  const cached = trustStores.get(id);
+  if (cached !== undefined) return cached;
+  const bytes = Buffer.from(store);
+  if (password !== null) verifyMac(bytes, password);
+  const certificates = trustStoreBags(bytes, password)
+    .filter(({ type }) => type === CERTIFICATE_BAG)
+    .filter(({ attributes }) =>
+      attributes.some((name) => [JAVA_TRUSTED, LOCAL_KEY_ID].includes(name)),
+    )
+    .map(({ value }) => new X509Certificate(value.at(1, 0).octets).toString());
+  if (trustStores.size >= CACHED_TRUST_STORES_MAX) trustStores.clear();
+  trustStores.set(id, certificates);
+  return certificates;
+}
+
+function verifyMac(pfx: Buffer, passphrase: string): void {
+  const hasMac = Asn1.parse(pfx).children.length > 2;
+  try {
+    if (hasMac) nodeTls().createSecureContext({ pfx, passphrase });
+  } catch (cause) {
+    // After it has verified the MAC, Node rejects every store that has no key.
+    if (/mac verify/i.test(String(cause)))
+      throw new Error("the store password is wrong, or the store is damaged", { cause });
+  }
+}
+
+function trustStoreBags(bytes: Buffer, password: string | null): Bag[] {
+  try {
+    return allBags(bytes, password ?? "");
+  } catch (cause) {
+    const isBadDecrypt = (cause as { code?: unknown }).code === "ERR_OSSL_BAD_DECRYPT";
+    if (password !== null || !isBadDecrypt) throw cause;
+    throw new Error("the certificates are encrypted, and no store password is set", { cause });
+  }
+}
+
+function allBags(bytes: Buffer, passphrase: string): Bag[] {
+  const contents = Asn1.parse(Asn1.parse(bytes).at(1, 1, 0).octets).children;
+  return contents.flatMap((content) => bagsOf(content, passphrase));
 }
 
 function bagsOf(content: Asn1, passphrase: string): Bag[] {
@@ -91,7 +146,8 @@ function bagsOf(content: Asn1, passphrase: string): Bag[] {
 function bagsIn(list: Asn1): Bag[] {
   return list.children.flatMap((bag) => {
     const [type, value] = [bag.at(0).hex, bag.at(1, 0)];
-    return type === NESTED_BAGS ? bagsIn(value) : [{ type, value }];
+    const attributes = bag.children[2]?.children.map((attribute) => attribute.at(0).hex) ?? [];
+    return type === NESTED_BAGS ? bagsIn(value) : [{ type, value, attributes }];
   });
 }
 

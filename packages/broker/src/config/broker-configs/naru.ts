@@ -37,6 +37,15 @@ export const naruConfigs = {
       "Cluster ID for a new data directory. Startup fails if an existing directory or the controller " +
       "has a different ID. If unset, a new cluster gets a random ID.",
   },
+  "naru.scram.initial.users": {
+    type: "password",
+    default: null,
+    importance: "low",
+    state: "has-effect",
+    doc:
+      'Users to create if the cluster has no SCRAM user at startup, as JSON: `{"alice":"password"}`. ' +
+      "Each user gets SCRAM-SHA-256 and SCRAM-SHA-512 credentials.",
+  },
   "naru.metrics.port": {
     type: "int",
     default: null,

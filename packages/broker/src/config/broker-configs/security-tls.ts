@@ -8,7 +8,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "Format of the keystore. Naru detects the format from the file's contents and supports PEM and PKCS#12.",
+    doc: "Format of the keystore. Naru detects the format from the file's contents and supports PEM, PKCS#12 and JKS.",
   },
   "ssl.keystore.location": {
     type: "string",
@@ -56,7 +56,7 @@ export const tlsConfigs = {
     importance: "medium",
     state: "has-effect",
     dynamic: "per-broker",
-    doc: "Format of the truststore. Naru detects the format from the file's contents and supports PEM.",
+    doc: "Format of the truststore. Naru detects the format from the file's contents and supports PEM, PKCS#12 and JKS.",
   },
   "ssl.truststore.location": {
     type: "string",
@@ -70,9 +70,9 @@ export const tlsConfigs = {
     type: "password",
     default: null,
     importance: "medium",
-    state: "does-not-apply",
+    state: "has-effect",
     dynamic: "per-broker",
-    doc: "Password of the truststore. Naru uses PEM truststores, which have no password.",
+    doc: "Password of a PKCS#12 or JKS truststore.",
   },
   "ssl.truststore.certificates": {
     type: "password",

@@ -25,5 +25,10 @@ export const RESTORE_CONTROLLER =
   "controller, and restore it into an empty directory: naru start --role controller --data-dir NEW " +
   "--restore-from DIR (once for each broker's directory).";
 
+/** The steps for a KRaft directory of Kafka 3.x, which cannot set the required level itself. */
+export const UPGRADE_FROM_KAFKA_3 =
+  "Start Apache Kafka 4 on this directory, run 'kafka-features.sh --bootstrap-server HOST:PORT " +
+  "upgrade --release-version 4.0', stop Kafka, and start Naru again. Kafka 3.x cannot open the upgraded directory.";
+
 /** The repair for a damaged metadata log. */
 export const RESTORE_METADATA = `${RESTORE_CONTROLLER} Only a single node may be restored from a backup.`;

@@ -81,6 +81,14 @@ suite("a new folder", () => {
     });
   }
 
+  for (const nested of [`${PATH}/data`, `${PATH}/kafka/data`]) {
+    test(`is not made of a Bitnami volume, and the error names ${nested}`, async () => {
+      const sim = simulatedRuntime({ seed: 3 });
+      write(sim, `${nested}/meta.properties`, "version=1");
+      await assert.rejects(sim.run(open(sim)), new RegExp(`${nested} is a data dir.*log.dirs`));
+    });
+  }
+
   test("is not made of a metadata log without meta.properties", async () => {
     const sim = simulatedRuntime({ seed: 4 });
     write(sim, `${METADATA}/00000000000000000000.log`, "topics");
@@ -131,7 +139,7 @@ suite("a folder that is there", () => {
   });
 
   for (const [lines, finding] of [
-    ["version=0\ncluster.id=c\nnode.id=1\n", /found version=0, expected version=1/],
+    ["version=0\ncluster.id=c\nnode.id=1\n", /found version=0, .*ZooKeeper.*Kafka 3.9/],
     ["version=1\nnode.id=1\n", /cluster\.id is missing/],
     ["version=1\ncluster.id=c\nnode.id=one\n", /found node\.id=one, expected a number/],
     ["version=1\ncluster.id=c\nnode.id=1\ndirectory.id=x\n", /found directory\.id=x/],

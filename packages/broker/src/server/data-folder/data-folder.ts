@@ -260,15 +260,30 @@ function checkNothingElse({ runtime, path }: DataFolderOptions): void {
     );
   }
   if (strange.length === 0) return;
+  const nested = nestedDataDirectory(disk, path);
+  const advice =
+    nested === undefined
+      ? "Choose another data directory."
+      : `${nested} is a data directory. To use it, set log.dirs (KAFKA_LOG_DIRS in a container) or --data-dir to that path.`;
   const some = strange.slice(0, 3).join(", ");
   throw new DataFolderError(
     "NOT_A_DATA_FOLDER",
     `${path}: found ${some}${strange.length > 3 ? ", ..." : ""} and no ${META_PROPERTIES}, ` +
-      "expected a Kafka data directory or an empty directory. Choose another data directory." +
+      `expected a Kafka data directory or an empty directory. ${advice}` +
       (readKnownControllers(disk, path).length === 0
         ? ""
         : " This directory belonged to a broker in a cluster. That broker can start with an empty directory and copy its replicas again."),
   );
+}
+
+/** Bitnami's image keeps its logs in `data` of a volume at /bitnami/kafka, or below /bitnami. */
+function nestedDataDirectory(disk: Disk, path: string): string | undefined {
+  const hasEntry = (parent: string, name: string): boolean =>
+    disk.list(parent).some((entry) => entry.name === name && entry.kind !== "file");
+  const parent = hasEntry(path, "kafka") ? `${path}/kafka` : path;
+  const isFound =
+    hasEntry(parent, "data") && disk.stat(`${parent}/data/${META_PROPERTIES}`) !== undefined;
+  return isFound ? `${parent}/data` : undefined;
 }
 
 async function format(options: DataFolderOptions): Promise<MetaProperties> {

@@ -37,6 +37,14 @@ export function parseMetaProperties(text: string, path: string): MetaProperties 
   const damaged = (finding: string): DataFolderError =>
     new DataFolderError("DAMAGED", `${path}: ${finding}`);
   const version = properties.get("version");
+  if (version === "0") {
+    throw damaged(
+      "found version=0, expected version=1. The directory belongs to a ZooKeeper cluster, and does not contain " +
+        "its metadata. To keep the data, migrate the cluster to KRaft with Apache Kafka 3.9, then upgrade it to " +
+        "Apache Kafka 4 and run 'kafka-features.sh --bootstrap-server HOST:PORT upgrade --release-version 4.0'. " +
+        "To start without the data, choose an empty data directory.",
+    );
+  }
   if (version !== "1") {
     throw damaged(
       `found version=${version ?? "(none)"}, expected version=1, as in every KRaft data directory.`,

@@ -14,7 +14,11 @@ import {
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import { emptyImage } from "../../metadata/metadata-image.ts";
 import { MetadataReplay } from "../../metadata/metadata-replay.ts";
-import { DataFolderError, RESTORE_METADATA } from "../data-folder/data-folder-error.ts";
+import {
+  DataFolderError,
+  RESTORE_METADATA,
+  UPGRADE_FROM_KAFKA_3,
+} from "../data-folder/data-folder-error.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import type { LogEnd, MetadataSegment } from "./metadata-segments.ts";
 import { readSegment, removeSegment } from "./metadata-segments.ts";
@@ -192,8 +196,7 @@ class StoredMetadataReader {
       throw new DataFolderError(
         "WRONG_OWNER",
         `${this.#folder}: found metadata.version ${level}, expected ${METADATA_VERSION_MIN} to ` +
-          `${METADATA_VERSION_MAX}. Upgrade it with the Apache Kafka version that wrote the ` +
-          "directory: kafka-features.sh upgrade --release-version 4.0.",
+          `${METADATA_VERSION_MAX}. ${UPGRADE_FROM_KAFKA_3}`,
       );
     }
   }

@@ -2,6 +2,7 @@ import { errorByCode, ProtocolError } from "@naru/protocol";
 import type { Runtime } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 import { isBrokerAlone } from "../../config/config-checks.ts";
+import { parseInitialUsers } from "../../config/initial-users.ts";
 import { controllerCalls } from "../../controller/controller-calls.ts";
 import type { ControllerChannel } from "../../controller/controller-channel.ts";
 import { scramDigests } from "../../metadata/scram-credentials-image.ts";
@@ -39,6 +40,11 @@ export async function createFirstUsers(
   const { scramCredentials, acls } = start.controller.image;
   if (firstUser !== undefined && (scramCredentials.size === 0 || firstUser.resets === true)) {
     await setPasswords(start, SHA_512, { [firstUser.name]: firstUser.password() });
+  }
+  const initialUsers = parseInitialUsers(start.config.naruScramInitialUsers) ?? {};
+  if (scramCredentials.size === 0 && Object.keys(initialUsers).length > 0) {
+    // A request may change only one credential of each user.
+    for (const mechanism of scramDigests.keys()) await setPasswords(start, mechanism, initialUsers);
   }
   // A broker that comes back to its cluster does not bring back what a test has deleted.
   if (

@@ -101,6 +101,7 @@ function plainUsers(options: ReadonlyMap<string, string>): ReadonlyMap<string, s
     return new Map(users.map(([key, password]) => [key.slice("user_".length), password]));
   throw new Error(
     "PLAIN has no users. Set listener.name.LISTENER.plain.sasl.jaas.config to " +
-      `${loginModules.plain} required user_NAME="password"; (JAAS files are not read).`,
+      `${loginModules.plain} required user_NAME="password"; or name a JAAS file in ` +
+      "KAFKA_OPTS and start with --config-from-env.",
   );
 }

@@ -28,6 +28,7 @@ export function readTlsSettings(config: BrokerConfig, disk: Disk): TlsSettings {
     {
       type: config.sslTruststoreType,
       location: config.sslTruststoreLocation,
+      password: config.sslTruststorePassword,
       certificates: config.sslTruststoreCertificates,
     },
   );

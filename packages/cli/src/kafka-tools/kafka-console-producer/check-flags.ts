@@ -48,11 +48,18 @@ function checkServer(servers: string | undefined): void {
 /** Returns the properties from a file and a flag, under either of the flag's names. */
 export async function propertiesOf(
   given: Given,
-  names: { readonly files: readonly FlagName[]; readonly words: readonly FlagName[]; readonly defaultFile?: string | undefined },
+  names: {
+    readonly files: readonly FlagName[];
+    readonly words: readonly FlagName[];
+    readonly defaultFile?: string | undefined;
+  },
   services: Services,
 ): Promise<Properties> {
   const file = names.files.find((name) => given.has(name));
   const words = names.words.flatMap((name) => given.all(name));
-  const inFile = await fileProperties(file === undefined ? names.defaultFile : given.text(file), services);
+  const inFile = await fileProperties(
+    file === undefined ? names.defaultFile : given.text(file),
+    services,
+  );
   return new Map([...inFile, ...wordProperties(words)]);
 }

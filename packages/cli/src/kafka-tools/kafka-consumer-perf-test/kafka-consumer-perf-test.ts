@@ -1,7 +1,11 @@
 import type { Consumer, Kafka } from "@naru/client";
 import { MB } from "@naru/lab/tools";
 import type { Io } from "../../io.ts";
-import { clientFileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
+import {
+  clientFileProperties,
+  wordProperties,
+  type Properties,
+} from "../framework/client-properties.ts";
 import { javaDateFormat } from "../framework/java-date-format.ts";
 import { clientOf, metricLines, requireFlags } from "../framework/perf-tool.ts";
 import { exitCodeOfStop, orFailure, runTool, withUsage } from "../framework/tool.ts";

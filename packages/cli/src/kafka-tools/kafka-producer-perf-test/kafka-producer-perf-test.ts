@@ -2,7 +2,11 @@ import { resolve } from "node:path";
 import { randomUuid } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
 import type { Io } from "../../io.ts";
-import { clientFileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
+import {
+  clientFileProperties,
+  wordProperties,
+  type Properties,
+} from "../framework/client-properties.ts";
 import { UsageError } from "../framework/given-flags.ts";
 import { clientOf, metricLines, randomLetters } from "../framework/perf-tool.ts";
 import { bareFailure, exitCodeOfStop } from "../framework/tool.ts";
