@@ -108,6 +108,13 @@ describe("the life of a broker", () => {
     assert.equal(clock.monotonicMs(), 2 * HEARTBEAT_MS);
   });
 
+  test("retries the registration when the controller fails or times out", async () => {
+    const { clock, script, lifecycle } = lifecycleOf();
+    script.registrations = ["UNKNOWN_SERVER_ERROR", "REQUEST_TIMED_OUT", "KAFKA_STORAGE_ERROR"];
+    await clock.run(lifecycle.register([]));
+    assert.equal(clock.monotonicMs(), 3 * HEARTBEAT_MS);
+  });
+
   test("gives up after initial.broker.registration.timeout.ms, and at once after a permanent error", async () => {
     const { clock, script, lifecycle } = lifecycleOf();
     script.registrations = Array.from({ length: 100 }, () => "DUPLICATE_BROKER_REGISTRATION");

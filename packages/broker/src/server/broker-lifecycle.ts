@@ -1,5 +1,5 @@
 import { deferred, messageOf, type Clock, type Logger, type Timer } from "@naru/runtime";
-import { errorByCode, errors, ProtocolError, type ErrorName } from "@naru/protocol";
+import { errorByCode, errors, isRetriable, ProtocolError, type ErrorName } from "@naru/protocol";
 import type { BrokerHeartbeatResponse } from "@naru/protocol/messages/broker-heartbeat";
 import type {
   BrokerRegistrationRequestDraft,
@@ -173,9 +173,9 @@ export class BrokerLifecycle {
         this.#brokerEpoch = response.brokerEpoch;
         return;
       }
-      const mayPass = error === "DUPLICATE_BROKER_REGISTRATION" || error === "KAFKA_STORAGE_ERROR";
       const refusal = refusalOf(identity.brokerId, error);
-      if (!mayPass || this.#isStopped || clock.monotonicMs() >= deadlineMs) throw refusal;
+      if (!isTransient(error) || this.#isStopped || clock.monotonicMs() >= deadlineMs)
+        throw refusal;
       this.#warn(`${refusal.message} Retrying.`);
       await clock.after(heartbeatIntervalMs);
     }
@@ -279,6 +279,12 @@ const reasons: Partial<Record<ErrorName, string>> = {
   STALE_BROKER_EPOCH:
     "The controller has no registration for this process. If the error persists, restart the broker.",
 };
+
+/** A controller whose disk fails returns UNKNOWN_SERVER_ERROR, and is then restarted. */
+function isTransient(error: ErrorName): boolean {
+  const isExpected = error === "DUPLICATE_BROKER_REGISTRATION" || error === "UNKNOWN_SERVER_ERROR";
+  return isExpected || isRetriable(error);
+}
 
 function reasonOf(error: ErrorName): string {
   return reasons[error] ?? errors[error].description;
