@@ -138,6 +138,16 @@ suite("a folder that is there", () => {
     assert.equal(second.directoryId, first.directoryId);
   });
 
+  test("of a broker that was migrated from ZooKeeper opens with version=0", async () => {
+    const sim = simulatedRuntime({ seed: 7 });
+    const directoryId = "tyETfoF9H5IgBoeHOAy-lQ";
+    const lines = `broker.id=1\ndirectory.id=${directoryId}\nversion=0\ncluster.id=ours\n`;
+    write(sim, `${PATH}/meta.properties`, lines);
+    write(sim, `${METADATA}/quorum-state`, "{}");
+    const folder = await sim.run(open(sim));
+    assert.deepEqual([folder.clusterId, folder.directoryId], ["ours", directoryId]);
+  });
+
   for (const [lines, finding] of [
     ["version=0\ncluster.id=c\nnode.id=1\n", /found version=0, .*ZooKeeper.*Kafka 3.9/],
     ["version=1\nnode.id=1\n", /cluster\.id is missing/],

@@ -15,7 +15,7 @@ import { formatFolder, stockVoterEndpoint } from "./format-folder.ts";
 import type { NewFolder, VoterEndpoint } from "./format-folder.ts";
 import { readKnownControllers } from "./known-controllers.ts";
 import type { MetaProperties } from "./meta-properties.ts";
-import { META_PROPERTIES, formatMetaProperties, parseMetaProperties } from "./meta-properties.ts";
+import { META_PROPERTIES, formatMetaProperties, readMetaProperties } from "./meta-properties.ts";
 import type { PartitionFolder } from "./partition-folders.ts";
 import {
   METADATA_FOLDER,
@@ -216,8 +216,7 @@ export function readMeta(options: DataFolderOptions): MetaProperties | undefined
     checkNothingElse(options);
     return undefined;
   }
-  const bytes = runtime.disk.readWhole(metaPath, SMALL_FILE_BYTES_MAX);
-  const meta = parseMetaProperties(new TextDecoder().decode(bytes), metaPath);
+  const meta = readMetaProperties(runtime.disk, path);
   if (meta.nodeId !== nodeId) {
     throw new DataFolderError(
       "WRONG_OWNER",

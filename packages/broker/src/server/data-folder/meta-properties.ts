@@ -1,5 +1,7 @@
 import { isUuid } from "@naru/protocol";
+import { TextDecoder, type Disk } from "@naru/runtime";
 import { DataFolderError } from "./data-folder-error.ts";
+import { METADATA_FOLDER } from "./partition-folders.ts";
 
 /**
  * `meta.properties`: whose folder this is. Java properties, in any order:
@@ -8,6 +10,8 @@ import { DataFolderError } from "./data-folder-error.ts";
  *   cluster.id=<22 characters>    the cluster, the same on every node
  *   node.id=<number>              the node
  *   directory.id=<22 characters>  this folder; the metadata quorum knows its voter by it
+ *
+ * A broker that was migrated from ZooKeeper keeps `version=0`, and `broker.id` instead of `node.id`.
  *
  * Its presence is what makes a folder formatted: it is written last.
  */
@@ -19,6 +23,7 @@ export interface MetaProperties {
 }
 
 export const META_PROPERTIES = "meta.properties";
+const FILE_BYTES_MAX = 65_536;
 
 export function formatMetaProperties(meta: MetaProperties): string {
   const lines = [
@@ -31,30 +36,38 @@ export function formatMetaProperties(meta: MetaProperties): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** Throws a DataFolderError that names `path` and what is wrong in it. */
-export function parseMetaProperties(text: string, path: string): MetaProperties {
+/** Reads the file in a data directory. Throws a DataFolderError if it is invalid. */
+export function readMetaProperties(disk: Disk, directory: string): MetaProperties {
+  const path = `${directory}/${META_PROPERTIES}`;
+  const text = new TextDecoder().decode(disk.readWhole(path, FILE_BYTES_MAX));
   const properties = parseProperties(text);
   const damaged = (finding: string): DataFolderError =>
     new DataFolderError("DAMAGED", `${path}: ${finding}`);
   const version = properties.get("version");
-  if (version === "0") {
+  if (version === "0" && disk.stat(`${directory}/${METADATA_FOLDER}`) === undefined) {
     throw damaged(
-      "found version=0, expected version=1. The directory belongs to a ZooKeeper cluster, and does not contain " +
+      "found version=0, and no metadata log. The directory belongs to a ZooKeeper cluster, and does not contain " +
         "its metadata. To keep the data, migrate the cluster to KRaft with Apache Kafka 3.9, then upgrade it to " +
         "Apache Kafka 4 and run 'kafka-features.sh --bootstrap-server HOST:PORT upgrade --release-version 4.0'. " +
         "To start without the data, choose an empty data directory.",
     );
   }
-  if (version !== "1") {
-    throw damaged(
-      `found version=${version ?? "(none)"}, expected version=1, as in every KRaft data directory.`,
-    );
+  if (version !== "0" && version !== "1") {
+    throw damaged(`found version=${version ?? "(none)"}, expected version=1.`);
   }
+  return identityIn(properties, damaged);
+}
+
+function identityIn(
+  properties: ReadonlyMap<string, string>,
+  damaged: (finding: string) => Error,
+): MetaProperties {
   const clusterId = properties.get("cluster.id");
   if (clusterId === undefined || clusterId === "") throw damaged("cluster.id is missing.");
-  const nodeId = properties.get("node.id");
+  const nodeKey = properties.get("version") === "0" ? "broker.id" : "node.id";
+  const nodeId = properties.get(nodeKey);
   if (nodeId === undefined || !/^\d{1,10}$/.test(nodeId)) {
-    throw damaged(`found node.id=${nodeId ?? "(none)"}, expected a number.`);
+    throw damaged(`found ${nodeKey}=${nodeId ?? "(none)"}, expected a number.`);
   }
   const directoryId = properties.get("directory.id");
   if (directoryId !== undefined && !isUuid(directoryId)) {

@@ -1,5 +1,5 @@
 /** What `naru quorum start` does to the folder of a controller that is not running. */
-import { silentLogger, TextDecoder, type Runtime } from "@naru/runtime";
+import { silentLogger, type Runtime } from "@naru/runtime";
 import type { ControllerSettings } from "../../config/controller-settings.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { emptyImage, type MetadataImage } from "../../metadata/metadata-image.ts";
@@ -8,7 +8,7 @@ import type { Voter } from "../data-folder/format-folder.ts";
 import {
   formatMetaProperties,
   META_PROPERTIES,
-  parseMetaProperties,
+  readMetaProperties,
   type MetaProperties,
 } from "../data-folder/meta-properties.ts";
 import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
@@ -18,13 +18,10 @@ import { newSegment } from "./metadata-segments.ts";
 import { QUORUM_STATE } from "./quorum-state.ts";
 import { readStoredMetadata } from "./stored-metadata.ts";
 
-const META_BYTES_MAX = 65_536;
-
 /** The `meta.properties` of a folder; undefined when it is not formatted. */
 export function readIdentity({ disk }: Runtime, path: string): MetaProperties | undefined {
-  const file = `${path}/${META_PROPERTIES}`;
-  if (disk.stat(file) === undefined) return undefined;
-  return parseMetaProperties(new TextDecoder().decode(disk.readWhole(file, META_BYTES_MAX)), file);
+  if (disk.stat(`${path}/${META_PROPERTIES}`) === undefined) return undefined;
+  return readMetaProperties(disk, path);
 }
 
 /** Formats a folder for a controller that fetches its metadata, or has a copy of it already. */

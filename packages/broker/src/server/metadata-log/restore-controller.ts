@@ -1,4 +1,4 @@
-import { TextDecoder, type Disk, type Logger } from "@naru/runtime";
+import { type Disk, type Logger } from "@naru/runtime";
 import { checkReplacement, type ControllerReplacement } from "../../config/controller-settings.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import {
@@ -11,7 +11,7 @@ import { DataFolderError } from "../data-folder/data-folder-error.ts";
 import {
   formatMetaProperties,
   META_PROPERTIES,
-  parseMetaProperties,
+  readMetaProperties,
   type MetaProperties,
 } from "../data-folder/meta-properties.ts";
 import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
@@ -104,10 +104,7 @@ async function candidateOf(
       `${source}: expected a broker's data directory, with ${META_PROPERTIES} and ${METADATA_FOLDER}.`,
     );
   }
-  const meta = parseMetaProperties(
-    new TextDecoder().decode(disk.readWhole(metaPath, FILE_BYTES_MAX)),
-    metaPath,
-  );
+  const meta = readMetaProperties(disk, source);
   disk.makeFolder(folder);
   for (const { name } of disk.list(copy).filter((entry) => COPIED_FILES.test(entry.name))) {
     await replaceFile(disk, `${folder}/${name}`, disk.readWhole(`${copy}/${name}`, FILE_BYTES_MAX));
