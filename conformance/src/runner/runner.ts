@@ -10,12 +10,13 @@ export interface Tally {
   passed: number;
   failed: number;
   skipped: number;
-  /** Names of the checks that failed. */
+  /** The checks that failed, each with the first lines of its error. */
   readonly failures: string[];
 }
 
 const SUITE_LIMIT_MS = 180_000;
 const CHECK_LIMIT_MS = 60_000;
+const SUMMARY_LINES_MAX = 8;
 
 /** Runs a suite against a target and prints each check as it ends. */
 export async function runSuite(
@@ -102,8 +103,9 @@ function skip(tally: Tally, name: string, reason: string): void {
 
 function fail(tally: Tally, name: string, error: unknown): void {
   tally.failed += 1;
-  tally.failures.push(name);
-  console.log(`  FAILED   ${name}\n${indented(textOf(error))}`);
+  const text = indented(textOf(error));
+  tally.failures.push([name, ...text.split("\n", SUMMARY_LINES_MAX)].join("\n"));
+  console.log(`  FAILED   ${name}\n${text}`);
 }
 
 function textOf(error: unknown): string {

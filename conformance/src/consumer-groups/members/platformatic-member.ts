@@ -12,6 +12,8 @@ const AGAIN_MS = 200;
 class Member {
   readonly #voice: Voice;
   #consumer: Consumer | undefined;
+  /** Ends the stream if the consumer has lost its member ID. */
+  #checkMembership = (): void => {};
   #isOver = false;
   #isRebalancing = false;
 
@@ -29,6 +31,8 @@ class Member {
       } catch (error) {
         this.#voice.refused(error);
       }
+      // A failed consumer keeps its old assignments.
+      this.#consumer = undefined;
       this.#voice.has([]);
       await consumer.close(true).catch(() => undefined);
       if (!this.#isOver) await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
@@ -44,6 +48,7 @@ class Member {
 
   /** A member of the consumer protocol says nothing when it is assigned something: look. */
   #look(): void {
+    this.#checkMembership();
     if (this.#isRebalancing || this.#consumer === undefined) return;
     this.#voice.has(this.#consumer.assignments?.[0]?.partitions ?? []);
   }
@@ -72,8 +77,16 @@ class Member {
       );
       if (isForgotten) stream.destroy(error);
     });
+    // After UNKNOWN_MEMBER_ID, the library commits with a null member ID. Brokers close the
+    // connection on that malformed request, so the rejoin on the same connection fails too.
+    const { memberId } = consumer;
+    this.#checkMembership = () => {
+      if (consumer.memberId !== memberId) stream.destroy(new Error("The member was removed."));
+    };
+    consumer.on("error", (error: Error) => stream.destroy(error));
     for await (const message of stream) {
       this.#look();
+      if (stream.destroyed) break;
       const { partition } = message;
       const offset = Number(message.offset) + 1;
       this.#voice.say({ event: "records", partition, offsets: [offset - 1] });
