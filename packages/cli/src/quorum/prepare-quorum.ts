@@ -26,7 +26,7 @@ async function prepareNewCluster(site: QuorumSite, options: StartOptions): Promi
   const words = /^4\.[01]\./.test(kafka.version)
     ? ["--feature", `${ELIGIBLE_LEADER_REPLICAS}=1`]
     : ["--feature", "streams.version=0"];
-  // Nor can they read the metadata of later releases.
+  // Brokers of earlier Naru releases cannot read the metadata of Kafka 4.4.
   if (!/^4\.[0-3]\./.test(kafka.version)) words.push("--release-version", "4.3");
   const file = new KafkaControllers(site, [first]).writeProperties(first);
   await kafka.format(file, clusterId, ["--standalone", ...words]);

@@ -6,6 +6,7 @@ import { addressText } from "../name-of.ts";
 import { secureQuorum } from "../secure/secure-quorum.ts";
 import type { Services } from "../services.ts";
 import { shellWord } from "../shell-word.ts";
+import { brokerCommand } from "../start/broker-command.ts";
 import { keyValues } from "../topic/key-values.ts";
 import { formQuorum } from "./form-quorum.ts";
 import { KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
@@ -151,15 +152,12 @@ function greet(
   }
   io.out(`The quorum of cluster ${clusterId} is ready. Its data and logs are in ${folder.path}.`);
   io.out("Start brokers in other terminals. Topic creation fails until three brokers have joined:");
-  const address = addressText({ host, port: voters[0]!.port });
-  const start = `  ${services.commandName} start${secure ? " --secure" : ""} --controllers ${address}`;
+  const controller = { host, port: voters[0]!.port };
+  const site = { commandName: services.commandName, secure, controller };
   const old = from === undefined ? undefined : readIdentity(services.runtime, from);
-  // A broker on another machine must advertise that machine, not the host in a copied configuration.
-  const on = (machine: string): string =>
-    isLoopbackHost(host) ? "" : ` --host ${machine}${secure ? "" : " --insecure-listen"}`;
   if (old !== undefined && !running.has(old.nodeId)) {
-    io.out(`${start}${on(host)} --node-id ${old.nodeId} --data-dir ${shellWord(from!)}`);
+    io.out(`  ${brokerCommand(site, host)} --node-id ${old.nodeId} --data-dir ${shellWord(from!)}`);
   }
   const port = isLoopbackHost(host) ? " --port PORT" : "";
-  io.out(`${start}${on("HOST")} --node-id ID${port} --data-dir DIR`);
+  io.out(`  ${brokerCommand(site)} --node-id ID${port} --data-dir DIR`);
 }

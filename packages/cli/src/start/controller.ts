@@ -4,6 +4,7 @@ import type { ConfigEntry } from "@naru/config";
 import { componentLogger } from "@naru/runtime";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
+import { brokerCommand } from "./broker-command.ts";
 import { namesFolder, settingOf } from "./config-entries.ts";
 import type { StartOptions } from "./start-options.ts";
 import { untilStopped } from "./until-stopped.ts";
@@ -75,12 +76,13 @@ export async function controller(
     logger: componentLogger(io.logger, "controller"),
   });
   const { nodeId, host, port } = running;
-  const address = `${host === "127.0.0.1" ? "localhost" : host}:${port}`;
-  io.out(`Naru ${version}: the controller, node ${nodeId}, listens on ${address}.`);
+  const listening = host === "127.0.0.1" ? "localhost" : host;
+  io.out(`Naru ${version}: the controller, node ${nodeId}, listens on ${listening}:${port}.`);
   mentionMetrics(running, io);
   io.out(WITHOUT_CONTROLLER);
   io.out("Start brokers in other terminals, each with its own node ID, port and data directory:");
-  const at = `start${options.secure ? " --secure" : ""} --controllers ${address}`;
-  io.out(`  ${services.commandName} ${at} --node-id 1 --port 9092 --data-dir ./broker-1`);
+  const reached = { host: listening, port };
+  const start = brokerCommand({ ...services, secure: options.secure, controller: reached });
+  io.out(`  ${start} --node-id 1 --port 9092 --data-dir ./broker-1`);
   return untilStopped(running, services, io);
 }
