@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { CommandRig } from "../command-rig.test.ts";
 import { kafkaTools } from "./tool-table.ts";
 
@@ -26,11 +26,10 @@ const commandLines: Record<ClientTool, string> = {
   "kafka-transactions": "list",
 };
 
-before(() => void (process.env["NARU_COMMAND_CONFIG"] = "default.properties"));
-after(() => void delete process.env["NARU_COMMAND_CONFIG"]);
-
 for (const [name, words] of Object.entries(commandLines)) {
-  test(`${name} reads NARU_COMMAND_CONFIG, unless --command-config is given`, async () => {
+  test(`${name} reads NARU_COMMAND_CONFIG, unless --command-config is given`, async (context) => {
+    process.env["NARU_COMMAND_CONFIG"] = "default.properties";
+    context.after(() => void delete process.env["NARU_COMMAND_CONFIG"]);
     const rig = await CommandRig.start();
     rig.files.set("default.properties", "security.protocol=FROM_VARIABLE");
     rig.files.set("own.properties", "security.protocol=FROM_FLAG");

@@ -43,7 +43,7 @@ export function readJksKey(
   };
 }
 
-/** Returns the certificates that Java trusts: each trusted entry, and each key's own certificate. */
+/** Returns the certificates that Java trusts: trusted entries, and each key's own certificate. */
 export function readJksCertificates(bytes: Uint8Array, password: string | null): string[] {
   return entriesOf(bytes, password).flatMap(({ chain }) => chain.slice(0, 1).map(pemOf));
 }
@@ -61,8 +61,7 @@ function entriesOf(bytes: Uint8Array, password: string | null): Entry[] {
   if (magic !== MAGIC || (version !== 1 && version !== 2))
     throw new Error("the store has an unknown JKS version");
 
-  const entries: Entry[] = [];
-  for (let remaining = int32(); remaining > 0; remaining -= 1) {
+  const takeEntry = (): Entry => {
     const kind = int32();
     if (kind !== KEY_ENTRY && kind !== CERTIFICATE_ENTRY)
       throw new Error("the store has an entry of an unknown type");
@@ -74,8 +73,10 @@ function entriesOf(bytes: Uint8Array, password: string | null): Entry[] {
       if (version === 2) skipText();
       chain.push(take(int32()));
     }
-    entries.push({ encryptedKey, chain });
-  }
+    return { encryptedKey, chain };
+  };
+  const entries: Entry[] = [];
+  for (let remaining = int32(); remaining > 0; remaining -= 1) entries.push(takeEntry());
   const content = store.subarray(0, position);
   const digest = take(SHA1_BYTES);
   if (password !== null && !digest.equals(sha1(password, Buffer.from(DIGEST_PHRASE), content)))

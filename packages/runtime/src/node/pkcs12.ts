@@ -87,7 +87,7 @@ export function readPkcs12(bytes: Buffer, passphrase: string): PemKeyStore {
   };
 }
 
-/** Returns the certificates that Java trusts: each trusted entry, and each key's own certificate. */
+/** Returns the certificates that Java trusts: trusted entries, and each key's own certificate. */
 export function readPkcs12Certificates(
   store: Uint8Array,
   password: string | null,

@@ -16,8 +16,8 @@ const DEFAULT_MECHANISMS = "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512";
 const SCRAM_USERS = "naru.scram.initial.users";
 
 /**
- * Returns the settings for the users in Bitnami's variables. A user exists only if both its name and
- * its password are set, because Bitnami's defaults are public.
+ * Returns the settings for the users in Bitnami's variables. A user exists only if both its name
+ * and its password are set, because Bitnami's defaults are public.
  */
 export function bitnamiUserEntries(
   entries: readonly ConfigEntry[],

@@ -53,7 +53,8 @@ suite("a JAAS file", () => {
 
   test("gives each mechanism its module, and a listener's section replaces KafkaServer", async () => {
     const result = await read(environment, {
-      "/jaas": `KafkaServer { ${SCRAM} username=s; ${PLAIN} user_a="1"; ${PLAIN} user_a="2" user_b="\${pw}"; };
+      "/jaas": `KafkaServer { ${SCRAM} username=s; ${PLAIN} user_a="1";
+        ${PLAIN} user_a="2" user_b="\${pw}"; };
         out.KafkaServer { ${PLAIN} user_c="3"; a.Ldap required; }; Client { a.Digest required; };`,
     });
     for (const name of ["in", "ctl"])

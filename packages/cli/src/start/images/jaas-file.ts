@@ -25,8 +25,17 @@ interface Token {
 }
 
 const PACKAGE = "org.apache.kafka.common.security";
-const TOKEN =
-  /(\s+|\/\/[^\r\n]*|\/\*[^]*?\*\/)|([{}=;])|"((?:[^"\\\r\n]|\\[^\r\n])*)"|'((?:[^'\\\r\n]|\\[^\r\n])*)'|([\p{L}\p{N}.$*_-]+)|[^]/guy;
+const TOKEN = new RegExp(
+  [
+    String.raw`(\s+|//[^\r\n]*|/\*[^]*?\*/)`,
+    "([{}=;])",
+    String.raw`"((?:[^"\\\r\n]|\\[^\r\n])*)"`,
+    String.raw`'((?:[^'\\\r\n]|\\[^\r\n])*)'`,
+    String.raw`([\p{L}\p{N}.$*_-]+)`,
+    "[^]",
+  ].join("|"),
+  "guy",
+);
 const CONTROL_FLAG = /^(required|requisite|sufficient|optional)$/i;
 const escapes: Readonly<Record<string, string>> = {
   a: "\x07",
