@@ -4,7 +4,7 @@ WORKDIR /opt/build
 COPY . .
 RUN npm pack && mv naru-*.tgz naru.tgz
 
-FROM node:24-slim
+FROM node:24-slim AS broker
 WORKDIR /opt/naru
 COPY --from=build /opt/build/naru.tgz naru.tgz
 COPY docker/entrypoint.sh entrypoint.sh
@@ -27,3 +27,13 @@ EXPOSE 9092
 HEALTHCHECK --interval=10s --timeout=10s --start-period=2m CMD ["/opt/naru/entrypoint.sh", "health"]
 ENTRYPOINT ["/opt/naru/entrypoint.sh"]
 CMD ["start"]
+
+# For combined nodes, which run an Apache Kafka controller beside the broker.
+FROM broker AS combined
+COPY --from=eclipse-temurin:21-jre /opt/java/openjdk /opt/java/openjdk
+COPY --from=apache/kafka:4.3.1 /opt/kafka/libs /opt/apache-kafka/libs
+ENV JAVA_HOME=/opt/java/openjdk
+ENV KAFKA_HOME=/opt/apache-kafka
+
+# The default target has no Java.
+FROM broker

@@ -2,10 +2,11 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { repository } from "@naru/harness/brokers/naru";
 import { freePort } from "@naru/harness/ports";
-import { command } from "@naru/harness/prerequisites";
+import { apacheKafka, command } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
 import { HopelessError, until } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
+import { runComposeCluster, runStatefulSet } from "./container-clusters.ts";
 import { pack } from "./project.ts";
 import { ScriptedImage } from "./scripted-image.ts";
 
@@ -14,7 +15,7 @@ export const container: Suite = {
   about: "the Dockerfile's steps and entry point as a script; with --all, also its build stage",
   targets: ["naru"],
   buildsPackages: true,
-  needs: [command("kcat")],
+  needs: [apacheKafka, command("kcat")],
   limitMs: 1_200_000,
   checkLimitMs: 900_000,
   async run({ check, folder, isLong }) {
@@ -63,28 +64,34 @@ export const container: Suite = {
         fs.rmSync(directory, { recursive: true });
       },
     );
-    await check("a Bitnami volume is used unless the image's own volume has data", async () => {
-      const directory = image.relocate("/bitnami/kafka/data");
-      fs.mkdirSync(directory, { recursive: true });
-      fs.writeFileSync(`${directory}/meta.properties`, "version=0\nbroker.id=1\n");
-      const failureOf = async (env: Record<string, string>): Promise<string> => {
-        const broker = image.start({ KAFKA_LISTENERS: "PLAINTEXT://127.0.0.1:0", ...env });
-        assert.equal((await broker.exited).code, 1);
-        return broker.stderr;
-      };
-      assert.match(
-        await failureOf({ KAFKA_NODE_ID: "9" }),
-        /var\/lib\/kafka\/data\/meta.properties/,
-      );
-      fs.rmSync(image.relocate("/var/lib/kafka/data"), { recursive: true });
-      assert.match(await failureOf({}), /bitnami\/kafka\/data\/meta.properties.*ZooKeeper/);
-      assert.match(
-        await failureOf({ KAFKA_NODE_ID_COMMAND: "false" }),
-        /KAFKA_NODE_ID_COMMAND failed/,
-      );
+    await check("a Bitnami volume is used unless the image's own volume has data", () =>
+      checkBitnamiVolume(image),
+    );
+    await check("the Compose cluster runs on the target for combined nodes", async () => {
+      await image.runStage(2);
+      await runComposeCluster(image);
     });
+    await check("the StatefulSet's pods form a cluster, and their probes follow", () =>
+      runStatefulSet(image),
+    );
   },
 };
+
+async function checkBitnamiVolume(image: ScriptedImage): Promise<void> {
+  const directory = image.relocate("/bitnami/kafka/data");
+  fs.mkdirSync(directory, { recursive: true });
+  fs.writeFileSync(`${directory}/meta.properties`, "version=0\nbroker.id=1\n");
+  const failureOf = async (env: Record<string, string>): Promise<string> => {
+    const broker = image.start({ KAFKA_LISTENERS: "PLAINTEXT://127.0.0.1:0", ...env });
+    assert.equal((await broker.exited).code, 1);
+    return broker.stderr;
+  };
+  assert.match(await failureOf({ KAFKA_NODE_ID: "9" }), /var\/lib\/kafka\/data\/meta.properties/);
+  fs.rmSync(image.relocate("/var/lib/kafka/data"), { recursive: true });
+  assert.match(await failureOf({}), /bitnami\/kafka\/data\/meta.properties.*ZooKeeper/);
+  assert.match(await failureOf({ KAFKA_NODE_ID_COMMAND: "false" }), /KAFKA_NODE_ID_COMMAND failed/);
+  fs.rmSync(directory, { recursive: true });
+}
 
 async function singleNodeVariables(port: number): Promise<Record<string, string>> {
   const controller = `127.0.0.1:${await freePort()}`;

@@ -1,5 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { librariesFolder } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
 import { output, RunningProcess } from "@naru/harness/processes";
 
@@ -7,7 +8,8 @@ const STEP_LIMIT_MS = 600_000;
 
 /**
  * Runs the Dockerfile's instructions without Docker, with their absolute paths moved below `root`.
- * This machine replaces the base image, and the current user replaces USER.
+ * This machine replaces the base image and the images that supply Java and Apache Kafka, and
+ * the current user replaces USER.
  */
 export class ScriptedImage {
   readonly #root: string;
@@ -47,6 +49,7 @@ export class ScriptedImage {
 
   async #run(instruction: string, rest: string): Promise<void> {
     if (instruction === "WORKDIR") fs.mkdirSync((this.#cwd = rest), { recursive: true });
+    else if (/^--from=\S+:/.test(rest)) await this.#linkImage(rest.split(" "));
     else if (instruction === "COPY") await this.#copy(rest.split(" ").slice(-2));
     else if (instruction === "RUN") await this.#shell(rest.replace("1000:0", "$(id -u)"));
     else if (instruction === "ENV") {
@@ -56,6 +59,15 @@ export class ScriptedImage {
       this.#commands.set(instruction, JSON.parse(rest.slice(rest.indexOf("["))));
     else if (!["USER", "VOLUME", "EXPOSE"].includes(instruction))
       throw new Error(`Unsupported instruction ${instruction}.`);
+  }
+
+  async #linkImage([image = "", , target = ""]: string[]): Promise<void> {
+    const java = await this.#shell('readlink -f "$(command -v java)"');
+    fs.mkdirSync(path.dirname(target), { recursive: true });
+    fs.symlinkSync(
+      image.includes("kafka") ? librariesFolder() : path.resolve(java, "../.."),
+      target,
+    );
   }
 
   async #copy([from = "", to = ""]: string[]): Promise<void> {
