@@ -36,6 +36,8 @@ import { anyQuorum } from "./cluster/any-quorum.suite.ts";
 import { newerKafka } from "./newer-kafka/newer-kafka.suite.ts";
 import { clusterIncidents } from "./cluster/cluster-incidents.suite.ts";
 import { clusterKills } from "./cluster/cluster-kills.suite.ts";
+import { combinedNodes } from "./cluster/combined-nodes.suite.ts";
+import { combinedVolumes } from "./cluster/combined-volumes.suite.ts";
 import { damagedReplica } from "./cluster/damaged-replica.suite.ts";
 import { intoTheQuorum } from "./cluster/into-the-quorum.suite.ts";
 import { manyKills } from "./cluster/many-kills.suite.ts";
@@ -82,6 +84,7 @@ import { differential } from "./protocol/differential/differential.suite.ts";
 import { misbehavingConnections } from "./protocol/misbehaving-connections.suite.ts";
 import { sameScenario } from "./protocol/same-scenario.suite.ts";
 import { releasedExamples } from "./releases/released-examples.suite.ts";
+import { rollingRestart } from "./releases/rolling-restart.suite.ts";
 import type { Suite } from "./runner/suite.ts";
 import { avroValues } from "./schema-registry/avro-values.suite.ts";
 import { schemaTypes } from "./schema-registry/schema-types.suite.ts";
@@ -157,6 +160,8 @@ export const suites: readonly Suite[] = [
   mirrorMakerSuite,
   mixedCluster,
   intoTheQuorum,
+  combinedNodes,
+  combinedVolumes,
   anyQuorum,
   newerKafka,
   sideBySide,
@@ -227,6 +232,7 @@ export const suites: readonly Suite[] = [
   clientConfigs,
   springBootSettings,
   releasedExamples,
+  rollingRestart,
   requestAndReply,
   springRetryTopics,
   clientLogin,

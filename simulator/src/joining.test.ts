@@ -214,6 +214,8 @@ loggedStory(
     admin.createTopic({ name: "orders", replicasAssignments: [[4, 2]] }).catch(() => {});
     await cluster.sim.clock.after(90_000);
     assert.equal(count(lines, /controller: Brokers 4 and 1 both advertise b1:9092/), 1);
+    // Apache Kafka's controllers do not warn, so the brokers must.
+    assert.equal(count(lines, /b2: Brokers 4 and 1 both advertise b1:9092/), 1);
     assert.equal(
       count(lines, /b2: orders-0: the leader, broker 4, keeps returning .* at b1:9092/),
       1,

@@ -10,6 +10,17 @@ import { lastLines, output, run, RunningProcess, type RunOptions } from "@naru/h
 import { newFolder } from "@naru/harness/temp-directories";
 import { HopelessError, until } from "@naru/harness/waiting";
 
+/** Returns the variables with which `naru` finds Apache Kafka and starts it quickly. */
+export function kafkaHomeVariables(
+  version?: string,
+): Record<"KAFKA_HOME" | "KAFKA_JVM_PERFORMANCE_OPTS", string> {
+  const tuning = javaWords([], { version }).filter((word) => word.startsWith("-X"));
+  return {
+    KAFKA_HOME: path.dirname(librariesFolder(version)),
+    KAFKA_JVM_PERFORMANCE_OPTS: tuning.join(" "),
+  };
+}
+
 /** Lines of `naru` as a person types them, in one working folder, with KAFKA_HOME set. */
 export class CliSession implements AsyncDisposable {
   readonly folder = newFolder("terminals");
@@ -17,13 +28,7 @@ export class CliSession implements AsyncDisposable {
   readonly #options: RunOptions;
 
   constructor(kafkaVersion?: string) {
-    const env = {
-      KAFKA_HOME: path.dirname(librariesFolder(kafkaVersion)),
-      KAFKA_JVM_PERFORMANCE_OPTS: javaWords([], { version: kafkaVersion })
-        .filter((word) => word.startsWith("-X"))
-        .join(" "),
-    };
-    this.#options = { cwd: this.folder, env };
+    this.#options = { cwd: this.folder, env: kafkaHomeVariables(kafkaVersion) };
   }
 
   /** A line that must succeed; its standard output. */
@@ -41,15 +46,16 @@ export class CliSession implements AsyncDisposable {
     return stderr;
   }
 
-  launch(line: string): RunningProcess {
-    const child = new RunningProcess(naruCommand, line.split(" "), this.#options);
+  launch(line: string, variables: Record<string, string> = {}): RunningProcess {
+    const env = { ...this.#options.env, ...variables };
+    const child = new RunningProcess(naruCommand, line.split(" "), { ...this.#options, env });
     this.#running.push(child);
     return child;
   }
 
   /** A line that goes on running. Resolves when it has greeted. */
-  start(line: string): Promise<RunningProcess> {
-    const child = this.launch(line);
+  start(line: string, variables: Record<string, string> = {}): Promise<RunningProcess> {
+    const child = this.launch(line, variables);
     return until(line, PATIENCE_MS, () => {
       if (!child.isRunning) throw new HopelessError(`${line}: ended.\n${lastLines(child.output)}`);
       assert.match(child.stdout, /other terminal/, child.stderr);

@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
+import * as fs from "node:fs";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
+import { fromProperties } from "@naru/client/config";
 import { javaWords } from "@naru/harness/apache-kafka/installation";
 import { eventually, PATIENCE_MS, writeProperties } from "@naru/harness/brokers/mixed-nodes";
 import { RunningProcess } from "@naru/harness/processes";
@@ -20,6 +22,7 @@ const RECORDS_A_SECOND = 100;
 export class JavaLoad implements Disposable {
   readonly #bootstrap: string;
   readonly #topic: string;
+  readonly #commandConfig: string | undefined;
   readonly #producer: RunningProcess;
   readonly #groups: readonly { readonly child: RunningProcess; readonly read: Set<string> }[];
   readonly #acknowledged: string[] = [];
@@ -27,7 +30,13 @@ export class JavaLoad implements Disposable {
   readonly #lastMs = new Map<number, number>();
   #gapMs = 0;
 
-  constructor(bootstrap: string, topic: string, protocols: readonly ("classic" | "consumer")[]) {
+  constructor(
+    bootstrap: string,
+    topic: string,
+    protocols: readonly ("classic" | "consumer")[],
+    commandConfig?: string,
+  ) {
+    this.#commandConfig = commandConfig;
     this.#bootstrap = bootstrap;
     this.#topic = topic;
     const file = writeProperties(path.join(newFolder("load"), "producer.properties"), {
@@ -36,11 +45,13 @@ export class JavaLoad implements Disposable {
       "delivery.timeout.ms": 3 * PATIENCE_MS,
       "max.block.ms": 3 * PATIENCE_MS,
     });
+    if (commandConfig !== undefined) fs.appendFileSync(file, fs.readFileSync(commandConfig));
+    const login = commandConfig === undefined ? "" : ` --command-config ${commandConfig}`;
     const words = `--throughput ${RECORDS_A_SECOND} --repeating-keys 12 --command-config ${file}`;
     this.#producer = this.#run("VerifiableProducer", words, (event) => this.#sent(event));
     this.#groups = protocols.map((protocol) => {
       const read = new Set<string>();
-      const flags = `--verbose --enable-autocommit --group-id ${topic}-${protocol} --group-protocol ${protocol}`;
+      const flags = `--verbose --enable-autocommit --group-id ${topic}-${protocol} --group-protocol ${protocol}${login}`;
       const child = this.#run("VerifiableConsumer", flags, ({ name, value }) => {
         if (name === "record_data") read.add(value);
       });
@@ -72,7 +83,11 @@ export class JavaLoad implements Disposable {
     assert.deepEqual(this.#failures, []);
     await this.#untilRead(this.#acknowledged);
     this[Symbol.dispose]();
-    await using kafka = new Kafka({ bootstrapServers: this.#bootstrap });
+    const login =
+      this.#commandConfig === undefined
+        ? {}
+        : fromProperties(fs.readFileSync(this.#commandConfig, "utf8"));
+    await using kafka = new Kafka({ ...login, bootstrapServers: this.#bootstrap });
     const consumer = kafka.consumer({ topics: [this.#topic], autoOffsetReset: "earliest" });
     const stored: string[] = [];
     for await (const { value } of consumer.records({ until: "end" })) stored.push(String(value));

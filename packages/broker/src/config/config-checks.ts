@@ -121,7 +121,7 @@ const servedChecks: readonly ConfigCheck[] = [
   {
     keys: ["controller.quorum.bootstrap.servers", "process.roles"],
     broken: (config) =>
-      isBrokerAlone(config) &&
+      hasRemoteController(config) &&
       config.controllerQuorumBootstrapServers.length + config.controllerQuorumVoters.length === 0
         ? "process.roles is broker, so controller.quorum.bootstrap.servers must be set to the addresses of the controllers."
         : undefined,
@@ -192,7 +192,7 @@ function separateMetadataLog({ metadataLogDir, logDirs }: BrokerConfig): string 
 }
 
 /** Returns whether the broker's controllers are other processes, as they are on a combined node. */
-export function isBrokerAlone(config: BrokerConfig): boolean {
+export function hasRemoteController(config: BrokerConfig): boolean {
   return !config.processRoles.includes("controller") || isCombinedNode(config);
 }
 
@@ -213,7 +213,7 @@ function foreignVoters(config: BrokerConfig): string | undefined {
     if (ids.includes(nodeId) && new Set(ids).size === ids.length) return undefined;
     return `${key}: found '${voters.join(",")}', expected distinct IDs that include node.id (${nodeId}).`;
   }
-  if (isBrokerAlone(config)) return undefined;
+  if (hasRemoteController(config)) return undefined;
   if (voters.every((voter) => voter.startsWith(`${nodeId}@`)) && voters.length < 2) {
     return undefined;
   }
@@ -228,7 +228,7 @@ function foreignBootstrapServers(config: BrokerConfig): string | undefined {
   const { controllerQuorumBootstrapServers: servers } = config;
   const malformed = servers.find((server) => !/^.+:\d+$/.test(server));
   if (malformed !== undefined) return `${key}: found '${malformed}', expected host:port.`;
-  if (isBrokerAlone(config)) return undefined;
+  if (hasRemoteController(config)) return undefined;
   if (servers.length < 2 && servers.every((server) => isOwnController(server, config))) {
     return undefined;
   }

@@ -1,6 +1,6 @@
 import { componentLogger, type Logger, type Runtime } from "@naru/runtime";
 import { heapLimitBytes } from "@naru/runtime/node";
-import { isBrokerAlone } from "../config/config-checks.ts";
+import { hasRemoteController } from "../config/config-checks.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { HotTail } from "../log/hot-tail.ts";
 import { ProducerLimit } from "../log/producer-limit.ts";
@@ -94,7 +94,7 @@ export function localStateOf(options: LocalStateOptions): LocalState {
     followBrokers(replication, delta);
     replication.offline.published(delta);
     // A controller in this process logs them already.
-    if (!isBrokerAlone(settings.config)) return;
+    if (!hasRemoteController(settings.config)) return;
     logClusterChanges(delta, metadataLogger);
     warnOfListeners(delta, metadataLogger);
     logPartitionChanges(delta, metadataLogger, nodeId);

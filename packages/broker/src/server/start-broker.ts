@@ -7,7 +7,7 @@ import { RootLogger } from "../apis/root-logger.ts";
 import { apiTable, requestTable } from "../apis/table.ts";
 import type { LogConfig } from "../log/log-config.ts";
 import { isCombinedNode } from "../config/combined-node.ts";
-import { isBrokerAlone } from "../config/config-checks.ts";
+import { hasRemoteController } from "../config/config-checks.ts";
 import { forgetJournalLoss, isJournalLost } from "../log/journal/replay-journal.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { featuresWithStreams, servedFeatures } from "../metadata/feature-levels.ts";
@@ -239,7 +239,7 @@ class BrokerStart {
     await Promise.all([
       lifecycle.unfence().then(() => lifecycle.untilListed()),
       // So that new producers can write while the controller is away.
-      isBrokerAlone(configs.broker) ? producerIds.atHand() : undefined,
+      hasRemoteController(configs.broker) ? producerIds.atHand() : undefined,
       createFirstUsers({ runtime, controller, config: configs.broker }, how.users),
     ]);
     await publisher.whenPublished(data.controller.image.offset);
@@ -298,7 +298,7 @@ class BrokerStart {
   /** With its controller in this process, or in another. */
   async #openData(): Promise<OpenedData> {
     const { config } = this.#settings;
-    const isRemote = isBrokerAlone(config);
+    const isRemote = hasRemoteController(config);
     const options = {
       runtime: this.#runtime,
       logger: this.#logger.forComponent(isRemote ? "metadata" : "controller"),
@@ -331,7 +331,7 @@ class BrokerStart {
     const { brokers, features, topics } = controller.image;
     const read = readLastIncarnation(disk, folder, brokers.get(folder.nodeId));
     // A directory that holds the controller's own log cannot be older than the metadata.
-    const last = { ...read, isUnknown: read.isUnknown && isBrokerAlone(config) };
+    const last = { ...read, isUnknown: read.isUnknown && hasRemoteController(config) };
     const configOf = (topic: string): LogConfig => logConfigOf(configs.topic(topic));
     this.#metrics?.enter("recovering");
     await logs.replayJournal();
@@ -345,7 +345,7 @@ class BrokerStart {
       configOf,
     });
     // A single node without ELR saves the syncs: its controller does not ask how it has stopped.
-    const isInCluster = isBrokerAlone(config) || brokers.size > 1 || elrEnabled(features);
+    const isInCluster = hasRemoteController(config) || brokers.size > 1 || elrEnabled(features);
     const own = { incarnationId, isSynced: config.naruAcksAllFlush === "disk" };
     if (isInCluster && !last.isUnknown) await writeIncarnation(disk, folder, own, last);
     const isClean = last.isSynced && damaged.length === 0;
@@ -381,7 +381,7 @@ class BrokerStart {
     await logs.tidy(topics);
     const configOf = (topic: string): LogConfig => logConfigOf(configs.topic(topic));
     await logs.delete(outdatedReplicas({ folder, topics, configOf }));
-    if (isBrokerAlone(configs.broker) || brokers.size > 1) {
+    if (hasRemoteController(configs.broker) || brokers.size > 1) {
       await logs.checkpoints.writeIfSpace(["highWatermark", "recoveryPoint"]);
     }
     take = (delta) => publisher.take(delta);

@@ -54,3 +54,22 @@ test("--port and --host move listeners, and change no protocol", () => {
   assert.equal(moved("broker"), "SASL_SSL://:7,INTERNAL://:0 SASL_SSL://x:7,INTERNAL://x:0");
   assert.equal(moved("controller"), "CONTROLLER://:7 CONTROLLER://x:7");
 });
+
+test("a combined node takes its controller's port from the voters, and keeps the other ports", () => {
+  const own = { id: 1, host: "x", port: 8 };
+  const moved = (other: string): string => {
+    const voters = { own, others: [{ id: 2, host: other, port: 9 }] };
+    return movedListeners(folder.entries(), { role: "both", port: 7, hosts: ["x"], voters })[1]!
+      .value;
+  };
+  assert.match(moved("y"), /^SASL_SSL:\/\/x:7,INTERNAL:\/\/x:9\d+,CONTROLLER:\/\/x:8$/);
+  assert.match(moved("x"), /INTERNAL:\/\/x:0,/);
+});
+
+test("admin.properties gains the other machines, but a list that is there stays", () => {
+  const password = folder.adminPassword("");
+  folder.addBootstrapServers(["a:1", "b:1"]);
+  folder.addBootstrapServers(["c:1", "d:1"]);
+  assert.equal(folder.adminSetting("bootstrap.servers"), "a:1,b:1");
+  assert.equal(folder.adminPassword(""), password);
+});

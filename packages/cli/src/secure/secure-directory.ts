@@ -127,7 +127,7 @@ export class SecureFolder {
       ?.value;
   }
 
-  /** Replaces a single address in `admin.properties`. A list is the user's, or is already complete. */
+  /** Replaces a single address in `admin.properties`. A list of addresses is left unchanged. */
   addBootstrapServers(addresses: readonly string[]): void {
     if (this.adminSetting("bootstrap.servers")?.includes(",") !== false) return;
     const line = `bootstrap.servers=${addresses.join()}`;

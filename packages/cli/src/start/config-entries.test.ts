@@ -11,6 +11,8 @@ function entries(options: Partial<StartOptions>, text = file): Promise<string[]>
     port: undefined,
     memory: false,
     brokers: undefined,
+    voters: undefined,
+    kafkaHome: undefined,
     role: undefined,
     allowNoAuthorizer: false,
     restoreFrom: [],

@@ -97,6 +97,8 @@ test("a signal that comes during the start stops the broker once it is complete"
     port: 0,
     memory: true,
     brokers: undefined,
+    voters: undefined,
+    kafkaHome: undefined,
     role: undefined,
     allowNoAuthorizer: false,
     restoreFrom: [],

@@ -21,7 +21,7 @@ export type BootstrapStep =
   | { readonly action: "join" }
   | { readonly action: "wait"; readonly reason: string };
 
-/** Returns the next step, given the reports of all configured addresses, including the node's own. */
+/** Returns the next step, given the reports of all configured addresses, including its own. */
 export function bootstrapStep(nodeId: number, reports: readonly PeerReport[]): BootstrapStep {
   if (reports.some(({ state }) => state === "formatted")) return { action: "join" };
   const problems = reports.flatMap((each) => (each.state === "unreachable" ? each.problem : []));

@@ -20,7 +20,7 @@ import { hasAuthorizer } from "./quorum-requests.ts";
 export const UPGRADE_QUORUM =
   "While all nodes are running on Apache Kafka 4.1 or later, run: naru feature upgrade kraft.version=1";
 
-/** Waits until the other nodes show whether to create a cluster or join one, and formats for that. */
+/** Waits until the other nodes show whether to create or join a cluster, and then formats. */
 export async function bootstrap(
   context: NodeContext,
   formatted: MetaProperties | undefined,

@@ -87,7 +87,7 @@ export async function formatAsFirstVoter(
   return { clusterId, directoryId, isStatic: false };
 }
 
-/** Formats the directory with a new directory ID and no voters, so that it starts without a vote. */
+/** Formats the directory with a new directory ID and no voters, so that it cannot vote yet. */
 export async function formatAsObserver(
   { runtime, path, settings }: NodeContext,
   cluster: Omit<ControllerIdentity, "directoryId">,

@@ -11,8 +11,10 @@ import type { VoterEndpoint } from "../data-folder/format-folder.ts";
 import { serverOf } from "../remote-controller/controller-address.ts";
 
 /** Kafka rejects these keys on a controller, or they are replaced below. */
-const REPLACED_KEY =
-  /^(naru\.|config\.providers|broker\.id$|log\.dir$|metadata\.log\.dir$|controller\.quorum\.(voters|bootstrap))/;
+const replacedKeys = [
+  /^(naru\.|config\.providers|controller\.quorum\.(voters|bootstrap))/,
+  /^(broker\.id|log\.dir|metadata\.log\.dir)$/,
+];
 
 /** The configuration of an Apache Kafka controller. */
 export interface ControllerProperties {
@@ -56,7 +58,7 @@ export function controllerProperties(
 }
 
 function isShared(key: string, { config }: ParsedBrokerConfig): boolean {
-  if (REPLACED_KEY.test(key)) return false;
+  if (replacedKeys.some((pattern) => pattern.test(key))) return false;
   if (key.startsWith("listener.name.")) {
     return config.controllerListenerNames.some((name) =>
       key.startsWith(`listener.name.${name.toLowerCase()}.`),

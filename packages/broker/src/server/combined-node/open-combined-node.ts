@@ -76,7 +76,13 @@ export async function openCombinedNode(
     hasVoted = true;
     controller.keepRunning();
     const data = await joinCluster(options, { lock, isNew: !state.hasBrokerData });
-    const close = (): Promise<void> => data.close().finally(() => controller.stop());
+    const close = async (): Promise<void> => {
+      try {
+        await data.close();
+      } finally {
+        await controller.stop();
+      }
+    };
     return { ...data, close, abandon: close };
   } catch (error) {
     await supervisor?.stop();

@@ -1,7 +1,7 @@
 import { errorByCode, ProtocolError } from "@naru/protocol";
 import type { Runtime } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
-import { isBrokerAlone } from "../../config/config-checks.ts";
+import { hasRemoteController } from "../../config/config-checks.ts";
 import { parseInitialUsers } from "../../config/initial-users.ts";
 import { controllerCalls } from "../../controller/controller-calls.ts";
 import type { ControllerChannel } from "../../controller/controller-channel.ts";
@@ -49,7 +49,7 @@ export async function createFirstUsers(
   // A broker that comes back to its cluster does not bring back what a test has deleted.
   if (
     security === undefined ||
-    (isBrokerAlone(start.config) && scramCredentials.size + acls.size > 0)
+    (hasRemoteController(start.config) && scramCredentials.size + acls.size > 0)
   )
     return;
   const creations = (security.acls ?? [])

@@ -2,7 +2,7 @@ import { ConfigError, type ConfigProblem } from "@naru/config";
 import type { SecurityOptions } from "@naru/connection";
 import { messageOf, type Runtime, type TlsServer } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
-import { isBrokerAlone } from "../../config/config-checks.ts";
+import { hasRemoteController } from "../../config/config-checks.ts";
 import type { BrokerConfigLayers } from "../../config/config-layers.ts";
 import { clientAuthOf, listenerOverrides } from "../../config/listener-config.ts";
 import type { Endpoint } from "../../config/listeners.ts";
@@ -56,7 +56,7 @@ export class SecuredListeners {
       (name === "" || problems.length > 0
         ? undefined
         : attempt(name, () => this.#towards(name, mechanism))) ?? (() => unsecured);
-    const [controllers = ""] = isBrokerAlone(config) ? config.controllerListenerNames : [];
+    const [controllers = ""] = hasRemoteController(config) ? config.controllerListenerNames : [];
     this.toBrokers = towards(
       listeners.interBrokerListenerName,
       config.saslMechanismInterBrokerProtocol,
@@ -153,7 +153,7 @@ export class SecuredListeners {
         `this node has no credentials to authenticate to other nodes with ${mechanism}. Check ` +
         "sasl.mechanism.inter.broker.protocol, sasl.mechanism.controller.protocol, and the " +
         "username and password in sasl.jaas.config.";
-      if (isBrokerAlone(config)) throw new Error(problem);
+      if (hasRemoteController(config)) throw new Error(problem);
       parts.logger.warn(`Listener ${name}: ${problem} A single-node cluster does not need them.`);
     }
     if (protocol === "SASL_PLAINTEXT") return () => ({ tls: undefined, sasl });

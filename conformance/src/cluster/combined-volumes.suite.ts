@@ -1,0 +1,159 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import type { Kafka } from "@naru/client";
+import { formatStorage, kafkaNodeArguments, randomUuid } from "@naru/harness/apache-kafka/launcher";
+import { eventually, PATIENCE_MS, writeProperties } from "@naru/harness/brokers/mixed-nodes";
+import { apacheKafka } from "@naru/harness/prerequisites";
+import { RunningProcess } from "@naru/harness/processes";
+import type { Suite } from "../runner/suite.ts";
+import { interrupt, kill } from "./cli-session.ts";
+import { NODE_IDS, ThreeMachines, untilHealthy } from "./three-machines.ts";
+
+const START = "start --config server.properties --set naru.allow.streams.version=true";
+const PASSWORD = "not-in-the-data-directory";
+
+export const combinedVolumes: Suite = {
+  name: "combined-volumes",
+  about: "the directories of Apache Kafka's combined nodes move to Naru and back",
+  targets: ["naru"],
+  needs: [apacheKafka],
+  limitMs: 8 * PATIENCE_MS,
+  checkLimitMs: 4 * PATIENCE_MS,
+  async run({ check, isLong, note }) {
+    await check("three static voters move to Naru and back, one at a time", async () => {
+      await using cluster = await KafkaVolumes.create(NODE_IDS);
+      for (const id of NODE_IDS) await cluster.replace(id, "naru");
+      assert.match(cluster.machines.nodes.get(1)!.stderr, /upgrade kraft\.version=1/);
+      const written = cluster.machines.file(1, "data/naru-controller.properties");
+      assert.ok(!fs.readFileSync(written, "utf8").includes(PASSWORD));
+      if (isLong) await replacesLostDisk(cluster);
+      for (const id of NODE_IDS) await cluster.replace(id, "java");
+      await cluster.checkRecords();
+    });
+    if (!isLong)
+      return note("--all adds: a lost disk in a static quorum, and a single static voter");
+    await check("a single static voter grows to three dynamic ones", growsFromStaticVoter);
+  },
+};
+
+async function replacesLostDisk(cluster: KafkaVolumes): Promise<void> {
+  const { machines, kafka } = cluster;
+  const wipe = async (id: number): Promise<void> => {
+    await interrupt(machines.nodes.get(id)!);
+    fs.rmSync(machines.file(id, "data"), { recursive: true });
+  };
+  await wipe(3);
+  assert.match(await machines.on(3).refused(START), /naru\.allow\.empty\.static\.voter=true/);
+  await machines.start(3, `${START} --set naru.allow.empty.static.voter=true`);
+  await untilHealthy(kafka);
+  await machines
+    .on(1)
+    .run(`feature upgrade kraft.version=1 --bootstrap-server ${machines.bootstrap}`);
+  await wipe(2);
+  await machines.start(2, START);
+  await untilHealthy(kafka);
+}
+
+async function growsFromStaticVoter(): Promise<void> {
+  await using cluster = await KafkaVolumes.create([1]);
+  const { machines, kafka } = cluster;
+  await cluster.stop(1);
+  for (const id of NODE_IDS) cluster.configure(id, NODE_IDS);
+  await Promise.all(NODE_IDS.map((id) => machines.start(id, START)));
+  await untilHealthy(kafka);
+  assert.equal((await kafka.admin().describeMetadataQuorum()).voters.length, 3);
+  await cluster.checkRecords();
+}
+
+/** Combined nodes that Apache Kafka has formatted with its defaults. Controllers use SASL/PLAIN. */
+class KafkaVolumes implements AsyncDisposable {
+  readonly machines: ThreeMachines;
+  readonly kafka: Kafka;
+  readonly #acknowledged: string[] = [];
+
+  static async create(ids: readonly number[]): Promise<KafkaVolumes> {
+    const machines = await ThreeMachines.create();
+    const cluster = new KafkaVolumes(machines, machines.client());
+    try {
+      const clusterId = randomUuid();
+      await Promise.all(ids.map((id) => formatStorage(cluster.configure(id, ids), { clusterId })));
+      for (const id of ids) cluster.#startJava(id);
+      const topic = { name: "orders", numPartitions: 3, replicationFactor: ids.length };
+      await eventually("a topic", () => cluster.kafka.admin().createTopic(topic));
+      await cluster.#produce();
+      return cluster;
+    } catch (error) {
+      await cluster[Symbol.asyncDispose]();
+      throw error;
+    }
+  }
+
+  private constructor(machines: ThreeMachines, kafka: Kafka) {
+    this.machines = machines;
+    this.kafka = kafka;
+  }
+
+  configure(id: number, voterIds: readonly number[]): string {
+    const { machines } = this;
+    const login = `username="node" password="${PASSWORD}" user_node="${PASSWORD}"`;
+    return writeProperties(machines.file(id, "server.properties"), {
+      "process.roles": "broker,controller",
+      "node.id": id,
+      "log.dirs": machines.file(id, "data"),
+      "controller.quorum.voters": voterIds
+        .map((each) => `${each}@${machines.controller(each)}`)
+        .join(),
+      "controller.listener.names": "CONTROLLER",
+      listeners: `PLAINTEXT://${machines.broker(id)},CONTROLLER://${machines.controller(id)}`,
+      "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
+      "sasl.enabled.mechanisms": "PLAIN",
+      "sasl.mechanism.controller.protocol": "PLAIN",
+      "listener.name.controller.plain.sasl.jaas.config": `org.apache.kafka.common.security.plain.PlainLoginModule required ${login};`,
+      "log.cleaner.dedupe.buffer.size": 4_194_304,
+    });
+  }
+
+  /** Restarts a node as the other implementation, and writes more records. */
+  async replace(id: number, kind: "java" | "naru"): Promise<void> {
+    await this.stop(id);
+    if (kind === "java") this.#startJava(id);
+    else await this.machines.start(id, START);
+    await untilHealthy(this.kafka);
+    await this.#produce();
+  }
+
+  async stop(id: number): Promise<void> {
+    const node = this.machines.nodes.get(id)!;
+    assert.ok(node.isRunning, node.output);
+    node.signal("SIGTERM");
+    await node.exited;
+  }
+
+  async checkRecords(): Promise<void> {
+    await using consumer = this.kafka.consumer({ topics: ["orders"], autoOffsetReset: "earliest" });
+    const read: string[] = [];
+    for await (const { value } of consumer.records({ until: "end" })) read.push(String(value));
+    assert.deepEqual(read.toSorted(), this.#acknowledged.toSorted());
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.kafka.close({ timeoutMs: 0 });
+    await Promise.all(Array.from(this.machines.nodes.values(), kill));
+    await this.machines[Symbol.asyncDispose]();
+  }
+
+  #startJava(id: number): void {
+    const file = this.machines.file(id, "server.properties");
+    this.machines.nodes.set(id, new RunningProcess("java", kafkaNodeArguments(file)));
+  }
+
+  async #produce(): Promise<void> {
+    await using producer = this.kafka.producer();
+    const values = Array.from(
+      { length: 100 },
+      (_, index) => `${this.#acknowledged.length + index}`,
+    );
+    await Promise.all(values.map((value) => producer.send({ topic: "orders", key: value, value })));
+    this.#acknowledged.push(...values);
+  }
+}

@@ -1,0 +1,205 @@
+// The startup of combined nodes, up to the launch of the controller. The conformance suites
+// combined-nodes and combined-volumes continue from there with Apache Kafka.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { deferred, silentLogger } from "@naru/runtime";
+import { simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
+import type { ControllerProperties } from "../src/server/combined-node/controller-properties.ts";
+import { readBootstrapRecords } from "../src/server/data-folder/bootstrap-checkpoint.ts";
+import { formatFolder } from "../src/server/data-folder/format-folder.ts";
+import { readIdentity } from "../src/server/metadata-log/controller-folder.ts";
+import { readStoredMetadata } from "../src/server/metadata-log/stored-metadata.ts";
+import { startBroker } from "../src/server/start-broker.ts";
+import type { HookedBrokerOptions } from "../src/server/test-hooks.ts";
+
+const CLUSTER_ID = "AAECAwQFBgcICQoLDA0ODw";
+const METADATA = "/data/__cluster_metadata-0";
+const ADDRESSES = "n1:9093,n2:9093,n3:9093";
+const withoutIds = {
+  "controller.quorum.voters": "",
+  "controller.quorum.bootstrap.servers": ADDRESSES,
+};
+
+type Config = Record<string, string | number>;
+
+class Nodes {
+  readonly sim = simulatedRuntime({ seed: 1 });
+  readonly machines = [1, 2, 3].map((id) => this.sim.node(`n${id}`));
+  readonly launched = new Map<number, ControllerProperties>();
+  readonly warnings: string[] = [];
+  readonly stop = new AbortController();
+
+  machine(id: number): SimulatedNode {
+    return this.machines[id - 1]!;
+  }
+
+  /** Resolves to the error that ends the startup. The controllers never open their port. */
+  start(id: number, config: Config = {}): Promise<unknown> {
+    const options: HookedBrokerOptions = {
+      runtime: this.machine(id),
+      dataDir: "/data",
+      insecureListen: true,
+      logger: { ...silentLogger, warn: (line) => this.warnings.push(line) },
+      config: {
+        "node.id": id,
+        listeners: `PLAINTEXT://n${id}:9092,CONTROLLER://n${id}:9093`,
+        "controller.quorum.voters": "1@n1:9093,2@n2:9093,3@n3:9093",
+        ...config,
+      },
+      controllerLauncher: {
+        signal: this.stop.signal,
+        launch: (_dataDir, properties) => {
+          this.launched.set(id, properties);
+          const exit = deferred<string>();
+          return { exited: exit.promise, stop: async () => exit.resolve("stopped") };
+        },
+      },
+    };
+    return startBroker(options).catch((error: unknown) => error);
+  }
+
+  startAlone(id: number, config: Config = {}) {
+    const listeners = `PLAINTEXT://n${id}:9092,CONTROLLER://n${id}:9093`;
+    const node = { runtime: this.machine(id), dataDir: "/data", insecureListen: true };
+    return startBroker({ ...node, config: { "node.id": id, listeners, ...config } });
+  }
+
+  async voterIds(id: number) {
+    const { disk } = this.machine(id);
+    const { quorum } = await readStoredMetadata(disk, METADATA, silentLogger, { isReadOnly: true });
+    return quorum.voters?.map(({ voterId }) => voterId);
+  }
+
+  /** Waits for longer than a broker waits for its controller. */
+  wait(): Promise<void> {
+    return this.sim.clock.after(70_000);
+  }
+}
+
+function scenario(name: string, script: (nodes: Nodes) => Promise<void>): void {
+  test(name, () => {
+    const nodes = new Nodes();
+    return nodes.sim.run(() => script(nodes));
+  });
+}
+
+for (const [key, config] of Object.entries({ voters: {}, "bootstrap servers": withoutIds })) {
+  scenario(`the lowest ID creates the cluster once all ${key} are empty`, async (nodes) => {
+    for (const id of [1, 3]) void nodes.start(id, config);
+    await nodes.wait();
+    assert.equal(nodes.launched.size, 0);
+    assert.match(nodes.warnings.at(-1)!, /needs all 3 nodes.*n2:9093/);
+    void nodes.start(2, config);
+    await nodes.wait();
+    assert.deepEqual([...nodes.launched.keys()], [1]);
+    assert.deepEqual(await nodes.voterIds(1), [1]);
+    assert.equal(readIdentity(nodes.machine(2), "/data"), undefined);
+    const { values } = nodes.launched.get(1)!;
+    assert.equal(values["controller.quorum.voters"], undefined);
+    assert.equal(values["controller.quorum.bootstrap.servers"], ADDRESSES);
+  });
+}
+
+scenario("a peer that does not respond is not taken for an empty one", async (nodes) => {
+  void nodes.start(3);
+  await nodes.sim.clock.after(1_000);
+  nodes.machine(3).pause();
+  for (const id of [1, 2]) void nodes.start(id);
+  await nodes.wait();
+  assert.equal(nodes.launched.size, 0);
+});
+
+scenario("empty nodes wait for a single node that still runs its own controller", async (nodes) => {
+  await nodes.startAlone(3);
+  for (const id of [1, 2]) void nodes.start(id);
+  await nodes.wait();
+  assert.equal(nodes.launched.size, 0);
+  assert.match(nodes.warnings.join("\n"), /n3:9093 is Naru's single controller/);
+});
+
+scenario("nodes with the same ID create no cluster", async (nodes) => {
+  for (const id of [1, 2, 3]) void nodes.start(id, { ...withoutIds, "node.id": Math.min(id, 2) });
+  await nodes.wait();
+  assert.equal(nodes.launched.size, 0);
+  assert.match(nodes.warnings.at(-1)!, /2 at n2:9093, 2 at n3:9093, expected distinct IDs/);
+});
+
+scenario("a formatted directory counts as empty, and keeps its ID and features", async (nodes) => {
+  const features = [{ name: "metadata.version", level: 27 }];
+  const voters = [1, 2, 3].map((voterId) => ({
+    voterId,
+    voterDirectoryId: CLUSTER_ID,
+    endpoints: [],
+  }));
+  const identity = { clusterId: CLUSTER_ID, nodeId: 1, directoryId: CLUSTER_ID };
+  const machine = nodes.machine(1);
+  machine.disk.makeFolder("/data");
+  await formatFolder(machine, {
+    ...identity,
+    path: "/data",
+    voterEndpoint: null,
+    voters,
+    features,
+  });
+  const records = readBootstrapRecords(machine.disk, "/data");
+  void nodes.start(1);
+  await nodes.wait();
+  assert.equal(nodes.launched.size, 0);
+  for (const id of [2, 3]) void nodes.start(id);
+  await nodes.wait();
+  assert.deepEqual(await nodes.voterIds(1), [1]);
+  assert.equal(readIdentity(machine, "/data")?.clusterId, CLUSTER_ID);
+  assert.deepEqual(readBootstrapRecords(machine.disk, "/data"), records);
+});
+
+scenario("a node with metadata starts its controller without its peers", async (nodes) => {
+  await (await nodes.startAlone(2)).close();
+  const before = readIdentity(nodes.machine(2), "/data");
+  const jaas = "listener.name.controller.plain.sasl.jaas.config";
+  const secret = 'org.apache.kafka.common.security.plain.PlainLoginModule required user_a="b";';
+  const passed = { "num.partitions": "6", "controller.quorum.fetch.timeout.ms": "5000" };
+  const kept = {
+    "naru.journal.bytes": 0,
+    "metric.reporters": "a.B",
+    "listener.name.plaintext.max.connections": 9,
+  };
+  void nodes.start(2, { ...passed, ...kept, [jaas]: secret });
+  await nodes.sim.clock.after(1_000);
+  assert.deepEqual(readIdentity(nodes.machine(2), "/data"), before);
+  const { values, secrets } = nodes.launched.get(2)!;
+  assert.deepEqual(secrets, { [jaas]: secret });
+  assert.partialDeepStrictEqual(values, { ...passed, listeners: "CONTROLLER://n2:9093" });
+  for (const key of [...Object.keys(kept), jaas]) assert.equal(values[key], undefined, key);
+});
+
+scenario("a node that has lost only its metadata log does not vote", async (nodes) => {
+  await (await nodes.startAlone(1)).close();
+  nodes.machine(1).disk.makeFolder("/data/orders-0");
+  await nodes.machine(1).disk.removeFolder(METADATA);
+  assert.match(String(await nodes.start(1)), /cannot vote safely/);
+  assert.equal(nodes.launched.size, 0);
+});
+
+scenario(
+  "a directory of another cluster is rejected before the controller starts",
+  async (nodes) => {
+    await (await nodes.startAlone(1)).close();
+    assert.match(
+      String(await nodes.start(1, { "naru.cluster.id": CLUSTER_ID })),
+      /belongs to cluster/,
+    );
+    assert.equal(nodes.launched.size, 0);
+  },
+);
+
+scenario("a shutdown ends the wait, and releases the directory and the port", async (nodes) => {
+  const started = nodes.start(1);
+  await nodes.wait();
+  nodes.stop.abort("SIGTERM");
+  assert.equal(await started, "SIGTERM");
+  await (await nodes.startAlone(1)).close();
+});
+
+scenario("startBroker rejects several voters, and names the command", async (nodes) => {
+  await assert.rejects(nodes.startAlone(1, withoutIds), /only 'naru start' runs/);
+});
