@@ -51,8 +51,8 @@ function checkEach(
   }
 }
 
-test("all 728 pairs of message and version are tried", () => {
-  assert.equal(pairs.length, 728);
+test("all 737 pairs of message and version are tried", () => {
+  assert.equal(pairs.length, 737);
 });
 
 test("every message comes back as it was written, to the last byte", () => {
