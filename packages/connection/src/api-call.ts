@@ -1,4 +1,4 @@
-import type { ApiDefinition, Reader, Writer } from "@naru/protocol";
+import { apis, type ApiDefinition, type Reader, type Writer } from "@naru/protocol";
 
 /** One API as a client calls it: its definition, and the codecs of its request and response. */
 export interface ApiCall<RequestDraft, Response> {
@@ -13,7 +13,9 @@ export function apiCall<RequestDraft, Response>(
   encode: (writer: Writer, request: RequestDraft, version: number) => void,
   decode: (reader: Reader, version: number) => Response,
 ): ApiCall<RequestDraft, Response> {
-  return { api, encode, decode };
+  // Version 6 identifies topics by id. Released programs pass names, which it would drop.
+  const negotiated = api === apis.TxnOffsetCommit ? { ...api, maxStableVersion: 5 } : api;
+  return { api: negotiated, encode, decode };
 }
 
 /** The versions that a broker supports, by API key. */
