@@ -11,7 +11,7 @@ import { METADATA_FOLDER } from "./partition-folders.ts";
  *   node.id=<number>              the node
  *   directory.id=<22 characters>  this folder; the metadata quorum knows its voter by it
  *
- * A broker that was migrated from ZooKeeper keeps `version=0`, and `broker.id` instead of `node.id`.
+ * A broker that was migrated from ZooKeeper keeps `version=0`, with `broker.id` for `node.id`.
  *
  * Its presence is what makes a folder formatted: it is written last.
  */
