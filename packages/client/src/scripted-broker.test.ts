@@ -69,6 +69,10 @@ export class ScriptedCluster {
   readonly versions = new Map<number, { min: number; max: number }>();
   /** Levels that the cluster runs at, by feature. */
   readonly features = new Map<string, number>();
+  /** Connections that the brokers have accepted. */
+  connectionCount = 0;
+  /** Added to every response, as the round-trip time of a network. */
+  roundTripMs = 0;
   readonly #brokerCount: number;
 
   private constructor(seed: number, brokerCount: number) {
@@ -106,6 +110,7 @@ export class ScriptedCluster {
   }
 
   #accept(nodeId: number, connection: Connection): Receiver {
+    this.connectionCount += 1;
     const frames = new FrameCollector((frame) => void this.#answer(nodeId, connection, frame));
     return {
       receiveInto: () => frames.free,
@@ -145,6 +150,7 @@ export class ScriptedCluster {
       if (said !== undefined) return;
     }
     writer.endFrame(mark);
+    if (this.roundTripMs > 0) await this.sim.clock.after(this.roundTripMs);
     connection.write(writer.finish());
   }
 

@@ -102,6 +102,8 @@ export class Cluster {
   readonly #silent = new Set<string>();
   /** Addresses that were slow to connect and have not responded since, as `host:port`. */
   readonly #slow = new Set<string>();
+  /** A call in progress may have chosen a shared connection that still looks idle. */
+  #sharedCallCount = 0;
 
   constructor(options: ClusterOptions) {
     const { runtime, retry = defaultRetryPolicy } = options;
@@ -142,7 +144,14 @@ export class Cluster {
   }
 
   /** Sends a request to any broker, preferring known brokers that have responded before. */
-  async requestAny<RequestDraft, Response>(
+  requestAny<RequestDraft, Response>(
+    call: ApiCall<RequestDraft, Response>,
+    request: RequestDraft,
+  ): Promise<Response> {
+    return this.#onSharedLane(() => this.#requestAny(call, request));
+  }
+
+  async #requestAny<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
   ): Promise<Response> {
@@ -178,13 +187,15 @@ export class Cluster {
   }
 
   /** Sends to one broker by its node id. */
-  async requestNode<RequestDraft, Response>(
+  requestNode<RequestDraft, Response>(
     nodeId: number,
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
     options: NodeRequestOptions = {},
   ): Promise<Response> {
-    return (await this.connection(nodeId, options.lane)).request(call, request, options);
+    const send = async (): Promise<Response> =>
+      (await this.connection(nodeId, options.lane)).request(call, request, options);
+    return options.lane === undefined ? this.#onSharedLane(send) : send();
   }
 
   /** Returns the open connection to a broker, synchronously if one exists. */
@@ -193,6 +204,23 @@ export class Cluster {
     return broker === undefined
       ? this.#connectToUnknown(nodeId, lane)
       : this.#connections.to(broker, lane);
+  }
+
+  /**
+   * Gives a lane the idle shared connection to a broker, which saves it the TCP, TLS and SASL
+   * handshakes. The shared lane reconnects when it is next used.
+   */
+  adoptConnection(nodeId: number, lane: string): void {
+    const broker = this.metadata.brokers.get(nodeId);
+    if (broker !== undefined && this.#sharedCallCount === 0) this.#connections.adopt(broker, lane);
+  }
+
+  /**
+   * Opens a connection that a lane will need soon. Its first request reports any failure.
+   */
+  preconnect(nodeId: number, lane: string): void {
+    const broker = this.metadata.brokers.get(nodeId);
+    if (broker !== undefined) Promise.resolve(this.#connections.to(broker, lane)).catch(() => {});
   }
 
   /** Closes the connections of one lane. Their in-flight requests fail. */
@@ -259,6 +287,15 @@ export class Cluster {
     });
     if (wasClosed) hooks.isBrokerClosed = false;
     return clusterViewOf(response);
+  }
+
+  async #onSharedLane<T>(send: () => Promise<T>): Promise<T> {
+    this.#sharedCallCount += 1;
+    try {
+      return await send();
+    } finally {
+      this.#sharedCallCount -= 1;
+    }
   }
 
   #publishTestHooks(): void {

@@ -69,11 +69,21 @@ export class Connections {
     if (this.#isClosed) {
       return Promise.reject(new ClosedError("the client is closed and cannot send requests."));
     }
-    const key = `${address.host}:${address.port} ${lane}`;
+    const key = keyOf(address, lane);
     const slot = this.#slots.get(key) ?? this.#add(key, address, lane);
     slot.usedMs = this.#options.runtime.clock.monotonicMs();
     if (slot.connection?.isOpen === true) return slot.connection;
     return (slot.opening ??= this.#open(slot));
+  }
+
+  /** Moves the idle shared connection to an address into a lane that has none yet. */
+  adopt(address: BrokerAddress, lane: string): void {
+    const shared = this.#slots.get(keyOf(address, SHARED_LANE));
+    if (shared?.connection?.isOpen !== true || !shared.connection.isIdle) return;
+    const key = keyOf(address, lane);
+    if (this.#slots.has(key)) return;
+    this.#add(key, address, lane).connection = shared.connection;
+    shared.connection = undefined;
   }
 
   /** Ends the connections of one lane; what still waits there for an answer fails. */
@@ -162,4 +172,8 @@ export class Connections {
       this.#sweep = this.#slots.size > 0 ? this.#sweepLater() : undefined;
     });
   }
+}
+
+function keyOf({ host, port }: BrokerAddress, lane: string): string {
+  return `${host}:${port} ${lane}`;
 }

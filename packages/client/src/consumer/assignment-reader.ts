@@ -73,6 +73,7 @@ export class Reading implements MetadataFollower {
   add(partitions: readonly TopicPartition[]): AssignedPartition[] {
     const added = this.assignment.add(partitions);
     if (added.length > 0) void this.#positions.find(added);
+    this.#fetcher.preconnect(added);
     return added;
   }
 

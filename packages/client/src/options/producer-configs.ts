@@ -38,7 +38,9 @@ export const producerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Batch size limit in bytes. 0 disables batching.",
+    doc:
+      "Batch size limit in bytes. 0 disables batching. If unset, a batch is ready to send at " +
+      "this size, and grows up to 256 KiB or 500 records while it is queued, except with acks=0.",
   },
   "compression.type": {
     type: "string",

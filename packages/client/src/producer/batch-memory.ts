@@ -1,30 +1,36 @@
 import { RecordBatchBuilder } from "@naru/protocol";
 
-/** Builders that are kept for the next batches. */
 const SPARE_BUILDER_COUNT_MAX = 256;
+const SPARE_GROWN_BUILDER_COUNT_MAX = 16;
+
+interface BatchMemoryOptions {
+  readonly bufferMemory: number;
+  readonly batchSize: number;
+  readonly grownBatchSize: number;
+}
 
 /**
- * `buffer.memory`: what all batches that wait or travel may take together. Buffers are used again,
- * since memory that is new to the process costs more than filling it.
+ * Accounts for `buffer.memory`, which limits queued and in-flight batches together. Builders are
+ * pooled, because the page faults of a new buffer cost more than filling it.
  */
 export class BatchMemory {
-  readonly #totalBytes: number;
-  readonly #batchSize: number;
+  readonly #options: BatchMemoryOptions;
   readonly #spare: RecordBatchBuilder[] = [];
+  /** Pooled separately: a small batch in a large buffer would use more than it has reserved. */
+  readonly #spareGrown: RecordBatchBuilder[] = [];
   #usedBytes = 0;
 
-  constructor({ bufferMemory, batchSize }: { bufferMemory: number; batchSize: number }) {
-    this.#totalBytes = bufferMemory;
-    this.#batchSize = batchSize;
+  constructor(options: BatchMemoryOptions) {
+    this.#options = options;
   }
 
   get usedBytes(): number {
     return this.#usedBytes;
   }
 
-  /** Reserves memory; false when there is none left. One batch may always be there. */
+  /** Returns false if too little memory is free. The first reservation always succeeds. */
   reserve(bytes: number): boolean {
-    if (this.#usedBytes > 0 && this.#usedBytes + bytes > this.#totalBytes) return false;
+    if (this.#usedBytes > 0 && this.#usedBytes + bytes > this.#options.bufferMemory) return false;
     this.#usedBytes += bytes;
     return true;
   }
@@ -34,12 +40,21 @@ export class BatchMemory {
   }
 
   take(): RecordBatchBuilder {
-    return this.#spare.pop() ?? new RecordBatchBuilder(this.#batchSize);
+    return this.#spare.pop() ?? new RecordBatchBuilder(this.#options.batchSize);
   }
 
-  /** Takes a builder back whose bytes nobody reads any more; one that grew large is let go. */
+  /** Returns a pooled builder of a grown batch, if there is one. */
+  takeGrown(): RecordBatchBuilder | undefined {
+    return this.#spareGrown.pop();
+  }
+
+  /** Pools a builder whose bytes are no longer read, unless it is oversized or the pool is full. */
   giveBack(builder: RecordBatchBuilder): void {
-    const isLarge = builder.capacityBytes > 2 * this.#batchSize;
-    if (!isLarge && this.#spare.length < SPARE_BUILDER_COUNT_MAX) this.#spare.push(builder);
+    const { batchSize, grownBatchSize } = this.#options;
+    if (builder.capacityBytes <= 2 * batchSize) {
+      if (this.#spare.length < SPARE_BUILDER_COUNT_MAX) this.#spare.push(builder);
+    } else if (builder.capacityBytes <= 2 * grownBatchSize) {
+      if (this.#spareGrown.length < SPARE_GROWN_BUILDER_COUNT_MAX) this.#spareGrown.push(builder);
+    }
   }
 }

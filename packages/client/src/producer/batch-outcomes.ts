@@ -10,7 +10,7 @@ import { diagnostics } from "../diagnostics.ts";
 import { isRetriable } from "../retry.ts";
 import type { ErrorReporter } from "../error-reporter.ts";
 import type { ProducerIdentity } from "./partition-sequences.ts";
-import { outcomeOf } from "./produce-outcome.ts";
+import { isTooLarge, outcomeOf } from "./produce-outcome.ts";
 import { partitionResponses, produceError, recordErrorOf } from "./produce-request.ts";
 import type { PartitionQueue, ProducerBatch } from "./producer-batch.ts";
 import type { IdentitySource } from "./producer-identity.ts";
@@ -186,12 +186,14 @@ export class BatchOutcomes {
     switch (outcome) {
       case "written":
         queue.logStartOffset = said.logStartOffset;
+        queue.growth.accepted(batch.sizeBytes);
         queue.sequences.acknowledged(batch);
         this.#options.counts.delivered(batch);
         this.#done(batch, () => batch.complete(said.baseOffset, said.logAppendTimeMs));
         this.#tell(batch, said.baseOffset);
         return;
       case "split":
+        if (isTooLarge(error)) queue.growth.rejected(batch.builder.sizeBytes);
         this.#options.accumulator.split(queue, batch);
         return;
       case "renumber":
@@ -295,7 +297,10 @@ export class BatchOutcomes {
     const at = this.#inFlight.indexOf(batches);
     if (at === -1) return;
     this.#inFlight.splice(at, 1);
-    for (const { queue } of batches) queue.inFlightCount -= 1;
+    for (const batch of batches) {
+      batch.queue.inFlightCount -= 1;
+      if (batch.queue.probe === batch) batch.queue.probe = undefined;
+    }
   }
 
   #placeOf({ queue, sentTo }: ProducerBatch): ErrorPlace {

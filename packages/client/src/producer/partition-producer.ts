@@ -79,7 +79,7 @@ export class PartitionProducer implements MetadataFollower {
     this.#identity =
       this.transactions ??
       (enableIdempotence ? new IdempotentIdentity(cluster, onChange) : noIdentity);
-    this.#accumulator = new RecordAccumulator({ ...settings, batch: {} });
+    this.#accumulator = new RecordAccumulator({ ...settings, grownBatchSize: 0, batch: {} });
     this.#sender = new Sender({
       cluster,
       settings,

@@ -24,12 +24,10 @@ export interface ProduceVerdict {
   readonly splitRejectedBatches?: boolean;
 }
 
-const FAULTS_OF_RECORDS: ReadonlySet<ErrorName> = new Set([
-  "MESSAGE_TOO_LARGE",
-  "RECORD_LIST_TOO_LARGE",
-  "INVALID_RECORD",
-  "INVALID_TIMESTAMP",
-]);
+/** Whether a batch exceeds the topic's `max.message.bytes` or `segment.bytes`. */
+export function isTooLarge(error: ErrorName): boolean {
+  return error === "MESSAGE_TOO_LARGE" || error === "RECORD_LIST_TOO_LARGE";
+}
 
 export function outcomeOf(
   batch: ProducerBatch,
@@ -40,8 +38,8 @@ export function outcomeOf(
   if (error === "NONE" || error === "DUPLICATE_SEQUENCE_NUMBER") return "written";
   // Writes that only share a batch must not share the fault of one of them.
   const isolates = batch.terms !== undefined || verdict.splitRejectedBatches === true;
-  const mayBeOfPart = isolates ? FAULTS_OF_RECORDS.has(error) : error === "MESSAGE_TOO_LARGE";
-  if (mayBeOfPart && batch.splitIndex > 0) return "split";
+  const isInvalid = error === "INVALID_RECORD" || error === "INVALID_TIMESTAMP";
+  if ((isTooLarge(error) || (isolates && isInvalid)) && batch.splitIndex > 0) return "split";
   if (!mayRetry) return "failed";
   if (error === "UNKNOWN_PRODUCER_ID") return ofForgottenProducer(batch, verdict);
   if (error === "OUT_OF_ORDER_SEQUENCE_NUMBER") return ofGap(batch, sequences, verdict);

@@ -7,6 +7,7 @@ import {
   type RecordToWrite,
 } from "@naru/protocol";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
+import type { BatchGrowth } from "./batch-growth.ts";
 import type { Linked } from "./linked-set.ts";
 import type { NumberedBatch, PartitionSequences, ProducerIdentity } from "./partition-sequences.ts";
 
@@ -49,8 +50,14 @@ export interface PartitionQueue extends TopicPartition, Linked<PartitionQueue> {
   /** In the order in which they are sent: those that are sent again come first. */
   readonly batches: ProducerBatch[];
   readonly sequences: PartitionSequences;
+  /** Shared by the partitions of a topic. */
+  readonly growth: BatchGrowth;
+  /** Whether the newest batch has grown beyond `batch.size`, so that the next one probably will. */
+  isGrowing: boolean;
   /** Batches that wait for a response. */
   inFlightCount: number;
+  /** The grown batch in flight that is larger than any that the topic has accepted. */
+  probe: ProducerBatch | undefined;
   /** As the last response with a written batch told it. */
   logStartOffset?: number;
 }
@@ -82,6 +89,8 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   next: ProducerBatch | undefined;
   /** It comes from a split, and may be split again. */
   isHalf = false;
+  /** Whether it accepted records beyond `batch.size`, or was split from such a batch. */
+  hasGrown = false;
   /** A request that carried it had no response: a socket may still read its bytes. */
   isUnanswered = false;
   #isSettled = false;
@@ -225,6 +234,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
       }
       batch.closedBy = "full";
       batch.isHalf = true;
+      batch.hasGrown = this.hasGrown;
       return batch;
     };
     const halves = [part(0, middle, this.reservedBytes), part(middle, records.length, 0)];

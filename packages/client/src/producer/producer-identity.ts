@@ -55,6 +55,7 @@ export class IdempotentIdentity implements IdentitySource {
   #current: ProducerIdentity | undefined;
   #error: Error | undefined;
   #isAsking = false;
+  #hasPrefetched = false;
 
   constructor(cluster: Cluster, onChange: () => void) {
     this.#cluster = cluster;
@@ -72,7 +73,7 @@ export class IdempotentIdentity implements IdentitySource {
   acquire(): void {
     if (this.#current !== undefined || this.#isAsking || this.#error !== undefined) return;
     this.#isAsking = true;
-    void this.#ask();
+    void this.#store(this.#cluster.withRetries("producer id", () => this.#request()));
   }
 
   next(): ProducerIdentity | undefined {
@@ -90,30 +91,38 @@ export class IdempotentIdentity implements IdentitySource {
   /** The partition's numbers begin anew, under the next epoch. */
   batchFailed(): void {}
 
-  async #ask(): Promise<void> {
+  /**
+   * Requests the producer id together with the first metadata, which saves a round trip. A failure
+   * is ignored: the metadata request reports it better, and `acquire` retries once a batch waits.
+   */
+  prefetch(): void {
+    if (this.#hasPrefetched || this.#current !== undefined || this.#isAsking) return;
+    this.#hasPrefetched = true;
+    this.#isAsking = true;
+    void this.#store(this.#request().catch(() => undefined));
+  }
+
+  async #store(request: Promise<ProducerIdentity | undefined>): Promise<void> {
     try {
-      this.#current = await this.#cluster.withRetries("producer id", async () => {
-        const response = await this.#cluster.requestAny(initProducerIdCall, {
-          transactionalId: null,
-          transactionTimeoutMs: 0,
-        });
-        const error = errorByCode(response.errorCode);
-        if (error === "NONE") return identityIn(response);
-        throw new ProtocolError(
-          error,
-          `could not get a producer id, the broker returned ${error}.`,
-          {
-            fatal: true,
-          },
-        );
-      });
+      this.#current = await request;
     } catch (error) {
       const failure = toError(error);
-      // Brokers that cannot be reached may be back for the next send.
+      // Unreachable brokers may be back for the next send.
       if (!isRetriable(failure)) this.#error = failure;
     }
     this.#isAsking = false;
     this.#onChange();
+  }
+
+  async #request(): Promise<ProducerIdentity> {
+    const response = await this.#cluster.requestAny(initProducerIdCall, {
+      transactionalId: null,
+      transactionTimeoutMs: 0,
+    });
+    const error = errorByCode(response.errorCode);
+    if (error === "NONE") return identityIn(response);
+    const message = `could not get a producer id, the broker returned ${error}.`;
+    throw new ProtocolError(error, message, { fatal: true });
   }
 }
 

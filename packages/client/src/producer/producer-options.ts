@@ -2,6 +2,7 @@ import { readOptions, type ConfigCheck, type ConfigValues } from "@naru/config";
 import { hasZstd, type CompressionType } from "@naru/protocol";
 import type { ProducerOptions as KeyOptions } from "../generated/options.ts";
 import { producerConfigs } from "../options/producer-configs.ts";
+import { grownBatchBytes } from "./batch-growth.ts";
 import type { PartitionerFactory } from "./partitioners/partitioner.ts";
 import { noPartitioner, partitionerNamed } from "./partitioners/partitioner-names.ts";
 import { CustomPartitioner, type PartitionerFunction } from "./partitioners/simple-partitioners.ts";
@@ -41,6 +42,8 @@ export interface ProducerSettings extends Omit<Values, "acks" | "lingerMs" | "pa
   readonly acks: -1 | 0 | 1;
   /** undefined unless it was set: then a batch waits only while a request is on its way. */
   readonly lingerMs: number | undefined;
+  /** Size up to which a queued batch grows beyond `batchSize`. 0 if `batchSize` was set. */
+  readonly grownBatchSize: number;
   readonly compressionLevel: number | undefined;
   /** The wait after a failed attempt (the first is 0), in place of `retry.backoff.ms`. */
   readonly backoffMsAfter?: (attempt: number) => number;
@@ -62,9 +65,11 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     checks: checksOf(options),
   });
   const lingerMs = given.has("lingerMs") ? values.lingerMs : undefined;
+  const acks = values.acks === "all" ? -1 : (Number(values.acks) as -1 | 0 | 1);
   return {
     ...values,
-    acks: values.acks === "all" ? -1 : (Number(values.acks) as -1 | 0 | 1),
+    acks,
+    grownBatchSize: given.has("batchSize") ? 0 : grownBatchBytes({ ...values, acks }),
     enableIdempotence: values.enableIdempotence && acksAll(values) && values.retries > 0,
     lingerMs,
     fence,

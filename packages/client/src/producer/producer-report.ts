@@ -24,7 +24,7 @@ export interface PartitionReport {
   readonly records: number;
   readonly bytes: number;
   readonly batches: number;
-  /** Average batch size as a fraction of `batch.size`. */
+  /** Average batch size as a fraction of `batch.size`. Above 1 if batches have grown. */
   readonly fill: number;
   readonly closedBy: Readonly<Partial<Record<ClosedBy, number>>>;
 }

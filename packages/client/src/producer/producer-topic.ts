@@ -82,7 +82,8 @@ export class ProducerTopic implements PartitionerTopic {
   }
 
   queuedCount(partition: number): number | undefined {
-    return this.#queues[partition]?.batches.length;
+    const queue = this.#queues[partition];
+    return queue === undefined ? undefined : this.#options.accumulator.queuedCount(queue);
   }
 
   isStalled(partition: number): boolean {

@@ -62,9 +62,17 @@ export class Producer implements MetadataFollower {
     const leaders = new LeaderAvailability(settings.partitionerAvailabilityTimeoutMs);
     const accumulator = this.#accumulator;
     this.#topics = new ProducerTopics({ cluster, accumulator, settings, leaders });
-    const wake = (): void => this.#sender.wake();
-    this.#intake = new RecordIntake({ cluster, settings, accumulator, topics: this.#topics, wake });
     const identity = this.#identity();
+    this.#intake = new RecordIntake({
+      cluster,
+      settings,
+      accumulator,
+      topics: this.#topics,
+      wake: () => this.#sender.wake(),
+      onMetadataRequest: () => {
+        if (identity instanceof IdempotentIdentity) identity.prefetch();
+      },
+    });
     if (identity instanceof TransactionalIdentity) {
       const records = {
         send: (given: AnyRecords, sendOptions?: SendOptions) =>

@@ -8,6 +8,7 @@ const clock = { monotonicMs: () => 0 };
 test("a batch that is split keeps its buffer from others while a socket may still read it", () => {
   const accumulator = new RecordAccumulator({
     batchSize: 1_000,
+    grownBatchSize: 0,
     bufferMemory: 100_000,
     compressionType: "none",
     batch: { compression: "none" },

@@ -1,5 +1,6 @@
 import type { BatchOptions, CompressionType, RecordBatchBuilder } from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
+import { BatchGrowth, GROWN_RECORD_COUNT_MAX } from "./batch-growth.ts";
 import { BatchMemory } from "./batch-memory.ts";
 import { CompressionRatio } from "./compression-ratio.ts";
 import { LinkedSet } from "./linked-set.ts";
@@ -12,8 +13,10 @@ import {
 } from "./producer-batch.ts";
 
 export interface AccumulatorOptions {
-  /** Bytes at which a batch is full, after compression as far as can be told. */
+  /** Estimated compressed size at which a batch is ready to be sent. */
   readonly batchSize: number;
+  /** Uncompressed size up to which a ready batch accepts more records. 0 disables growth. */
+  readonly grownBatchSize: number;
   readonly bufferMemory: number;
   readonly compressionType: CompressionType;
   readonly batch: BatchOptions;
@@ -32,6 +35,7 @@ export class RecordAccumulator {
   readonly #incomplete = new LinkedSet<ProducerBatch>();
   /** Kept as long as the producer: leaders take numbers that begin anew for repeated batches. */
   readonly #queues = new Map<string, PartitionQueue>();
+  readonly #growthByTopic = new Map<string, BatchGrowth>();
   /** Flushes, closes and commits that are under way: all batches are ready. */
   flushCount = 0;
   /** Sends wait for memory: all batches are ready. */
@@ -58,12 +62,17 @@ export class RecordAccumulator {
     const known = this.#queues.get(name);
     if (known !== undefined) return known;
     const sequences = new PartitionSequences();
+    const growth = this.#growthByTopic.get(topic) ?? new BatchGrowth(this.#options);
+    this.#growthByTopic.set(topic, growth);
     const queue = {
       topic,
       partition,
       batches: [],
       sequences,
+      growth,
+      isGrowing: false,
       inFlightCount: 0,
+      probe: undefined,
       previous: undefined,
       next: undefined,
     };
@@ -76,16 +85,28 @@ export class RecordAccumulator {
     return this.flushCount > 0 || this.isRoomWanted;
   }
 
-  /** Whether this record would begin a new batch in the partition. */
+  /**
+   * Whether this record would begin a new batch in the partition. A grown batch counts as several
+   * batches of `batch.size`, so that partitioners spread records as they do without growth.
+   */
   beginsBatch({ batches }: PartitionQueue, record: OutgoingRecord): boolean {
     const last = batches.at(-1);
     if (last === undefined || last.closedBy !== undefined) return true;
-    return last.builder.sizeBytesWith(record) > this.#limitBytes();
+    return last.builder.sizeBytesWith(record) > this.#weightOf(last) * this.#limitBytes();
+  }
+
+  /** Returns the length of a partition's queue, in batches of `batch.size`. */
+  queuedCount({ batches }: PartitionQueue): number {
+    const last = batches.at(-1);
+    // An estimate that takes constant time: all batches but the last have a similar size.
+    return last === undefined
+      ? 0
+      : (batches.length - 1) * this.#weightOf(batches[0]!) + this.#weightOf(last);
   }
 
   /**
-   * Puts a record into its partition's last batch, or into a new one. Returns the batch, or
-   * undefined when there is no memory for a new one.
+   * Appends a record to its partition's last batch, or to a new one. Returns the batch, or
+   * undefined if there is no memory for a new one.
    */
   append(
     queue: PartitionQueue,
@@ -94,11 +115,17 @@ export class RecordAccumulator {
   ): ProducerBatch | undefined {
     const last = queue.batches.at(-1);
     if (last !== undefined && last.closedBy === undefined) {
-      if (last.tryAppend(record, this.#limitBytes())) return last;
+      if (last.tryAppend(record, this.#limitBytes()) || this.#tryGrow(last, record)) return last;
       last.closedBy = "full";
     }
-    const builder = this.#memory.take().begin(this.#options.batch);
-    const reservedBytes = Math.max(this.#limitBytes(), builder.sizeBytesWith(record));
+    const grown = queue.isGrowing ? this.#memory.takeGrown() : undefined;
+    const builder = (grown ?? this.#memory.take()).begin(this.#options.batch);
+    const reservedBytes = Math.max(
+      this.#limitBytes(),
+      builder.sizeBytesWith(record),
+      grown?.capacityBytes ?? 0,
+    );
+    queue.isGrowing = false;
     if (!this.#memory.reserve(reservedBytes)) {
       this.#memory.giveBack(builder);
       return undefined;
@@ -109,6 +136,23 @@ export class RecordAccumulator {
     });
     batch.tryAppend(record, Number.POSITIVE_INFINITY);
     return this.#enqueue(batch);
+  }
+
+  /** Appends a record beyond `batch.size`. The reservation doubles, as the builder's buffer does. */
+  #tryGrow(batch: ProducerBatch, record: OutgoingRecord): boolean {
+    const { bytesMax } = batch.queue.growth;
+    if (batch.sizeBytes >= bytesMax || batch.count >= GROWN_RECORD_COUNT_MAX) return false;
+    if (!batch.tryAppend(record, Math.min(batch.reservedBytes, bytesMax))) {
+      const neededBytes = batch.builder.sizeBytesWith(record);
+      const reservedBytes = Math.max(neededBytes, 2 * batch.reservedBytes);
+      if (neededBytes > bytesMax) return false;
+      if (!this.#memory.reserve(reservedBytes - batch.reservedBytes)) return false;
+      batch.reservedBytes = reservedBytes;
+      batch.tryAppend(record, reservedBytes);
+    }
+    batch.hasGrown = true;
+    batch.queue.isGrowing = true;
+    return true;
   }
 
   /** The batch for a write on these terms: the last one unless it is full. Reserves no memory. */
@@ -134,7 +178,7 @@ export class RecordAccumulator {
     return batch;
   }
 
-  /** Whether nothing more will come into the partition's first batch. */
+  /** Whether the partition's first batch has reached `batch.size`, or is closed. */
   isFull({ batches }: PartitionQueue): boolean {
     const first = batches[0];
     if (first === undefined) return false;
@@ -157,9 +201,11 @@ export class RecordAccumulator {
     return batch.sizeBytes * this.#ratio.estimate;
   }
 
-  /** Learns from a batch that was built how well its records compress. */
+  /** Called when the size of a batch on the wire is known, just before it is sent. */
   built(batch: ProducerBatch): void {
-    this.#ratio.observe(batch.builder.sizeBytes, batch.sizeBytes);
+    const { queue, sizeBytes } = batch;
+    this.#ratio.observe(batch.builder.sizeBytes, sizeBytes);
+    if (batch.hasGrown && !queue.growth.isKnownToFit(sizeBytes)) queue.probe = batch;
   }
 
   /** Puts a batch back, before all with higher numbers, to be sent again. */
@@ -216,7 +262,12 @@ export class RecordAccumulator {
     return expired;
   }
 
-  /** How large a batch may grow before compression. */
+  /** Returns how many batches of `batch.size` this batch replaces. */
+  #weightOf(batch: ProducerBatch): number {
+    return batch.hasGrown ? Math.ceil(batch.builder.sizeBytes / this.#limitBytes()) : 1;
+  }
+
+  /** Returns the uncompressed size at which a batch is expected to compress to `batch.size`. */
   #limitBytes(): number {
     return Math.floor(this.#options.batchSize / this.#ratio.estimate);
   }

@@ -30,6 +30,8 @@ export interface RecordIntakeOptions {
   readonly accumulator: RecordAccumulator;
   /** Tells the sender that a batch has begun or is full, or that there is no room. */
   readonly wake: () => void;
+  /** Called when a record has to wait for the metadata of its topic. */
+  readonly onMetadataRequest: () => void;
 }
 
 /** Records of a `sendAll` that asynchronous serdes work on at the same time. */
@@ -233,6 +235,7 @@ export class RecordIntake {
     const { metadata, updates } = this.#options.cluster;
     if (metadata.topic(topic) !== undefined) return;
     void updates.update([topic], { allowAutoTopicCreation: true });
+    this.#options.onMetadataRequest();
   }
 
   /** Lets a signal take back records that are in no batch yet. */

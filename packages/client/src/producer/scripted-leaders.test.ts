@@ -45,6 +45,8 @@ export class ScriptedLeaders {
   headers: [string, string][] = [];
   readonly #producers = new Map<string, KnownProducer>();
   delayMs = 0;
+  /** The topic's `max.message.bytes`. */
+  batchBytesMax = 1_048_588;
 
   constructor(cluster: ScriptedCluster) {
     cluster.on(
@@ -88,6 +90,7 @@ export class ScriptedLeaders {
   }
 
   #append(partition: number, batch: RecordBatch): { error: ErrorName; offset: number } {
+    if (batch.sizeBytes > this.batchBytesMax) return { error: "MESSAGE_TOO_LARGE", offset: -1 };
     const log = this.written.get(partition) ?? [];
     this.written.set(partition, log);
     const producer = this.#producer(partition, batch);

@@ -196,7 +196,8 @@ export class Sender {
     if (first.compressing === "due") void this.#compress(first);
     if (first.compressing !== "done") return false;
     if (identity !== "none") return queue.sequences.mayLeave(first, identity);
-    // Without numbers, order holds only when one batch is on its way at a time.
+    // Without sequence numbers, a batch would overtake an earlier one that has to be split.
+    if (queue.probe !== undefined) return false;
     const isOrdered = first.isHalf || this.#options.settings.maxInFlightRequestsPerConnection === 1;
     return !isOrdered || queue.inFlightCount === 0;
   }
@@ -233,6 +234,7 @@ export class Sender {
   #connection(leaderId: number, queues: readonly PartitionQueue[]): BrokerConnection | undefined {
     const { cluster, lane } = this.#options;
     if (this.#connecting.has(leaderId)) return undefined;
+    cluster.adoptConnection(leaderId, lane);
     const connection = cluster.connection(leaderId, lane);
     if (connection instanceof BrokerConnection) return connection;
     this.#connecting.add(leaderId);
@@ -262,7 +264,7 @@ export class Sender {
       if (batches.length > 0 && first.terms !== batches[0]!.terms) continue;
       bytes += accumulator.requestBytes(first);
       if (batches.length > 0 && bytes > settings.maxRequestSize) break;
-      first.closedBy ??= this.#closingReason();
+      first.closedBy ??= first.hasGrown ? "full" : this.#closingReason();
       if (first.attempts === 0) this.#options.onFirstSend(first);
       accumulator.take(queue);
       if (identity !== "none" && first.identity === undefined) {

@@ -13,8 +13,8 @@ export type Settings = Readonly<Record<Scope, Readonly<Record<string, string>>>>
 export const everyGoalSetting = goals.flatMap((goal): readonly GoalSetting[] => goalSettings[goal]);
 
 /**
- * Kafka's defaults are spelled out, because Naru's client without `linger.ms` does not linger, and
- * a cluster may have other defaults for topics.
+ * Kafka's defaults are spelled out. Naru's producer adapts `linger.ms` and `batch.size` unless they
+ * are set, and a cluster may have other defaults for topics.
  */
 const kafkaDefaults: readonly Setting[] = [
   ...everyGoalSetting

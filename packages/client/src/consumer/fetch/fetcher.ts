@@ -87,6 +87,15 @@ export class Fetcher {
     });
   }
 
+  /** Connects to the leaders of new partitions while their positions are being looked up. */
+  preconnect(partitions: readonly AssignedPartition[]): void {
+    if (this.#isClosed) return;
+    const { cluster, lane } = this.#options;
+    for (const { topic, partition } of partitions) {
+      cluster.preconnect(cluster.metadata.leaderOf(topic, partition) ?? -1, lane);
+    }
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();

@@ -58,6 +58,8 @@ export class GroupCoordinator {
     const waits = { lane: `${this.#lane} joining`, timeoutMs: (waitsMs ?? 0) + MARGIN_MS };
     const how = waitsMs === undefined ? { lane: this.#lane } : waits;
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
+      // The heartbeats and offset fetches that follow a join use the other connection.
+      if (waitsMs !== undefined) this.#cluster.preconnect(nodeId, this.#lane);
       const response = await this.#cluster.requestNode(nodeId, call, request, how);
       const error = errorsOf(response).map(errorByCode).find(mayPass);
       if (error !== undefined) throw new ProtocolError(error);

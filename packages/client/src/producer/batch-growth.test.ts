@@ -1,0 +1,97 @@
+// Goal: without `batchSize`, queued batches grow, and nothing else about the producer changes.
+// Method: scripted leaders on a simulated network.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { ProducerOptions } from "./producer-options.ts";
+import { Producer } from "./producer.ts";
+import { startLeaders } from "./scripted-leaders.test.ts";
+
+const values = (count: number, bytes = 1_000): string[] =>
+  Array.from({ length: count }, (_, index) => String(index).padEnd(bytes));
+
+async function send(all: string[], options: ProducerOptions = {}, leaderIds = [1]) {
+  const [cluster, leaders] = await startLeaders(leaderIds);
+  const producer = new Producer(cluster.client(), options);
+  const sent = await cluster.run(producer.send(all.map((value) => ({ topic: "t", value }))));
+  const batches = producer.report("t")!.lastBatches;
+  return { cluster, leaders, producer, sent, batches };
+}
+
+const cases: [string, ProducerOptions, number][] = [
+  ["by default", {}, 262_144],
+  ["with acks=1", { acks: 1 }, 262_144],
+  ["with lingerMs", { lingerMs: 50 }, 262_144],
+  ["with a small maxRequestSize", { maxRequestSize: 50_000 }, 50_000],
+  ["with a small bufferMemory", { bufferMemory: 800_000 }, 100_000],
+  ["with an explicit batchSize", { batchSize: 16_384 }, 16_384],
+  ["with acks=0", { acks: 0 }, 16_384],
+];
+for (const [name, options, limit] of cases) {
+  test(`${name}, the largest batch is just under ${limit} bytes`, async () => {
+    const { batches, producer } = await send(values(1_000), options);
+    const largest = Math.max(...batches.map(({ bytes }) => bytes));
+    assert.ok(largest <= limit && largest > limit - 1_020, `${largest}`);
+    assert.equal(batches[0]!.closedBy, "full");
+    const metrics = producer.metrics();
+    assert.equal(metrics["buffer-available-bytes"], metrics["buffer-total-bytes"]);
+  });
+}
+
+test("growth stops at 500 records, but does not shrink a batch of tiny records", async () => {
+  assert.equal((await send(values(2_000, 100))).batches[0]!.records, 500);
+  assert.ok((await send(values(2_000, 1))).batches[0]!.bytes > 16_000);
+});
+
+test("grown batches count toward bufferMemory", async () => {
+  const [cluster, leaders] = await startLeaders();
+  const producer = new Producer(cluster.client(), { bufferMemory: 1_000_000 });
+  await cluster.run(producer.send({ topic: "t", value: "first" }));
+  // The signal cancels only the records that did not fit into the buffer.
+  const controller = new AbortController();
+  const records = values(5_000).map((value) => ({ topic: "t", value }));
+  const sent = producer.send(records, { signal: controller.signal });
+  controller.abort();
+  await assert.rejects(cluster.run(sent), { name: "PartialFailureError" });
+  const count = leaders.written.get(0)!.length;
+  assert.ok(count > 800 && count < 1_000, `${count} records of 1,000 bytes were buffered`);
+});
+
+for (const options of [{}, { acks: 1 }, { acks: 1, retries: 0 }] as ProducerOptions[]) {
+  test(`a small max.message.bytes keeps the order with ${JSON.stringify(options)}`, async () => {
+    const [cluster, leaders] = await startLeaders();
+    leaders.batchBytesMax = 40_000;
+    leaders.delayMs = 10;
+    const producer = new Producer(cluster.client(), options);
+    await cluster.run(producer.send({ topic: "t", value: "first" }));
+    // The last batch is small enough to be accepted at once.
+    const all = values(530);
+    const records = all.map((value) => ({ topic: "t", value }));
+    await cluster.run(producer.send(records));
+    assert.deepEqual(leaders.written.get(0), ["first", ...all]);
+
+    leaders.requests.length = 0;
+    await cluster.run(producer.send(records));
+    assert.deepEqual(leaders.values, all, "no batch is rejected again");
+    assert.ok(leaders.requests[0]![0]!.values.length > 30, "batches still grow");
+  });
+}
+
+test("a batch above the topic's segment.bytes is split", async () => {
+  const [cluster, leaders] = await startLeaders();
+  leaders.errors.push("RECORD_LIST_TOO_LARGE");
+  const producer = new Producer(cluster.client());
+  await cluster.run(producer.send(values(100).map((value) => ({ topic: "t", value }))));
+  assert.deepEqual(leaders.written.get(0), values(100));
+});
+
+for (const partitionerClass of ["default", "sticky"]) {
+  test(`the ${partitionerClass} partitioner switches as often as without growth`, async () => {
+    const switches = async (options: ProducerOptions): Promise<number> => {
+      const { sent } = await send(values(3_000), { partitionerClass, ...options }, [1, 1, 1, 1]);
+      const partitions = Array.from(sent, ({ partition }) => partition);
+      return partitions.filter((partition, index) => partition !== partitions[index - 1]).length;
+    };
+    const ratio = (await switches({})) / (await switches({ batchSize: 16_384 }));
+    assert.ok(ratio > 0.75 && ratio < 1.33, `${ratio}`);
+  });
+}
