@@ -90,7 +90,7 @@ export class ScriptedLeaders {
   }
 
   #append(partition: number, batch: RecordBatch): { error: ErrorName; offset: number } {
-    if (batch.sizeBytes > this.batchBytesMax) return { error: "MESSAGE_TOO_LARGE", offset: -1 };
+    if (batch.lengthBytes > this.batchBytesMax) return { error: "MESSAGE_TOO_LARGE", offset: -1 };
     const log = this.written.get(partition) ?? [];
     this.written.set(partition, log);
     const producer = this.#producer(partition, batch);
