@@ -17,7 +17,7 @@ const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the
   --save           overwrites the result in bench/RESULTS.md
 
 Benchmarks:
-${questions.map(({ name, about }) => `  ${name.padEnd(16)} ${about}`).join("\n")}`;
+${questions.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join("\n")}`;
 
 function commandLine() {
   const { values, positionals: names } = parseArgs({

@@ -9,19 +9,23 @@ export const naruOnDisk = naru("Naru");
 export const naruInPageCache = naru("Naru, page cache", { "naru.acks.all.flush": "page-cache" });
 export { apacheKafka };
 
+const checkoutBefore = process.env["NARU_BENCH_BESIDE"];
+/** The other checkout of Naru that NARU_BENCH_BESIDE names, if it is set. */
+export const naruBefore: readonly Contestant[] =
+  checkoutBefore === undefined ? [] : [naru("Naru before", {}, path.resolve(checkoutBefore))];
+
 /**
- * Those of them that can be measured here; the report says who and why not. Another checkout of
- * Naru, named by NARU_BENCH_BESIDE, takes the place of Apache Kafka: it shows what a change costs.
+ * Returns the brokers that can run on this machine, and reports the skipped ones. `naruBefore`
+ * replaces Apache Kafka, unless the list includes both.
  */
 export async function present(
   report: Report,
   contestants: readonly Contestant[],
 ): Promise<Contestant[]> {
   const found: Contestant[] = [];
-  const before = process.env["NARU_BENCH_BESIDE"];
+  const replacement = naruBefore.find((each) => !contestants.includes(each)) ?? apacheKafka;
   for (const each of contestants) {
-    const isReplaced = each === apacheKafka && before !== undefined;
-    const contestant = isReplaced ? naru("Naru before", {}, path.resolve(before)) : each;
+    const contestant = each === apacheKafka ? replacement : each;
     const reason = await contestant.missing();
     if (reason === undefined) found.push(contestant);
     report.line(

@@ -5,13 +5,14 @@ import { toolWords } from "../brokers/apache-kafka.ts";
 
 const LIMIT_MS = 120_000;
 
-/** A JVM that stays, for Kafka's tools. Java needs a JDK to run its source. */
+/** A long-lived JVM that runs one command for each line of input. It needs a JDK. */
 export class WarmTools {
-  readonly #java = new RunningProcess(
-    "java",
-    toolWords(path.join(import.meta.dirname, "WarmTools.java"), []),
-  );
+  readonly #java: RunningProcess;
   #lineIndex = 0;
+
+  constructor(source = "WarmTools.java") {
+    this.#java = new RunningProcess("java", toolWords(path.join(import.meta.dirname, source), []));
+  }
 
   get pid(): number {
     return this.#java.pid;

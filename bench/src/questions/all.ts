@@ -7,10 +7,11 @@ import { growthQuestion } from "./growth.ts";
 import { inProcessQuestion } from "./in-process.ts";
 import { labQuestion } from "./lab.ts";
 import { kafkajsQuestion } from "./kafkajs.ts";
-import { keyedClusterQuestion, keyedQuestion } from "./keyed.ts";
+import { keyedQuestions } from "./keyed.ts";
 import { listenerQuestion } from "./listener.ts";
 import { memoryQuestion } from "./memory.ts";
 import { metricsQuestion } from "./metrics.ts";
+import { networkQuestion } from "./network.ts";
 import { consoleCostQuestion } from "./console-cost.ts";
 import { consoleQuestion } from "./console.ts";
 import { monitorQuestion } from "./monitor.ts";
@@ -29,9 +30,9 @@ import { transactionsQuestion } from "./transactions.ts";
 import { moveQuestion, quorumQuestion } from "./quorum.ts";
 
 export const questions: readonly Question[] = [
-  keyedQuestion,
-  keyedClusterQuestion,
+  ...keyedQuestions,
   clientsQuestion,
+  networkQuestion,
   labQuestion,
   kafkajsQuestion,
   listenerQuestion,

@@ -1,15 +1,16 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { Kafka, type Producer } from "@naru/client";
+import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { apacheKafka, naruInPageCache, naruOnDisk, present } from "../brokers/contestants.ts";
+import { apacheKafka, naruBefore, naruInPageCache, naruOnDisk, present } from "../brokers/contestants.ts";
 import type { Contestant } from "../brokers/measured-broker.ts";
 import { startThreeBrokers, type ThreeBrokers } from "../brokers/three-brokers.ts";
-import { CALLER_COUNT, keyedLoad, touchPartitions } from "../load/keyed-load.ts";
+import { JavaClient } from "../load/java-client.ts";
+import { CALLER_COUNT, javaKeyedLoad, naruKeyedLoad, touchPartitions, type KeyedLoad } from "../load/keyed-load.ts";
 import { untilServing } from "../load/serving.ts";
 import { countCpu } from "../measure/process-usage.ts";
 import type { Report } from "../measure/report.ts";
-import { percentile, short, Spreads } from "../measure/spread.ts";
+import { short, Spreads } from "../measure/spread.ts";
 import type { Question, QuestionOptions } from "../question.ts";
 import { remove } from "../table/field.ts";
 import { inTurns } from "../table/setting.ts";
@@ -20,15 +21,16 @@ const LEGEND =
   "CPU is per record, for all broker processes together. The last column is the rate of Naru " +
   "divided by the row's.";
 
-const NARU_WARM_UP_TURNS = 3;
+const NARU_WARM_UP_TURNS = 8;
 /** A cluster is warm when none of its last turns beats the best earlier one by this factor. */
 const RISE = 1.05;
-const FLAT_TURNS = 6;
+const FLAT_TURNS = 12;
 
 type Cluster = Pick<ThreeBrokers, "processes" | "kafka">;
 
 interface Plan {
   readonly start: (contestant: Contestant) => Promise<Cluster>;
+  readonly client: "Naru" | "Java";
   readonly partitionCounts: readonly number[];
   readonly turnMs: number;
   /** Maximum number of warm-up turns for Apache Kafka, whose JVM compiles slowly. */
@@ -41,34 +43,37 @@ interface Variant {
   readonly name: string;
   readonly cluster: Cluster;
   readonly configs: Readonly<Record<string, string>>;
+  /** Without it, the load uses Naru's client. */
+  readonly java: JavaClient | undefined;
 }
 
 interface Target extends Variant {
-  readonly topic: string;
-  readonly producer: Producer;
+  readonly load: KeyedLoad;
 }
 
-export const keyedQuestion: Question = {
-  name: "keyed",
-  about: `One broker, 6 to 1,000 partitions: ${WORKLOAD}`,
-  rounds: 5,
-  hasQuickForm: true,
-  ask: (report, options) => compare(report, planOf(startOneBroker, options)),
-};
+export const keyedQuestions: readonly Question[] = [
+  keyedQuestion("keyed", { start: startOneBroker, client: "Naru" }),
+  keyedQuestion("keyed-java", { start: startOneBroker, client: "Java" }),
+  keyedQuestion("keyed-cluster", { start: startThreeBrokers, client: "Naru" }),
+  keyedQuestion("keyed-cluster-java", { start: startThreeBrokers, client: "Java" }),
+];
 
-export const keyedClusterQuestion: Question = {
-  name: "keyed-cluster",
-  about: `Three brokers, 3 replicas, 6 to 1,000 partitions: ${WORKLOAD}`,
-  rounds: 5,
-  hasQuickForm: true,
-  ask: (report, options) => compare(report, planOf(startThreeBrokers, options)),
-};
+function keyedQuestion(name: string, setup: Pick<Plan, "start" | "client">): Question {
+  const brokers = setup.start === startOneBroker ? "One broker" : "Three brokers, 3 replicas";
+  return {
+    name,
+    about: `${brokers}, ${setup.client}'s producer, 1 to 1,000 partitions: ${WORKLOAD}`,
+    rounds: 5,
+    hasQuickForm: true,
+    ask: (report, options) => compare(report, planOf(setup, options)),
+  };
+}
 
-function planOf(start: Plan["start"], { rounds, isQuick }: QuestionOptions): Plan {
-  if (isQuick)
-    return { start, rounds, partitionCounts: [6, 1_000], turnMs: 500, kafkaWarmUpTurnsMax: 4 };
-  const turnMs = start === startOneBroker ? 2_500 : 2_000;
-  return { start, rounds, partitionCounts: [6, 50, 200, 1_000], turnMs, kafkaWarmUpTurnsMax: 50 };
+function planOf(setup: Pick<Plan, "start" | "client">, { rounds, isQuick }: QuestionOptions): Plan {
+  const sizes = isQuick
+    ? { partitionCounts: [6, 1_000], turnMs: 500, kafkaWarmUpTurnsMax: 4 }
+    : { partitionCounts: [1, 6, 50, 200, 1_000], turnMs: 1_500, kafkaWarmUpTurnsMax: 80 };
+  return { ...setup, ...sizes, rounds };
 }
 
 async function startOneBroker(contestant: Contestant): Promise<Cluster> {
@@ -81,9 +86,11 @@ async function startOneBroker(contestant: Contestant): Promise<Cluster> {
 async function compare(report: Report, plan: Plan): Promise<void> {
   await using stack = new AsyncDisposableStack();
   const variants: Variant[] = [];
-  for (const contestant of await present(report, [naruOnDisk, naruInPageCache, apacheKafka])) {
+  const java = plan.client === "Java" ? stack.use(new JavaClient()) : undefined;
+  const contestants = [naruOnDisk, ...naruBefore, naruInPageCache, apacheKafka];
+  for (const contestant of await present(report, contestants)) {
     const cluster = stack.adopt(await plan.start(contestant), stop);
-    const variant = { name: contestant.name, cluster, configs: {} };
+    const variant = { name: contestant.name, cluster, configs: {}, java };
     const isKafka = contestant === apacheKafka;
     const turnsMax = isKafka ? plan.kafkaWarmUpTurnsMax : NARU_WARM_UP_TURNS;
     const isWarm = await warmUp(variant, { turnsMax, turnMs: plan.turnMs });
@@ -91,7 +98,7 @@ async function compare(report: Report, plan: Plan): Promise<void> {
     variants.push(variant);
     if (!isKafka) continue;
     const configs = { "flush.messages": "1" };
-    variants.push({ name: `${contestant.name}, flush.messages=1`, cluster, configs });
+    variants.push({ ...variant, name: `${contestant.name}, flush.messages=1`, configs });
   }
   const rows = [["partitions", "", ...COLUMNS, "Naru/this"]];
   for (const partitions of plan.partitionCounts) {
@@ -119,11 +126,11 @@ async function warmUp(
   { turnsMax, turnMs }: { readonly turnsMax: number; readonly turnMs: number },
 ): Promise<boolean> {
   await using stack = new AsyncDisposableStack();
-  const { producer, topic } = await newTarget(variant, { topic: "keyed", partitions: 50 }, stack);
+  const { load } = await newTarget(variant, { topic: "keyed", partitions: 50 }, stack);
   const rates: number[] = [];
   while (rates.length < turnsMax) {
-    const { latenciesMs, seconds } = await keyedLoad(producer, { topic, durationMs: turnMs });
-    rates.push(latenciesMs.length / seconds);
+    const { records, seconds } = await load.run(turnMs);
+    rates.push(records / seconds);
     const [earlier, recent] = [rates.slice(0, -FLAT_TURNS), rates.slice(-FLAT_TURNS)];
     if (Math.max(...recent) < RISE * Math.max(...earlier)) return true;
   }
@@ -140,7 +147,7 @@ async function measure(
   for (const [index, variant] of variants.entries()) {
     const topic = `keyed-${partitions}-${index}`;
     const target = await newTarget(variant, { topic, partitions }, stack);
-    await keyedLoad(target.producer, { topic, durationMs: turnMs / 2 });
+    await target.load.run(turnMs / 2);
     targets.push(target);
   }
   const spreads = new Spreads();
@@ -157,30 +164,31 @@ async function newTarget(
   { topic, partitions }: { readonly topic: string; readonly partitions: number },
   stack: AsyncDisposableStack,
 ): Promise<Target> {
-  const { kafka } = variant.cluster;
+  const { cluster, java } = variant;
+  const { kafka } = cluster;
   const configs = { ...variant.configs, "file.delete.delay.ms": "0" };
   await kafka.admin().createTopic({ name: topic, numPartitions: partitions, configs });
   stack.defer(() => kafka.admin().deleteTopic(topic));
-  const producer = stack.use(kafka.producer());
-  await touchPartitions(producer, { topic, partitions });
-  return { ...variant, topic, producer };
+  await touchPartitions(kafka, { topic, partitions });
+  const { bootstrap } = cluster.processes[0]!;
+  const load = java === undefined ? naruKeyedLoad(kafka, topic) : javaKeyedLoad(java, { bootstrap, topic });
+  return { ...variant, load: stack.use(load) };
 }
 
 async function takeTurn(
-  { cluster, producer, topic }: Target,
+  { cluster, load }: Target,
   durationMs: number,
 ): Promise<Record<(typeof COLUMNS)[number], number>> {
   // The unsynced writes of the previous turn would slow down the syncs of this one.
   await promisify(execFile)("sync");
   const brokers = cluster.processes.map(({ pid }) => countCpu(pid));
-  const client = countCpu(process.pid);
-  const { latenciesMs, seconds } = await keyedLoad(producer, { topic, durationMs });
-  const records = latenciesMs.length;
+  const client = countCpu(load.pid);
+  const { records, seconds, p50Ms, p99Ms } = await load.run(durationMs);
   return {
     "broker CPU-us": (brokers.reduce((sum, count) => sum + count(), 0) * 1e6) / records,
     "client CPU-us": (client() * 1e6) / records,
     "records/s": records / seconds,
-    "p50 ms": percentile(latenciesMs, 0.5),
-    "p99 ms": percentile(latenciesMs, 0.99),
+    "p50 ms": p50Ms,
+    "p99 ms": p99Ms,
   };
 }

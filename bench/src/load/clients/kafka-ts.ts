@@ -13,14 +13,17 @@ export const open: OpenClient = async (bootstrap, topic) => {
   return {
     send: (key, value) =>
       producer.send([{ topic, key, value: value.length === text.length ? text : String(value) }]),
-    sendMany: (keys) => producer.send(keys.map((key) => ({ topic, key, value: text }))),
+    sendMany(keys, bytes) {
+      const value = String(bytes);
+      return producer.send(keys.map((key) => ({ topic, key, value })));
+    },
     async consume(take) {
       let done = (): void => {};
       const all = new Promise<void>((resolve) => {
         done = resolve;
       });
       const consumer = await kafka.startConsumer({
-        groupId: `bench-${process.pid}`,
+        groupId: `${topic}-${process.pid}`,
         topics: [topic],
         allowTopicAutoCreation: false,
         fromTimestamp: -2n,

@@ -9,11 +9,16 @@ export const open: OpenClient = async (bootstrap, topic) => {
   const producer = kafka.producer({
     createPartitioner: kafkaJs.Partitioners.DefaultPartitioner,
   });
-  await producer.connect();
+  // A process that only consumes must not wait for the producer's connection.
+  let connecting: Promise<void> | undefined;
+  const send = async (messages: kafkaJs.Message[]): Promise<unknown> => {
+    await (connecting ??= producer.connect());
+    return producer.send({ topic, acks: -1, messages });
+  };
   const consume = async (
     handlers: (done: () => void) => kafkaJs.ConsumerRunConfig,
   ): Promise<void> => {
-    const consumer = kafka.consumer({ groupId: `bench-${process.pid}` });
+    const consumer = kafka.consumer({ groupId: `${topic}-${process.pid}` });
     await consumer.connect();
     await consumer.subscribe({ topic, fromBeginning: true });
     await new Promise<void>((resolve, reject) => {
@@ -22,9 +27,8 @@ export const open: OpenClient = async (bootstrap, topic) => {
     await consumer.disconnect();
   };
   return {
-    send: (key, value) => producer.send({ topic, acks: -1, messages: [{ key, value }] }),
-    sendMany: (keys, value) =>
-      producer.send({ topic, acks: -1, messages: keys.map((key) => ({ key, value })) }),
+    send: (key, value) => send([{ key, value }]),
+    sendMany: (keys, value) => send(keys.map((key) => ({ key, value }))),
     consume: (take) =>
       consume((done) => ({
         eachBatch: async ({ batch }) => {

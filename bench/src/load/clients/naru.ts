@@ -6,7 +6,7 @@ export const open: OpenClient = async (bootstrap, topic) => {
   const producer = kafka.producer();
   const consumer = (): Consumer =>
     kafka.consumer({
-      groupId: `bench-${process.pid}`,
+      groupId: `${topic}-${process.pid}`,
       topics: [topic],
       autoOffsetReset: "earliest",
     });

@@ -9,7 +9,7 @@ export const open: OpenClient = async (bootstrap, topic) => {
     sendMany: (keys, value) =>
       producer.send({ messages: keys.map((key) => ({ topic, key: Buffer.from(key), value })) }),
     async consume(take) {
-      const consumer = new Consumer({ ...base, groupId: `bench-${process.pid}` });
+      const consumer = new Consumer({ ...base, groupId: `${topic}-${process.pid}` });
       const stream = await consumer.consume({
         topics: [topic],
         mode: MessagesStreamModes.EARLIEST,

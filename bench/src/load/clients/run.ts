@@ -2,7 +2,7 @@
 //   node --conditions=@naru/source bench/src/load/clients/run.ts CLIENT CASE BOOTSTRAP TOPIC COUNT
 import { memoryOf } from "../../measure/process-usage.ts";
 import { percentile } from "../../measure/spread.ts";
-import type { ClientFigures, ClientName, MeasuredClient, OpenClient, Take } from "./client-load.ts";
+import { loadClient, type ClientFigures, type ClientName, type MeasuredClient, type Take } from "./client-load.ts";
 
 const OUTSTANDING_SINGLE = 1_000;
 const OUTSTANDING_CALLS = 8;
@@ -17,13 +17,7 @@ const keys = Array.from({ length: KEY_COUNT }, (_, index) => `k${String(index).p
 
 const isProducing = ["single", "hundred", "awaited"].includes(kind);
 
-const modules: Record<ClientName, () => Promise<{ open: OpenClient }>> = {
-  naru: () => import("./naru.ts"),
-  kafkajs: () => import("./kafkajs.ts"),
-  "kafka-ts": () => import("./kafka-ts.ts"),
-  platformatic: () => import("./platformatic.ts"),
-};
-const { open } = await modules[name as ClientName]();
+const open = await loadClient(name as ClientName);
 const client = await open(bootstrap, topic);
 const figures = await measure(client);
 console.log(JSON.stringify(figures));
