@@ -2,11 +2,23 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { apacheKafka, naruBefore, naruInPageCache, naruOnDisk, present } from "../brokers/contestants.ts";
+import {
+  apacheKafka,
+  naruBefore,
+  naruInPageCache,
+  naruOnDisk,
+  present,
+} from "../brokers/contestants.ts";
 import type { Contestant } from "../brokers/measured-broker.ts";
 import { startThreeBrokers, type ThreeBrokers } from "../brokers/three-brokers.ts";
 import { JavaClient } from "../load/java-client.ts";
-import { CALLER_COUNT, javaKeyedLoad, naruKeyedLoad, touchPartitions, type KeyedLoad } from "../load/keyed-load.ts";
+import {
+  CALLER_COUNT,
+  javaKeyedLoad,
+  naruKeyedLoad,
+  touchPartitions,
+  type KeyedLoad,
+} from "../load/keyed-load.ts";
 import { untilServing } from "../load/serving.ts";
 import { countCpu } from "../measure/process-usage.ts";
 import type { Report } from "../measure/report.ts";
@@ -171,7 +183,8 @@ async function newTarget(
   stack.defer(() => kafka.admin().deleteTopic(topic));
   await touchPartitions(kafka, { topic, partitions });
   const { bootstrap } = cluster.processes[0]!;
-  const load = java === undefined ? naruKeyedLoad(kafka, topic) : javaKeyedLoad(java, { bootstrap, topic });
+  const load =
+    java === undefined ? naruKeyedLoad(kafka, topic) : javaKeyedLoad(java, { bootstrap, topic });
   return { ...variant, load: stack.use(load) };
 }
 

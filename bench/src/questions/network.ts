@@ -83,7 +83,10 @@ async function measure(
   let topicCount = 0;
   const runOnNewTopic = async (run: RunClient): Promise<NetworkFigures> => {
     const topic = `network-${(topicCount += 1)}`;
-    await using _warmUp = await temporaryTopic(broker, { topic: `${topic}-warm-up`, partitions: 1 });
+    await using _warmUp = await temporaryTopic(broker, {
+      topic: `${topic}-warm-up`,
+      partitions: 1,
+    });
     await using _measured = await temporaryTopic(broker, { topic, partitions: 1 });
     return await run(bootstrap, topic);
   };

@@ -36,14 +36,19 @@ export function outcomeOf(
 ): ProduceOutcome {
   const { error, mayRetry } = verdict;
   if (error === "NONE" || error === "DUPLICATE_SEQUENCE_NUMBER") return "written";
-  // Writes that only share a batch must not share the fault of one of them.
-  const isolates = batch.terms !== undefined || verdict.splitRejectedBatches === true;
-  const isInvalid = error === "INVALID_RECORD" || error === "INVALID_TIMESTAMP";
-  if ((isTooLarge(error) || (isolates && isInvalid)) && batch.splitIndex > 0) return "split";
+  if (helpsToSplit(batch, verdict) && batch.splitIndex > 0) return "split";
   if (!mayRetry) return "failed";
   if (error === "UNKNOWN_PRODUCER_ID") return ofForgottenProducer(batch, verdict);
   if (error === "OUT_OF_ORDER_SEQUENCE_NUMBER") return ofGap(batch, sequences, verdict);
   return isRetriable(error) ? "retry" : "failed";
+}
+
+function helpsToSplit({ terms }: ProducerBatch, verdict: ProduceVerdict): boolean {
+  const { error, splitRejectedBatches } = verdict;
+  // An invalid record must not fail another write that only shares its batch.
+  const isolates = terms !== undefined || splitRejectedBatches === true;
+  const isInvalid = error === "INVALID_RECORD" || error === "INVALID_TIMESTAMP";
+  return isTooLarge(error) || (isolates && isInvalid);
 }
 
 /** The leader knows nothing of this producer: retention took its last records, or worse. */

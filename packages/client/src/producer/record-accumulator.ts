@@ -138,7 +138,7 @@ export class RecordAccumulator {
     return this.#enqueue(batch);
   }
 
-  /** Appends a record beyond `batch.size`. The reservation doubles, as the builder's buffer does. */
+  /** Appends a record beyond `batch.size`. The reservation doubles, like the builder's buffer. */
   #tryGrow(batch: ProducerBatch, record: OutgoingRecord): boolean {
     const { bytesMax } = batch.queue.growth;
     if (batch.sizeBytes >= bytesMax || batch.count >= GROWN_RECORD_COUNT_MAX) return false;
