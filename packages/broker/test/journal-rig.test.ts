@@ -120,7 +120,10 @@ export class JournalRig {
   }
 
   /** Appends one record without a sync, like acks=1. */
-  async write(partition: number, { valueBytes = 0, key = "" } = {}): Promise<void> {
+  async write(
+    partition: number,
+    { valueBytes = 0, key = "", expectsSync = false } = {},
+  ): Promise<void> {
     const log = this.log(partition);
     this.#valueCount += 1;
     const value = `v${this.#valueCount}`.padEnd(valueBytes);
@@ -131,13 +134,14 @@ export class JournalRig {
         outcome === "NONE" ? resolve() : reject(new Error(outcome));
       const { error } = log.append(batch, { leaderEpoch: 0, origin: "client", onWritten });
       if (error !== "NONE") onWritten(error);
+      else if (expectsSync) log.expectSync();
     });
     this.promises[partition]!.written.set(offset, value);
   }
 
   /** Like acks=all: the record and all before it are acknowledged. */
   async produce(partition: number, shape?: { valueBytes?: number; key?: string }): Promise<void> {
-    await this.write(partition, shape);
+    await this.write(partition, { ...shape, expectsSync: true });
     const { written, acknowledged } = this.promises[partition]!;
     const covered = [...written];
     await this.log(partition).sync();

@@ -64,30 +64,23 @@ test("a chunk that is being sent is used again only once it was sent", () => {
   assert.equal(hot.pool.take(16_384), read.chunks[0]!.buffer);
 });
 
-test("a turn writes each log, then calls back, then runs what waits for all writes", async () => {
+test("a turn runs its callbacks, writes each log, and then settles each log", async () => {
   const clock = new SimulatedClock();
   const turn = new WriteTurn(clock);
   const events: string[] = [];
   const log = (name: string): Parameters<WriteTurn["stage"]>[0] => ({
     write: () => void events.push(`write ${name}`),
     settle: () => {
-      events.push(`tell ${name}`);
-      turn.afterWrites(() => void events.push(`after ${name}`));
+      events.push(`settle ${name}`);
+      turn.beforeWrites(() => void events.push(`next ${name}`));
     },
   });
   turn.stage(log("a"));
   turn.stage(log("b"));
-  turn.afterWrites(() => void events.push("after"));
+  turn.beforeWrites(() => void events.push("before"));
   await clock.settle();
-  assert.deepEqual(events, [
-    "write a",
-    "write b",
-    "tell a",
-    "tell b",
-    "after",
-    "after a",
-    "after b",
-  ]);
+  const expected = ["before", "write a", "write b", "settle a", "settle b", "next a", "next b"];
+  assert.deepEqual(events, expected);
 });
 const MB = 1_048_576;
 

@@ -142,6 +142,11 @@ export class LogWriter implements StagedLog {
     });
   }
 
+  /** False after a full disk, so that each retry does not have to cancel a journal entry. */
+  get writesSynchronously(): boolean {
+    return this.#background === undefined && !this.#isDiskFull && !this.#mayWriteInBackground();
+  }
+
   /** Returns how long a background write has been in flight. */
   stalledMs(nowMs: number): number {
     return nowMs - (this.#background?.startedMs ?? nowMs);
@@ -201,7 +206,7 @@ export class LogWriter implements StagedLog {
   /** Closes the active segment and begins a new one; false when the disk has no room for it. */
   roll(baseOffset = this.#core.logEndOffset, { writesIndexes = true } = {}): boolean {
     this.writeStaged();
-    if (this.#isRefusing || this.#background?.state === "abandoned") return false;
+    if (this.#isRollingBack()) return false;
     const core = this.#core;
     const old = core.activeSegment;
     if (old.baseOffset === baseOffset) return true;
@@ -235,8 +240,13 @@ export class LogWriter implements StagedLog {
 
   #cannotAppend(): boolean {
     assert(!this.#core.isTruncating, "nothing is appended to a log while it is truncated");
+    return this.#isRollingBack() || this.#core.failure !== undefined;
+  }
+
+  /** Whether the batches of a failed write could still reach the file, or be replayed into it. */
+  #isRollingBack(): boolean {
     const isAbandoned = this.#background?.state === "abandoned";
-    return this.#isRefusing || isAbandoned || this.#core.failure !== undefined;
+    return this.#isRefusing || isAbandoned || this.#core.journaled.isCancelling;
   }
 
   #refuse(refusal: Parameters<typeof refusedAppend>[0]): AppendResult {

@@ -258,6 +258,11 @@ export class Log {
     return await new Promise((resolve, reject) => journaled.syncSoon(resolve, reject));
   }
 
+  /** Announces that the staged appends will be synced. Their sync may then overlap their write. */
+  expectSync(): void {
+    this.#core.journaled.expectSync(this.#writer);
+  }
+
   /** Like `sync`, but never through the journal, so that the recovery point advances. */
   async syncSegments(): Promise<void> {
     this.#writer.writeStaged();

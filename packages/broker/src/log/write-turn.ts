@@ -14,9 +14,8 @@ export interface StagedLog {
 }
 
 /**
- * Collects the appends of one turn of the event loop. At its end each log writes once, then the
- * callbacks of the appends run, then everything that waits for all writes: high watermarks,
- * acknowledgements, waiting fetches.
+ * Collects the appends of one event-loop iteration. At its end, the journal starts its sync, each
+ * log writes once, and then the callbacks of the appends run.
  */
 export class WriteTurn {
   readonly #clock: Clock;
@@ -44,10 +43,20 @@ export class WriteTurn {
     this.#schedule();
   }
 
-  /** Runs once in this turn, after the writes. */
-  afterWrites(callback: () => void): void {
+  /** Runs once at the end of this iteration, before the logs write. */
+  beforeWrites(callback: () => void): void {
     this.#callbacks.push(callback);
     this.#schedule();
+  }
+
+  /** Writes logs now, and detects a stall of the file system. */
+  write(logs: readonly Pick<StagedLog, "write">[]): void {
+    const startMs = this.#clock.monotonicMs();
+    for (const log of logs) log.write();
+    const endMs = this.#clock.monotonicMs();
+    if (endMs - startMs >= STALL_MS && this.#backgroundBytesMin < Infinity)
+      this.#stalledAtMs = endMs;
+    this.#isAfterStall = endMs - this.#stalledAtMs < AFTER_STALL_MS;
   }
 
   #schedule(): void {
@@ -63,17 +72,8 @@ export class WriteTurn {
     this.#logs = [];
     this.#callbacks = [];
     this.#isScheduled = false;
-    if (logs.length > 0) this.#write(logs);
-    for (const log of logs) log.settle();
     for (const callback of callbacks) callback();
-  }
-
-  #write(logs: readonly StagedLog[]): void {
-    const startMs = this.#clock.monotonicMs();
-    for (const log of logs) log.write();
-    const endMs = this.#clock.monotonicMs();
-    if (endMs - startMs >= STALL_MS && this.#backgroundBytesMin < Infinity)
-      this.#stalledAtMs = endMs;
-    this.#isAfterStall = endMs - this.#stalledAtMs < AFTER_STALL_MS;
+    if (logs.length > 0) this.write(logs);
+    for (const log of logs) log.settle();
   }
 }

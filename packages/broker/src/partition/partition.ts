@@ -226,6 +226,7 @@ export class Partition {
     this.appendedBytes += result.storedBytes;
     const { highWatermark, syncedEndOffset } = this.log;
     const syncOffset = this.#syncOffsetOf(result.lastOffset, needsAll);
+    if (syncOffset > syncedEndOffset || this.#countsSynced) this.log.expectSync();
     waits = syncOffset > syncedEndOffset || (needsAll && result.lastOffset >= highWatermark);
     if (waits) {
       this.#pending.add(result, syncOffset, (error, appended) => request.done(error, appended));
@@ -244,6 +245,7 @@ export class Partition {
       const outcome = await new Promise<ErrorName>((resolve) => {
         const { error } = this.log.appendAsFollower(records, { onWritten: resolve });
         if (error !== "NONE") resolve(error);
+        else if (this.#flush === "disk") this.log.expectSync();
       });
       if (outcome !== "NONE") return outcome;
       if (this.counters !== undefined) this.counters.replicationBytesIn += records.length;

@@ -15,8 +15,10 @@ const FRAMES_PER_JOURNAL_MIN = 4;
 
 /** The last bytes of a log, which are to be copied into the journal. */
 export interface SegmentRange extends EntryHead {
+  /** The bytes at the end of the range that are not in the segment file yet. */
+  readonly stagedBytes: number;
   readonly segment: Pick<Segment, "file">;
-  readonly tail: Pick<LogTail, "copyLast">;
+  readonly tail: Pick<LogTail, "copyLast" | "staged">;
 }
 
 /** Collects the entries of one frame in a buffer that is reused. */
@@ -45,12 +47,24 @@ export class FrameBuilder {
       this.buffer = larger;
     }
     putEntryHead(this.buffer, this.lengthBytes, range);
-    const target = this.buffer.subarray(start, end);
-    if (!range.tail.copyLast(target)) {
-      const readBytes = range.segment.file.readAt(target, range.position);
-      assert(readBytes === target.length, "a segment file holds all that was written to it");
-    }
+    const stagedStart = end - range.stagedBytes;
+    if (stagedStart > start) copyWritten(range, this.buffer.subarray(start, stagedStart));
+    if (stagedStart < end) this.#copyStaged(range, stagedStart);
     this.lengthBytes = end;
     return true;
   }
+
+  #copyStaged({ tail }: SegmentRange, start: number): void {
+    let at = start;
+    for (const view of tail.staged()) {
+      this.buffer.set(view, at);
+      at += view.length;
+    }
+  }
+}
+
+function copyWritten({ tail, segment, position }: SegmentRange, target: Uint8Array): void {
+  if (tail.copyLast(target)) return;
+  const readBytes = segment.file.readAt(target, position);
+  assert(readBytes === target.length, "a segment file holds all that was written to it");
 }

@@ -84,11 +84,18 @@ export class JournalFile {
       if (isDiskError(error) && error.code === "ENOSPC") return false;
       throw error;
     }
-    const { sequence } = this.#end;
-    sealFrame(buffer.subarray(0, lengthBytes), { journalId: this.journalId, sequence });
-    this.#file.writeAt(buffer.fill(0, lengthBytes, bytes).subarray(0, bytes), position);
-    this.#end = { position: position + bytes, sequence: sequence + 1 };
+    this.#end = { position: position + bytes, sequence: this.#end.sequence + 1 };
+    this.writeLast(buffer, lengthBytes);
     return true;
+  }
+
+  /** Writes the last frame in place. Its length must not change, and it must not be committed. */
+  writeLast(buffer: Uint8Array, lengthBytes: number): void {
+    const bytes = paddedBytes(lengthBytes);
+    const id = { journalId: this.journalId, sequence: this.#end.sequence - 1 };
+    sealFrame(buffer.subarray(0, lengthBytes), id);
+    const frame = buffer.fill(0, lengthBytes, bytes).subarray(0, bytes);
+    this.#file.writeAt(frame, this.#end.position - bytes);
   }
 
   /** Records durably that the frames before `first` are obsolete, and makes their space free. */

@@ -27,6 +27,9 @@ export const BLOCK_BYTES = 4_096;
 export const HEAD_BYTES = 24;
 export const ENTRY_HEAD_BYTES = 32;
 
+/** No marker has this generation, so a replay skips the entry. */
+const CANCELLED_GENERATION = -1;
+
 export interface JournalHeader {
   readonly version: number;
   readonly journalId: number;
@@ -94,6 +97,11 @@ export function putEntryHead(frame: Uint8Array, at: number, entry: EntryHead): v
   putInt64(frame, at + 16, entry.endOffset);
   putInt32(frame, at + 24, entry.position);
   putInt32(frame, at + 28, entry.lengthBytes);
+}
+
+/** Marks the entry at `at` as one that must never be replayed. Seal the frame afterwards. */
+export function cancelEntry(frame: Uint8Array, at: number): void {
+  putInt32(frame, at + 4, CANCELLED_GENERATION);
 }
 
 /** Fills in the start of a frame that already holds its entries. */

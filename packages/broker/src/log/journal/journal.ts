@@ -7,17 +7,23 @@
  *   request -> waiting -> frame written -> journal synced -> committed
  *                     \-> the log syncs its own segment, if it is alone or the journal is full
  *
+ * A frame may include staged bytes, which are written to their segments while the journal syncs.
+ * If such a write fails, its entry is cancelled in place, and the journal is synced again.
+ *
  * Invariants:
+ *   an entry is committed only after its segment file has the same bytes
+ *   a log accepts no append until the cancellation of its entry is durable
  *   one sync of the journal is in flight at a time, so only the last frame can be torn
  *   a frame is freed only after the segments of all its entries are synced
  *   after any failure, nothing is committed or freed, and the file stays for the next start
  */
 import { DiskError, isDiskError, type Runtime } from "@naru/runtime";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
+import { Semaphore } from "../semaphore.ts";
 import type { WriteTurn } from "../write-turn.ts";
 import { FrameBuilder, type SegmentRange } from "./frame-builder.ts";
 import { JournalFile, type JournalPosition } from "./journal-file.ts";
-import { JOURNAL_FILE } from "./journal-format.ts";
+import { cancelEntry, JOURNAL_FILE } from "./journal-format.ts";
 import type { JournalMarker } from "./journal-marker.ts";
 import type { SyncObserver } from "../sync-observer.ts";
 
@@ -39,14 +45,25 @@ export interface JournalClient {
   /** Starts to create the log's marker, unless it has one. */
   join(): void;
   /** Called when a range is in a frame. The log's waiters now wait for that frame. */
-  written(): void;
-  /** Called when that frame is durable. */
-  committed(range: SegmentRange): void;
+  framed(range: SegmentRange): void;
+  /** Writes the staged bytes of that range to the segment. */
+  write(): void;
+  /** Whether that write failed, so that the range must never be replayed. */
+  readonly isCancelling: boolean;
+  /** Called when that frame is durable, with or without the range. */
+  synced(): void;
   /** Serves the waiters with a sync of the segment, and calls `done` when that has ended. */
   syncWithoutJournal(done: () => void): void;
   /** Resolves when the segments hold all committed ranges durably, or the log is deleted. */
   checkpoint(): Promise<void>;
   failed(error: DiskError): void;
+}
+
+interface FrameEntry {
+  readonly log: JournalClient;
+  readonly range: SegmentRange;
+  /** The position of the entry in the frame. */
+  readonly at: number;
 }
 
 export interface JournalOptions {
@@ -73,8 +90,8 @@ export class Journal {
   #dirty = new Set<JournalClient>();
   #checkpointing = new Set<JournalClient>();
   #checkpoint: Promise<void> | undefined;
-  /** The last operation on the file. Each one waits for the one before. */
-  #operation: Promise<unknown> = Promise.resolve();
+  /** One operation uses the file at a time. */
+  readonly #lock = new Semaphore(1);
   #isScheduled = false;
   #directSyncCount = 0;
   #sharedRoundCount = 0;
@@ -93,6 +110,11 @@ export class Journal {
 
   get bytesMax(): number {
     return this.#options.bytesMax;
+  }
+
+  /** Whether the next round will probably write a frame. */
+  get isInUse(): boolean {
+    return this.#state === "open" && this.#sharedRoundCount > 1;
   }
 
   /** Adds a log to the next round. The log is called back through one of its methods. */
@@ -137,14 +159,14 @@ export class Journal {
     const isDrained = this.#state === "draining" && this.#file !== undefined;
     this.stop();
     await this.#creation;
-    await this.#operation;
+    await this.#exclusively(() => {});
     if (isDrained) await this.#options.runtime.disk.unlink(this.#path);
   }
 
   #schedule(): void {
     if (this.#isScheduled || this.#waiting.length === 0) return;
     this.#isScheduled = true;
-    this.#options.turn.afterWrites(() => void this.#exclusively(() => this.#round()));
+    this.#options.turn.beforeWrites(() => void this.#exclusively(() => this.#round()));
   }
 
   async #round(): Promise<void> {
@@ -169,15 +191,32 @@ export class Journal {
       void this.#startCheckpoint();
       return this.#decline(entries.map(({ log }) => log));
     }
-    for (const { log } of entries) {
+    for (const { log, range } of entries) {
       this.#dirty.add(log);
-      log.written();
+      log.framed(range);
     }
     if (file.usedBytes >= this.#checkpointBytes()) void this.#startCheckpoint();
     const sync = file.sync();
     this.#options.onSync?.("journal", sync);
-    await sync;
-    for (const { log, range } of entries) log.committed(range);
+    let isAmended: boolean;
+    try {
+      isAmended = this.#writeSegments(file, entries);
+    } finally {
+      await sync;
+    }
+    if (isAmended) await file.sync();
+    for (const { log } of entries) log.synced();
+  }
+
+  /** Writes the staged bytes of the last frame. Returns whether an entry had to be cancelled. */
+  #writeSegments(file: JournalFile, entries: readonly FrameEntry[]): boolean {
+    const staged = entries.filter(({ range }) => range.stagedBytes > 0);
+    if (staged.length > 0) this.#options.turn.write(staged.map(({ log }) => log));
+    const failed = staged.filter(({ log }) => log.isCancelling);
+    if (failed.length === 0) return false;
+    for (const { at } of failed) cancelEntry(this.#frame.buffer, at);
+    file.writeLast(this.#frame.buffer, this.#frame.lengthBytes);
+    return true;
   }
 
   #checkpointBytes(): number {
@@ -195,15 +234,16 @@ export class Journal {
     return this.#file;
   }
 
-  #buildFrame(logs: readonly JournalClient[]): { log: JournalClient; range: SegmentRange }[] {
-    const entries: { log: JournalClient; range: SegmentRange }[] = [];
+  #buildFrame(logs: readonly JournalClient[]): FrameEntry[] {
+    const entries: FrameEntry[] = [];
     this.#frame.begin();
     for (const log of logs) {
       const range = log.unsyncedRange();
+      const at = this.#frame.lengthBytes;
       if (range === undefined) {
         log.join();
         this.#decline([log]);
-      } else if (this.#frame.add(range)) entries.push({ log, range });
+      } else if (this.#frame.add(range)) entries.push({ log, range, at });
       else if (entries.length > 0) this.#waiting.push(log);
       else this.#decline([log]);
     }
@@ -258,10 +298,17 @@ export class Journal {
     this.#checkpointing = new Set();
   }
 
-  #exclusively<Result>(work: () => Result | Promise<Result>): Promise<Result> {
-    const result = this.#operation.then(work);
-    this.#operation = result.catch((error: unknown) => this.#failed(error));
-    return result;
+  /** Starts synchronously if the file is idle, so that a round precedes the segment writes. */
+  async #exclusively<Result>(work: () => Result | Promise<Result>): Promise<Result> {
+    const queued = this.#lock.enter();
+    if (queued !== undefined) await queued;
+    try {
+      return await work();
+    } catch (error) {
+      throw this.#failed(error);
+    } finally {
+      this.#lock.leave();
+    }
   }
 
   #failed(cause: unknown): DiskError {

@@ -22,8 +22,19 @@ interface Waiter {
   readonly failed: ((error: unknown) => void) | undefined;
 }
 
+/** The writer of a log's staged bytes. */
+export interface StagedWriter {
+  /** Whether they would be written on the event loop, so that the outcome is known at once. */
+  readonly writesSynchronously: boolean;
+  writeStaged(): void;
+}
+
 export interface JournaledLogOptions {
-  readonly log: FlushedLog & { readonly isTruncating: boolean; readonly tail: LogTail };
+  readonly log: FlushedLog & {
+    readonly isTruncating: boolean;
+    readonly logEndOffset: number;
+    readonly tail: LogTail;
+  };
   readonly flusher: Flusher;
   /** Without a journal, every sync goes to the flusher. */
   readonly journal: Journal | undefined;
@@ -42,6 +53,11 @@ export class JournaledLog implements JournalClient {
   #isMarkerDurable = false;
   /** The last range that the journal has committed. */
   #committed: SegmentRange | undefined;
+  /** The range in the frame that is being synced. */
+  #framed: SegmentRange | undefined;
+  /** Set from `expectSync` until the journal's next round. */
+  #expecting: StagedWriter | undefined;
+  #isCancelling = false;
   #isRequested = false;
   #isLeaving = false;
   #isStopped = false;
@@ -63,6 +79,11 @@ export class JournaledLog implements JournalClient {
     return this.#options.journal?.holds(this) === true;
   }
 
+  /** While true, a replay could restore batches that were rolled back, so none may replace them. */
+  get isCancelling(): boolean {
+    return this.#isCancelling;
+  }
+
   /** Returns how long one and the same sync has been in flight. Call it periodically. */
   stalledMs(nowMs: number): number {
     const isWaiting = this.#waiters.length + this.#inFrame.length > 0;
@@ -77,10 +98,19 @@ export class JournaledLog implements JournalClient {
       this.#flusher.syncSoon(callback, failed);
       return;
     }
-    this.#waiters.push({ callback, failed });
-    if (this.#isRequested) return;
-    this.#isRequested = true;
-    journal.request(this);
+    if (this.#isCoveredByFrame()) this.#inFrame.push({ callback, failed });
+    else {
+      this.#waiters.push({ callback, failed });
+      this.#request(journal);
+    }
+  }
+
+  /** Announces a `syncSoon` for the staged bytes, so that their sync can overlap their write. */
+  expectSync(writer: StagedWriter): void {
+    const { journal } = this.#options;
+    if (journal?.isInUse !== true || !this.#isMarkerDurable || !writer.writesSynchronously) return;
+    this.#expecting = writer;
+    this.#request(journal);
   }
 
   /** Syncs the segments, and makes sure that no present entry of this log is ever replayed. */
@@ -112,30 +142,52 @@ export class JournaledLog implements JournalClient {
 
   unsyncedRange(): SegmentRange | undefined {
     const marker = this.#marker;
-    if (marker === undefined || !this.#isMarkerDurable || this.#waiters.length === 0) return;
+    if (marker === undefined || !this.#isMarkerDurable) return;
     if (this.#mustSyncSegments() || this.#isLarge()) return;
     const position = this.#durablePosition();
-    if (position === undefined) return;
-    const { activeSegment: segment, writtenEndOffset: endOffset, tail } = this.#log;
-    const { key, generation } = marker;
-    const { baseOffset, sizeBytes } = segment;
-    const lengthBytes = sizeBytes - position;
-    return { key, generation, baseOffset, endOffset, position, lengthBytes, segment, tail };
+    const stagedBytes = this.#expectedBytes();
+    if (position === undefined || (this.#waiters.length === 0 && stagedBytes === 0)) return;
+    const { activeSegment: segment, writtenEndOffset, logEndOffset, tail } = this.#log;
+    return {
+      key: marker.key,
+      generation: marker.generation,
+      baseOffset: segment.baseOffset,
+      endOffset: stagedBytes > 0 ? logEndOffset : writtenEndOffset,
+      position,
+      lengthBytes: segment.sizeBytes + stagedBytes - position,
+      stagedBytes,
+      segment,
+      tail,
+    };
   }
 
   join(): void {
     if (this.#marker === undefined && !this.#isStopped) void this.#createMarker();
   }
 
-  written(): void {
+  framed(range: SegmentRange): void {
     this.#isRequested = false;
+    this.#framed = range;
     this.#inFrame = this.#waiters;
     this.#waiters = [];
+    if (range.stagedBytes === 0) this.#expecting = undefined;
   }
 
-  committed(range: SegmentRange): void {
-    // After `leave`, the segment has the range, and may have been truncated since.
-    if (range.generation === this.#marker?.generation) this.#committed = range;
+  write(): void {
+    const [writer, range] = [this.#expecting!, this.#framed!];
+    this.#expecting = undefined;
+    writer.writeStaged();
+    if (this.#log.writtenEndOffset >= range.endOffset) return;
+    this.#isCancelling = true;
+    this.#framed = undefined;
+    // The entry may also hold earlier bytes, which have waiters.
+    this.#handOver(this.#inFrame);
+  }
+
+  synced(): void {
+    if (this.#isFrameCurrent()) this.#committed = this.#framed;
+    this.#framed = undefined;
+    this.#isCancelling = false;
     this.#seenMs = undefined;
     for (const { callback } of this.#inFrame.splice(0)) {
       try {
@@ -148,6 +200,7 @@ export class JournaledLog implements JournalClient {
 
   syncWithoutJournal(done: () => void): void {
     this.#isRequested = false;
+    this.#expecting = undefined;
     if (this.#waiters.length === 0) return done();
     this.#waiters.push({ callback: done, failed: done });
     this.#seenMs = undefined;
@@ -169,15 +222,37 @@ export class JournaledLog implements JournalClient {
     this.stop(error);
   }
 
+  #request(journal: Journal): void {
+    if (this.#isRequested) return;
+    this.#isRequested = true;
+    journal.request(this);
+  }
+
+  /** After `leave`, the segment has the frame's range, and may have been truncated since. */
+  #isFrameCurrent(): boolean {
+    return this.#framed !== undefined && this.#framed.generation === this.#marker?.generation;
+  }
+
+  #isCoveredByFrame(): boolean {
+    return this.#isFrameCurrent() && this.#framed!.endOffset >= this.#log.writtenEndOffset;
+  }
+
+  /** Returns the staged bytes if a frame may include them, and otherwise 0. */
+  #expectedBytes(): number {
+    const { stagedBytes } = this.#log.tail;
+    const mayInclude = this.#expecting?.writesSynchronously === true && !this.#isLarge(stagedBytes);
+    return mayInclude ? stagedBytes : 0;
+  }
+
   #mustSyncSegments(): boolean {
     const { isTruncating, epochsAreWritten } = this.#log;
     const isChanging = this.#isLeaving || this.#isStopped || isTruncating;
     return isChanging || !epochsAreWritten || this.#flusher.hasFailed;
   }
 
-  #isLarge(): boolean {
+  #isLarge(stagedBytes = 0): boolean {
     const { sizeBytes } = this.#log.activeSegment;
-    return sizeBytes - (this.#durablePosition() ?? sizeBytes) > RANGE_BYTES_MAX;
+    return sizeBytes + stagedBytes - (this.#durablePosition() ?? sizeBytes) > RANGE_BYTES_MAX;
   }
 
   /** Returns the durable size of the active segment, or undefined if it was not synced yet. */
@@ -191,8 +266,8 @@ export class JournaledLog implements JournalClient {
   }
 
   /** Passes the waiters to the flusher, so that one sync of the segment serves all of them. */
-  #handOver(): void {
-    for (const { callback, failed } of this.#waiters.splice(0)) {
+  #handOver(waiters = this.#waiters): void {
+    for (const { callback, failed } of waiters.splice(0)) {
       this.#flusher.syncSoon(callback, failed);
     }
   }

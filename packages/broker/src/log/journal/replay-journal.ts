@@ -91,8 +91,9 @@ export async function journaledEndOffset(disk: Disk, logPath: string): Promise<n
   if (marker === undefined) return 0;
   const { header, entries } = await readJournal(disk, `${parentOf(logPath)}/${JOURNAL_FILE}`);
   if (header?.journalId !== marker.journalId) return 0;
-  const last = entries.findLast(({ key }) => key === marker.key);
-  return last?.generation === marker.generation ? last.endOffset : 0;
+  const isCurrent = ({ key, generation }: Entry): boolean =>
+    key === marker.key && generation === marker.generation;
+  return entries.findLast(isCurrent)?.endOffset ?? 0;
 }
 
 /** Returns whether a replay found the journal missing or damaged. */

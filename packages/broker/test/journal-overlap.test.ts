@@ -1,0 +1,110 @@
+// Goal: the journal's sync overlaps the segment writes, and a failed segment write is never replayed
+// over later records.
+// Method: three logs on a simulated disk, with a power loss before each disk call.
+import assert from "node:assert/strict";
+import { describe, test } from "node:test";
+import { crashAtEveryCall, isJournalSync, JournalRig } from "./journal-rig.test.ts";
+
+const SEGMENT = "/data/t-0/00000000000000000000.log";
+
+/** Runs a round in which the segment write of partition 0 fails, and returns at that failure. */
+async function failOneWrite(rig: JournalRig): Promise<{ others: Promise<unknown> }> {
+  const end = rig.disk.failAt(({ kind, path }) => kind === "append" && path === SEGMENT, "ENOSPC");
+  const failing = rig.produce(0, { valueBytes: 300 });
+  const others = Promise.all([rig.produce(1), rig.produce(2)]);
+  others.catch(() => {});
+  await assert.rejects(failing, /KAFKA_STORAGE_ERROR/);
+  end();
+  assert.deepEqual(rig.failures.splice(0), ["the disk is full"]);
+  return { others };
+}
+
+/** Retries until the log accepts an append, as a producer would. */
+async function retry(rig: JournalRig, append: () => Promise<void>): Promise<void> {
+  for (let attempt = 0; attempt < 100; attempt += 1) {
+    const isAccepted = await append().then(
+      () => true,
+      (error: Error) => (error.message === "KAFKA_STORAGE_ERROR" ? false : Promise.reject(error)),
+    );
+    if (isAccepted) return;
+    await rig.sim.clock.after(1);
+  }
+  assert.fail("the log accepts no appends");
+}
+
+test("the journal's sync starts before the segment writes, and one sync is enough", async () => {
+  const rig = new JournalRig();
+  await rig.sim.run(rig.startJournaling());
+  const calls: string[] = [];
+  rig.disk.failAt((call) => {
+    if (isJournalSync(call)) calls.push("journal sync");
+    else if (call.path.endsWith(".log")) calls.push(`segment ${call.kind}`);
+    return false;
+  }, "EIO");
+  await rig.sim.run(rig.round());
+  assert.deepEqual(calls, ["journal sync", ...Array(3).fill("segment append")]);
+});
+
+test("a record that is written during a journal sync waits for the next one", async () => {
+  await crashAtEveryCall(async (rig) => {
+    const round = rig.round();
+    round.catch(() => {});
+    await rig.write(1);
+    await rig.produce(0);
+    await round;
+  });
+});
+
+describe("after a segment write has failed", () => {
+  test("a killed broker does not restore the rejected batch", async () => {
+    const rig = new JournalRig();
+    await rig.sim.run(rig.startJournaling());
+    const { logEndOffset } = rig.log(0);
+    await rig.sim.run(failOneWrite(rig));
+    const restarted = rig.disk.kill();
+    await rig.untilCrash(async () => {});
+    rig.disk = restarted;
+    await rig.sim.run(rig.start().then(() => rig.check()));
+    assert.equal(rig.log(0).logEndOffset, logEndOffset);
+  });
+
+  test("the log accepts no append or roll until the cancellation is durable", async () => {
+    const rig = new JournalRig();
+    await rig.sim.run(rig.startJournaling());
+    rig.disk.slowBy(1_000);
+    const { others } = await rig.sim.run(failOneWrite(rig));
+    // The first sync of the frame has ended, and the second has not.
+    await rig.sim.run(rig.sim.clock.after(1_500));
+    await assert.rejects(rig.sim.run(rig.write(0)), /KAFKA_STORAGE_ERROR/);
+    rig.log(0).roll();
+    assert.equal(rig.disk.list("/data/t-0").filter(({ name }) => name.endsWith(".log")).length, 1);
+    await rig.sim.run(others.then(() => rig.produce(0)));
+  });
+
+  test("records that waited in the same entry become durable", async () => {
+    await crashAtEveryCall(async (rig) => {
+      await rig.write(0);
+      const written = [...rig.promises[0]!.written];
+      const synced = rig.log(0).sync();
+      synced.catch(() => {});
+      const { others } = await failOneWrite(rig);
+      await synced;
+      for (const [offset, value] of written) rig.promises[0]!.acknowledged.set(offset, value);
+      await others;
+    });
+  });
+
+  for (const [path, valueBytes] of [
+    ["the journal", 10],
+    ["a segment sync", 140_000],
+  ] as const) {
+    test(`a power loss keeps records acknowledged at the same offset through ${path}`, async () => {
+      await crashAtEveryCall(async (rig) => {
+        const { others } = await failOneWrite(rig);
+        await retry(rig, () => rig.produce(0, { valueBytes }));
+        await others;
+        await rig.rounds(2);
+      });
+    });
+  }
+});
